@@ -58,6 +58,7 @@ export { asListed } from './safety/as-listed.ts';
 export { closestQuorums } from './safety/closest-quorums.ts';
 export {
   disjointFastQuorums,
+  disjointPhase1Quorums,
   type ExaminedRequirement,
   examineQuorums,
   type QuorumExamination,
@@ -65,19 +66,24 @@ export {
 } from './safety/examine-quorums.ts';
 export { examineRounds, type RoundPair, type RoundsExamination } from './safety/examine-rounds.ts';
 export { minimalSets } from './safety/minimal-sets.ts';
-export { passThrough, safetySideBySide } from './safety/pass-through.ts';
+export { passThrough } from './safety/pass-through.ts';
 export type { QuorumPhase, QuorumSide } from './safety/quorum-side.ts';
+export { examineSideBySide, type SideBySide, safetySideBySide } from './safety/side-by-side.ts';
 export type { ExaminationLimits } from './safety/smallest-meeting.ts';
+export { whyUnsettable } from './settable.ts';
 export { usesFastRounds, withoutFast } from './systems/fast-rounds.ts';
+export { majorityOf } from './systems/groups.ts';
 export { assertMeaningfulSystem } from './systems/meaningful-system.ts';
 export { allAboard, evenNodes, majority, singleton } from './systems/named-systems.ts';
 export { membersOf, nodeNames, nodeSetOf } from './systems/nodes.ts';
+export { nodesOfBoth, overNodes } from './systems/over-nodes.ts';
 export { parseQuorumSystem, parseRoundFamilies } from './systems/parse-quorum-system.ts';
 export { quorumFamily } from './systems/quorum-family.ts';
 export type {
   CardinalitySystem,
   ExplicitSystem,
   GridSystem,
+  GroupSystem,
   QuorumSystem,
   WeightedSystem,
   ZoneRule,
@@ -86,3 +92,4 @@ export type {
 export { systemJson } from './systems/system-json.ts';
 export { systemText } from './systems/system-text.ts';
 export { parseZoneList, type Zone } from './zones.ts';
+export { type ZooKeeperSetting, zooKeeperSetting } from './zookeeper/zookeeper-setting.ts';

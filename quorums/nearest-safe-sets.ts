@@ -1,3 +1,4 @@
+import type { QuorumModel } from './model.ts';
 import { type NodeSet } from './node-set.ts';
 import { examineQuorums, type Witness } from './safety/examine-quorums.ts';
 import { membersOf, nodeSetOf } from './systems/nodes.ts';
@@ -12,12 +13,12 @@ const quickSteps = 20_000;
  * A safe system with the same nodes, made by adding as few members to the listed quorums as a short search allows. Null if
  * the search finds none. For a safe system the result is the system itself.
  */
-export function nearestSafeSets(system: ExplicitSystem): ExplicitSystem | null {
+export function nearestSafeSets(system: ExplicitSystem, model: QuorumModel = {}): ExplicitSystem | null {
   let candidates: readonly ExplicitSystem[] = [system];
   for (let examined = 0; examined < candidatesMax.total; examined += candidates.length) {
     const repaired = new Map<string, ExplicitSystem>();
     for (const candidate of candidates) {
-      const { safety, witness } = examineQuorums(candidate, { steps: quickSteps });
+      const { safety, witness } = examineQuorums(candidate, { ...model, steps: quickSteps });
       if (safety === 'safe') return candidate;
       if (witness === null) return null;
       for (const repair of repairsOf(candidate, witness)) repaired.set(JSON.stringify(repair), repair);
@@ -33,7 +34,7 @@ export function nearestSafeSets(system: ExplicitSystem): ExplicitSystem | null {
 function repairsOf(system: ExplicitSystem, witness: Witness): readonly ExplicitSystem[] {
   const { nodes, phase1, classic, fast } = system;
   const apart = {
-    phase1: 'phase1' in witness ? [witness.phase1] : [],
+    phase1: 'phase1' in witness ? [witness.phase1, ...('otherPhase1' in witness ? [witness.otherPhase1] : [])] : [],
     classic: 'classic' in witness ? [witness.classic] : [],
     fast: 'fast' in witness ? [witness.fast, witness.otherFast] : [],
   };

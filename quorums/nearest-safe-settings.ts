@@ -1,14 +1,22 @@
 import { assertMeaningful, type CardinalitySetting } from './cardinality.ts';
+import type { QuorumModel } from './model.ts';
 
 /**
  * The safe settings with the same number of nodes and the smallest total change of sizes, ordered by phase-1 size. For a safe
  * setting the result is the setting itself. @throws QuorumSettingError for invalid sizes
  */
-export function nearestSafeSettings(setting: CardinalitySetting): readonly CardinalitySetting[] {
+export function nearestSafeSettings(
+  setting: CardinalitySetting,
+  model: QuorumModel = {},
+): readonly CardinalitySetting[] {
   assertMeaningful(setting);
   // Only larger quorums help, and the two phase-2 sizes depend only on phase 1.
   const candidates: CardinalitySetting[] = [];
-  for (let phase1 = setting.phase1; phase1 <= setting.nodes; phase1 += 1) {
+  for (
+    let phase1 = Math.max(setting.phase1, smallestPhase1(setting.nodes, model));
+    phase1 <= setting.nodes;
+    phase1 += 1
+  ) {
     candidates.push({
       nodes: setting.nodes,
       phase1,
@@ -19,6 +27,11 @@ export function nearestSafeSettings(setting: CardinalitySetting): readonly Cardi
   const change = (other: CardinalitySetting): number => sizesInSum(other) - sizesInSum(setting);
   const leastChange = Math.min(...candidates.map(change));
   return candidates.filter((candidate) => change(candidate) === leastChange);
+}
+
+/** The smallest phase-1 quorum that can be safe: from 2L > N if rounds are elected. */
+export function smallestPhase1(nodes: number, { rounds }: QuorumModel): number {
+  return rounds === 'elected' ? Math.floor(nodes / 2) + 1 : 1;
 }
 
 /** The smallest classic quorum that is safe with phase-1 quorums of `phase1`: from L + R > N. */

@@ -1,7 +1,11 @@
 import { assertNever, firstWhere, invariant } from '#foundation';
+import type { QuorumModel } from './model.ts';
 import { nearestSafeSets } from './nearest-safe-sets.ts';
-import { nearestSafeSettings, smallestClassic, smallestFast } from './nearest-safe-settings.ts';
+import { nearestSafeSettings, smallestClassic, smallestFast, smallestPhase1 } from './nearest-safe-settings.ts';
 import { examineQuorums } from './safety/examine-quorums.ts';
+import { ownGroups } from './settable.ts';
+import { majorityOf, simplestForm } from './systems/groups.ts';
+import { nodeNames } from './systems/nodes.ts';
 import {
   type ExplicitSystem,
   type GridSystem,
@@ -18,21 +22,25 @@ const quickSteps = 5_000;
 /**
  * A safe system with the same nodes and of the same kind, as close to `system` as a short search finds. It raises sizes and
  * thresholds by the smallest total, adds columns to the fast quorums of a grid, adds nodes to listed sets, or requires all nodes in
- * phase 1 of a zone system.
+ * phase 1 of a zone system. It is a majority if the model can set nothing else, and for elections among several rows of a grid.
  */
-export function nearestSafeSystem(system: QuorumSystem): QuorumSystem {
+export function nearestSafeSystem(system: QuorumSystem, model: QuorumModel = {}): QuorumSystem {
+  if (model.settable === 'members') return majorityOf(nodeNames(system));
+  if (model.settable === 'weights') return simplestForm(ownGroups(system));
   switch (system.kind) {
     case 'cardinality': {
-      const [nearest] = nearestSafeSettings(system);
+      const [nearest] = nearestSafeSettings(system, model);
       invariant(nearest !== undefined, 'all nodes are safe quorums of every kind', { system });
       return { kind: 'cardinality', ...nearest };
     }
     case 'weighted':
-      return nearestThresholds(system);
+      return nearestThresholds(system, model);
+    case 'groups':
+      return system;
     case 'grid':
-      return withMoreColumns(system);
+      return model.rounds === 'elected' && system.rows > 1 ? majorityOf(nodeNames(system)) : withMoreColumns(system);
     case 'explicit':
-      return nearestSafeSets(system) ?? withCommonNode(system);
+      return nearestSafeSets(system, model) ?? withCommonNode(system);
     case 'zones':
       return withWholeZones(system);
     default:
@@ -48,9 +56,13 @@ function isSafe(system: QuorumSystem, steps?: number): boolean {
  * The thresholds of phase 2 depend only on that of phase 1, and a higher threshold is never less safe. The inequalities give an
  * upper bound for each. A lower threshold is used only if a short search proves it safe.
  */
-function nearestThresholds(system: WeightedSystem): WeightedSystem {
+function nearestThresholds(system: WeightedSystem, model: QuorumModel): WeightedSystem {
   const total = system.weights.reduce((sum, weight) => sum + weight, 0);
-  const candidates = phase1Thresholds(system, total).map((phase1): WeightedSystem => {
+  const lowest =
+    examineQuorums({ ...system, classic: total, fast: null }, model).safety === 'safe'
+      ? system.phase1
+      : Math.max(system.phase1, smallestPhase1(total, model));
+  const candidates = phase1Thresholds(lowest, total).map((phase1): WeightedSystem => {
     const enough = (classic: number, fast: number | null): boolean =>
       isSafe({ ...system, phase1, classic, fast }, quickSteps);
     // The upper bounds, and all larger sizes, are certainly sufficient.
@@ -66,7 +78,7 @@ function nearestThresholds(system: WeightedSystem): WeightedSystem {
 }
 
 /** All thresholds from the current one to the total weight, or `thresholdsMax` evenly spaced ones. */
-function phase1Thresholds({ phase1 }: WeightedSystem, total: number): readonly number[] {
+function phase1Thresholds(phase1: number, total: number): readonly number[] {
   const steps = Math.min(thresholdsMax, total - phase1);
   return Array.from({ length: steps + 1 }, (_, step) =>
     steps === 0 ? phase1 : Math.round(phase1 + ((total - phase1) * step) / steps),

@@ -1,4 +1,5 @@
 import { assertMeaningful, type CardinalitySetting, QuorumSettingError } from './cardinality.ts';
+import { majority } from './systems/named-systems.ts';
 
 const forms = 'write N/L/R or N/L/R/F, such as 10/8/3/7 or N=10 L=8 R=3 F=7';
 
@@ -8,10 +9,16 @@ export function looksLikeSetting(text: string): boolean {
 }
 
 /**
- * Parses `10/8/3/7`, or `N=10 L=8 R=3 F=7` in any order. Without F there are no fast rounds.
+ * Parses `10/8/3/7`, or `N=10 L=8 R=3 F=7` in any order. Without F there are no fast rounds. A plain number means a majority of
+ * that many nodes.
  * @throws QuorumSettingError for another form, and for impossible sizes
  */
 export function parseSetting(text: string): CardinalitySetting {
+  if (/^\d+$/.test(text.trim())) {
+    const members = { ...majority(Number(text)), fast: null };
+    assertMeaningful(members);
+    return members;
+  }
   const sizes = text.includes('=') ? namedSizes(text) : text.trim().split('/');
   const [nodes, phase1, classic, fast = null, ...more] = sizes.map((size) => (/^\d+$/.test(size) ? Number(size) : -1));
   if (nodes === undefined || phase1 === undefined || classic === undefined || more.length > 0) throw notASetting(text);

@@ -1,8 +1,9 @@
 import { assertMeaningful, type CardinalitySetting } from './cardinality.ts';
+import type { QuorumModel } from './model.ts';
 
 /** An inequality that a setting must satisfy, with its numbers. It holds if `left > right`. */
 export type QuorumRequirement = Readonly<{
-  name: 'phase-1 meets classic' | 'phase-1 meets two fast';
+  name: 'phase-1 meets classic' | 'phase-1 meets two fast' | 'two phase-1 meet';
   left: number;
   right: number;
   holds: boolean;
@@ -34,12 +35,16 @@ export type QuorumReport = Readonly<{
 
 /**
  * Checks the two requirements of Fast Flexible Paxos: every phase-1 quorum shares a node with every classic quorum (Flexible
- * Paxos), and with any two fast quorums, all three in one node (Fast Flexible Paxos).
+ * Paxos), and with any two fast quorums, all three in one node (Fast Flexible Paxos). Elected rounds also need 2L > N.
  * @throws QuorumSettingError for invalid sizes
  */
-export function checkSetting(setting: CardinalitySetting): QuorumReport {
+export function checkSetting(setting: CardinalitySetting, { rounds }: QuorumModel = {}): QuorumReport {
   assertMeaningful(setting);
-  const requirements = [meetsClassic(setting), ...(setting.fast === null ? [] : [meetsTwoFast(setting, setting.fast)])];
+  const requirements = [
+    meetsClassic(setting),
+    ...(setting.fast === null ? [] : [meetsTwoFast(setting, setting.fast)]),
+    ...(rounds === 'elected' ? [electsOne(setting)] : []),
+  ];
   return {
     setting,
     requirements,
@@ -55,6 +60,10 @@ function meetsClassic({ nodes, phase1, classic }: CardinalitySetting): QuorumReq
 
 function meetsTwoFast({ nodes, phase1 }: CardinalitySetting, fast: number): QuorumRequirement {
   return requirement('phase-1 meets two fast', 'L + 2F > 2N', `${phase1} + 2*${fast}`, phase1 + 2 * fast, 2 * nodes);
+}
+
+function electsOne({ nodes, phase1 }: CardinalitySetting): QuorumRequirement {
+  return requirement('two phase-1 meet', '2L > N', `${phase1} + ${phase1}`, 2 * phase1, nodes);
 }
 
 function requirement(

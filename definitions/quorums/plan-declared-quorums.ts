@@ -1,8 +1,9 @@
 import { UsageError, wholeNumber } from '#foundation';
 import { type CapableSystem, requireCapabilities } from '#harness/plan';
-import { nodeNames, nodeSetNodesMax, type QuorumSystem, systemText, usesFastRounds } from '#quorums';
+import { nodeNames, nodeSetNodesMax, type QuorumSystem, systemText, usesFastRounds, whyUnsettable } from '#quorums';
 import type { SystemDefinition } from '../definition.ts';
 import { quorumSettings } from './declared-quorums.ts';
+import { quorumModelOf } from './quorum-model.ts';
 import { refuseUnsafeQuorums } from './quorum-options.ts';
 import { readQuorumSystem } from './quorums-file.ts';
 
@@ -27,7 +28,7 @@ export function planDeclaredQuorums(
   }
   const objection = unpassable(quorums, system.name, definition);
   if (objection !== null) throw new UsageError(objection);
-  if (asked.unsafeQuorums !== true) refuseUnsafeQuorums(quorums);
+  if (asked.unsafeQuorums !== true) refuseUnsafeQuorums(quorums, quorumModelOf(definition));
   return quorums;
 }
 
@@ -36,12 +37,16 @@ export function planDeclaredQuorums(
  * do.
  */
 export function unpassable(quorums: QuorumSystem, name: string, definition: SystemDefinition): string | null {
+  const start = `the quorums ${systemText(quorums)}`;
+  const unsettable = whyUnsettable(quorums, quorumModelOf(definition));
+  if (unsettable !== null) return `${start} cannot be set in ${name}: ${unsettable}.`;
   if (definition.quorums === undefined) return null;
   const own = readQuorumSystem(definition.quorums);
   const sizes = Object.keys(quorumSettings(own)).filter((key) => key !== 'quorums');
-  const used = definition.usedQuorumPlaceholders ?? (sizes.length > 0 ? sizes : ['quorums']);
+  // A module does not say which settings it reads. It gets quorums without sizes in the setting `quorums` alone.
+  const used =
+    definition.usedQuorumPlaceholders ?? (sizes.length > 0 && quorums.kind === 'cardinality' ? sizes : ['quorums']);
   const missing = used.find((key) => !Object.hasOwn(quorumSettings(quorums), key));
-  const start = `the quorums ${systemText(quorums)}`;
   if (missing !== undefined) {
     return quorums.kind === 'cardinality'
       ? `${start} have no fast quorum, but ${name} needs one for {fast}; write N/L/R/F.`

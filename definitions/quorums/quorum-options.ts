@@ -1,13 +1,13 @@
 import { UsageError } from '#foundation';
 import type { OptionHelp } from '#harness/plan';
-import { type QuorumSystem, quorumObjection } from '#quorums';
+import { type QuorumModel, type QuorumSystem, quorumObjection } from '#quorums';
 
 /** The options of `run` for every system that declares its quorums. */
 export const quorumRunOptions: Readonly<Record<'quorums' | 'unsafeQuorums', OptionHelp>> = {
   quorums: {
     group: 'Cluster',
     flag: '--quorums <N/L/R/F or file>',
-    help: 'sizes such as 5/3/3/4, or a JSON file with nodes and quorums; sets the number of nodes',
+    help: 'sizes such as 5/3/3/4, a JSON file with nodes and quorums, or a zoo.cfg; sets the number of nodes',
   },
   unsafeQuorums: {
     group: 'Cluster',
@@ -17,7 +17,7 @@ export const quorumRunOptions: Readonly<Record<'quorums' | 'unsafeQuorums', Opti
 };
 
 /** @throws UsageError unless the quorums are known to be safe */
-export function refuseUnsafeQuorums(quorums: QuorumSystem): void {
-  const objection = quorumObjection(quorums);
+export function refuseUnsafeQuorums(quorums: QuorumSystem, model: QuorumModel = {}): void {
+  const objection = quorumObjection(quorums, model);
   if (objection !== null) throw new UsageError(`the ${objection} For a negative control, add --unsafe-quorums.`);
 }

@@ -259,6 +259,8 @@ function withFastAsClassic(system: QuorumSystem): QuorumSystem | null {
       return system.fast === null ? null : { ...system, classic: system.fast, fast: null };
     case 'zones':
       return system.fast === null ? null : { ...system, classic: system.fast, fast: null };
+    case 'groups':
+      return null;
     case 'grid':
       return null; // every fast quorum contains a full column, and every row intersects it
     default:

@@ -13,13 +13,16 @@ import {
   nearestSafeSystem,
   nodeNames,
   type QuorumExamination,
+  type QuorumModel,
   type QuorumSystem,
   systemJson,
   systemText,
   type Witness,
 } from '#quorums';
 import type { Circumstances } from './circumstances.ts';
+import { isAdvisable, isNotForRaft } from './for-raft.ts';
 import { type Price, priceOf } from './price.ts';
+import { type RollingChange, rollingChange } from './rolling-change.ts';
 import { settingNames } from './setting-names.ts';
 import { type WritesChange, writesChange } from './writes-in-words.ts';
 import { type ZonesKept, zonesKept } from './zones-kept.ts';
@@ -34,25 +37,31 @@ export type CheckReport = Readonly<{
   /** Well-known names of these sizes. */
   knownAs: readonly string[];
   safety: QuorumExamination['safety'];
+  /** What was stated about the software. */
+  model: QuorumModel;
+  /** Whether it is safe only if each round has one owner, and the model does not say so. */
+  isNotForRaft: boolean;
   /** Why the safety is undecided; null if it is decided. */
   reason: string | null;
   requirements: readonly ReportedRequirement[];
   /** Quorums that should share a node but do not; null unless unsafe. */
   witness: WitnessByName | null;
   /** The consequence with `--on-broken-pick stop`; null unless unsafe. */
-  consequence: 'two values' | 'alarm' | null;
+  consequence: 'two values' | 'alarm' | 'two leaders' | null;
   /**
    * In the format of quorum files; empty unless unsafe. `text` is the setting or, for systems without sizes, the quoted JSON that
    * `quorum check` accepts as its argument.
    */
-  nearestSafe: readonly Readonly<{ system: object; text: string }>[];
+  nearestSafe: readonly Readonly<{ system: object; text: string; isNotForRaft: boolean }>[];
   /** Null unless safe. */
   price: Price | null;
   /** The crashes that writes survive, compared with the current quorums; null unless the system is safe and they are given. */
   writesChange: WritesChange | null;
+  /** The change from the current quorums; null like `writesChange`. */
+  rollingChange: RollingChange | null;
   /** The paths that the loss of one zone stops; null unless the system is safe and zones are known. */
   zones: ZonesKept | null;
-  /** Safe settings with smaller quorums and no larger one; null for systems without sizes, and for unsafe ones. */
+  /** Safe settings with smaller quorums and no larger one; null if sizes cannot be set, and for unsafe ones. */
   dominatedBy: readonly DominatingSetting[] | null;
 }>;
 
@@ -71,6 +80,7 @@ export type WitnessByName = Readonly<{
  */
 export type DominatingSetting = Readonly<{
   text: string;
+  isNotForRaft: boolean;
   smaller: readonly Readonly<{ quorum: 'phase-1' | 'classic' | 'fast'; size: number; insteadOf: number }>[];
   recovery: Readonly<{ crashes: number; insteadOf: number }> | null;
 }>;
@@ -85,11 +95,11 @@ export function checkReport(
   circumstances: Circumstances,
   limits: ExaminationLimits = {},
 ): CheckReport {
-  const { safety, requirements, witness, reason } = examineQuorums(system, limits);
+  const { today, model = {} } = circumstances;
+  const { safety, requirements, witness, reason } = examineQuorums(system, { ...limits, ...model });
   const nodes = nodeNames(system);
   const isSafe = safety === 'safe';
   const price = isSafe ? priceOf(system, circumstances) : null;
-  const { today } = circumstances;
   return {
     version: 1,
     system: systemJson(system),
@@ -97,18 +107,21 @@ export function checkReport(
     nodes,
     knownAs: system.kind === 'cardinality' ? settingNames(system) : [],
     safety,
+    model,
+    isNotForRaft: isSafe && isNotForRaft(system, { ...limits, ...model }),
     reason,
     requirements: requirements.map((requirement) => ({
       ...requirement,
       closest: closestByName(system, requirement.name, limits),
     })),
     witness: witness === null ? null : witnessByName(witness, nodes),
-    consequence: safety === 'unsafe' ? consequenceOf(system) : null,
-    nearestSafe: safety === 'unsafe' ? nearestSafe(system) : [],
+    consequence: witness && consequenceOf(system, witness),
+    nearestSafe: safety === 'unsafe' ? nearestSafe(system, model) : [],
     price,
     writesChange: price && today && writesChange(priceOf(today, circumstances), price, 'the new quorums'),
+    rollingChange: price && today && rollingChange(today, system, model),
     zones: isSafe ? zonesKept(system, circumstances) : null,
-    dominatedBy: isSafe && system.kind === 'cardinality' ? dominating(system) : null,
+    dominatedBy: isSafe && system.kind === 'cardinality' && setsSizes(model) ? dominating(system, model) : null,
   };
 }
 
@@ -124,7 +137,13 @@ function closestByName(
 /** The quorums of a witness, each with its phase. */
 export function witnessByName(witness: Witness, nodes: readonly string[]): WitnessByName {
   const { kind } = witness;
-  const phase1 = 'phase1' in witness ? [{ phase: 'phase-1' as const, nodes: membersOf(witness.phase1, nodes) }] : [];
+  const phase1 =
+    'phase1' in witness
+      ? [witness.phase1, ...('otherPhase1' in witness ? [witness.otherPhase1] : [])].map((set) => ({
+          phase: 'phase-1' as const,
+          nodes: membersOf(set, nodes),
+        }))
+      : [];
   const classic = 'classic' in witness ? [{ phase: 'classic' as const, nodes: membersOf(witness.classic, nodes) }] : [];
   const fast =
     'fast' in witness
@@ -133,37 +152,49 @@ export function witnessByName(witness: Witness, nodes: readonly string[]): Witne
   return { kind, quorums: [...phase1, ...classic, ...fast] };
 }
 
-function consequenceOf(system: QuorumSystem): CheckReport['consequence'] {
+function consequenceOf(system: QuorumSystem, witness: Witness): CheckReport['consequence'] {
+  if (witness.kind === 'two phase-1 do not meet') return 'two leaders';
   const counterexample = counterexampleOf(system, 'stop');
   if (counterexample === null) return null;
   return counterexample.alarm === null ? 'two values' : 'alarm';
 }
 
-function nearestSafe(system: QuorumSystem): CheckReport['nearestSafe'] {
-  if (system.kind === 'cardinality') {
-    return nearestSafeSettings(system).map((setting) => {
-      const one: QuorumSystem = { kind: 'cardinality', ...setting };
-      return { system: systemJson(one), text: systemText(one) };
-    });
-  }
-  const json = systemJson(nearestSafeSystem(system));
-  return [{ system: json, text: shellQuoted(JSON.stringify(json)) }];
+function setsSizes({ settable = 'sizes' }: QuorumModel): boolean {
+  return settable === 'sizes';
 }
 
-function dominating(system: Extract<QuorumSystem, { kind: 'cardinality' }>): readonly DominatingSetting[] {
-  return dominatedBy(system).map((better) => ({
-    text: systemText({ kind: 'cardinality', ...better }),
-    smaller: (
-      [
-        ['phase-1', better.phase1, system.phase1],
-        ['classic', better.classic, system.classic],
-        ['fast', better.fast ?? 0, system.fast ?? 0],
-      ] as const
-    )
-      .filter(([, size, insteadOf]) => size < insteadOf)
-      .map(([quorum, size, insteadOf]) => ({ quorum, size, insteadOf })),
-    recovery: weakerRecovery(better, system),
+function nearestSafe(system: QuorumSystem, model: QuorumModel): CheckReport['nearestSafe'] {
+  const nearest =
+    system.kind === 'cardinality' && setsSizes(model)
+      ? nearestSafeSettings(system, model).map((setting): QuorumSystem => ({ kind: 'cardinality', ...setting }))
+      : [nearestSafeSystem(system, model)];
+  return nearest.map((one) => ({
+    system: systemJson(one),
+    text: one.kind === 'cardinality' ? systemText(one) : shellQuoted(JSON.stringify(systemJson(one))),
+    isNotForRaft: isNotForRaft(one, model),
   }));
+}
+
+function dominating(
+  system: Extract<QuorumSystem, { kind: 'cardinality' }>,
+  model: QuorumModel,
+): readonly DominatingSetting[] {
+  return dominatedBy(system)
+    .filter((better) => isAdvisable(better, model))
+    .map((better) => ({
+      text: systemText({ kind: 'cardinality', ...better }),
+      isNotForRaft: isNotForRaft({ kind: 'cardinality', ...better }, model),
+      smaller: (
+        [
+          ['phase-1', better.phase1, system.phase1],
+          ['classic', better.classic, system.classic],
+          ['fast', better.fast ?? 0, system.fast ?? 0],
+        ] as const
+      )
+        .filter(([, size, insteadOf]) => size < insteadOf)
+        .map(([quorum, size, insteadOf]) => ({ quorum, size, insteadOf })),
+      recovery: weakerRecovery(better, system),
+    }));
 }
 
 function weakerRecovery(better: CardinalitySetting, setting: CardinalitySetting): DominatingSetting['recovery'] {

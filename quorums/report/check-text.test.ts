@@ -113,7 +113,7 @@ test('an unsafe setting comes with quorums that share no node, the consequence, 
 
 test('a grid names the nodes whose crash stops it', () => {
   expect(text(grid)).toMatchInlineSnapshot(`
-    "SAFE: grid 2x3 F=2 columns
+    "SAFE: grid 2x3 F=2 columns, but not for Raft: it is safe only if each round has one owner
     Writes survive 1 crash.
 
     Nodes

@@ -1,10 +1,12 @@
-import { type AnswerPart, oneScreen, textTable, wholeAnswer } from '#foundation';
+import { type AnswerPart, oneScreen, screenSize, textTable, wholeAnswer } from '#foundation';
 import type { QuorumSystem } from '#quorums';
 import type { CheckReport, DominatingSetting } from './check-report.ts';
 import { hasLikeNodes } from './circumstances.ts';
+import { raftNote } from './for-raft.ts';
 import { priceParts, priceText } from './price-text.ts';
 import { nodesInWords, quorumsInWords } from './quorums-in-words.ts';
 import { answer, inCommon, requirementName, sumsText } from './requirement-words.ts';
+import { rollingWarning } from './rolling-change.ts';
 import { section } from './section.ts';
 import { consequenceText, witnessText } from './witness-text.ts';
 import { crashesText, writesSentence } from './writes-in-words.ts';
@@ -50,12 +52,30 @@ export function checkDetailsText(system: QuorumSystem, report: CheckReport, next
   return wholeAnswer([[{ items: lines }], [commandPart(report, next)]]);
 }
 
-function headLines({ safety, text, knownAs, price, writesChange, zones }: CheckReport): readonly string[] {
+function headLines(report: CheckReport): readonly string[] {
+  const { price, writesChange, zones, rollingChange } = report;
   return [
-    `${safety.toUpperCase()}: ${text}${knownAs.length === 0 ? '' : ` (${knownAs.join('; ')})`}`,
+    firstLine(report),
     ...(price === null ? [] : [writesChange?.sentence ?? writesSentence(price)]),
     ...[lostHeadline(zones) ?? []].flat(),
+    ...rollingWarning(rollingChange),
   ];
+}
+
+function firstLine({ safety, text, knownAs, isNotForRaft, rollingChange }: CheckReport): string {
+  const named = `${text}${knownAs.length === 0 ? '' : ` (${knownAs.join('; ')})`}`;
+  if (!isNotForRaft && rollingChange?.isNotForRaft !== true) return `${safety.toUpperCase()}: ${named}`;
+  const warning = isNotForRaft ? 'not for Raft' : 'the change is not for Raft';
+  const short = `SAFE: ${named}, but ${warning}`;
+  const forms = [`${short}: it is safe only if each round has one owner`, short];
+  return forms.find((line) => line.length <= screenSize.columns) ?? `SAFE: (${warning}) ${named}`;
+}
+
+/** The nearest safe quorums are there to be copied, so their warning has its own line. */
+function nearestWarning({ nearestSafe }: CheckReport): readonly string[] {
+  const warned = nearestSafe.filter(({ isNotForRaft }) => isNotForRaft).map(({ text }) => text);
+  const which = warned.length === nearestSafe.length ? 'These quorums' : `The quorums ${warned.join(' and ')}`;
+  return warned.length === 0 ? [] : [`${which} are not for Raft; --rounds elected finds some that are.`];
 }
 
 function partsOfAnswer(system: QuorumSystem, report: CheckReport): readonly AnswerPart[] {
@@ -68,6 +88,7 @@ function partsOfAnswer(system: QuorumSystem, report: CheckReport): readonly Answ
         { label: 'Why', items: witness === null ? [] : witnessText(witness) },
         { label: 'Harm', items: consequenceText(report.consequence) },
         { label: 'Safe ones', items: nearestSafe.map(({ text }) => text), isToCopy: system.kind !== 'cardinality' },
+        { label: 'Warning', items: nearestWarning(report) },
       ];
     case 'safe':
       return [
@@ -87,10 +108,7 @@ function sectionsOfAnswer(system: QuorumSystem, report: CheckReport): readonly s
       return [
         ...section('Why it is unsafe', report.witness === null ? [] : witnessText(report.witness)),
         ...section('Consequence', consequenceText(report.consequence)),
-        ...section(
-          'Nearest safe quorums',
-          report.nearestSafe.map(({ text }) => text),
-        ),
+        ...section('Nearest safe quorums', [...report.nearestSafe.map(({ text }) => text), ...nearestWarning(report)]),
       ];
     case 'safe':
       return [
@@ -101,9 +119,11 @@ function sectionsOfAnswer(system: QuorumSystem, report: CheckReport): readonly s
   }
 }
 
-function commandPart({ safety }: CheckReport, { toBreak, toRun }: NextCommands): AnswerPart {
+function commandPart({ safety, consequence }: CheckReport, { toBreak, toRun }: NextCommands): AnswerPart {
   if (safety === 'safe') return { label: 'Test it', items: [`npx ballotproof run register ${toRun}`], isToCopy: true };
-  const items = safety === 'unsafe' ? [`npx ballotproof quorum break ${toBreak} --run`] : [];
+  // The rounds of the built-in node have owners, so it cannot show two leaders of one round.
+  const items =
+    safety === 'unsafe' && consequence !== 'two leaders' ? [`npx ballotproof quorum break ${toBreak} --run`] : [];
   return { label: 'Reproduce', items, isToCopy: true };
 }
 
@@ -134,9 +154,10 @@ function paretoLines({ dominatedBy }: CheckReport): readonly string[] {
   return ['No. All other safe sizes have at least one larger quorum (these are on the Pareto front).'];
 }
 
-function dominatingText({ text, smaller, recovery }: DominatingSetting): string {
+function dominatingText(better: DominatingSetting): string {
+  const { text, smaller, recovery } = better;
   const gains = smaller.map(({ quorum, size, insteadOf }) => `${quorum} quorums of ${size} instead of ${insteadOf}`);
-  if (recovery === null) return `Yes: ${text} is also safe, with ${gains.join(' and ')}.`;
+  if (recovery === null) return `Yes: ${text} is also safe, with ${gains.join(' and ')}${raftNote(better)}.`;
   const loss = `with revised recovery, its writes survive ${crashesText(recovery.crashes)} instead of ${recovery.insteadOf}`;
-  return `A trade-off: ${text} is also safe, with ${gains.join(' and ')}, but ${loss}.`;
+  return `A trade-off: ${text} is also safe, with ${gains.join(' and ')}, but ${loss}.${better.isNotForRaft ? ' It is not for Raft.' : ''}`;
 }

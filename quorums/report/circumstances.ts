@@ -1,4 +1,4 @@
-import type { QuorumSystem, WriteNeeds, Zone } from '#quorums';
+import type { QuorumModel, QuorumSystem, WriteNeeds, Zone } from '#quorums';
 import type { DelayTable } from './delay-table.ts';
 
 /** The failure probabilities and delays that influence the costs of quorums. */
@@ -15,6 +15,8 @@ export type Circumstances = Readonly<{
   today: QuorumSystem | null;
   /** Absent: a leader runs phase 1 once for all its instances. */
   protocol?: Protocol;
+  /** What the software does with its quorums. Absent: not stated. */
+  model?: QuorumModel;
 }>;
 
 /** The quorums that an operation needs: those of `phase2`, those of `both` phases each time, or both once a prepared `window` is used up. */

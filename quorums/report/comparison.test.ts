@@ -94,6 +94,7 @@ test('systems are shown side by side', () => {
   const b = sizes(10, 7, 4, 7);
   expect(comparisonDetailsText(a, b, compared(a, b))).toMatchInlineSnapshot(`
     "With B, writes survive more crashes: 3 instead of 2.
+    A rolling restart can lose writes, because n1, n2 and n3 (A) share no node with n4, n5, n6, n7, n8, n9 and n10 (B).
 
                                                     A                  B                  better
                                                     N=10 L=8 R=3 F=7   N=10 L=7 R=4 F=7

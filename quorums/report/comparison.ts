@@ -9,8 +9,10 @@ import {
   type WriteCase,
 } from '#quorums';
 import { type Circumstances, writeNeeds } from './circumstances.ts';
+import { isNotForRaft } from './for-raft.ts';
 import { countOf, duration, percent, percentUp } from './numbers-in-words.ts';
 import { type PathPrice, type Price, pathNames, priceOf, quorumPaths, type Survival } from './price.ts';
+import { type RollingChange, rollingChange } from './rolling-change.ts';
 import { shownCases, type WritesChange, writeNames, writesChange } from './writes-in-words.ts';
 
 /** One of the two systems. */
@@ -19,6 +21,8 @@ export type ComparedSystem = Readonly<{
   text: string;
   nodes: number;
   safety: QuorumExamination['safety'];
+  /** Whether it is safe only if each round has one owner, and the model does not say so. */
+  isNotForRaft: boolean;
   price: Price;
 }>;
 
@@ -45,6 +49,8 @@ export type Comparison = Readonly<{
   b: ComparedSystem;
   /** The crashes that writes survive after a change from A to B; null unless both are safe. */
   writesChange: WritesChange | null;
+  /** The change from A to B; null unless both are safe and have a node in common. */
+  rollingChange: RollingChange | null;
   rows: readonly ComparedRow[];
   /** The conclusion: the better system, or the strengths of each. */
   sentence: string;
@@ -68,17 +74,23 @@ export function comparison(a: QuorumSystem, b: QuorumSystem, circumstances: Circ
     a: one,
     b: other,
     writesChange: areSafe ? writesChange(one.price, other.price, 'B') : null,
+    rollingChange:
+      areSafe && nodeNames(a).some((node) => nodeNames(b).includes(node))
+        ? rollingChange(a, b, circumstances.model)
+        : null,
     rows,
     sentence: sentence(one, other, shown),
   };
 }
 
 function compared(system: QuorumSystem, circumstances: Circumstances): ComparedSystem {
+  const { safety } = examineQuorums(system, circumstances.model);
   return {
     system: systemJson(system),
     text: systemText(system),
     nodes: nodeNames(system).length,
-    safety: examineQuorums(system).safety,
+    safety,
+    isNotForRaft: safety === 'safe' && isNotForRaft(system, circumstances.model),
     price: priceOf(system, circumstances),
   };
 }

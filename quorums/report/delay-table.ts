@@ -10,6 +10,8 @@ export type DelayTable = Readonly<{
   leader: string | null;
   /** The nodes that have clients; null: all of them. */
   clients: readonly string[] | null;
+  /** The nodes of all compared systems. A system that lacks one of them does without it as its leader or client. */
+  compared?: readonly string[];
 }>;
 
 /** Parses a table from JSON. It may name `zones` instead of nodes. @throws UsageError */
@@ -67,10 +69,12 @@ export function geographyOf(nodes: readonly string[], table: DelayTable): Geogra
     if (index >= 0) return index;
     throw new UsageError(`--latency names ${node} as leader or client, but the nodes are ${nodes.join(', ')}.`);
   };
+  const isElsewhere = (node: string): boolean => !nodes.includes(node) && table.compared?.includes(node) === true;
+  const clients = table.clients?.filter((node) => !isElsewhere(node)) ?? [];
   return {
     delaysMs: delaysBetween(nodes, table, '--latency'),
-    leader: table.leader === null ? 0 : place(table.leader),
-    homes: (table.clients ?? nodes).map(place),
+    leader: table.leader === null || isElsewhere(table.leader) ? 0 : place(table.leader),
+    homes: (clients.length === 0 ? nodes : clients).map(place),
   };
 }
 

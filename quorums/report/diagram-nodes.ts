@@ -24,6 +24,19 @@ export function drawnNodes(system: QuorumSystem): readonly DrawnNode[] {
       }));
     case 'zones':
       return system.zones.flatMap((zone) => zone.nodes.map((name) => ({ name, label: name, group: zone.name })));
+    case 'groups':
+      return [
+        ...system.groups.flatMap((group) =>
+          group.nodes
+            .filter((name) => !system.observers.includes(name))
+            .map((name) => ({
+              name,
+              label: `${name}: ${system.weights[names.indexOf(name)]}`,
+              group: `group ${group.name}`,
+            })),
+        ),
+        ...system.observers.map((name) => ({ name, label: name, group: 'observers' })),
+      ];
     case 'weighted':
       return names.map((name, index) => ({ name, label: `${name}: ${system.weights[index] ?? 0}`, group: null }));
     case 'cardinality':

@@ -2,6 +2,7 @@ import { type Content, lightColour, type Markup, markup, svgDocument } from '#fo
 import type { QuorumSystem } from '#quorums';
 import type { CheckReport, ReportedRequirement } from './check-report.ts';
 import { columnX, type DrawnNode, drawnNodes, namesHeightPx, nodeNamesSvg, nodesRightPx } from './diagram-nodes.ts';
+import { raftNote } from './for-raft.ts';
 import { countOf, namesText } from './numbers-in-words.ts';
 import { answer, inCommon, requirementName, sumsText } from './requirement-words.ts';
 
@@ -18,6 +19,7 @@ const characterPx = 7.8;
 const lanesOf: Readonly<Record<ReportedRequirement['name'], readonly string[]>> = {
   'phase-1 meets classic': ['phase-1 quorum', 'classic quorum'],
   'phase-1 meets two fast': ['phase-1 quorum', 'fast quorum', 'another fast quorum'],
+  'two phase-1 meet': ['phase-1 quorum', 'another phase-1 quorum'],
   'two fast meet': ['fast quorum', 'another fast quorum'],
 };
 
@@ -30,7 +32,7 @@ const patterns = ['plain', 'rising', 'falling'] as const;
  */
 export function intersectionSvg(system: QuorumSystem, report: CheckReport): string {
   const nodes = drawnNodes(system);
-  const title = `${report.text} is ${report.safety}`;
+  const title = `${report.text} is ${report.safety}${raftNote(report)}`;
   const panels = report.requirements.map((requirement) => panel(requirement, heading(system, requirement), nodes));
   let bottomPx = titlePx;
   const placed = panels.map(({ svg, heightPx }) => {

@@ -1,4 +1,5 @@
 import { textTable, wholeAnswer } from '#foundation';
+import { raftNote } from './for-raft.ts';
 import { countOf, duration, percent } from './numbers-in-words.ts';
 import type { PathPrice } from './price.ts';
 import { type ListedSetting, lossesOf, type SettingsList } from './settings-list.ts';
@@ -35,9 +36,10 @@ export function listText({ nodes, settings, why }: SettingsList): string {
       notes(listed, listed === best),
     ];
   };
+  const warned = settings.filter(({ isNotForRaft }) => isNotForRaft).length;
   const lines = [
-    `${countOf(settings.length, 'safe setting')} for ${countOf(nodes, 'node')}${settings.every(({ isOnFront }) => isOnFront) ? ', on the Pareto front: no quorum can shrink unless another one grows' : ''}.`,
-    `Recommended: ${best.text}: ${why}.`,
+    `${countOf(settings.length, 'safe setting')} for ${countOf(nodes, 'node')}${settings.every(({ isOnFront }) => isOnFront) ? ', on the Pareto front: no quorum can shrink unless another one grows' : ''}.${warned === 0 ? '' : ` ${warned} ${warned === 1 ? 'is' : 'are'} not for Raft.`}`,
+    `Recommended: ${best.text}${raftNote(best)}: ${why}.`,
     '',
     ...textTable([header, ...settings.map(row)]),
     '',
@@ -74,6 +76,7 @@ function notes(listed: ListedSetting, isBest: boolean): string {
   const lost = lossesText(lossesOf(listed));
   return [
     ...(isBest ? ['recommended'] : []),
+    ...(listed.isNotForRaft ? ['not for Raft'] : []),
     ...(lost === '' ? [] : [lost]),
     ...knownAs,
     ...(isOnFront ? [] : ['not on the front']),

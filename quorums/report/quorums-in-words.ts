@@ -19,6 +19,12 @@ export function quorumsInWords(system: QuorumSystem): QuorumsInWords {
       const total = system.weights.reduce((sum, weight) => sum + weight, 0);
       return phases(system, (weight) => `nodes with a total weight of at least ${weight} of ${total}`);
     }
+    case 'groups': {
+      const { nodes, weights, groups } = system;
+      const count = groups.filter((group) => group.nodes.some((node) => weights[nodes.indexOf(node)] !== 0)).length;
+      const words = `over half the weight${count === 1 ? '' : ` in ${Math.floor(count / 2) + 1} of ${count} groups`}`;
+      return { phase1: words, classic: words, fast: null };
+    }
     case 'grid': {
       const { rows, columns, fastColumns } = system;
       return {
@@ -48,6 +54,12 @@ export function nodesInWords(system: QuorumSystem): string {
       ).join(' / ');
     case 'weighted':
       return `weights: ${system.nodes.map((node, index) => `${node} ${system.weights[index] ?? 0}`).join(', ')}`;
+    case 'groups': {
+      const { nodes, weights, groups, observers } = system;
+      const weighed = (node: string): string => `${node} ${weights[nodes.indexOf(node)]}`;
+      const listed = groups.map((group) => `group ${group.name} (${group.nodes.map(weighed).join(', ')})`);
+      return `weights: ${listed.join(', ')}${observers.length === 0 ? '' : `; observers: ${namesText(observers)}`}`;
+    }
     case 'explicit':
       return namesText(system.nodes);
     case 'zones':

@@ -5,6 +5,7 @@ import { countOf } from './numbers-in-words.ts';
 export const requirementName: Readonly<Record<ExaminedRequirement['name'], string>> = {
   'phase-1 meets classic': 'every phase-1 quorum and every classic quorum share a node',
   'phase-1 meets two fast': 'every phase-1 quorum and any two fast quorums share a node',
+  'two phase-1 meet': 'any two phase-1 quorums share a node',
   'two fast meet': 'any two fast quorums share a node',
 };
 

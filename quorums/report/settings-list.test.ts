@@ -37,14 +37,14 @@ describe('among the safe settings', () => {
 test('the list is a table with the recommended setting first', () => {
   const list = settingsList({ nodes: 4, hasFastRounds: true, prefer: 'crashes', all: false }, usualCircumstances);
   expect(listText(list)).toMatchInlineSnapshot(`
-    "4 safe settings for 4 nodes, on the Pareto front: no quorum can shrink unless another one grows.
+    "4 safe settings for 4 nodes, on the Pareto front: no quorum can shrink unless another one grows. 2 are not for Raft.
     Recommended: N=4 L=3 R=2 F=3: writes survive 1 crash, and the fast path 1; no setting survives more in both.
 
     L  R  F  writes  leader lives  revised  classic round  fast path  fast in  classic in  collide
     3  2  3       1             1        1              2          1  1.08     0.33        38 %     recommended; even nodes
-    2  3  4       1             1        1              1          0  2.08     0.83        88 %
+    2  3  4       1             1        1              1          0  2.08     0.83        88 %     not for Raft
     4  1  3       0             0        1              3          1  1.08     0.00        38 %     singleton
-    1  4  4       0             0        0              0          0  2.08     1.83        88 %     all aboard
+    1  4  4       0             0        0              0          0  2.08     1.83        88 %     not for Raft; all aboard
 
     L, R, F: size of a quorum in phase 1, in a classic round and in a fast round.
     writes: crashes that writes survive, whichever nodes crash. leader lives: the same if the leader is not among them.

@@ -1,5 +1,6 @@
-import { paretoSettings, type QuorumSystem, safeSettings, systemJson, systemText } from '#quorums';
+import { majority, paretoSettings, type QuorumSystem, safeSettings, systemJson, systemText } from '#quorums';
 import type { Circumstances } from './circumstances.ts';
+import { isAdvisable, isNotForRaft } from './for-raft.ts';
 import { duration } from './numbers-in-words.ts';
 import { type Price, priceOf, quorumPaths } from './price.ts';
 import { settingNames } from './setting-names.ts';
@@ -18,6 +19,8 @@ export type ListedSetting = Readonly<{
   knownAs: readonly string[];
   /** Whether it is on the Pareto front: no quorum can shrink unless another one grows. */
   isOnFront: boolean;
+  /** Whether it is safe only if each round has one owner, and the model does not say so. */
+  isNotForRaft: boolean;
   price: Price;
   /** The paths that survive a zone loss today but would stop with this setting; null: no zones are known. */
   lost: readonly StoppedPath[] | null;
@@ -52,9 +55,12 @@ export function settingsList(
   { nodes, hasFastRounds, prefer, all }: ListRequest,
   circumstances: Circumstances,
 ): SettingsList {
-  const front = new Set(sizesOf(paretoSettings(nodes), hasFastRounds).map(systemText));
-  const candidates = sizesOf(all ? safeSettings(nodes) : paretoSettings(nodes), hasFastRounds);
-  const { zones } = circumstances;
+  const { zones, model = {} } = circumstances;
+  const best = (model.settable ?? 'sizes') === 'sizes' ? paretoSettings(nodes) : [majority(nodes)];
+  const front = new Set(sizesOf(best, hasFastRounds).map(systemText));
+  const candidates = sizesOf(all ? safeSettings(nodes) : best, hasFastRounds).filter((sizes) =>
+    isAdvisable(sizes, model),
+  );
   const listed = candidates.map((system): ListedSetting => {
     const { phase1, classic, fast } = system;
     const text = systemText(system);
@@ -64,6 +70,7 @@ export function settingsList(
       sizes: { phase1, classic, fast },
       knownAs: settingNames(system),
       isOnFront: front.has(text),
+      isNotForRaft: isNotForRaft(system, model),
       price: priceOf(system, circumstances),
       ...(zones === null
         ? { lost: null, lostWrites: null }

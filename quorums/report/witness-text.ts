@@ -20,6 +20,10 @@ export function consequenceText(consequence: CheckReport['consequence']): readon
       return [
         'Two values can be chosen for one instance, whatever coordinators do. Then clients read different values.',
       ];
+    case 'two leaders':
+      return [
+        'Two nodes can win the same election, and lead the same term. Then writes are lost, and reads are stale.',
+      ];
     case 'alarm':
       return [
         'A coordinator may find two values that may both have been chosen.',

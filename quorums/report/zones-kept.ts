@@ -1,10 +1,12 @@
 import {
   type CardinalitySystem,
   majority,
+  majorityOf,
   nodeNames,
   type QuorumPath,
   type QuorumSystem,
   safeSettings,
+  settingText,
   stoppedWithout,
   systemJson,
   systemText,
@@ -15,6 +17,7 @@ import {
   type Zone,
 } from '#quorums';
 import { type Circumstances, writeNeeds } from './circumstances.ts';
+import { isAdvisable, isNotForRaft } from './for-raft.ts';
 
 /** A path that stops while a zone is down. */
 export type StoppedPath = Readonly<{ path: QuorumPath; zone: string }>;
@@ -38,7 +41,7 @@ export type ZonesKept = ZoneLosses &
     /** The baseline. `isAssumed`: none was given, so the majorities of classic Paxos are used. */
     today: Readonly<{ text: string; isAssumed: boolean }>;
     /** The nearest safe sizes that lose nothing, and the paths that stop with them; null: nothing is lost, or there are none. */
-    keeping: Readonly<{ system: object; text: string; stops: readonly StoppedPath[] }> | null;
+    keeping: Readonly<{ system: object; text: string; isNotForRaft: boolean; stops: readonly StoppedPath[] }> | null;
   }>;
 
 /** Null if no zones are known. @throws QuorumSettingError for an invalid system */
@@ -48,17 +51,28 @@ export function zonesKept(system: QuorumSystem, circumstances: Circumstances): Z
   const today = todayOf(system, circumstances);
   const needs = writeNeeds(circumstances);
   const losses = zoneLosses(system, today, zones, needs);
+  const ownZones = zones
+    .map(({ name, nodes }) => ({ name, nodes: nodes.filter((node) => nodeNames(system).includes(node)) }))
+    .filter(({ nodes }) => nodes.length > 0);
   return {
     hasFastRounds: usesFastRounds(system),
-    zones: zones.map((zone) => ({
+    zones: ownZones.map((zone) => ({
       ...zone,
       stops: stoppedWithout(system, zone),
       stopsWrites: writesStoppedWithout(system, zone, needs),
     })),
-    today: { text: systemText(today), isAssumed: circumstances.today === null },
+    today: {
+      text:
+        circumstances.today === null
+          ? settingText({ ...majority(nodeNames(today).length), fast: null })
+          : systemText(today),
+      isAssumed: circumstances.today === null,
+    },
     ...losses,
     keeping:
-      lossCount(losses) === 0 || system.kind !== 'cardinality' ? null : nearestThatKeeps(system, today, zones, needs),
+      lossCount(losses) === 0 || system.kind !== 'cardinality'
+        ? null
+        : nearestThatKeeps(system, today, zones, circumstances),
   };
 }
 
@@ -67,9 +81,10 @@ export function zonesOf(system: QuorumSystem, { zones }: Circumstances): readonl
   return zones ?? (system.kind === 'zones' ? system.zones : null);
 }
 
-/** The quorums with which others are compared. */
+/** The quorums with which others are compared. Unless they are given, they are the majorities of the nodes that vote. */
 export function todayOf(system: QuorumSystem, { today }: Circumstances): QuorumSystem {
-  return today ?? { kind: 'cardinality', ...majority(nodeNames(system).length), fast: null };
+  const observers = system.kind === 'groups' ? system.observers : [];
+  return today ?? majorityOf(nodeNames(system).filter((node) => !observers.includes(node)));
 }
 
 /** What survives a zone loss with the quorums of `today`, but not with those of `system`. */
@@ -116,8 +131,10 @@ function nearestThatKeeps(
   system: CardinalitySystem,
   today: QuorumSystem,
   zones: readonly Zone[],
-  needs: WriteNeeds,
+  circumstances: Circumstances,
 ): ZonesKept['keeping'] {
+  const { model } = circumstances;
+  const needs = writeNeeds(circumstances);
   const distance = ({ phase1, classic, fast }: CardinalitySystem): number =>
     Math.abs(phase1 - system.phase1) + Math.abs(classic - system.classic) + Math.abs((fast ?? 0) - (system.fast ?? 0));
   const [nearest] = safeSettings(system.nodes)
@@ -128,11 +145,11 @@ function nearestThatKeeps(
         ...(system.fast === null && { fast: null }),
       }),
     )
-    .filter((candidate) => lossCount(zoneLosses(candidate, today, zones, needs)) === 0)
+    .filter((candidate) => isAdvisable(candidate, model) && lossCount(zoneLosses(candidate, today, zones, needs)) === 0)
     .toSorted((one, other) => distance(one) - distance(other));
   if (nearest === undefined) return null;
   const stops = zones.flatMap((zone) =>
     stoppedWithout(nearest, zone).map((path): StoppedPath => ({ path, zone: zone.name })),
   );
-  return { system: systemJson(nearest), text: systemText(nearest), stops };
+  return { system: systemJson(nearest), text: systemText(nearest), isNotForRaft: isNotForRaft(nearest, model), stops };
 }

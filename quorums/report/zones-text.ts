@@ -22,8 +22,8 @@ export function lostText(kept: ZonesKept | null): string | null {
   return kept.keeping === null ? reason : `${reason}. The nearest alternative: ${keepingText(kept.keeping)}`;
 }
 
-function keepingText({ text, stops }: NonNullable<ZonesKept['keeping']>): string {
-  return `${text} keeps everything that works today${stops.length === 0 ? '' : `, but ${lossesText({ lost: stops, lostWrites: [] })}`}`;
+function keepingText({ text, isNotForRaft, stops }: NonNullable<ZonesKept['keeping']>): string {
+  return `${text}${isNotForRaft ? ' (not for Raft)' : ''} keeps everything that works today${stops.length === 0 ? '' : `, but ${lossesText({ lost: stops, lostWrites: [] })}`}`;
 }
 
 /** A table of the writes that stop with each zone, and the nearest quorums that lose nothing. */

@@ -1,3 +1,4 @@
+import type { QuorumModel } from '../model.ts';
 import type { NodeSet } from '../node-set.ts';
 import { usesFastRounds } from '../systems/fast-rounds.ts';
 import { assertMeaningfulSystem } from '../systems/meaningful-system.ts';
@@ -9,11 +10,12 @@ import { type ExaminationLimits, type Meeting, smallestMeeting } from './smalles
 export type Witness =
   | Readonly<{ kind: 'phase-1 misses classic'; phase1: NodeSet; classic: NodeSet }>
   | Readonly<{ kind: 'phase-1 misses two fast'; phase1: NodeSet; fast: NodeSet; otherFast: NodeSet }>
+  | Readonly<{ kind: 'two phase-1 do not meet'; phase1: NodeSet; otherPhase1: NodeSet }>
   | Readonly<{ kind: 'two fast do not meet'; fast: NodeSet; otherFast: NodeSet }>;
 
 /** A requirement, and whether the quorums satisfy it. */
 export type ExaminedRequirement = Readonly<{
-  name: 'phase-1 meets classic' | 'phase-1 meets two fast' | 'two fast meet';
+  name: 'phase-1 meets classic' | 'phase-1 meets two fast' | 'two fast meet' | 'two phase-1 meet';
   /** As text: `L + R > N: 7 + 3 = 10 is not > 10`. */
   sentence: string;
   /** Null if the search took too long. */
@@ -38,18 +40,19 @@ export type QuorumExamination = Readonly<{
 
 /**
  * Checks the requirements of Fast Flexible Paxos: every phase-1 quorum shares a node with every classic quorum and, if there are
- * fast rounds, with any two fast quorums, all three in one node. Exact, because it examines the quorums and not only sizes.
+ * fast rounds, with any two fast quorums, all three in one node. Exact, because it examines the quorums and not only sizes. With
+ * `rounds: 'elected'`, any two phase-1 quorums have to share a node too.
  *
  *     examineQuorums({ kind: 'cardinality', nodes: 10, phase1: 8, classic: 3, fast: 7 }).safety   // 'safe'
  *
  * @throws QuorumSettingError for an invalid system
  */
-export function examineQuorums(system: QuorumSystem, limits: ExaminationLimits = {}): QuorumExamination {
+export function examineQuorums(system: QuorumSystem, options: ExaminationLimits & QuorumModel = {}): QuorumExamination {
   assertMeaningfulSystem(system);
   const requirements: ExaminedRequirement[] = [];
   const witnesses: Witness[] = [];
-  for (const name of requirementsOf(system)) {
-    const meeting = meetingOf(name, system, system, limits);
+  for (const name of requirementsOf(system, options)) {
+    const meeting = meetingOf(name, system, system, options);
     requirements.push(examinedRequirement(name, system, system, meeting));
     const witness = witnessOf(name, meeting);
     if (witness !== null) witnesses.push(witness);
@@ -68,9 +71,28 @@ export function disjointFastQuorums(
   return witness?.kind === 'two fast do not meet' ? { fast: witness.fast, otherFast: witness.otherFast } : null;
 }
 
+/** Two phase-1 quorums that share no node, and so can elect two leaders of one round; null if none are found. */
+export function disjointPhase1Quorums(
+  system: QuorumSystem,
+  limits: ExaminationLimits = {},
+): Readonly<{ phase1: NodeSet; otherPhase1: NodeSet }> | null {
+  assertMeaningfulSystem(system);
+  const witness = witnessOf('two phase-1 meet', meetingOf('two phase-1 meet', system, system, limits));
+  return witness?.kind === 'two phase-1 do not meet'
+    ? { phase1: witness.phase1, otherPhase1: witness.otherPhase1 }
+    : null;
+}
+
 /** The requirements on phase 1 and phase 2 of `system`. */
-export function requirementsOf(system: QuorumSystem): readonly ExaminedRequirement['name'][] {
-  return usesFastRounds(system) ? ['phase-1 meets classic', 'phase-1 meets two fast'] : ['phase-1 meets classic'];
+export function requirementsOf(
+  system: QuorumSystem,
+  { rounds }: QuorumModel = {},
+): readonly ExaminedRequirement['name'][] {
+  return [
+    'phase-1 meets classic',
+    ...(usesFastRounds(system) ? (['phase-1 meets two fast'] as const) : []),
+    ...(rounds === 'elected' ? (['two phase-1 meet'] as const) : []),
+  ];
 }
 
 /** The smallest intersection of the quorums of a requirement, with phase 1 and phase 2 from two systems. */
@@ -87,6 +109,8 @@ export function meetingOf(
       return smallestMeeting([phase1, { system: phase2Of, phase: 'classic' }], limits);
     case 'phase-1 meets two fast':
       return smallestMeeting([phase1, fast, fast], limits);
+    case 'two phase-1 meet':
+      return smallestMeeting([phase1, { system: phase2Of, phase: 'phase1' }], limits);
     case 'two fast meet':
       return smallestMeeting([fast, fast], limits);
   }
@@ -116,6 +140,8 @@ export function witnessOf(name: ExaminedRequirement['name'], meeting: Meeting): 
       return { kind: 'phase-1 misses classic', phase1: first, classic: second };
     case 'phase-1 meets two fast':
       return { kind: 'phase-1 misses two fast', phase1: first, fast: second, otherFast: third };
+    case 'two phase-1 meet':
+      return { kind: 'two phase-1 do not meet', phase1: second, otherPhase1: first };
     case 'two fast meet':
       return { kind: 'two fast do not meet', fast: first, otherFast: second };
   }

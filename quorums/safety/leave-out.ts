@@ -1,8 +1,9 @@
 import { assertNever } from '#foundation';
 import { fullNodeSet, type NodeSet, nodeSetNodesMax, nodeSetSize } from '../node-set.ts';
 import { columnSets, rowSets } from '../systems/grid-lines.ts';
+import { countedGroups, moreThanHalf, weightOf } from '../systems/groups.ts';
 import { nodeNames, nodeSetOf } from '../systems/nodes.ts';
-import type { GridSystem, QuorumSystem, ZoneRule, ZoneSystem } from '../systems/system.ts';
+import type { GridSystem, GroupSystem, QuorumSystem, ZoneRule, ZoneSystem } from '../systems/system.ts';
 import { type QuorumPhase, type QuorumSide, quorumTest } from './quorum-side.ts';
 
 /**
@@ -37,9 +38,11 @@ export function leaveOutsOf(sides: readonly QuorumSide[]): LeaveOuts {
 function layoutOf(system: QuorumSystem): string {
   switch (system.kind) {
     case 'cardinality':
-      return `${system.nodes}`;
+      return `weights ${system.nodes}`;
     case 'weighted':
       return `weights ${system.nodes.length}`;
+    case 'groups':
+      return `groups ${orderOf(system).join()}`;
     case 'grid':
       return `grid ${system.rows} ${system.columns}`;
     case 'explicit':
@@ -57,6 +60,9 @@ function orderOf(system: QuorumSystem): readonly number[] {
   const nodes = [...nodeNames(system).keys()];
   if (system.kind === 'weighted') {
     return nodes.toSorted((one, other) => (system.weights[other] ?? 0) - (system.weights[one] ?? 0));
+  }
+  if (system.kind === 'groups') {
+    return [...new Set([...countedGroups(system).flatMap(({ voters }) => voters.map(({ place }) => place)), ...nodes])];
   }
   if (system.kind !== 'grid' || system.columns <= system.rows) return nodes;
   return nodes.toSorted((one, other) => (one % system.columns) - (other % system.columns) || one - other);
@@ -78,6 +84,8 @@ function leaveOutOf(side: QuorumSide): LeaveOut {
       return byGridLines(system, phase);
     case 'zones':
       return byZones(system, system[phase]);
+    case 'groups':
+      return phase === 'fast' ? nothingIsEnough : byWeightedGroups(system);
     default:
       return assertNever(system);
   }
@@ -105,6 +113,17 @@ function byZones({ zones }: ZoneSystem, rule: ZoneRule | null): LeaveOut {
   return byGroups(groups, zones.length - rule.zones);
 }
 
+function byWeightedGroups(system: GroupSystem): LeaveOut {
+  const counted = countedGroups(system);
+  const reachable = counted
+    .map(({ voters, needed }) => ({
+      nodes: voters.reduce((set, { place }) => set | (1 << place), 0),
+      spare: weightOf(voters) - needed,
+    }))
+    .filter(({ spare }) => spare >= 0);
+  return byGroups(reachable, reachable.length - moreThanHalf(counted.length), system.weights);
+}
+
 function byGridLines(system: GridSystem, phase: QuorumPhase): LeaveOut {
   const lines = phase === 'phase1' ? rowSets(system) : columnSets(system);
   const needed = phase === 'fast' ? system.fastColumns : 1;
@@ -120,21 +139,26 @@ function byGridLines(system: GridSystem, phase: QuorumPhase): LeaveOut {
     : byBrokenLines(lines, broken);
 }
 
-/** Groups one after the other. The state is the number of broken groups and the number of missing members in the current one. */
-function byGroups(groups: readonly Readonly<{ nodes: NodeSet; spare: number }>[], brokenMax: number): LeaveOut {
+/** Groups one after the other. The state is the number of broken groups and the missing weight in the current one. */
+function byGroups(
+  groups: readonly Readonly<{ nodes: NodeSet; spare: number }>[],
+  brokenMax: number,
+  weights: readonly number[] = [],
+): LeaveOut {
   const places = placesIn(groups.map(({ nodes }) => nodes));
-  const lostMax = 32;
+  const lostMax = Math.max(...groups.map(({ spare }) => spare)) + 2;
   return {
     start: 0,
     next(state, node, isLeftOut) {
       const place = places[node];
-      const spare = groups[place?.group ?? 0]?.spare ?? 0;
+      if (place === undefined) return state;
+      const spare = groups[place.group]?.spare ?? 0;
       const lostBefore = state % lostMax;
       const brokenBefore = (state - lostBefore) / lostMax;
-      const lost = Math.min(lostBefore + (isLeftOut ? 1 : 0), spare + 1);
+      const lost = Math.min(lostBefore + (isLeftOut ? (weights[node] ?? 1) : 0), spare + 1);
       const broken = brokenBefore + (lost > spare && lostBefore <= spare ? 1 : 0);
       if (broken > brokenMax) return null;
-      return broken * lostMax + (place?.isLast === true ? 0 : lost);
+      return broken * lostMax + (place.isLast ? 0 : lost);
     },
   };
 }

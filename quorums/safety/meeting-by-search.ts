@@ -28,12 +28,15 @@ export function meetingBySearch(sides: readonly QuorumSide[], { steps = searchSt
   return { kind: 'meet', quorums: null, members: null };
 }
 
-/** With weights, k quorums share a node if their total weight is more than k - 1 times the weight of all nodes. */
+/** With the same weights, k quorums share a node if their total weight is more than k - 1 times the weight of all nodes. */
 function meetsBySums(sides: readonly QuorumSide[]): boolean {
   let excess = 0;
   let total = 0;
+  let weights: string | undefined;
   for (const { system, phase } of sides) {
     if (system.kind !== 'weighted') return false;
+    weights ??= system.weights.join();
+    if (system.weights.join() !== weights) return false;
     total = system.weights.reduce((sum, weight) => sum + weight, 0);
     excess += (system[phase] ?? total + 1) - total;
   }

@@ -1,27 +1,31 @@
+import type { QuorumModel } from '../model.ts';
+import { whyUnsettable } from '../settable.ts';
+import { nodesOfBoth, overNodesOrNull } from '../systems/over-nodes.ts';
 import type { QuorumSystem, ZoneRule } from '../systems/system.ts';
 import { asListed } from './as-listed.ts';
-import { examineQuorums, type QuorumExamination } from './examine-quorums.ts';
-import { examineRounds } from './examine-rounds.ts';
+import { examineQuorums } from './examine-quorums.ts';
+import { safetySideBySide } from './side-by-side.ts';
 
 /**
  * A safe setting that may run beside `today` and beside `candidate`. Its quorums are quorums of both, and it has their kind if
- * possible. Null if none is found. Pure.
+ * possible. Null if none is found. `changeSteps` also tries other weights and members. Pure.
  */
-export function passThrough(today: QuorumSystem, candidate: QuorumSystem): QuorumSystem | null {
+export function passThrough(
+  today: QuorumSystem,
+  candidate: QuorumSystem,
+  model: QuorumModel = {},
+): QuorumSystem | null {
   const fits = (between: QuorumSystem | null): boolean =>
     between !== null &&
-    examineQuorums(between).safety === 'safe' &&
-    [today, candidate].every((end) => safetySideBySide(end, between) === 'safe');
-  const larger = largerOfBoth(today, candidate);
+    whyUnsettable(between, model) === null &&
+    examineQuorums(between, model).safety === 'safe' &&
+    [today, candidate].every((end) => safetySideBySide(end, between, model) === 'safe');
+  const [old, next] = [today, candidate].map((end) => overNodesOrNull(end, nodesOfBoth(today, candidate)));
+  if (!old || !next) return null;
+  const larger = largerOfBoth(old, next);
   if (fits(larger)) return larger;
-  const listed = asListed(today, candidate);
+  const listed = asListed(old, next);
   return fits(listed) ? listed : null;
-}
-
-/** Whether nodes with these two settings may run at the same time, and so lead in any order. */
-export function safetySideBySide(one: QuorumSystem, other: QuorumSystem): QuorumExamination['safety'] {
-  const safeties = [examineRounds([one, other]).safety, examineRounds([other, one]).safety];
-  return safeties.find((safety) => safety === 'unsafe') ?? safeties.find((safety) => safety !== 'safe') ?? 'safe';
 }
 
 /** The larger threshold in each phase; null unless both settings count nodes in the same way. */

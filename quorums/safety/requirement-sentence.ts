@@ -27,6 +27,8 @@ function sumOf(name: ExaminedRequirement['name'], phase1Of: QuorumSystem, phase2
   const one = sizesOf(phase1Of);
   const other = sizesOf(phase2Of);
   if (one === null || other === null || one.letter !== other.letter) return null;
+  if ('weights' in phase1Of && 'weights' in phase2Of && phase1Of.weights.join() !== phase2Of.weights.join())
+    return null;
   const { letter, total } = other;
   const { phase1 } = one;
   const { classic, fast } = other;
@@ -41,6 +43,8 @@ function sumOf(name: ExaminedRequirement['name'], phase1Of: QuorumSystem, phase2
   if (name === 'phase-1 meets classic') {
     return sum(`L + R > ${letter}`, `${phase1} + ${classic}`, phase1 + classic, total);
   }
+  if (name === 'two phase-1 meet')
+    return sum(`2L > ${letter}`, `${phase1} + ${other.phase1}`, phase1 + other.phase1, total);
   if (fast === null) return null;
   return name === 'two fast meet'
     ? sum(`2F > ${letter}`, `2*${fast}`, 2 * fast, total)
@@ -75,6 +79,7 @@ function meetingText(name: ExaminedRequirement['name'], system: QuorumSystem, me
 const quorumsOf: Readonly<Record<ExaminedRequirement['name'], string>> = {
   'phase-1 meets classic': 'every phase-1 quorum and every classic quorum',
   'phase-1 meets two fast': 'every phase-1 quorum and any two fast quorums',
+  'two phase-1 meet': 'any two phase-1 quorums',
   'two fast meet': 'any two fast quorums',
 };
 

@@ -1,8 +1,17 @@
 import { assertNever } from '#foundation';
 import { assertMeaningful, QuorumSettingError } from '../cardinality.ts';
 import { nodeSetNodesMax } from '../node-set.ts';
+import { countedGroups, moreThanHalf, weightOf } from './groups.ts';
 import { nodeNames } from './nodes.ts';
-import type { ExplicitSystem, GridSystem, QuorumSystem, WeightedSystem, ZoneRule, ZoneSystem } from './system.ts';
+import type {
+  ExplicitSystem,
+  GridSystem,
+  GroupSystem,
+  QuorumSystem,
+  WeightedSystem,
+  ZoneRule,
+  ZoneSystem,
+} from './system.ts';
 
 /**
  * Refuses an invalid system with a one-line error: sizes that are not whole numbers or too large, weights that do not match
@@ -15,7 +24,10 @@ export function assertMeaningfulSystem(system: QuorumSystem): void {
       assertMeaningful(system);
       break;
     case 'weighted':
-      assertMeaningfulWeights(system);
+      assertMeaningfulThresholds(system);
+      break;
+    case 'groups':
+      assertMeaningfulGroups(system);
       break;
     case 'grid':
       assertMeaningfulGrid(system);
@@ -54,7 +66,7 @@ const phaseNames = ['phase1', 'classic', 'fast'] as const;
 /** Sums of a few such totals are exact. */
 const totalWeightMax = 2 ** 31 - 1;
 
-function assertMeaningfulWeights({ nodes, weights, ...thresholds }: WeightedSystem): void {
+function checkedTotalWeight({ nodes, weights }: WeightedSystem | GroupSystem): number {
   if (weights.length !== nodes.length) {
     throw new QuorumSettingError(`there are ${nodes.length} nodes but ${weights.length} weights; each node needs one`);
   }
@@ -70,10 +82,34 @@ function assertMeaningfulWeights({ nodes, weights, ...thresholds }: WeightedSyst
       `the sum of the weights is ${total}, but the maximum is ${totalWeightMax}; use smaller weights`,
     );
   }
+  return total;
+}
+
+function assertMeaningfulThresholds(system: WeightedSystem): void {
+  const total = checkedTotalWeight(system);
   for (const phase of phaseNames) {
-    const threshold = thresholds[phase];
+    const threshold = system[phase];
     if (threshold !== null) assertWhole(`the ${phase} threshold`, threshold, total, 'the total weight');
   }
+}
+
+function assertMeaningfulGroups(system: GroupSystem): void {
+  const { nodes, weights, groups, observers } = system;
+  checkedTotalWeight(system);
+  const grouped = groups.flatMap((group) => group.nodes);
+  const refuse = (name: string | undefined, problem: string): void => {
+    if (name !== undefined) throw new QuorumSettingError(`${name} ${problem}`);
+  };
+  const unknown = [...grouped, ...observers].find((node) => !nodes.includes(node));
+  refuse(unknown, `is not one of the nodes ${nodes.join(', ')}; give it a weight`);
+  refuse(groups.find((group) => group.nodes.length === 0)?.name, 'is a group without nodes; name at least one');
+  refuse(firstRepeated(groups.map(({ name }) => name)), 'names two groups; rename one');
+  refuse(firstRepeated(grouped) ?? firstRepeated(observers), 'is named twice; name it once');
+  const outside = nodes.find((node, at) => !grouped.includes(node) && !(observers.includes(node) && weights[at] === 0));
+  refuse(outside, 'is in no group; add it to one, or make it an observer of weight 0');
+  const counted = countedGroups(system);
+  if (counted.filter(({ voters, needed }) => weightOf(voters) >= needed).length < moreThanHalf(counted.length))
+    throw new QuorumSettingError('there is no quorum, because observers have too much weight; give them the weight 0');
 }
 
 function assertMeaningfulGrid({ rows, columns, fastColumns }: GridSystem): void {

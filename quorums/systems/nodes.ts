@@ -12,6 +12,7 @@ export function nodeNames(system: QuorumSystem): readonly string[] {
     case 'grid':
       return numberedNodes(system.rows * system.columns);
     case 'weighted':
+    case 'groups':
     case 'explicit':
       return system.nodes;
     case 'zones':

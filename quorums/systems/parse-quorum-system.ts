@@ -17,6 +17,7 @@ import type { QuorumSystem, ZoneRule, ZoneSystem } from './system.ts';
  *     {"system": "grid", "rows": 2, "columns": 3}                                "fastColumns" is floor(columns/2) + 1
  *     {"system": "explicit", "nodes": ["a", "b"], "phase1": [["a", "b"]], "classic": [["a"]], "fast": [["a", "b"]]}
  *     {"system": "zones", "zones": {"eu": ["a", "b"], "us": ["c"]}, "phase1": {"zones": 2, "members": "majority"}, ...}
+ *     {"system": "groups", "weights": [2, 1, 1, 0], "groups": {"1": ["n1", "n3"], "2": ["n2"]}, "observers": ["n4"]}
  *
  * @throws QuorumSettingError with one line that contains the place, the problem and a correction
  */
@@ -56,6 +57,7 @@ const forms: Readonly<Record<string, (reader: JsonReader) => QuorumSystem>> = {
   grid: parseGrid,
   explicit: parseExplicit,
   zones: parseZones,
+  groups: parseGroups,
 };
 
 function parseSystem(reader: JsonReader): QuorumSystem {
@@ -112,6 +114,16 @@ function parseWeighted(reader: JsonReader): QuorumSystem {
     classic: field('classic').number(),
     fast: numberOrNull(field('fast'), null),
   };
+}
+
+function parseGroups(reader: JsonReader): QuorumSystem {
+  const field = reader.fields(['system', 'weights', 'groups', 'observers']);
+  const names = (list: JsonReader): readonly string[] => list.list((node) => node.text());
+  const groups = field('groups')
+    .entries()
+    .map(([name, nodes]) => ({ name, nodes: names(nodes) }));
+  const observers = field('observers').optional(names) ?? [];
+  return { kind: 'groups', ...parseWeights(field('weights')), groups, observers, fast: null };
 }
 
 /** A list holds the weights of n1, n2, ...; an object maps node names to weights. */

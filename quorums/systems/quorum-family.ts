@@ -1,9 +1,18 @@
 import { cardinalityFamily, familyOf, type QuorumFamily, type QuorumTest } from '../family.ts';
 import { type NodeSet, nodeSetSize } from '../node-set.ts';
 import { columnSets, rowSets } from './grid-lines.ts';
+import { countedGroups, moreThanHalf, weightOf } from './groups.ts';
 import { assertMeaningfulSystem } from './meaningful-system.ts';
 import { nodeSetOf } from './nodes.ts';
-import type { ExplicitSystem, GridSystem, QuorumSystem, WeightedSystem, ZoneRule, ZoneSystem } from './system.ts';
+import type {
+  ExplicitSystem,
+  GridSystem,
+  GroupSystem,
+  QuorumSystem,
+  WeightedSystem,
+  ZoneRule,
+  ZoneSystem,
+} from './system.ts';
 
 /**
  * The predicates of a system, safe or not; bit i of a set is the i-th of `nodeNames(system)`. protocol.md 3.3.
@@ -16,6 +25,8 @@ export function quorumFamily(system: QuorumSystem): QuorumFamily {
       return cardinalityFamily(system);
     case 'weighted':
       return weightedFamily(system);
+    case 'groups':
+      return groupFamily(system);
     case 'grid':
       return gridFamily(system);
     case 'explicit':
@@ -35,6 +46,17 @@ function weightedFamily({ nodes, weights, phase1, classic, fast }: WeightedSyste
     classic: reaches(classic),
     fast: fast === null ? null : reaches(fast),
   });
+}
+
+function groupFamily(system: GroupSystem): QuorumFamily {
+  const groups = countedGroups(system);
+  const isQuorum: QuorumTest = (set) => {
+    const won = groups.filter(
+      ({ voters, needed }) => weightOf(voters.filter(({ place }) => (set & (1 << place)) !== 0)) >= needed,
+    );
+    return won.length >= moreThanHalf(groups.length);
+  };
+  return familyOf(system.nodes.length, { phase1: isQuorum, classic: isQuorum, fast: null });
 }
 
 function gridFamily(system: GridSystem): QuorumFamily {

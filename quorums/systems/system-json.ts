@@ -14,6 +14,10 @@ export function systemJson(system: QuorumSystem): Readonly<Record<string, unknow
       const { nodes, weights, phase1, classic, fast } = system;
       return { system: kind, weights: byName(nodes, weights), phase1, classic, fast };
     }
+    case 'groups': {
+      const groups = Object.fromEntries(system.groups.map(({ name, nodes }) => [name, nodes]));
+      return { system: kind, weights: byName(system.nodes, system.weights), groups, observers: system.observers };
+    }
     case 'zones': {
       const names = system.zones.map(({ name }) => name);
       const rule = ({ zones, members }: typeof system.phase1): object => ({ zones, members: byName(names, members) });

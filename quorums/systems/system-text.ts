@@ -1,6 +1,6 @@
 import { counted } from '#foundation';
 import { settingText } from '../cardinality.ts';
-import type { QuorumSystem, ZoneRule, ZoneSystem } from './system.ts';
+import type { GroupSystem, QuorumSystem, ZoneRule, ZoneSystem } from './system.ts';
 
 /** A system as one line of text: `N=5 L=3 R=3 F=4`, `weights 2,1,1 L=3 R=2 F=3`, `grid 2x3 F=2 columns`. */
 export function systemText(system: QuorumSystem): string {
@@ -9,6 +9,8 @@ export function systemText(system: QuorumSystem): string {
       return settingText(system);
     case 'weighted':
       return `weights ${system.weights.join(',')} ${phases(system, String)}`;
+    case 'groups':
+      return groupsText(system);
     case 'grid':
       return `grid ${system.rows}x${system.columns}${columnsText(system.fastColumns)}`;
     case 'explicit':
@@ -16,6 +18,13 @@ export function systemText(system: QuorumSystem): string {
     case 'zones':
       return `zones ${system.zones.map(zoneText).join(',')} ${phases(system, ruleText)}`;
   }
+}
+
+/** `groups n1*2,n2/n3/n4 observer n5`, where n1 has the weight 2. */
+function groupsText({ nodes, weights, groups, observers }: GroupSystem): string {
+  const weighed = (node: string): string => `${node}*${weights[nodes.indexOf(node)]}`.replace(/\*1$/, '');
+  const voters = `${groups.length === 1 ? 'majority of' : 'groups'} ${groups.map((group) => group.nodes.map(weighed).join()).join('/')}`;
+  return observers.length === 0 ? voters : `${voters} observer${observers.length === 1 ? '' : 's'} ${observers.join()}`;
 }
 
 function phases<Side>(

@@ -5,7 +5,7 @@ import type { CardinalitySetting } from '../cardinality.ts';
  * quorums of fast rounds. `fast: null` (and `fastColumns: null`): no fast rounds. Every superset of a quorum is a quorum.
  * `quorumFamily` converts it to predicates. protocol.md 3.3.
  */
-export type QuorumSystem = CardinalitySystem | WeightedSystem | GridSystem | ExplicitSystem | ZoneSystem;
+export type QuorumSystem = CardinalitySystem | WeightedSystem | GridSystem | ExplicitSystem | ZoneSystem | GroupSystem;
 
 /** Quorums by size, including majority, even-nodes, all-aboard and singleton. The nodes are named n1 to nN. */
 export type CardinalitySystem = CardinalitySetting & Readonly<{ kind: 'cardinality' }>;
@@ -47,3 +47,17 @@ export type ZoneSystem = Readonly<{
 
 /** A set is a quorum if, for at least `zones` zones, it contains at least their number of `members`. */
 export type ZoneRule = Readonly<{ zones: number; members: readonly number[] }>;
+
+/**
+ * The quorums of ZooKeeper. In both phases, a quorum has more than half of the weight in more than half of the groups. A group of weight 0
+ * does not count. Observers never vote, and only they may be in no group.
+ */
+export type GroupSystem = Readonly<{
+  kind: 'groups';
+  nodes: readonly string[];
+  /** The weights of `nodes`, in the same order. */
+  weights: readonly number[];
+  groups: readonly Readonly<{ name: string; nodes: readonly string[] }>[];
+  observers: readonly string[];
+  fast: null;
+}>;

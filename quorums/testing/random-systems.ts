@@ -3,6 +3,7 @@ import { numberedNodes } from '../systems/nodes.ts';
 import type {
   ExplicitSystem,
   GridSystem,
+  GroupSystem,
   QuorumSystem,
   WeightedSystem,
   ZoneRule,
@@ -10,7 +11,27 @@ import type {
 } from '../systems/system.ts';
 
 /** Valid systems of every kind, safe and unsafe, small enough to try all sets of nodes. */
-export const randomSystem: fc.Arbitrary<QuorumSystem> = fc.oneof(weighted(), grid(), explicit(), zones());
+export const randomSystem: fc.Arbitrary<QuorumSystem> = fc.oneof(
+  weighted(),
+  grid(),
+  explicit(),
+  zones(),
+  randomGroups(),
+);
+
+/** Weights and groups in any order. The last node may be an observer. */
+export function randomGroups(): fc.Arbitrary<GroupSystem> {
+  const server = fc.record({ weight: fc.nat(3), group: fc.constantFrom('1', '2', '3') });
+  return fc.tuple(fc.array(server, { maxLength: 4 }), fc.nat(1)).map(([drawn, observerCount]) => {
+    const voters = [{ weight: 1, group: '2' }, ...drawn];
+    const nodes = numberedNodes(voters.length + observerCount);
+    const groups = ['1', '2', '3']
+      .map((name) => ({ name, nodes: nodes.filter((_, place) => voters[place]?.group === name) }))
+      .filter((group) => group.nodes.length > 0);
+    const weights = nodes.map((_, place) => voters[place]?.weight ?? 0);
+    return { kind: 'groups', nodes, weights, groups, observers: nodes.slice(voters.length), fast: null };
+  });
+}
 
 function weighted(): fc.Arbitrary<WeightedSystem> {
   return fc.array(fc.integer({ min: 0, max: 5 }), { minLength: 1, maxLength: 6 }).chain((drawn) => {

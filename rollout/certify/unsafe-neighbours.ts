@@ -17,7 +17,7 @@ export type Neighbour = Readonly<{ system: QuorumSystem; phase: QuorumPhase }>;
  */
 export function unsafeNeighbours(candidate: QuorumSystem): readonly Neighbour[] {
   // The rows and columns of a grid cannot shrink.
-  const start = candidate.kind === 'grid' ? asListed(candidate) : candidate;
+  const start = candidate.kind === 'grid' || candidate.kind === 'groups' ? asListed(candidate) : candidate;
   if (start === null) return [];
   const phases: readonly QuorumPhase[] = ['phase1', 'classic', ...(usesFastRounds(start) ? (['fast'] as const) : [])];
   const found = phases.flatMap((phase) => shrunk(start, [phase]));
@@ -49,6 +49,7 @@ function smaller(system: QuorumSystem, phase: QuorumPhase): QuorumSystem | null 
     case 'explicit':
       return withSide(smallerSets(system[phase]));
     case 'grid':
+    case 'groups':
       return null;
   }
 }

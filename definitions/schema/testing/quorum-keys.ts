@@ -8,6 +8,10 @@ const size = z.int().check(z.minimum(1), z.maximum(nodeSetNodesMax));
 const amount = (min: number): is.Schema => z.int().check(z.minimum(min), z.maximum(2 ** 31 - 1));
 const node = z.string().check(z.regex(/^(?!clients$)[a-z][a-z0-9-]{0,30}$/));
 const nodes = z.array(node).check(z.minLength(1));
+const weights = required(
+  z.union([z.array(amount(0)), z.record(node, amount(0))]),
+  'The weights, as a list or by node.',
+);
 const nodeCount = required(size, 'The number of nodes.');
 
 /** The quorums of the three phases, each given as `value`. */
@@ -51,7 +55,7 @@ const forms = [
     eC: required(amount(0), 'The crashes that classic rounds survive.'),
   }),
   form(['weighted'], 'Each node has a weight. A set of nodes is a quorum if it reaches the given total weight.', {
-    weights: required(z.union([z.array(amount(0)), z.record(node, amount(0))]), 'The weights, as a list or by node.'),
+    weights,
     ...phases(amount(1), 'The weight of a quorum'),
   }),
   form(['grid'], 'The nodes stand in a grid, and quorums consist of its rows or columns.', {
@@ -69,6 +73,11 @@ const forms = [
   form(['zones'], 'A quorum needs a number of `zones`, and a number of `members` in each of those zones.', {
     zones: required(z.record(z.string(), nodes), 'The nodes of each zone.'),
     ...phases(zoneRule, 'The quorums'),
+  }),
+  form(['groups'], 'A quorum has more than half of the weight in more than half of the groups, as in ZooKeeper.', {
+    weights,
+    groups: required(z.record(z.string(), nodes), 'The nodes of each group.'),
+    observers: optional(z.array(node), 'The nodes that never vote.'),
   }),
 ];
 

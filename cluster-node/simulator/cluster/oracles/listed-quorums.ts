@@ -47,6 +47,16 @@ export function listedQuorums(system: QuorumSystem): ListedQuorums {
         fast: acrossZones(zones, system.fast),
       };
     }
+    case 'groups': {
+      const perGroup = system.groups.flatMap(({ nodes }) => {
+        const weights = system.nodes.map((node, place) => (nodes.includes(node) ? (system.weights[place] ?? 0) : 0));
+        const total = weights.reduce((sum, weight) => sum + weight, 0);
+        const votes = system.nodes.map((node, place) => (system.observers.includes(node) ? 0 : (weights[place] ?? 0)));
+        return total === 0 ? [] : [reaching(votes, Math.floor(total / 2) + 1)];
+      });
+      const quorums = joined(perGroup, Math.floor(perGroup.length / 2) + 1);
+      return { phase1: quorums, classic: quorums, fast: [] };
+    }
     default:
       return assertNever(system);
   }
@@ -92,7 +102,12 @@ function zoneMembers(sizes: readonly number[]): readonly ListedQuorum[] {
 function acrossZones(zones: readonly ListedQuorum[], rule: ZoneRule | null): readonly ListedQuorum[] {
   if (rule === null) return [];
   const perZone = zones.map((members, zone) => choices(members, rule.members[zone] ?? 0));
-  return choices(perZone, rule.zones).flatMap((chosen) =>
+  return joined(perZone, rule.zones);
+}
+
+/** All ways to join one set from each of `count` lists. */
+function joined(lists: readonly (readonly ListedQuorum[])[], count: number): readonly ListedQuorum[] {
+  return choices(lists, count).flatMap((chosen) =>
     chosen.reduce<readonly ListedQuorum[]>(
       (quorums, parts) => quorums.flatMap((quorum) => parts.map((part) => [...quorum, ...part])),
       [[]],

@@ -1,0 +1,47 @@
+import type { QuorumModel } from '../model.ts';
+import { assertMeaningfulSystem } from '../systems/meaningful-system.ts';
+import { membersOf } from '../systems/nodes.ts';
+import { nodesOfBoth, overNodesOrNull } from '../systems/over-nodes.ts';
+import type { QuorumSystem } from '../systems/system.ts';
+import { type ExaminedRequirement, meetingOf, type QuorumExamination, requirementsOf } from './examine-quorums.ts';
+
+/** Whether nodes with two settings may run at the same time. */
+export type SideBySide = Readonly<{
+  safety: QuorumExamination['safety'];
+  /** Quorums of each setting, with no node that is in all of them. Two of one setting are fast quorums. Null unless unsafe. */
+  disjoint: Readonly<Record<'today' | 'candidate', readonly (readonly string[])[]>> | null;
+}>;
+
+/** Whether nodes with these two settings may run at the same time, and so lead in any order. The settings may have different nodes. */
+export function safetySideBySide(
+  one: QuorumSystem,
+  other: QuorumSystem,
+  model: QuorumModel = {},
+): QuorumExamination['safety'] {
+  return examineSideBySide(one, other, model).safety;
+}
+
+/** The same, with the quorums that make it unsafe. @throws QuorumSettingError for an invalid system */
+export function examineSideBySide(today: QuorumSystem, candidate: QuorumSystem, model: QuorumModel = {}): SideBySide {
+  assertMeaningfulSystem(today);
+  assertMeaningfulSystem(candidate);
+  const nodes = nodesOfBoth(today, candidate);
+  const old = overNodesOrNull(today, nodes);
+  const next = overNodesOrNull(candidate, nodes);
+  if (old === null || next === null) return { safety: 'undecided', disjoint: null };
+  type Need = readonly [name: ExaminedRequirement['name'], phase1Of: QuorumSystem, phase2Of: QuorumSystem];
+  const needs = [
+    ...requirementsOf(next, model).map((name): Need => [name, old, next]),
+    ...requirementsOf(old).map((name): Need => [name, next, old]),
+  ];
+  let safety: SideBySide['safety'] = 'safe';
+  for (const [name, phase1Of, phase2Of] of needs) {
+    const meeting = meetingOf(name, phase1Of, phase2Of, {});
+    if (meeting.kind === 'undecided') safety = 'undecided';
+    if (meeting.kind !== 'apart') continue;
+    const [first = [], ...others] = meeting.quorums.map((quorum) => membersOf(quorum, nodes));
+    const disjoint = phase1Of === old ? { today: [first], candidate: others } : { today: others, candidate: [first] };
+    return { safety: 'unsafe', disjoint };
+  }
+  return { safety, disjoint: null };
+}
