@@ -221,6 +221,7 @@ export function capabilitiesOf(
     data: hasData,
     // A node that forgets its votes breaks any quorums. Other roles may keep no data by design.
     persistence: roles.every((role) => !role.votes || withData.includes(role)),
+    'old-data': hasMachines && !isRemote,
     disks: hasMachines,
     calls: definition.containers === undefined || isVirtual,
     shell: isInContainers || (isVirtual && form === 'image'),

@@ -16,6 +16,7 @@ export type Capability =
   | 'deduplication'
   | 'data'
   | 'persistence'
+  | 'old-data'
   | 'disks'
   | 'calls'
   | 'shell'

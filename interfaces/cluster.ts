@@ -145,6 +145,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   readonly gate?: MessageGate | undefined;
   /** The TCP ports on which the node listens now. Absent: they are unknown. */
   openPorts?(node: string): Promise<readonly number[]>;
+  /** Copies the data of a paused node. The result gives that copy back to it when it is down. Absent: the data is out of reach. */
+  saveData?(node: string): Promise<() => Promise<void>>;
   /** Absent: other programs cannot reach its nodes. */
   addressOf?(node: string): NodeAddress;
   /** Opens a client of `node`. It connects on its first attempt. */

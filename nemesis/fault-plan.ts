@@ -97,6 +97,11 @@ export function playsScenes(schedule: Parameters<typeof plannedNeeds>[0]): boole
   return schedule.some(({ plan }, window) => plan.on === 'quorums' && scenesOf(plan, window) !== undefined);
 }
 
+/** Whether a window of the schedule gives nodes old data. */
+export function givesOldData(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
+  return schedule.some(({ plan }) => plan.on === 'quorums' && plan.choice.variant === 'old-data');
+}
+
 /** Whether a fault of the schedule waits for a read of a file. */
 export function hitsReads(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
   const hits = (plan: FaultPlan): boolean => {

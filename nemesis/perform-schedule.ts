@@ -15,6 +15,7 @@ import { findLeader } from './find-leader.ts';
 import { absentFault } from './muted-fault.ts';
 import { OverlappingFaults } from './overlapping-faults.ts';
 import { NamedQuorums } from './quorum/named-quorums.ts';
+import { OldDataFault } from './quorum/old-data-fault.ts';
 import { scenesOf } from './quorum/variant-scenes.ts';
 import type { SceneDraws } from './scenes/scene.ts';
 import { SceneSeries } from './scenes/scene-series.ts';
@@ -42,13 +43,15 @@ export type SchedulePerformance = Readonly<{
   recorder: Recorder;
   /** Is told `clientsAt` of each stage; null: the clients work as usual. Absent: they always do. */
   directClients?: (nodes: readonly string[] | null) => void;
-  /** Absent: the schedule has no scenes. */
+  /** Absent: the schedule has no scenes and no old data. */
   sceneClients?: SceneClients | undefined;
   /** Whether the nodes are real, which slows scenes down (default: false). */
   isRealTime?: boolean;
   signal: AbortSignal;
   calm?: FaultActionsParts['calm'];
   ended?: FaultActionsParts['ended'];
+  /** Is called when a client has missed the write that `quorum:old-data` loses. The caller then aborts `ended`. */
+  onLostWrite?: (() => void) | undefined;
   /** Is called if a node does not come back from a fault, and the schedule then ends. Absent: it goes on. */
   onLostNode?: (() => void) | undefined;
 }>;
@@ -74,6 +77,7 @@ class Performer {
   readonly #isRealTime: boolean;
   #series: SceneSeries | null = null;
   readonly #signal: AbortSignal;
+  readonly #onLostWrite: SchedulePerformance['onLostWrite'];
   readonly #onLostNode: SchedulePerformance['onLostNode'];
 
   constructor({
@@ -87,8 +91,10 @@ class Performer {
     signal,
     calm,
     ended,
+    onLostWrite,
     onLostNode,
   }: SchedulePerformance) {
+    this.#onLostWrite = onLostWrite;
     this.#onLostNode = onLostNode;
     this.#schedule = schedule;
     this.#cluster = cluster;
@@ -253,10 +259,23 @@ class Performer {
     const active = await this.#actions.attempt(window, 'inject', fault, async () => {
       if (fault.kind !== 'quorum' && fault.kind !== 'overlap') return this.#actions.inject(window, fault);
       if (isMuted) return absentFault(fault);
+      if (fault.kind === 'quorum' && fault.variant === 'old-data') return this.#giveOldData(window, fault);
       if (fault.kind === 'quorum') return this.#stage(window, fault, withSuccessor);
       return this.#overlap(fault, healAfterMs / overlapGaps);
     });
-    if (active !== null) this.#actions.audit(window, active, fault);
+    // Nodes whose data disagree need not become healthy again.
+    const isBroken = active instanceof OldDataFault && active.hasLostWrite;
+    if (active !== null && !isBroken) this.#actions.audit(window, active, fault);
+    return active;
+  }
+
+  async #giveOldData(window: number, fault: QuorumFault): Promise<WindowActive> {
+    const [cluster, clients, signal] = [this.#cluster, this.#sceneClients, this.#signal];
+    invariant(clients !== undefined, 'a schedule with old data is given clients');
+    const onStage = (stage: string): void => this.#actions.record(fault.kind, { phase: 'stage', window, stage, fault });
+    const active = new OldDataFault({ fault, cluster, clients, onStage, signal });
+    await active.begin();
+    if (active.hasLostWrite) this.#onLostWrite?.();
     return active;
   }
 

@@ -447,8 +447,9 @@ export interface Control {
   losePower(node: string, keepsNames: boolean): boolean;
   /** Whether a program of the node has changed anything on its disk. */
   isDiskUsed(node: string): boolean;
-  /** Removes all data and all other files of a node that is down. */
-  erase(node: string): void;
+  /** Removes all data and all other files of a node that is down. It then gets its first data, or the copy of `keepData`. */
+  erase(node: string, next?: 'first' | 'kept'): void;
+  keepData(node: string): void;
   /** Watches a byte of a file while the node is down. Returns the number for `wasRead`. */
   watchRead(node: string, path: string, at: number): number;
   wasRead(node: string, byte: number): boolean;

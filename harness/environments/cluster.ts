@@ -167,6 +167,10 @@ class NodeCluster implements Cluster {
     return this.#named(node).ask((at) => this.#parts.system.digest?.(at, timeoutMs));
   }
 
+  saveData(node: string): Promise<() => Promise<void>> {
+    return this.#named(node).saveData();
+  }
+
   openPorts(node: string): Promise<readonly number[]> {
     const { driver } = this.#named(node);
     return driver.triedPorts?.() ?? driver.openPorts();

@@ -64,6 +64,8 @@ export interface NodeDriver
   start(occasion: () => Promise<StartOccasion>, as?: StartAs): Promise<Started>;
   /** Gives a new or erased node the result of `once`, all synced. Absent: its disk has that already. @throws UsageError */
   fillData?(signal?: AbortSignal): Promise<void>;
+  /** As in `Cluster`. It keeps only the latest copy, and syncs the data that it gives back. */
+  saveData?(): Promise<() => Promise<void>>;
   /** The pids of the running node on this machine, except descendants of those. Absent: it must not be traced. */
   processes?(): Promise<readonly number[]>;
   /** From now on, tells of each server that dies of a signal and is not the main process. Absent: the driver cannot see that. */

@@ -150,6 +150,12 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
     });
   }
 
+  async saveData(): Promise<() => Promise<void>> {
+    const restore = await this.driver.saveData?.();
+    invariant(restore !== undefined, 'the plan has checked that the data can be copied');
+    return () => this.#whileStopped(restore);
+  }
+
   expectEnd(fault: Fault, isExpected: boolean): void {
     if (isExpected) this.#excuses.add(fault);
     else this.#excuses.delete(fault);

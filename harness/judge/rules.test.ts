@@ -45,6 +45,7 @@ const released: Readonly<Partial<Record<RuleId, string>>> = {
   refusedAction: 'an action that was refused',
   weakDenseRun: 'a dense run that proves too little',
   damagedData: 'damaged data',
+  unseenOldData: 'old data that no client noticed',
   notHealed: 'not healed',
   unpredictedOutage: 'window without success that the quorum sizes do not predict',
   predictedOutage: 'window without success that the quorum sizes predict',

@@ -79,6 +79,7 @@ const rules = {
   refusedAction: { row: 'an action that was refused' },
   weakDenseRun: { row: 'a dense run that proves too little' },
   damagedData: { row: 'damaged data' },
+  unseenOldData: { row: 'old data that no client noticed' },
   notHealed: { row: 'not healed' },
   unpredictedOutage: { row: 'window without success that the quorum sizes do not predict' },
   predictedOutage: { row: 'window without success that the quorum sizes predict' },

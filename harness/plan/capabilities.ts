@@ -43,6 +43,10 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
   deduplication: ['would execute an operation twice if it were sent again', 'Add "deduplicates" to its definition'],
   data: ['does not list its data directories', dataRemedy],
   persistence: ['keeps nothing on disk', dataRemedy],
+  'old-data': [
+    'has no nodes here whose data can be copied and put back',
+    'Use a definition (--system) in the simulator, as processes, or in Docker without "compose" and "containers"',
+  ],
   disks: ['has no disks of its own here', 'Use "dockerfile", "image", "packages" or "process" in its definition'],
   calls: [
     'has containers that must outlive the run, and a traced process cannot',

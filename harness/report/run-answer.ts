@@ -2,6 +2,7 @@ import type { VerdictKind } from '#checker';
 import { type Answer, type AnswerPart, shellQuoted, textTable, toCopy, withShortNames } from '#foundation';
 import { crashOf, crashPlace } from '../judge/crash.ts';
 import type { Judgement } from '../judge/judge-run.ts';
+import { hasOldData, oldDataNote } from '../judge/old-data.ts';
 import { ruleOf } from '../judge/rules.ts';
 import { remedyPart } from '../verdict/remedies.ts';
 import { codePart } from './answer-parts.ts';
@@ -26,10 +27,11 @@ export function runAnswer(judgement: Judgement, parts: SummaryParts): Answer {
   const { verdict } = judgement;
   const crash = toldCrash(judgement, parts.cause);
   const head = { items: [`${verdict.toUpperCase()}: ${crash?.sentence ?? parts.cause.sentence}`] };
+  const expected = verdict === 'invalid' && hasOldData(judgement.facts) ? [{ items: [oldDataNote] }] : [];
   const groups =
     verdict === 'valid'
       ? [[head], passParts(judgement)]
-      : [[head], failureParts(judgement, parts, crash), [testedPart(judgement), ...tableParts(judgement)]];
+      : [[head, ...expected], failureParts(judgement, parts, crash), [testedPart(judgement), ...tableParts(judgement)]];
   const short = groups.map((group) => group.map((part) => ({ ...part, items: part.items.map(withShortNames) })));
   return [...short, nextParts(judgement, parts)];
 }
@@ -142,7 +144,7 @@ function tableParts({ facts: { system, waives, properties } }: Judgement): reado
 function nextParts({ verdict, facts, plan }: Judgement, parts: SummaryParts): readonly AnswerPart[] {
   const { directory, reproduce, explained = null, page = null } = parts;
   const on = (command: string): string => `npx ballotproof ${command} ${shellQuoted(directory)}`;
-  const isFailure = verdict === 'invalid';
+  const isFailure = verdict === 'invalid' && !hasOldData(facts);
   return [
     toCopy('Page', page),
     toCopy('Files', directory),

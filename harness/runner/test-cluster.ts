@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
 import { NodeLost } from '#foundation';
 import type { Cluster, Environment, Interferences } from '#interfaces';
-import { plannedNeeds, playsScenes } from '#nemesis';
+import { givesOldData, plannedNeeds, playsScenes } from '#nemesis';
 import { assertionRecords } from '../environments/assertion-files.ts';
 import { RefusedCluster } from '../environments/refused-cluster.ts';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
@@ -55,6 +55,8 @@ const timeouts = {
   steered: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 2000, judgeMs: 120_000 },
   /** The verdict is certain. The final reads only add what the clients have lost. */
   convicted: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 0, judgeMs: 120_000 },
+  /** A fault has lost a write on purpose, and a client has seen that. The nodes need not recover. */
+  broken: { readyMs: 0, finalReadsMs: 0, digestsMs: 0, judgeMs: 120_000 },
 } as const;
 
 /** Oracles do not need the same index on all nodes at once. After this time, the run waits only while they lack answers. */
@@ -126,9 +128,15 @@ async function observeCluster(
   if (reports !== null) reports.nowMs = () => cluster.clock.nowNs() / 1e6;
   const samples = reports === null || system.digest === undefined ? null : new DigestSamples(cluster);
   const used = oracles?.hasLocalReads === true ? new UsedKeys(workload) : null;
+  const lostWrite = givesOldData(plan.schedule) ? new AbortController() : null;
+  let lostWriteMs: number | null = null;
+  const onLostWrite = (): void => {
+    lostWriteMs = cluster.clock.nowNs() / 1e6;
+    lostWrite?.abort();
+  };
   // Scenes are checked one by one anyway, and say themselves when they end.
   using violations =
-    plan.endsAtViolation === true && reports !== null && !playsScenes(plan.schedule)
+    plan.endsAtViolation === true && reports !== null && !playsScenes(plan.schedule) && lostWrite === null
       ? new ViolationWatch({ plan, profile, cluster, workload, reports })
       : null;
   const ops: Op[] = [];
@@ -145,7 +153,10 @@ async function observeCluster(
   const guard = new HostClockGuard(cluster.clock);
   const load = new HostLoad();
   const isDecided = (): boolean =>
-    (plan.when !== undefined || violations?.seen.aborted === true) && reports !== null && isConvicted(cluster, reports);
+    lostWriteMs !== null ||
+    ((plan.when !== undefined || violations?.seen.aborted === true) &&
+      reports !== null &&
+      isConvicted(cluster, reports));
 
   // Dense runs and scenes ask the nodes of a definition for their roles anyway, and each question costs as much as an operation.
   const asksAnyway =
@@ -172,7 +183,8 @@ async function observeCluster(
           readyTimeoutMs: timeoutsOf(execution).readyMs,
           isDecided,
           interferences: execution.interferences,
-          ended: violations?.seen,
+          ended: violations?.seen ?? lostWrite?.signal,
+          onLostWrite,
           onLostNode: () => void (hasLostNode = true),
           signal: stopOrAbandon,
         }),
@@ -181,11 +193,12 @@ async function observeCluster(
     ? perform()
     : withNodeLog(cluster, perform, { system, signal: abandon }));
   abandon.throwIfAborted();
-  const endedEarlyMs = violations?.finish() ?? null;
+  const endedEarlyMs = violations?.finish() ?? lostWriteMs;
   const hasEndedEarly = endedEarlyMs !== null;
 
   observe({ kind: 'phase', phase: 'heal' });
-  const { readyMs, finalReadsMs, digestsMs } = isDecided() ? timeouts.convicted : timeoutsOf(execution);
+  const ifDecided = lostWriteMs === null ? timeouts.convicted : timeouts.broken;
+  const { readyMs, finalReadsMs, digestsMs } = isDecided() ? ifDecided : timeoutsOf(execution);
   // Only this wait can show that a role without clients is stuck, so a lost node does not shorten it.
   const judgesReady = profile.promisesRecovery && plan.roles.some(({ hasReady }) => hasReady === true);
   const excusedMs = Math.ceil(((stage.outages?.excusedUntilNs ?? 0) - cluster.clock.nowNs()) / 1e6);

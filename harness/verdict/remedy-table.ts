@@ -50,6 +50,7 @@ export const remedyTable: readonly RemedySection[] = [
         'Correct the action in the definition. The message ends with the last answer of the node.',
       ],
       [['window …) failed'], 'Ballotproof could not inject this fault. `doctor` says what this machine can do.'],
+      [['nodes got old data'], 'Use the workload `register` with linearizable reads.'],
       [['the run ended before it tried'], 'Raise `--time-limit`.'],
     ],
   },

@@ -28,13 +28,20 @@ const withoutLeader: readonly string[] = leaderlessVariants;
 export const quorum: FaultSource<QuorumPlan> = {
   meaning: 'Faults aim at the edges of the Paxos quorums.',
   variants: quorumVariants,
+  namedVariants: ['old-data'],
+  variantNeeds: { 'old-data': 'old-data' },
   needs: ['known-quorums'],
   hits: 'cluster',
   traits: { isRepeatable: true, skipsReadBack: true },
   objection: ({ text, target }) =>
     target === null ? null : `a quorum fault chooses its own targets; leave out "@${text.split('@')[1]}"`,
   deck: (entry, { nodes, quorums, traits }, rng) => {
-    const choices = quorumDeck(variantsOf(entry, quorumVariants, usualQuorumVariants), quorums, rng, traits);
+    const choices = quorumDeck(
+      variantsOf(entry, [...quorumVariants, 'old-data'], usualQuorumVariants),
+      quorums,
+      rng,
+      traits,
+    );
     if (
       choices === null &&
       quorums?.has('fast') === false &&

@@ -3,6 +3,7 @@ import type { Fault, FaultStage } from '#interfaces';
 import { grudgeLinks, grudgeOf, without } from '../grudge.ts';
 import { contestedClassic, contestedFast } from './contested-stages.ts';
 import type { NamedQuorums } from './named-quorums.ts';
+import { oldDataStages } from './old-data-stages.ts';
 import { cutOff, quorumPartition } from './quorum-cuts.ts';
 import type { QuorumMoment } from './quorum-moment.ts';
 import { type QuorumChoice, quorumChoiceText } from './quorum-variant.ts';
@@ -52,6 +53,8 @@ export function quorumStages(
       return contestedFast(choice.picker, quorums, moment);
     case 'restart-promised':
       return restartPromised(quorums, moment);
+    case 'old-data':
+      return oldDataStages(quorums, moment);
     case 'scenes':
       return [];
     case 'one-short':

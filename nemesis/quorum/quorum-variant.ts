@@ -19,9 +19,10 @@ export const quorumPaths: readonly QuorumPath[] = ['fast', 'classic', 'leader-ch
  * - `restart-promised`: nodes restart between a promise and their first vote, and then meet the old leader;
  * - `one-short`: without a leader, a proposer gets one vote or one promise too few;
  * - `duel`: without a leader, two proposers overtake each other between their phases;
- * - `scenes`: drawn scenes of all kinds.
+ * - `scenes`: drawn scenes of all kinds;
+ * - `old-data`: the nodes that two quorums share get old data, so even a correct system loses a write.
  *
- * Without a leader, the variants from `tight-classic` on are drawn scenes too: see variant-scenes.ts.
+ * Without a leader, the variants from `tight-classic` to `duel` are drawn scenes too: see variant-scenes.ts.
  */
 export type QuorumVariant =
   | 'crash'
@@ -37,10 +38,11 @@ export type QuorumVariant =
   | 'restart-promised'
   | 'one-short'
   | 'duel'
-  | 'scenes';
+  | 'scenes'
+  | 'old-data';
 
 /** Whether `quorum` without a variant includes it. The others hold the clients back for seconds. */
-const variants: Readonly<Record<QuorumVariant, boolean>> = {
+const variants: Readonly<Record<Exclude<QuorumVariant, 'old-data'>, boolean>> = {
   crash: true,
   'lose-phase1': true,
   'lose-fast': true,
@@ -57,11 +59,13 @@ const variants: Readonly<Record<QuorumVariant, boolean>> = {
   scenes: false,
 };
 
-/** All variants, in the order of the table. */
+/** The variants that a correct system survives, in the order of the table. */
 export const quorumVariants: readonly QuorumVariant[] = Object.keys(variants).filter(isQuorumVariant);
 
 /** The variants of `quorum` if none is named. */
-export const usualQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter((variant) => variants[variant]);
+export const usualQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter(
+  (variant) => variant !== 'old-data' && variants[variant],
+);
 
 export function isQuorumVariant(word: string): word is QuorumVariant {
   return Object.hasOwn(variants, word);

@@ -167,12 +167,19 @@ export class Disk {
     return isLost;
   }
 
+  /** Keeps a copy of the data for `erase`. */
+  keep(): void {
+    packData(`${this.#own}/data`, this.#own);
+  }
+
   /** Makes it a new disk, so that no power failure brings its files back. No program may be left. */
-  erase(): void {
+  erase(next: 'first' | 'kept' = 'first'): void {
     const data = `${this.#own}/data`;
     this.beginSync('everything')(true);
     for (const name of readdirSync(data)) rmSync(`${data}/${name}`, { recursive: true });
-    this.#fill();
+    if (next === 'first') return this.#fill();
+    unpackData(data, this.#own);
+    this.#commit();
   }
 
   /** Copies the data to the directory of the run. No program may be left. */

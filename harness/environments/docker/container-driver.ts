@@ -12,6 +12,7 @@ import { NodeFiles } from '../node-files.ts';
 import { finishOnce } from '../once/finish-once.ts';
 import { progressIn } from '../revival.ts';
 import { imageId } from './build-image.ts';
+import { copyDirectories } from './container-data.ts';
 import { containerFile } from './container-file.ts';
 import { containerExit, containerLife, containerState, containerStopRule, signalContainer } from './container-life.ts';
 import { containerProcess } from './container-process.ts';
@@ -161,6 +162,15 @@ export class ContainerDriver implements NodeDriver {
 
   erase(): Promise<void> {
     return this.#renew({ keepsData: false });
+  }
+
+  async saveData(): Promise<() => Promise<void>> {
+    const giveTo = await copyDirectories(this.#container, this.#parts.setup.data?.(this.node) ?? []);
+    return async () => {
+      await this.erase();
+      await giveTo(this.#container);
+      await this.disk?.sync();
+    };
   }
 
   expectEnd(isExpected: boolean): void {

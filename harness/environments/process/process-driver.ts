@@ -215,6 +215,18 @@ export class ProcessDriver implements NodeDriver {
     await this.disk?.sync();
   }
 
+  async saveData(): Promise<() => Promise<void>> {
+    const copy = join(this.#parts.owned.privateFolder, '.old-data', this.node);
+    await rm(copy, { recursive: true, force: true });
+    await mkdir(copy, { recursive: true, mode: 0o700 });
+    await copyData(this.files.data, copy);
+    return async () => {
+      await this.erase();
+      await copyData(copy, this.files.data);
+      await this.disk?.sync();
+    };
+  }
+
   /** Looks for the ports in the log, if the node prints them. */
   async isReachable(): Promise<boolean> {
     const latest = this.#latest;

@@ -115,8 +115,8 @@ export class ImageDriver extends SupervisedDriver {
     this.container.install(this.#additions());
   }
 
-  override async erase(): Promise<void> {
-    await super.erase();
+  override async erase(next?: 'first' | 'kept'): Promise<void> {
+    await super.erase(next);
     this.container.install(this.#additions(), { isNew: true });
   }
 

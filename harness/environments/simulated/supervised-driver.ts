@@ -53,8 +53,13 @@ export abstract class SupervisedDriver implements NodeDriver {
 
   abstract readFile(file: NodeFile): Promise<Buffer>;
 
-  async erase(): Promise<void> {
-    ask('erase', this.node);
+  async erase(next: 'first' | 'kept' = 'first'): Promise<void> {
+    ask('erase', this.node, next);
+  }
+
+  async saveData(): Promise<() => Promise<void>> {
+    ask('keepData', this.node);
+    return () => this.erase('kept');
   }
 
   async life(): Promise<NodeLife | null> {

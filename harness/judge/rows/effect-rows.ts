@@ -3,6 +3,7 @@ import { damageSentences } from '../damaged-windows.ts';
 import { denseDoubts } from '../dense-doubts.ts';
 import { faultKindText } from '../fault-kind-text.ts';
 import { missedAnswerSentence } from '../missed-answers.ts';
+import { hasOldData, oldDataNote } from '../old-data.ts';
 import { unreachedSentence } from '../unreached-functions.ts';
 import { idleWindows, isEffective, isOfMachine, windowName } from '../window-outcomes.ts';
 import type { VerdictRow } from './verdict-row.ts';
@@ -118,6 +119,17 @@ export const effectRows: readonly VerdictRow[] = [
   {
     rule: 'damagedData',
     verdict: 'valid',
-    find: ({ windows }) => windows.flatMap((window) => damageSentences(window, windowName(window))),
+    find: ({ windows }) => [
+      ...windows.flatMap((window) => damageSentences(window, windowName(window))),
+      ...(hasOldData({ windows }) ? [oldDataNote] : []),
+    ],
+  },
+  {
+    rule: 'unseenOldData',
+    verdict: 'unknown',
+    find: (facts) =>
+      hasOldData(facts) && facts.verdicts[0]?.verdict.kind !== 'invalid'
+        ? ['nodes got old data, but the history shows no lost write']
+        : [],
   },
 ];
