@@ -16,7 +16,8 @@ export { plainProofs } from './certify/proofs.ts';
 export { type Tested, type TestSource, type TestsRequest } from './certify/test-source.ts';
 export { complaintOf } from './certify/trial-outcome.ts';
 export { builtInHabits } from './measure/crash-figures.ts';
-export { type MeasurementContext, measureCrashes } from './measure/measure-nodes.ts';
+export type { MeasurementContext } from './measure/fresh-clusters.ts';
+export { measureCrashes } from './measure/measure-nodes.ts';
 export {
   type AvailabilityRow,
   type MeasureResults,

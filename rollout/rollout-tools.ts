@@ -1,8 +1,8 @@
-import type { QuorumSystem } from '#quorums';
+import type { QuorumModel, QuorumSystem } from '#quorums';
 import type { ZonesKept } from '#quorums/report';
 import type { CertifyOptions } from './certify/certify.ts';
 import type { TestSource } from './certify/test-source.ts';
-import type { MeasurementContext } from './measure/measure-nodes.ts';
+import type { MeasurementContext } from './measure/fresh-clusters.ts';
 import type { MeasureResults } from './measure/measure-results.ts';
 
 /** What a system supplies to `quorum certify` and `quorum measure`. Both methods start no nodes. */
@@ -18,6 +18,6 @@ export type MeasurementRequest = Readonly<{
   options: Pick<CertifyOptions, 'environment' | 'seed' | 'set' | 'image' | 'store'>;
   namesQuorums: boolean;
   quorums: () => QuorumSystem;
-  zonesOf: (quorums: QuorumSystem) => ZonesKept | null;
+  zonesOf: (quorums: QuorumSystem, model?: QuorumModel) => ZonesKept | null;
   say: (line: string) => void;
 }>;

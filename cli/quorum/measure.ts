@@ -28,7 +28,7 @@ export async function measureCommand(file: string | undefined, options: MeasureO
     options: { ...Object.fromEntries(given), store },
     namesQuorums: askedAgain(file, options) !== '',
     quorums: () => askedSystem(file, options),
-    zonesOf: (quorums) => zonesKept(quorums, askedCircumstances(options, [quorums])),
+    zonesOf: (quorums, model) => zonesKept(quorums, askedCircumstances(options, [quorums], model)),
     say,
   });
   using interrupts = new Interrupts(say);

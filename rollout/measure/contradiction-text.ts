@@ -21,7 +21,7 @@ export function contradictionText(
   const [some, all] = [living, nodes].map(({ length }) => numberWords[length] ?? length);
   if (isWritePath(path)) {
     const nodesLeft = system.kind === 'cardinality' ? `${some} of ${all} nodes` : namesInWords(living);
-    const who = `${nodesLeft} ${path === 'leaderAlive' ? 'and a living leader' : 'after the leader had crashed'}`;
+    const who = `${nodesLeft} ${path === 'leaderAlive' ? 'and a living leader' : `after ${namesInWords(killed)} had crashed`}`;
     return predicted === 'progress'
       ? `writes stopped with ${who}, although they have the quorums for that`
       : `writes went on with ${who}, although they lack a quorum for that`;

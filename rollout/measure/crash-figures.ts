@@ -39,11 +39,15 @@ export function crashFigures(system: QuorumSystem, habits: NodeHabits, rows: rea
   // Trials that survive more than the worst case allows have missed that case, unless the nodes use smaller quorums.
   const unlessAbove = (seen: number | null, most: CrashTolerance | null): number | null =>
     isContradicted || (seen ?? 0) <= (most?.survived ?? Infinity) ? seen : null;
-  const [crashed, alive] = [seenOn('leaderCrashed'), seenOn('leaderAlive')];
+  const [ofSome, alive] = [seenOn('leaderCrashed'), seenOn('leaderAlive')];
+  const crashed = hasLeader || ofSome === null || hasHitEachNode(rows, system, ofSome) ? ofSome : null;
   const hasAlive = hasLeader || !repeatsPhase1;
   const worse = crashed === null || alive === null ? null : Math.min(crashed, alive);
+  const ofAny = crashed === 0 || alive === 0 ? 0 : unlessAbove(hasAlive ? worse : crashed, writes.leaderCrashed);
+  // With one quorum for both phases, the writes after the crash of a leader show the change.
+  const ofChange = hasOneQuorum(system) ? unlessAbove(crashed, paths.leaderChange) : null;
   const figures = [
-    ['writes', writes.leaderCrashed, unlessAbove(hasAlive ? worse : crashed, writes.leaderCrashed)],
+    ['writes', writes.leaderCrashed, ofAny],
     [
       'leaderAlive',
       hasAlive ? writes[isRevised ? 'leaderAliveRevised' : 'leaderAlive'] : null,
@@ -51,13 +55,24 @@ export function crashFigures(system: QuorumSystem, habits: NodeHabits, rows: rea
     ],
     // Their rows keep a smallest quorum. That is the worst case only if all nodes count alike.
     ['fast', paths.fast, isBySize ? seenOn('fast') : null],
-    ['leaderChange', hasLeader ? paths.leaderChange : null, isBySize ? seenOn('leaderChange') : null],
+    ['leaderChange', hasLeader ? paths.leaderChange : null, (isBySize ? seenOn('leaderChange') : null) ?? ofChange],
   ] as const;
   return Object.fromEntries(
     figures.flatMap(([name, promise, seen]) =>
       promise === null ? [] : [[name, { promised: promise.survived, measured: seen }]],
     ),
   );
+}
+
+/** Whether writes have survived the loss of each node among so many crashes. Otherwise an unnamed leader may have been spared. */
+function hasHitEachNode(rows: readonly AvailabilityRow[], system: QuorumSystem, crashes: number): boolean {
+  const survived = rows.filter((row) => row.hasProgress === true && crashesOf(row, system) >= crashes);
+  return crashes === 0 || nodeNames(system).every((node) => survived.some(({ killed }) => killed?.includes(node)));
+}
+
+function hasOneQuorum(system: QuorumSystem): boolean {
+  if (system.kind !== 'cardinality' && system.kind !== 'weighted') return system.kind === 'groups';
+  return system.phase1 === system.classic && system.fast === null;
 }
 
 /** The number of crashes with progress, if one more had none. Null: the rows do not show both. */

@@ -5,7 +5,7 @@ import type { ObservedRow } from './observe-paths.ts';
  * on a busy machine. `isExact`: only the nodes can have caused it, and a luckier cluster must not hide it. Pure.
  */
 export function isSettled(rows: readonly ObservedRow[], { isExact }: Readonly<{ isExact: boolean }>): boolean {
-  if (rows.some(({ isViolation, isHidden }) => isViolation === true || isHidden === true)) return true;
+  if (rows.some(({ isHidden }) => isHidden === true)) return true;
   return rows.every(
     ({ agrees, predicted }) => agrees === true || (agrees === false && (isExact || predicted !== 'progress')),
   );

@@ -1,62 +1,122 @@
 import type { DefinedRunPlan } from '#definitions';
 import { UsageError } from '#foundation';
 import { type PlannedTest, traitsOf } from '#harness/plan';
-import { maskData, openRun, readJson } from '#harness/run';
-import { isSupervised, superviseRun } from '#harness/runner';
-import type { Environment } from '#interfaces';
 import {
   crashTolerance,
   nodeNames,
+  type QuorumModel,
   type QuorumPath,
   type QuorumSystem,
   systemJson,
   usesFastRounds,
-  writesSurvive,
 } from '#quorums';
 import { contradictionText } from './contradiction-text.ts';
 import { crashesOf, crashFigures, type NodeHabits } from './crash-figures.ts';
-import { isSettled } from './is-settled.ts';
-import { type AvailabilityRow, isWritePath, type MeasureResults, outcomeOf, pathWords } from './measure-results.ts';
+import { type CrashSearch, crashTrials } from './crash-trials.ts';
+import { type ClustersRequest, FreshClusters } from './fresh-clusters.ts';
+import { type AvailabilityRow, type MeasureResults, outcomeOf, withoutViolations } from './measure-results.ts';
 import { claimedPhases, neededPhases } from './needed-phases.ts';
-import { type Observation, type ObservationPlan, observeCluster, rowsFile, unmeasured } from './observe-cluster.ts';
 import { hiddenFastRow } from './observe-fast.ts';
 import type { ObservedRow } from './observe-paths.ts';
 import { separatesPhases } from './observe-phases.ts';
 
-/**
- * `test`: a planned run of a definition, with the quorums `system`. Its faults and its time limit are not used. `testWith` plans the
- * same run with other quorums, or throws a `UsageError`.
- */
-type NodesMeasurement = MeasurementContext &
+/** `system`: the quorums of `test`. */
+type CrashMeasurement = ClustersRequest &
   Readonly<{
-    test: PlannedTest;
     system: QuorumSystem;
-    environment: Environment;
-    testWith: (quorums: QuorumSystem) => PlannedTest;
-    /** The row of an earlier measurement to which the fast path was hidden. */
-    hiddenFast?: ObservedRow | undefined;
-    /** The rows of an earlier measurement. Its crash trials are not repeated if they all agreed. */
+    /** The rows of an earlier measurement. The crash trials of a path are not repeated if they all agreed. */
     earlierRows?: readonly AvailabilityRow[];
   }>;
 
-/** Where a measurement stores its runs and reports its progress. */
-export type MeasurementContext = Readonly<{
-  storeDirectory: string;
-  /** For the names of directories, for example `20261122T014915`. */
-  startedAt: string;
-  signal: AbortSignal;
-  say: (line: string) => void;
-}>;
+type NodesMeasurement = CrashMeasurement &
+  Readonly<{
+    /** What the definition states (default: nothing). */
+    model?: QuorumModel;
+    /** Plans the same run with other quorums, or throws a `UsageError`. */
+    testWith: (quorums: QuorumSystem) => PlannedTest;
+    /** The row of an earlier measurement to which the fast path was hidden. */
+    hiddenFast?: ObservedRow | undefined;
+  }>;
 
-const attemptsMax = 2;
+type MeasuredPaths = Pick<MeasureResults, 'rows' | 'phases' | 'notes'>;
+
+type Observe = FreshClusters['observe'];
 
 /** Measures from outside whether the nodes of a definition use their quorums, and which of them an operation needs. @throws UsageError */
 export async function measureNodes(request: NodesMeasurement): Promise<MeasureResults> {
+  const { test, system, environment, model: { settable = 'sizes' } = {} } = request;
+  const { hasLeader } = (test.plan as DefinedRunPlan).system;
+  const clusters = new FreshClusters(request);
+  // The main figure comes first, in case the time runs out. A new leader needs both phases, whatever other writes need.
+  const crashed = await trialsOn(clusters, request, { path: 'leaderCrashed', hasLeader, needs: 'phase2', before: [] });
+  const hasWorked = crashed.length === 0 || crashed.some(({ killed }) => killed !== null);
+  const isFragile = crashed.some(
+    (row) => row.agrees === false && row.hasProgress === false && crashesOf(row, system) === 1,
+  );
+  const measure = settable === 'sizes' ? measurePaths : measureWeights;
+  const paths: MeasuredPaths =
+    hasWorked && !isFragile ? await measure(request, clusters.observe.bind(clusters)) : { rows: [] };
+  const { phases, notes = [] } = paths;
+  const habits = { hasLeader, needs: phases?.needs ?? null };
+  const rows = [...paths.rows, ...crashed];
+  // The only proposer cannot be replaced. But if it repeats phase 1, it needs the same quorums as a new one.
+  if (crashed.length === 0 && habits.needs !== 'phase2')
+    rows.push(...(await trialsOn(clusters, request, { ...habits, path: 'leaderCrashed', before: rows })));
+  if (hasWorked) rows.push(...(await trialsOn(clusters, request, { ...habits, path: 'leaderAlive', before: rows })));
+  return {
+    version: 1,
+    system: systemJson(system),
+    environment: environment.name,
+    seed: test.plan.seed,
+    outcome: outcomeOf(rows),
+    rows,
+    zones: null,
+    directories: clusters.directories,
+    ...(phases !== undefined && { phases }),
+    crashes: crashFigures(system, habits, rows),
+    contradictions: rows.filter(({ agrees }) => agrees === false).map((row) => contradictionText(row, system)),
+    notes: [
+      ...(clusters.quietMs > 0 ? [quietNote(clusters.quietMs)] : []),
+      ...(hasLeader ? [] : [leaderlessNote]),
+      ...(isFragile ? [fragileNote] : notes),
+    ],
+  };
+}
+
+/** Finds the crashes that writes survive, with a crashed leader and with a living one. */
+export async function measureCrashes(
+  request: CrashMeasurement,
+  habits: NodeHabits,
+): Promise<readonly AvailabilityRow[]> {
+  const clusters = new FreshClusters(request);
+  // Elections come first, because they show how long the nodes may take.
+  const crashed = await trialsOn(clusters, request, { ...habits, path: 'leaderCrashed', before: [] });
+  return [...crashed, ...(await trialsOn(clusters, request, { ...habits, path: 'leaderAlive', before: crashed }))];
+}
+
+async function trialsOn(
+  clusters: FreshClusters,
+  { system, earlierRows = [] }: CrashMeasurement,
+  search: Omit<CrashSearch, 'system'>,
+): Promise<readonly AvailabilityRow[]> {
+  const earlier = earlierRows.filter(({ path }) => path === search.path);
+  if (outcomeOf(withoutViolations(earlier)) === 'agrees') return earlier;
+  return crashTrials({ ...search, system }, (trial) => clusters.observe({ ...trial, quorums: systemJson(system) }));
+}
+
+/** For software with one quorum for both phases, the crash trials show everything but a smallest quorum of unequal nodes. */
+async function measureWeights({ system }: NodesMeasurement, observe: Observe): Promise<MeasuredPaths> {
+  if (system.kind === 'cardinality') return { rows: [] };
+  const survives = crashTolerance(system).classic?.survived ?? 0;
+  const observed = await observe({ quorums: systemJson(system), path: 'classic' });
+  return { rows: observed.map((row) => ({ path: 'classic', survives, ...row })) };
+}
+
+/** Measures the quorum of each phase by itself. */
+async function measurePaths(request: NodesMeasurement, observe: Observe): Promise<MeasuredPaths> {
   const { test, system, environment } = request;
   const { hasLeader, claims } = (test.plan as DefinedRunPlan).system;
-  const directories: string[] = [];
   const quorums = systemJson(system);
-  const observe: Observe = (observation, other) => withAttempts({ ...request, ...other }, observation, directories);
   const tolerance = crashTolerance(system);
   const survivesOf = (path: QuorumPath): number => tolerance[path]?.survived ?? 0;
   const rowsOf = (path: QuorumPath, observed: readonly ObservedRow[], survives = survivesOf(path)) =>
@@ -84,71 +144,29 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
       probed.filter(({ isViolation }) => isViolation === true),
     ),
   );
-  const phases = neededPhases([...probed, ...seen]);
-  const habits = { hasLeader, needs: outcome === 'contradicted' ? null : phases.needs };
-  const hasWorked = rows.some(({ killed }) => killed !== null) && !rows.some(({ isViolation }) => isViolation === true);
-  if (hasWorked) rows.push(...(await measureCrashes(request, habits, directories)));
   return {
-    version: 1,
-    system: quorums,
-    environment: environment.name,
-    seed: test.plan.seed,
-    outcome: outcomeOf(rows),
     rows,
-    zones: null,
-    directories,
-    ...(outcome !== 'contradicted' && { phases }),
-    crashes: crashFigures(system, habits, rows),
-    contradictions: rows.filter(({ agrees }) => agrees === false).map((row) => contradictionText(row, system)),
+    ...(outcome !== 'contradicted' && { phases: neededPhases([...probed, ...seen]) }),
     notes: [
-      ...(hasLeader ? [] : [leaderlessNote]),
       ...(showsPhase1 ? [] : [needsBoth ? hiddenNotes.classic : hiddenNotes.phase1]),
       ...(usesFastRounds(system) ? fastNotes : []),
     ],
   };
 }
 
-/** Tries each number of crashes, with a living leader and with a crashed one. `directories` gets those of the clusters. */
-export async function measureCrashes(
-  request: Omit<NodesMeasurement, 'testWith'>,
-  { hasLeader, needs }: NodeHabits,
-  directories: string[] = [],
-): Promise<readonly AvailabilityRow[]> {
-  const { system, earlierRows = [] } = request;
-  const earlier = earlierRows.filter(({ path }) => isWritePath(path));
-  if (outcomeOf(earlier) === 'agrees') return earlier;
-  const repeatsPhase1 = needs !== 'phase2';
-  const promised = writesSurvive(system, { repeatsPhase1: needs === null ? !hasLeader : repeatsPhase1 });
-  const rows: AvailabilityRow[] = [];
-  // Elections come first, because they show how long the nodes may take. A proposer that repeats phase 1 is no leader.
-  for (const path of hasLeader || !repeatsPhase1 ? writePaths : writePaths.slice(0, 1)) {
-    for (let crashes = 1; crashes < nodeNames(system).length; ) {
-      const slowestMs = Math.max(0, ...rows.map(({ resumedAfterMs = 0 }) => resumedAfterMs));
-      const trial = { quorums: systemJson(system), path, crashes, hasLeader, repeatsPhase1, slowestMs };
-      const observed = await withAttempts(request, trial, directories);
-      rows.push(...observed.map((row) => ({ path, survives: promised[path]?.survived ?? 0, ...row })));
-      const last = observed.at(-1);
-      if (last === undefined || observed.some(({ agrees }) => agrees !== true)) break;
-      crashes = crashesOf(last, system) + 1;
-    }
-  }
-  return rows;
-}
-
-const writePaths = ['leaderCrashed', 'leaderAlive'] as const;
-
+const quietNote = (quietMs: number): string =>
+  `A cluster failed with all nodes up, so the clients of later ones waited ${quietMs / 1000} s. Check that "ready" is not true too early.`;
+const fragileNote = 'One crash stops the writes, so the quorums of the single phases were not measured.';
 const fastNotes = [
   'The classic path kept a phase-1 quorum too, because a leader needs one to leave a fast round.',
   'Writes came to all living nodes at the same moments. The worst collision was not staged: that needs control over single messages.',
 ];
-const leaderlessNote = 'The definition has no "leader", so all operations went to one living node, as their proposer.';
+const leaderlessNote =
+  'The definition has no "leader", so one living node stood in for it, and the nodes crashed in turns.';
 const hiddenNotes = {
   classic: 'The classic quorum was not measured, because writes stop before it is lost.',
   phase1: 'A smaller phase-1 quorum would not have shown, because writes need at least as many nodes for their votes.',
 } as const;
-
-/** `other`: a test with other quorums. */
-type Observe = (observation: Observation, other?: Pick<NodesMeasurement, 'test'>) => Promise<readonly ObservedRow[]>;
 
 /** `writes`: the rows of the path of writes. `needsBoth`: they are those of both phases. `seen`: the rows that tell the phases. */
 type ObservedWrites = Readonly<{ writes: readonly ObservedRow[]; needsBoth: boolean; seen: readonly ObservedRow[] }>;
@@ -194,44 +212,8 @@ async function probePhases({ system, testWith }: NodesMeasurement, observe: Obse
     throw error;
   }
   const quorums = systemJson(probe);
-  const rows = await observe({ quorums, path: 'bothPhases' }, { test });
+  const rows = await observe({ quorums, path: 'bothPhases' }, test);
   if (rows.at(-1)?.withoutPhase1?.hasStopped !== false) return rows;
-  const change = await observe({ quorums, path: 'leaderChange' }, { test });
+  const change = await observe({ quorums, path: 'leaderChange' }, test);
   return change.length > 0 && change.every(({ agrees }) => agrees === true) ? rows : [];
-}
-
-async function withAttempts(
-  request: Omit<NodesMeasurement, 'testWith'>,
-  observation: Observation,
-  directories: string[],
-): Promise<readonly ObservedRow[]> {
-  const { test, signal, say } = request;
-  const { path } = observation;
-  const name = path === 'bothPhases' ? 'both phases' : pathWords[path];
-  const down = 'crashes' in observation ? `, ${observation.crashes} down` : '';
-  const isExact = 'crashes' in observation && traitsOf(request.environment.name).isVirtual;
-  let observed: readonly ObservedRow[] = [unmeasured('interrupted')];
-  for (let attempt = 1; attempt <= attemptsMax && !signal.aborted; attempt += 1) {
-    say(`${name}${down}${attempt === 1 ? '' : ', second attempt'}`);
-    observed = await onNewCluster(request, { observation, seed: test.plan.seed + attempt - 1 }, directories);
-    if (isSettled(observed, { isExact })) break;
-  }
-  return observed;
-}
-
-async function onNewCluster(
-  { test, environment, storeDirectory, startedAt, signal: stop }: Omit<NodesMeasurement, 'testWith'>,
-  changes: Pick<ObservationPlan, 'observation' | 'seed'>,
-  directories: string[],
-): Promise<readonly ObservedRow[]> {
-  const never = new AbortController().signal;
-  await environment.reach?.(test.system, never); // before the run has a directory
-  const plan: ObservationPlan = { ...test.plan, ...changes, scenario: 'availability' };
-  const run = openRun({ storeDirectory, plan, startedAt });
-  directories.push(run.files.directory);
-  const execution = { ...test, plan, environment, stop, abandon: never, observe: () => {} };
-  await (isSupervised(test)
-    ? superviseRun(run, execution)
-    : observeCluster(run, execution).finally(() => maskData(run.files.directory, test.system.secrets)));
-  return readJson(rowsFile(run)) as readonly ObservedRow[];
 }

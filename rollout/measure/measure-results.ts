@@ -17,7 +17,7 @@ export type MeasureResults = Readonly<{
   zones: ZonesKept | null;
   /** The directories of the clusters. */
   directories: readonly string[];
-  /** Absent for the built-in node, which needs only phase 2. */
+  /** Absent for the built-in node, which needs only phase 2, and for software that has one quorum for both phases. */
   phases?: FoundPhases;
   /** The crashes that the quorums promise and that the rows show. Absent for the built-in node. */
   crashes?: CrashFigures;
@@ -47,6 +47,8 @@ export type AvailabilityRow = Readonly<{
   agrees: boolean | null;
   /** Whether `measured` tells of a crash, an alarm or a failed assertion (default: false). */
   isViolation?: boolean;
+  /** Whether the cluster has started, and then failed under load before any kill (default: false). */
+  hasFailedEarly?: boolean;
   /** Whether these nodes do not show the path, so that no further attempt could measure it (default: false). */
   isHidden?: boolean;
   /** The writes that succeeded with only a classic quorum, and whether they came to an end. Absent: the nodes had more than that. */
@@ -64,6 +66,13 @@ export function outcomeOf(rows: readonly AvailabilityRow[]): MeasureOutcome {
   return rows.length > 0 && rows.every(({ agrees }) => agrees !== null) ? 'agrees' : 'unmeasured';
 }
 
+/** The rows that are about progress. */
+export function withoutViolations<Row extends Pick<AvailabilityRow, 'isViolation'>>(
+  rows: readonly Row[],
+): readonly Row[] {
+  return rows.filter(({ isViolation }) => isViolation !== true);
+}
+
 /** The outcome, and then the results as tables. */
 export function measuredText({
   rows,
@@ -76,9 +85,11 @@ export function measuredText({
 }: MeasureResults): string {
   const found = [...contradictions.map((seen) => `Seen: ${seen}.`), ...(phases === undefined ? [] : [phases.sentence])];
   const figures = crashes === undefined ? [] : [['Crashes survived', 'promised', 'measured'], ...figureRows(crashes)];
+  // A violation is too long for a cell, and the sentences above the table have it.
+  const shown = contradictions.length > 0 ? withoutViolations(rows) : rows;
   return oneScreen([
     [{ items: [sentences[outcome], ...found, ...notes] }],
-    [{ items: comparisonTable(rows), hasHeading: true }],
+    [{ items: comparisonTable(shown), hasHeading: true }],
     [{ items: textTable(figures), isNeverCut: true }],
     zoneParts(zones),
   ]);

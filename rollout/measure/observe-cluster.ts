@@ -20,7 +20,8 @@ export type Observation = Readonly<{ quorums: object }> &
     | CrashTrial
   );
 
-export type ObservationPlan = RunPlan & Readonly<{ observation: Observation }>;
+/** `quietMs`: the time between the start and the first request (default: 0). */
+export type ObservationPlan = RunPlan & Readonly<{ observation: Observation; quietMs?: number }>;
 
 export type ClusterObservation = PlannedTest & Readonly<{ environment: Environment; stop: AbortSignal }>;
 
@@ -36,14 +37,16 @@ export function rowsFile({ files }: StoredRun): string {
 /** Starts the cluster of a run, makes the observation of its plan, and writes the rows to `rowsFile`. */
 export async function observeCluster(run: StoredRun, execution: ClusterObservation): Promise<void> {
   const { plan, system, profile, environment, stop: signal } = execution;
-  const { observation } = plan as ObservationPlan;
+  const { observation, quietMs = 0 } = plan as ObservationPlan;
   // A crash trial needs no definition, so it also suits the built-in node.
   const { hasLeader, claims } =
     'crashes' in observation ? { ...observation, claims: undefined } : (plan as DefinedRunPlan).system;
   const { directory } = run.files;
   const quorums = parseQuorumSystem(observation.quorums);
   const workload = await workloadOfRun(plan, profile);
+  let observed: ObservedCluster | undefined;
   const observe = async (cluster: Cluster): Promise<readonly ObservedRow[]> => {
+    if (quietMs > 0) await cluster.clock.sleep(quietMs, signal);
     // A proposer that runs phase 1 once for each key has to meet new keys.
     const loaded = hasLeader ? plan : { ...plan, register: { ...plan.register, opsPerKey } };
     await using load = new SteadyLoad(
@@ -52,7 +55,7 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
       cluster,
       'crashes' in observation ? trialRatePerSecond : undefined,
     );
-    const observed = new ObservedCluster(cluster, load, signal, hasLeader);
+    observed = new ObservedCluster(cluster, load, signal, hasLeader);
     if ('crashes' in observation) return await observeCrashes(quorums, observed, observation);
     if (observation.path === 'fast')
       return await observeFast({
@@ -78,14 +81,14 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
   const failedRows = (error: unknown): readonly ObservedRow[] => {
     if (signal.aborted) return [unmeasured('interrupted')];
     if (!(error instanceof OperatingError)) throw error;
-    return [unmeasured(error.code === 'NODE_EXITED' ? `${error.message}; see ${directory}` : error.message)];
+    return [{ ...unmeasured(error.message), ...(observed?.killed.length === 0 && { hasFailedEarly: true }) }];
   };
   let rows: readonly ObservedRow[];
   try {
     await using cluster = await environment.start(system, { runId: run.id, directory, seed: plan.seed }, signal);
     rows = await observe(cluster).catch(failedRows);
     const failures = signal.aborted ? [] : await nodeFailures(cluster, { profile, directory }, signal);
-    rows = [...failures.slice(0, 1).map((failure) => violated(`${failure}; see ${directory}`)), ...rows];
+    rows = [...failures.slice(0, 1).map(violated), ...rows];
   } catch (error) {
     rows = failedRows(error);
   }

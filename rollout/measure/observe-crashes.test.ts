@@ -1,28 +1,33 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from '#interfaces';
 import { equalNodes } from '#nemesis';
-import { nodeNames } from '#quorums';
+import { nodeNames, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import { sizes } from '../certify/testing/sizes.ts';
-import { crashesOf, crashFigures } from './crash-figures.ts';
+import { crashFigures, type NodeHabits } from './crash-figures.ts';
+import { crashTrials } from './crash-trials.ts';
 import type { AvailabilityRow } from './measure-results.ts';
 import { observeCrashes } from './observe-crashes.ts';
+import { holds } from './observe-paths.ts';
 import { ObservedCluster } from './observed-cluster.ts';
 
 const habits = { hasLeader: true, needs: 'phase2' } as const;
 
 /**
- * Plain Fast Paxos with the sizes `used`, in an open fast round if it has them. Leaving that round and recovering a collision take a phase-1
- * quorum.
+ * Plain Fast Paxos with the quorums `used`, in an open fast round if it has them. Leaving that round and recovering a collision take a phase-1
+ * quorum. `exits`: a node ends when it has no quorum.
  */
-function modelOf(used: string): ObservedCluster {
-  const [, phase1 = 0, classic = 0, fast = Infinity] = used.split('/').map(Number);
-  const nodes = nodeNames(sizes(used));
-  const state = { nowMs: 0, alive: nodes, leader: nodes[1], isFast: fast !== Infinity };
+function modelOf(
+  used: string | QuorumSystem,
+  { leader = 'n2', elects = true, hasLeader = true, exits = false } = {},
+): ObservedCluster {
+  const system = typeof used === 'string' ? sizes(used) : used;
+  const nodes = nodeNames(system);
+  const state = { nowMs: 0, alive: nodes, leader: leader as string | undefined, isFast: usesFastRounds(system) };
+  const has = (path: QuorumPath): boolean => holds(system, path, state.alive);
   const inject = async ({ nodes: victims }: Readonly<{ nodes: readonly string[] }>) => {
     state.alive = state.alive.filter((node) => !victims.includes(node));
-    const mayBegin = state.alive.length >= phase1;
-    if (victims.includes(state.leader ?? '')) state.leader = mayBegin ? state.alive[0] : undefined;
-    if (mayBegin && state.alive.length < fast) state.isFast = false;
+    if (victims.includes(state.leader ?? '')) state.leader = elects && has('leaderChange') ? state.alive[0] : undefined;
+    if (has('leaderChange') && !has('fast')) state.isFast = false;
     return { probe: async () => ({ effective: true }) };
   };
   const cluster = {
@@ -30,35 +35,35 @@ function modelOf(used: string): ObservedCluster {
     clock: { nowNs: () => state.nowMs * 1e6, sleep: async (ms: number) => void (state.nowMs += ms) },
     faults: { inject },
     status: async (node: string) => ({ leads: node === state.leader }),
-    unexpectedExits: () => [],
+    unexpectedExits: () => (exits && !has('classic') ? [{ node: state.alive[0], status: 'status 1' }] : []),
   } as unknown as Cluster;
-  const needed = (): number => {
-    if (!state.isFast) return classic;
-    return load.together.length > 1 ? Math.max(phase1, classic) : Math.min(fast, Math.max(phase1, classic));
+  const hasQuorums = (): boolean => {
+    if (!state.isFast) return has('classic');
+    return (has('leaderChange') && has('classic')) || (load.together.length <= 1 && has('fast'));
   };
   const load = {
     lastError: null,
     together: [] as readonly string[],
     countFromNow: () => {
       const sinceMs = state.nowMs;
-      const isWriting = state.leader !== undefined && state.alive.length >= needed();
+      const isWriting = state.leader !== undefined && hasQuorums();
       return () => ({ invoked: 100, written: isWriting ? state.nowMs - sinceMs : 0 });
     },
   };
-  return new ObservedCluster(cluster, load, new AbortController().signal);
+  return new ObservedCluster(cluster, load, new AbortController().signal, hasLeader);
 }
 
 async function measured(declared: string, used: string = declared) {
-  const system = sizes(declared);
+  return trials(sizes(declared), () => modelOf(used));
+}
+
+async function trials(system: QuorumSystem, start: () => ObservedCluster, own: NodeHabits = habits) {
   const rows: AvailabilityRow[] = [];
   for (const path of ['leaderCrashed', 'leaderAlive'] as const)
-    for (let crashes = 1; crashes < 5; ) {
-      const trial = { path, crashes, hasLeader: true, repeatsPhase1: false, slowestMs: 0 };
-      const observed = await observeCrashes(system, modelOf(used), trial);
-      rows.push(...observed.map((row) => ({ path, survives: 0, ...row })));
-      crashes = Math.max(...observed.map((row) => crashesOf(row, system))) + 1;
-    }
-  const { writes, leaderAlive } = crashFigures(system, habits, rows);
+    rows.push(
+      ...(await crashTrials({ ...own, system, path, before: rows }, (trial) => observeCrashes(system, start(), trial))),
+    );
+  const { writes, leaderAlive } = crashFigures(system, own, rows);
   return { rows, agrees: rows.every(({ agrees }) => agrees), figures: [writes?.measured, leaderAlive?.measured] };
 }
 
@@ -72,10 +77,7 @@ test.each([
   // Its fast quorum would decide writes that do not collide.
   ['5/5/1/3', 0, 0],
 ])('plain nodes with %s survive %i crashes, and %i while the leader lives', async (setting, ...figures) => {
-  const { rows, ...found } = await measured(setting);
-  expect(found).toEqual({ agrees: true, figures });
-  expect(rows.map(({ killed }) => killed?.length)).toEqual([1, 2, 3, 4, 1, 2, 3, 4]);
-  expect(rows.filter(({ hasProgress }) => hasProgress)).toHaveLength(figures[0] + figures[1]);
+  expect(await measured(setting)).toMatchObject({ agrees: true, figures });
 });
 
 test.each([
@@ -101,4 +103,54 @@ test('a figure is not measured if its number or the next one was not tried', asy
     const others = rows.filter(({ killed }) => killed?.length !== leftOut);
     expect(crashFigures(sizes('5/3/3'), habits, others).writes).toEqual({ promised: 2, measured: null });
   }
+});
+
+test('majorities need only the promised number of crashes and the next one', async () => {
+  expect((await measured('7/4/4')).rows.map(({ killed }) => killed?.length)).toEqual([3, 4, 3, 4]);
+});
+
+const unnamed = { hasLeader: false, needs: null } as const;
+
+test.each(['5/3/3', '5/3/3/4'])(
+  'with %s, an unnamed leader that is never replaced is found on any node',
+  async (setting) => {
+    for (const leader of nodeNames(sizes(setting))) {
+      const start = () => modelOf(setting, { leader, elects: false, hasLeader: false });
+      expect(await trials(sizes(setting), start, unnamed), leader).toMatchObject({
+        agrees: false,
+        figures: [0, undefined],
+      });
+    }
+  },
+);
+
+test('without a leader, a figure needs the crash of each node', async () => {
+  const { rows, figures } = await trials(sizes('5/3/3'), () => modelOf('5/3/3', { hasLeader: false }), unnamed);
+  expect(figures).toEqual([2, undefined]);
+  expect(crashFigures(sizes('5/3/3'), unnamed, rows.slice(0, -1)).writes?.measured).toBeNull();
+});
+
+test('a node that ends without a quorum does not cost the figures, and is named', async () => {
+  const { rows, figures } = await trials(sizes('3/2/2'), () => modelOf('3/2/2', { exits: true }));
+  expect([figures, rows.at(-1)?.measured]).toEqual([[1, 1], expect.stringContaining('n2 ended by itself')]);
+});
+
+const weighted = (weights: readonly number[], quorum: number): QuorumSystem => {
+  const nodes = weights.map((_, at) => `n${at + 1}`);
+  return { kind: 'weighted', nodes, weights, phase1: quorum, classic: quorum, fast: null };
+};
+const twoOfEach = { zones: 2, members: [2, 2, 2] };
+const zones = ['a', 'b', 'c'].map((name) => ({ name, nodes: [1, 2, 3].map((at) => `${name}${at}`) }));
+
+test.each<[string, QuorumSystem, number]>([
+  ['the weights 2,1,1,1', weighted([2, 1, 1, 1], 3), 1],
+  ['the weights 1,1,3,1,1', weighted([1, 1, 3, 1, 1], 4), 1],
+  ['the weights 0,1,1,1,1', weighted([0, 1, 1, 1, 1], 3), 1],
+  ['three zones', { kind: 'zones', zones, phase1: twoOfEach, classic: twoOfEach, fast: null }, 3],
+])('with %s, the figures are those of the worst case, whichever node leads', async (_name, system, survived) => {
+  for (const leader of nodeNames(system))
+    expect(await trials(system, () => modelOf(system, { leader })), leader).toMatchObject({
+      agrees: true,
+      figures: [survived, survived],
+    });
 });

@@ -18,7 +18,7 @@ export async function observeClassic(
   const leader = await cluster.settledLeader(patience.progressMs);
   // A leader needs a phase-1 quorum to leave a fast round.
   const paths: readonly QuorumPath[] = usesFastRounds(system) ? ['classic', 'leaderChange'] : ['classic'];
-  await cluster.keepOnly(smallest(system, paths, cluster.alive, leader));
+  await cluster.keepOnly(smallest(system, paths, lightFirst(system, cluster.alive), leader));
   const survived = await cluster.writes(patience.progressMs);
   const isOnlyClassic = survived.isSeen === true && !holds(system, 'leaderChange', cluster.alive);
   const lasted = isOnlyClassic && seeksWindow ? await cluster.lastingWrites(longerThan(survived)) : null;
@@ -105,6 +105,13 @@ function longerThan({ afterMs }: WaitResult): number {
 
 export function holds(system: QuorumSystem, path: QuorumPath, nodes: readonly string[]): boolean {
   return pathTest(system, path)(nodeSetOf(nodes, nodeNames(system)));
+}
+
+/** Only a quorum of few heavy nodes shows that the nodes use their weights. */
+function lightFirst(system: QuorumSystem, nodes: readonly string[]): readonly string[] {
+  const weightOf = (node: string): number =>
+    'weights' in system ? (system.weights[system.nodes.indexOf(node)] ?? 0) : 0;
+  return nodes.toSorted((one, other) => weightOf(one) - weightOf(other));
 }
 
 /** Leaves out every node but `kept` that none of the paths needs. */

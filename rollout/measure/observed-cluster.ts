@@ -30,6 +30,8 @@ const settlingWrites = 10;
  */
 export class ObservedCluster {
   readonly hasLeader: boolean;
+  /** Whether waits go on after a node has ended by itself. */
+  toleratesExits = false;
   readonly #cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'faults' | 'status' | 'unexpectedExits'>;
   readonly #load: ObservedLoad;
   readonly #signal: AbortSignal;
@@ -74,6 +76,12 @@ export class ObservedCluster {
 
   get killed(): readonly string[] {
     return this.#cluster.nodes.filter((node) => !this.#alive.includes(node));
+  }
+
+  /** The first node that has ended by itself, as a sentence. Null: none has. */
+  get firstExit(): string | null {
+    const [exit] = this.#cluster.unexpectedExits();
+    return exit === undefined ? null : `${exit.node} ended by itself: ${exit.status}`;
   }
 
   /** Waits until writes succeed and exactly one node leads. @throws OperatingError NO_LEADER */
@@ -207,12 +215,11 @@ export class ObservedCluster {
   async #wait(timeoutMs: number, condition: () => boolean | Promise<boolean>): Promise<number> {
     const { clock } = this.#cluster;
     const startNs = clock.nowNs();
-    const exit = () => this.#cluster.unexpectedExits()[0];
+    const exit = (): string | null => (this.toleratesExits ? null : this.firstExit);
     const patience = { timeoutMs, everyMs: 100, signal: this.#signal };
-    await waitOnClock(clock, async () => exit() !== undefined || (await condition()), patience);
+    await waitOnClock(clock, async () => exit() !== null || (await condition()), patience);
     const exited = exit();
-    if (exited !== undefined)
-      throw new OperatingError('NODE_EXITED', `${exited.node} ended by itself: ${exited.status}`);
+    if (exited !== null) throw new OperatingError('NODE_EXITED', exited);
     return (clock.nowNs() - startNs) / 1e6;
   }
 }

@@ -3,6 +3,7 @@ import {
   type DefinedRunPlan,
   declaredQuorums,
   type LoadedDefinition,
+  quorumModelOf,
   quorumsArgument,
   systemOf,
 } from '#definitions';
@@ -39,7 +40,8 @@ export async function planMeasurement(
     profile,
   );
   const system = quorumsOf(test);
-  const zones = zonesOf(system);
+  const model = quorumModelOf(definition);
+  const zones = zonesOf(system, model);
   say(`availability of ${systemText(system)} with ${profile.name}, on ${plan.environment}, seed ${plan.seed}`);
   const testWith = (other: QuorumSystem): PlannedTest => {
     const same = {
@@ -50,7 +52,10 @@ export async function planMeasurement(
     };
     return planTests(tested, same)[0] ?? test;
   };
-  return async (place) => ({ ...(await measureNodes({ test, testWith, system, environment, ...place })), zones });
+  return async (place) => ({
+    ...(await measureNodes({ test, testWith, system, model, environment, ...place })),
+    zones,
+  });
 }
 
 /** The declared quorums, or else majorities. */
