@@ -45,7 +45,11 @@ export function definedProfile(
     },
     alarmTest: (node) =>
       alarmTest(
-        { ...system, roles: plan.roles, faults: plan.schedule.flatMap((step) => plannedWords(step.plan)) },
+        {
+          ...system,
+          roles: (plan.everyNode ?? plan).roles,
+          faults: plan.schedule.flatMap((step) => plannedWords(step.plan)),
+        },
         node,
       ),
     audit: async (files, record) => {

@@ -37,6 +37,7 @@ export { type ChangeMethod, changeMethodOf } from './quorums/change-method.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
 export { majorities } from './quorums/majority.ts';
 export { unpassable } from './quorums/plan-declared-quorums.ts';
+export { whyUnchangeable } from './quorums/plan-rolling-change.ts';
 export { quorumModelOf, takesQuorums } from './quorums/quorum-model.ts';
 export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
 export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';

@@ -40,8 +40,10 @@ import { settingsWithSecrets, storedSetting } from './nodes/stored-settings.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
 import { withoutSecretWords } from './nodes/without-secret-words.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
+import { changeMethodOf } from './quorums/change-method.ts';
 import { clusterQuorums, restsOnQuorums } from './quorums/cluster-quorums.ts';
-import { declaredQuorums, quorumSettings } from './quorums/declared-quorums.ts';
+import { declaredQuorums, quorumSettings, quorumsOfRun } from './quorums/declared-quorums.ts';
+import { planChangedNodes } from './quorums/plan-changed-nodes.ts';
 import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { planRollingChange } from './quorums/plan-rolling-change.ts';
 import { takesQuorums } from './quorums/quorum-model.ts';
@@ -88,7 +90,7 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
   changeTo: {
     group: 'Faults',
     flag: '--change-to <N/L/R/F or file>',
-    help: 'quorums to which a rolling restart changes the nodes of a definition; makes quorum-change the default fault (default: random sizes that can run beside the first)',
+    help: 'quorums to which the nodes of a definition change, even in number; makes quorum-change the default fault (default: random sizes that can run beside the first)',
   },
 };
 
@@ -142,6 +144,8 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           unpackedVersion,
           rules: system,
           quorums: declaredQuorums(system),
+          everyNode: given.everyNode,
+          changeTo: quorumsOfRun(system)[1],
           upgrade: hasUpgrade ? definedUpgrade(definition, settings, { form, isVirtual }) : null,
         }),
         profile: {
@@ -207,6 +211,13 @@ export function capabilitiesOf(
   const isOwn = (isVirtual && form === 'program') || externalNodes(definition) === null;
   const hasMachines = isVirtual || isOwn;
   const hasProcess = hasPrograms(definition) && start !== 'first-alone';
+  // Claims are checked against fixed quorums. A pod gets no new container, so only its data can be erased.
+  const changesMembers =
+    changing.length > 0 &&
+    definition.claims === undefined &&
+    isOwn &&
+    (!isRemote || changing.every((role) => withData.includes(role)));
+  const canChange = { 'rolling-restart': isOwn, members: changesMembers && !isRemote, unknown: false };
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
     process: hasProcess,
     simulation: hasProcess || (canRunInContainers(definition) && definition.containers === undefined),
@@ -214,7 +225,7 @@ export function capabilitiesOf(
     leader: roles.some((role) => role.definition.leader !== undefined),
     quorums: takesQuorums(definition),
     'known-quorums': followsQuorums && (quorums !== undefined || needs === 'majority'),
-    'quorum-change': followsQuorums && takesQuorums(definition) && definition.changeQuorums !== undefined && isOwn,
+    'quorum-change': followsQuorums && takesQuorums(definition) && canChange[changeMethodOf(definition)],
     clock: definition.containers === undefined || !hasContainers,
     'clock-rate': isVirtual,
     deduplication: definition.deduplicates === true,
@@ -225,12 +236,7 @@ export function capabilitiesOf(
     disks: hasMachines,
     calls: definition.containers === undefined || isVirtual,
     shell: isInContainers || (isVirtual && form === 'image'),
-    // Claims are checked against fixed quorums. A pod gets no new container, so only its data can be erased.
-    members:
-      changing.length > 0 &&
-      definition.claims === undefined &&
-      isOwn &&
-      (!isRemote || changing.every((role) => withData.includes(role))),
+    members: changesMembers,
     upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
     'bad-links': isVirtual || (isInContainers && isOwn),
     'half-open': isVirtual || (hasContainers && !isRemote),
@@ -281,7 +287,8 @@ function planned(
   const settings = { ...defaultSettings(definition), ...set };
   const can = capabilitiesOf(definition, given.environment, settings, { image: given.image, found });
   const quorums = planDeclaredQuorums(given, { name, can }, definition);
-  const cluster = planRoles(definition, { asked: given, quorums, external, found, form, settings });
+  const context = { asked: given, external, found, form, settings };
+  const cluster = planRoles(definition, { ...context, quorums });
   const changeTo = planRollingChange(given, quorums, { name, can }, definition);
   checkCustomWorkloads(name, definition, given.workload);
   refuseOldData(given.workload, { name, definition });
@@ -322,7 +329,14 @@ function planned(
     ...cluster,
     can,
     quorums: clusterQuorums(cluster, quorums, needs),
-    ...(quorums !== null && changeTo !== null && { changeableQuorums: quorums, rollingTarget: changeTo }),
+    ...(quorums !== null &&
+      changeTo !== null && {
+        changeableQuorums: quorums,
+        ...planChangedNodes(definition, changeTo, {
+          before: cluster,
+          after: planRoles(definition, { ...context, quorums: changeTo }),
+        }),
+      }),
     own: { system },
     defaults: {
       ...pace,
@@ -352,6 +366,10 @@ function planned(
     without,
     revised: (plan) => {
       if (plan.clock !== null) refuseWrongClocks(plan.workload.split(',').filter((part) => !custom.includes(part)));
+      if (plan.linkDelaysMs !== undefined && (plan.everyNode ?? plan).nodes.join() !== plan.nodes.join())
+        throw new UsageError(
+          '--link-delay: a table does not work if --change-to has other nodes; give one delay for all links.',
+        );
       return plan;
     },
   };

@@ -128,6 +128,8 @@ export type NodeEvents = (kinds: readonly NodeEvent['kind'][], listener: (event:
 export interface Cluster extends AsyncDisposable, NodesInRoles {
   readonly clock: Clock;
   readonly faults: FaultInjector;
+  /** Only if the plan has `everyNode`. `nodes` and `roles` are always those with which the run begins and ends. */
+  readonly membership?: Membership | undefined;
   /** Null or absent unless the cluster was started `steered`. */
   readonly steering?: Steering | null;
   /** The host of each node; absent: all run on this machine. */
@@ -178,3 +180,13 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
 
 /** What the nodes had done at a time of the history. `isWhole`: the run has waited for the roles in doubt. */
 export type SeenActivity = Readonly<{ atMs: number; isWhole: boolean; nodes: readonly NodeActivity[] }>;
+
+/** What a change of the quorums and the clients tell each other. */
+export interface Membership {
+  /** The nodes with which the run begins and ends. */
+  readonly first: readonly string[];
+  /** The nodes that belong to the cluster now. The change keeps it up to date. */
+  readonly present: Set<string>;
+  /** The start of the latest write that has succeeded. The clients keep it up to date. */
+  writtenNs: number;
+}

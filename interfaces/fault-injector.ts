@@ -57,7 +57,12 @@ export type QuorumsFault = Readonly<{
   isRolling?: boolean;
   /** Whether any node coordinates, so that a rolling restart cuts off one of them in place of the leader (default: false). */
   isLeaderless?: boolean;
+  /** Absent: the nodes change their quorums themselves, or an earlier release made the plan. */
+  procedure?: ChangeProcedure;
 }>;
+
+/** How the nodes of a definition get other quorums. `nodes`: all that run afterwards. */
+export type ChangeProcedure = Readonly<{ method: 'rolling-restart' | 'members'; nodes: readonly string[] }>;
 
 /** Faults that are in force at the same time. */
 export type FaultStage = Readonly<{

@@ -180,8 +180,10 @@ export interface System extends NodesInRoles {
   readonly quorumControl?: QuorumControl;
   /** The port of a node that a partition means by a number or a name. Absent: partitions take none. @throws UsageError */
   readonly portOf?: (node: string, name: string) => PortId;
-  /** Sets the quorums for the next starts of a node. Absent: they are the same for every start. */
-  readonly assignQuorums?: (node: string, quorums: QuorumSystem) => void;
+  /** Sets the quorums for the next starts of a node, and the nodes that it is told of. Absent: they are the same for every start. */
+  readonly assignQuorums?: (node: string, quorums: QuorumSystem, members?: readonly string[]) => void;
+  /** If its nodes are `everyNode` of a plan: those that start, and to which `quorums` refers. The others wait for a change of the quorums. */
+  readonly firstMembers?: NodesInRoles;
   /** Makes one attempt of an operator action, with its own deadline. Rejects unless it has succeeded. Absent: the system has none. */
   act?(request: ActionRequest): Promise<void>;
   /** Absent: its members never change. `assignJoin` gives a node the settings of a new member. `asksItself`: a member also gets its own removal. */

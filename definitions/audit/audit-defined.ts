@@ -17,7 +17,7 @@ import { auditLogs } from './audit-logs.ts';
 /** The part of a run's plan that the audit needs. */
 export type AuditedPlan = Pick<
   RunPlan,
-  'environment' | 'nodes' | 'roles' | 'nemesis' | 'faultKinds' | 'schedule' | 'zones'
+  'environment' | 'nodes' | 'roles' | 'everyNode' | 'nemesis' | 'faultKinds' | 'schedule' | 'zones'
 > &
   Readonly<{ system: PlannedDefinition }>;
 
@@ -31,7 +31,7 @@ export async function auditDefined(
   const { system } = plan;
   const { name, needs, hasLeader } = system;
   const faults = plan.schedule.flatMap((step) => plannedWords(step.plan));
-  const logs = await auditLogs(files, { ...system, roles: plan.roles, faults, ops });
+  const logs = await auditLogs(files, { ...system, roles: (plan.everyNode ?? plan).roles, faults, ops });
   const silentAbout = [
     ...(hasLeader ? [] : ['its leader']),
     ...(system.hasDigest === true ? [] : ['state digests']),

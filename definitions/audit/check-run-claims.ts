@@ -15,7 +15,7 @@ export async function checkRunClaims(
   plan: AuditedPlan,
   asked: QuorumSystem | null,
 ): Promise<CheckedClaims> {
-  const [nodes = [], others = []] = [votingNodes(plan), nonVoters(plan) ?? []].map((names) =>
+  const [nodes = [], others = []] = [votingNodes(plan.everyNode ?? plan), nonVoters(plan) ?? []].map((names) =>
     nodeFiles(files, names, readObservations(files)),
   );
   if (plan.system.claims === undefined) {
@@ -24,7 +24,8 @@ export async function checkRunClaims(
     );
   }
   const quorums = asked ?? claimQuorums(plan);
-  if (nodeNames(quorums).length !== nodes.length) {
+  const mayHaveGrown = asked === null && plan.everyNode !== undefined;
+  if (!mayHaveGrown && nodeNames(quorums).length !== nodes.length) {
     throw new UsageError(
       `the run has ${nodes.length} nodes, but the quorums are defined for ${nodeNames(quorums).length}.`,
     );

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { ClaimedRun, JournalClaim, JournalClaims, TraceClaim, VoteClaim } from '#checker';
-import { type QuorumFamily, type QuorumSystem, quorumFamily } from '#quorums';
+import { fullNodeSet, type QuorumFamily, type QuorumSystem, quorumFamily } from '#quorums';
 import type { CheckedClaim } from './claim.ts';
 import { ClaimInstances, type ClientUse } from './claim-instances.ts';
 import type { StoredClaim } from './collect-claims.ts';
@@ -65,11 +65,12 @@ export function claimedRun(
     .filter(({ node, state }) => state !== 'missing' || acceptors.includes(node));
   const elections = logs.flatMap((log) => log.elections);
   const families = settings.map(quorumFamily);
+  // A setting with fewer nodes has the first ones.
   const inSettings = (how: 'every' | 'some'): QuorumFamily => ({
     nodes: acceptors.length,
-    isPhase1: (set) => families[how]((family) => family.isPhase1(set)),
-    isClassic: (set) => families[how]((family) => family.isClassic(set)),
-    isFast: (set) => families[how]((family) => family.isFast(set)),
+    isPhase1: (set) => families[how]((family) => family.isPhase1(set & fullNodeSet(family.nodes))),
+    isClassic: (set) => families[how]((family) => family.isClassic(set & fullNodeSet(family.nodes))),
+    isFast: (set) => families[how]((family) => family.isFast(set & fullNodeSet(family.nodes))),
   });
   return {
     nodes: acceptors,

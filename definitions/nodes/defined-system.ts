@@ -14,6 +14,7 @@ import { customFaultsOf, withoutSecrets } from '../custom-faults.ts';
 import { attemptAction } from '../defined-actions.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
+import { changeMethodOf } from '../quorums/change-method.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
 import { declaresMembers } from '../roles/declared-roles.ts';
@@ -21,6 +22,7 @@ import { listens } from '../roles/listens.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
 import { roleSteps } from '../roles/role-steps.ts';
 import { customWorkloadsOf, finalCheckOf } from '../workload-definition.ts';
+import { amongMembers } from './among-members.ts';
 import { type DefinedUpgrade, upgradeOfNodes } from './defined-upgrade.ts';
 import { failedStart } from './failed-start.ts';
 import { DefinedFirstSteps } from './first-steps.ts';
@@ -48,6 +50,9 @@ export type DefinedSystemParts = NodesInRoles &
     unpackedVersion?: string | undefined;
     /** The declared quorums with which the nodes start (default: none). */
     quorums?: QuorumSystem | null;
+    /** As in the plan, with the quorums to which the nodes change. */
+    everyNode?: NodesInRoles | undefined;
+    changeTo?: QuorumSystem | undefined;
     portOf?: NonNullable<System['portOf']>;
     /** Default: those of earlier releases. */
     rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode'>;
@@ -63,8 +68,8 @@ const logMegabytesDefault = 256;
 
 /** A system as the harness runs it, from its definition and the settings of a run. @throws UsageError when a secret is not set */
 export function definedSystem(given: DefinedSystemParts): System {
-  const { quorums = null, upgrade = null } = given;
-  const parts = { ...given, settings: { ...given.settings, ...quorumSettings(quorums) } };
+  const { quorums = null, upgrade = null, everyNode, changeTo } = given;
+  const parts = { ...given, ...everyNode, settings: { ...given.settings, ...quorumSettings(quorums) } };
   const { name, definition, nodes, roles } = parts;
   const roleOf = (node: string): SystemDefinition => declaredRoleOf(parts, node).definition;
   const [firstWorkload = ''] = parts.workload.split(',');
@@ -74,6 +79,14 @@ export function definedSystem(given: DefinedSystemParts): System {
   const settings = { ...parts.settings, ...variables };
   // A rolling restart gives nodes other quorums.
   const assigned = new Map<string, Settings>();
+  const members = new Map<string, readonly string[]>();
+  const membersOf = (node: string): readonly string[] | undefined => everyNode && (members.get(node) ?? given.nodes);
+  const assignQuorums = (node: string, next: QuorumSystem, among: readonly string[] = nodes): void => {
+    assigned.set(node, { ...given.settings, ...quorumSettings(next) });
+    members.set(node, among);
+  };
+  // The container and the first data of a node are prepared before it joins.
+  for (const node of nodes) if (changeTo !== undefined && !given.nodes.includes(node)) assignQuorums(node, changeTo);
   const joined = new Set<string>();
   const upgraded = new Set<string>();
   const chosenOf = (node: string): Settings => ({
@@ -88,15 +101,23 @@ export function definedSystem(given: DefinedSystemParts): System {
   };
   // Processes are told these addresses when they start.
   const started = new Map<string, LocalNode>();
-  const startedAs = (node: ClusterNode): ClusterNode => started.get(node.name) ?? inContainer(node, definition.ports);
+  const startedAs = (node: ClusterNode): ClusterNode =>
+    started.get(node.name) ?? inContainer({ ...node, all: nodes }, definition.ports);
+  const asMember = (node: ClusterNode): ClusterNode => amongMembers(node, membersOf(node.name));
   const actingAt = (address: NodeAddress): ClusterNode => {
     const node = at(address);
     return { ...node, advertised: startedAs(node).advertised ?? {} };
   };
+  // The member that joins or leaves needs an address.
+  const changingAt = (address: NodeAddress): ClusterNode => ({
+    ...actingAt(address),
+    cluster: amongAll(address).cluster ?? [],
+  });
   const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
   let removal = new AbortController();
   const finalCheck = finalCheckOf(definition, parts.workload);
-  const at = (address: NodeAddress): ClusterNode => {
+  const at = (address: NodeAddress): ClusterNode => asMember(amongAll(address));
+  const amongAll = (address: NodeAddress): ClusterNode => {
     const { node, client, hasGivenPort, cluster, adminPort: _, ...known } = address;
     // Drivers connect to localhost when they get no address.
     if (client.host === '') throw new Error(`${node} has no address`);
@@ -107,7 +128,7 @@ export function definedSystem(given: DefinedSystemParts): System {
       ...(definition.ports !== undefined && { namedPorts: definition.ports }),
       ...known,
       ...(hasGivenPort === true && { port: client.port }),
-      ...(cluster !== undefined && { cluster: cluster.filter((other) => other.client.host !== '').map(at) }),
+      ...(cluster !== undefined && { cluster: cluster.filter((other) => other.client.host !== '').map(amongAll) }),
       ...(definition.startsPrograms === true && { removed: removal.signal }),
       all: nodes,
     };
@@ -135,7 +156,8 @@ export function definedSystem(given: DefinedSystemParts): System {
     ),
   );
   const open = async (address: NodeAddress, workload: string): Promise<WitnessedSession> => {
-    const session = await openSession({ definition, probeErrors }, workload, at(address), {
+    // A session may outlive a change of the members, and a new one may lead.
+    const session = await openSession({ definition, probeErrors }, workload, amongAll(address), {
       ...chosenOf(address.node),
       ...variables,
     });
@@ -151,7 +173,12 @@ export function definedSystem(given: DefinedSystemParts): System {
     roleOf(address.node)
       .leader?.(at(address), settings)
       .then(Boolean, () => false) ?? false;
-  const stepping = { ...acting, timeoutMs: startMs, startedAs, leads: isLeading };
+  const stepping = {
+    ...acting,
+    timeoutMs: startMs,
+    startedAs: (node: ClusterNode) => asMember(startedAs(node)),
+    leads: isLeading,
+  };
   const firstSteps = new DefinedFirstSteps({
     ...stepping,
     steps: definition.firstSteps?.steps ?? [],
@@ -167,12 +194,13 @@ export function definedSystem(given: DefinedSystemParts): System {
     return (isPending ? definition.firstSteps?.listens : undefined) ?? role.definition.ready;
   };
   const hasImage = canRunInContainers(definition) || imageSource(definition, parts.settings, null) !== null;
-  const container = hasImage ? containerSetup(parts, secrets, chosenOf) : null;
+  const container = hasImage ? containerSetup(parts, secrets, { chosenOf, membersOf }) : null;
   return {
     name,
     nodes,
     roles,
-    quorums: clusterQuorums(parts, quorums, definition.needs),
+    ...(everyNode !== undefined && { firstMembers: { nodes: given.nodes, roles: given.roles } }),
+    quorums: clusterQuorums(given, quorums, definition.needs),
     readyTimeoutMs: startMs,
     ...(definition.firstSteps !== undefined && { firstSteps }),
     ...(ofRoles.size > 0 && { roleSteps: ofRoles }),
@@ -250,7 +278,12 @@ export function definedSystem(given: DefinedSystemParts): System {
       },
     }),
     ...(parts.portOf !== undefined && { portOf: parts.portOf }),
-    act: (request) => attemptAction(request, { ...acting, definition: roleOf(request.at.node) }),
+    act: (request) =>
+      attemptAction(request, {
+        ...acting,
+        definition: roleOf(request.at.node),
+        ...(request.member !== undefined && { nodeAt: changingAt }),
+      }),
     ...(declaresMembers(definition) && {
       members: {
         startsFirst: (node) => roleOf(node).members?.startFirst === true,
@@ -261,13 +294,11 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(upgrade !== null && { upgrade: upgradeOfNodes(parts, upgrade, upgraded) }),
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,
-    ...(definition.changeQuorums !== undefined && {
-      assignQuorums: (node, next) => void assigned.set(node, { ...given.settings, ...quorumSettings(next) }),
-    }),
+    ...(changeMethodOf(definition) !== 'unknown' && { assignQuorums }),
     ...(container !== null && { container }),
     ...(hasPrograms(definition) &&
       given.runsImage !== true && {
-        process: processSetup(parts, secrets, chosenOf, (at) => started.set(at.name, at)),
+        process: processSetup(parts, secrets, { chosenOf, membersOf }, (at) => started.set(at.name, at)),
       }),
   };
 }

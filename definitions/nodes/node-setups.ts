@@ -5,6 +5,7 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
 import { imagesByNode, roleImages } from '../roles/role-images.ts';
+import { amongMembers } from './among-members.ts';
 import type { DefinedSystemParts } from './defined-system.ts';
 import { inFolder } from './in-folder.ts';
 import { localNode } from './local-node.ts';
@@ -13,11 +14,17 @@ import { launchScript, localLaunchScript, localProcesses } from './named-process
 import { externalNodes } from './node-origins.ts';
 import { secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
 
-/** How the nodes run in containers; null: they cannot. `chosenOf`: the settings of a node at its next start. */
+/** The settings of a node at its next start, and the nodes that it is told of; undefined: all. */
+type NextStarts = Readonly<{
+  chosenOf: (node: string) => Settings;
+  membersOf: (node: string) => readonly string[] | undefined;
+}>;
+
+/** How the nodes run in containers; null: they cannot. */
 export function containerSetup(
   parts: DefinedSystemParts,
   secrets: Secrets,
-  chosenOf: (node: string) => Settings,
+  { chosenOf, membersOf }: NextStarts,
 ): ContainerSetup | null {
   const { name, definition, image } = parts;
   const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...declaredSecrets(secrets) });
@@ -27,7 +34,8 @@ export function containerSetup(
   const roleOf = (node: ClusterNode): SystemDefinition => declaredRoleOf(parts, node.name).definition;
   const { processes = {} } = definition;
   const called = caller(name, secrets);
-  const at = (node: ClusterNode): ClusterNode => inRole(inContainer(node, definition.ports), parts);
+  const at = (node: ClusterNode): ClusterNode =>
+    amongMembers(inRole(inContainer(node, definition.ports), parts), membersOf(node.name));
   const external = externalNodes(definition);
   const images = roleImages(definition, parts.settings, image);
   if (external === null && images.size < declaredRoles(definition).length) return null;
@@ -76,14 +84,15 @@ export function containerSetup(
 export function processSetup(
   parts: DefinedSystemParts,
   secrets: Secrets,
-  chosenOf: (node: string) => Settings,
+  { chosenOf, membersOf }: NextStarts,
   onStart: (at: LocalNode) => void,
 ): ProcessSetup {
   const { name, definition, nodes, unpackedVersion: version } = parts;
   const { versions, folder = '.' } = definition;
   const processes = Object.entries(localProcesses(definition));
   const roleOf = ({ node }: ProcessStart): SystemDefinition => declaredRoleOf(parts, node).definition;
-  const nodeOf = (start: ProcessStart): LocalNode => inRole(localNode(start, nodes), parts);
+  const amongAll = (start: ProcessStart): LocalNode => inRole(localNode(start, nodes), parts);
+  const nodeOf = (start: ProcessStart): LocalNode => amongMembers(amongAll(start), membersOf(start.node));
   const called = caller(name, secrets);
   const inCommands = ({ node }: ProcessStart): Settings => ({ ...chosenOf(node), ...secretMarks(secrets) });
   const inShell = (script: string, start: ProcessStart): Command => {
@@ -106,14 +115,14 @@ export function processSetup(
       const { isFirst, as = 'restart', mayEndFile = '' } = start;
       const at = nodeOf(start);
       const { process } = roleOf(start);
-      onStart(at);
+      onStart(amongAll(start));
       const launches = called('processes', () =>
         processes.map(([helper, commandOf]) =>
           localLaunchScript(helper, withSecretVariables(commandOf(at, inCommands(start)), secrets), mayEndFile),
         ),
       );
       const main = called('process', () =>
-        withSecretVariables(process?.(at, inCommands(start), isFirst ? 'first' : as) ?? '', secrets),
+        withSecretVariables(process?.(at, inCommands(start), isFirst && as !== 'join' ? 'first' : as) ?? '', secrets),
       );
       return inShell(launches.join('') + main, start);
     },

@@ -91,7 +91,7 @@ test.each([
   [rolling, { quorums: '5/4/2', changeTo: '5/3/3' }, 'a rolling restart can lose writes'],
   [rolling, { changeTo: '5/2/2' }, 'are unsafe'],
   [rolling, { changeTo: '5/3/3' }, 'the nodes already start with'],
-  [rolling, { changeTo: '3/2/2' }, 'have other nodes'],
+  [rolling, { changeTo: '3/2/2' }, 'a rolling restart can lose writes'],
   [rolling, { changeTo: '5/4/3', nemesis: 'kill' }, 'add quorum-change to --nemesis'],
   [rolling.replace('{data}', ''), { changeTo: '5/4/3' }, 'store keeps nothing on disk'],
   [sized, { nemesis: 'quorum-change' }, 'Add "quorums" and "changeQuorums: rolling-restart"'],

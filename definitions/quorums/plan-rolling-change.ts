@@ -1,10 +1,20 @@
 import { seededRng, UsageError, wholeNumber } from '#foundation';
 import { type CapableSystem, requireCapabilities } from '#harness/plan';
 import { otherQuorums } from '#nemesis';
-import { nodeNames, passThrough, type QuorumSystem, safetySideBySide, systemText } from '#quorums';
+import {
+  nodeNames,
+  passThrough,
+  type QuorumModel,
+  type QuorumSystem,
+  quorumObjection,
+  safetySideBySide,
+  systemText,
+} from '#quorums';
 import type { SystemDefinition } from '../definition.ts';
+import { changeMethodOf } from './change-method.ts';
 import { quorumsArgument } from './declared-quorums.ts';
 import { unpassable } from './plan-declared-quorums.ts';
+import { quorumModelOf } from './quorum-model.ts';
 import { refuseUnsafeQuorums } from './quorum-options.ts';
 import { readQuorumSystem } from './quorums-file.ts';
 
@@ -28,37 +38,51 @@ export function planRollingChange(
   const what = changeTo === undefined ? `--nemesis ${word}` : '--change-to';
   requireCapabilities(system, ['quorum-change', 'persistence'], what);
   if (!isAsked) throw new UsageError('--change-to has no effect without its fault; add quorum-change to --nemesis.');
-  if (from === null) return null;
+  if (from === null)
+    throw new UsageError(
+      `${what}: name the quorums before and after the change, such as --quorums 3/2/2 --change-to 4/3/3.`,
+    );
+  const model = quorumModelOf(definition);
   if (changeTo === undefined) {
-    const fits = (to: QuorumSystem): boolean => unpassable(to, system.name, definition) === null && canMix(from, to);
+    const fits = (to: QuorumSystem): boolean =>
+      unpassable(to, system.name, definition) === null &&
+      quorumObjection(to, model) === null &&
+      safetySideBySide(from, to, model) === 'safe';
     const found = from.kind === 'cardinality' ? otherQuorums(from, fits) : [];
     const seed = wholeNumber('--seed', asked.seed ?? '0', 0, Number.MAX_SAFE_INTEGER);
     if (found.length > 0) return seededRng(seed).fork('change-to').pick(found);
     throw new UsageError(`${what}: no other sizes can run beside ${systemText(from)}; name quorums with --change-to.`);
   }
   const to = readQuorumSystem(changeTo, what);
-  const objection = objectionTo(from, to) ?? unpassable(to, system.name, definition);
+  const objection = unpassable(to, system.name, definition) ?? whyUnchangeable(from, to, definition);
   if (objection !== null) throw new UsageError(`${what}: ${objection}`);
-  if (asked.unsafeQuorums !== true) refuseUnsafeChange(from, to);
+  if (asked.unsafeQuorums !== true) refuseUnsafeChange(from, to, model);
   return to;
 }
 
-function objectionTo(from: QuorumSystem, to: QuorumSystem): string | null {
+/** Why one run cannot change the nodes of a definition in this way, whether it is safe or not; null: it can. */
+export function whyUnchangeable(from: QuorumSystem, to: QuorumSystem, definition: SystemDefinition): string | null {
   if (quorumsArgument(from) === quorumsArgument(to)) {
     return `the nodes already start with ${systemText(to)}; name other quorums here or in --quorums.`;
   }
-  if (nodeNames(from).join() === nodeNames(to).join()) return null;
-  return `the quorums ${systemText(to)} have other nodes than ${systemText(from)}; a change keeps the nodes and their order.`;
+  const [before, after] = [nodeNames(from), nodeNames(to)];
+  const joining = after.filter((node) => !before.includes(node));
+  const leaving = before.filter((node) => !after.includes(node));
+  if (joining.length > 0 && leaving.length > 0)
+    return `${joining.join(', ')} would join and ${leaving.join(', ')} would leave at once; add nodes in one change, and remove nodes in another.`;
+  const count = joining.length + leaving.length;
+  if (changeMethodOf(definition) === 'members' && count !== 1)
+    return `a change of members adds or removes one node, not ${count}; make one change for each node.`;
+  // Claims, and nodes that take any quorums, may know a node only by its place in the quorums.
+  const needsOrder = (quorumModelOf(definition).settable ?? 'sizes') === 'sizes' || definition.claims !== undefined;
+  if (!needsOrder || before.every((node, place) => node === (after[place] ?? node))) return null;
+  return `the nodes ${after.join(', ')} have other places than ${before.join(', ')}; keep their order, and list those that join or leave last.`;
 }
 
-function canMix(one: QuorumSystem, other: QuorumSystem): boolean {
-  return safetySideBySide(one, other) === 'safe';
-}
-
-function refuseUnsafeChange(from: QuorumSystem, to: QuorumSystem): void {
-  refuseUnsafeQuorums(to);
-  if (canMix(from, to)) return;
-  const between = passThrough(from, to);
+function refuseUnsafeChange(from: QuorumSystem, to: QuorumSystem, model: QuorumModel): void {
+  refuseUnsafeQuorums(to, model);
+  if (safetySideBySide(from, to, model) === 'safe') return;
+  const between = passThrough(from, to, model);
   const isWay = between?.kind === 'cardinality'; // a list of quorums is too long for a message
   throw new UsageError(
     `--change-to: quorums of ${systemText(from)} and of ${systemText(to)} need not share a node, so a rolling restart can lose writes.${isWay ? ` Change to ${quorumsArgument(between)} first, and let all nodes catch up.` : ''} For a negative control, add --unsafe-quorums.`,

@@ -68,6 +68,7 @@ class NodeCluster implements Cluster {
   readonly roles: Cluster['roles'];
   readonly clock: Clock = new SystemClock();
   readonly faults: FaultInjector;
+  readonly membership: Cluster['membership'];
   readonly steering: Steering | null;
   readonly listen: NodeEvents;
   readonly hosts: Cluster['hosts'];
@@ -78,6 +79,8 @@ class NodeCluster implements Cluster {
   readonly #parts: NodeClusterParts;
   readonly #resources: ClusterResources;
   readonly #members: readonly Node[];
+  /** Without the nodes that only a change of the quorums starts. */
+  readonly #first: readonly Node[];
   readonly #logTimers: readonly LogTimer[];
   readonly #order: StartOrder;
   readonly #adminPorts: AdminPorts;
@@ -93,8 +96,10 @@ class NodeCluster implements Cluster {
     this.#parts = parts;
     this.#resources = resources;
     this.#assertions = assertions;
-    this.nodes = system.nodes;
-    this.roles = system.roles;
+    const { nodes, roles } = system.firstMembers ?? system;
+    this.nodes = nodes;
+    this.roles = roles;
+    this.membership = system.firstMembers && { first: nodes, present: new Set(nodes), writtenNs: 0 };
     this.hosts = resources.hosts;
     this.traps = resources.traps;
     this.gate = resources.gate;
@@ -103,14 +108,16 @@ class NodeCluster implements Cluster {
     this.listen = this.#listeners.listen;
     this.#adminPorts = new AdminPorts(runDirectory);
     this.#members = drivers.map((driver) => this.#member(driver));
+    this.#first = this.#members.filter(({ node }) => nodes.includes(node));
     this.#order = new StartOrder(this.#members, {
-      roles: system.roles,
+      roles,
       startsFirstAlone,
       timeoutMs: readyTimeoutMs,
     });
     this.faults = new NodeFaultInjector({
       nodes: this.#members,
       system,
+      membership: this.membership,
       places: () => this.#places,
       links,
       badLinks,
@@ -139,15 +146,15 @@ class NodeCluster implements Cluster {
     const prepareRoles = (): Promise<void> => this.#prepareRoles(signal);
     if (system.roleSteps !== undefined) await prepareRoles();
     const exits = this.#unexpectedExits;
-    const parts = { cluster: this, nodes: this.#members, exits, startAll, prepareRoles, readyTimeoutMs };
+    const parts = { cluster: this, nodes: this.#first, exits, startAll, prepareRoles, readyTimeoutMs };
     await (faults === undefined ? startAll(readyTimeoutMs, signal) : startUnderFaults(faults, parts, signal));
-    if (system.firstSteps !== undefined) await this.#performSteps(system.firstSteps, this.#members, signal);
+    if (system.firstSteps !== undefined) await this.#performSteps(system.firstSteps, this.#first, signal);
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
-    await allOrFirstFailure(this.#members.map(async ({ serverClocks }) => serverClocks?.check?.()));
+    await allOrFirstFailure(this.#first.map(async ({ serverClocks }) => serverClocks?.check?.()));
     const [prepared] = this.#members;
     await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address), { system, signal });
     // A node that restarts may have needed all the others, and the steps above.
-    for (const node of this.#members.filter(isOnTrial)) await this.#firstReady(node, stayUp(node, signal), signal);
+    for (const node of this.#first.filter(isOnTrial)) await this.#firstReady(node, stayUp(node, signal), signal);
   }
 
   connect(node: string): Endpoint {
@@ -181,7 +188,7 @@ class NodeCluster implements Cluster {
   }
 
   async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
-    await Promise.all(this.#members.map((node) => node.ready(timeoutMs, signal)));
+    await Promise.all(this.#first.map((node) => node.ready(timeoutMs, signal)));
     await this.#resources.proxies?.ready(timeoutMs, signal);
   }
 
@@ -198,7 +205,7 @@ class NodeCluster implements Cluster {
   }
 
   activity(): readonly NodeActivity[] {
-    return this.#members.map(({ lives, driver }) => ({
+    return this.#first.map(({ lives, driver }) => ({
       ...lives.activity,
       ...(driver.traffic && { traffic: driver.traffic() }),
     }));
@@ -317,7 +324,7 @@ class NodeCluster implements Cluster {
 
   /** A node may have another address after each start. */
   get #places(): readonly ClusterNode[] {
-    return this.#members.map(({ driver }, index) => {
+    return this.#first.map(({ driver }, index) => {
       const { node: name, client, hasGivenPort, adminPort: _, cluster: _all, ...names } = driver.address;
       return {
         name,

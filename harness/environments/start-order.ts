@@ -16,7 +16,9 @@ export class StartOrder {
   readonly #revivals = new Map<Node['role'], Revival>();
 
   constructor(nodes: readonly Node[], { roles, startsFirstAlone, timeoutMs }: StartOrderOptions) {
-    this.firstGroups = startsFirstAlone ? [nodes.slice(0, 1), nodes.slice(1)] : inOrderOfRoles(nodes, roles);
+    // A node that is in none of the roles joins later.
+    const first = nodes.filter(({ node }) => roles.some((role) => role.nodes.includes(node)));
+    this.firstGroups = startsFirstAlone ? [first.slice(0, 1), first.slice(1)] : inOrderOfRoles(nodes, roles);
     this.#joining = startsFirstAlone ? nodes.slice(1) : [];
     this.#nodes = nodes;
     this.#timeoutMs = timeoutMs;

@@ -10,7 +10,7 @@ import {
   withoutStandIns,
 } from '#foundation';
 import { type RepeatableRun } from '../lab/repeatable-run.ts';
-import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
+import { loggedNodes, type RunPlan, storedPlan } from '../plan/run-plan.ts';
 import { readResults } from '../report/write-report.ts';
 import { type DefinitionPaths, definitionPlace } from '../run/definition-place.ts';
 import { credential } from '../run/keep-scripts.ts';
@@ -76,7 +76,7 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
   const cleanedPlan: RunPlan & Readonly<{ system: object }> = { ...plan, system: own };
   stage.putJson(join(archived.run, 'plan.json'), storedPlan(cleanedPlan));
 
-  const cleanedLines = { ...record?.cleanedLines, ...copyRun(stage, { files, nodes: plan.nodes }, clean) };
+  const cleanedLines = { ...record?.cleanedLines, ...copyRun(stage, { files, nodes: loggedNodes(plan) }, clean) };
   const kept = [...stage.members].find(
     (name) => dirname(name) === archived.run && /^definition\b/.test(basename(name)),
   );

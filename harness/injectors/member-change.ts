@@ -5,6 +5,8 @@ import { doNotWait, type FaultyNode } from './faulty-node.ts';
 export type MemberChangeParts = Readonly<{
   fault: Extract<Fault, { kind: 'remove-member' | 'replace-member' }>;
   node: FaultyNode;
+  /** Whether it is no member yet (default: false). */
+  isNew?: boolean;
   /** All nodes of the cluster. */
   all: readonly FaultyNode[];
   members: NonNullable<System['members']>;
@@ -38,10 +40,13 @@ export class MemberChange {
   /** 0: no removal can be under way. */
   #doubtUntilNs = 0;
   #addedNs = 0;
+  #isAbsent: boolean;
 
   constructor(parts: MemberChangeParts) {
     this.node = parts.node;
     this.#parts = parts;
+    this.#isAbsent = parts.isNew === true;
+    if (this.#isAbsent) this.stage = 'removed';
   }
 
   /** Whether a late removal may have undone the finished change. */
@@ -60,6 +65,13 @@ export class MemberChange {
   /** Starts a node whose removal was never confirmed, because the others may need it. */
   async giveUp(): Promise<void> {
     if (this.removedBy === null) await this.node.start(0, new AbortController().signal);
+  }
+
+  /** Ends a removed node that does not come back. */
+  async retire(): Promise<void> {
+    await this.#kill();
+    this.#isAbsent = true;
+    this.node.expectEnd?.(this.#parts.fault, false);
   }
 
   /** Call it when all faults have ended, because one of them may have held a removal for longer than expected. @throws Error if no member confirms it */
@@ -83,7 +95,9 @@ export class MemberChange {
   }
 
   async #erase(): Promise<void> {
-    const { node, members } = this.#parts;
+    const { fault, node, members } = this.#parts;
+    if (this.#isAbsent) node.expectEnd?.(fault, true);
+    this.#isAbsent = false;
     await this.#kill();
     members.assignJoin(node.node);
     await node.erase?.();

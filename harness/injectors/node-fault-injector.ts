@@ -6,6 +6,7 @@ import type {
   CuttableLinks,
   Fault,
   Interferences,
+  Membership,
   QuorumNode,
   System,
   Traps,
@@ -35,6 +36,7 @@ import { PlaceFault } from './place-fault.ts';
 import { PowerFault } from './power-fault.ts';
 import { QuorumChangeFault } from './quorum-change-fault.ts';
 import { QuorumChanger } from './quorum-changer.ts';
+import { ResizeFault } from './resize-fault.ts';
 import { RestartFault } from './restart-fault.ts';
 import { RollingChangeFault, type RollingNode } from './rolling-change-fault.ts';
 import { StarveFault } from './starve-fault.ts';
@@ -45,6 +47,7 @@ export type NodeFaultInjectorParts = Readonly<{
   nodes: readonly (RollingNode & StatedNode)[];
   /** Custom faults from the system's definition, and their view of the nodes. */
   system?: Pick<System, 'customFaults' | 'settings' | 'assignQuorums' | 'members' | 'upgrade' | 'portOf'>;
+  membership?: Membership | undefined;
   places?: () => readonly ClusterNode[];
   /** The nodes, if their quorums can be changed. */
   quorumNodes?: readonly QuorumNode[];
@@ -108,7 +111,8 @@ function injectors(
   parts: NodeFaultInjectorParts,
   shared: Readonly<{ begun: MemberChange[]; patienceMs: number }>,
 ): Injectors {
-  const { nodes, links, badLinks = null, packets = null, clock, readyTimeoutMs } = parts;
+  const { links, badLinks = null, packets = null, clock, readyTimeoutMs, membership } = parts;
+  const nodes = parts.nodes.filter(({ node }) => membership?.first.includes(node) !== false);
   const changer = new QuorumChanger(parts.quorumNodes ?? [], clock);
   const on = <F extends Readonly<{ nodes: readonly string[] }>>(fault: F): NodeFaultParts<F> => ({
     fault,
@@ -179,9 +183,11 @@ function injectors(
     clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock, mayIgnore }),
     quorums: (fault, prepare) => {
       const assign = parts.system?.assignQuorums;
-      return assign === undefined
-        ? new QuorumChangeFault({ fault, changer, clock, prepare })
-        : new RollingChangeFault({ fault, nodes, assign, prepare, clock, readyTimeoutMs });
+      if (assign === undefined) return new QuorumChangeFault({ fault, changer, clock, prepare });
+      const change = { fault, nodes: parts.nodes, assign, prepare, clock, readyTimeoutMs, membership };
+      if (fault.procedure?.method !== 'members') return new RollingChangeFault(change);
+      invariant(members !== undefined && membership !== undefined, 'the plan has checked that the members can change');
+      return new ResizeFault({ ...change, members, membership, patienceMs: shared.patienceMs });
     },
   };
 }

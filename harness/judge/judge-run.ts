@@ -2,7 +2,7 @@ import { type HistoryVerdict, type OperationSummary, readHistory, type VerdictKi
 import { seededRng } from '#foundation';
 import type { SystemProfile } from '#interfaces';
 import { clientNodes, leaderNodes } from '#nemesis';
-import type { RunPlan } from '../plan/run-plan.ts';
+import { loggedNodes, type RunPlan } from '../plan/run-plan.ts';
 import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import type { RunFiles } from '../run/run-store.ts';
@@ -60,7 +60,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     setUp: observations?.setUp,
     writesInTurn: observations?.records?.probes?.writesInTurn,
   };
-  const ofNodes = nodeFiles(files, plan.nodes, observations);
+  const ofNodes = nodeFiles(files, loggedNodes(plan), observations);
   const simulation = readSimulationRecord(files);
   const audit = await profile.audit(ofNodes, record);
   const workload = await workloadOfRun(plan, profile);
@@ -80,7 +80,9 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     history: { checker: workload.checker, verdict: clientsView },
     audit,
     oracles: [
-      ...(profile.hasFinalCheck === true ? judgeFinalCheck(observations?.finalCheck, { ops, nodes: plan.nodes }) : []),
+      ...(profile.hasFinalCheck === true
+        ? judgeFinalCheck(observations?.finalCheck, { ops, nodes: loggedNodes(plan) })
+        : []),
       ...judgeRecords({
         nodes: clientNodes(plan),
         mayLead: leaderNodes(plan),

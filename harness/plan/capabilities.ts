@@ -30,7 +30,7 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
   ],
   'quorum-change': [
     'cannot change its quorums while it runs',
-    'Add "quorums" and "changeQuorums: rolling-restart" to its definition',
+    'Add "quorums" and "changeQuorums: rolling-restart" to its definition, or "members" and "quorumModel: { settable: members }". Neither works with "compose" or "containers", and members do not with "claims" or in pods',
   ],
   clock: [
     'runs in containers that outlive the run, so its clocks are left alone',

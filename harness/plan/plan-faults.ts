@@ -66,7 +66,7 @@ export function planFaults(
       // Without known quorums these only say when the system makes progress, and dense faults assume majorities.
       quorums: events === null || can.has('known-quorums') ? quorums : null,
       changeable: changeableQuorums,
-      rollingTarget: system.rollingTarget ?? null,
+      changeTarget: system.changeTarget ?? null,
       traits: {
         ...(!can.has('rounds') && { hidesRounds: true }),
         ...(!can.has('persistence') && { losesData: true }),

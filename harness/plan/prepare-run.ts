@@ -81,6 +81,7 @@ export function prepareRun<Asked, Own extends object>(
   const whole = {
     ...plan,
     ...(namedRoles(system).length > 0 && { watchesRoles: true }),
+    ...(system.everyNode !== undefined && { everyNode: system.everyNode }),
     readsBack: true,
     triesEachKind: true,
     judgesRefusals: true,

@@ -1,6 +1,6 @@
 import type { Delivery } from '#checker';
 import type { Branch } from '#foundation';
-import type { AppendOptions, Role } from '#interfaces';
+import type { AppendOptions, NodesInRoles, Role } from '#interfaces';
 import { equalNodes, namedRoles } from '#nemesis';
 import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
@@ -21,6 +21,8 @@ export type RunPlan = Readonly<
     nodes: readonly string[];
     /** Equal nodes are one role. */
     roles: readonly Role[];
+    /** The nodes of both settings, if a change of the quorums has to prove itself by writes. A run begins and ends with `nodes`. */
+    everyNode?: NodesInRoles;
     /** Clients run for at least this long before the time limit and the schedule begin. Absent: both begin at once. */
     warmUpMs?: number;
     /** The only operations before the final reads; the warm-up then lasts exactly `warmUpMs`. Absent: the workload draws them. */
@@ -69,6 +71,11 @@ export function withoutEarlyEnd({ endsAtViolation: _ends, endsAtOutage: _outage,
 
 /** A plan in files and in JSON output. It leaves out the role of equal nodes, as earlier releases do. */
 export type StoredPlan = Omit<RunPlan, 'roles'> & Partial<Pick<RunPlan, 'roles'>>;
+
+/** All nodes that have a log: also those that only a change of the quorums starts. */
+export function loggedNodes({ nodes, everyNode }: Pick<RunPlan, 'nodes' | 'everyNode'>): readonly string[] {
+  return everyNode?.nodes ?? nodes;
+}
 
 export function planWithRoles(stored: StoredPlan): RunPlan {
   return { ...stored, roles: stored.roles ?? equalNodes(stored.nodes).roles };

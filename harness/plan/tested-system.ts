@@ -11,7 +11,7 @@ import type {
   System,
   SystemProfile,
 } from '#interfaces';
-import type { FaultNames } from '#nemesis';
+import type { ChangeTarget, FaultNames } from '#nemesis';
 import type { NewProgram, ProgramAnswer } from '#simulator';
 import type { Preset } from './presets.ts';
 import type { RunRequest } from './run-options.ts';
@@ -94,8 +94,9 @@ export type SystemPlan<Own> = Readonly<{
   quorums: QuorumFamily;
   /** The quorums as data, with the capability `quorum-change`. */
   changeableQuorums?: QuorumSystem;
-  /** The quorums to which a rolling restart changes the nodes; absent: the nodes change their quorums themselves. */
-  rollingTarget?: QuorumSystem;
+  /** The quorums to which the harness changes the nodes; absent: the nodes change their quorums themselves. */
+  changeTarget?: ChangeTarget;
+  everyNode?: NonNullable<RunPlan['everyNode']>;
   own: Own;
   /** Defaults that replace those of `run`. */
   defaults?: RunRequest;

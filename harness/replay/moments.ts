@@ -6,6 +6,7 @@ import { type Operation, pairOps, readHistory } from '#checker';
 import { durationMs, UsageError } from '#foundation';
 import type { SearchContext } from '../lab/plan-search.ts';
 import { type RepeatableRun } from '../lab/repeatable-run.ts';
+import { loggedNodes } from '../plan/run-plan.ts';
 import { answerOf, messagesOf } from '../report/messages/messages.ts';
 import { readCapture } from '../report/messages/read-capture.ts';
 import { blamedOperations } from '../report/run-records.ts';
@@ -31,14 +32,14 @@ export async function namedMoment(until: string, { files, plan }: RepeatableRun)
     return { name: `op-${position}`, words: `just after op ${position}`, untilMs: (op.timeNs + 1) / 1e6 };
   }
   if (until.startsWith('log=')) {
-    const found = plan.nodes.flatMap((node) => firstLineWith(until.slice('log='.length), node, files) ?? []);
+    const found = loggedNodes(plan).flatMap((node) => firstLineWith(until.slice('log='.length), node, files) ?? []);
     const [first] = found.toSorted((one, other) => one.atMs - other.atMs);
     if (first === undefined) throw new UsageError(`--until ${until}: no log has this text. Copy it from the page.`);
     return lineMoment(first.node, first.line);
   }
   const [, node = '', line] = /^(.+):(\d+)$/.exec(until) ?? [];
   if (line !== undefined) {
-    using log = plan.nodes.includes(node) ? logOf(node, files) : null;
+    using log = loggedNodes(plan).includes(node) ? logOf(node, files) : null;
     if (Number(line) >= 1 && Number(line) <= (log?.count ?? 0)) return lineMoment(node, Number(line));
     throw new UsageError(`--until ${until}: there is no such log line. Use a node and a line that the page shows.`);
   }

@@ -6,6 +6,7 @@ import { type SearchContext } from '../lab/plan-search.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import type { Attempt } from '../lab/search.ts';
 import { tallyOf } from '../lab/tally.ts';
+import { loggedNodes } from '../plan/run-plan.ts';
 import { otherArchitecture } from '../run/other-architecture.ts';
 import {
   changedInputs,
@@ -56,7 +57,7 @@ export async function replaySimulation(
     runs.push({ ...attempt, verdict });
     if (!isComparable) break;
     comparison = {
-      difference: runDifference(files, again.files, plan.nodes),
+      difference: runDifference(files, again.files, loggedNodes(plan)),
       changed: changedInputs(files, again.files, commit),
     };
   }

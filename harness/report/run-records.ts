@@ -1,6 +1,7 @@
 import { type Op, readHistory } from '#checker';
 import type { Judgement } from '../judge/judge-run.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
+import { loggedNodes } from '../plan/run-plan.ts';
 import { nodeFiles, type RunObservations } from '../run/run-observations.ts';
 import type { RunFiles } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
@@ -26,8 +27,8 @@ export async function runRecords(
   const { ops } = await readHistory(files.history);
   const observations = readObservations(files);
   const leaders = observations?.leaders ?? [];
-  const data = pageData(ops, { nodes: plan.nodes, windows: facts.windows, blamed, leaders });
-  const logs = pageLogs(nodeFiles(files, plan.nodes, observations), {
+  const data = pageData(ops, { nodes: loggedNodes(plan), windows: facts.windows, blamed, leaders });
+  const logs = pageLogs(nodeFiles(files, loggedNodes(plan), observations), {
     events: logEvents(ops, data, leaders),
     exits: facts.unexpectedExits,
     isVirtual: traitsOf(plan.environment).isVirtual,

@@ -1,12 +1,14 @@
-import type { Clock, Cluster, Completion, PlannedOp, Rng } from '#interfaces';
+import type { Clock, Cluster, Completion, NodesInRoles, PlannedOp, Rng } from '#interfaces';
 import { clientNodes } from '#nemesis';
-import { planAttempts } from '#workloads';
+import { accessOf, planAttempts } from '#workloads';
 import { withoutPadding, withPadding } from './padded-values.ts';
 import { ProcessClient } from './process-client.ts';
 
 export type ClientsOptions = Readonly<{
   runId: string;
-  cluster: Pick<Cluster, 'nodes' | 'roles' | 'connect'> & Readonly<{ clock: Clock }>;
+  cluster: Pick<Cluster, 'nodes' | 'roles' | 'connect' | 'membership'> & Readonly<{ clock: Clock }>;
+  /** As in the plan. The clients then spread over the nodes that are members at the time (default: each keeps its node). */
+  everyNode?: NodesInRoles | undefined;
   /** Decides which operations are sent more than once, and to which nodes. */
   rng: Rng;
   resendFraction: number;
@@ -34,33 +36,54 @@ export class Clients implements AsyncDisposable {
   readonly #clients = new Map<number, ProcessClient>();
   /** The current node of each client that has failed over. */
   readonly #moved = new Map<number, string>();
+  /** An open operation keeps its node when the members change. */
+  readonly #sentTo = new WeakMap<object, string>();
 
   constructor(options: ClientsOptions) {
     this.#options = options;
   }
 
   /** The node that receives `op`. */
-  home({ process, node }: Pick<PlannedOp, 'process' | 'node'>): string {
-    const nodes = clientNodes(this.#options.cluster);
-    const client = this.#clientOf(process);
-    return node ?? this.#moved.get(client) ?? nodes[client % nodes.length] ?? '';
+  home(op: Pick<PlannedOp, 'process' | 'node'>): string {
+    const nodes = this.#homes;
+    const client = this.#clientOf(op.process);
+    return op.node ?? this.#moved.get(client) ?? this.#sentTo.get(op) ?? nodes[client % nodes.length] ?? '';
   }
 
   /** Performs one operation of an idle process. An operation that names a node is sent once, to that node. */
   perform(op: PlannedOp): Promise<Completion> {
+    const { membership, clock } = this.#options.cluster;
+    if (membership === undefined) return this.#sendPadded(op);
+    const startNs = clock.nowNs();
+    this.#sentTo.set(op, this.home(op));
+    return this.#sendPadded(op).then((completion) => {
+      if (completion.kind === 'ok' && accessOf(op).writes)
+        membership.writtenNs = Math.max(membership.writtenNs, startNs);
+      return completion;
+    });
+  }
+
+  get #homes(): readonly string[] {
+    const { cluster, everyNode } = this.#options;
+    if (everyNode === undefined) return clientNodes(cluster);
+    const all = new Set([...clientNodes(cluster), ...clientNodes(everyNode)]);
+    return [...all].filter((node) => cluster.membership?.present.has(node));
+  }
+
+  #sendPadded(op: PlannedOp): Promise<Completion> {
     const { valueBytes } = this.#options;
     if (valueBytes === undefined || op.rules?.takesValueSize !== true) return this.#send(op);
     return this.#send(withPadding(op, valueBytes)).then((completion) => withoutPadding(completion, op));
   }
 
   #send(op: PlannedOp): Promise<Completion> {
-    const { cluster, rng, resendFraction, opTimeoutMs, isImpatient, findsOtherNodes = false } = this.#options;
+    const { rng, resendFraction, opTimeoutMs, isImpatient, findsOtherNodes = false } = this.#options;
     const givesUp = op.node === undefined && isImpatient?.(op.process) === true;
     const timeoutMs = givesUp ? Math.min(opTimeoutMs, this.#options.impatientMs ?? impatientTimeoutMs) : opTimeoutMs;
     const home = this.home(op);
     const attempts =
       op.node === undefined
-        ? planAttempts({ home, nodes: clientNodes(cluster), resendFraction, timeoutMs }, rng)
+        ? planAttempts({ home, nodes: this.#homes, resendFraction, timeoutMs }, rng)
         : [{ node: home, afterMs: 0 }];
     const client = this.#client(this.#clientOf(op.process));
     if (!findsOtherNodes || op.node !== undefined) return client.perform(op, attempts, timeoutMs);
@@ -73,7 +96,7 @@ export class Clients implements AsyncDisposable {
 
   /** The new home of a client whose node `failed`: the next node, unless another of its operations has already found one. */
   #nodeInstead({ process }: PlannedOp, failed: string): string {
-    const nodes = clientNodes(this.#options.cluster);
+    const nodes = this.#homes;
     const home = this.home({ process });
     if (home !== failed) return home;
     const next = nodes[(nodes.indexOf(failed) + 1) % nodes.length] ?? '';

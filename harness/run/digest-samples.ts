@@ -10,17 +10,18 @@ const successesAfterHeal = 5;
  * soon after each heal, because a later snapshot or write may cover up a difference.
  */
 export class DigestSamples {
-  readonly #cluster: Pick<Cluster, 'nodes' | 'digest'>;
+  readonly #cluster: Pick<Cluster, 'nodes' | 'membership' | 'digest'>;
   /** A node that owes an answer is not asked again. */
   readonly #open = new Map<string, Promise<unknown>>();
   #successesLeft = 0;
 
-  constructor(cluster: Pick<Cluster, 'nodes' | 'digest'>) {
+  constructor(cluster: Pick<Cluster, 'nodes' | 'membership' | 'digest'>) {
     this.#cluster = cluster;
   }
 
   async look(): Promise<void> {
-    for (const node of this.#cluster.nodes.filter((one) => !this.#open.has(one))) {
+    const { nodes, membership } = this.#cluster;
+    for (const node of [...(membership?.present ?? nodes)].filter((one) => !this.#open.has(one))) {
       const asked = this.#cluster.digest(node, askTimeoutMs).catch(() => null);
       this.#open.set(
         node,

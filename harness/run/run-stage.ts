@@ -88,6 +88,8 @@ export class RunStage implements AsyncDisposable {
     this.clients = new Clients({
       runId,
       cluster,
+      // A lock or a stream belongs to the session at one node.
+      everyNode: workload.parts.every(({ hasIndependentOps }) => hasIndependentOps) ? plan.everyNode : undefined,
       rng: this.rng.fork('resends'),
       resendFraction,
       opTimeoutMs,

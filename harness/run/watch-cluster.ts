@@ -7,18 +7,21 @@ const askTimeoutMs = 500;
 /** Queries the status of the nodes, reports it and collects alarms and leaders. */
 export class ClusterWatch {
   readonly leaders: LeaderSpans = new LeaderSpans();
-  readonly #cluster: Pick<Cluster, 'nodes' | 'status' | 'clock'>;
+  readonly #cluster: Pick<Cluster, 'nodes' | 'membership' | 'status' | 'clock'>;
   readonly #observe: RunObserver;
   readonly #alarms = new Map<string, Readonly<{ node: string; message: string }>>();
 
-  constructor(cluster: Pick<Cluster, 'nodes' | 'status' | 'clock'>, observe: RunObserver) {
+  constructor(cluster: Pick<Cluster, 'nodes' | 'membership' | 'status' | 'clock'>, observe: RunObserver) {
     this.#cluster = cluster;
     this.#observe = observe;
   }
 
   /** Queries every node once. */
   async look(): Promise<void> {
-    const answers = await Promise.all(this.#cluster.nodes.map((node) => this.#cluster.status(node, askTimeoutMs)));
+    const { nodes, membership } = this.#cluster;
+    const answers = await Promise.all(
+      [...(membership?.present ?? nodes)].map((node) => this.#cluster.status(node, askTimeoutMs)),
+    );
     const reports: readonly StatusReport[] = answers.filter((report) => report !== null);
     for (const { node, alarms } of reports) {
       for (const message of alarms) this.#alarms.set(`${node} ${message}`, { node, message });

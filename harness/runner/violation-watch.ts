@@ -2,6 +2,7 @@ import { isFailedAssertion, type Op } from '#checker';
 import type { Cluster } from '#interfaces';
 import { nodePlaces } from '#simulator';
 import { lostState } from '../judge/lost-state.ts';
+import { loggedNodes } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { GrowingHistory } from '../run/growing-history.ts';
 import { GrowingLog } from '../run/growing-log.ts';
@@ -35,7 +36,7 @@ export class ViolationWatch implements Disposable {
     const { plan, profile, workload } = run;
     this.#run = run;
     this.#history = new GrowingHistory(workload, { mayLag: profile.agreeMs !== undefined });
-    this.#logs = plan.nodes.flatMap((node) =>
+    this.#logs = loggedNodes(plan).flatMap((node) =>
       profile.alarmTest === undefined ? [] : new GrowingLog(nodePlaces(node).log, profile.alarmTest(node)),
     );
   }

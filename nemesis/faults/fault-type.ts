@@ -1,6 +1,7 @@
 import type { BasicFault, Capability, ClockMode, Grudge, Rng, Role } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
+import type { ChangeTarget } from '../quorum/quorum-change.ts';
 import type { NodeTraits } from '../quorum/quorum-moment.ts';
 import type { LinkTarget, Target } from '../target.ts';
 import type { FaultTraits } from './fault-traits.ts';
@@ -82,8 +83,8 @@ export type ClusterShape = Readonly<{
   quorums: NamedQuorums | null;
   traits: NodeTraits;
   changeable: QuorumSystem | null;
-  /** The quorums to which a rolling restart changes the nodes; null: they change their quorums themselves. */
-  rollingTarget: QuorumSystem | null;
+  /** The quorums to which the harness changes the nodes; null: they change their quorums themselves. */
+  changeTarget: ChangeTarget | null;
   /** All kinds of faults of the run. */
   kinds: readonly string[];
   hasLeader: boolean;

@@ -15,31 +15,32 @@ export const quorumChange: FaultType<QuorumsFault> = {
   risk: () => 'memory', // the nodes of a definition restart
   objection: ({ text, target }) =>
     target === null ? null : `the quorums change on all nodes; leave out "@${text.split('@')[1]}"`,
-  deck: ({ text }, { changeable, rollingTarget, kinds, nodes, hasLeader }, rng) => {
-    if (rollingTarget === null && changeable !== null && quorumObjection(changeable) !== null) {
+  deck: ({ text }, { changeable, changeTarget, kinds, nodes, hasLeader }, rng) => {
+    if (changeTarget === null && changeable !== null && quorumObjection(changeable) !== null) {
       throw new FaultPlanError(`"${text}": the quorums of the run are unsafe, so they cannot be changed back.`);
     }
     const changes =
       changeable === null
         ? null
-        : quorumChangeDeck(changeable, kinds, rng, rollingTarget === null ? undefined : [rollingTarget]);
+        : quorumChangeDeck(changeable, kinds, rng, changeTarget === null ? undefined : [changeTarget.to]);
     if (changes === null) return null;
-    const how = rollingTarget === null ? {} : { isRolling: true, ...(!hasLeader && { isLeaderless: true }) };
+    const { procedure } = changeTarget ?? {};
+    const how = procedure && { isRolling: true, procedure, ...(!hasLeader && { isLeaderless: true }) };
     return {
       deal: () => ({
         draw: (random) => ({
           on: 'nodes',
           target: null,
-          fault: { ...drawQuorumsFault(changes.deal(), nodes, random), ...how },
+          fault: { ...drawQuorumsFault(changes.deal(), nodes, random, procedure?.nodes), ...how },
         }),
       }),
     };
   },
   onLeader: (plan) => plan,
-  describe: ({ text, from, during, isRolling = false }, textOf) => ({
+  describe: ({ text, from, during, isRolling = false, procedure }, textOf) => ({
     text: `quorums ${text}`,
     targets: [
-      isRolling ? 'all nodes, one by one' : 'all nodes',
+      procedure?.method === 'members' ? 'one member' : isRolling ? 'all nodes, one by one' : 'all nodes',
       ...(during === null ? [] : [`${isRolling ? 'halfway' : 'initially'} with ${textOf(during)}`]),
     ].join(', '),
     lanes: [{ nodes: nodeNames(from), words: `quorums ${text}` }],

@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { BasicFault, QuorumsFault, Rng } from '#interfaces';
+import type { BasicFault, ChangeProcedure, QuorumsFault, Rng } from '#interfaces';
 import {
   type CardinalitySystem,
   nodeNames,
@@ -19,6 +19,9 @@ export type QuorumsChoice = Readonly<{
   to: QuorumSystem;
   during: Disturbance | null;
 }>;
+
+/** The one change that a run makes to the nodes of a definition. */
+export type ChangeTarget = Readonly<{ to: QuorumSystem; procedure: ChangeProcedure }>;
 
 type Disturbance = Readonly<{ kind: BasicFault['kind']; target: 'one' | 'minority' }>;
 
@@ -61,25 +64,29 @@ export function otherQuorums(
   return lasting.length > 0 ? lasting : settings;
 }
 
-/** Draws the target nodes of the fault at the start of the change. */
+/** Draws the target nodes of the fault at the start of the change, among those that stay. `later`: the nodes after it. */
 export function drawQuorumsFault(
   { from, to, during }: QuorumsChoice,
   nodes: readonly string[],
   rng: Rng,
+  later: readonly string[] = nodes,
 ): QuorumsFault {
+  const among = { staying: nodes.filter((node) => later.includes(node)), all: [...new Set([...nodes, ...later])] };
   return {
     kind: 'quorums',
     text: systemText(to),
     from,
     to,
-    during: during === null ? null : drawDisturbance(during, nodes, rng),
+    during: during === null ? null : drawDisturbance(during, among, rng),
   };
 }
 
-function drawDisturbance({ kind, target: size }: Disturbance, nodes: readonly string[], rng: Rng): BasicFault {
-  const victims = drawVictims(target(size), nodes, rng);
+function drawDisturbance(
+  { kind, target: size }: Disturbance,
+  { staying, all }: Readonly<Record<'staying' | 'all', readonly string[]>>,
+  rng: Rng,
+): BasicFault {
+  const victims = drawVictims(target(size), staying, rng);
   invariant(victims !== 'leader', 'these targets are drawn', { size });
-  return kind === 'partition'
-    ? { kind, variant: 'isolate', grudge: isolate(nodes, victims) }
-    : { kind, nodes: victims };
+  return kind === 'partition' ? { kind, variant: 'isolate', grudge: isolate(all, victims) } : { kind, nodes: victims };
 }

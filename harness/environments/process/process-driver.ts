@@ -211,6 +211,7 @@ export class ProcessDriver implements NodeDriver {
 
   async erase(): Promise<void> {
     const { data } = this.files;
+    await mkdir(data, { recursive: true }); // a new member has never started
     for (const name of await readdir(data)) await rm(join(data, name), { recursive: true, force: true });
     await this.disk?.sync();
   }
