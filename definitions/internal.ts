@@ -40,7 +40,7 @@ export { unpassable } from './quorums/plan-declared-quorums.ts';
 export { whyUnchangeable } from './quorums/plan-rolling-change.ts';
 export { quorumModelOf, takesQuorums } from './quorums/quorum-model.ts';
 export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
-export { readQuorumSystem, readQuorums } from './quorums/quorums-file.ts';
+export { impliedModel, readQuorumSystem, readQuorums, zooCfgNamed } from './quorums/quorums-file.ts';
 export { declaresMembers } from './roles/declared-roles.ts';
 export { checkedDefinition } from './schema/checked-definition.ts';
 export { takenNames } from './schema/role-rules.ts';

@@ -7,6 +7,7 @@
  */
 
 export { assertMeaningful, type CardinalitySetting, QuorumSettingError, settingText } from './cardinality.ts';
+export { changeSteps } from './change/change-steps.ts';
 export {
   availability,
   availabilityOfBothPhases,
@@ -92,4 +93,5 @@ export type {
 export { systemJson } from './systems/system-json.ts';
 export { systemText } from './systems/system-text.ts';
 export { parseZoneList, type Zone } from './zones.ts';
+export { looksLikeZooCfg, parseZooCfg, type ZooCfg } from './zookeeper/parse-zoo-cfg.ts';
 export { type ZooKeeperSetting, zooKeeperSetting } from './zookeeper/zookeeper-setting.ts';

@@ -164,6 +164,51 @@ test.each([
   expect([whole.status, whole.stdout.length > short.stdout.length]).toEqual([short.status, true]);
 });
 
+describe('elections', () => {
+  test.each([
+    ['check 4/2/3', 0, /^SAFE: N=4 L=2 R=3, but not for Raft/],
+    ['check 4/2/3 --rounds owned', 0, /^SAFE: N=4 L=2 R=3\n/],
+    ['check 4/2/3 --rounds elected', 1, /^UNSAFE: .*2L > N.*same election.*Safe ones: +N=4 L=3 R=3\n$/s],
+    ['check 4/2/3 --system etcd', 1, /^UNSAFE: /],
+    ['check 5/4/2 --system etcd', 254, /cannot be set in etcd: /],
+    ['check 4', 0, /^SAFE: N=4 L=3 R=3 \(majority\)\n.*L=2 R=3 is also safe[^\n]*not for Raft/s],
+    ['check 5/3/4 --today 3/2/3', 0, /^SAFE: .*the change is not for Raft/],
+    ['compare 5/3/3 5/2/4', 0, /^With B, .*B is not for Raft/],
+    ['compare 5/3/3 5/2/4 --rounds elected', 1, /B is unsafe/],
+    ['list 4 --rounds elected', 0, /^2 safe settings /],
+    ['list 4 --system zookeeper', 0, /^1 safe setting .*\nRecommended: N=4 L=3 R=3:/],
+  ])('%s exits with %i', async (command, status, words) => {
+    const ended = await quorum(...command.split(' '));
+    expect([ended.status, ended.stdout + ended.stderr]).toEqual([status, expect.stringMatching(words)]);
+  });
+
+  test('are implied by a zoo.cfg, which gets no advice that ZooKeeper cannot follow', async () => {
+    writeFileSync(join(directory, 'conf'), 'dynamicConfigFile=/no/such/folder/servers');
+    writeFileSync(join(directory, 'servers'), [1, 2, 3, 4].map((id) => `server.${id}=zk${id}:1:2\n`).join(''));
+    const { stdout } = await quorum('check', join(directory, 'conf'));
+    expect(stdout).toMatch(/2L > N.*--system zookeeper --quorums /s);
+    expect(stdout).not.toContain('also safe');
+  });
+});
+
+test.each([
+  ['3', '5'],
+  ['5', '3'],
+])('zones and delays cover the nodes of both settings, from %s to %s', async (today, next) => {
+  const delays = file({
+    zones: ['z1', 'z2'],
+    ms: [
+      [1, 9],
+      [9, 1],
+    ],
+    leader: 'n5',
+    clients: ['n4'],
+  });
+  const { stdout } = await quorum('check', next, '--today', today, '--zones', '2,3', '--latency', delays);
+  expect(stdout).toContain(`the loss of ${next === '3' ? 'z1' : 'z2'} stops writes`);
+  expect(stdout).toContain('A rolling restart can lose writes, because n1 and n2');
+});
+
 describe('quorum list', () => {
   test('begins with the recommended setting', async () => {
     const { status, stdout } = await quorum('list', '10');

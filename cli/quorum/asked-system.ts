@@ -1,6 +1,7 @@
-import { readQuorums } from '#definitions';
+import { readQuorums, zooCfgNamed } from '#definitions';
 import { shellQuoted, UsageError, wholeNumber } from '#foundation';
 import { assertMeaningfulSystem, fromLamport, QuorumSettingError, type QuorumSystem } from '#quorums';
+import { say } from '../print.ts';
 
 /**
  * The options that select a quorum system: the sizes N, L, R and F; or N, eF and eC from Lamport's Fast Paxos; or a file, as in
@@ -48,6 +49,9 @@ export function askedQuorums(file: string | undefined, sizes: AskedSystem): Quor
   const [first] = Object.entries(onlySizes(sizes)).filter(([, size]) => size !== undefined);
   if (first !== undefined) throw new UsageError(`${file} and --${first[0]} cannot be combined; both set the quorums.`);
   if (file.trim() === '') throw new UsageError(`the argument is empty: ${waysToAsk}`);
+  const [spaced] = zooCfgNamed(file)?.spacedKeys ?? [];
+  if (spaced !== undefined)
+    say(`warning: ${file}: ZooKeeper may refuse spaces in or after a value, as in ${spaced}; remove them`);
   return readQuorums(file);
 }
 

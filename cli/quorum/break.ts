@@ -19,6 +19,7 @@ import { askedSeed, oneOf, SystemClock, UsageError, wholeNumber } from '#foundat
 import { exitStatus } from '#harness/judge';
 import { asksForVirtualTime } from '#harness/plan';
 import { defaultEnvironment, removeAllLeftOvers } from '#harness/runner';
+import { disjointPhase1Quorums } from '#quorums';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
@@ -57,7 +58,9 @@ export async function breakCommand(file: string | undefined, options: BreakOptio
       : targetInFile(options.schedule);
   const [first] = targets;
   if (first === undefined) {
-    const { safety, sentence } = nothingToBreak(system);
+    const { safety, sentence: said } = nothingToBreak(system);
+    const isNotForRaft = safety === 'safe' && disjointPhase1Quorums(system) !== null;
+    const sentence = isNotForRaft ? `${said} That holds for Paxos, but not for Raft.` : said;
     printResult(options, { version: 1, safety, schedules: [], sentence }, () => `${sentence}\n`);
     return safety === 'safe' ? exitStatus.valid : exitStatus.unknown;
   }

@@ -1,7 +1,8 @@
 import { writeFileSync } from 'node:fs';
-import { oneScreen, UsageError, wholeAnswer, wholeNumber } from '#foundation';
+import { quorumsArgument, zooCfgNamed } from '#definitions';
+import { oneScreen, shellQuoted, UsageError, wholeAnswer, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import type { ExaminationLimits, QuorumExamination, QuorumSystem } from '#quorums';
+import type { ExaminationLimits, QuorumExamination, QuorumModel, QuorumSystem } from '#quorums';
 import {
   checkDetailsText,
   checkReport,
@@ -13,10 +14,12 @@ import {
 } from '#quorums/report';
 import { printResult } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
+import { type AskedModel, askedModel, refuseUnsettable } from './asked-model.ts';
 import { type AskedSystem, askedAgain, askedQuorums } from './asked-system.ts';
 
 /** The options of `quorum check` as parsed by commander. */
 export type CheckOptions = AskedSystem &
+  AskedModel &
   AskedCircumstances &
   Readonly<{ steps?: string; svg?: string; details?: boolean; json?: boolean }>;
 
@@ -28,27 +31,34 @@ const safetyStatus: Readonly<Record<QuorumExamination['safety'], number>> = {
 };
 
 /** Prints whether quorums are safe, why, and what they cost. Returns 0 for safe, 1 for unsafe and 2 for undecided. */
-export function checkCommand(file: string | undefined, options: CheckOptions): number {
+export async function checkCommand(file: string | undefined, options: CheckOptions): Promise<number> {
   const asked = askedQuorums(file, options);
-  return 'kind' in asked ? checkSystem(asked, file, options) : checkRounds(asked, options);
+  const model = await askedModel(options, file);
+  return 'kind' in asked ? checkSystem(asked, model, file, options) : checkRounds(asked, model, options);
 }
 
-function checkSystem(system: QuorumSystem, file: string | undefined, options: CheckOptions): number {
-  const report = checkReport(system, askedCircumstances(options, [system]), limitsOf(options));
+function checkSystem(
+  system: QuorumSystem,
+  model: QuorumModel,
+  file: string | undefined,
+  options: CheckOptions,
+): number {
+  refuseUnsettable(system, model, options);
+  const report = checkReport(system, askedCircumstances(options, [system], model), limitsOf(options));
   if (options.svg !== undefined) writeSvg(options.svg, intersectionSvg(system, report));
   const text = options.details === true ? checkDetailsText : checkText;
   printResult(options, report, () => text(system, report, next(system, file, options)));
   return safetyStatus[report.safety];
 }
 
-function checkRounds(rounds: readonly QuorumSystem[], options: CheckOptions): number {
+function checkRounds(rounds: readonly QuorumSystem[], model: QuorumModel, options: CheckOptions): number {
   for (const option of ['svg', 'failure', 'zoneFailure', 'latency'] as const) {
     if (options[option] !== undefined) {
       const name = option === 'zoneFailure' ? 'zone-failure' : option;
       throw new UsageError(`--${name} needs a single quorum system; this file has one for each round.`);
     }
   }
-  const report = roundsReport(rounds, limitsOf(options));
+  const report = roundsReport(rounds, { ...limitsOf(options), ...model });
   printResult(options, report, () => (options.details === true ? wholeAnswer : oneScreen)(roundsAnswer(report)));
   return safetyStatus[report.safety];
 }
@@ -60,6 +70,12 @@ function limitsOf({ steps }: CheckOptions): ExaminationLimits {
 /** `run` takes sizes and files only as options. */
 function next(system: QuorumSystem, file: string | undefined, options: CheckOptions): NextCommands {
   const again = askedAgain(file, options);
+  const tested = options.system ?? (zooCfgNamed(file) === null ? undefined : 'zookeeper');
+  if (tested !== undefined)
+    return {
+      toBreak: again,
+      toRun: `--system ${shellQuoted(tested)} --quorums ${shellQuoted(file ?? quorumsArgument(system))}`,
+    };
   if (system.kind !== 'cardinality') return { toBreak: again, toRun: `--quorums ${again}` };
   const { nodes, phase1, classic, fast } = system;
   const rounds = fast === null ? '--protocol flexible' : `--fast ${fast}`;

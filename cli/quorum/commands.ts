@@ -38,10 +38,16 @@ const priceOptions = [
   ],
 ] as const;
 
+const roundsOption = [
+  '--rounds <how>',
+  'owned, as in Paxos, or elected, as in Raft (default: warn if it matters)',
+] as const;
+const modelOption = ['--system <name or file>', 'use the "quorumModel" of this definition'] as const;
+
 const detailsHelp = 'print all tables, even if they do not fit one screen';
 
 const fileHelp =
-  'sizes as N/L/R/F, such as 10/8/3/7 or N=10 L=8 R=3 F=7, or a JSON file such as examples/grid-2x3.json';
+  'sizes as N/L/R/F, such as 10/8/3/7 or N=10 L=8 R=3 F=7, a number of members, a JSON file or a zoo.cfg';
 
 /** Adds the subcommands to `quorum`. Each loads its module when it runs. */
 export function addQuorum(quorum: Command, end: (status: number) => void): void {
@@ -59,6 +65,8 @@ export function addQuorum(quorum: Command, end: (status: number) => void): void 
 function addCheck(quorum: Command, end: (status: number) => void): void {
   withPrices(withSystem(withHelp(quorum.command('check'), checkHelp).argument('[file]', fileHelp)))
     .description('check whether quorums are safe, and show how many crashes they survive and what they cost')
+    .option(...roundsOption)
+    .option(...modelOption)
     .option(
       '--steps <n>',
       'maximum number of search steps per requirement; beyond it the answer is "undecided" (default: 1M, up to about 5 seconds)',
@@ -67,13 +75,15 @@ function addCheck(quorum: Command, end: (status: number) => void): void {
     .option('--details', detailsHelp)
     .option('--json', jsonHelp)
     .action(async (file: string | undefined, options: CheckOptions) =>
-      end((await import('./check.ts')).checkCommand(askedFile(file, options), options)),
+      end(await (await import('./check.ts')).checkCommand(askedFile(file, options), options)),
     );
 }
 
 function addList(quorum: Command, end: (status: number) => void): void {
   withPrices(withHelp(quorum.command('list'), listHelp).argument('<n>', 'number of nodes'))
     .description('list the best safe quorum sizes for a number of nodes')
+    .option(...roundsOption)
+    .option(...modelOption)
     .option('--classic-only', 'list only sizes without fast rounds')
     .option(
       '--prefer <what>',
@@ -83,7 +93,7 @@ function addList(quorum: Command, end: (status: number) => void): void {
     .option('--all', 'list all safe sizes')
     .option('--json', jsonHelp)
     .action(async (nodes: string, options: ListOptions) =>
-      end((await import('./list.ts')).listCommand(nodes, options)),
+      end(await (await import('./list.ts')).listCommand(nodes, options)),
     );
 }
 
@@ -94,10 +104,12 @@ function addCompare(quorum: Command, end: (status: number) => void): void {
       .argument('<b>', 'the second system, in the same form'),
   )
     .description('compare two quorum systems')
+    .option(...roundsOption)
+    .option(...modelOption)
     .option('--details', detailsHelp)
     .option('--json', jsonHelp)
     .action(async (a: string, b: string, options: CompareOptions) =>
-      end((await import('./compare.ts')).compareCommand(a, b, options)),
+      end(await (await import('./compare.ts')).compareCommand(a, b, options)),
     );
 }
 
@@ -193,7 +205,7 @@ const rareSizes = ['--eF', '--eC', '--quorums'];
 const allSizes = [...rareSizes, '--nodes', '--phase1', '--classic', '--fast'];
 
 const checkHelp: HelpPage = {
-  rare: [...rareSizes, '--steps', '--zone-failure', '--today'],
+  rare: [...rareSizes, '--steps', '--zone-failure', '--today', '--system'],
   statuses: '0 safe, 1 unsafe, 2 undecided, 254 wrong usage',
   moreExamples: [
     'quorum check N=5 L=3 R=3 F=4',

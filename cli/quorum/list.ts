@@ -4,9 +4,11 @@ import { majority } from '#quorums';
 import { listText, type Preference, settingsList } from '#quorums/report';
 import { printResult } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
+import { type AskedModel, askedModel } from './asked-model.ts';
 
 /** The options of `quorum list` as parsed by commander. */
 export type ListOptions = AskedCircumstances &
+  AskedModel &
   Readonly<{ classicOnly?: boolean; prefer?: string; all?: boolean; json?: boolean }>;
 
 const preferences: readonly Preference[] = ['crashes', 'fast-latency', 'leader-change'];
@@ -15,16 +17,19 @@ const preferences: readonly Preference[] = ['crashes', 'fast-latency', 'leader-c
 const nodesMax = 31;
 
 /** Lists the safe settings for a number of nodes, best first. */
-export function listCommand(nodes: string, options: ListOptions): number {
+export async function listCommand(nodes: string, options: ListOptions): Promise<number> {
   const prefer = options.prefer === undefined ? 'crashes' : oneOf('--prefer', options.prefer, preferences);
-  const hasFastRounds = options.classicOnly !== true;
+  const model = await askedModel(options);
+  const hasFastRounds = options.classicOnly !== true && (model.settable ?? 'sizes') === 'sizes';
   if (!hasFastRounds && prefer === 'fast-latency') {
-    throw new UsageError('--prefer fast-latency and --classic-only cannot be combined.');
+    throw new UsageError(
+      `--prefer fast-latency and ${options.classicOnly === true ? '--classic-only' : 'a system without fast rounds'} cannot be combined.`,
+    );
   }
   const count = wholeNumber('the number of nodes', nodes, 1, nodesMax);
   const list = settingsList(
     { nodes: count, hasFastRounds, prefer, all: options.all === true },
-    askedCircumstances(options, [{ kind: 'cardinality', ...majority(count) }]),
+    askedCircumstances(options, [{ kind: 'cardinality', ...majority(count) }], model),
   );
   printResult(options, list, () => listText(list));
   return exitStatus.valid;

@@ -99,6 +99,8 @@ test.each([
   [sized, { nemesis: 'quorum:tight-fast' }, 'needs a fast quorum'],
   ['process: store', { nemesis: 'quorum' }, 'Add "quorums" or "needs: majority"'],
   [sized, { quorums: '5/2/2' }, /are unsafe: .* For a negative control, add --unsafe-quorums\.$/],
+  [`${sized}\nquorumModel: { rounds: elected }`, { quorums: '5/2/4' }, /2L > N: .* Nearest safe: N=5 L=3 R=4/],
+  [`${sized}\nquorumModel: { settable: weights }`, { quorums: '5/4/2', unsafeQuorums: true }, 'cannot be set in store'],
   [sized, { nodes: '3' }, '--nodes 3: the quorums N=5 L=3 R=3 have 5 nodes'],
   [sized, { quorums: '5/3/3/4' }, 'have a fast quorum, but store declares none'],
   [sized, { quorums: grid }, 'are not sizes, but store needs one for {phase1}'],

@@ -1,17 +1,22 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
 import { decodedText, parseJsonText, UsageError } from '#foundation';
 import {
   assertMeaningfulSystem,
   looksLikeSetting,
+  looksLikeZooCfg,
   parseQuorumSystem,
   parseRoundFamilies,
   parseSetting,
+  parseZooCfg,
+  type QuorumModel,
   QuorumSettingError,
   type QuorumSystem,
+  type ZooCfg,
 } from '#quorums';
 
 /**
- * Reads the value of `--quorums`: sizes (`5/3/3/4`, `N=5 L=3 R=3 F=4`), the path of a JSON file, or inline JSON that begins with a brace. @throws UsageError for an
+ * Reads the value of `--quorums`: sizes (`5/3/3/4`, `N=5 L=3 R=3 F=4`), the path of a JSON file or a `zoo.cfg`, or inline JSON that begins with a brace. @throws UsageError for an
  * unreadable file or an invalid quorum system
  */
 export function readQuorumSystem(fileOrJson: string, option = '--quorums'): QuorumSystem {
@@ -35,8 +40,19 @@ export function readQuorums(fileOrJson: string): QuorumSystem | readonly QuorumS
   return read(fileOrJson, name, (value) => (isPerRound(value) ? parseRoundFamilies(value) : parseQuorumSystem(value)));
 }
 
+/** The `zoo.cfg` that such a value names; null if it is anything else, or a pipe, which can be read only once. @throws UsageError */
+export function zooCfgNamed(named: string | undefined): ZooCfg | null {
+  if (named === undefined || !isFile(named)) return null;
+  return explained(named, () => zooCfgIn(fileText(named, named), named));
+}
+
+/** The model of ZooKeeper if one of these values names a `zoo.cfg`, and else an empty one. @throws UsageError */
+export function impliedModel(...named: readonly (string | undefined)[]): QuorumModel {
+  return named.some((one) => zooCfgNamed(one) !== null) ? { rounds: 'elected', settable: 'weights' } : {};
+}
+
 function isSetting(text: string): boolean {
-  return looksLikeSetting(text) && !existsSync(text);
+  return looksLikeSetting(text) && !isFile(text);
 }
 
 function systemOfSetting(text: string, prefix: string): QuorumSystem {
@@ -58,10 +74,41 @@ function isPerRound(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'system' in value && value.system === 'per-round';
 }
 
-function read<Quorums>(fileOrJson: string, name: string, parse: (value: unknown) => Quorums): Quorums {
+function read<Quorums>(fileOrJson: string, name: string, parse: (value: unknown) => Quorums): Quorums | QuorumSystem {
   const text = isJson(fileOrJson) ? fileOrJson : fileText(fileOrJson, name);
+  return explained(name, () => {
+    const zooCfg = zooCfgIn(text, fileOrJson);
+    if (zooCfg !== null) return zooCfg.system;
+    if (isJson(text) || fileOrJson.endsWith('.json')) return parse(parseJsonText(text));
+    throw new QuorumSettingError(
+      'it is neither a quorum file in JSON, nor a zoo.cfg with lines such as server.1=HOST:2888:3888',
+    );
+  });
+}
+
+function zooCfgIn(text: string, path: string): ZooCfg | null {
+  return !isJson(text) && looksLikeZooCfg(text)
+    ? parseZooCfg(text, (named) => dynamicText(named, dirname(path)))
+    : null;
+}
+
+/** The files are often copies from a server, so the dynamic one may also lie beside the `zoo.cfg`. */
+function dynamicText(named: string, folder: string): string {
+  const near = [named, basename(named)].map((path) => resolve(folder, path)).filter(isFile);
+  const [text, other = text] = (near.length > 0 ? near : [named].filter(isFile)).map((path) => fileText(path, path));
+  if (text === undefined) throw new QuorumSettingError('there is no such file; copy it beside the zoo.cfg');
+  if (other !== text)
+    throw new QuorumSettingError(`it differs from ${near[1]}; name one of them in place of the zoo.cfg`);
+  return text;
+}
+
+function isFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
+}
+
+function explained<Value>(name: string, parse: () => Value): Value {
   try {
-    return parse(parseJsonText(text));
+    return parse();
   } catch (error) {
     if (error instanceof QuorumSettingError) throw new UsageError(`${name}: ${error.message}.`);
     if (error instanceof RangeError) throw new UsageError(`${name}: the JSON is nested too deeply.`);
@@ -76,7 +123,7 @@ function fileText(path: string, name: string): string {
   } catch (error) {
     if (!(error instanceof Error && 'code' in error)) throw error;
     const why = error.code === 'ENOENT' ? 'there is no such file' : error.message;
-    throw new UsageError(`${name}: ${why}. It takes a JSON file such as those in examples/.`);
+    throw new UsageError(`${name}: ${why}. It takes a JSON file such as those in examples/, or a zoo.cfg.`);
   }
 }
 

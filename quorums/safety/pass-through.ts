@@ -15,17 +15,26 @@ export function passThrough(
   candidate: QuorumSystem,
   model: QuorumModel = {},
 ): QuorumSystem | null {
-  const fits = (between: QuorumSystem | null): boolean =>
-    between !== null &&
-    whyUnsettable(between, model) === null &&
-    examineQuorums(between, model).safety === 'safe' &&
-    [today, candidate].every((end) => safetySideBySide(end, between, model) === 'safe');
+  const fits = fitsBetween(today, candidate, model);
   const [old, next] = [today, candidate].map((end) => overNodesOrNull(end, nodesOfBoth(today, candidate)));
   if (!old || !next) return null;
   const larger = largerOfBoth(old, next);
   if (fits(larger)) return larger;
   const listed = asListed(old, next);
   return fits(listed) ? listed : null;
+}
+
+/** Tests whether a setting is safe, can be set, and may run beside both ends. */
+export function fitsBetween(
+  today: QuorumSystem,
+  candidate: QuorumSystem,
+  model: QuorumModel,
+): (between: QuorumSystem | null) => boolean {
+  return (between) =>
+    between !== null &&
+    whyUnsettable(between, model) === null &&
+    examineQuorums(between, model).safety === 'safe' &&
+    [today, candidate].every((end) => safetySideBySide(end, between, model) === 'safe');
 }
 
 /** The larger threshold in each phase; null unless both settings count nodes in the same way. */

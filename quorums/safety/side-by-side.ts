@@ -1,6 +1,6 @@
 import type { QuorumModel } from '../model.ts';
 import { assertMeaningfulSystem } from '../systems/meaningful-system.ts';
-import { membersOf } from '../systems/nodes.ts';
+import { membersOf, nodeNames } from '../systems/nodes.ts';
 import { nodesOfBoth, overNodesOrNull } from '../systems/over-nodes.ts';
 import type { QuorumSystem } from '../systems/system.ts';
 import { type ExaminedRequirement, meetingOf, type QuorumExamination, requirementsOf } from './examine-quorums.ts';
@@ -30,10 +30,11 @@ export function examineSideBySide(today: QuorumSystem, candidate: QuorumSystem, 
   const next = overNodesOrNull(candidate, nodes);
   if (old === null || next === null) return { safety: 'undecided', disjoint: null };
   type Need = readonly [name: ExaminedRequirement['name'], phase1Of: QuorumSystem, phase2Of: QuorumSystem];
-  const needs = [
-    ...requirementsOf(next, model).map((name): Need => [name, old, next]),
-    ...requirementsOf(old).map((name): Need => [name, next, old]),
-  ];
+  const ofNext = requirementsOf(next).map((name): Need => [name, old, next]);
+  const ofOld = requirementsOf(old).map((name): Need => [name, next, old]);
+  // A phase-2 quorum gets the first nodes. That reads best if it belongs to the smaller cluster.
+  const needs = nodeNames(today).length < nodeNames(candidate).length ? [...ofOld, ...ofNext] : [...ofNext, ...ofOld];
+  if (model.rounds === 'elected') needs.push(['two phase-1 meet', old, next]);
   let safety: SideBySide['safety'] = 'safe';
   for (const [name, phase1Of, phase2Of] of needs) {
     const meeting = meetingOf(name, phase1Of, phase2Of, {});

@@ -1,15 +1,26 @@
 import { quorumsArgument } from '#definitions';
 import {
+  changeSteps,
+  parseQuorumSystem,
   passThrough,
   type QuorumExamination,
+  type QuorumModel,
   type QuorumSystem,
-  safetySideBySide,
+  type SideBySide,
   systemJson,
   systemText,
+  writesSurvive,
 } from '#quorums';
+import { disjointText, rollingChange } from '#quorums/report';
+import { type StepWords, shortText, wordedSteps } from './change-over-words.ts';
 
-/** How a system gets new quorums. `log`: its nodes agree on them while they run. `unknown`: its definition does not say. */
-export type ChangeMethod = 'log' | 'rolling-restart' | 'unknown';
+export { stepWords } from './change-over-words.ts';
+
+/**
+ * How a system gets new quorums. `log`: its nodes agree on them while they run. `members`: one member joins or leaves at a time. `unknown`:
+ * its definition does not say.
+ */
+export type ChangeMethod = 'log' | 'rolling-restart' | 'members' | 'unknown';
 
 /** The way from today's quorums to the new ones. */
 export type Change = Readonly<{
@@ -18,9 +29,28 @@ export type Change = Readonly<{
   isTodayAssumed: boolean;
   /** Whether nodes with the old and the new quorums may run at the same time. */
   sideBySide: QuorumExamination['safety'];
-  /** A setting that may run beside both. `name`: its sizes, or its file beside the page. Null: none is needed, or none was found. */
-  passThrough: Readonly<{ name: string; text: string; system: object }> | null;
+  /** Whether they may do so only if each round has one owner, and the model does not say so. */
+  isNotForRaft: boolean;
+  /** The quorums that make the change unsafe, or not for Raft. */
+  disjoint: SideBySide['disjoint'];
+  /** A setting that may run beside both. Null: none is needed, or none was found. */
+  passThrough: NamedSetting | null;
+  /** The settings to roll out, of which the last is the new one. Empty: no safe way was found. */
+  steps: readonly ChangeStep[];
 }>;
+
+/** `name`: its sizes, or its file beside the page. */
+type NamedSetting = Readonly<{ name: string; text: string; system: object }>;
+
+type ChangeStep = NamedSetting &
+  Readonly<{
+    /** What the operator does, in the words of the system. */
+    action: string;
+    /** The crashes that writes survive, whichever nodes crash. Null: too expensive to compute. */
+    crashesSurvived: number | null;
+    /** The content of its file, if that is no JSON. */
+    zooCfg?: string;
+  }>;
 
 /** The file beside the page that holds a setting to pass through, unless it has only sizes. */
 export const passThroughFile = 'pass-through.json';
@@ -29,48 +59,102 @@ export const passThroughFile = 'pass-through.json';
 export function changeOf(
   today: QuorumSystem,
   candidate: QuorumSystem,
-  how: Pick<Change, 'method' | 'isTodayAssumed'>,
+  how: Pick<Change, 'method' | 'isTodayAssumed'> & Readonly<{ model?: QuorumModel; words?: StepWords }>,
 ): Change {
-  const sideBySide = safetySideBySide(today, candidate);
-  const between = sideBySide === 'safe' ? null : passThrough(today, candidate);
-  if (between === null) return { ...how, sideBySide, passThrough: null };
-  const name = between.kind === 'cardinality' ? quorumsArgument(between) : passThroughFile;
-  return { ...how, sideBySide, passThrough: { name, text: systemText(between), system: systemJson(between) } };
+  const { method, isTodayAssumed, words = { kind: 'quorums' } } = how;
+  const model: QuorumModel = { ...(method === 'members' && { settable: 'members' }), ...how.model };
+  const { safety: sideBySide, ...why } = rollingChange(today, candidate, model);
+  const way = changeSteps(today, candidate, model) ?? [];
+  const only = way.length === 2 ? way[0] : undefined;
+  const between = sideBySide === 'safe' ? null : (only ?? passThrough(today, candidate, model));
+  const steps = wordedSteps(today, way, words).map(({ system, ...worded }, place) => ({
+    ...named(system, system === between ? passThroughFile : `step-${place + 1}.json`),
+    ...(worded.zooCfg !== undefined && { name: `step-${place + 1}.cfg` }),
+    ...worded,
+    crashesSurvived: writesSurvive(system).leaderCrashed?.survived ?? null,
+  }));
+  return { method, isTodayAssumed, sideBySide, ...why, passThrough: between && named(between, passThroughFile), steps };
 }
 
 /** What speaks against the change itself: `invalid` rules it out, and `unknown` leaves it open. Null: nothing. */
 export function changeObjection(change: Change): Readonly<{ verdict: 'invalid' | 'unknown'; reason: string }> | null {
-  const { method, isTodayAssumed, sideBySide } = change;
+  const { method, isTodayAssumed, sideBySide, disjoint } = change;
   if (method === 'log' || isTodayAssumed || sideBySide === 'safe') return null;
-  if (sideBySide === 'undecided')
-    return { verdict: 'unknown', reason: `whether old and new quorums share a node is undecided; ${remedy(change)}` };
-  const danger = 'old and new quorums need not share a node, so a rolling restart can lose writes';
-  if (method === 'rolling-restart') return { verdict: 'invalid', reason: `${danger}; ${remedy(change)}` };
+  if (disjoint === null)
+    return { verdict: 'unknown', reason: `whether old and new quorums share a node is undecided. ${remedy(change)}` };
+  const byLog = method === 'unknown' ? '. If your nodes agree on new quorums through their log, leave out --today' : '';
   return {
-    verdict: 'unknown',
-    reason: `${danger}, and the definition has no "changeQuorums"; ${remedy(change)}. If your nodes agree on new quorums through their log, leave out --today`,
+    verdict: 'invalid',
+    reason: `a rolling restart can lose writes, because ${disjointText(disjoint)}. ${remedy(change)}${byLog}`,
   };
+}
+
+/** The steps with a heading, for the screen. Empty if one step is enough, or if the answer is not about the change. */
+export function stepLines({ method, isTodayAssumed, steps }: Change): readonly string[] {
+  return method === 'log' || isTodayAssumed ? [] : listed(steps);
+}
+
+/** The files to write beside the page, with which each step can be certified. */
+export function changeFiles({
+  steps,
+  passThrough: between,
+}: Change): readonly Readonly<{ name: string; content: string }>[] {
+  const settings: readonly (NamedSetting & Pick<ChangeStep, 'zooCfg'>)[] =
+    between === null ? steps : [between, ...steps];
+  const files = new Map(
+    settings.filter(isFile).map(({ name, system, zooCfg }) => [name, zooCfg ?? `${JSON.stringify(system, null, 2)}\n`]),
+  );
+  return [...files].map(([name, content]) => ({ name, content }));
 }
 
 /** Advice on making the change, for the page. */
 export function changeOverText(change: Change): string {
-  const isSafe = change.sideBySide === 'safe';
-  const advice = isSafe
-    ? ['Old and new quorums always share a node, so nodes with old and new quorums may run at the same time.']
-    : [
-        'Old and new quorums need not share a node. Nodes with old and new quorums must never run at the same time: a rolling change can lose writes.',
-        ...(change.passThrough === null ? [] : [`To change by restarts, ${remedy(change)}.`]),
-      ];
   return [
-    ...advice,
+    sideBySideText(change),
+    ...listed(change.steps).map((line, place) => (place === 0 ? line : `${line}.`)),
     // A value with the votes of an old quorum only is invisible to the phase 1 of a setting two steps later.
     'Before each further change, wait until every node has learned all earlier decisions.',
     ...(change.method === 'log' ? ['The built-in node changes its quorums while it runs ("quorum change").'] : []),
   ].join(' ');
 }
 
-function remedy({ passThrough: between }: Change): string {
-  if (between === null) return 'no setting to pass through was found';
-  const where = between.name === passThroughFile ? `${between.name} beside the page` : between.name;
-  return `pass through ${where} (${between.text}) first, on all nodes`;
+function sideBySideText({ sideBySide, disjoint }: Change): string {
+  const why = disjoint === null ? '' : `: ${disjointText(disjoint)}`;
+  if (sideBySide !== 'safe')
+    return `Old and new quorums need not share a node${why}. Nodes with old and new quorums must never run at the same time: a rolling change can lose writes.`;
+  return disjoint === null
+    ? 'Old and new quorums always share a node, so nodes with old and new quorums may run at the same time.'
+    : `Nodes with old and new quorums may run at the same time only if each round has one owner. The change is not for Raft, because two elections need not meet${why}.`;
+}
+
+function listed(steps: Change['steps']): readonly string[] {
+  if (steps.length < 2) return [];
+  const lines = steps.map((step, place) => {
+    const notes = [
+      ...(isFile(step) ? [step.name] : []),
+      ...(step.crashesSurvived === 0 ? ['one crash or restart can stop writes'] : []),
+    ];
+    return `${place + 1}. ${step.action}${notes.length === 0 ? '' : ` (${notes.join('; ')})`}`;
+  });
+  const files = steps.some(isFile) ? '. Their files are beside the page' : '';
+  return [`Go in ${steps.length} steps. Certify each, and let all nodes catch up after it${files}:`, ...lines];
+}
+
+function remedy({ steps }: Change): string {
+  const [first] = steps;
+  if (first === undefined) return 'No setting to pass through was found';
+  const between = steps.length > 2 ? `${steps.length - 1} other settings` : shortText(parseQuorumSystem(first.system));
+  return `To be safe, pass through ${between} first`;
+}
+
+function named(system: QuorumSystem, file: string): NamedSetting {
+  return {
+    name: system.kind === 'cardinality' ? quorumsArgument(system) : file,
+    text: systemText(system),
+    system: systemJson(system),
+  };
+}
+
+function isFile({ name }: NamedSetting): boolean {
+  return name.includes('.');
 }

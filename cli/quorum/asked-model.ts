@@ -1,0 +1,37 @@
+import { impliedModel, quorumModelOf } from '#definitions';
+import { oneOf, UsageError } from '#foundation';
+import { examineQuorums, type QuorumModel, type QuorumSystem, systemText, whyUnsettable } from '#quorums';
+
+/** The options that say what the software does with its quorums. */
+export type AskedModel = Readonly<{ system?: string; rounds?: string; today?: string }>;
+
+/**
+ * What `--system` and `--rounds` state, and what a `zoo.cfg` among the `named` quorums implies.
+ * @throws UsageError if `--rounds` contradicts the others
+ */
+export async function askedModel(
+  { system, rounds, today }: AskedModel,
+  ...named: readonly (string | undefined)[]
+): Promise<QuorumModel> {
+  const model = { ...impliedModel(today, ...named), ...(system !== undefined && (await modelOfSystem(system))) };
+  if (rounds === undefined) return model;
+  const asked = oneOf('--rounds', rounds, ['owned', 'elected'] as const);
+  if ((model.rounds ?? asked) === asked) return { ...model, rounds: asked };
+  throw new UsageError(
+    `--rounds ${asked}: the rounds of ${system ?? 'ZooKeeper'} are ${model.rounds}; leave out --rounds.`,
+  );
+}
+
+/** Unsafe quorums pass, because that is the worse news. @throws UsageError if `--system` cannot be set to safe `quorums` */
+export function refuseUnsettable(quorums: QuorumSystem, model: QuorumModel, { system }: AskedModel): void {
+  const why = whyUnsettable(quorums, model);
+  if (system === undefined || why === null || examineQuorums(quorums, model).safety === 'unsafe') return;
+  throw new UsageError(`the quorums ${systemText(quorums)} cannot be set in ${system}: ${why}.`);
+}
+
+/** The systems take long to load, so only `--system` loads them. */
+async function modelOfSystem(system: string): Promise<QuorumModel> {
+  if (system === 'paxos') return { rounds: 'owned', settable: 'sizes' };
+  const { loadDefinition } = await import('#systems');
+  return quorumModelOf((await loadDefinition(system)).definition);
+}
