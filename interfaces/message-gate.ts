@@ -21,8 +21,8 @@ export type Waiting = Readonly<{ count: number; newest: Readonly<Record<string, 
 
 /** Holds the messages between nodes back, without reading them. Those of clients always pass. */
 export interface MessageGate {
-  /** Holds all messages from now on, except those among the nodes `talking`. What waits between these arrives now. */
-  hold(talking: readonly string[]): void;
+  /** Holds all messages from now on, except those within each of the groups `talking`. What waits within one arrives now. */
+  hold(...talking: (readonly string[])[]): void;
   pass(passage: Passage): Passed;
   /** The held messages of these senders. */
   waiting(from: readonly string[]): Waiting;

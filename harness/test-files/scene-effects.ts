@@ -13,6 +13,7 @@ function whyIdle(step: SceneStep, played: PlayedStep | undefined): string | null
   if (played === undefined) return 'the scene ended before it';
   if (step.kind === 'turn') return whyIdleTurn(step, played);
   if (played.outcome === 'ok') return null;
+  if (step.kind === 'elect') return 'a group elected no leader';
   if (step.kind === 'free') return step.request === 'cas' ? null : 'its request did not succeed';
   return step.kind === 'kill' || step.kind === 'power' ? 'no node was ended' : 'its nodes sent nothing';
 }

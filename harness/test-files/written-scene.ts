@@ -8,6 +8,7 @@ export type WrittenSceneStep = Optional<
     waves: readonly (string | WrittenWave)[];
     stops: boolean;
     tears: boolean;
+    writes: boolean;
   }
 >;
 
@@ -20,7 +21,7 @@ export type Optional<Fields> = { readonly [Key in keyof Fields]?: Fields[Key] | 
 /** `clientNodes`: the nodes that serve clients. */
 export type SceneCast = Readonly<{ nodes: readonly string[]; clientNodes: readonly string[]; hasLeader: boolean }>;
 
-const verbs = ['read', 'write', 'cas', 'lead', 'resume', 'kill', 'power', 'cut-off', 'alone'] as const;
+const verbs = ['read', 'write', 'cas', 'lead', 'resume', 'kill', 'power', 'cut-off', 'alone', 'elect'] as const;
 const waveLists = ['unheard', 'late', 'failing'] as const;
 const waveFlags = ['twice', 'overtakes'] as const;
 const nobody = 'nobody';
@@ -44,6 +45,8 @@ export const sceneStepSchema: is.Schema<WrittenSceneStep> = is.fields({
   power: is.optional(is.text, 'The nodes that lose their power and start again.'),
   'cut-off': is.optional(is.text, 'The nodes that are cut off until they send something, as a candidate does.'),
   alone: is.optional(is.text, 'The nodes that run while all others are paused.'),
+  elect: is.optional(is.text, 'Groups that are cut off until each has a leader, such as `n1 n2 / n3 n4`.'),
+  writes: is.optional(is.flag, 'With `elect`: each winner gets a write at once.'),
   tears: is.optional(is.flag, 'With `power`: no message is held, and any part of the unsynced writes may survive.'),
   via: is.optional(is.text, 'The leader through which the request goes.'),
   waves: is.optional(is.items(is.either(is.text, wave), 1), 'Whom each round trip reaches, such as `[n2 n3, nobody]`.'),
@@ -57,6 +60,8 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
     throw new UsageError(`a step of a scene has exactly one of the keys ${verbs.join(', ')}.`);
   const { via, waves, stops, tears } = written;
   if (tears !== undefined && verb !== 'power') throw new UsageError('only "power" takes "tears"; remove it.');
+  if (verb === 'elect') return readElection(written, cast);
+  if (written.writes !== undefined) throw new UsageError('only "elect" takes "writes"; remove it.');
   const isFault = verb === 'kill' || verb === 'power' || verb === 'cut-off' || verb === 'alone';
   const possible = isFault || verb === 'resume' ? cast.nodes : cast.clientNodes;
   const nodes = namedNodes(written[verb], possible);
@@ -86,6 +91,8 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
 
 /** The form that `readSceneStep` reads. Pure. */
 export function writtenSceneStep(step: SceneStep): WrittenSceneStep {
+  if (step.kind === 'elect')
+    return { elect: step.groups.map((group) => group.join(' ')).join(' / '), writes: step.writes };
   if (step.kind === 'power' && step.tears === true) return { power: step.nodes.join(' '), tears: true };
   if (step.kind !== 'turn') return { [step.kind === 'free' ? step.request : step.kind]: step.nodes.join(' ') };
   const { node, request, via, stops } = step;
@@ -106,6 +113,18 @@ export function oneNode(text: string, among: readonly string[]): string {
   const [node, ...more] = namedNodes(text, among);
   if (node === undefined || more.length > 0) throw new UsageError(`"${text}": name exactly one node here.`);
   return node;
+}
+
+function readElection({ elect = '', writes, waves, via, stops }: WrittenSceneStep, cast: SceneCast): SceneStep {
+  if (!cast.hasLeader) throw new UsageError('"elect" needs a definition with "leader".');
+  if ((waves ?? via ?? stops) !== undefined)
+    throw new UsageError('"elect" takes only "writes"; remove the other keys.');
+  const groups = elect.split('/').map((group) => namedNodes(group, cast.nodes));
+  if (groups.some(([first = '']) => !cast.clientNodes.includes(first)))
+    throw new UsageError(`"${elect}": begin each group with a node that can lead.`);
+  if (new Set(groups.flat()).size < groups.flat().length)
+    throw new UsageError(`"${elect}": name each node in only one group.`);
+  return { kind: 'elect', groups, ...(writes === true && { writes }) };
 }
 
 function readWave({ to, unheard, late, failing, twice, overtakes }: WrittenWave, others: readonly string[]): Wave {

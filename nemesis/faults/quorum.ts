@@ -52,6 +52,11 @@ export const quorum: FaultSource<QuorumPlan> = {
     if (traits.isLeaderless !== true && entry.variants?.every((one) => withoutLeader.includes(one))) {
       throw new FaultPlanError(`"${entry.text}" is for nodes without a leader, and these have one; leave it out.`);
     }
+    if (choices === null && quorums !== null && entry.variants?.every((one) => one === 'rivals')) {
+      throw new FaultPlanError(
+        `"${entry.text}" needs a leader and two phase-1 quorums without a common node. Nodes that keep no data need a further node beside those.`,
+      );
+    }
     if (choices === null) return null;
     return {
       deal: () => ({
@@ -68,7 +73,7 @@ export const quorum: FaultSource<QuorumPlan> = {
             scenes: {
               seed: random.int(0, 2 ** 30),
               ...scenes,
-              ...(plan.choice.variant === 'scenes' && { isAimed: true }),
+              ...(plan.choice.variant === 'scenes' && { isAimed: true, hasElections: true }),
             },
           };
         },

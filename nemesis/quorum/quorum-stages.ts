@@ -8,6 +8,7 @@ import { cutOff, quorumPartition } from './quorum-cuts.ts';
 import type { QuorumMoment } from './quorum-moment.ts';
 import { type QuorumChoice, quorumChoiceText } from './quorum-variant.ts';
 import { restartPromised } from './restart-promised-stages.ts';
+import { rivalStages } from './rival-stages.ts';
 import { stageMs } from './stage-parts.ts';
 import { tightSets } from './tight-sets.ts';
 import { tightStages } from './tight-stages.ts';
@@ -55,6 +56,8 @@ export function quorumStages(
       return restartPromised(quorums, moment);
     case 'old-data':
       return oldDataStages(quorums, moment);
+    case 'rivals':
+      return rivalStages(quorums, moment);
     case 'scenes':
       return [];
     case 'one-short':

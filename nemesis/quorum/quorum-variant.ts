@@ -19,6 +19,7 @@ export const quorumPaths: readonly QuorumPath[] = ['fast', 'classic', 'leader-ch
  * - `restart-promised`: nodes restart between a promise and their first vote, and then meet the old leader;
  * - `one-short`: without a leader, a proposer gets one vote or one promise too few;
  * - `duel`: without a leader, two proposers overtake each other between their phases;
+ * - `rivals`: with a leader, two phase-1 quorums without a common node each elect one;
  * - `scenes`: drawn scenes of all kinds;
  * - `old-data`: the nodes that two quorums share get old data, so even a correct system loses a write.
  *
@@ -38,6 +39,7 @@ export type QuorumVariant =
   | 'restart-promised'
   | 'one-short'
   | 'duel'
+  | 'rivals'
   | 'scenes'
   | 'old-data';
 
@@ -56,6 +58,7 @@ const variants: Readonly<Record<Exclude<QuorumVariant, 'old-data'>, boolean>> = 
   'restart-promised': false,
   'one-short': false,
   duel: false,
+  rivals: false,
   scenes: false,
 };
 

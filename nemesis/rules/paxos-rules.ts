@@ -1,3 +1,4 @@
+import * as elected from './election-situations.ts';
 import * as inLog from './log-situations.ts';
 import * as seen from './situations.ts';
 
@@ -8,6 +9,7 @@ export type RuleNeed =
   | 'power'
   | 'datagrams'
   | 'overtaking'
+  | 'log with holes'
   | 'holes'
   | 'hole in a quorum'
   | 'two promises'
@@ -22,6 +24,8 @@ export type PaxosRule = Readonly<{
   id: string;
   words: string;
   situations: readonly seen.Situation[];
+  /** Further situations, which count for nodes that elect no node that is behind (default: none). */
+  inElections?: readonly seen.Situation[];
   needs: readonly RuleNeed[];
 }>;
 
@@ -43,18 +47,21 @@ export const paxosRules: readonly PaxosRule[] = [
     id: 'report-votes',
     words: 'An acceptor reports its last vote with each promise.',
     situations: [seen.unawareProposer],
+    inElections: [elected.candidateIsBehind],
     needs: ['two promises'],
   },
   {
     id: 'promise-survives-kill',
     words: 'An acceptor keeps its promises when it is killed.',
     situations: [seen.lostPromise('restarted')],
+    inElections: [elected.lostElectionVote('restarted')],
     needs: ['data', 'two promises'],
   },
   {
     id: 'promise-survives-power',
     words: 'An acceptor keeps its promises when the power fails.',
     situations: [seen.lostPromise('powerless')],
+    inElections: [elected.lostElectionVote('powerless')],
     needs: ['data', 'two promises', 'power'],
   },
   {
@@ -91,7 +98,7 @@ export const paxosRules: readonly PaxosRule[] = [
     id: 'report-behind-hole',
     words: 'An acceptor also reports the votes behind a hole in its log.',
     situations: [inLog.voteBehindHole],
-    needs: ['holes', 'two votes', 'two promises'],
+    needs: ['log with holes', 'holes', 'two votes', 'two promises'],
   },
   {
     id: 'unique-rounds',
@@ -115,18 +122,21 @@ export const paxosRules: readonly PaxosRule[] = [
     id: 'phase1-quorum',
     words: 'A proposer waits for the promises of a whole phase-1 quorum.',
     situations: [seen.lastPromiseMatters],
+    inElections: [elected.lastRefusalMatters],
     needs: ['two promises', 'least overlap'],
   },
   {
     id: 'adopt-value',
     words: 'A proposer takes over the value that the promises report.',
     situations: [seen.unawareProposer],
+    inElections: [elected.candidateIsBehind],
     needs: ['two promises'],
   },
   {
     id: 'highest-round',
     words: 'A proposer picks the value of the highest reported round.',
     situations: [seen.votesOfTwoRounds],
+    inElections: [elected.candidateHasOlderEntry],
     needs: ['votes of two rounds'],
   },
   {
@@ -139,7 +149,7 @@ export const paxosRules: readonly PaxosRule[] = [
     id: 'recover-behind-hole',
     words: 'A new leader also recovers the instances behind a hole.',
     situations: [inLog.holeInQuorum],
-    needs: ['holes', 'two votes', 'two promises', 'hole in a quorum'],
+    needs: ['log with holes', 'holes', 'two votes', 'two promises', 'hole in a quorum'],
   },
   {
     id: 'old-answers',

@@ -17,6 +17,10 @@ export type Attempt = Readonly<{
   promisers: Nodes;
   /** Those of them whose answers to an earlier election of the node were still held. */
   latePromisers: Nodes;
+  /** The first candidate of the election, which may have lost, and the phase-1 quorum that it reached. Empty: none was seen. */
+  canvassed: Nodes;
+  /** The same for a candidate that stood after that election, and did not win. */
+  canvassedByRival: Nodes;
   /** The nodes that were asked for a vote; after a success, those that it has waited for. Empty: none was seen. */
   voters: Nodes;
   /** Whether its round was seen to be a fast one. */
@@ -44,11 +48,12 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
   const attempts: Attempt[] = [];
   let leaders: Nodes = leader === undefined ? [] : [leader];
   let since = nothingSince;
+  let hasWinnerTalked = false;
   const heldPromises = new Map<string, Nodes>();
   for (const [place, seen] of played.steps.entries()) {
     const step = steps[place];
     // Free messages tell everybody everything.
-    if (step === undefined || (step.kind === 'free' && attempts.length > 0)) break;
+    if (step === undefined || step.kind === 'elect' || (step.kind === 'free' && attempts.length > 0)) break;
     if (step.kind === 'free') since = nothingSince;
     if (step.kind === 'alone') leaders = [];
     if ((step.kind === 'kill' || step.kind === 'power') && seen.outcome === 'ok') {
@@ -64,7 +69,12 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
     if (step.request === 'lead') {
       const latePromisers = common(asked, heldPromises.get(node) ?? []);
       heldPromises.set(node, outcome === 'ok' ? [] : except(told, asked));
+      const canvassed = canvassedIn(step, seen, quorums);
+      // After a free talk, the voters may have an entry of the winner, and refuse a rival for that alone.
+      const canvassedByRival = hasWinnerTalked ? [] : canvassed;
+      since = { ...since, ...(outcome === 'ok' ? { canvassed, canvassedByRival: [] } : { canvassedByRival }) };
       if (outcome !== 'ok') continue;
+      hasWinnerTalked = seen.hasTalked === true;
       leaders = [...leaders, node];
       since = { ...since, latePromisers, promisers: isMinimal(quorums, 'leader-change', asked) ? asked : [] };
       continue;
@@ -96,9 +106,14 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
 type Phases = Pick<Attempt, 'promisers' | 'voters' | 'isFast'>;
 
 const noPhases: Phases = { promisers: [], voters: [], isFast: false };
-const nothingSince: Pick<Attempt, 'promisers' | 'latePromisers' | 'told' | 'asked' | 'restarted' | 'powerless'> = {
+const nothingSince: Pick<
+  Attempt,
+  'promisers' | 'latePromisers' | 'canvassed' | 'canvassedByRival' | 'told' | 'asked' | 'restarted' | 'powerless'
+> = {
   promisers: [],
   latePromisers: [],
+  canvassed: [],
+  canvassedByRival: [],
   told: [],
   asked: [],
   restarted: [],
@@ -162,6 +177,14 @@ function phasesUnderLeader(
     waves.length === 1 &&
     first.reached.some((node) => node !== leader);
   return isFast ? { ...noPhases, voters: told, isFast } : noPhases;
+}
+
+/** A turn names the winner of its election. The waves are those of the candidate, which is the one node that they did not go to. */
+function canvassedIn(turn: Turn, { waves = [], hasTalked }: Step, quorums: NamedQuorums): Nodes {
+  const reached = union(...waves.map((wave) => wave.reached));
+  const candidates = except(union([turn.node], ...(hasTalked === true ? turn.waves.map(({ to }) => to) : [])), reached);
+  const all = [...candidates, ...reached];
+  return candidates.length === 1 && quorums.hold('leader-change', all) ? all : [];
 }
 
 function contacts(turn: Turn, { waves = [], hasTalked }: Step): Pick<Attempt, 'told' | 'asked'> {

@@ -4,8 +4,16 @@ import { paxosRules } from './paxos-rules.ts';
 import { seenAttempts } from './seen-attempts.ts';
 import type { Story } from './situations.ts';
 
-/** The ids of the rules that a scene has tested, from what was seen of it. `hasDatagrams`: the nodes are known to send some. Pure. */
-export function testedRules(played: PlayedScene, quorums: NamedQuorums, hasDatagrams: boolean): readonly string[] {
+/**
+ * The ids of the rules that a scene has tested, from what was seen of it. `hasDatagrams`: the nodes are known to send some.
+ * `electsNoneBehind`: they were seen to elect no node that is behind. Pure.
+ */
+export function testedRules(
+  played: PlayedScene,
+  quorums: NamedQuorums,
+  hasDatagrams: boolean,
+  electsNoneBehind = false,
+): readonly string[] {
   const hasLeader = played.scene.leader !== undefined;
   const around = { quorums, hasLeader, isOrdered: hasLeader || !hasDatagrams };
   const attempts = seenAttempts(played, quorums);
@@ -14,7 +22,11 @@ export function testedRules(played: PlayedScene, quorums: NamedQuorums, hasDatag
     return [[first, ...later] as const, ...(hasLeader ? withoutLateRival([first, ...later]) : [])];
   });
   return paxosRules
-    .filter(({ situations }) => situations.some((isStaged) => stories.some((story) => isStaged(story, around))))
+    .filter(({ situations, inElections = [] }) =>
+      [...situations, ...(electsNoneBehind ? inElections : [])].some((isStaged) =>
+        stories.some((story) => isStaged(story, around)),
+      ),
+    )
     .map(({ id }) => id);
 }
 

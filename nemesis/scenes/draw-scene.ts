@@ -223,7 +223,9 @@ class SceneDraw {
     const hasPart = (step: SceneStep): boolean =>
       step.kind === 'turn'
         ? step.node === node
-        : step.kind !== 'free' && (step.kind === 'alone' || step.kind === 'cut-off' || step.nodes.includes(node));
+        : step.kind !== 'free' &&
+          step.kind !== 'elect' &&
+          (step.kind === 'alone' || step.kind === 'cut-off' || step.nodes.includes(node));
     const isEarly =
       this.#leaders.length > 0 &&
       node !== this.#setting.leader &&

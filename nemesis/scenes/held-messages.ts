@@ -9,7 +9,7 @@ type Numbered = HeldMessage & Readonly<{ number: number }>;
 export class HeldMessages implements MessageGate {
   readonly #resetConnections: (node: string) => void;
   /** Null: the gate is open. */
-  #talking: readonly string[] | null = null;
+  #talking: readonly (readonly string[])[] | null = null;
   #held: Numbered[] = [];
   /** The datagrams that were passed since the gate was last open. */
   #arrived: Numbered[] = [];
@@ -27,7 +27,7 @@ export class HeldMessages implements MessageGate {
   /** Whether a message on this link has to be given to `add`. Otherwise it travels as usual. */
   holds(from: string, to: string): boolean {
     const talking = this.#talking;
-    return talking !== null && from !== to && !(talking.includes(from) && talking.includes(to));
+    return talking !== null && from !== to && !talking.some((group) => group.includes(from) && group.includes(to));
   }
 
   add(message: HeldMessage): void {
@@ -35,9 +35,9 @@ export class HeldMessages implements MessageGate {
     this.#held.push({ ...message, number: ++this.#count });
   }
 
-  hold(talking: readonly string[]): void {
+  hold(...talking: (readonly string[])[]): void {
     this.#talking = talking;
-    this.pass({ from: talking, to: talking });
+    for (const group of talking) this.pass({ from: group, to: group });
   }
 
   pass({ from, to, after = 0, upTo = this.#count, repeat }: Passage): Passed {

@@ -13,6 +13,8 @@ export type TurnParts = Readonly<{
   keepsOrder: boolean;
   /** How long to wait for the next messages of the node. */
   patienceMs: number;
+  /** Whether the first wave does not wait for new messages (default: false). */
+  beginsAtOnce?: boolean;
   isOver: () => boolean | Promise<boolean>;
 }>;
 
@@ -35,7 +37,7 @@ export async function playTurn(turn: Turn, parts: TurnParts): Promise<readonly P
   };
   while (played.length < wavesMax && !(await isOver())) {
     // The answers to a node that was stopped may all be waiting already.
-    if (!hasSent() && !(turn.request === 'resume' && played.length === 0)) {
+    if (!hasSent() && !((turn.request === 'resume' || parts.beginsAtOnce === true) && played.length === 0)) {
       trip = 0;
       if (!(await stage.until(async () => hasSent() || isOver(), patienceMs)) || (await isOver())) break;
     }

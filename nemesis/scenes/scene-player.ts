@@ -1,12 +1,22 @@
 import { without } from '../grudge.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
+import { playElection } from './play-election.ts';
 import { playTurn, sendersOf } from './play-turn.ts';
-import { type PlayedScene, type PlayedStep, type Scene, type SceneStep, swappedScene, type Turn } from './scene.ts';
+import {
+  type Election,
+  type PlayedScene,
+  type PlayedStep,
+  type Scene,
+  type SceneStep,
+  swappedScene,
+  type Turn,
+} from './scene.ts';
 import type { SceneRequest } from './scene-policy.ts';
 import type { SceneStage, SentRequest } from './scene-stage.ts';
 
-/** `winner`: the node that was elected in place of the one of the turn. */
-type StepEnd = Omit<PlayedStep, 'atMs'> & Readonly<{ winner?: string }>;
+/** `winners`: for each candidate of the step, the node that was elected in its place. */
+type StepEnd = Omit<PlayedStep, 'atMs'> &
+  Readonly<{ winners?: readonly (readonly [candidate: string, winner: string])[] }>;
 
 const waitMs = {
   /** For a node that tries again after a refusal or a timeout. */
@@ -16,6 +26,7 @@ const waitMs = {
   /** For the requests of a scene that are still open at its end. */
   leftOver: 600,
   election: 10_000,
+  usualTimeout: 1_000,
   askForLeader: 150,
   /** A new leader may take no request before its first heartbeat. */
   heartbeat: 200,
@@ -26,14 +37,22 @@ const waitMs = {
 /** A node that is alone gets the time for so many elections, so that its round is above those of the nodes that wake. */
 const lonelyElections = 4;
 
+/** Each client of a node may have a closed connection. */
+const resendsMax = 3;
+
 /** Plays scenes on one cluster. */
 export class ScenePlayer {
+  /**
+   * Whether it allows for the habits of Raft and ZooKeeper. Their leaders may send nothing while a heartbeat has no answer, and an election
+   * may close the connections of the clients.
+   */
+  isEager = false;
   readonly #stage: SceneStage;
   readonly #quorums: NamedQuorums;
   /** The last request of each node in this scene, and the number of the last message before it. */
   readonly #requests = new Map<string, Readonly<{ sent: SentRequest; after: number }>>();
-  /** The longest time that a node was seen to wait for its leader, or else a usual one. */
-  #electionMs = 1_000;
+  /** How long nodes were seen to wait for their leader. */
+  readonly #electionTimesMs: number[] = [];
   #hasLeader = false;
   #isHolding = false;
 
@@ -64,10 +83,12 @@ export class ScenePlayer {
     try {
       for (const [place, step] of steps.entries()) {
         const atMs = Math.floor(stage.nowMs);
-        const { winner, ...end } = await this.#playStep(step);
+        const { winners = [], ...end } = await this.#playStep(step);
         played.push({ atMs, ...end });
-        if (winner !== undefined && step.kind === 'turn')
-          steps.splice(place, Infinity, ...swappedScene({ steps: steps.slice(place) }, step.node, winner).steps);
+        // The further steps need these leaders, and each would wait for them in vain.
+        if (step.kind === 'elect' && end.outcome !== 'ok') break;
+        for (const pair of winners)
+          steps.splice(place, Infinity, ...swappedScene({ steps: steps.slice(place) }, ...pair).steps);
       }
       await this.#open();
     } finally {
@@ -81,6 +102,8 @@ export class ScenePlayer {
     switch (step.kind) {
       case 'turn':
         return step.request === 'lead' ? this.#elect(step) : this.#request(step, step.request);
+      case 'elect':
+        return this.#electApart(step);
       case 'free':
         return this.#free(step.nodes, step.request);
       case 'cut-off':
@@ -112,11 +135,17 @@ export class ScenePlayer {
     const stage = this.#stage;
     const senders = sendersOf(turn);
     this.#hold(senders);
-    if (request !== 'resume') {
+    let beginsAtOnce = false;
+    for (let resends = 0; request !== 'resume' && resends <= resendsMax; resends += 1) {
       const { count: after } = stage.gate.waiting([]);
-      this.#requests.set(turn.node, { sent: stage.clients.send(turn.node, request), after });
+      const sent = stage.clients.send(turn.node, request);
+      this.#requests.set(turn.node, { sent, after });
       // The next messages of a leader may be only heartbeats.
       await stage.sleep((this.#hasLeader ? 2 + senders.length : 2) * stage.hopMs);
+      if (!this.isEager) break;
+      const hasSent = Object.values(stage.gate.waiting(senders).newest).some((last) => last > after);
+      beginsAtOnce = (sent.outcome === 'failed' || !hasSent) && (await stage.leads(turn.node));
+      if (!beginsAtOnce || sent.outcome !== 'failed') break;
     }
     const { sent, after: before = 0 } = this.#requests.get(turn.node) ?? {};
     // What a finished request has left behind still arrives, in one wave.
@@ -128,7 +157,7 @@ export class ScenePlayer {
     if (asksAgain) await stage.until(isOver, waitMs.leftOver, waitMs.askForLeader);
     const own = isFinished ? { ...turn, waves: turn.waves.slice(0, 1), stops: true } : turn;
     const parts = { stage, quorums: this.#quorums, after, keepsOrder: this.#hasLeader, isOver };
-    const waves = await playTurn(own, { ...parts, patienceMs: waitMs.retry });
+    const waves = await playTurn(own, { ...parts, beginsAtOnce, patienceMs: waitMs.retry });
     // In some protocols the acceptors have to talk to each other.
     const hasTalked = own.stops !== true && !isOver();
     if (hasTalked) {
@@ -158,7 +187,20 @@ export class ScenePlayer {
     this.#hold(members);
     const winner = await this.leader(members.filter((node) => this.#quorums.frontNodes.includes(node)));
     if (winner !== null) await this.#untilSending([winner], waitMs.heartbeat);
-    return { ...outcomeOf(winner !== null), waves, hasTalked: true, ...(winner !== null && { winner }) };
+    return {
+      ...outcomeOf(winner !== null),
+      waves,
+      hasTalked: true,
+      ...(winner !== null && { winners: [[turn.node, winner]] }),
+    };
+  }
+
+  async #electApart(election: Election): Promise<StepEnd> {
+    this.#isHolding = true;
+    const parts = { stage: this.#stage, candidates: this.#quorums.frontNodes, limitMs: waitMs.election };
+    const leaders = await playElection(election, parts);
+    const winners = election.groups.map(([first = ''], place) => [first, leaders[place] ?? first] as const);
+    return { ...outcomeOf(!leaders.includes(undefined)), winners };
   }
 
   async #cutOff(nodes: readonly string[]): Promise<StepEnd> {
@@ -167,7 +209,7 @@ export class ScenePlayer {
     this.#hold(without(stage.cluster.nodes, nodes));
     await stage.sleep(waitMs.askForLeader); // they still answer what they have got
     const haveSent = await this.#untilSending(nodes, waitMs.election);
-    if (haveSent) this.#electionMs = Math.max(this.#electionMs, stage.nowMs - startMs);
+    if (haveSent) this.#electionTimesMs.push(stage.nowMs - startMs);
     return outcomeOf(haveSent);
   }
 
@@ -178,7 +220,10 @@ export class ScenePlayer {
     const { count } = stage.gate.waiting([]);
     const pause = { kind: 'pause', nodes: without(cluster.nodes, nodes) } as const;
     const active = await cluster.faults.inject(pause, signal, { mayOverlap: true });
-    await stage.sleep(lonelyElections * this.#electionMs);
+    const times = this.#electionTimesMs.toSorted((one, other) => one - other);
+    // The longest times may be those of a candidate that asks again only on a new connection.
+    const electionMs = times.at(this.isEager ? (times.length - 1) >> 1 : -1) ?? 0;
+    await stage.sleep(lonelyElections * Math.max(waitMs.usualTimeout, electionMs));
     await active.heal(signal);
     return outcomeOf(Object.values(stage.gate.waiting(nodes).newest).some((last) => last > count));
   }

@@ -3,9 +3,10 @@ import type { ProbeResult } from '#interfaces';
 import { Deck } from '../deck.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import { testedRules } from '../rules/tested-rules.ts';
-import { type PlayedScene, type SceneDraws, swappedScene } from './scene.ts';
+import { ElectionScenes } from './election-scenes.ts';
+import { type PlayedScene, type Scene, type SceneDraws, swappedScene } from './scene.ts';
 import { SceneBudget } from './scene-budget.ts';
-import { drawSceneOfKind, narrowedKind, sceneKinds, troublesOf } from './scene-kinds.ts';
+import { drawSceneOfKind, narrowedKind, type SceneKind, sceneKinds, troublesOf } from './scene-kinds.ts';
 import { ScenePlayer } from './scene-player.ts';
 import { type SceneParts, SceneStage } from './scene-stage.ts';
 
@@ -29,6 +30,7 @@ export class SceneSeries {
   readonly #tripsSeen: number[] = [];
   /** It goes on from window to window. */
   #budget: SceneBudget | null = null;
+  #elections: ElectionScenes | null = null;
   #hasDatagrams = false;
 
   constructor(parts: SeriesParts) {
@@ -46,6 +48,14 @@ export class SceneSeries {
       draws.isAimed === true
         ? (this.#budget ??= new SceneBudget(sceneKinds(draws, this.#parts), rng.fork('kinds')))
         : null;
+    const elections = draws.hasElections === true ? (this.#elections ??= new ElectionScenes(quorums)) : null;
+    this.#player.isEager = elections !== null && hasLeader && !quorums.has('fast');
+    const draw = (leader: string | null, listed: Scene | undefined): Readonly<{ scene: Scene; kind?: SceneKind }> => {
+      const given = listed ?? elections?.next(leader, draws, rng);
+      if (given) return { scene: given };
+      const kind = budget === null ? { trouble: troubles.deal() } : narrowedKind(budget.next(), draws, quorums, rng);
+      return { kind, scene: drawSceneOfKind(kind, draws, { quorums, leader, tripsSeen: this.#tripsSeen }, rng) };
+    };
     let [count, steered] = [0, 0];
     const endMs = this.#parts.isRealTime === true ? this.#stage.nowMs + realWindowMsMax : Infinity;
     try {
@@ -54,15 +64,14 @@ export class SceneSeries {
       for (; count < draws.count && !this.isOver && this.#stage.nowMs < endMs; count += 1) {
         const leader = hasLeader ? await this.#player.leader() : null;
         if (hasLeader && leader === null) break;
-        const kind = budget === null ? { trouble: troubles.deal() } : narrowedKind(budget.next(), draws, quorums, rng);
-        const scene =
-          draws.listed?.[count % draws.listed.length] ??
-          drawSceneOfKind(kind, draws, { quorums, leader, tripsSeen: this.#tripsSeen }, rng);
+        const { scene, kind } = draw(leader, draws.listed?.[count % draws.listed.length]);
         const played = await this.#player.play(
           leader === null ? scene : swappedScene(scene, scene.leader ?? leader, leader),
         );
         this.#learn(played);
-        budget?.note(kind, testedRules(played, quorums, this.#hasDatagrams));
+        elections?.note(played);
+        if (kind !== undefined)
+          budget?.note(kind, testedRules(played, quorums, this.#hasDatagrams, elections?.electsNoneBehind));
         if (played.steps.some(({ waves = [] }) => waves.some(({ heard, goesOn }) => goesOn && heard.length > 0)))
           steered += 1;
         this.isOver = (played.isViolated && draws.goesOn !== true) || isDecided();

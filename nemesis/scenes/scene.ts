@@ -17,6 +17,8 @@ export type SceneDraws = Readonly<{
   isFast?: boolean;
   /** Whether scenes are spent on the rules with the least evidence. The plans of earlier releases lack it, and replay with their own draws. */
   isAimed?: boolean;
+  /** Whether the scenes of election-scenes.ts come between the others, and the player is eager. The plans of earlier releases lack it too. */
+  hasElections?: boolean;
   /** These are played by turns, in place of drawn ones. */
   listed?: readonly Scene[];
   /** Whether further scenes follow one with a wrong answer (default: false). */
@@ -32,8 +34,15 @@ export type SceneDraws = Readonly<{
  */
 export type SceneStep =
   | Turn
+  | Election
   | Readonly<{ kind: 'free'; nodes: readonly string[]; request: SceneRequest }>
   | Readonly<{ kind: 'kill' | 'power' | 'cut-off' | 'alone'; nodes: readonly string[]; tears?: boolean }>;
+
+/**
+ * Each group talks only within itself until it has a leader. With several groups, these have to be new
+ * leaders. A winner swaps its part with the first node of its group. `writes`: it gets a write as soon as it leads (default: false).
+ */
+export type Election = Readonly<{ kind: 'elect'; groups: readonly (readonly string[])[]; writes?: boolean }>;
 
 /** One node talks to the others, wave by wave. All other messages are held. */
 export type Turn = Readonly<{
@@ -114,6 +123,7 @@ export function renamedScene({ leader, steps }: Scene, nameOf: (node: string) =>
     ...rest,
   });
   const renamedStep = (step: SceneStep): SceneStep => {
+    if (step.kind === 'elect') return { ...step, groups: step.groups.map((group) => group.map(nameOf)) };
     if (step.kind !== 'turn') return { ...step, nodes: step.nodes.map(nameOf) };
     const { node, via, waves } = step;
     return {

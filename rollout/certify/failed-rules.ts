@@ -3,8 +3,8 @@ import { type AnswerPart, type Content, htmlList, markup, OperatingError, withSh
 import { storedScene } from '#harness/explain';
 import { storedFailure } from '#harness/lab';
 import type { RunResults } from '#harness/report';
-import { readJson, readPlan, runFiles } from '#harness/run';
-import { NamedQuorums } from '#nemesis';
+import { readJson, readObservations, readPlan, readScenes, runFiles } from '#harness/run';
+import { electedApart, NamedQuorums } from '#nemesis';
 import { type QuorumSystem, quorumFamily } from '#quorums';
 import { type NamedRule, namedRules } from '../rules/named-rules.ts';
 import type { Trial } from './certificate.ts';
@@ -17,7 +17,7 @@ const shownMax = 3;
 const noRule = 'No rule of Paxos can be named, because neither a scene nor claims point to one.';
 const onlySuspects = 'These rules are only suspects. The mistake may be elsewhere.';
 
-/** The rules of Paxos behind the first failed test. Null: no test has failed. */
+/** The rules of Paxos behind the first failed test. Null: no test has failed, or only by an exit or a hang. */
 export async function failedRules(
   trials: readonly Trial[],
   { candidate, reduced, say }: RulesRequest,
@@ -28,14 +28,19 @@ export async function failedRules(
   try {
     const files = runFiles(failed.directory);
     const plan = readPlan(files);
-    const violation = await storedFailure(files);
-    const shown = reduced?.explanation.scene?.shown ?? (violation && (await storedScene({ files, plan }, violation)));
+    const violation = failed.violations?.[0] ?? (await storedFailure(files));
+    // No rule of Paxos is about an exit or a hang.
+    if (violation?.family !== 'data' && violation?.family !== 'leaders') return null;
+    const { facts } = readJson(files.results) as RunResults;
+    const scenes = await readScenes(files);
+    const shown = reduced?.explanation.scene?.shown ?? (await storedScene({ files, plan }, violation));
     return namedRules({
-      verdicts: (readJson(files.results) as RunResults).facts.verdicts,
+      verdicts: facts.verdicts,
       scene: shown?.played ?? null,
-      isReduced: reduced !== null && reduced.explanation.enough !== null,
+      isReduced: reduced?.explanation.needs !== undefined,
       quorums: new NamedQuorums(plan.nodes, quorumFamily(candidate)),
-      environment: plan.environment,
+      hasLeader: scenes[0]?.scene.leader !== undefined || (readObservations(files)?.leaders ?? []).length > 0,
+      hadRivals: plan.nemesis.includes('quorum:rivals') || scenes.some((one) => electedApart(one) !== null),
     });
   } catch (error) {
     // The answer is known already, and must not get lost.
@@ -43,6 +48,11 @@ export async function failedRules(
     say(`naming the rules: ${error.message}`);
     return [];
   }
+}
+
+/** For the beginning of the first line, such as `two nodes can lead the same term`. Null: the evidence names no cause. */
+export function failedCause(rules: readonly NamedRule[] | null = null): string | null {
+  return rules?.find(({ cause }) => cause !== undefined)?.cause ?? null;
 }
 
 /** For the first line, such as `. Broken rule: keep-promise. Suspected rule: promise-survives-power`. Empty: there is none. */

@@ -21,8 +21,6 @@ export type SeenTurn = Readonly<{
   /** A turn that is resumed has the request with which it goes on. */
   request: 'read' | 'write' | 'cas' | 'lead';
   isResumed: boolean;
-  /** Whether the last turn of its node ended without success. */
-  followsUnfinished: boolean;
   outcome: Step['outcome'];
   /** Whether the node, or the one through which its request went, has led before. */
   hasLed: boolean;
@@ -45,6 +43,8 @@ export function failedPlay({ scene, steps }: PlayedScene, quorums: NamedQuorums)
     const step = scene.steps[place];
     if ((step?.kind === 'kill' || step?.kind === 'power') && outcome === 'ok')
       for (const node of step.nodes) restarts.push({ place, node, loss: step.kind });
+    // The groups talk freely, so from here on it is in doubt who has heard whom.
+    if (step?.kind === 'elect') break;
     if (step?.kind !== 'turn') continue;
     const { node, via = node } = step;
     const own = turns.findLast((turn) => turn.node === node);
@@ -59,7 +59,6 @@ export function failedPlay({ scene, steps }: PlayedScene, quorums: NamedQuorums)
       node,
       request,
       isResumed,
-      followsUnfinished,
       outcome,
       hasLed: leaders.has(node) || leaders.has(via),
       waves,

@@ -1,31 +1,37 @@
 import type { NamedVerdict } from '#interfaces';
-import { type NamedQuorums, type PaxosRule, type PlayedScene, paxosRules, type RuleNeed } from '#nemesis';
+import { paxosRules } from '#nemesis';
 import { claimedBreaches } from './claimed-breaches.ts';
-import { type SignKind, sceneSigns } from './scene-signs.ts';
-import { stagingOf } from './staged-rules.ts';
+import { sceneSigns } from './scene-signs.ts';
+import { type LedRun, sharedTerm } from './shared-term.ts';
 
-/** A rule behind a failed test. `isBroken`: the claims prove it. Otherwise it is only a suspect. `reasons`: sentences, the strongest first. */
-export type NamedRule = Readonly<{ id: string; words: string; isBroken: boolean; reasons: readonly string[] }>;
-
-/** `scene` null: it did not fail in one. `isReduced`: that is a play of the reduced scene, and not the scene of the run. */
-export type FailedRun = Readonly<{
-  verdicts: readonly NamedVerdict[];
-  scene: PlayedScene | null;
-  isReduced: boolean;
-  quorums: NamedQuorums;
-  environment: string;
+/**
+ * A rule behind a failed test. `isBroken`: the nodes' own reports prove it. Otherwise it is only a suspect. `reasons`: sentences, the
+ * strongest first. `cause`: words for the first line of the answer; most rules have none.
+ */
+export type NamedRule = Readonly<{
+  id: string;
+  words: string;
+  isBroken: boolean;
+  reasons: readonly string[];
+  cause?: string;
 }>;
 
-const strengths = ['broken', 'breach', 'misconduct', 'trouble', 'indirect', 'race', 'any'] as const;
+/** `scene` null: it did not fail in one. `isReduced`: that is a play of the reduced scene, whose milder forms have passed. */
+export type FailedRun = LedRun & Readonly<{ isReduced: boolean; hasLeader: boolean }>;
 
-type Mention = Readonly<{ id: string; strength: (typeof strengths)[number]; reason: string }>;
+const strengths = ['broken', 'breach', 'misconduct', 'trouble', 'indirect', 'none'] as const;
 
-const raceNeeds: readonly RuleNeed[] = ['fast rounds', 'holes', 'leader', 'overtaking', 'votes of two rounds'];
+type Mention = Readonly<{ id: string; strength: (typeof strengths)[number]; reason: string; cause?: string }>;
 
-/** The rules that the claims of a failed run show to be broken, and then the suspects, the most specific first. Pure. */
+/** The rules that a run with wrong data shows to be broken, and then the suspects for which it has evidence, the strongest first. Pure. */
 export function namedRules(run: FailedRun): readonly NamedRule[] {
   const ofPlay = ofScene(run).toSorted(strongerFirst);
-  const mentions = [...ofClaims(run.verdicts), ...ofPlay].toSorted(strongerFirst);
+  // A restart or a late message is evidence only if the failure needs it.
+  const shown = [
+    ...ofClaims(run.verdicts),
+    ...ofPlay.filter(({ strength }) => strength !== 'trouble' || run.isReduced),
+  ];
+  const mentions = [...ofRivals(run, shown), ...shown].toSorted(strongerFirst);
   const inScene = (id: string): readonly Mention[] => ofPlay.filter((mention) => mention.id === id);
   // Among equals, the scene decides.
   return [...Map.groupBy(mentions, ({ id }) => id)]
@@ -43,12 +49,13 @@ export function namedRules(run: FailedRun): readonly NamedRule[] {
           words,
           isBroken: own[0]?.strength === 'broken',
           reasons: own.map(({ reason }) => reason),
+          ...(own[0]?.cause !== undefined && { cause: own[0].cause }),
         })),
     );
 }
 
 function strongerFirst(one: Mention | undefined, other: Mention | undefined): number {
-  return strengths.indexOf(one?.strength ?? 'any') - strengths.indexOf(other?.strength ?? 'any');
+  return strengths.indexOf(one?.strength ?? 'none') - strengths.indexOf(other?.strength ?? 'none');
 }
 
 function ofClaims(verdicts: readonly NamedVerdict[]): readonly Mention[] {
@@ -61,22 +68,24 @@ function ofClaims(verdicts: readonly NamedVerdict[]): readonly Mention[] {
   });
 }
 
-function ofScene({ scene: played, isReduced, quorums, environment }: FailedRun): readonly Mention[] {
+function ofScene({ scene: played, isReduced, quorums }: FailedRun): readonly Mention[] {
   if (played === null) return [];
   const scene = isReduced ? 'reduced scene' : 'scene that failed';
-  const staged = stagingOf([played], quorums, environment).scenes.flat();
   const signs = sceneSigns(played, quorums).flatMap(({ kind, rules, words }) =>
     rules.map((id) => ({ id, strength: kind, reason: `In the ${scene}, ${words}.` })),
   );
-  return [
-    ...signs.filter((sign) => signs.find(({ id }) => id === sign.id) === sign),
-    ...paxosRules
-      .filter(({ id }) => staged.includes(id))
-      .map((rule) => ({ id: rule.id, strength: kindOf(rule), reason: `The ${scene} puts it to the test.` })),
-  ];
+  return signs.filter((sign) => signs.find(({ id }) => id === sign.id) === sign);
 }
 
-function kindOf({ needs }: PaxosRule): SignKind {
-  if (needs.includes('data')) return 'trouble';
-  return needs.some((need) => raceNeeds.includes(need)) ? 'race' : 'any';
+/** Another broken rule can do the same harm, so the weaker evidence of a shared term gives way to the `others`. */
+function ofRivals(run: FailedRun, others: readonly Mention[]): readonly Mention[] {
+  const id = 'unique-rounds';
+  const shared = run.hasLeader ? sharedTerm(run) : null;
+  if (shared === null) return [];
+  const { certainty, ...words } = shared;
+  if (certainty === 'seen') return [{ id, strength: 'broken', ...words }];
+  const isExplained =
+    others.every((other) => other.id !== id) &&
+    others.some(({ strength }) => certainty === 'possible' || strength !== 'trouble');
+  return isExplained ? [] : [{ id, strength: 'breach', ...words }];
 }

@@ -1,4 +1,5 @@
 import type { NamedQuorums, RuleNeed } from '#nemesis';
+import type { Rounds } from '#quorums';
 import type { PickKind } from '../certify/wanted-picks.ts';
 
 /** The nodes under test. `picks`: the kinds of contested picks that their quorums allow. */
@@ -8,6 +9,8 @@ export type RuleSetting = Readonly<{
   hasLeader: boolean;
   keepsData: boolean;
   failsPower: boolean;
+  /** Absent: the definition does not state it, so it is told from the elections in the scenes. */
+  rounds?: Rounds | undefined;
 }>;
 
 /** `isSimulated`: some scenes ran in the simulator. `repeats`: whether answers could arrive twice; null: it was not tried. */
@@ -16,7 +19,7 @@ export type RuleCircumstances = RuleSetting & Readonly<{ isSimulated: boolean; r
 const notTheseQuorums = 'these quorums cannot show it';
 
 /** Without one of these, a rule does not apply to the nodes. Without another need it applies, but scenes cannot test it. */
-export const needsToApply: readonly RuleNeed[] = ['fast rounds', 'leader', 'data'];
+export const needsToApply: readonly RuleNeed[] = ['fast rounds', 'leader', 'data', 'log with holes'];
 
 /** Why a need of a rule is not met; null: it is. Pure. */
 export function unmetNeed(need: RuleNeed, circumstances: RuleCircumstances): string | null {
@@ -40,6 +43,8 @@ export function unmetNeed(need: RuleNeed, circumstances: RuleCircumstances): str
       );
     case 'overtaking':
       return unless(!hasLeader, 'scenes can see it only without a leader');
+    case 'log with holes':
+      return unless(circumstances.rounds !== 'elected', 'elected leaders leave no holes');
     case 'holes':
       if (!hasLeader) return 'scenes leave holes only under a leader';
       return quorums.has('fast') ? null : unmetNeed('datagrams', circumstances);

@@ -5,8 +5,8 @@
 import type { NamedQuorums, PlayedScene } from '#nemesis';
 import { type FailedPlay, failedPlay, type Restart, type SeenTurn } from './failed-play.ts';
 
-/** `misconduct`: a node was seen to do what the rule seems to forbid. `trouble`: a restart, or late or repeated messages. `any`: most scenes have it. */
-export type SignKind = 'misconduct' | 'trouble' | 'race' | 'any';
+/** `misconduct`: a node was seen to do what the rule seems to forbid. `trouble`: a restart, or late or repeated messages. */
+export type SignKind = 'misconduct' | 'trouble';
 
 /** `rules`: their ids. `words`: what happens in the scene. */
 export type Sign = Readonly<{ kind: SignKind; rules: readonly string[]; words: string }>;
@@ -18,7 +18,7 @@ export function sceneSigns(played: PlayedScene, quorums: NamedQuorums): readonly
   // Without registers, it is unknown which requests were reads.
   if (played.key === null) return [];
   const play = failedPlay(played, quorums);
-  return (['misconduct', 'trouble', 'race', 'any'] as const).flatMap((kind) =>
+  return (['misconduct', 'trouble'] as const).flatMap((kind) =>
     signs[kind].flatMap(([rules, words, isSeen]) => (isSeen(play) ? { kind, rules, words } : [])),
   );
 }
@@ -40,6 +40,7 @@ const signs: Readonly<Record<SignKind, readonly Row[]>> = {
     ],
     [['read-quorum'], 'a node answers a read without hearing a quorum', someTurn(readsAlone)],
     [['apply-in-order'], 'a voter of a write answers a read without being told the result', somePair(readsBehindHole)],
+    [['write-back'], 'a read finds an unfinished write, and answers after one round trip', somePair(readsOpenWrite)],
   ],
   trouble: [
     [
@@ -64,34 +65,6 @@ const signs: Readonly<Record<SignKind, readonly Row[]>> = {
       ['old-answers'],
       'answers to earlier messages arrive late',
       someTurn(({ waves, isResumed }) => !isResumed && waves.some(({ lateFrom }) => lateFrom !== undefined)),
-    ],
-  ],
-  race: [
-    [['apply-once'], 'a write goes on after a read and another write', someTurn(isRetried)],
-    [['keep-promise', 'vote-is-promise'], 'an overtaken proposer asks for votes', someTurn(isOvertaken)],
-    [
-      ['highest-round'],
-      'a proposer can find the votes of two rounds',
-      somePair((one, next, play) => leaveTwoRounds(one, next, play) || missesFallback(one, next, play)),
-    ],
-    [
-      ['one-fast-vote'],
-      'two values of a fast round reach the same node',
-      somePair((one, next, play) => collide(one, next, play) && next.told.some((node) => one.told.includes(node))),
-    ],
-    [['fast-pick', 'fast-quorum'], 'two values collide in a fast round', somePair(collide)],
-    [['write-back'], 'a read follows an unfinished write, and another request follows it', somePair(readsOpenWrite)],
-    [
-      ['one-fast-vote', 'fast-pick', 'fast-quorum'],
-      'a node that has missed a write can propose in the same fast round',
-      somePair(missesFastWrite),
-    ],
-  ],
-  any: [
-    [
-      ['adopt-value', 'report-votes'],
-      'another node proposes after a successful write',
-      somePair((one, next) => isWritten(one) && next.node !== one.node && next.told.length > 1),
     ],
   ],
 };
@@ -161,34 +134,6 @@ function precedesOwnTurn({ node, place }: Restart, { turns }: FailedPlay): boole
   return own.some((turn) => turn.place < place) && own.some((turn) => turn.place > place && turn.request !== 'read');
 }
 
-function isRetried(turn: SeenTurn, play: FailedPlay): boolean {
-  const others = turnsSinceOwn(turn, play).filter(({ outcome }) => outcome === 'ok');
-  return turn.isResumed && turn.request !== 'read' && others[0]?.request === 'read' && others.some(isWritten);
-}
-
-/** Its node had an unfinished request during the turn of another one, or has led before the last election. */
-function isOvertaken(turn: SeenTurn, play: FailedPlay): boolean {
-  if (turn.request === 'lead' || turn.told.length === 1) return false;
-  if (!play.hasLeader) return turn.followsUnfinished && turnsSinceOwn(turn, play).length > 0;
-  const elected = play.turns.findLast(({ place, request }) => place < turn.place && request === 'lead');
-  return elected !== undefined && elected.node !== turn.node && (turn.followsUnfinished || turn.hasLed);
-}
-
-/** A request stays open, another node proposes in a round of its own, and a third turn can find the votes of both. */
-function leaveTwoRounds(one: SeenTurn, next: SeenTurn, play: FailedPlay): boolean {
-  return (
-    areRivals(one, next) &&
-    (next.waves.length > 1 || isElectedBetween(one, next, play)) &&
-    (next.outcome === 'ok' || next.request !== 'read') &&
-    play.turns.some(({ place, told }) => place > next.place && told.length > 1)
-  );
-}
-
-/** A write has fallen back to a classic round, and a node that has missed it proposes in the fast one. */
-function missesFallback(write: SeenTurn, next: SeenTurn, play: FailedPlay): boolean {
-  return missesFastWrite(write, next, play) && write.waves.length > 1 && succeedsWithoutFastQuorum(write, play);
-}
-
 function missesFastWrite(write: SeenTurn, next: SeenTurn, play: FailedPlay): boolean {
   return isChange(write.request) && !write.told.includes(next.node) && canShareFastRound(write, next, play);
 }
@@ -204,10 +149,11 @@ function canShareFastRound(one: SeenTurn, next: SeenTurn, play: FailedPlay): boo
   return play.quorums.has('fast') && proposes(one) && proposes(next) && !isElectedBetween(one, next, play);
 }
 
-function readsOpenWrite(write: SeenTurn, read: SeenTurn, { turns, lastRequest }: FailedPlay): boolean {
+function readsOpenWrite(write: SeenTurn, read: SeenTurn, { turns, lastRequest, hasLeader }: FailedPlay): boolean {
   const isReplaced = turns.some((turn) => write.place < turn.place && turn.place < read.place && isWritten(turn));
   const isRead = read.request === 'read' && read.outcome === 'ok' && lastRequest > read.place;
-  return isChange(write.request) && write.outcome !== 'ok' && isRead && !isReplaced;
+  const isHasty = !hasLeader && read.trips.length === 1 && read.asked.some((node) => write.told.includes(node));
+  return isChange(write.request) && write.outcome !== 'ok' && isRead && isHasty && !isReplaced;
 }
 
 function reachesRestartedVoter(write: SeenTurn, rival: SeenTurn, play: FailedPlay): boolean {
@@ -236,11 +182,6 @@ function areRivals(one: SeenTurn, next: SeenTurn): boolean {
 
 function isElectedBetween(one: SeenTurn, next: SeenTurn, { turns }: FailedPlay): boolean {
   return turns.some(({ place, request }) => request === 'lead' && one.place < place && place < next.place);
-}
-
-function turnsSinceOwn({ node, place }: SeenTurn, { turns }: FailedPlay): readonly SeenTurn[] {
-  const before = turns.filter((turn) => turn.place < place);
-  return before.slice(before.findLastIndex((turn) => turn.node === node) + 1);
 }
 
 function hasCopies({ waves }: SeenTurn): boolean {

@@ -1,12 +1,17 @@
 import { counted } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import {
+  type Candidacy,
+  candidaciesBehind,
+  electsNoneBehind,
   lacksFastWrites,
   type NamedQuorums,
   type PaxosRule,
   type PlayedScene,
   paxosRules,
+  rivalQuorums,
   testedRules,
+  testsRivals,
 } from '#nemesis';
 import { needsToApply, type RuleSetting, unmetNeed } from './rule-needs.ts';
 
@@ -19,6 +24,10 @@ export type Staging = Readonly<{
   hasRegisters: boolean;
   /** Whether the answers that should arrive twice did. Null: there were none. */
   repeats: boolean | null;
+  /** The number of scenes in which two nodes got their rounds from phase-1 quorums without a common node (default: 0). */
+  rivals?: number;
+  /** How the elections ended for nodes that had missed a write (default: there were none). */
+  candidacies?: readonly Candidacy[];
 }>;
 
 /** `scenes`: how many have tested the rule, by environment. `notTested`: why none has; null: some have. `applies`: to such nodes. */
@@ -39,6 +48,12 @@ export const scenesOfRule = 10;
  */
 const enough = { scenes: 10, ruleShare: 1 / 5 } as const;
 
+/** Rivals do not come to the same term each time, so one scene is too little. */
+const rivalScenesMin = 3;
+/** With fewer, it may be chance that no node won from behind. */
+const candidaciesMin = 5;
+const ofRivals = 'unique-rounds';
+
 /** If the quorums have fast rounds, scenes also leave their holes in those. */
 const ofFastRounds = paxosRules.flatMap(({ id, needs }) =>
   needs.includes('fast rounds') || needs.includes('holes') ? id : [],
@@ -54,11 +69,21 @@ export function stagingOf(played: readonly PlayedScene[], quorums: NamedQuorums,
     )
     .filter(({ heard }) => heard.length > 0);
   const repeats = doubled.length === 0 ? null : doubled.some(({ copies }) => copies !== undefined);
-  const doubtful = lacksFastWrites(played, quorums) ? ofFastRounds : [];
-  const scenes = played.map((one) =>
-    testedRules(one, quorums, repeats === true).filter((id) => !doubtful.includes(id)),
-  );
-  return { environment, scenes, hasRegisters: played.every(({ key }) => key !== null), repeats };
+  // Where two phase-1 quorums need not meet, rivals that ask a common node say nothing about those that do not.
+  const doubtful = [
+    ...(lacksFastWrites(played, quorums) ? ofFastRounds : []),
+    ...(rivalQuorums(quorums) === null ? [] : [ofRivals]),
+  ];
+  const withRivals = played.filter((one) => testsRivals(one, quorums));
+  const candidacies = played.flatMap((one) => candidaciesBehind(one, quorums));
+  const scenes = played.map((one) => [
+    ...testedRules(one, quorums, repeats === true, electsNoneBehind(candidacies)).filter(
+      (id) => !doubtful.includes(id),
+    ),
+    ...(withRivals.includes(one) && one.key !== null ? [ofRivals] : []),
+  ]);
+  const hasRegisters = played.every(({ key }) => key !== null);
+  return { environment, scenes, hasRegisters, repeats, rivals: withRivals.length, candidacies };
 }
 
 /** Each rule with its scenes, or with the reason why it has none. `playsScenes`: in the environment of the certificate. Pure. */
@@ -76,7 +101,13 @@ export function ruleCounts(
     const why =
       obstacleOf(rule, stagings, setting) ?? (stagings.length === 0 ? withoutScenes : 'no scene was seen to reach it');
     const isTested = Object.keys(scenes).length > 0;
-    return { id, words, scenes, notTested: isTested ? null : why, applies: isTested || appliesTo(rule, setting) };
+    return {
+      id,
+      words,
+      scenes,
+      notTested: isTested ? null : why,
+      applies: isTested || appliesTo(rule, asSeen(setting, stagings)),
+    };
   });
 }
 
@@ -86,6 +117,17 @@ export function untestedRules(notTested: string): readonly RuleCount[] {
 
 /** Why the scenes have staged too little of what they could; null: it is enough. Pure. */
 export function whyTooLittle(stagings: readonly Staging[], setting: RuleSetting): string | null {
+  return whyNoRivals(stagings, setting) ?? whyIdle(stagings, setting);
+}
+
+/** Why the scenes do not show that each round has one owner; null: they do, or the quorums are safe without that. Pure. */
+export function whyNoRivals(stagings: readonly Staging[], { quorums }: RuleSetting): string | null {
+  const count = stagings.reduce((sum, { rivals = 0 }) => sum + rivals, 0);
+  if (count >= rivalScenesMin || rivalQuorums(quorums) === null) return null;
+  return `these quorums are not for Raft, and only ${counted(count, 'scene')} tested whether two nodes can lead the same term, but ${rivalScenesMin} are needed`;
+}
+
+function whyIdle(stagings: readonly Staging[], setting: RuleSetting): string | null {
   const possible = paxosRules.filter((rule) => obstacleOf(rule, stagings, setting) === null);
   if (possible.length === 0) return null;
   const all = stagings.flatMap(({ scenes }) => scenes);
@@ -97,6 +139,12 @@ export function whyTooLittle(stagings: readonly Staging[], setting: RuleSetting)
   return `the scenes tested only ${staged.size} of the ${possible.length} rules of Paxos that they could test`;
 }
 
+function asSeen(setting: RuleSetting, stagings: readonly Staging[]): RuleSetting {
+  const all = stagings.flatMap(({ candidacies = [] }) => candidacies);
+  const isElected = setting.rounds === undefined && all.length >= candidaciesMin && electsNoneBehind(all);
+  return isElected ? { ...setting, rounds: 'elected' } : setting;
+}
+
 function appliesTo({ needs }: PaxosRule, setting: RuleSetting): boolean {
   const circumstances = { ...setting, isSimulated: false, repeats: null };
   return needs.every((need) => !needsToApply.includes(need) || unmetNeed(need, circumstances) === null);
@@ -106,6 +154,10 @@ function obstacleOf({ needs }: PaxosRule, stagings: readonly Staging[], setting:
   if (stagings.some(({ hasRegisters }) => !hasRegisters)) return 'only scenes on registers are counted';
   const isSimulated = stagings.some(({ environment }) => traitsOf(environment).isVirtual);
   const tried = stagings.flatMap(({ repeats }) => repeats ?? []);
-  const circumstances = { ...setting, isSimulated, repeats: tried.length === 0 ? null : tried.includes(true) };
+  const circumstances = {
+    ...asSeen(setting, stagings),
+    isSimulated,
+    repeats: tried.length === 0 ? null : tried.includes(true),
+  };
   return needs.map((need) => unmetNeed(need, circumstances)).find((reason) => reason !== null) ?? null;
 }

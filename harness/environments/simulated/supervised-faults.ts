@@ -64,7 +64,7 @@ export const supervisedInterferences: Interferences = {
 };
 
 export const supervisedGate: MessageGate = {
-  hold: (talking) => ask('holdMessages', talking),
+  hold: (...talking) => ask('holdMessages', ...talking),
   pass: (passage) => ask('passMessages', passage),
   waiting: (from) => ask('waitingMessages', from),
   disconnect: (node) => ask('disconnect', node),

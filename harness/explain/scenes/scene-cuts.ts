@@ -14,7 +14,7 @@ export function sceneCuts({ leader, steps }: Scene): Readonly<Record<'milder' | 
       at === place ? cut(step, at) : step;
   const calmer = troubles.map((key) => inWaves((waves) => waves.map(({ [key]: _gone, ...wave }) => wave as Wave)));
   const parts = (step: SceneStep): readonly Cut[] =>
-    step.kind === 'turn' ? [...calmer, inWaves((waves) => waves.slice(0, 1))] : step.nodes.map(withoutNode);
+    step.kind === 'turn' ? [...calmer, inWaves((waves) => waves.slice(0, 1))] : nodesOf(step).map(withoutNode);
   return {
     milder: [
       ...calmer,
@@ -38,7 +38,7 @@ export function sceneSize({ steps }: Scene): number {
   const sizes = steps.flatMap((step) =>
     step.kind === 'turn'
       ? [8, ...step.waves.map((wave) => 2 * Object.keys(wave).length - 1)]
-      : [step.kind === 'power' ? 16 : 8, step.nodes.length],
+      : [step.kind === 'power' ? 16 : 8, nodesOf(step).length],
   );
   return sizes.reduce((sum, size) => sum + size, 0);
 }
@@ -64,11 +64,14 @@ function inWaves(change: (waves: readonly Wave[]) => readonly Wave[]): Cut {
   return (step) => (step.kind === 'turn' ? { ...step, waves: change(step.waves) } : step);
 }
 
+/** The nodes that a step can do without. */
+function nodesOf(step: SceneStep): readonly string[] {
+  return 'nodes' in step ? step.nodes : [];
+}
+
 function withoutNode(node: string): Cut {
   return (step) =>
-    step.kind === 'turn' || step.nodes.length === 1
-      ? step
-      : { ...step, nodes: step.nodes.filter((one) => one !== node) };
+    !('nodes' in step) || step.nodes.length === 1 ? step : { ...step, nodes: step.nodes.filter((one) => one !== node) };
 }
 
 /** A turn that does not stop repeats its last wave anyway. */

@@ -15,7 +15,15 @@ const renamedNodesMax = 13;
 export function scenePlan(plan: RunPlan, listed: readonly Scene[], goesOn = false): RunPlan {
   const [fault] = plan.schedule.flatMap(({ plan: own }) => (own.on === 'quorums' && own.scenes ? own : []));
   invariant(fault?.scenes !== undefined, 'the plan has scenes');
-  const scenes = { seed: 0, ending: fault.scenes.ending, count: listed.length, listed, goesOn };
+  const { ending, hasElections } = fault.scenes;
+  const scenes = {
+    seed: 0,
+    ending,
+    count: listed.length,
+    listed,
+    goesOn,
+    ...(hasElections === true && { hasElections }),
+  };
   const step = {
     atMs: 0,
     healAfterMs: sceneWindowMs / 2,

@@ -38,6 +38,7 @@ export function sceneStory({ played, operations }: FailedScene): readonly (reado
     if (step.kind === 'free')
       return [[...((all[place - 1] ?? step).kind === 'free' ? [] : [released]), ...freely(place)]];
     const requests = operations.filter(({ begins }) => begins === place).map(requestPart);
+    if (step.kind === 'elect') return [[...electionParts(step.groups, seen), ...requests, ...answers(place)]];
     // The scene waits for open requests after its last step, so their answers fall into the time of that step.
     const isLast = place === all.length - 1;
     const [own, left] = [true, false].map((isOwn) =>
@@ -80,7 +81,10 @@ function answerPart({ node, request, answer, begins, ends, isBlamed }: SceneOper
   };
 }
 
-function faultPart({ kind, nodes }: Exclude<SceneStep, { kind: 'turn' | 'free' }>, { outcome }: PlayedStep): StoryPart {
+function faultPart(
+  { kind, nodes }: Exclude<SceneStep, { kind: 'turn' | 'free' | 'elect' }>,
+  { outcome }: PlayedStep,
+): StoryPart {
   const who = and.format(nodes);
   const words = {
     kill: ['killed', `A kill restarts ${who}.`],
@@ -90,6 +94,17 @@ function faultPart({ kind, nodes }: Exclude<SceneStep, { kind: 'turn' | 'free' }
   } as const;
   const [text, sentence] = words[kind];
   return note(nodes, text, outcome === 'ok' ? sentence : `${sentence} No effect was seen.`);
+}
+
+function electionParts(groups: readonly (readonly string[])[], { outcome }: PlayedStep): readonly StoryPart[] {
+  const hasWon = outcome === 'ok';
+  const parts = groups.map((group) => {
+    const apart = `${and.format(group)} ${group.length === 1 ? 'is' : 'are'} cut off`;
+    return hasWon
+      ? note(group.slice(0, 1), 'leads', `${apart}, and ${group[0]} leads.`)
+      : note(group, 'cut off', `${apart}.`);
+  });
+  return hasWon ? parts : [...parts, note([], 'no leader', 'A group elects nobody, so the scene ends.')];
 }
 
 function turnParts(

@@ -88,7 +88,15 @@ export async function playOn<Node extends Model>(
   };
 
   const scenes: PlayedScene[] = [];
-  const draws = { seed, count, ending: isLeaderless ? 'kill' : 'power', goesOn, isAimed: true, ...play.draws } as const;
+  const draws = {
+    seed,
+    count,
+    ending: isLeaderless ? 'kill' : 'power',
+    goesOn,
+    isAimed: true,
+    hasElections: true,
+    ...play.draws,
+  } as const;
   const plan = {
     on: 'quorums',
     choice: { variant: 'scenes' },

@@ -1,0 +1,44 @@
+import type { Rng } from '#interfaces';
+import type { NamedQuorums } from '../quorum/named-quorums.ts';
+import { rivalQuorums } from '../quorum/rival-quorums.ts';
+import { type Candidacy, candidaciesBehind, electsNoneBehind } from '../rules/election-situations.ts';
+import { electionPlots } from './election-plots.ts';
+import { LogDraft } from './log-draft.ts';
+import { rivalScene } from './rival-scenes.ts';
+import type { PlayedScene, Scene, SceneDraws } from './scene.ts';
+
+/** Rivals get the first scenes of a run, and then one of so many. The same goes for the plots of elections. */
+const shares = { firstRivals: 4, rivalsEvery: 6, plotsEvery: 3 } as const;
+
+/** Puts scenes about elections between the others of a run. It goes by the quorums and by what the nodes do, and trusts no stated model. */
+export class ElectionScenes {
+  readonly #quorums: NamedQuorums;
+  readonly #hasRivals: boolean;
+  readonly #candidacies: Candidacy[] = [];
+  readonly #counts = { all: 0, rivals: 0, plots: 0 };
+
+  constructor(quorums: NamedQuorums) {
+    this.#quorums = quorums;
+    this.#hasRivals = rivalQuorums(quorums) !== null;
+  }
+
+  /** Whether the nodes were seen to elect no node that is behind. */
+  get electsNoneBehind(): boolean {
+    return electsNoneBehind(this.#candidacies);
+  }
+
+  /** Null: it is the turn of another kind of scene. */
+  next(leader: string | null, { ending }: SceneDraws, rng: Rng): Scene | null {
+    const [quorums, counts] = [this.#quorums, this.#counts];
+    const place = counts.all++;
+    if (this.#hasRivals && (place < shares.firstRivals || place % shares.rivalsEvery === 0))
+      return rivalScene({ quorums, leader, mayRestart: ending !== null, number: counts.rivals++ }, rng);
+    if (leader === null || !this.electsNoneBehind || place % shares.plotsEvery !== 1) return null;
+    const plot = electionPlots[counts.plots++ % electionPlots.length];
+    return plot?.(new LogDraft({ quorums, leader, ending, trouble: 'none' }, rng)) ?? null;
+  }
+
+  note(played: PlayedScene): void {
+    this.#candidacies.push(...candidaciesBehind(played, this.#quorums));
+  }
+}
