@@ -9,3 +9,4 @@
 export { expectedFinding, knownBugs, knownFindings } from './adapters/known-today.ts';
 export { knownBugOf, knownBugSchema, knownEntryLine } from './known-bug.ts';
 export { withEntry } from './sent-finding.ts';
+export { isSameViolation, type Violation } from './violation.ts';

@@ -22,11 +22,17 @@ export type RepeatableRun = Readonly<{
   takesSystem?: boolean;
 }>;
 
-/** The failure of a stored run: the violation that was explained, or else the earliest. Null: it has none. @throws UsageError */
-export async function storedFailure(files: RunFiles): Promise<(Violation & WantedViolation) | null> {
+/**
+ * The failure of a stored run: the violation of `wantedKind`, or the one that was explained, or else the earliest. Null: it has none.
+ * @throws UsageError
+ */
+export async function storedFailure(
+  files: RunFiles,
+  wantedKind?: string,
+): Promise<(Violation & WantedViolation) | null> {
   const explained = readExplained(files);
   const violations = await storedViolations(files);
-  const wanted = violations.find(({ kind }) => kind === explained?.kind) ?? violations[0];
+  const wanted = violations.find(({ kind }) => kind === (wantedKind ?? explained?.kind)) ?? violations[0];
   if (wanted === undefined) return null;
   return { ...wanted, isAnyFailedStart: isDamagedStart(wanted, explained) };
 }

@@ -7,6 +7,8 @@ import type { Answer, Certificate } from './certificate.ts';
 import { convictingSceneSection } from './convicting-scene.ts';
 import { crashesTable } from './crashes-text.ts';
 import { failedRulesSection } from './failed-rules.ts';
+import { failuresSection } from './failure-parts.ts';
+import { failuresIn } from './failures.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
 
@@ -18,7 +20,7 @@ const rareFraction = 0.05;
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
   const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
   const { proof, counterexample, contestedPicks, crashes } = certificate;
-  const failed = trials.find((trial) => trial.verdict === 'invalid');
+  const [failed] = failuresIn(trials);
   return htmlPage(
     { title: `${today} → ${candidate}`, style: styleOf('certificate', 'explained') },
     markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${reason}.</h1>
@@ -26,6 +28,7 @@ ${crashes.loss === null || counterexample.length > 0 ? '' : markup`<p><strong>${
 ${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
 <p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>
 ${counterexample.length === 0 ? '' : markup`<h2>Counterexample</h2>${preformatted(counterexample)}`}
+${failuresSection(certificate)}
 ${failedRulesSection(certificate.failedRules)}
 ${convictingSceneSection(certificate.scene)}
 ${failed === undefined ? '' : markup`<h2>Reproduce the violation</h2><p class="command"><code>${failed.command}</code></p>`}
@@ -34,7 +37,7 @@ ${missingSection(certificate)}
 ${rulesSection(certificate)}
 ${zonesSection(certificate)}
 <h2>Making the change</h2>
-<p>${changeOver}</p>
+<p>${changeOver} ${certificate.performedChange ?? ''}</p>
 ${measuredSection(certificate)}
 ${throughputSection(certificate)}
 <h2>Proof and margins</h2>

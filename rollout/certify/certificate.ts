@@ -1,15 +1,18 @@
 import type { ContestedPicks } from '#definitions';
+import type { Violation } from '#harness/failure';
 import type { HuntedSystem } from '#harness/hunt';
 import { verdictOf } from '#harness/verdict';
-import type { QuorumExamination } from '#quorums';
+import type { QuorumExamination, QuorumModel } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
 import type { NamedRule } from '../rules/named-rules.ts';
 import type { RuleCount } from '../rules/staged-rules.ts';
 import type { AnswerTime } from './answer-time.ts';
+import type { Blame } from './blame.ts';
 import { type Change, changeObjection } from './change-over.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
 import type { ComparedCrashes } from './crashes-text.ts';
 import { failedRulesSuffix } from './failed-rules.ts';
+import { failuresIn, isLesserFailure } from './failures.ts';
 import type { StatedPhases } from './phases-text.ts';
 import { lackOf, type Proofs, required, testedEvidence } from './proofs.ts';
 
@@ -26,6 +29,12 @@ export type Trial = Readonly<{
   tight?: Readonly<{ classic: number; fast: number }>;
   /** The directory of its run. Absent: there is none. */
   directory?: string;
+  /** What went wrong, the worst first. Absent: nothing, or only `sentence` says it. */
+  violations?: readonly Violation[];
+  /** The status with which a node has ended by itself. Absent: none has. */
+  exitStatus?: number;
+  /** Absent: it has not failed, or a worse failure came first, or the system is the built-in node. */
+  blame?: Blame;
 }>;
 
 /** A deliberately broken setup under the same tests, and how often they caught it. */
@@ -66,6 +75,14 @@ export type Certificate = Readonly<{
   command: string;
   candidate: string;
   today: string;
+  /** What the definition states about its quorums. Absent in the certificates of earlier releases, like the next three. */
+  model?: QuorumModel;
+  /** Whether no model is stated, and elections would make the new quorums unsafe. */
+  isNotForRaft?: boolean;
+  /** The values of `--set` that the tests have added, so that the system promises to pass them. */
+  addedSettings?: readonly string[];
+  /** Whether and how the change was performed on the nodes, as a sentence. Absent: no change was asked about. */
+  performedChange?: string;
   safety: QuorumExamination['safety'];
   /** Why the candidate is unsafe or undecided; null if it is safe. */
   objection: string | null;
@@ -127,7 +144,10 @@ export type Answer = Readonly<{
 }>;
 
 /** `passedText`: the reason if nothing speaks against the change. */
-type Judged = Pick<Certificate, 'safety' | 'objection' | 'trials' | 'failedRules' | 'change' | 'isInterrupted'> &
+type Judged = Pick<
+  Certificate,
+  'safety' | 'objection' | 'trials' | 'failedRules' | 'change' | 'isInterrupted' | 'isNotForRaft'
+> &
   Readonly<{ proofs: Proofs; passedText: string }>;
 
 const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: 'NOT ENOUGH EVIDENCE' } as const;
@@ -140,13 +160,13 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
   const { safety, objection, trials, proofs, change, isInterrupted, passedText } = certificate;
   const ofChange = change === null ? null : changeObjection(change);
   const rules = failedRulesSuffix(certificate.failedRules);
+  const [failed] = failuresIn(trials);
   const objections = [
     ...(safety === 'unsafe' ? [objection ?? 'the quorums are unsafe'] : []),
     ...(ofChange?.verdict === 'invalid' ? [ofChange.reason] : []),
+    ...(failed === undefined || isLesserFailure(failed) ? [] : [failureReason(failed, rules)]),
     ...(lostText === null ? [] : [lostText]),
-    ...trials.flatMap(({ what, verdict, sentence }) =>
-      verdict === 'invalid' ? `a test failed (${what}): ${sentence.replace(/\.$/, '')}${rules}` : [],
-    ),
+    ...(failed === undefined ? [] : [failureReason(failed, rules)]),
   ];
   const wanted = [
     required('safe quorums', objection ?? 'whether the quorums are safe is undecided'),
@@ -162,5 +182,20 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
   ];
   const tested = testedEvidence({ wanted, shown }, trials);
   const { verdict } = verdictOf({ ...tested, findings: objections.map(() => ({ standing: 'new' })) });
-  return { verdict, words: answerWords[verdict], reason: objections[0] ?? lackOf(tested) ?? passedText };
+  return {
+    verdict,
+    words: answerWords[verdict],
+    reason: objections[0] ?? `${raftWarning(certificate)}${lackOf(tested) ?? passedText}`,
+  };
+}
+
+function failureReason({ what, sentence, blame }: Trial, rules: string): string {
+  const shared = blame?.on === 'today' ? ", with today's quorums too" : '';
+  return `a test failed (${what})${shared}: ${sentence.replace(/\.$/, '')}${rules}`;
+}
+
+/** Without a stated model, the calculation is that of Paxos. A reader who runs Raft has to learn of that in the first line. */
+function raftWarning({ isNotForRaft = false, change }: Judged): string {
+  if (isNotForRaft) return 'these quorums are not for Raft; ';
+  return change?.isNotForRaft === true && !change.isTodayAssumed ? 'this change is not for Raft; ' : '';
 }

@@ -31,7 +31,7 @@ export async function convictingScene(
   request: SceneRequest,
 ): Promise<ConvictingScene | null> {
   const { system, store, leftMs, signal: stop, say } = request;
-  const { directory } = trials.find(({ verdict }) => verdict === 'invalid') ?? {};
+  const { directory, violations } = trials.find(({ verdict }) => verdict === 'invalid') ?? {};
   if (system === undefined || directory === undefined || !existsSync(directory)) return null;
   const runner: TestRunner = {
     stop,
@@ -42,7 +42,7 @@ export async function convictingScene(
   const deadline = AbortSignal.timeout(Math.ceil(Math.max(0, Math.min(leftMs, reductionMsMax))));
   try {
     const files = runFiles(directory);
-    const violation = await storedFailure(files);
+    const violation = await storedFailure(files, violations?.[0]?.kind);
     const failure =
       violation &&
       (await explainScene(

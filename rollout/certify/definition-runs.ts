@@ -12,12 +12,13 @@ import { type AvailabilityRow, outcomeOf, pathWords, rowText } from '../measure/
 import type { FoundPhases } from '../measure/needed-phases.ts';
 import type { ObservedRow } from '../measure/observe-paths.ts';
 import { stagingOf } from '../rules/staged-rules.ts';
+import type { Repeat } from './blame.ts';
 import type { PathResult } from './certificate.ts';
 import { commandText } from './command-text.ts';
 import { DenseHunts } from './dense-hunts.ts';
 import { nameOf } from './evidence.ts';
-import type { FaultTest } from './fault-tests.ts';
-import { namedQuorums, planOf, type RunTarget, runArguments, simulatorOf } from './run-target.ts';
+import { type FaultTest, withQuorumsOfToday } from './fault-tests.ts';
+import { hasSmallBudget, namedQuorums, planOf, type RunTarget, runArguments, simulatorOf } from './run-target.ts';
 import { restartsIn, sceneCost } from './scene-runs.ts';
 import type { TestsRequest } from './test-source.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
@@ -28,9 +29,9 @@ const aroundRunMs = 30_000;
 const measurementMinMs = 45_000;
 /** Today's quorums are measured if the remaining time is this many times as long as the measurement of the new ones. */
 const spareTimeFactor = 3;
-/** Values of `--rate`; null: the default. In a simulation operations cost more time than waiting does. */
+/** Values of `--rate`; null: the default. Operations cost more than waiting does, so simulations and small budgets get few. */
 const realRates = { usual: null, underLoad: 'max' } as const;
-const simulatedRates = { usual: '20', underLoad: '100' } as const;
+const lowRates = { usual: '20', underLoad: '100' } as const;
 
 /** Runs tests and measurements on the nodes of a definition, as long as there is time. */
 export class DefinitionRuns {
@@ -95,17 +96,31 @@ export class DefinitionRuns {
   /** Runs a test on a neighbour or on the candidate. `unwanted` ends it early. Null: there is no time for it. */
   async run(test: FaultTest, neighbour: Neighbour | null, unwanted: AbortSignal): Promise<TrialOutcome | null> {
     if (test.isHunt === true) return this.hunts.run(this.#leftMs() - aroundRunMs / 2, unwanted);
-    const signal = AbortSignal.any([this.#request.signal, unwanted]);
+    const seed = this.#nextSeed(test.isScenes === true && neighbour === null ? 'scenes' : 'others');
+    const { today, signal } = this.#request;
+    const outcome = await this.#runOnce(test, neighbour, seed, AbortSignal.any([signal, unwanted]));
+    const repeat: Repeat = (quorums, attempt) => {
+      const again = quorums === 'today' ? withQuorumsOfToday(test, today) : test;
+      return this.#runOnce(again, null, String(Number(seed) + attempt), signal);
+    };
+    return outcome && { ...outcome, repeat };
+  }
+
+  async #runOnce(
+    test: FaultTest,
+    neighbour: Neighbour | null,
+    seed: string,
+    signal: AbortSignal,
+  ): Promise<TrialOutcome | null> {
     const { candidate, store, say } = this.#request;
     const seconds = test.windows * test.windowSeconds;
     const stagesSeconds = this.isSimulated ? 0 : test.windows * (test.stagesSeconds ?? 0);
     if (this.#leftMs() < (seconds + stagesSeconds) * 1000 + aroundRunMs) return null;
     const quorums = neighbour?.system ?? test.startsWith ?? candidate;
-    const seed = this.#nextSeed(test.isScenes === true && neighbour === null ? 'scenes' : 'others');
     const possible = await this.possible(test, quorums);
     const faults = possible.length > 0 ? possible : test.faults; // so that the run says why
-    const rate =
-      test.rate ?? (this.isSimulated ? simulatedRates : realRates)[test.isUnderLoad === true ? 'underLoad' : 'usual'];
+    const rates = this.isSimulated || hasSmallBudget(this.#target) ? lowRates : realRates;
+    const rate = test.rate ?? rates[test.isUnderLoad === true ? 'underLoad' : 'usual'];
     const args = [
       ...runArguments(this.#target, quorums),
       '--nemesis',
@@ -130,7 +145,7 @@ export class DefinitionRuns {
       text.replace(/ in .*/, ''),
     );
     const outcome = trialOutcome(result, commandText(args), leaders);
-    if (neighbour !== null || outcome.verdict === 'unknown') return outcome;
+    if (neighbour !== null || quorums !== candidate || outcome.verdict === 'unknown') return outcome;
     return { ...outcome, ...(await this.#scenesIn(runFiles(directory), facts.ops.invoked)) };
   }
 

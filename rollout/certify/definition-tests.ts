@@ -1,34 +1,42 @@
 import { availableParallelism } from 'node:os';
 import {
   capabilitiesOf,
+  changeMethodOf,
   type LoadedDefinition,
+  quorumModelOf,
   quorumsArgument,
   type SystemDefinition,
   systemOf,
+  takesQuorums,
   unpassable,
 } from '#definitions';
-import { askedSeed, invariant, UsageError } from '#foundation';
+import { askedSeed, invariant } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { environmentFor } from '#harness/runner';
-import { examineQuorums, type QuorumSystem, usesFastRounds } from '#quorums';
-import { rowText } from '../measure/measure-results.ts';
+import { type QuorumSystem, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
-import { separatesPhases } from '../measure/observe-phases.ts';
 import { testedRulesSentence } from '../rules/rules-text.ts';
 import { ruleCounts } from '../rules/staged-rules.ts';
+import { sharedBlame, unknownBlame } from './blame.ts';
+import { type Blaming, blamedTrials } from './blamed-trials.ts';
 import type { Certificate } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
-import { controlOf, missingEvidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
+import { controlOf, type Evidence, missingEvidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
 import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
-import { namedQuorums, planOf, type RunTarget } from './run-target.ts';
+import { notCovered } from './not-covered.ts';
+import { promisedSettings } from './promised-settings.ts';
+import { hasSmallBudget, namedQuorums, planOf, type RunTarget, runsWith } from './run-target.ts';
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
+import type { TrialOutcome } from './trial-outcome.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
 import { missingOrders, picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
 
 /** After this share of the time limit, the other tests come before further scenes. */
 const scenesFirstShare = 1 / 4;
+/** After this time, no further run begins to compare a failure with today's quorums. Real nodes mostly wait, so they get more. */
+const blameMs = { simulated: 150_000, real: 360_000 } as const;
 
 /** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if the options do not fit it */
 export async function definitionTests(
@@ -37,24 +45,28 @@ export async function definitionTests(
   options: CertifyOptions & Readonly<{ system: string }>,
 ): Promise<TestSource> {
   const { definition } = loaded;
-  const takesQuorums = definition.quorums !== undefined;
+  const model = quorumModelOf(definition);
   // Without quorums nothing runs, so external nodes need not be reachable.
-  const system = takesQuorums ? await systemOf(loaded) : null;
+  const system = takesQuorums(definition) ? await systemOf(loaded) : null;
   const workloads = Object.keys(definition.workloads);
   const workload = ['register', 'append'].find((name) => workloads.includes(name)) ?? workloads[0] ?? 'register';
   const firstSeed = askedSeed(options.seed);
   const hasLeader = definition.leader !== undefined;
-  const target: RunTarget | null = system && { ...options, tested: system, workload, firstSeed, hasLeader };
+  const addedSettings = system === null ? [] : promisedSettings(definition, options.set ?? []);
+  const set = [...addedSettings, ...(options.set ?? [])];
+  const target: RunTarget | null = system && { ...options, set, tested: system, workload, firstSeed, hasLeader, model };
   if (target !== null) planOf(target, candidate, { nemesis: 'none' });
   return {
     about: {
-      takesQuorums,
+      takesQuorums: system !== null,
+      model,
+      addedSettings,
       isBuiltIn: false,
-      controlsIntro: 'The same tests on the same code, with quorums that are too small:',
+      controlsIntro: 'The same checks on the same code, set up so that it can lose a write:',
     },
     passedText,
     ...(system !== null && { system }),
-    changeMethod: definition.changeQuorums ?? 'unknown',
+    changeMethod: changeMethodOf(definition),
     hasLeader,
     obstacle: obstacleOf(definition, options),
     // On real nodes, the scenes for proposers and their controls take several minutes.
@@ -82,33 +94,37 @@ export function passedText({ controls, paths, rules }: Pick<Certificate, 'contro
   return `${found}. ${testedRulesSentence(rules)} On the same code the tests convicted ${convicted}`;
 }
 
-function obstacleOf({ quorums, claims }: SystemDefinition, { requireContestedPick }: CertifyOptions): string | null {
-  if (quorums === undefined)
-    return 'its definition declares no quorums. Add "quorums", and pass them on with {phase1} and {classic}. If its quorums are fixed majorities, it cannot take others. Without --system, the built-in node is tested';
-  if (claims !== undefined || requireContestedPick !== true) return null;
+function obstacleOf(definition: SystemDefinition, { requireContestedPick }: CertifyOptions): string | null {
+  if (!takesQuorums(definition))
+    return 'its definition declares no quorums. Add "quorums", and pass them on with {phase1} and {classic}. If it always counts a majority, add "needs: majority" and "quorumModel: { settable: members }". Without --system, the built-in node is tested';
+  if (definition.claims !== undefined || requireContestedPick !== true) return null;
   return '--require-contested-pick needs the votes of the nodes, and without them no contested pick can be seen. Add "claims" to the definition';
 }
 
-/** Whether the quorums are safe, and a run can be planned with them. */
-function runsWith(target: RunTarget, quorums: QuorumSystem): boolean {
-  try {
-    planOf(target, quorums, { nemesis: 'none' });
-  } catch (error) {
-    if (error instanceof UsageError) return false;
-    throw error;
-  }
-  return examineQuorums(quorums).safety === 'safe';
+/** Why the change cannot be performed on the nodes, with the remedy; null: it can. */
+function whyUnchanged(target: RunTarget, definition: SystemDefinition, request: TestsRequest): string | null {
+  const { today, candidate, environment } = request;
+  if (!request.testsChange || isSame(today, candidate)) return 'it is tested if --today names other quorums';
+  const ofToday = unpassable(today, target.tested.name, definition);
+  if (ofToday !== null)
+    return `the nodes cannot start with the quorums of --today (${ofToday.replace(/;.*/, '')}). Pass the quorums on with {quorums}`;
+  const can = capabilitiesOf(definition, environment);
+  if (!can.has('quorum-change') || !can.has('persistence'))
+    return 'it is tested if the definition has "changeQuorums" and keeps data';
+  planOf(target, today, { nemesis: 'none' });
+  return null;
+}
+
+function isSame(one: QuorumSystem, other: QuorumSystem): boolean {
+  return quorumsArgument(one) === quorumsArgument(other);
 }
 
 async function perform(target: RunTarget, definition: SystemDefinition, request: TestsRequest): Promise<Tested> {
   const { candidate, today, environment } = request;
   const can = capabilitiesOf(definition, environment);
-  const ofToday = request.isTodayAssumed ? null : unpassable(today, target.tested.name, definition);
-  const isSame = quorumsArgument(today) === quorumsArgument(candidate);
-  const measuresToday = !request.isTodayAssumed && ofToday === null && !isSame && runsWith(target, today);
-  const testsChange =
-    request.testsChange && ofToday === null && can.has('quorum-change') && can.has('persistence') && !isSame;
-  if (testsChange) planOf(target, today, { nemesis: 'none' });
+  const isChange = !request.isTodayAssumed && !isSame(today, candidate);
+  const measuresToday = isChange && runsWith(target, today);
+  const whyNoChange = whyUnchanged(target, definition, request);
   const runs = await DefinitionRuns.open(target, request);
   const hasClaims = definition.claims !== undefined;
   const hiddenFast = usesFastRounds(candidate) ? hiddenFastRow(hasClaims, runs.isSimulated) : null;
@@ -124,6 +140,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     picks: wantedPicks(candidate),
     hasLeader,
     keepsData: can.has('persistence'),
+    ...(target.model.rounds !== undefined && { rounds: target.model.rounds }),
     failsPower: can.has('power'),
   };
   const rules = { hasClaims, setting };
@@ -133,11 +150,12 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     ...rules,
     tests: [
       ...tests,
-      ...(testsChange ? [{ ...changeTest(today, candidate), ...(!hasLeader && { rate: '10' }) }] : []),
+      ...(whyNoChange === null ? [{ ...changeTest(today, candidate), ...(!hasLeader && { rate: '10' }) }] : []),
       denseHuntTest,
     ],
     lanes: runs.isSimulated ? availableParallelism() : 1,
-    neighbours: unsafeNeighbours(candidate),
+    neighbours: unsafeNeighbours(candidate, target.model),
+    hasSmallBudget: hasSmallBudget(target),
     usesAllTime: request.hasTimeLimit,
     run: runs.run.bind(runs),
     ...(simulated !== null && { runBeside: simulated.run.bind(simulated) }),
@@ -148,69 +166,68 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   });
   const ofStoppedHunt = await hunts.stop();
   const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
+  const tested = [...evidence.tests, { test: denseHuntTest, runs: ofStoppedHunt === null ? [] : [ofStoppedHunt] }];
+  const outcomes = tested.flatMap((one) => one.runs);
+  const trials = [
+    ...trialsOf(tested),
+    ...evidence.paths.flatMap(({ path, violation }): Tested['trials'] =>
+      violation === undefined ? [] : [{ what: `the ${path} with nodes down`, verdict: 'invalid', ...violation }],
+    ),
+  ];
   return {
     contestedPicks: { counts, sentence: picksSentence(counts) },
     rules: ruleCounts(stagingsOf(evidence), setting, { playsScenes }),
     denseHunt: hunts.summary,
     foundPhases: runs.phases,
-    crashRows: isSame ? { ...runs.rows, today: runs.rows.candidate } : runs.rows,
-    trials: [
-      ...trialsOf([...evidence.tests, { test: denseHuntTest, runs: ofStoppedHunt === null ? [] : [ofStoppedHunt] }]),
-      ...evidence.paths.flatMap(({ path, violation }): Tested['trials'] =>
-        violation === undefined ? [] : [{ what: `the ${path} with nodes down`, verdict: 'invalid', ...violation }],
-      ),
-    ],
+    crashRows: isSame(today, candidate) ? { ...runs.rows, today: runs.rows.candidate } : runs.rows,
+    trials: await blamedTrials(trials, { ...blaming(target, request, outcomes), runsOfToday: [] }),
     controls: evidence.controls.map(controlOf),
     measured: [],
     paths: evidence.paths,
     proofs: proofsOf(evidence, rules),
     missing: missingEvidence(evidence, rules),
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
-    notCovered: [
-      ...evidence.paths.flatMap(({ path, sentence, isHidden }) =>
-        isHidden === true ? `The ${path} with nodes down was not measured: ${sentence}.` : [],
-      ),
-      ...all
-        .filter((test) => !tests.includes(test) && test.isSpare !== true)
-        .map(({ what }) => `The test of ${what}: these quorums or this machine do not allow its faults.`),
-      ...(counts === null ? [] : missingOrders(setting.picks, counts)).map((vote) =>
-        hasLeader
-          ? `A contested pick whose leader has ${vote} itself: such a node was never elected.`
-          : `A contested pick whose proposer has ${vote} itself.`,
-      ),
-      ...(hasLeader
-        ? []
-        : [
-            'Changes of a leader: the definition has no "leader", so the node that got a request counted as its proposer.',
-          ]),
-      ...(runs.isSimulated ? ['Real nodes: the simulator cannot see races between two system calls.'] : []),
-      ...(hasClaims
-        ? []
-        : ['The votes of the nodes: only the answers to clients were checked. Add "claims" to the definition.']),
-      ...(can.has('persistence')
-        ? []
-        : ['Crashes and restarts: the definition keeps no data, so no node was restarted.']),
-      ...(can.has('persistence') && !runs.hasFailedPower
-        ? ['Power failures, which find writes that were not synced: they need root, and do not work with Compose.']
-        : []),
-      ...(testsChange
-        ? []
-        : [
-            ofToday === null
-              ? 'The change itself: it is tested if --today names other quorums and the definition has "changeQuorums" and keeps data.'
-              : `The change itself: the nodes cannot start with the quorums of --today (${ofToday.replace(/;.*/, '')}). Pass the quorums on with {quorums}.`,
-          ]),
-      ...runs.rows.today
-        .filter(({ agrees }) => agrees !== true)
-        .map((row) => `Today's quorums, which the answer does not judge: ${rowText(row)}.`),
-      ...(usesFastRounds(candidate)
-        ? ['The worst collision with nodes down: writes came at the same moments, but their votes were not steered.']
-        : []),
-      ...(usesFastRounds(candidate) && separatesPhases(candidate)
-        ? ['Writes with only a classic quorum, in a cluster that has left its fast round before the crashes.']
-        : []),
-      'Answer times: they were computed, not measured.',
-      'The load of your clients, and faults that last longer than the tests.',
-    ],
+    ...(isChange && { performedChange: performedChange(evidence, whyNoChange) }),
+    notCovered: notCovered({
+      candidate,
+      can,
+      runs,
+      hasLeader,
+      hasClaims,
+      whyNoChange,
+      paths: evidence.paths,
+      leftOut: all.filter((test) => !tests.includes(test) && test.isSpare !== true),
+      orders: counts === null ? [] : missingOrders(setting.picks, counts),
+    }),
   };
+}
+
+/** How failed tests are compared with today's quorums. `outcomes`: those of all tests on the new ones. */
+function blaming(
+  target: RunTarget,
+  request: TestsRequest,
+  outcomes: readonly TrialOutcome[],
+): Omit<Blaming, 'runsOfToday'> {
+  const { today, candidate, isTodayAssumed, environment, nowMs, signal } = request;
+  const endMs = nowMs() + blameMs[traitsOf(environment).isVirtual ? 'simulated' : 'real'];
+  const cannotRun = runsWith(target, today) ? null : unknownBlame("the nodes cannot be tested with today's quorums");
+  return {
+    isTodayAssumed,
+    withoutRuns: isSame(today, candidate) ? sharedBlame({}) : cannotRun,
+    repeatOf: ({ command }) => {
+      const { repeat } = outcomes.find((outcome) => outcome.command === command) ?? {};
+      if (repeat === undefined) return null;
+      return async (quorums, attempt) =>
+        signal.aborted || (attempt > 0 && nowMs() > endMs) ? null : repeat(quorums, attempt);
+    },
+  };
+}
+
+function performedChange({ tests }: Evidence, whyNot: string | null): string {
+  if (whyNot !== null) return `The change was not performed on the nodes: ${whyNot}.`;
+  const runs = tests.flatMap(({ test, runs: own }) => (test.startsWith === undefined ? [] : own));
+  if (runs.some(({ verdict }) => verdict === 'invalid')) return 'The run that performs the change has failed.';
+  return runs.some(({ verdict }) => verdict === 'valid')
+    ? 'The change was performed on the nodes, under faults.'
+    : 'No run has shown the change on the nodes.';
 }

@@ -7,10 +7,12 @@ import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { isTurnSubject, noEvidence, together } from '#harness/verdict';
+import type { QuorumSystem } from '#quorums';
+import type { Repeat } from './blame.ts';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';
 import { lackOf, required } from './proofs.ts';
-import { type RunTarget, requestOf, runArguments, simulatorOf } from './run-target.ts';
+import { hasSmallBudget, type RunTarget, requestOf, runArguments, simulatorOf } from './run-target.ts';
 import type { TestsRequest } from './test-source.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 
@@ -56,7 +58,8 @@ export class DenseHunts implements AsyncDisposable {
   /** Begins the first hunt now, if it is simulated and the other tests keep a core. `run` takes its result. */
   beginBeside(leftMs: number): void {
     if (!traitsOf(this.#environment).isVirtual || availableParallelism() < 2 || this.#seedsUsed > 0) return;
-    const runs = traitsOf(this.#request.environment).isVirtual ? runsPerHunt : runsBesideRealNodes;
+    const isShort = traitsOf(this.#request.environment).isVirtual || hasSmallBudget(this.#target);
+    const runs = isShort ? runsPerHunt : runsBesideRealNodes;
     this.#beside = this.#hunt(runs, leftMs, timeMax.shareBeside);
     this.#beside?.catch(() => {}); // it is awaited later
   }
@@ -89,6 +92,14 @@ export class DenseHunts implements AsyncDisposable {
   #hunt(runs: number, leftMs: number, share: number): Promise<Ended> | null {
     if (leftMs < timeMinMs) return null;
     return this.#huntFor(runs, Math.min(leftMs, Math.max(timeMax.ms, this.#request.timeLimitMs * share)));
+  }
+
+  /** A hunt that only serves a comparison, so it is no part of the summary. */
+  async #repeat(target: RunTarget, quorums: QuorumSystem, runs: number): Promise<TrialOutcome | null> {
+    const { timeLimitMs, nowMs } = this.#request;
+    const other = new DenseHunts(target, { ...this.#request, candidate: quorums });
+    other.#environment = target.environment ?? this.#environment;
+    return (await other.#hunt(runs, timeLimitMs - nowMs() - timeMinMs / 2, timeMax.share))?.outcome ?? null;
   }
 
   async #huntFor(runsMax: number, timeLimitMs: number): Promise<Ended> {
@@ -147,7 +158,9 @@ export class DenseHunts implements AsyncDisposable {
         return { hunted, outcome: { ...outcome, ...(complaint !== null && { complaint }) } };
       }
       const results = readJson(runFiles(directory).results) as RunResults;
-      return { hunted, outcome: trialOutcome({ kind: 'run', results }, results.reproduce, []) };
+      const repeat: Repeat = (quorums, attempt) =>
+        this.#repeat({ ...target, firstSeed: firstSeed + attempt * runsMax }, this.#request[quorums], runsMax);
+      return { hunted, outcome: { ...trialOutcome({ kind: 'run', results }, results.reproduce, []), repeat } };
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OperatingError)) throw error;
       return { hunted: null, outcome: withoutViolation(errorLine(error)) };

@@ -3,6 +3,7 @@ import type { WantedProof } from '#harness/verdict';
 import type { RuleSetting } from '../rules/rule-needs.ts';
 import { type Staging, whyTooLittle } from '../rules/staged-rules.ts';
 import type { Control, PathResult, Trial } from './certificate.ts';
+import { isLesserFailure } from './failures.ts';
 import type { FaultTest } from './fault-tests.ts';
 import { controlSubject, missingProofs, type Proofs, required, testedEvidence, testSubject } from './proofs.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
@@ -44,11 +45,14 @@ export function controlOf({ neighbour, runs }: Evidence['controls'][number]): Co
 
 /** `the unsafe 5/3/2`. */
 export function nameOf({ system, phase }: Neighbour): string {
+  if (phase === null) return 'a cluster whose nodes got old data';
   if (system.kind === 'cardinality') return `the unsafe ${quorumsArgument(system)}`;
   return `the unsafe setting with smaller ${phase === 'phase1' ? 'phase-1' : phase} quorums`;
 }
 
 const moreTime = 'give a longer --time-limit';
+const stateModel =
+  'If your nodes always count a majority, add "quorumModel: { settable: weights }" or "members" to the definition';
 
 /** Everything that `NO OBJECTION FOUND` needs, and what the tests have shown of it. Pure. */
 export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
@@ -70,7 +74,8 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
     ),
     ...contradicted.map(ofPath),
     ...tests
-      .filter(({ test, runs: own }) => test.isSpare !== true || own.length > 0)
+      // A test that has failed is an objection, and needs no further run.
+      .filter(({ test, runs: own }) => (test.isSpare !== true || own.length > 0) && !own.some(isLesserFailure))
       .map((one) =>
         required(
           testSubject(one.test.what),
@@ -122,7 +127,7 @@ export function missingEvidence(evidence: Evidence, rules: EvidenceRules): reado
 
 export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
   return tests.flatMap(({ test: { what }, runs }) =>
-    runs.map(({ command, verdict, sentence, complaint, tight, directory }) => ({
+    runs.map(({ command, verdict, sentence, complaint, tight, directory, violations, exitStatus }) => ({
       what,
       command,
       verdict,
@@ -130,6 +135,8 @@ export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
       ...(complaint !== undefined && { complaint }),
       ...(tight !== undefined && { tight }),
       ...(directory !== undefined && { directory }),
+      ...(violations !== undefined && { violations }),
+      ...(exitStatus !== undefined && { exitStatus }),
     })),
   );
 }
@@ -146,11 +153,16 @@ export function missingScenes(evidence: Evidence, { setting }: Pick<EvidenceRule
   return why && `${why}; read the reports of their runs, or ${moreTime}`;
 }
 
+/** After wrong data, no further test can find anything worse. */
+export function endsTests(run: TrialOutcome): boolean {
+  return run.verdict === 'invalid' && !isLesserFailure(run);
+}
+
 /** Why the tests did not get far enough for any other proof; null: they did. */
 function whyNoStart(runs: readonly TrialOutcome[]): string | null {
   const [first] = runs;
   if (first === undefined) return `there was no time to run a test; ${moreTime}`;
-  if (runs.some(({ verdict }) => verdict === 'invalid')) return 'the tests ended at the first violation';
+  if (runs.some(endsTests)) return 'the tests ended at the first violation';
   if (runs.some(({ hasServed }) => hasServed)) return null;
   return `the nodes served no client with these quorums (${bare(first.sentence)}); try the definition with "ballotproof systems check"`;
 }
@@ -158,6 +170,8 @@ function whyNoStart(runs: readonly TrialOutcome[]): string | null {
 function whyNotValid({ test, runs }: Evidence['tests'][number]): string {
   const last = runs.at(-1);
   if (last === undefined) return `there was no time to test ${test.what}; ${moreTime}`;
+  if (last.complaint !== undefined)
+    return `the test of ${test.what} ended unknown, and may hide a bug (${bare(last.complaint)}); read the report of its run`;
   return `the test of ${test.what} proved too little (${bare(last.sentence)}); read the report of its run, or ${moreTime}`;
 }
 
@@ -171,13 +185,15 @@ function whyNotConvicted({ neighbour, runs }: Evidence['controls'][number], hasC
   const name = nameOf(neighbour);
   const last = runs.at(-1);
   if (last === undefined) return `there was no time to try the tests on ${name}; ${moreTime}`;
+  if (neighbour.phase === null)
+    return `the tests saw no lost write in ${name} (${bare(last.sentence)}), so they may miss a bug; check that the definition names all data of a node, and that its clients read what they write`;
   if (!runs.some(({ hasServed }) => hasServed))
-    return `the nodes did not work with ${name} (${bare(last.sentence)}); if they refuse unsafe quorums, add a setting that allows them, and give it with --set`;
+    return `the nodes did not work with ${name} (${bare(last.sentence)}); if they refuse unsafe quorums, add a setting that allows them, and give it with --set. ${stateModel}`;
   const remedies = [
     'check that the nodes use every quorum that they are given',
     ...(hasClaims ? [] : ['add "claims" to the definition, so that votes are checked']),
   ];
-  return `the tests did not convict ${name} in ${runs.length === 1 ? '1 run' : `${runs.length} runs`} (${verdictCounts(runs)}), so they may miss a bug; ${remedies.join(', ')}, or ${moreTime}`;
+  return `the tests did not convict ${name} in ${runs.length === 1 ? '1 run' : `${runs.length} runs`} (${verdictCounts(runs)}), so they may miss a bug; ${remedies.join(', ')}, or ${moreTime}. ${stateModel}`;
 }
 
 /** For example `3 valid, 1 unknown`. */

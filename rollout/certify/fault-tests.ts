@@ -55,6 +55,14 @@ export const scenesTest: FaultTest = {
 /** A run of scenes ends at its first wrong answer, so a control seldom needs all these windows. */
 export const scenesControl: FaultTest = { ...scenesTest, windows: 3 };
 
+/** The control for software that cannot be set to unsafe quorums. Its one window takes the time that it needs. */
+export const oldDataControl: FaultTest = {
+  what: 'a lost write',
+  faults: ['quorum:old-data'],
+  ...ofScenes,
+  windowSeconds: 1,
+};
+
 /** Each idle client of a node fills one instance of a stage. */
 const manyClients = ['--concurrency', '6n', '--op-timeout', '2'];
 
@@ -139,6 +147,14 @@ export function controlTest({ system }: Neighbour, windowSeconds: number): Fault
   const path = examineQuorums(withoutFast(system)).safety === 'unsafe' ? 'classic' : 'fast';
   const faults = [`quorum:contested-${path}`, `quorum:tight-${path}`];
   return { what: 'minimal quorums', faults, windows: faults.length, windowSeconds, flags: manyClients };
+}
+
+/** The same test for a cluster that keeps today's quorums. Instead of the change, its nodes are only restarted one by one. */
+export function withQuorumsOfToday(test: FaultTest, today: QuorumSystem): FaultTest {
+  const what = `${test.what}, with today's quorums`;
+  if (test.startsWith === undefined) return { ...test, what, startsWith: today };
+  const faults = ['restart:rolling', 'partition', 'kill'];
+  return { what, faults, windows: faults.length, windowSeconds: 10, startsWith: today };
 }
 
 /** The change itself, under load. */

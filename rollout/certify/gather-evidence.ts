@@ -1,7 +1,15 @@
 import type { PathResult } from './certificate.ts';
-import { controlOf, type Evidence, type EvidenceRules, missingEvidence, missingScenes, nameOf } from './evidence.ts';
-import { controlTest, type FaultTest, scenesControl, scenesTest } from './fault-tests.ts';
-import { firstSceneRuns, laterSceneRuns, repeatedSceneWindows } from './scene-runs.ts';
+import {
+  controlOf,
+  type Evidence,
+  type EvidenceRules,
+  endsTests,
+  missingEvidence,
+  missingScenes,
+  nameOf,
+} from './evidence.ts';
+import { controlTest, type FaultTest, oldDataControl, scenesControl, scenesTest } from './fault-tests.ts';
+import { firstSceneRuns, laterSceneRuns, repeatedSceneWindows, smallShare } from './scene-runs.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { missingOrders, type PickKind, picksOf } from './wanted-picks.ts';
@@ -15,6 +23,8 @@ export type Gathering = EvidenceRules &
     neighbours: readonly Neighbour[];
     /** Whether to go on testing after the evidence is complete, until the time is up. */
     usesAllTime: boolean;
+    /** Whether scenes get the budget of a small program, however large the nodes are (default: false). */
+    hasSmallBudget?: boolean;
     /** The number of runs at a time. */
     lanes: number;
     run: Run;
@@ -40,7 +50,8 @@ const budgetShare = { beside: 1 / 5, withLeader: 3 / 5 } as const;
 
 /**
  * Plays the scenes. Then tests the candidate, measures its paths and tries the negative controls, in rounds. A later round repeats only
- * what is missing. The candidate gets the test of the controls in every round in which they do.
+ * what is missing. The candidate gets the test of the controls in every round in which they do. Wrong data ends the tests. They go on after
+ * a crash or a stall, because that must not hide wrong data.
  */
 export function gatherEvidence(gathering: Gathering): Promise<Evidence> {
   return new Gatherer(gathering).gather();
@@ -103,7 +114,9 @@ class Gatherer {
     );
     if (gathering.runBeside === undefined && !this.#isOver()) gathering.afterScenes();
     for (let round = 1; gathering.usesAllTime || round <= roundsDefault; round += 1)
-      if (!(await this.#round(round))) break;
+      if (!(await this.#round(round)) || (this.#hasComplaint() && !gathering.usesAllTime)) break;
+    // The crashes that the nodes survive are worth knowing, also if the rounds have ended before their turn.
+    if (!this.#isOver() && this.#paths.length === 0 && someRun(this.#evidence, 'hasServed')) await this.#measure();
     if (!this.#hasPath('contradicted')) await this.#inLanes(postponed, play);
   }
 
@@ -137,13 +150,13 @@ class Gatherer {
     const open = this.#controls.filter((control) => controlOf(control).convicted === 0);
     const due = this.#tests.filter(
       ({ test: { picks = [], isOfControls, isSpare, isScenes }, runs }) =>
-        ((isComplete || !hasValid(runs)) && (isSpare !== true || runs.length > 0)) ||
+        ((isComplete || !isDecided(runs)) && (isSpare !== true || runs.length > 0)) ||
         (gathering.hasClaims && picks.some((kind) => seen[kind] === 0)) ||
         lacksOrder(picks) ||
         (round > 1 && isOfControls === true && open.length > 0) ||
         (round > 1 && isScenes === true && missingScenes(this.#evidence, gathering) !== null),
     );
-    for (const one of due) if (one.runs.length > 0 && !hasValid(one.runs)) one.test = withLongerWindows(one.test);
+    for (const one of due) if (one.runs.length > 0 && !isDecided(one.runs)) one.test = withLongerWindows(one.test);
     const sceneWindows = repeatedSceneWindows[gathering.setting.hasLeader ? 'withLeader' : 'withoutLeader'];
     await this.#inLanes(due, (one) => this.#run(one, one === this.#scenes ? sceneWindows : one.test.windows));
     const hasRun = this.#tests.flatMap(({ runs }) => runs).length > all.length;
@@ -176,7 +189,7 @@ class Gatherer {
     if (this.#isOver() && outcome.verdict !== 'invalid') return;
     this.#gathering.say(`${test.what}: ${outcome.verdict}`);
     runs.push(outcome);
-    if (outcome.verdict === 'invalid' || isOnlyByVotes(outcome)) this.#over.abort();
+    if (endsTests(outcome) || isOnlyByVotes(outcome)) this.#over.abort();
   }
 
   /** Returns whether the tests should go on. */
@@ -191,18 +204,26 @@ class Gatherer {
     return !this.#hasPath('contradicted');
   }
 
-  /** The windows of the runs of scenes that follow the first ones. If none of those was valid, more of the same would not help. */
+  /** The windows of the runs of scenes that follow the first ones. If none of those got a verdict, more of the same would not help. */
   #runsAfter(first: readonly TrialOutcome[], share: number): readonly number[] {
-    const costs = first.flatMap(({ verdict, cost }) => (verdict === 'valid' ? (cost ?? []) : []));
-    return hasValid(first) ? laterSceneRuns(costs, share, this.#gathering.setting.hasLeader) : [];
+    const costs = first.flatMap(({ cost }) => cost ?? []);
+    const { setting, hasSmallBudget = false } = this.#gathering;
+    const canGoOn = first.some(({ verdict, staging }) => verdict === 'valid' || staging !== undefined);
+    return canGoOn ? laterSceneRuns(costs, hasSmallBudget ? smallShare(costs, share) : share, setting.hasLeader) : [];
   }
 
   #testOf(neighbour: Neighbour): FaultTest {
+    if (neighbour.phase === null) return oldDataControl;
     if (this.#scenes !== undefined) return scenesControl;
     return controlTest(
       neighbour,
       Math.max(...this.#tests.map(({ test }) => (test.startsWith === undefined ? test.windowSeconds : 0))),
     );
+  }
+
+  /** No later run makes up for a complaint, so further rounds cannot complete the evidence. */
+  #hasComplaint(): boolean {
+    return this.#tests.some(({ runs }) => runs.some(({ complaint }) => complaint !== undefined));
   }
 
   #hasPath(wanted: PathResult['outcome']): boolean {
@@ -223,8 +244,8 @@ function isOnlyByVotes({ conflict, twoChosen }: TrialOutcome): boolean {
   return conflict === null && twoChosen !== null;
 }
 
-function hasValid(runs: readonly TrialOutcome[]): boolean {
-  return runs.some(({ verdict }) => verdict === 'valid');
+function isDecided(runs: readonly TrialOutcome[]): boolean {
+  return runs.some(({ verdict }) => verdict === 'valid' || verdict === 'invalid');
 }
 
 function withOtherQuorums(outcome: TrialOutcome): TrialOutcome {

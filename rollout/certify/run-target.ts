@@ -1,15 +1,22 @@
 import { quorumsArgument } from '#definitions';
-import { invariant } from '#foundation';
+import { invariant, UsageError } from '#foundation';
 import type { FixedOptions } from '#harness/hunt';
 import { environmentNames, type PlannedTest, type RunRequest, type TestedSystem, traitsOf } from '#harness/plan';
 import { planTests } from '#harness/runner';
 import { NamedQuorums } from '#nemesis';
-import { examineQuorums, type QuorumSystem } from '#quorums';
+import { examineQuorums, type QuorumModel, type QuorumSystem } from '#quorums';
 import type { CertifyOptions } from './certify.ts';
 
 /** What all runs of one certification have in common. `system`: the definition as the user named it. */
 export type RunTarget = Pick<CertifyOptions, 'set' | 'image' | 'environment'> &
-  Readonly<{ system: string; tested: TestedSystem; workload: string; firstSeed: number; hasLeader: boolean }>;
+  Readonly<{
+    system: string;
+    tested: TestedSystem;
+    workload: string;
+    firstSeed: number;
+    hasLeader: boolean;
+    model: QuorumModel;
+  }>;
 
 /** Plans a run with these quorums, safe or not. Starts nothing. @throws UsageError */
 export function planOf(target: RunTarget, quorums: QuorumSystem, more: RunRequest): PlannedTest {
@@ -25,11 +32,14 @@ export function namedQuorums(target: RunTarget, quorums: QuorumSystem): NamedQuo
 }
 
 /** The options of every run with these quorums. */
-export function requestOf({ workload, set, image, environment }: RunTarget, quorums: QuorumSystem): FixedOptions {
+export function requestOf(
+  { workload, set, image, environment, model }: RunTarget,
+  quorums: QuorumSystem,
+): FixedOptions {
   return {
     workload,
     quorums: quorumsArgument(quorums),
-    ...(!isSafe(quorums) && { unsafeQuorums: true }),
+    ...(!isSafe(quorums, model) && { unsafeQuorums: true }),
     ...(set !== undefined && { set }),
     ...(image !== undefined && { image }),
     ...(environment !== undefined && { environment }),
@@ -38,7 +48,7 @@ export function requestOf({ workload, set, image, environment }: RunTarget, quor
 
 /** The command line of the same run, without its faults. */
 export function runArguments(
-  { system, workload, set = [], image, environment }: RunTarget,
+  { system, workload, set = [], image, environment, model }: RunTarget,
   quorums: QuorumSystem,
 ): readonly string[] {
   return [
@@ -51,7 +61,7 @@ export function runArguments(
     ...set.flatMap((setting) => ['--set', setting]),
     '--quorums',
     quorumsArgument(quorums),
-    ...(isSafe(quorums) ? [] : ['--unsafe-quorums']),
+    ...(isSafe(quorums, model) ? [] : ['--unsafe-quorums']),
   ];
 }
 
@@ -60,6 +70,25 @@ export function simulatorOf({ tested }: RunTarget): string | undefined {
   return environmentNames.find((name) => traitsOf(name).isVirtual && tested.runsIn(name));
 }
 
-function isSafe(quorums: QuorumSystem): boolean {
-  return examineQuorums(quorums).safety === 'safe';
+/**
+ * Whether the software always counts a majority. Such a change asks nothing of its protocol that its makers have not planned for, so the
+ * tests spend less on the protocol itself.
+ */
+export function hasSmallBudget({ model: { settable = 'sizes' } }: RunTarget): boolean {
+  return settable !== 'sizes';
+}
+
+/** Whether the quorums are safe, and a run can be planned with them. */
+export function runsWith(target: RunTarget, quorums: QuorumSystem): boolean {
+  try {
+    planOf(target, quorums, { nemesis: 'none' });
+  } catch (error) {
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
+  return isSafe(quorums, target.model);
+}
+
+function isSafe(quorums: QuorumSystem, model: QuorumModel): boolean {
+  return examineQuorums(quorums, model).safety === 'safe';
 }

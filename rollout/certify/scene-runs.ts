@@ -38,6 +38,11 @@ export function laterSceneRuns(costs: readonly SceneCost[], share: number, hasLe
   return Array.from({ length: runs }, (_, run) => Math.ceil((windows - run) / runs));
 }
 
+/** The share of the budget that costs on these nodes what `share` costs on a small program. Pure. */
+export function smallShare([first]: readonly SceneCost[], share: number): number {
+  return first === undefined ? share : (share * policy.cost.start) / first.start;
+}
+
 /** `startBytes`: the memory that a node fills when it starts. Pure. */
 export function sceneCost(
   run: Readonly<Record<'calls' | 'operations' | 'nodes' | 'restarts' | 'startBytes', number>>,

@@ -9,7 +9,7 @@ import type { Proofs } from './proofs.ts';
 
 /** The tests of one system: the built-in node or a definition. */
 export type TestSource = Readonly<{
-  about: Pick<Certificate, 'takesQuorums' | 'isBuiltIn' | 'controlsIntro'>;
+  about: Pick<Certificate, 'takesQuorums' | 'isBuiltIn' | 'controlsIntro' | 'model' | 'addedSettings'>;
   /** What the tests have shown, if they found nothing wrong and convicted all `controls`. */
   passedText(tested: Pick<Certificate, 'controls' | 'paths' | 'rules'>): string;
   /** The system that plays a failed scene again. Absent: its tests have no scenes. */
@@ -51,7 +51,7 @@ export type Tested = Pick<
   Certificate,
   'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
 > &
-  Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt' | 'rules'>> &
+  Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt' | 'rules' | 'performedChange'>> &
   Readonly<{
     proofs: Proofs;
     foundPhases?: FoundPhases | null;

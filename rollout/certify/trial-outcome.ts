@@ -1,10 +1,13 @@
 import { type ClaimFacts, type ContestedPicks, firstViolation } from '#definitions';
 import { planWithRoles } from '#harness/plan';
+import type { RunResults } from '#harness/report';
 import { type CommandResult, verdictOfResult } from '#harness/subcommand';
 import { evidenceOfRun } from '#harness/verdict';
 import type { NamedVerdict } from '#interfaces';
 import type { Staging } from '../rules/staged-rules.ts';
+import type { Repeat } from './blame.ts';
 import type { Trial } from './certificate.ts';
+import { bySeverity } from './failures.ts';
 import type { SceneCost } from './scene-runs.ts';
 
 /** What one run on a definition has shown. */
@@ -24,6 +27,8 @@ export type TrialOutcome = Omit<Trial, 'what'> &
     conflict: string | null;
     /** Two values that have the votes of a declared phase-2 quorum. */
     twoChosen: string | null;
+    /** Makes the same test again, with today's quorums or the new ones. Absent: it was no run. */
+    repeat?: Repeat;
   }>;
 
 /** `leaders`: the leaders of the run in their order. Pure. */
@@ -39,12 +44,29 @@ export function trialOutcome(result: CommandResult, command: string, leaders: re
   return {
     ...ended,
     ...complaintOf(result),
+    ...failureOf(result.results),
     directory,
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
     ...(picks !== undefined && { picks }),
     ...(claims !== undefined && { claims }),
     hasServed: facts.ops.ok > 0,
     ...safetyViolations(facts.verdicts),
+  };
+}
+
+/** A report begins with the earliest violation, which is nearest to the cause. A certificate begins with the worst. */
+function failureOf({
+  symptoms = [],
+  facts,
+}: RunResults): Partial<Pick<Trial, 'violations' | 'sentence' | 'exitStatus'>> {
+  const violations = bySeverity(symptoms);
+  const [worst] = violations;
+  if (worst === undefined) return {};
+  const { exit } = facts.unexpectedExits.find(({ node }) => node === worst.node) ?? {};
+  return {
+    violations,
+    ...(worst !== symptoms[0] && { sentence: worst.sentence }),
+    ...(exit !== undefined && 'code' in exit && { exitStatus: exit.code }),
   };
 }
 

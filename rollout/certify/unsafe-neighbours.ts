@@ -2,35 +2,42 @@ import {
   asListed,
   type ExplicitSystem,
   examineQuorums,
+  type QuorumModel,
   type QuorumPhase,
   type QuorumSystem,
   usesFastRounds,
   type ZoneRule,
 } from '#quorums';
 
-/** An unsafe setting near a safe one. `phase`: the quorum whose reduction made it unsafe. */
-export type Neighbour = Readonly<{ system: QuorumSystem; phase: QuorumPhase }>;
+/** A set-up that can lose a write, and is as near to the tested one as possible. */
+export type Neighbour = Readonly<{
+  system: QuorumSystem;
+  /** The quorum whose reduction made it unsafe. Null: the quorums are the tested ones, but the nodes that two of them share get old data. */
+  phase: QuorumPhase | null;
+}>;
 
 /**
  * For each phase, the nearest unsafe setting with a smaller quorum in that phase. If no single phase is enough, as with 5/5/5, both
- * shrink. Pure.
+ * shrink. Software that cannot be set to unsafe quorums gets old data instead. Pure.
  */
-export function unsafeNeighbours(candidate: QuorumSystem): readonly Neighbour[] {
+export function unsafeNeighbours(candidate: QuorumSystem, model: QuorumModel = {}): readonly Neighbour[] {
+  if ((model.settable ?? 'sizes') !== 'sizes') return [{ system: candidate, phase: null }];
   // The rows and columns of a grid cannot shrink.
   const start = candidate.kind === 'grid' || candidate.kind === 'groups' ? asListed(candidate) : candidate;
   if (start === null) return [];
   const phases: readonly QuorumPhase[] = ['phase1', 'classic', ...(usesFastRounds(start) ? (['fast'] as const) : [])];
-  const found = phases.flatMap((phase) => shrunk(start, [phase]));
-  return found.length > 0 ? found : shrunk(start, ['phase1', 'classic']);
+  const found = phases.flatMap((phase) => shrunk(start, [phase], model));
+  return found.length > 0 ? found : shrunk(start, ['phase1', 'classic'], model);
 }
 
 /** Shrinks the phases by turns until the setting is unsafe. Empty if it never is. */
-function shrunk(start: QuorumSystem, phases: readonly QuorumPhase[]): readonly Neighbour[] {
+function shrunk(start: QuorumSystem, phases: readonly QuorumPhase[], model: QuorumModel): readonly Neighbour[] {
   for (let system = start, before = null; system !== before; ) {
     before = system;
     for (const phase of phases) {
       system = smaller(system, phase) ?? system;
-      if (examineQuorums(system).safety === 'unsafe') return [{ system, phase: phases.length > 1 ? 'classic' : phase }];
+      if (examineQuorums(system, model).safety === 'unsafe')
+        return [{ system, phase: phases.length > 1 ? 'classic' : phase }];
     }
   }
   return [];

@@ -1,0 +1,50 @@
+import { type AnswerPart, type Content, htmlList, markup, withShortNames } from '#foundation';
+import type { Certificate, Trial } from './certificate.ts';
+import { failuresIn, isLesserFailure } from './failures.ts';
+
+/** What the screen says about the failed tests, below the worst failure. Empty: no test has failed. */
+export function failureParts(certificate: Pick<Certificate, 'trials' | 'controls' | 'missing'>): readonly AnswerPart[] {
+  const [worst, ...others] = failuresIn(certificate.trials);
+  if (worst === undefined) return [];
+  return [
+    { label: 'Blame', items: worst.blame === undefined ? [] : [worst.blame.sentence], isNeverCut: true },
+    { label: 'Also', items: others.map(shortFailure), itemsMin: 1 },
+    { label: 'Otherwise', items: isLesserFailure(worst) ? [otherwise(certificate)] : [] },
+    { label: 'To do', items: worst.blame === undefined ? [] : [remedyFor(worst)] },
+  ];
+}
+
+/** The same for the page, with every failure in full. */
+export function failuresSection({ trials }: Pick<Certificate, 'trials'>): Content {
+  const items = failuresIn(trials).flatMap(({ what, sentence, blame }) =>
+    blame === undefined
+      ? []
+      : markup`<strong>${blame.sentence}</strong> The test of ${what} found: ${sentence}${blame.directory !== undefined && markup`<br>The run with today's quorums is in <code>${blame.directory}</code>.`}`,
+  );
+  return items.length > 0 && markup`<h2>Is the change to blame?</h2>${htmlList(items)}`;
+}
+
+const blameWords = {
+  today: "With today's quorums too: ",
+  change: 'Only with the new quorums: ',
+  unknown: '',
+} as const;
+
+function shortFailure({ sentence, blame }: Trial): string {
+  return withShortNames(`${blameWords[blame?.on ?? 'unknown']}${sentence}`);
+}
+
+/** The tests go on after a crash or a stall, so their other results count. */
+function otherwise({ controls, missing: [lack] }: Pick<Certificate, 'controls' | 'missing'>): string {
+  if (lack !== undefined) return `No test saw wrong data, but ${lack}.`;
+  const convicted = new Intl.ListFormat('en-GB').format(controls.map(({ what }) => what));
+  return `All tests ran, and none saw wrong data. On the same code they convicted ${convicted}.`;
+}
+
+function remedyFor(failed: Trial): string {
+  const { blame, exitStatus } = failed;
+  if (exitStatus !== undefined && isLesserFailure(failed))
+    return `If your nodes end on purpose, add "allowedExits: [${exitStatus}]" to the definition. Otherwise fix the crash.`;
+  if (blame?.on === 'today') return 'Fix this bug or use another version. Keeping your quorums does not avoid it.';
+  return "Keep today's quorums. Choose other new ones or fix the nodes, and certify again.";
+}

@@ -1,0 +1,39 @@
+import { isSameViolation, type Violation } from '#harness/failure';
+import type { Trial } from './certificate.ts';
+
+type Ended = Pick<Trial, 'verdict' | 'violations' | 'blame'>;
+
+const worstFirst: readonly Violation['family'][] = ['data', 'leaders', 'report', 'stuck'];
+
+/** Wrong data comes before two leaders, and those before a crash or a stall. Violations of one family keep their order. Pure. */
+export function bySeverity(violations: readonly Violation[]): readonly Violation[] {
+  return violations.toSorted((one, other) => rankOf(one) - rankOf(other));
+}
+
+/** Whether a run has failed only by a crash, an alarm or a stall. Then further tests may still find something worse. */
+export function isLesserFailure({ verdict, violations = [] }: Ended): boolean {
+  return verdict === 'invalid' && rankOf(violations[0]) >= worstFirst.indexOf('report');
+}
+
+/**
+ * One failed run for each kind of failure, the worst first. A run counts by its worst violation, and a bug that today's quorums have
+ * too comes after the others of its family. Pure.
+ */
+export function failuresIn<Run extends Ended>(runs: readonly Run[]): readonly Run[] {
+  return runs
+    .filter(({ verdict }) => verdict === 'invalid')
+    .filter((run, place, all) => !all.slice(0, place).some((earlier) => failsAlike(earlier, run)))
+    .toSorted((one, other) => Number(one.blame?.on === 'today') - Number(other.blame?.on === 'today'))
+    .toSorted((one, other) => rankOf(one.violations?.[0]) - rankOf(other.violations?.[0]));
+}
+
+/** Whether a run has all the violations for which `failed` counts. After wrong data, the lesser ones may be its consequences. */
+export function failsAlike(run: Ended, failed: Ended): boolean {
+  const wanted = failed.violations?.slice(0, isLesserFailure(failed) ? undefined : 1) ?? [];
+  return wanted.length > 0 && wanted.every((one) => run.violations?.some((other) => isSameViolation(one, other)));
+}
+
+/** A failure that is not known in detail may be of the worst family. */
+function rankOf(violation: Violation | undefined): number {
+  return worstFirst.indexOf(violation?.family ?? 'data');
+}
