@@ -1,4 +1,7 @@
+import { impliedModel } from '#definitions';
+import { UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
+import { nodeNames } from '#quorums';
 import { type CertifyOptions, certifiedText, certify } from '#rollout';
 import { systemNamed } from '#systems';
 import { Interrupts } from '../interrupts.ts';
@@ -11,10 +14,18 @@ import { askedSystem } from './asked-system.ts';
 export type CertifyCommandOptions = AskedCircumstances & CertifyOptions & Readonly<{ json?: boolean }>;
 
 /** Returns 0 if no problem was found, 1 if one was, and 2 if the evidence is insufficient. */
-export async function certifyCommand(file: string, options: CertifyCommandOptions): Promise<number> {
+export async function certifyCommand(file: string, given: CertifyCommandOptions): Promise<number> {
   const candidate = askedSystem(file, {});
-  const circumstances = askedCircumstances(options, [candidate]);
+  const implied = impliedModel(file, given.today);
+  // Tests of the built-in node would say nothing about a zoo.cfg.
+  const options = { ...(implied.rounds !== undefined && { system: 'zookeeper' }), ...given };
   const source = await systemNamed(options.system).testSource(candidate, options);
+  const circumstances = askedCircumstances(options, [candidate], { ...implied, ...source.about.model });
+  const { today } = circumstances;
+  if (source.changeMethod === 'log' && today !== null && nodeNames(today).join() !== nodeNames(candidate).join())
+    throw new UsageError(
+      `--today ${given.today}: it has different nodes, which the built-in node cannot change; name your system with --system.`,
+    );
   using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far' });
   const progress = commandProgress();
   const tell = (line: string): void => {

@@ -1,7 +1,7 @@
 import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, styleOf } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { zonesText } from '#quorums/report';
-import { stagedText, testedRulesSentence, weakRulesSentence } from '../rules/rules-text.ts';
+import { stagedText, testedRulesSentence, weakRulesSentences } from '../rules/rules-text.ts';
 import { type AnswerTime, inMs } from './answer-time.ts';
 import type { Answer, Certificate } from './certificate.ts';
 import { convictingSceneSection } from './convicting-scene.ts';
@@ -119,7 +119,7 @@ function rulesSection({ rules }: Certificate): Content {
     ]),
   );
   return markup`<h2>Which rules of Paxos were tested?</h2>
-<p>${testedRulesSentence(rules)} ${weakRulesSentence(rules)} A scene counts if the situation of the rule was seen on your nodes, and a successful read followed.</p>
+<p>${testedRulesSentence(rules)} ${weakRulesSentences(rules).join(' ')} A scene counts if the situation of the rule was seen on your nodes, and a successful read followed.</p>
 <div class="scroll">${htmlTable(['Rule', 'Scenes'], rows)}</div>`;
 }
 

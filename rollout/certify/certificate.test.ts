@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { type Answer, answerOf, type Control, type Trial } from './certificate.ts';
+import { changeOf } from './change-over.ts';
 import { plainProofs } from './proofs.ts';
+import { sizes } from './testing/sizes.ts';
 
 const trial: Trial = { what: 'real nodes', command: '', verdict: 'valid', sentence: '' };
 const control: Control = { what: 'amnesia', command: '', seeds: 100, convicted: 7 };
@@ -63,11 +65,19 @@ test.each([
 
 test.each([
   ['rolling-restart', 'DO NOT'],
-  ['unknown', 'NOT ENOUGH EVIDENCE'],
+  ['unknown', 'DO NOT'],
   ['log', 'NO OBJECTION FOUND'],
 ] as const)('if old and new quorums need not intersect, the method %s gets %s', (method, words) => {
-  const change = { method, isTodayAssumed: false, sideBySide: 'unsafe', passThrough: null } as const;
+  const change = changeOf(sizes('5/3/3'), sizes('5/4/2'), { method, isTodayAssumed: false });
   expect(answerTo({ ...good, change }, null).words).toBe(words);
+});
+
+test('without a model, the first words say that quorums or their change are not for Raft', () => {
+  const change = changeOf(sizes('5/2/4'), sizes('5/3/4'), { method: 'rolling-restart', isTodayAssumed: false });
+  expect([{ isNotForRaft: true }, { change }].map((own) => answerTo({ ...good, ...own }, null))).toMatchObject([
+    { verdict: 'valid', reason: expect.stringMatching(/^these quorums are not for Raft/) },
+    { verdict: 'valid', reason: expect.stringMatching(/^this change is not for Raft/) },
+  ]);
 });
 
 test('an inconclusive trial is ignored if another trial of the same test was conclusive', () => {

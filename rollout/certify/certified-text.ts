@@ -1,24 +1,38 @@
 import { type AnswerPart, oneScreen, toCopy, withShortNames } from '#foundation';
-import { testedRulesSentence, weakRulesSentence } from '../rules/rules-text.ts';
+import { testedRulesSentence, weakRulesSentences } from '../rules/rules-text.ts';
 import type { Certificate } from './certificate.ts';
 import type { Certified } from './certify.ts';
+import { stepLines } from './change-over.ts';
 import { convictingSceneParts, retestPart } from './convicting-scene.ts';
 import { crashesLines } from './crashes-text.ts';
 import { failedRulesParts } from './failed-rules.ts';
+import { failureParts } from './failure-parts.ts';
+import { failuresIn } from './failures.ts';
 
 /** The answer with its reason, on one screen. The page has the scenes of each rule, and all tests. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
-  const { counterexample, trials, crashes, scene } = certificate;
-  const failed = trials.find(({ verdict }) => verdict === 'invalid');
+  const { counterexample, trials, crashes, scene, change, addedSettings = [] } = certificate;
+  const [failed] = failuresIn(trials);
   const isUnsafe = counterexample.length > 0;
   // Each sentence of a reason begins a line, so that a long one does not lose its advice.
   const reason = withShortNames(`${answer.words}: ${answer.reason}.`).split(/(?<=\.) (?=[A-Z])/);
   const warnings = [...(crashes.loss === null || isUnsafe ? [] : [crashes.loss]), ...warningOf(certificate)];
   return oneScreen([
-    [{ items: reason }, { label: 'Warning', items: warnings }],
+    [
+      { items: reason },
+      { items: change === null ? [] : stepLines(change), isNeverCut: true },
+      { label: 'Warning', items: warnings },
+    ],
     failed === undefined
       ? evidenceParts(certificate, answer.reason)
-      : [...failedRulesParts(certificate.failedRules), ...convictingSceneParts(scene)],
+      : [...failureParts(certificate), ...failedRulesParts(certificate.failedRules), ...convictingSceneParts(scene)],
+    [
+      {
+        label: 'Settings',
+        items: addedSettings.length > 0 && trials.length > 0 ? [settingsSentence(addedSettings)] : [],
+      },
+      { items: crashesLines(crashes), isNeverCut: true },
+    ],
     // Its last line is a command.
     [
       { label: 'Why', items: counterexample.slice(0, -1) },
@@ -34,16 +48,21 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
 }
 
 function evidenceParts(certificate: Certificate, reason: string): readonly AnswerPart[] {
-  const { counterexample, contestedPicks, denseHunt, trials, phases, crashes, rules } = certificate;
-  const ofRules = trials.length > 0 && rules.length > 0 ? [testedRulesSentence(rules), weakRulesSentence(rules)] : [];
+  const { counterexample, contestedPicks, denseHunt, trials, phases, performedChange, rules } = certificate;
+  const ofRules =
+    trials.length > 0 && rules.length > 0 ? [testedRulesSentence(rules), ...weakRulesSentences(rules)] : [];
   const needsPhases = phases !== null && phases.needs !== 'phase2' && counterexample.length === 0;
   return [
+    { label: 'Change', items: performedChange === undefined ? [] : [performedChange] },
     { label: 'Rules', items: ofRules.filter((sentence) => !reason.includes(sentence)) },
     { label: 'Votes', items: contestedPicks === null ? [] : [contestedPicks.sentence] },
     { label: 'Hunt', items: denseHunt?.lines.slice(0, 2) ?? [], itemsMin: 0 },
     { label: 'Phases', items: needsPhases ? [phases.sentences.join(' ')] : [] },
-    { items: crashesLines(crashes), itemsMin: 0 },
   ];
+}
+
+function settingsSentence(added: readonly string[]): string {
+  return `The tests ran with ${added.join(' and ')}, as the definition asks of hunts. --set chooses others.`;
 }
 
 /** Without `--today` the answer says nothing about the change, but most clusters have majorities. */

@@ -20,10 +20,12 @@ import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
 import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
-import { type Change, changeObjection, changeOf, changeOverText, passThroughFile } from './change-over.ts';
+import { type Change, changeFiles, changeObjection, changeOf, changeOverText, stepWords } from './change-over.ts';
+import { commandText } from './command-text.ts';
 import { convictingScene } from './convicting-scene.ts';
 import { comparedCrashes } from './crashes-text.ts';
 import { failedRules } from './failed-rules.ts';
+import { failuresIn } from './failures.ts';
 import { statedPhases } from './phases-text.ts';
 import { required } from './proofs.ts';
 import type { Tested, TestSource } from './test-source.ts';
@@ -78,9 +80,12 @@ export async function certify({
   const lost = lostText(report.zones);
   const isSafe = report.safety === 'safe';
   const isTodayAssumed = circumstances.today === null;
-  const change = isSafe ? changeOf(today, candidate, { method: source.changeMethod, isTodayAssumed }) : null;
+  const words = stepWords(options.system, [file, options.today]);
+  const how = { method: source.changeMethod, isTodayAssumed, model: circumstances.model ?? {}, words };
+  const change = isSafe ? changeOf(today, candidate, how) : null;
   const ofChange = change === null ? null : changeObjection(change);
-  const untested = whyUntested(change, source);
+  const obstacle = source.obstacle ?? (isTodayAssumed ? null : (source.obstacleFrom?.(today) ?? null));
+  const untested = whyUntested(change, obstacle);
   const environment = given ?? (untested === null ? await source.defaultEnvironment() : null);
   const known = lost === null ? ofChange && `NOT ENOUGH EVIDENCE: ${ofChange.reason}` : `DO NOT: ${lost}`;
   if (untested === null && known !== null) say(`${known}. The tests run anyway; Ctrl-C writes the page immediately.`);
@@ -105,13 +110,14 @@ export async function certify({
         signal,
         say,
       })
-    : noTests(untested ?? '', source);
+    : noTests(untested ?? '', obstacle);
   const phases = source.hasLeader === undefined ? null : statedPhases(foundPhases, source.hasLeader, candidate);
   const habits = phases ?? builtInHabits;
   const directory = newDirectory(join(store, 'certificates'), timeStamp(started));
   const leftMs = timeLimitMs - nowMs();
   const system = options.explain === false ? undefined : source.system;
-  const scene = await convictingScene(tests.trials, { system, store, directory, leftMs, signal, say });
+  const failures = failuresIn(tests.trials);
+  const scene = await convictingScene(failures, { system, store, directory, leftMs, signal, say });
   const certificate: Certificate = {
     version: 1,
     startedAt: started.toISOString(),
@@ -119,13 +125,14 @@ export async function certify({
     command: commandOf(file, { ...options, ...source.drawn, ...(environment !== null && { environment }) }),
     candidate: systemText(candidate),
     today: systemText(today),
+    isNotForRaft: report.isNotForRaft,
     safety: report.safety,
     objection: isSafe ? null : objectionIn(report),
     proof: {
       today: requirementLines(today, checkReport(today, circumstances)),
       candidate: requirementLines(candidate, report),
     },
-    counterexample: counterexampleIn(report, file),
+    counterexample: counterexampleIn(report, file, options),
     comparison: comparison(today, candidate, { ...circumstances, ...(phases !== null && { protocol: phases }) }),
     crashes: comparedCrashes(
       crashFigures(today, habits, crashRows.today),
@@ -139,8 +146,7 @@ export async function certify({
     rules: source.hasLeader === undefined ? [] : untestedRules('no tests ran'),
     ...tests,
     scene,
-    failedRules:
-      source.system === undefined ? null : await failedRules(tests.trials, { candidate, reduced: scene, say }),
+    failedRules: source.system === undefined ? null : await failedRules(failures, { candidate, reduced: scene, say }),
     delaysFrom: options.latency ?? null,
     environment,
     isInterrupted: signal.aborted,
@@ -153,30 +159,54 @@ export async function certify({
   const page = join(directory, 'certificate.html');
   writeFileSync(page, certificatePage(certificate, answer));
   writeJson(join(directory, 'certificate.json'), { ...certificate, answer });
-  if (change?.passThrough?.name === passThroughFile)
-    writeJson(join(directory, passThroughFile), change.passThrough.system);
+  for (const { name, content } of change === null ? [] : changeFiles(change))
+    writeFileSync(join(directory, name), content);
   return { certificate, answer, page };
 }
 
+const harms: Readonly<Record<string, string>> = {
+  alarm: 'a leader may find two values and stop',
+  'two leaders': 'two nodes can lead the same term',
+};
+
 function objectionIn({ reason, consequence, nearestSafe }: CheckReport): string {
   if (reason !== null) return reason;
-  const harm = consequence === 'alarm' ? 'a leader may find two values and stop' : 'two values may be chosen';
+  const harm = harms[consequence ?? ''] ?? 'two values may be chosen';
   return `the quorums are unsafe: ${harm}; the nearest safe ones are ${nearestSafe.map(({ text }) => text).join(' or ')}`;
 }
 
-function counterexampleIn({ witness }: CheckReport, file: string): readonly string[] {
+function counterexampleIn(
+  { witness, consequence }: CheckReport,
+  file: string,
+  { system = '' }: CertifyOptions,
+): readonly string[] {
   if (witness === null) return [];
-  return [...witnessText(witness), `Reproduce: npx ballotproof quorum break ${shellQuoted(file)} --run`];
+  // The rounds of the built-in node have owners, so only the user's nodes can show two leaders.
+  const ofRivals = [
+    'run',
+    'register',
+    '--system',
+    system,
+    '--environment',
+    'sim',
+    '--quorums',
+    file,
+    '--unsafe-quorums',
+    '--nemesis',
+    'quorum:scenes',
+  ];
+  const command = consequence === 'two leaders' ? ofRivals : ['quorum', 'break', file, '--run'];
+  return [...witnessText(witness), `Reproduce: ${commandText(command)}`];
 }
 
 /** Why no nodes run; null: they do. */
-function whyUntested(change: Change | null, { obstacle }: TestSource): string | null {
+function whyUntested(change: Change | null, obstacle: string | null): string | null {
   if (change === null) return 'only safe quorums are tested';
   if (changeObjection(change)?.verdict === 'invalid') return 'the change itself is unsafe';
   return obstacle === null ? null : 'the nodes of your system cannot be tested with these quorums';
 }
 
-function noTests(reason: string, { obstacle }: TestSource): Tested {
+function noTests(reason: string, obstacle: string | null): Tested {
   const missing =
     obstacle === null
       ? []

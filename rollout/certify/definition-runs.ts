@@ -8,7 +8,7 @@ import type { Environment } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import { contradictionText } from '../measure/contradiction-text.ts';
 import { measureCrashes, measureNodes } from '../measure/measure-nodes.ts';
-import { type AvailabilityRow, outcomeOf, pathWords, rowText } from '../measure/measure-results.ts';
+import { type AvailabilityRow, outcomeOf, pathWords, rowText, withoutViolations } from '../measure/measure-results.ts';
 import type { FoundPhases } from '../measure/needed-phases.ts';
 import type { ObservedRow } from '../measure/observe-paths.ts';
 import { stagingOf } from '../rules/staged-rules.ts';
@@ -183,12 +183,15 @@ export class DefinitionRuns {
     ]);
     const results = await measureNodes({
       ...this.#measurementOf(candidate, seed),
+      model: this.#target.model,
       hiddenFast: this.#hiddenFast,
       earlierRows: this.rows.candidate,
       testWith: (quorums) => planOf(this.#target, quorums, { nemesis: 'none', seed }),
       say: (line) => say(`measuring with nodes down: ${line}`),
     });
-    const { rows, phases, outcome: whole } = results;
+    const { rows, phases } = results;
+    // A crash is a failed test of its own, and says nothing about the quorums that the nodes use.
+    const whole = outcomeOf(withoutViolations(rows));
     if (whole !== 'unmeasured' || agreeing(rows) >= agreeing(this.rows.candidate)) this.rows.candidate = rows;
     if (phases !== undefined && (phases.needs !== null || this.phases === null)) this.phases = phases;
     this.#hiddenFast = rows.find(({ isHidden }) => isHidden === true);
@@ -203,10 +206,11 @@ export class DefinitionRuns {
       });
     }
     return [...new Set(rows.map(({ path }) => path))].map((path) => {
-      const own = rows.filter((row) => row.path === path);
+      const all = rows.filter((row) => row.path === path);
+      const own = withoutViolations(all);
       const outcome = outcomeOf(own);
       const shown = own.filter(({ agrees }) => outcome === 'agrees' || agrees !== true);
-      const violated = own.find(({ isViolation }) => isViolation === true);
+      const violated = all.find(({ isViolation }) => isViolation === true);
       const contradicted = own.find(({ agrees }) => agrees === false);
       return {
         ...(contradicted !== undefined && { seen: contradictionText(contradicted, candidate) }),
@@ -214,7 +218,7 @@ export class DefinitionRuns {
         ...(violated !== undefined && { violation: { sentence: violated.measured, command } }),
         path: path === 'fast' || path === 'classic' ? `${path} path` : pathWords[path],
         outcome,
-        sentence: shown.map(rowText).join('; '),
+        sentence: (own.length === 0 ? all : shown).map(rowText).join('; '),
       };
     });
   }

@@ -9,6 +9,7 @@ import {
   systemOf,
   takesQuorums,
   unpassable,
+  whyUnchangeable,
 } from '#definitions';
 import { askedSeed, invariant } from '#foundation';
 import { traitsOf } from '#harness/plan';
@@ -23,6 +24,7 @@ import type { Certificate } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
 import { controlOf, type Evidence, missingEvidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
+import { measuredFailure } from './failures.ts';
 import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
 import { notCovered } from './not-covered.ts';
@@ -69,6 +71,10 @@ export async function definitionTests(
     changeMethod: changeMethodOf(definition),
     hasLeader,
     obstacle: obstacleOf(definition, options),
+    obstacleFrom: (today) =>
+      changeMethodOf(definition) === 'unknown' || isSame(today, candidate)
+        ? null
+        : (whyUnchangeable(today, candidate, definition)?.replace(/\.$/, '') ?? null),
     // On real nodes, the scenes for proposers and their controls take several minutes.
     defaultTimeLimit: '20m',
     drawn: { seed: String(firstSeed) },
@@ -148,11 +154,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   await using hunts = runs.hunts;
   const evidence = await gatherEvidence({
     ...rules,
-    tests: [
-      ...tests,
-      ...(whyNoChange === null ? [{ ...changeTest(today, candidate), ...(!hasLeader && { rate: '10' }) }] : []),
-      denseHuntTest,
-    ],
+    tests: [...tests, ...(whyNoChange === null ? [changeTest(today, candidate)] : []), denseHuntTest],
     lanes: runs.isSimulated ? availableParallelism() : 1,
     neighbours: unsafeNeighbours(candidate, target.model),
     hasSmallBudget: hasSmallBudget(target),
@@ -171,7 +173,9 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const trials = [
     ...trialsOf(tested),
     ...evidence.paths.flatMap(({ path, violation }): Tested['trials'] =>
-      violation === undefined ? [] : [{ what: `the ${path} with nodes down`, verdict: 'invalid', ...violation }],
+      violation === undefined
+        ? []
+        : [{ what: `the ${path} with nodes down`, ...violation, ...measuredFailure(violation.sentence) }],
     ),
   ];
   return {
@@ -180,7 +184,10 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     denseHunt: hunts.summary,
     foundPhases: runs.phases,
     crashRows: isSame(today, candidate) ? { ...runs.rows, today: runs.rows.candidate } : runs.rows,
-    trials: await blamedTrials(trials, { ...blaming(target, request, outcomes), runsOfToday: [] }),
+    trials: await blamedTrials(trials, {
+      ...blaming(target, request, outcomes),
+      runsOfToday: runs.rows.today.flatMap((row) => (row.isViolation === true ? measuredFailure(row.measured) : [])),
+    }),
     controls: evidence.controls.map(controlOf),
     measured: [],
     paths: evidence.paths,

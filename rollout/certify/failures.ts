@@ -33,6 +33,12 @@ export function failsAlike(run: Ended, failed: Ended): boolean {
   return wanted.length > 0 && wanted.every((one) => run.violations?.some((other) => isSameViolation(one, other)));
 }
 
+/** A crash, an alarm or an assertion during a measurement. No run is judged there, so only its sentence identifies it. */
+export function measuredFailure(sentence: string): Ended {
+  const violation = { kind: sentence, family: 'report', sentence, check: sentence, atMs: null } as const;
+  return { verdict: 'invalid', violations: [violation] };
+}
+
 /** A failure that is not known in detail may be of the worst family. */
 function rankOf(violation: Violation | undefined): number {
   return worstFirst.indexOf(violation?.family ?? 'data');

@@ -157,13 +157,15 @@ export function withQuorumsOfToday(test: FaultTest, today: QuorumSystem): FaultT
   return { what, faults, windows: faults.length, windowSeconds: 10, startsWith: today };
 }
 
-/** The change itself, under load. */
+/** The change itself. Its fault brings its own partitions. */
 export function changeTest(today: QuorumSystem, candidate: QuorumSystem): FaultTest {
   return {
     what: 'the change from the old quorums',
     faults: ['quorum-change'],
     windows: 1,
     windowSeconds: 30,
+    stagesSeconds: 60,
+    rate: '10',
     flags: ['--change-to', quorumsArgument(candidate)],
     startsWith: today,
   };

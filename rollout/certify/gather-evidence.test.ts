@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
 import { paxosRules } from '#nemesis';
+import type { QuorumModel } from '#quorums';
 import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
 import { ruleSetting } from '../rules/testing/played-scene.ts';
 import { answerOf, type PathResult } from './certificate.ts';
@@ -8,6 +9,7 @@ import { passedText } from './definition-tests.ts';
 import { controlOf, missingEvidence, proofsOf } from './evidence.ts';
 import { denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
+import { failedTrial } from './testing/failed-trial.ts';
 import { sizes } from './testing/sizes.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import { type Neighbour, unsafeNeighbours } from './unsafe-neighbours.ts';
@@ -42,6 +44,7 @@ type Nodes = Readonly<{
   hunt?: Partial<TrialOutcome>;
   playsScenes?: boolean;
   isLate?: boolean;
+  model?: QuorumModel;
   beside?: Partial<TrialOutcome>;
 }>;
 
@@ -59,6 +62,7 @@ async function certified({
   playsScenes = false,
   isLate = false,
   beside,
+  model,
 }: Nodes) {
   let [runs, measurements] = [0, 0];
   const tests = faultTests(sizes(setting), new Set(['persistence', 'leader']), { hasClaims, playsScenes });
@@ -67,7 +71,7 @@ async function certified({
   const evidence = await gatherEvidence({
     ...rules,
     tests: hunt === undefined ? tests : [...tests, denseHuntTest],
-    neighbours: unsafeNeighbours(sizes(setting)),
+    neighbours: unsafeNeighbours(sizes(setting), model),
     lanes,
     usesAllTime,
     isLate: () => isLate,
@@ -150,6 +154,29 @@ test.each([
   [{ verdict: 'unknown' }, 'NOT ENOUGH EVIDENCE', 'the test of dense faults proved too little'],
 ] as const)('a dense hunt that ends with %j gives %s', async (hunt, words, reason) => {
   expect(await certified({ hunt })).toMatchObject({ words, reason: expect.stringContaining(reason) });
+});
+
+const exit = failedTrial(['report', 'an exit']);
+
+test('after an exit all other evidence is gathered, and the failed test is not repeated', async () => {
+  const candidate = ({ faults }: FaultTest) => (faults.includes('quorum:contested-classic') ? exit : {});
+  expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 8, measurements: 1, missing: [] });
+});
+
+test('wrong data outranks an earlier exit', async () => {
+  const candidate = ({ faults }: FaultTest) =>
+    faults.includes('kill@all') ? failedTrial(['data', 'a stale read']) : exit;
+  expect((await certified({ candidate })).reason).toMatch(/a stale read$/);
+});
+
+test('software that counts majorities gets old data as its control, which only wrong data convicts', async () => {
+  const nodes = { setting: '5/3/3', model: { settable: 'members' } } as const;
+  const { verdict, begun } = await certified(nodes);
+  expect([verdict, begun.filter((one) => one.startsWith('control'))]).toEqual(['valid', ['control quorum:old-data 1']]);
+  expect(await certified({ ...nodes, control: () => exit })).toMatchObject({
+    verdict: 'unknown',
+    reason: expect.stringMatching(/^the tests saw no lost write/),
+  });
 });
 
 const allPicks = { ofRounds: 2, olderInMajority: 1, splitVotes: 1, olderFirst: 1, chosenFirst: 1, dissentFirst: 1 };
@@ -246,7 +273,7 @@ test('slow elections get longer windows', async () => {
 
 const complained = { verdict: 'unknown', complaint: 'n2 never served again' } as const;
 
-test('a complaint on the new quorums stays although the test is valid later, and one on unsafe quorums is expected', async () => {
+test('a complaint on the new quorums is not made up for, and one on unsafe quorums is expected', async () => {
   let count = 0;
   const { words, reason } = await certified({ candidate: () => (count++ === 0 ? complained : {}) });
   expect([words, reason]).toEqual(['NOT ENOUGH EVIDENCE', expect.stringContaining('n2 never served again')]);

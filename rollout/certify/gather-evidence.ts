@@ -197,9 +197,12 @@ class Gatherer {
     const paths = await this.#gathering.measure();
     if (paths === null) return false;
     const agreed = this.#paths.filter(({ outcome }) => outcome === 'agrees');
-    this.#paths = paths.map(
-      (one) => agreed.find(({ path }) => path === one.path && one.outcome === 'unmeasured') ?? one,
-    );
+    this.#paths = paths.map((one) => {
+      const best = agreed.find(({ path }) => path === one.path && one.outcome === 'unmeasured') ?? one;
+      // No later measurement makes up for a crash.
+      const violation = this.#paths.find(({ path }) => path === one.path)?.violation ?? one.violation;
+      return { ...best, ...(violation !== undefined && { violation }) };
+    });
     for (const { path, outcome } of this.#paths) this.#gathering.say(`${path}: ${outcome}`);
     return !this.#hasPath('contradicted');
   }

@@ -19,6 +19,8 @@ export type TestSource = Readonly<{
   hasLeader?: boolean;
   /** Why its nodes cannot be tested, with the remedy; null: they can. */
   obstacle: string | null;
+  /** Why they cannot make the change from these quorums in one step, with the remedy. Null or absent: they can. */
+  obstacleFrom?(today: QuorumSystem): string | null;
   defaultTimeLimit: string;
   /** The options that were left out and drawn. The command on the page names them. */
   drawn?: Readonly<{ seed: string }>;

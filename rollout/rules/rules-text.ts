@@ -8,7 +8,7 @@ export function testedRulesSentence(rules: readonly RuleCount[]): string {
 }
 
 /** Names the rules that apply, and were not tested or only thinly. */
-export function weakRulesSentence(rules: readonly RuleCount[]): string {
+export function weakRulesSentences(rules: readonly RuleCount[]): readonly string[] {
   const untested = Map.groupBy(
     rules.filter(({ applies, notTested }) => applies && notTested !== null),
     ({ notTested }) => notTested,
@@ -22,7 +22,7 @@ export function weakRulesSentence(rules: readonly RuleCount[]): string {
     ...(reasons.length > 0 ? [`Rules not tested: ${reasons.join('; ')}.`] : []),
     ...(thin.length > 0 ? [`Rules with fewer than ${scenesOfRule} scenes: ${thin.join(', ')}.`] : []),
   ];
-  return sentences.join(' ') || `Each rule that applies had at least ${scenesOfRule} scenes.`;
+  return sentences.length > 0 ? sentences : [`Each rule that applies had at least ${scenesOfRule} scenes.`];
 }
 
 /** For example `3 as processes, 40 in the simulator`. */

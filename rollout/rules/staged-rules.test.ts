@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stagedText, testedRulesSentence, weakRulesSentence } from './rules-text.ts';
+import { stagedText, testedRulesSentence, weakRulesSentences } from './rules-text.ts';
 import { ruleCounts, type Staging, stagingOf, whyTooLittle } from './staged-rules.ts';
 import { playedScene, ruleSetting } from './testing/played-scene.ts';
 
@@ -25,7 +25,7 @@ test('the first lines count the rules that apply, and name those with little or 
     playsScenes: true,
   });
   expect(testedRulesSentence(rules)).toBe('Scenes have tested 6 of the 23 rules of Paxos that apply.');
-  const sentence = weakRulesSentence(rules);
+  const sentence = weakRulesSentences(rules).join(' ');
   expect(sentence).toMatch(/^Rules not tested: keep-promise, .* Rules with fewer than 10 scenes: report-votes \(9\), /);
   expect(sentence).not.toMatch(/fast-pick|deposed-leader|read-quorum/);
 });

@@ -1,0 +1,15 @@
+import type { Violation } from '#harness/failure';
+import type { Trial } from '../certificate.ts';
+
+/** A trial with violations of these families and kinds, the worst first. */
+export function failedTrial(...found: readonly (readonly [Violation['family'], string])[]): Trial {
+  const violations = found.map(([family, kind]) => ({
+    family,
+    kind,
+    sentence: kind,
+    check: kind,
+    place: null,
+    atMs: null,
+  }));
+  return { what: 'a test', command: '', verdict: 'invalid', sentence: violations[0]?.sentence ?? '', violations };
+}
