@@ -162,3 +162,9 @@ test.each([
   const { plans } = drawn(local, { environment: 'sim', ...fixed }, 20);
   expect(new Set(plans.map((plan) => plan.ratePerSecond))).toEqual(new Set(rates));
 });
+
+test('without quorums, the way to change them does not alter a hunt', () => {
+  const weighted = { data: ['/data'], needs: 'majority', quorumModel: { settable: 'weights' } } as const;
+  const schedules = (added: Partial<SystemDefinition>) => drawn(added, {}, 3).plans.map(({ schedule }) => schedule);
+  expect(schedules({ ...weighted, changeQuorums: 'rolling-restart' })).toEqual(schedules(weighted));
+});

@@ -78,6 +78,7 @@ export const zookeeper: SystemDefinition = defineSystem({
   },
   needs: 'majority',
   quorumModel: { rounds: 'elected', settable: 'weights' },
+  changeQuorums: 'rolling-restart',
   promisesRecovery: true,
   // The servers lag only briefly, so clients must read and write often to see it.
   load: { concurrency: '4n', rate: '2000' },
