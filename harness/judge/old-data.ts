@@ -6,5 +6,5 @@ export const oldDataNote = 'The fault "quorum:old-data" breaks even a correct sy
 
 /** Whether `quorum:old-data` has taken effect. It loses a write on purpose. */
 export function hasOldData({ windows }: Pick<RunFacts, 'windows'>): boolean {
-  return windows.some((window) => window.text.startsWith('quorum old-data') && isEffective(window));
+  return windows.some((window) => window.text === 'quorum old-data' && isEffective(window));
 }

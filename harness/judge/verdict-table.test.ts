@@ -375,6 +375,13 @@ const cases: readonly Case[] = [
     'window 2 (disk torn n1) does not count: unread',
   ],
   [
+    'old data that no client noticed',
+    { windows: [goodWindow({ text: 'quorum old-data' })] },
+    'unknown',
+    2,
+    'nodes got old data, but the history shows no lost write',
+  ],
+  [
     'a fault that hit no system call',
     {
       faultKinds: ['crash'],

@@ -119,9 +119,9 @@ export const effectRows: readonly VerdictRow[] = [
   {
     rule: 'damagedData',
     verdict: 'valid',
-    find: ({ windows }) => [
+    find: ({ windows, verdicts }) => [
       ...windows.flatMap((window) => damageSentences(window, windowName(window))),
-      ...(hasOldData({ windows }) ? [oldDataNote] : []),
+      ...(hasOldData({ windows }) && verdicts[0]?.verdict.kind === 'invalid' ? [oldDataNote] : []),
     ],
   },
   {
