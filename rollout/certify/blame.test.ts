@@ -14,7 +14,7 @@ const passed = { verdict: 'valid' } as const;
 async function answers(rates: Readonly<Record<'today' | 'candidate', number>>) {
   const rng = seededRng(1);
   const counts = { today: 0, change: 0, unknown: 0 };
-  const repeat: Repeat = async (quorums) => (rng.chance(rates[quorums]) ? exit : passed);
+  const repeat: Repeat = async (quorums) => (rng.fraction() < rates[quorums] ? exit : passed);
   for (let trial = 0; trial < 4096; trial += 1) counts[(await blameOf(exit, repeat)).on] += 1 / 4096;
   return counts;
 }
