@@ -7,12 +7,13 @@ import { convictingSceneParts, retestPart } from './convicting-scene.ts';
 import { crashesLines } from './crashes-text.ts';
 import { failedRulesParts } from './failed-rules.ts';
 import { failureParts } from './failure-parts.ts';
-import { failuresIn } from './failures.ts';
+import { failuresIn, isLesserFailure } from './failures.ts';
 
 /** The answer with its reason, on one screen. The page has the scenes of each rule, and all tests. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
-  const { counterexample, trials, crashes, scene, change, addedSettings = [] } = certificate;
+  const { counterexample, trials, crashes, scene, change, performedChange, addedSettings = [] } = certificate;
   const [failed] = failuresIn(trials);
+  const isFinished = failed === undefined || isLesserFailure(failed);
   const isUnsafe = counterexample.length > 0;
   // Each sentence of a reason begins a line, so that a long one does not lose its advice.
   const reason = withShortNames(`${answer.words}: ${answer.reason}.`).split(/(?<=\.) (?=[A-Z])/);
@@ -27,6 +28,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
       ? evidenceParts(certificate, answer.reason)
       : [...failureParts(certificate), ...failedRulesParts(certificate.failedRules), ...convictingSceneParts(scene)],
     [
+      { label: 'Change', items: performedChange !== undefined && isFinished ? [performedChange] : [] },
       {
         label: 'Settings',
         items: addedSettings.length > 0 && trials.length > 0 ? [settingsSentence(addedSettings)] : [],
@@ -48,12 +50,11 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
 }
 
 function evidenceParts(certificate: Certificate, reason: string): readonly AnswerPart[] {
-  const { counterexample, contestedPicks, denseHunt, trials, phases, performedChange, rules } = certificate;
+  const { counterexample, contestedPicks, denseHunt, trials, phases, rules } = certificate;
   const ofRules =
     trials.length > 0 && rules.length > 0 ? [testedRulesSentence(rules), ...weakRulesSentences(rules)] : [];
   const needsPhases = phases !== null && phases.needs !== 'phase2' && counterexample.length === 0;
   return [
-    { label: 'Change', items: performedChange === undefined ? [] : [performedChange] },
     { label: 'Rules', items: ofRules.filter((sentence) => !reason.includes(sentence)) },
     { label: 'Votes', items: contestedPicks === null ? [] : [contestedPicks.sentence] },
     { label: 'Hunt', items: denseHunt?.lines.slice(0, 2) ?? [], itemsMin: 0 },

@@ -32,6 +32,7 @@ const spareTimeFactor = 3;
 /** Values of `--rate`; null: the default. Operations cost more than waiting does, so simulations and small budgets get few. */
 const realRates = { usual: null, underLoad: 'max' } as const;
 const lowRates = { usual: '20', underLoad: '100' } as const;
+const lowestRates = { usual: '10', underLoad: '40' } as const;
 
 /** Runs tests and measurements on the nodes of a definition, as long as there is time. */
 export class DefinitionRuns {
@@ -119,8 +120,7 @@ export class DefinitionRuns {
     const quorums = neighbour?.system ?? test.startsWith ?? candidate;
     const possible = await this.possible(test, quorums);
     const faults = possible.length > 0 ? possible : test.faults; // so that the run says why
-    const rates = this.isSimulated || hasSmallBudget(this.#target) ? lowRates : realRates;
-    const rate = test.rate ?? rates[test.isUnderLoad === true ? 'underLoad' : 'usual'];
+    const rate = test.rate ?? this.#rates[test.isUnderLoad === true ? 'underLoad' : 'usual'];
     const args = [
       ...runArguments(this.#target, quorums),
       '--nemesis',
@@ -248,6 +248,11 @@ export class DefinitionRuns {
       }
     }
     return possible;
+  }
+
+  get #rates(): Readonly<Record<'usual' | 'underLoad', string | null>> {
+    if (hasSmallBudget(this.#target)) return this.isSimulated ? lowestRates : lowRates;
+    return this.isSimulated ? lowRates : realRates;
   }
 
   #leftMs(): number {

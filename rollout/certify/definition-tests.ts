@@ -38,7 +38,7 @@ import { missingOrders, picksOf, picksSentence, wantedPicks } from './wanted-pic
 /** After this share of the time limit, the other tests come before further scenes. */
 const scenesFirstShare = 1 / 4;
 /** After this time, no further run begins to compare a failure with today's quorums. Real nodes mostly wait, so they get more. */
-const blameMs = { simulated: 150_000, real: 360_000 } as const;
+const blameMs = { simulated: 120_000, real: 360_000 } as const;
 
 /** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if the options do not fit it */
 export async function definitionTests(

@@ -1,18 +1,19 @@
 import { addAbortListener } from 'node:events';
 import { availableParallelism } from 'node:os';
+import type { DefinedRunPlan } from '#definitions';
 import { counted, errorLine, OperatingError, UsageError } from '#foundation';
 import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/hunt';
 import { traitsOf } from '#harness/plan';
 import type { RunResults } from '#harness/report';
-import { readJson, runFiles } from '#harness/run';
+import { readJson, readPlan, runFiles } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { isTurnSubject, noEvidence, together } from '#harness/verdict';
-import type { QuorumSystem } from '#quorums';
+import { type QuorumSystem, systemJson, systemText } from '#quorums';
 import type { Repeat } from './blame.ts';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';
 import { lackOf, required } from './proofs.ts';
-import { hasSmallBudget, type RunTarget, requestOf, runArguments, simulatorOf } from './run-target.ts';
+import { hasSmallBudget, namedQuorums, type RunTarget, requestOf, runArguments, simulatorOf } from './run-target.ts';
 import type { TestsRequest } from './test-source.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 
@@ -94,12 +95,35 @@ export class DenseHunts implements AsyncDisposable {
     return this.#huntFor(runs, Math.min(leftMs, Math.max(timeMax.ms, this.#request.timeLimitMs * share)));
   }
 
-  /** A hunt that only serves a comparison, so it is no part of the summary. */
-  async #repeat(target: RunTarget, quorums: QuorumSystem, runs: number): Promise<TrialOutcome | null> {
-    const { timeLimitMs, nowMs } = this.#request;
-    const other = new DenseHunts(target, { ...this.#request, candidate: quorums });
-    other.#environment = target.environment ?? this.#environment;
-    return (await other.#hunt(runs, timeLimitMs - nowMs() - timeMinMs / 2, timeMax.share))?.outcome ?? null;
+  /** Makes a failed run again with these quorums. Its faults name their nodes, so a cluster of other nodes gets a hunt instead. */
+  async #repeat(failed: DefinedRunPlan, quorums: QuorumSystem, attempt: number): Promise<TrialOutcome | null> {
+    const { timeLimitMs, nowMs, store, signal, say } = this.#request;
+    const leftMs = timeLimitMs - nowMs() - timeMinMs / 2;
+    if (leftMs < timeMinMs) return null;
+    const { environment, seed } = failed;
+    const target = { ...this.#target, environment, firstSeed: this.#target.firstSeed + attempt * runsPerHunt };
+    if (namedQuorums(target, quorums).nodes.join() !== failed.nodes.join()) {
+      const other = new DenseHunts(target, { ...this.#request, candidate: quorums });
+      other.#environment = environment;
+      return (await other.#hunt(runsPerHunt, leftMs, timeMax.share))?.outcome ?? null;
+    }
+    say(`the failed run of the hunt, with ${systemText(quorums)}`);
+    const system = { ...failed.system, quorums: systemJson(quorums) };
+    const plan: DefinedRunPlan = { ...failed, system, seed: seed + attempt, isEdited: true };
+    const stop = AbortSignal.any([signal, AbortSignal.timeout(Math.round(leftMs))]);
+    try {
+      const { results } = await runAndReport(target.tested.open(plan), {
+        store,
+        stop,
+        abandon: stop,
+        observe: () => {},
+      });
+      return trialOutcome({ kind: 'run', results }, results.reproduce, []);
+    } catch (error) {
+      // The failure is known already, and must not get lost.
+      if (!(stop.aborted || error instanceof UsageError || error instanceof OperatingError)) throw error;
+      return trialOutcome({ kind: 'error', sentence: errorLine(error) }, '', []);
+    }
   }
 
   async #huntFor(runsMax: number, timeLimitMs: number): Promise<Ended> {
@@ -159,7 +183,7 @@ export class DenseHunts implements AsyncDisposable {
       }
       const results = readJson(runFiles(directory).results) as RunResults;
       const repeat: Repeat = (quorums, attempt) =>
-        this.#repeat({ ...target, firstSeed: firstSeed + attempt * runsMax }, this.#request[quorums], runsMax);
+        this.#repeat(readPlan(runFiles(directory)) as DefinedRunPlan, this.#request[quorums], attempt);
       return { hunted, outcome: { ...trialOutcome({ kind: 'run', results }, results.reproduce, []), repeat } };
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OperatingError)) throw error;
