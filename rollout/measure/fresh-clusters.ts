@@ -20,6 +20,8 @@ export type MeasurementContext = Readonly<{
 export type ClustersRequest = MeasurementContext & Readonly<{ test: PlannedTest; environment: Environment }>;
 
 const attemptsMax = 2;
+/** Clusters that fail before any kill have measured nothing, so they have a limit of their own. */
+const earlyFailuresMax = 3;
 /** Some nodes say that they are ready before their first election, and break at a request that comes so early. */
 const quietStartMs = 5000;
 
@@ -43,18 +45,23 @@ export class FreshClusters {
     const isExact = isTrial && traitsOf(environment.name).isVirtual;
     let violation: ObservedRow | undefined;
     let rows: readonly ObservedRow[] = [unmeasured('interrupted')];
-    for (let attempt = 1; attempt <= attemptsMax && !signal.aborted; attempt += 1) {
-      say(`${name}${down}${attempt === 1 ? '' : ', second attempt'}`);
-      const isHasty = isTrial && !isExact && attempt < attemptsMax;
+    let [attempts, earlyFailures] = [0, 0];
+    while (attempts < attemptsMax && earlyFailures < earlyFailuresMax && !signal.aborted) {
+      const earlier = attempts + earlyFailures;
+      say(`${name}${down}${earlier === 0 ? '' : `, attempt ${earlier + 1}`}`);
+      const isHasty = isTrial && !isExact && attempts + 1 < attemptsMax;
       const observed = await this.#onNewCluster(test, {
         observation: isHasty ? { ...observation, isHasty } : observation,
-        seed: test.plan.seed + attempt - 1,
+        seed: test.plan.seed + earlier,
         quietMs: this.quietMs,
       });
       violation ??= observed.find(({ isViolation }) => isViolation === true);
       rows = withoutViolations(observed);
       if (isSettled(rows, { isExact })) break;
-      if (rows.some(({ hasFailedEarly }) => hasFailedEarly === true)) this.quietMs = quietStartMs;
+      if (rows.some(({ hasFailedEarly }) => hasFailedEarly === true)) {
+        earlyFailures += 1;
+        this.quietMs = quietStartMs;
+      } else attempts += 1;
     }
     return violation === undefined ? rows : [violation, ...rows];
   }

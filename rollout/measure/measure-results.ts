@@ -85,10 +85,13 @@ export function measuredText({
 }: MeasureResults): string {
   const found = [...contradictions.map((seen) => `Seen: ${seen}.`), ...(phases === undefined ? [] : [phases.sentence])];
   const figures = crashes === undefined ? [] : [['Crashes survived', 'promised', 'measured'], ...figureRows(crashes)];
-  // A violation is too long for a cell, and the sentences above the table have it.
-  const shown = contradictions.length > 0 ? withoutViolations(rows) : rows;
+  // Violations and early failures are too long for a cell, so they are sentences above the table.
+  const failures = rows.flatMap((row) => (row.hasFailedEarly === true ? `Before any kill: ${row.measured}.` : []));
+  const shown = (contradictions.length > 0 ? withoutViolations(rows) : rows).map((row) =>
+    row.hasFailedEarly === true ? { ...row, measured: 'failed before any kill' } : row,
+  );
   return oneScreen([
-    [{ items: [sentences[outcome], ...found, ...notes] }],
+    [{ items: [sentences[outcome], ...found, ...failures, ...notes] }],
     [{ items: comparisonTable(shown), hasHeading: true }],
     [{ items: textTable(figures), isNeverCut: true }],
     zoneParts(zones),
