@@ -1,6 +1,7 @@
 import { builtInTools, paxos } from '#cluster-node/system';
-import { definitionOptions, type LoadedDefinition, systemOf } from '#definitions';
+import { definitionOptions, type LoadedDefinition, quorumModelOf, systemOf } from '#definitions';
 import type { OptionHelp, TestedSystem } from '#harness/plan';
+import type { QuorumModel } from '#quorums';
 import { definitionTests, planMeasurement, type RolloutTools } from '#rollout';
 import { controller, loadDefinition } from './load-definition.ts';
 
@@ -16,14 +17,23 @@ export type NamedSystem = RolloutTools &
     needsThisMachine: boolean;
     /** Whether `hunt` draws scenarios for a simulator of its own, instead of plans for `run`. */
     huntsScenarios: boolean;
+    /** What its software does with its quorums. */
+    quorumModel: () => Promise<QuorumModel>;
   }>;
 
 /** The system that `--system` names. Commands ask it for its tools, and never for its name. */
 export function systemNamed(source: string = paxos.name): NamedSystem {
   if (source === paxos.name)
-    return { ...builtInTools, load: async () => paxos, needsThisMachine: false, huntsScenarios: true };
+    return {
+      ...builtInTools,
+      load: async () => paxos,
+      quorumModel: async () => ({ rounds: 'owned', settable: 'sizes' }),
+      needsThisMachine: false,
+      huntsScenarios: true,
+    };
   return {
     load: async () => systemOf(await loadDefinition(source)),
+    quorumModel: async () => quorumModelOf((await loadDefinition(source)).definition),
     needsThisMachine: true,
     huntsScenarios: false,
     testSource: async (candidate, options) =>

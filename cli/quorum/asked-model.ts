@@ -1,4 +1,4 @@
-import { impliedModel, quorumModelOf } from '#definitions';
+import { impliedModel } from '#definitions';
 import { oneOf, UsageError } from '#foundation';
 import { examineQuorums, type QuorumModel, type QuorumSystem, systemText, whyUnsettable } from '#quorums';
 
@@ -31,7 +31,6 @@ export function refuseUnsettable(quorums: QuorumSystem, model: QuorumModel, { sy
 
 /** The systems take long to load, so only `--system` loads them. */
 async function modelOfSystem(system: string): Promise<QuorumModel> {
-  if (system === 'paxos') return { rounds: 'owned', settable: 'sizes' };
-  const { loadDefinition } = await import('#systems');
-  return quorumModelOf((await loadDefinition(system)).definition);
+  const { systemNamed } = await import('#systems');
+  return systemNamed(system).quorumModel();
 }

@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { prepareRun } from '#harness/plan';
 import type { ProcessStart } from '#interfaces';
+import { majorityOf } from '#quorums';
 import { loadDefinition } from '../../systems/load-definition.ts';
 import { capabilitiesOf, testedDefinition } from '../tested-definition.ts';
 import { declaredQuorums, quorumsArgument, quorumsOfRun } from './declared-quorums.ts';
+import { unpassable } from './plan-declared-quorums.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-declared-quorums-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -42,6 +44,11 @@ test('the nodes, the plan, the title and the line that repeats a run have the qu
 test('a quorum file is found beside the definition, and reaches the program as one word', async () => {
   const { plan, command } = await open('process: store {quorums}\nquorums: grid.json');
   expect([plan.nodes.length, command()]).toEqual([6, expect.stringContaining(`store '${grid}'`)]);
+});
+
+test('a module whose quorums are sizes also takes weights', async () => {
+  const { usedQuorumPlaceholders: _, ...module } = (await load(sized)).definition;
+  expect(unpassable(majorityOf(['n1', 'n2', 'n3'], [2, 1, 1]), 'store', module)).toBeNull();
 });
 
 test('unsafe quorums run with --unsafe-quorums', async () => {

@@ -11,6 +11,7 @@ import { minimalQuorum, type QuorumPhase, quorumTest } from './quorum-side.ts';
 const phases: Readonly<Record<ExaminedRequirement['name'], readonly QuorumPhase[]>> = {
   'phase-1 meets classic': ['phase1', 'classic'],
   'phase-1 meets two fast': ['phase1', 'fast', 'fast'],
+  'two phase-1 meet': ['phase1', 'phase1'],
   'two fast meet': ['fast', 'fast'],
 };
 

@@ -1,7 +1,7 @@
 import { cardinalityFamily, familyOf, type QuorumFamily, type QuorumTest } from '../family.ts';
 import { type NodeSet, nodeSetSize } from '../node-set.ts';
 import { columnSets, rowSets } from './grid-lines.ts';
-import { countedGroups, moreThanHalf, weightOf } from './groups.ts';
+import { countedGroups, moreThanHalf } from './groups.ts';
 import { assertMeaningfulSystem } from './meaningful-system.ts';
 import { nodeSetOf } from './nodes.ts';
 import type {
@@ -51,10 +51,11 @@ function weightedFamily({ nodes, weights, phase1, classic, fast }: WeightedSyste
 function groupFamily(system: GroupSystem): QuorumFamily {
   const groups = countedGroups(system);
   const isQuorum: QuorumTest = (set) => {
-    const won = groups.filter(
-      ({ voters, needed }) => weightOf(voters.filter(({ place }) => (set & (1 << place)) !== 0)) >= needed,
-    );
-    return won.length >= moreThanHalf(groups.length);
+    let won = 0;
+    for (const { voters, needed } of groups) {
+      if (voters.reduce((sum, { place, weight }) => sum + ((set >>> place) & 1) * weight, 0) >= needed) won += 1;
+    }
+    return won >= moreThanHalf(groups.length);
   };
   return familyOf(system.nodes.length, { phase1: isQuorum, classic: isQuorum, fast: null });
 }

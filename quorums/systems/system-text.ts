@@ -8,7 +8,7 @@ export function systemText(system: QuorumSystem): string {
     case 'cardinality':
       return settingText(system);
     case 'weighted':
-      return `weights ${system.weights.join(',')} ${phases(system, String)}`;
+      return `weights ${system.weights.join(',')}${numbersText(system.nodes)} ${phases(system, String)}`;
     case 'groups':
       return groupsText(system);
     case 'grid':
@@ -18,6 +18,12 @@ export function systemText(system: QuorumSystem): string {
     case 'zones':
       return `zones ${system.zones.map(zoneText).join(',')} ${phases(system, ruleText)}`;
   }
+}
+
+/** Numbered nodes are named if they are not n1 to nN, as after the replacement of a member. */
+function numbersText(nodes: readonly string[]): string {
+  const hasGap = nodes.some((_, place) => !nodes.includes(`n${place + 1}`));
+  return hasGap && nodes.every((node) => /^n\d+$/.test(node)) ? ` of ${nodes.join()}` : '';
 }
 
 /** `groups n1*2,n2/n3/n4 observer n5`, where n1 has the weight 2. */

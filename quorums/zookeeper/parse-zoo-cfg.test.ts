@@ -14,6 +14,7 @@ const read = (text: string): QuorumSystem => parseZooCfg(text, () => `${three}ve
 
 test.each([
   ['tickTime=2000', 'N=3 L=2 R=2'],
+  ['server.7=d:1:2', 'weights 1,1,1,1 of n1,n2,n3,n7 L=3 R=3'],
   ['group.7=3:1:2:\nweight.9=4', 'N=3 L=2 R=2'],
   ['# weight.2=5\\\r\n  group.1 : 1:\\\r\n   2 : 3 \r\n!x\rweight.1=7\nweight\\u002e1\t2 ', 'weights 2,1,1 L=3 R=3'],
   ['server.10=[::1]:1:2|d:1:2:OBSERVER;[::]:3', 'majority of n1,n2,n3 observer n10'],
