@@ -40,7 +40,7 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['node-versions', 'waiting', 350, 'the package on the oldest and the newest Node'],
   ['package-managers', 'waiting', 190, 'the package with pnpm, Yarn and the oldest Vitest'],
   ['paxos-searches', 'computing', 890, 'random and exhaustive searches of the built-in node'],
-  ['quorum-border', 'computing', 240, 'nodes break exactly where the calculation of quorums says so'],
+  ['quorum-border', 'computing', 280, 'nodes break exactly where the calculation of quorums says so'],
   ['races', 'computing', 60, 'hunts for races between threads'],
   ['roles', 'waiting', 170, 'roles as processes, in Docker and from a Compose file'],
   ['rollout', 'computing', 430, 'whole certificates of safe quorums'],

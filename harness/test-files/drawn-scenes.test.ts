@@ -36,3 +36,15 @@ test.each(casts)(
       }
   },
 );
+
+test('a test file can express an election, and wrong groups are refused', () => {
+  const nodes = ['n1', 'n2', 'n3'];
+  const cast = { nodes, clientNodes: nodes, hasLeader: true };
+  const step = { kind: 'elect', groups: [['n2', 'n1'], ['n3']], writes: true } as const;
+  expect(readSceneStep(writtenSceneStep(step), cast)).toEqual(step);
+  expect(() => readSceneStep({ elect: 'n1 n2 / n2' }, cast)).toThrow('only one group');
+  expect(() => readSceneStep({ elect: 'n1 /' }, cast)).toThrow('begin each group');
+  expect(() => readSceneStep({ elect: 'n1' }, { ...cast, hasLeader: false })).toThrow(
+    'needs a definition with "leader"',
+  );
+});

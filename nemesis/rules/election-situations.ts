@@ -35,14 +35,6 @@ export const lastRefusalMatters: Situation = ([write, ...later], { quorums }) =>
   return isMinimal(quorums, 'leader-change', canvassed) && !meets(canvassed.slice(0, -1), write.knowing);
 };
 
-/** The same, and the candidate is an old leader with an entry of its own in the place of that write. */
-export const candidateHasOlderEntry: Situation = ([old, write, ...later]) =>
-  old.hasLed &&
-  old.outcome === 'open' &&
-  old.request !== 'read' &&
-  write !== undefined &&
-  electedAfter(write, later)?.canvassed[0] === old.node;
-
 /** The only nodes that know of an election restart, and are then asked by another candidate or by the old leader. */
 export function lostElectionVote(loss: 'restarted' | 'powerless'): Situation {
   return ([winner, old]) => {

@@ -136,7 +136,6 @@ export const paxosRules: readonly PaxosRule[] = [
     id: 'highest-round',
     words: 'A proposer picks the value of the highest reported round.',
     situations: [seen.votesOfTwoRounds],
-    inElections: [elected.candidateHasOlderEntry],
     needs: ['votes of two rounds'],
   },
   {

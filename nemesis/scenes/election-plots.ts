@@ -3,8 +3,13 @@ import { without } from '../grudge.ts';
 import type { LogDraft, Nodes } from './log-draft.ts';
 import type { Scene } from './scene.ts';
 
-/** Each writes its steps into a draft, and returns the scene. Pure, apart from the draft. */
-export const electionPlots: readonly ((draft: LogDraft) => Scene)[] = [secondVote, longerLog, shorterLog];
+/**
+ * Each writes its steps into a draft, and returns the scene. `winsAtOnce`: candidates can win while their voters hear nobody else. Only then
+ * can a restart come between a vote and the first entry of the winner. Pure, apart from the draft.
+ */
+export function electionPlots(winsAtOnce: boolean): readonly ((draft: LogDraft) => Scene)[] {
+  return [longerLog, ...(winsAtOnce ? [secondVote] : []), shorterLog];
+}
 
 /** More than a new leader adds with an empty entry and a write. */
 const lostEntries = 3;

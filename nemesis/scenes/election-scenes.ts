@@ -7,7 +7,7 @@ import { LogDraft } from './log-draft.ts';
 import { rivalScene } from './rival-scenes.ts';
 import type { PlayedScene, Scene, SceneDraws } from './scene.ts';
 
-/** Rivals get the first scenes of a run, and then one of so many. The same goes for the plots of elections. */
+/** Rivals get the first scenes of a run, and then one of `rivalsEvery`. The plots of elections get one of `plotsEvery`. */
 const shares = { firstRivals: 4, rivalsEvery: 6, plotsEvery: 3 } as const;
 
 /** Puts scenes about elections between the others of a run. It goes by the quorums and by what the nodes do, and trusts no stated model. */
@@ -16,6 +16,7 @@ export class ElectionScenes {
   readonly #hasRivals: boolean;
   readonly #candidacies: Candidacy[] = [];
   readonly #counts = { all: 0, rivals: 0, plots: 0 };
+  #winsAtOnce = false;
 
   constructor(quorums: NamedQuorums) {
     this.#quorums = quorums;
@@ -34,11 +35,18 @@ export class ElectionScenes {
     if (this.#hasRivals && (place < shares.firstRivals || place % shares.rivalsEvery === 0))
       return rivalScene({ quorums, leader, mayRestart: ending !== null, number: counts.rivals++ }, rng);
     if (leader === null || !this.electsNoneBehind || place % shares.plotsEvery !== 1) return null;
-    const plot = electionPlots[counts.plots++ % electionPlots.length];
+    const plots = electionPlots(this.#winsAtOnce);
+    const plot = plots[counts.plots++ % plots.length];
     return plot?.(new LogDraft({ quorums, leader, ending, trouble: 'none' }, rng)) ?? null;
   }
 
   note(played: PlayedScene): void {
     this.#candidacies.push(...candidaciesBehind(played, this.#quorums));
+    this.#winsAtOnce ||= played.steps.some(({ outcome, waves = [], hasTalked }, place) => {
+      const step = played.scene.steps[place];
+      return (
+        step?.kind === 'turn' && step.request === 'lead' && outcome === 'ok' && waves.length > 0 && hasTalked !== true
+      );
+    });
   }
 }

@@ -123,8 +123,14 @@ export class ScenePlayer {
     await this.#open();
     let isOk = true;
     for (const node of nodes) {
-      const sent = stage.clients.send(node, request);
-      await stage.until(() => sent.outcome !== 'open', waitMs.answer, 5 * stage.hopMs);
+      let sent = stage.clients.send(node, request);
+      const untilAnswer = (): Promise<boolean> =>
+        stage.until(() => sent.outcome !== 'open', waitMs.answer, 5 * stage.hopMs);
+      await untilAnswer();
+      if (this.isEager && sent.outcome === 'failed' && request !== 'cas') {
+        sent = stage.clients.send(node, request);
+        await untilAnswer();
+      }
       if (sent.outcome === 'ok') stage.noteAnswerTime(sent.tookMs);
       isOk &&= sent.outcome === 'ok';
     }

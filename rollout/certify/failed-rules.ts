@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { type AnswerPart, type Content, htmlList, markup, OperatingError, withShortNames } from '#foundation';
 import { storedScene } from '#harness/explain';
-import { storedFailure } from '#harness/lab';
 import type { RunResults } from '#harness/report';
 import { readJson, readObservations, readPlan, readScenes, runFiles } from '#harness/run';
 import { electedApart, NamedQuorums } from '#nemesis';
@@ -24,13 +23,13 @@ export async function failedRules(
 ): Promise<readonly NamedRule[] | null> {
   const failed = trials.find(({ verdict }) => verdict === 'invalid');
   if (failed === undefined) return null;
-  if (failed.directory === undefined || !existsSync(failed.directory)) return [];
+  const [violation] = failed.violations ?? [];
+  // No rule of Paxos is about an exit or a hang.
+  if (violation?.family === 'report' || violation?.family === 'stuck') return null;
+  if (violation === undefined || failed.directory === undefined || !existsSync(failed.directory)) return [];
   try {
     const files = runFiles(failed.directory);
     const plan = readPlan(files);
-    const violation = failed.violations?.[0] ?? (await storedFailure(files));
-    // No rule of Paxos is about an exit or a hang.
-    if (violation?.family !== 'data' && violation?.family !== 'leaders') return null;
     const { facts } = readJson(files.results) as RunResults;
     const scenes = await readScenes(files);
     const shown = reduced?.explanation.scene?.shown ?? (await storedScene({ files, plan }, violation));

@@ -33,10 +33,10 @@ function verdictsOf(text: string): readonly NamedVerdict[] {
 }
 
 /** A broken rule has an exclamation mark. */
-function idsOf(claims: string, steps?: string): string {
+function idsOf(claims: string, steps?: string, isReduced = true): string {
   const { quorums } = ruleSetting(setting);
   const scene = steps === undefined ? null : playedScene(steps);
-  return namedRules({ verdicts: verdictsOf(claims), scene, isReduced: true, quorums, environment: 'sim' })
+  return namedRules({ verdicts: verdictsOf(claims), scene, isReduced, quorums, hasLeader: false })
     .map(({ id, isBroken }) => `${id}${isBroken ? '!' : ''}`)
     .join(' ');
 }
@@ -63,10 +63,9 @@ test.each([
   expect(idsOf(claims)).toBe(ids);
 });
 
-test('a rule that needs the power failure of a scene comes before those that most scenes test', () => {
-  const ids = idsOf('1 vote 2 a', 'write 1 ok 23+ 23+; power 3; read 5 ok 43+ 43+').split(' ');
-  expect(ids[0]).toBe('vote-survives-power');
-  expect(ids).toEqual(expect.arrayContaining(['adopt-value', 'read-quorum']));
+test('a power failure gives a suspect only if the reduced scene needs it, and a mere situation gives none', () => {
+  const scene = 'write 1 ok 23+ 23+; power 3; read 5 ok 43+ 43+';
+  expect([true, false].map((isReduced) => idsOf('1 vote 2 a', scene, isReduced))).toEqual(['vote-survives-power', '']);
 });
 
 test('the scene decides between the suspects of the claims', () => {
@@ -83,7 +82,7 @@ test('different choices point to learners if lost lines may hide a quorum, and t
     evidence: [],
     details: { violations: [{ breach: 'different-choices' }] },
   } as const;
-  const run = { verdicts: [{ checker: 'counted votes', verdict }], scene: null, isReduced: false, environment: 'sim' };
+  const run = { verdicts: [{ checker: 'counted votes', verdict }], scene: null, isReduced: false, hasLeader: false };
   expect(namedRules({ ...run, quorums: ruleSetting('5/3/3').quorums })).toMatchObject([
     { id: 'classic-quorum', isBroken: false },
     { id: 'apply-chosen', isBroken: false },

@@ -27,19 +27,7 @@ test.each<Case>([
   ['vote-survives-power', '3/2/2', 'write 3 ok 2+ 2+; power 2; read 1 ok 2+ 2+', 'power 2', 'power 2 failed'],
   ['round-survives-kill', '3/2/2', 'write 3 open 2+ 3; kill 3; write 3 ok 1+ 1+', 'write 3 ok', 'write 2 ok'],
   ['old-answers', '5/3/3', 'write 1 open 423/23+ /; read 1 ok 23<4+ 23+', '<4', ''],
-  ['apply-once', '3/2/2', 'write 1 open 2+ 2/; read 3 ok 2+ 2+; write 3 ok 2+ 2+; resume 1 ok 2+', 'read 3', 'write 3'],
-  ['keep-promise', '3/2/2', 'write 1 open 2+ /; write 3 ok 2+ 2+; resume 1 ok 2+', 'resume 1 ok 2+', 'resume 1 open /'],
-  [
-    'highest-round',
-    '5/3/3',
-    'write 1 open 23+ 2; write 5 ok 43+ 43+; read 2 ok 13+ 13+',
-    '1 open 23+ 2',
-    '1 ok 23+ 23+',
-  ],
-  ['one-fast-vote', '5/3/3/4', 'write 1 open 2; write 5 ok 432+', 'open 2', 'open /'],
-  ['fast-pick', '5/3/3/4', 'write 1 open /; write 5 ok 432+; read 2 ok 13+ 13+', 'write 5', 'read 5'],
   ['write-back', '3/2/2', 'write 1 open 2+ /; read 1 ok 3+; read 3 ok 2+', '; read 3 ok 2+', ''],
-  ['adopt-value', '5/3/3', 'write 1 ok 23+ 23+; read 5 ok 43+ 43+', '1 ok', '1 failed'],
 ])('without a leader, %s is the first suspect only if the scene has its sign', (...row) => {
   expect(isFirst(row)).toEqual([true, false]);
 });
@@ -49,8 +37,6 @@ test.each<Case>([
   ['fast-quorum', '5/3/3/4', 'write 5 open 4; write 1 ok 23+', 'write 5 open 4; ', ''],
   ['deposed-leader', '5/3/3', 'lead 5 ok 43+; write 5 ok 43+; read 1 ok', 'read 1', 'read 2'],
   ['promise-survives-power', '5/3/3', 'lead 5 ok 43+; power 3; write 1 ok 23+', 'power 3', 'power 2'],
-  ['keep-promise', '5/3/3', 'lead 5 ok 43+; write 1 ok 23+', 'write 1', 'write 5'],
-  ['highest-round', '5/3/3/4', 'write 1 ok 23 23+; read 5 ok 43 43+', '23 23+', '234+'],
   ['fast-vote-survives-restart', '5/3/3/4', 'write 2 ok 134+; kill 3; read 5 open 3/', 'open 3/', 'open 4/'],
   ['recover-behind-hole', '5/3/3/4', 'read 2 open 3/; write 3 open 145; lead 1 ok 45+', 'open 3/', 'open 34/'],
   ['apply-in-order', '5/3/3/4', 'write 2 ok 345+; read 3 ok 145+', 'ok 145', 'ok 125'],

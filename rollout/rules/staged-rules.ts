@@ -59,6 +59,9 @@ const ofFastRounds = paxosRules.flatMap(({ id, needs }) =>
   needs.includes('fast rounds') || needs.includes('holes') ? id : [],
 );
 
+/** A write of elected leaders only looks as if it waited behind a hole, if it needs several round trips. */
+const ofHoles = paxosRules.flatMap(({ id, needs }) => (needs.includes('holes') ? id : []));
+
 /** Tells from what was seen of each scene which rules it has tested. Pure. */
 export function stagingOf(played: readonly PlayedScene[], quorums: NamedQuorums, environment: string): Staging {
   const doubled = played
@@ -69,13 +72,14 @@ export function stagingOf(played: readonly PlayedScene[], quorums: NamedQuorums,
     )
     .filter(({ heard }) => heard.length > 0);
   const repeats = doubled.length === 0 ? null : doubled.some(({ copies }) => copies !== undefined);
+  const candidacies = played.flatMap((one) => candidaciesBehind(one, quorums));
   // Where two phase-1 quorums need not meet, rivals that ask a common node say nothing about those that do not.
   const doubtful = [
     ...(lacksFastWrites(played, quorums) ? ofFastRounds : []),
+    ...(electsNoneBehind(candidacies) ? ofHoles : []),
     ...(rivalQuorums(quorums) === null ? [] : [ofRivals]),
   ];
   const withRivals = played.filter((one) => testsRivals(one, quorums));
-  const candidacies = played.flatMap((one) => candidaciesBehind(one, quorums));
   const scenes = played.map((one) => [
     ...testedRules(one, quorums, repeats === true, electsNoneBehind(candidacies)).filter(
       (id) => !doubtful.includes(id),

@@ -11,12 +11,21 @@ type Drawn = PlayedScene['scene']['steps'][number];
  * A played scene from steps such as `power 23` and `write 1 ok 23+ 24/2`, with semicolons between them. A digit is a node. A wave has the
  * reached nodes, and after `/` the heard ones if they differ. `+`: the sender went on. `*`: the answers came twice. After `<` come the
  * senders of late answers, and after `!` the nodes that lost their power. No drawn wave reaches a node, so only what was seen can count.
+ * `elect 12/34` has two groups. In `wins 354`, the first node is elected after a free talk with the others.
  */
 export function playedScene(text: string, leader?: string): PlayedScene {
   const steps = text.split('; ').map((step): readonly [Drawn, Step] => {
     const [word, digits, outcome = 'ok', ...waves] = step.split(' ');
     const [nodes, seen] = [named(digits), { atMs: 0, outcome } as Step];
     if (word === 'kill' || word === 'power' || word === 'alone') return [{ kind: word, nodes }, seen];
+    if (word === 'elect') return [{ kind: word, groups: (digits ?? '').split('/').map((group) => named(group)) }, seen];
+    if (word === 'wins') {
+      const [node = '', ...to] = nodes;
+      return [
+        { kind: 'turn', node, request: 'lead', waves: [{ to }] },
+        { ...seen, waves: wavesOf(waves), hasTalked: true },
+      ];
+    }
     const turn = { kind: 'turn', node: nodes[0], request: word, waves: [{ to: [], twice: true }] };
     return [turn as Drawn, { ...seen, waves: wavesOf(waves) }];
   });
