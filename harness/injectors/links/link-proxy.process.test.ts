@@ -154,6 +154,27 @@ describe('a link', () => {
     expect(await probeLink(proxy)).toBe('passes');
   });
 
+  test('that redials gives up on a closed port, but reaches a receiver that listens a moment late', async () => {
+    const late = new Receiver();
+    const port = await late.listen();
+    late.close();
+    await proxy[Symbol.asyncDispose]();
+    proxy = await LinkProxy.open({ from: 'n1', to: 'n2' }, { redials: true });
+    proxy.retarget({ host: '127.0.0.1', port });
+    const unheard = await dial();
+    await new Promise((resolve) => unheard.on('close', resolve));
+
+    const sender = await dial();
+    sender.write('hello');
+    expect(await probeLink(proxy)).toBe('passes'); // this takes the time of several refusals
+    receiver.close();
+    receiver = late;
+    late.server.listen(port, '127.0.0.1');
+    await eventually(() => late.received === 'hello');
+    for (const socket of late.sockets) socket.write('welcome');
+    expect(String(await once(sender, 'data'))).toBe('welcome');
+  });
+
   test('that is closed resets its connections, and can be closed twice', async () => {
     const sender = await dial();
     await proxy[Symbol.asyncDispose]();

@@ -22,6 +22,8 @@ export type LinkProxyOptions = Readonly<{
   quality?: LinkQuality | null;
   /** Holds both directions of its connections during scenes; absent: the run has none. */
   gate?: HeldMessages | undefined;
+  /** Whether a connection waits a moment for a target that does not listen yet (default: false). */
+  redials?: boolean;
 }>;
 
 /**
@@ -36,6 +38,7 @@ export class LinkProxy implements AsyncDisposable {
   readonly #steered: SteeredLink | null;
   readonly #quality: LinkQuality | null;
   readonly #gate: HeldMessages | undefined;
+  readonly #redials: boolean;
   readonly #server: Server;
   readonly #connections = new Set<ProxiedConnection>();
   #target: Address | null = null;
@@ -49,13 +52,14 @@ export class LinkProxy implements AsyncDisposable {
 
   private constructor(
     link: Link,
-    { host = '127.0.0.1', delayMs = 0, steering = null, quality = null, gate }: LinkProxyOptions,
+    { host = '127.0.0.1', delayMs = 0, steering = null, quality = null, gate, redials = false }: LinkProxyOptions,
   ) {
     this.link = link;
     this.#host = host;
     this.#delayMs = delayMs;
     this.#quality = quality;
     this.#gate = gate;
+    this.#redials = redials;
     this.#steered = steering === null ? null : new SteeredLink(link, steering);
     this.#server = createServer({ pauseOnConnect: true, allowHalfOpen: true, noDelay: true }, (socket) =>
       this.accept(socket),
@@ -144,10 +148,11 @@ export class LinkProxy implements AsyncDisposable {
       turnAway(socket);
       return;
     }
-    const [gate, { from, to }] = [this.#gate, this.link];
+    const [gate, { from, to }, target] = [this.#gate, this.link, this.#target];
     const connection = new ProxiedConnection({
       source: socket,
-      to: this.#target,
+      to: target,
+      mayListenSoon: () => this.#redials && this.#target === target,
       delayMs: this.#delayMs,
       reader: this.#reader,
       gated: gate && {

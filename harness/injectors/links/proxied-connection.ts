@@ -14,10 +14,18 @@ export type ProxiedConnectionParts = Readonly<{
   reader: ((connection: SteeredConnection) => (chunk: Buffer) => void) | null;
   /** The ways from the source and back to it; absent: no scene holds them. */
   gated?: Readonly<Record<'forth' | 'back', GatedStream>> | undefined;
+  /** Whether the target still runs, and so may be about to listen. Absent: a refusal is final. */
+  mayListenSoon?(): boolean;
   /** Called when bytes were passed on, in either direction. */
   onPassed(sizeBytes: number): void;
   onClosed(): void;
 }>;
+
+/**
+ * A proxy has accepted the connection before its target refuses it. Many programs retry a refusal at once, but take a reset for the death of
+ * their peer. So the proxy retries in their place, which looks like a slow network.
+ */
+const redial = { everyMs: 50, attemptsMax: 20 } as const;
 
 /**
  * One connection through a link proxy, between `source` and `target`. Data that one side does not take is not read from the other,
@@ -30,6 +38,7 @@ export class ProxiedConnection implements SteeredConnection {
   readonly #line: DelayLine;
   readonly #parts: ProxiedConnectionParts;
   #isDialing = true;
+  #redials = 0;
   #isFrozen = false;
   #hasLostData = false;
 
@@ -114,10 +123,23 @@ export class ProxiedConnection implements SteeredConnection {
     // A frozen connection hides the end of one side from the other. Healing resets it.
     to.on('drain', () => this.#pace());
     from.on('end', () => (gated === undefined ? onEnd() : gated.end(onEnd)));
-    from.on('error', () => this.#unlessFrozen(() => this.reset()));
+    from.on('error', ({ code }: NodeJS.ErrnoException) => {
+      if (code === 'ECONNREFUSED' && this.#mayRedial) setTimeout(() => this.#redial(), redial.everyMs).unref();
+      else this.#unlessFrozen(() => this.reset());
+    });
     from.on('close', () => {
       if (to.closed) this.#parts.onClosed();
     });
+  }
+
+  get #mayRedial(): boolean {
+    return this.#redials < redial.attemptsMax && !this.#source.destroyed && this.#parts.mayListenSoon?.() === true;
+  }
+
+  #redial(): void {
+    if (this.#mayRedial) this.#target.connect(this.#parts.to);
+    else this.reset();
+    this.#redials += 1;
   }
 
   /** Reads from each side as much as the other can take. */

@@ -18,6 +18,8 @@ export type ProxyNetworkOptions = Readonly<{
   quality?: LinkQuality | null;
   /** Holds the messages between nodes during scenes; absent: the run has none. */
   gate?: HeldMessages | undefined;
+  /** As in `LinkProxyOptions`, for the links between nodes. */
+  redials?: boolean;
   /** Whether clients have their own links, whose messages are neither held nor delayed (default: true). */
   linksClients?: boolean;
 }>;
