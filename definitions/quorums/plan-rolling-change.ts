@@ -2,8 +2,8 @@ import { seededRng, UsageError, wholeNumber } from '#foundation';
 import { type CapableSystem, requireCapabilities } from '#harness/plan';
 import { otherQuorums } from '#nemesis';
 import {
+  changeSteps,
   nodeNames,
-  passThrough,
   type QuorumModel,
   type QuorumSystem,
   quorumObjection,
@@ -82,7 +82,7 @@ export function whyUnchangeable(from: QuorumSystem, to: QuorumSystem, definition
 function refuseUnsafeChange(from: QuorumSystem, to: QuorumSystem, model: QuorumModel): void {
   refuseUnsafeQuorums(to, model);
   if (safetySideBySide(from, to, model) === 'safe') return;
-  const between = passThrough(from, to, model);
+  const [between] = changeSteps(from, to, model) ?? [];
   const isWay = between?.kind === 'cardinality'; // a list of quorums is too long for a message
   throw new UsageError(
     `--change-to: quorums of ${systemText(from)} and of ${systemText(to)} need not share a node, so a rolling restart can lose writes.${isWay ? ` Change to ${quorumsArgument(between)} first, and let all nodes catch up.` : ''} For a negative control, add --unsafe-quorums.`,

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { prepareRun } from '#harness/plan';
+import type { ProcessStart } from '#interfaces';
+import { majorityOf } from '#quorums';
+import type { SystemDefinition } from '../definition.ts';
+import { brokenRules } from '../schema/key-rules.ts';
+import { testedDefinition } from '../tested-definition.ts';
+import { quorumsArgument } from './declared-quorums.ts';
+
+const store: SystemDefinition = {
+  nodes: 3,
+  process: ({ index, all, peers, data }) => `store ${index} ${all.join()} ${Object.keys(peers).join()} ${data}`,
+  ready: async () => true,
+  workloads: { register: async () => ({ perform: async () => null }) },
+};
+const sizes = { quorums: '3/2/2', changeQuorums: 'rolling-restart', quorumModel: { rounds: 'elected' } } as const;
+const weights = { needs: 'majority', changeQuorums: 'rolling-restart', quorumModel: { settable: 'weights' } } as const;
+const members = {
+  needs: 'majority',
+  members: { remove: async () => true },
+  quorumModel: { settable: 'members' },
+} as const;
+const of = (...nodes: readonly string[]): string => quorumsArgument(majorityOf(nodes));
+
+function open(keys: Partial<SystemDefinition>, asked: object) {
+  const tested = testedDefinition({ name: 'store', source: 'store.mjs', definition: { ...store, ...keys } });
+  const { plan, system } = tested.open(prepareRun(undefined, { seed: '1', ...asked }, tested));
+  const listen = { host: 'h', port: 1 };
+  const command = (node: string): string | undefined => {
+    const peers = Object.fromEntries(system.nodes.filter((peer) => peer !== node).map((peer) => [peer, listen]));
+    return system.process?.command({ node, listen, peers, dataDirectory: '/d' } as ProcessStart).args[1];
+  };
+  return { plan, system, command };
+}
+
+test("a run begins with today's nodes, and each node is told the members of its own setting", () => {
+  const { plan, command } = open(sizes, { changeTo: '4/3/3' });
+  expect(plan.nodes).toEqual(['n1', 'n2', 'n3']);
+  expect([command('n1'), command('n4')]).toEqual(['store 0 n1,n2,n3 n2,n3 /d', 'store 3 n1,n2,n3,n4 n1,n2,n3 /d']);
+});
+
+test('a node keeps its index when a node before it leaves', () => {
+  const left = ['n1', 'n3', 'n4'];
+  const { system, command } = open(weights, { quorums: '4/3/3', changeTo: of(...left) });
+  expect(command('n3')).toBe('store 1 n1,n3,n4,n2 n1,n4,n2 /d');
+  system.assignQuorums?.('n3', majorityOf(left), left);
+  expect(command('n3')).toBe('store 1 n1,n3,n4 n1,n4 /d');
+});
+
+test.each([
+  ['Change to 4/3/3 first', sizes, { changeTo: '5/3/3' }],
+  ['need not share a node', sizes, { quorums: '3/2/3', changeTo: '5/3/4' }],
+  ['keep their order', { ...sizes, quorums: of('a', 'b', 'c') }, { changeTo: of('a', 'c') }],
+  ['n4 would join and n3 would leave at once', weights, { quorums: '3/2/2', changeTo: of('n1', 'n2', 'n4') }],
+  ['adds or removes one node, not 2', members, { quorums: '3/2/2', changeTo: '5/3/3' }],
+  ['name the quorums before and after the change', members, { changeTo: '4/3/3' }],
+])('a change is refused: %s', (message, keys, asked) => {
+  expect(() => open(keys, asked)).toThrow(message);
+});
+
+test('a model needs quorums, but a module may inherit one that it cannot use', () => {
+  expect(brokenRules({ process: 'store', quorumModel: { rounds: 'elected' } })).toMatchObject([
+    { acceptedIn: undefined },
+  ]);
+  expect(brokenRules({ ...weights, process: 'store', needs: 2 })).toMatchObject([{ acceptedIn: 'modules' }]);
+  expect(brokenRules({ ...weights, compose: 'compose.yaml' })).toEqual([]);
+});
