@@ -327,7 +327,8 @@ function planned(
   return {
     name,
     ...cluster,
-    can,
+    // Software that counts majorities has quorums only in a run that names them. Its other runs and hunts draw nothing for them.
+    can: quorums === null ? new Set([...can].filter((one) => one !== 'quorums' && one !== 'quorum-change')) : can,
     quorums: clusterQuorums(cluster, quorums, needs),
     ...(quorums !== null &&
       changeTo !== null && {

@@ -33,7 +33,9 @@ test('safe quorums of the built-in node are tested, along with deliberately brok
   expect(controls.filter(({ convicted }) => convicted > 0).length).toBeGreaterThan(3);
 });
 
-test('etcd gets a fourth member without a definition, and with no objection of the change', { tags: ['simulator', 'etcd'] }, async ({ shell }) => {
+test('etcd gets a fourth member without a definition, and with no objection of the change', {
+  tags: ['simulator', 'etcd'],
+}, async ({ shell }) => {
   const { stdout } = await certify(shell, '4 --today 3 --system etcd --seed 1');
   expect(stdout).toMatch(/^NO OBJECTION FOUND: |^Blame: +The change is not to blame/m);
   expect(stdout).toContain('convicted a cluster whose nodes got old data');

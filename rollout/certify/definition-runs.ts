@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { counted, OperatingError, UsageError } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { type RunFiles, readObservations, readScenes, readSimulationRecord, runFiles } from '#harness/run';
-import { environmentNamed, faultsOfPlan, removeAllLeftOvers } from '#harness/runner';
+import { environmentNamed, removeAllLeftOvers } from '#harness/runner';
 import { resultOfCommand } from '#harness/subcommand';
 import type { Environment } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
@@ -18,7 +18,15 @@ import { commandText } from './command-text.ts';
 import { DenseHunts } from './dense-hunts.ts';
 import { nameOf } from './evidence.ts';
 import { type FaultTest, withQuorumsOfToday } from './fault-tests.ts';
-import { hasSmallBudget, namedQuorums, planOf, type RunTarget, runArguments, simulatorOf } from './run-target.ts';
+import {
+  hasSmallBudget,
+  namedQuorums,
+  planOf,
+  possibleFaults,
+  type RunTarget,
+  runArguments,
+  simulatorOf,
+} from './run-target.ts';
 import { restartsIn, sceneCost } from './scene-runs.ts';
 import type { TestsRequest } from './test-source.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
@@ -236,18 +244,8 @@ export class DefinitionRuns {
   }
 
   /** The faults of a test that these quorums and this machine allow. */
-  async possible({ faults }: FaultTest, quorums: QuorumSystem): Promise<readonly string[]> {
-    const possible: string[] = [];
-    for (const nemesis of faults) {
-      try {
-        const { plan, profile } = planOf(this.#target, quorums, { nemesis });
-        await environmentNamed(this.#environment.name, faultsOfPlan(plan), profile);
-        possible.push(nemesis);
-      } catch (error) {
-        if (!(error instanceof UsageError)) throw error;
-      }
-    }
-    return possible;
+  possible({ faults }: FaultTest, quorums: QuorumSystem): Promise<readonly string[]> {
+    return possibleFaults({ ...this.#target, environment: this.#environment.name }, quorums, faults);
   }
 
   get #rates(): Readonly<Record<'usual' | 'underLoad', string | null>> {

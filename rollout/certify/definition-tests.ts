@@ -202,6 +202,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
       hasLeader,
       hasClaims,
       whyNoChange,
+      hasSmallBudget: hasSmallBudget(target),
       paths: evidence.paths,
       leftOut: all.filter((test) => !tests.includes(test) && test.isSpare !== true),
       orders: counts === null ? [] : missingOrders(setting.picks, counts),

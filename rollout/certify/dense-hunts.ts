@@ -13,7 +13,15 @@ import type { Repeat } from './blame.ts';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';
 import { lackOf, required } from './proofs.ts';
-import { hasSmallBudget, namedQuorums, type RunTarget, requestOf, runArguments, simulatorOf } from './run-target.ts';
+import {
+  hasSmallBudget,
+  namedQuorums,
+  possibleFaults,
+  type RunTarget,
+  requestOf,
+  runArguments,
+  simulatorOf,
+} from './run-target.ts';
 import type { TestsRequest } from './test-source.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 
@@ -26,6 +34,11 @@ const timeMax = { ms: 180_000, share: 1 / 5, shareBeside: 1 / 2 } as const;
 const timeMinMs = 30_000;
 /** A few episodes. */
 const faultsMin = 10;
+/**
+ * A small budget goes to the faults that take nodes out of a quorum. Spread over actions, errors and changes of the members, a few runs
+ * would hardly meet the quorums under test.
+ */
+const faultsOfQuorums = ['partition', 'kill', 'pause', 'power'];
 
 type Hunted = Pick<HuntedSystem, 'runs' | 'tried' | 'untried'> & Readonly<{ environment: string }>;
 /** `hunted` null: the hunt could not run. */
@@ -136,6 +149,7 @@ export class DenseHunts implements AsyncDisposable {
     const [, , ...options] = runArguments(target, candidate);
     const seeds = ['--seed', String(firstSeed), '--seeds', String(runsMax)];
     const workers = traitsOf(environment).isVirtual ? ['--workers', '1'] : [];
+    const nemesis = hasSmallBudget(target) ? (await possibleFaults(target, candidate, faultsOfQuorums)).join() : '';
     const command = commandText([
       'hunt',
       ...options,
@@ -143,6 +157,7 @@ export class DenseHunts implements AsyncDisposable {
       target.workload,
       '--when',
       'any',
+      ...(nemesis === '' ? [] : ['--nemesis', nemesis]),
       ...seeds,
       ...workers,
     ]);
@@ -171,7 +186,8 @@ export class DenseHunts implements AsyncDisposable {
     try {
       // A known bug speaks against the quorums like any other, so the hunt must not avoid or excuse it.
       const place = { runner, store, firstSeed, runsMax, timeLimitMs, workers: 1, known: [] };
-      const report = await huntSystem(target.tested, { ...requestOf(target, candidate), when: 'any' }, place);
+      const fixed = { ...requestOf(target, candidate), when: 'any', ...(nemesis !== '' && { nemesis }) };
+      const report = await huntSystem(target.tested, fixed, place);
       const hunted = { ...report, environment };
       const directory = report.failures[0]?.directory ?? null;
       if (directory === null) {

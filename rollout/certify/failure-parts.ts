@@ -46,5 +46,6 @@ function remedyFor(failed: Trial): string {
   if (exitStatus !== undefined && isLesserFailure(failed))
     return `If your nodes end on purpose, add "allowedExits: [${exitStatus}]" to the definition. Otherwise fix the crash.`;
   if (blame?.on === 'today') return 'Fix this bug or use another version. Keeping your quorums does not avoid it.';
+  if (blame?.on === 'unknown') return 'Find the cause in the files of the run, and certify again after a fix.';
   return "Keep today's quorums. Choose other new ones or fix the nodes, and certify again.";
 }

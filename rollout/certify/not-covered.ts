@@ -17,6 +17,7 @@ type Coverage = Readonly<{
   orders: readonly string[];
   hasLeader: boolean;
   hasClaims: boolean;
+  hasSmallBudget: boolean;
   /** Why the change was not performed; null: it was one of the tests. */
   whyNoChange: string | null;
 }>;
@@ -52,6 +53,8 @@ export function notCovered(coverage: Coverage): readonly string[] {
     isFast &&
       separatesPhases(candidate) &&
       'Writes with only a classic quorum, in a cluster that has left its fast round before the crashes.',
+    coverage.hasSmallBudget &&
+      'Faults of disks and links, and the actions of operators: the tests kept to faults that take nodes out of a quorum. "hunt" tries the others.',
     'Answer times: they were computed, not measured.',
     'The load of your clients, and faults that last longer than the tests.',
   ].filter((sentence) => sentence !== false);

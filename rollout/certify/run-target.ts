@@ -2,7 +2,7 @@ import { quorumsArgument } from '#definitions';
 import { invariant, UsageError } from '#foundation';
 import type { FixedOptions } from '#harness/hunt';
 import { environmentNames, type PlannedTest, type RunRequest, type TestedSystem, traitsOf } from '#harness/plan';
-import { planTests } from '#harness/runner';
+import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
 import { NamedQuorums } from '#nemesis';
 import { examineQuorums, type QuorumModel, type QuorumSystem } from '#quorums';
 import type { CertifyOptions } from './certify.ts';
@@ -63,6 +63,25 @@ export function runArguments(
     quorumsArgument(quorums),
     ...(isSafe(quorums, model) ? [] : ['--unsafe-quorums']),
   ];
+}
+
+/** Those values of `--nemesis` that these quorums and this machine allow. */
+export async function possibleFaults(
+  target: RunTarget & Readonly<{ environment: string }>,
+  quorums: QuorumSystem,
+  faults: readonly string[],
+): Promise<readonly string[]> {
+  const possible: string[] = [];
+  for (const nemesis of faults) {
+    try {
+      const { plan, profile } = planOf(target, quorums, { nemesis });
+      await environmentNamed(target.environment, faultsOfPlan(plan), profile);
+      possible.push(nemesis);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+    }
+  }
+  return possible;
 }
 
 /** The environment that simulates its nodes, if their definition allows one. */

@@ -62,11 +62,12 @@ function failureOf({
   const violations = bySeverity(symptoms);
   const [worst] = violations;
   if (worst === undefined) return {};
-  const { exit } = facts.unexpectedExits.find(({ node }) => node === worst.node) ?? {};
+  const { exit, crash } = facts.unexpectedExits.find(({ node }) => node === worst.node) ?? {};
+  const hasStack = crash !== undefined && crash.frames.length > 0;
   return {
     violations,
     ...(worst !== symptoms[0] && { sentence: worst.sentence }),
-    ...(exit !== undefined && 'code' in exit && { exitStatus: exit.code }),
+    ...(exit !== undefined && 'code' in exit && !hasStack && { exitStatus: exit.code }),
   };
 }
 
