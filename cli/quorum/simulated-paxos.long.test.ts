@@ -56,3 +56,12 @@ test('without a leader, a client and the claims convict nodes that pick the lowe
   const { status, stdout } = await simulate(command, wrongRules['cas-paxos']['pick the lowest round'], 'cas-paxos');
   expect([status, wholeSummary(stdout)]).toEqual([1, expect.stringMatching(/linearizability: .*succession: /s)]);
 });
+
+test('nodes that end at an early request get their measured crashes too', {
+  tags: ['simulator', 'python3'],
+}, async () => {
+  const serve = 'async def serve_client(reader, writer):';
+  const early = `import time\nborn = time.time()\n${serve}\n    if time.time() < born + 3: os._exit(3)`;
+  const { stdout } = await simulate('quorum measure 3/2/2', [serve, early], 'cas-paxos');
+  expect(stdout).toMatch(/A cluster failed before any kill.*whichever nodes crash +1 +1\n/s);
+});

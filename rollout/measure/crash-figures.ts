@@ -45,7 +45,7 @@ export function crashFigures(system: QuorumSystem, habits: NodeHabits, rows: rea
   const worse = crashed === null || alive === null ? null : Math.min(crashed, alive);
   const ofAny = crashed === 0 || alive === 0 ? 0 : unlessAbove(hasAlive ? worse : crashed, writes.leaderCrashed);
   // With one quorum for both phases, the writes after the crash of a leader show the change.
-  const ofChange = hasOneQuorum(system) ? unlessAbove(crashed, paths.leaderChange) : null;
+  const ofChange = hasOneQuorum(system) ? (unlessAbove(crashed, paths.leaderChange) ?? ofAny) : null;
   const figures = [
     ['writes', writes.leaderCrashed, ofAny],
     [

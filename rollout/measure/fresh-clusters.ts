@@ -28,7 +28,7 @@ const quietStartMs = 5000;
 /** Gives each observation of a measurement a new cluster, and another one if its rows do not stand. */
 export class FreshClusters {
   readonly directories: string[] = [];
-  /** How long the clients wait after a start. It is 0 until a cluster has failed with all its nodes up. */
+  /** How long the clients wait after a start. It is 0 until a cluster has failed before any kill. */
   quietMs: number = 0;
   readonly #request: ClustersRequest;
 

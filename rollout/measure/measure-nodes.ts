@@ -155,7 +155,7 @@ async function measurePaths(request: NodesMeasurement, observe: Observe): Promis
 }
 
 const quietNote = (quietMs: number): string =>
-  `A cluster failed with all nodes up, so the clients of later ones waited ${quietMs / 1000} s. Check that "ready" is not true too early.`;
+  `A cluster failed before any kill, so later ones got no request in their first ${quietMs / 1000} s.`;
 const fragileNote = 'One crash stops the writes, so the quorums of the single phases were not measured.';
 const fastNotes = [
   'The classic path kept a phase-1 quorum too, because a leader needs one to leave a fast round.',

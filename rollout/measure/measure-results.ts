@@ -47,7 +47,7 @@ export type AvailabilityRow = Readonly<{
   agrees: boolean | null;
   /** Whether `measured` tells of a crash, an alarm or a failed assertion (default: false). */
   isViolation?: boolean;
-  /** Whether the cluster has started, and then failed under load before any kill (default: false). */
+  /** Whether the cluster has failed before any kill (default: false). */
   hasFailedEarly?: boolean;
   /** Whether these nodes do not show the path, so that no further attempt could measure it (default: false). */
   isHidden?: boolean;

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import type { ClaimFacts, DefinedRunPlan } from '#definitions';
-import { OperatingError } from '#foundation';
+import { OperatingError, SystemClock } from '#foundation';
 import { nodeFailures, SteadyLoad } from '#harness/doctor';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import { type StoredRun, workloadOfRun, writeJson } from '#harness/run';
-import type { Cluster, Environment } from '#interfaces';
+import type { Cluster, Environment, System } from '#interfaces';
 import { parseQuorumSystem } from '#quorums';
 import { type CrashTrial, observeCrashes } from './observe-crashes.ts';
 import { observeFast } from './observe-fast.ts';
@@ -46,7 +46,6 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
   const workload = await workloadOfRun(plan, profile);
   let observed: ObservedCluster | undefined;
   const observe = async (cluster: Cluster): Promise<readonly ObservedRow[]> => {
-    if (quietMs > 0) await cluster.clock.sleep(quietMs, signal);
     // A proposer that runs phase 1 once for each key has to meet new keys.
     const loaded = hasLeader ? plan : { ...plan, register: { ...plan.register, opsPerKey } };
     await using load = new SteadyLoad(
@@ -81,11 +80,15 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
   const failedRows = (error: unknown): readonly ObservedRow[] => {
     if (signal.aborted) return [unmeasured('interrupted')];
     if (!(error instanceof OperatingError)) throw error;
-    return [{ ...unmeasured(error.message), ...(observed?.killed.length === 0 && { hasFailedEarly: true }) }];
+    return [{ ...unmeasured(error.message), ...((observed?.killed ?? []).length === 0 && { hasFailedEarly: true }) }];
   };
   let rows: readonly ObservedRow[];
   try {
-    await using cluster = await environment.start(system, { runId: run.id, directory, seed: plan.seed }, signal);
+    await using cluster = await environment.start(
+      withQuietStart(system, quietMs),
+      { runId: run.id, directory, seed: plan.seed },
+      signal,
+    );
     rows = await observe(cluster).catch(failedRows);
     const failures = signal.aborted ? [] : await nodeFailures(cluster, { profile, directory }, signal);
     rows = [...failures.slice(0, 1).map(violated), ...rows];
@@ -93,6 +96,20 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
     rows = failedRows(error);
   }
   writeJson(rowsFile(run), rows);
+}
+
+/** The probe for readiness may be a request too, so it has to wait like the clients. */
+function withQuietStart(system: System, quietMs: number): System {
+  if (quietMs === 0) return system;
+  let sinceStart: SystemClock | undefined;
+  return {
+    ...system,
+    ...(system.readyTimeoutMs !== undefined && { readyTimeoutMs: system.readyTimeoutMs + quietMs }),
+    isReady: async (...asked) => {
+      sinceStart ??= new SystemClock();
+      return sinceStart.nowNs() >= quietMs * 1e6 && system.isReady(...asked);
+    },
+  };
 }
 
 export function unmeasured(why: string): ObservedRow {
