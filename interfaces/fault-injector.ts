@@ -62,7 +62,11 @@ export type QuorumsFault = Readonly<{
 }>;
 
 /** How the nodes of a definition get other quorums. `nodes`: all that run afterwards. */
-export type ChangeProcedure = Readonly<{ method: 'rolling-restart' | 'members'; nodes: readonly string[] }>;
+export type ChangeProcedure = Readonly<{
+  nodes: readonly string[];
+  /** The node that the cluster is asked to add or remove. Absent: the change is a rolling restart. */
+  member?: string;
+}>;
 
 /** Faults that are in force at the same time. */
 export type FaultStage = Readonly<{

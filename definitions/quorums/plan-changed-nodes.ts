@@ -11,11 +11,12 @@ export function planChangedNodes(
   to: QuorumSystem,
   { before, after }: Readonly<Record<'before' | 'after', NodesInRoles>>,
 ): Pick<SystemPlan<unknown>, 'changeTarget' | 'everyNode'> {
-  const method = changeMethodOf(definition) === 'members' ? 'members' : 'rolling-restart';
-  const changeTarget = { to, procedure: { method, nodes: after.nodes } } as const;
+  const [smaller, larger] = after.nodes.length < before.nodes.length ? [after, before] : [before, after];
+  const member =
+    changeMethodOf(definition) === 'members' ? larger.nodes.find((node) => !smaller.nodes.includes(node)) : undefined;
+  const changeTarget = { to, procedure: { nodes: after.nodes, ...(member !== undefined && { member }) } };
   // Nodes without a model need not follow their quorums in a run, so their writes are no proof.
   if (before.nodes.join() === after.nodes.join() && definition.quorumModel === undefined) return { changeTarget };
-  const [smaller, larger] = after.nodes.length < before.nodes.length ? [after, before] : [before, after];
   if (smaller.nodes.some((node) => !larger.nodes.includes(node)))
     throw new UsageError(
       `--change-to: the nodes would be called ${after.nodes.join(', ')} instead of ${before.nodes.join(', ')}; name them in two quorum files.`,

@@ -185,7 +185,7 @@ function injectors(
       const assign = parts.system?.assignQuorums;
       if (assign === undefined) return new QuorumChangeFault({ fault, changer, clock, prepare });
       const change = { fault, nodes: parts.nodes, assign, prepare, clock, readyTimeoutMs, membership };
-      if (fault.procedure?.method !== 'members') return new RollingChangeFault(change);
+      if (fault.procedure?.member === undefined) return new RollingChangeFault(change);
       invariant(members !== undefined && membership !== undefined, 'the plan has checked that the members can change');
       return new ResizeFault({ ...change, members, membership, patienceMs: shared.patienceMs });
     },

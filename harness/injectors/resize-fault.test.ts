@@ -41,7 +41,7 @@ function cluster(before: number, after: number, answer: 'obeys' | 'ignores' | 'r
       return 2 * voters.length > members.size ? clock.nowNs() : 0;
     },
   };
-  const procedure = { method: 'members', nodes: later } as const;
+  const procedure = { nodes: later, member: `n${nodes.length}` };
   const fault = new ResizeFault({
     fault: { kind: 'quorums', text: 'them', from: majorityOf(first), to: majorityOf(later), during: null, procedure },
     nodes,

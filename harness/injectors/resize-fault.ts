@@ -34,7 +34,7 @@ export class ResizeFault implements PreparedFault {
 
   constructor(parts: ResizeParts) {
     const { fault, nodes, membership } = parts;
-    const node = nodes.find((one) => membership.first.includes(one.node) !== fault.procedure?.nodes.includes(one.node));
+    const node = nodes.find((one) => one.node === fault.procedure?.member);
     invariant(node !== undefined, 'the plan has checked that one member joins or leaves');
     this.fault = fault;
     this.#parts = parts;

@@ -174,6 +174,7 @@ export class RollingChangeFault implements PreparedFault {
       if (leader !== null) await this.#restart(leader, this.#settings.get(leader) ?? next, signal);
       await clock.sleep(areRivals ? rivalsMs : cutMs, signal);
     });
+    if (areRivals) await clock.sleep(cutMs, signal); // two leaders may need each other's followers to do harm
     this.#evidence.push(
       `${sides[0].join(', ')} had ${systemText(next)} when they were cut off from ${sides[1].join(', ')}`,
     );

@@ -37,6 +37,8 @@ export function lostState(
 
 function changesIn({ fault, injectedNs: fromNs, healedNs }: FaultWindow): readonly Change[] {
   const untilNs = healedNs ?? Number.POSITIVE_INFINITY;
+  if (fault?.kind === 'quorums' && fault.procedure?.member !== undefined)
+    return [{ nodes: [fault.procedure.member], fromNs, untilNs }];
   return partsOfWindow({ fault }).flatMap((part) =>
     changesMembers(part) && 'nodes' in part ? { nodes: part.nodes, fromNs, untilNs } : [],
   );

@@ -40,7 +40,7 @@ export const quorumChange: FaultType<QuorumsFault> = {
   describe: ({ text, from, during, isRolling = false, procedure }, textOf) => ({
     text: `quorums ${text}`,
     targets: [
-      procedure?.method === 'members' ? 'one member' : isRolling ? 'all nodes, one by one' : 'all nodes',
+      procedure?.member ?? (isRolling ? 'all nodes, one by one' : 'all nodes'),
       ...(during === null ? [] : [`${isRolling ? 'halfway' : 'initially'} with ${textOf(during)}`]),
     ].join(', '),
     lanes: [{ nodes: nodeNames(from), words: `quorums ${text}` }],
