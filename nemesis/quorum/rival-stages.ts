@@ -30,6 +30,9 @@ export function rivalStages(quorums: NamedQuorums, moment: QuorumMoment): readon
     ...(losesData ? [] : [restart]),
     { name: 'one phase-1 quorum elects a leader', faults, ...untilLedBy(sides[0]) },
     { name: 'the other one does too', faults, ...untilLedBy(sides[1]) },
-    { name: 'both leaders get requests', faults, forMs: null, readyWithinMs: 0 },
+    { name: 'both leaders get requests', faults, forMs: stageMs.votes, readyWithinMs: 0 },
+    // A leader that hears no classic quorum soon gives up, so the split has to be short.
+    { name: 'both reach all nodes', faults: [], forMs: stageMs.candidacy, readyWithinMs: 0 },
+    { name: 'the two quorums are apart again', faults, forMs: null, readyWithinMs: 0 },
   ];
 }

@@ -27,7 +27,7 @@ function losingAt(kinds: readonly string[]): PlayAll {
   const fails = ({ steps }: Scene): boolean =>
     steps.some((step) => step.kind === 'turn' && step.request === 'write') &&
     steps.some((step) => step.kind === 'turn' && step.node === 'n3') &&
-    steps.some((step) => step.kind !== 'turn' && kinds.includes(step.kind) && step.nodes.includes('n2'));
+    steps.some((step) => 'nodes' in step && kinds.includes(step.kind) && step.nodes.includes('n2'));
   return async (scenes, plays) => scenes.map((scene) => ({ plays, failed: fails(scene) ? plays / 2 : 0 }));
 }
 
