@@ -7,8 +7,7 @@ export function amongMembers<Node extends ClusterNode & Partial<Pick<LocalNode, 
 ): Node {
   if (members === undefined) return node;
   const { all, peers, advertised, roles, cluster } = node;
-  // A member that is being removed is still asked.
-  const isKnown = (name: string): boolean => name === node.name || members.includes(name);
+  const isKnown = (name: string): boolean => members.includes(name);
   const known = (byNode: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
     Object.fromEntries(Object.entries(byNode).filter(([name]) => isKnown(name)));
   return {

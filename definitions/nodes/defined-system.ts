@@ -82,6 +82,8 @@ export function definedSystem(given: DefinedSystemParts): System {
   const members = new Map<string, readonly string[]>();
   const membersOf = (node: string): readonly string[] | undefined => everyNode && (members.get(node) ?? given.nodes);
   const assignQuorums = (node: string, next: QuorumSystem, among: readonly string[] = nodes): void => {
+    // A node that leaves keeps its setting, because the stop of its container still asks for its command.
+    if (!among.includes(node)) return;
     assigned.set(node, { ...given.settings, ...quorumSettings(next) });
     members.set(node, among);
   };

@@ -45,6 +45,8 @@ test('a node keeps its index when a node before it leaves', () => {
   expect(command('n3')).toBe('store 1 n1,n3,n4,n2 n1,n4,n2 /d');
   system.assignQuorums?.('n3', majorityOf(left), left);
   expect(command('n3')).toBe('store 1 n1,n3,n4 n1,n4 /d');
+  system.assignQuorums?.('n2', majorityOf(left), left);
+  expect(command('n2')).toBe('store 3 n1,n3,n4,n2 n1,n3,n4 /d');
 });
 
 test.each([
