@@ -11,7 +11,7 @@ import type { Blame } from './blame.ts';
 import { type Change, changeObjection } from './change-over.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
 import type { ComparedCrashes } from './crashes-text.ts';
-import { failedRulesSuffix } from './failed-rules.ts';
+import { failedCause, failedRulesSuffix } from './failed-rules.ts';
 import { failuresIn, isLesserFailure } from './failures.ts';
 import type { StatedPhases } from './phases-text.ts';
 import { lackOf, type Proofs, required, testedEvidence } from './proofs.ts';
@@ -59,6 +59,8 @@ export type PathResult = Readonly<{
   isHidden?: boolean;
   /** The first contradiction, such as `writes stopped with two of three nodes, although R is 1`. Absent: there is none. */
   seen?: string;
+  /** Whether a single crash stops the writes, although the quorums survive it (default: false). */
+  isFragile?: boolean;
   /** A crash, an alarm or a failed assertion during the measurement, with the command that repeats it. Absent: there was none. */
   violation?: Pick<Trial, 'sentence' | 'command'>;
 }>;
@@ -159,7 +161,7 @@ const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: '
 export function answerOf(certificate: Judged, lostText: string | null): Answer {
   const { safety, objection, trials, proofs, change, isInterrupted, passedText } = certificate;
   const ofChange = change === null ? null : changeObjection(change);
-  const rules = failedRulesSuffix(certificate.failedRules);
+  const { failedRules: rules } = certificate;
   const [failed] = failuresIn(trials);
   const objections = [
     ...(safety === 'unsafe' ? [objection ?? 'the quorums are unsafe'] : []),
@@ -189,9 +191,11 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
   };
 }
 
-function failureReason({ what, sentence, blame }: Trial, rules: string): string {
-  const shared = blame?.on === 'today' ? ", with today's quorums too" : '';
-  return `a test failed (${what})${shared}: ${sentence.replace(/\.$/, '')}${rules}`;
+function failureReason({ what, sentence, blame }: Trial, rules: Certificate['failedRules']): string {
+  const found = `${sentence.replace(/\.$/, '')}${failedRulesSuffix(rules)}`;
+  if (blame?.on === 'today') return `a test failed (${what}), with today's quorums too: ${found}`;
+  const cause = failedCause(rules);
+  return `${cause === null ? '' : `${cause}; `}a test failed (${what}): ${found}`;
 }
 
 /** Without a stated model, the calculation is that of Paxos. A reader who runs Raft has to learn of that in the first line. */

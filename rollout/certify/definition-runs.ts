@@ -7,7 +7,7 @@ import { resultOfCommand } from '#harness/subcommand';
 import type { Environment } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import { contradictionText } from '../measure/contradiction-text.ts';
-import { measureCrashes, measureNodes } from '../measure/measure-nodes.ts';
+import { measureCrashes, measureNodes, stopsAtOneCrash } from '../measure/measure-nodes.ts';
 import { type AvailabilityRow, outcomeOf, pathWords, rowText, withoutViolations } from '../measure/measure-results.ts';
 import type { FoundPhases } from '../measure/needed-phases.ts';
 import type { ObservedRow } from '../measure/observe-paths.ts';
@@ -223,6 +223,7 @@ export class DefinitionRuns {
       return {
         ...(contradicted !== undefined && { seen: contradictionText(contradicted, candidate) }),
         ...(outcome === 'unmeasured' && own.some(({ isHidden }) => isHidden === true) && { isHidden: true }),
+        ...(stopsAtOneCrash(own, candidate) && { isFragile: true }),
         ...(violated !== undefined && { violation: { sentence: violated.measured, command } }),
         path: path === 'fast' || path === 'classic' ? `${path} path` : pathWords[path],
         outcome,

@@ -27,6 +27,7 @@ import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 
 /** The first run is short, and only learns the pace. One worker, because with more the others would begin before that. */
 const runsPerHunt = 3;
+const runsOfSmallBudget = 2;
 /** Tests on real nodes wait most of the time, so a hunt beside them can be longer. */
 const runsBesideRealNodes = 6;
 /** A hunt may take this time, or a share of the whole time limit if that is more. Slow systems need the latter. */
@@ -72,8 +73,7 @@ export class DenseHunts implements AsyncDisposable {
   /** Begins the first hunt now, if it is simulated and the other tests keep a core. `run` takes its result. */
   beginBeside(leftMs: number): void {
     if (!traitsOf(this.#environment).isVirtual || availableParallelism() < 2 || this.#seedsUsed > 0) return;
-    const isShort = traitsOf(this.#request.environment).isVirtual || hasSmallBudget(this.#target);
-    const runs = isShort ? runsPerHunt : runsBesideRealNodes;
+    const runs = traitsOf(this.#request.environment).isVirtual ? runsPerHunt : runsBesideRealNodes;
     this.#beside = this.#hunt(runs, leftMs, timeMax.shareBeside);
     this.#beside?.catch(() => {}); // it is awaited later
   }
@@ -105,7 +105,8 @@ export class DenseHunts implements AsyncDisposable {
 
   #hunt(runs: number, leftMs: number, share: number): Promise<Ended> | null {
     if (leftMs < timeMinMs) return null;
-    return this.#huntFor(runs, Math.min(leftMs, Math.max(timeMax.ms, this.#request.timeLimitMs * share)));
+    const count = hasSmallBudget(this.#target) ? runsOfSmallBudget : runs;
+    return this.#huntFor(count, Math.min(leftMs, Math.max(timeMax.ms, this.#request.timeLimitMs * share)));
   }
 
   /** Makes a failed run again with these quorums. Its faults name their nodes, so a cluster of other nodes gets a hunt instead. */

@@ -1,7 +1,7 @@
 import { quorumsArgument } from '#definitions';
 import type { WantedProof } from '#harness/verdict';
 import type { RuleSetting } from '../rules/rule-needs.ts';
-import { type Staging, whyTooLittle } from '../rules/staged-rules.ts';
+import { type Staging, whyNoRivals, whyTooLittle } from '../rules/staged-rules.ts';
 import type { Control, PathResult, Trial } from './certificate.ts';
 import { isLesserFailure } from './failures.ts';
 import type { FaultTest } from './fault-tests.ts';
@@ -60,10 +60,11 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
   const runs = tests.flatMap((one) => one.runs);
   const hasLeaderChange = !rules.setting.hasLeader || runs.some((run) => run.hasLeaderChange);
   const contradicted = paths.filter(({ outcome }) => outcome === 'contradicted');
+  const fragile = contradicted.filter(({ isFragile }) => isFragile === true);
   // Later steps are left out on purpose then, and more time would not bring them.
   const isCutShort = !hasLeaderChange || contradicted.length > 0;
   const unlessCutShort = (why: string | null): string | null => (isCutShort ? null : why);
-  const ofStart = whyNoStart(runs);
+  const ofStart = fragile.length > 0 ? 'no further tests ran, because one crash stops the writes' : whyNoStart(runs);
   const ofScenes = missingScenes(evidence, rules);
   const ofPicks = rules.hasClaims ? missingPicks(rules.setting.picks, runs) : null;
   const ofPath = (path: PathResult): WantedProof => required(`path:${path.path}`, whyNotAgreed(path));
@@ -72,7 +73,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
       'a leader change',
       'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader". If any node proposes, remove that key',
     ),
-    ...contradicted.map(ofPath),
+    ...contradicted.filter((path) => !fragile.includes(path)).map(ofPath),
     ...tests
       // A test that has failed is an objection, and needs no further run.
       .filter(({ test, runs: own }) => (test.isSpare !== true || own.length > 0) && !own.some(isLesserFailure))
@@ -109,6 +110,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
   };
   return {
     wanted: [
+      ...fragile.map(ofPath),
       required('a start', ofStart),
       ...later.map((one) => (ofStart === null ? one : required(one.subject, null))),
     ],
@@ -148,7 +150,11 @@ export function stagingsOf({ tests }: Evidence): readonly Staging[] {
 
 /** Why the scenes are too little evidence, with the remedy; null: they are enough, or scripted tests take their place. */
 export function missingScenes(evidence: Evidence, { setting }: Pick<EvidenceRules, 'setting'>): string | null {
-  if (!evidence.tests.some(({ test }) => test.isScenes === true && test.isSpare !== true)) return null;
+  if (!evidence.tests.some(({ test }) => test.isScenes === true && test.isSpare !== true)) {
+    // Scripted faults can miss two leaders of one term, so they do not take the place of those scenes.
+    const why = whyNoRivals(stagingsOf(evidence), setting);
+    return why && `${why}; certify with --environment sim`;
+  }
   const why = whyTooLittle(stagingsOf(evidence), setting);
   return why && `${why}; read the reports of their runs, or ${moreTime}`;
 }

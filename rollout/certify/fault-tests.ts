@@ -1,6 +1,6 @@
 import { quorumsArgument } from '#definitions';
 import type { Capability } from '#interfaces';
-import { examineQuorums, type QuorumSystem, usesFastRounds, withoutFast } from '#quorums';
+import { disjointPhase1Quorums, examineQuorums, type QuorumSystem, usesFastRounds, withoutFast } from '#quorums';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { type PickKind, wantedPicks } from './wanted-picks.ts';
 
@@ -66,6 +66,15 @@ export const oldDataControl: FaultTest = {
 /** Each idle client of a node fills one instance of a stage. */
 const manyClients = ['--concurrency', '6n', '--op-timeout', '2'];
 
+/** It is weaker than the scenes with rivals, and stands in for them on real nodes. */
+const rivalsTest: FaultTest = {
+  what: 'two elections at the same time',
+  faults: ['quorum:rivals'],
+  windows: 4,
+  windowSeconds: 6,
+  flags: manyClients,
+};
+
 /** The runs that test a candidate on a definition. Those that find a wrong rule of Paxos come first. */
 export function faultTests(
   candidate: QuorumSystem,
@@ -86,6 +95,7 @@ export function faultTests(
   const pace = hasLeader ? { windowSeconds: 10 } : { windowSeconds: 6, rate: '10' };
   const tests: readonly (FaultTest | false)[] = [
     playsScenes && scenesTest,
+    isScripted && disjointPhase1Quorums(candidate) !== null && rivalsTest,
     {
       what: `${pickers} that get votes of different rounds`,
       faults: ['quorum:contested-classic'],
@@ -144,6 +154,8 @@ export function faultTests(
 
 /** The faults of the scripted tests that aim at the quorum that is too small, with one window each. */
 export function controlTest({ system }: Neighbour, windowSeconds: number): FaultTest {
+  // Quorums that are safe for Paxos are a control only because two elections need not meet.
+  if (examineQuorums(system).safety === 'safe') return rivalsTest;
   const path = examineQuorums(withoutFast(system)).safety === 'unsafe' ? 'classic' : 'fast';
   const faults = [`quorum:contested-${path}`, `quorum:tight-${path}`];
   return { what: 'minimal quorums', faults, windows: faults.length, windowSeconds, flags: manyClients };

@@ -35,6 +35,7 @@ type Nodes = Readonly<{
   candidate?: (test: FaultTest, unwanted: AbortSignal) => Partial<TrialOutcome> | Promise<Partial<TrialOutcome>>;
   control?: (neighbour: Neighbour, run: number) => Partial<TrialOutcome>;
   path?: PathResult['outcome'];
+  isFragile?: boolean;
   hidesFast?: boolean;
   runsMax?: number;
   usesAllTime?: boolean;
@@ -52,6 +53,7 @@ async function certified({
   candidate = () => ({}),
   control = () => convicted,
   path = 'agrees',
+  isFragile = false,
   hidesFast = false,
   runsMax = 100,
   usesAllTime = false,
@@ -93,7 +95,7 @@ async function certified({
       const fast = { path: 'fast path', outcome: 'unmeasured', sentence: 'no claims', isHidden: true } as const;
       return [
         ...(hidesFast ? [fast] : []),
-        { path: 'classic path', outcome: path, sentence: 'progress with 4 crashes' },
+        { path: 'classic path', outcome: path, isFragile, sentence: 'progress with 4 crashes' },
       ];
     },
     say: () => {},
@@ -214,8 +216,8 @@ test('an order of the votes that was not seen is sought in every round, but is n
 });
 
 test('quorums that allow no contested pick get no certificate from claims', async () => {
-  const { reason } = await certified({ hasClaims: true, setting: '5/1/5' });
-  expect(reason).toContain('no contested pick can be staged');
+  const { missing } = await certified({ hasClaims: true, setting: '5/1/5' });
+  expect(missing.join()).toContain('no contested pick can be staged');
 });
 
 test.each<[string, Nodes, RegExp]>([
@@ -346,6 +348,25 @@ test('idle scenes are not enough evidence', async () => {
     verdict: 'unknown',
     reason: expect.stringMatching(/^only 0 of \d+ scenes/),
   });
+});
+
+test.each([
+  ['are idle', { staging: { ...ofScenes.staging, scenes: [[]] } }],
+  ['cannot be finished', { verdict: 'failed', hasServed: false } as const],
+])('if the first scenes %s and one crash stops the writes, the answer says that at once', async (_, outcome) => {
+  const nodes = { playsScenes: true, candidate: () => outcome, path: 'contradicted', isFragile: true } as const;
+  expect(await certified(nodes)).toMatchObject({
+    reason: expect.stringMatching(/^classic path: /),
+    runs: 2,
+    measurements: 1,
+  });
+});
+
+test('real nodes whose elections need not meet get rivals, and need scenes with them too', async () => {
+  const { begun, reason } = await certified({ setting: '5/2/4' });
+  expect([begun[0], reason]).toEqual(['quorum:rivals 4', expect.stringMatching(/same term.*--environment sim/)]);
+  const beside = { staging: { ...ofScenes.staging, rivals: 3 } };
+  expect((await certified({ setting: '5/2/4', beside })).verdict).toBe('valid');
 });
 
 test('only a contested pick that the claims of the scenes lack gets its own test', async () => {

@@ -109,24 +109,40 @@ class Gatherer {
     const share = gathering.setting.hasLeader ? budgetShare.withLeader : 1;
     const postponed: number[] = [];
     await this.#inLanes(firstSceneRuns, play);
+    if (scenes !== undefined && missingScenes(this.#evidence, gathering) !== null) await this.#measureEarly();
     await this.#inLanes(this.#runsAfter(scenes?.runs ?? [], share), async (windows) =>
       gathering.isLate() ? void postponed.push(windows) : play(windows),
     );
+    // The nodes may have a leader that the definition does not name, and that nobody replaces.
+    if (!gathering.setting.hasLeader) await this.#measureEarly();
     if (gathering.runBeside === undefined && !this.#isOver()) gathering.afterScenes();
     for (let round = 1; gathering.usesAllTime || round <= roundsDefault; round += 1)
       if (!(await this.#round(round)) || (this.#hasComplaint() && !gathering.usesAllTime)) break;
     // The crashes that the nodes survive are worth knowing, also if the rounds have ended before their turn.
-    if (!this.#isOver() && this.#paths.length === 0 && someRun(this.#evidence, 'hasServed')) await this.#measure();
+    const hasWrongData = this.#evidence.tests.some(({ runs }) =>
+      runs.some((run) => endsTests(run) || isOnlyByVotes(run)),
+    );
+    if (this.#paths.length === 0 && !hasWrongData) await this.#measure();
     if (!this.#hasPath('contradicted')) await this.#inLanes(postponed, play);
+  }
+
+  /** Nodes that do not survive one crash spoil every test with faults, often at great cost. So those that give cause are measured first. */
+  async #measureEarly(): Promise<void> {
+    if (this.#isOver() || this.#paths.length > 0) return;
+    await this.#measure();
+    if (this.#paths.some(({ isFragile }) => isFragile === true)) this.#over.abort();
   }
 
   /** The real nodes have to give the evidence, so these runs can only speak against them and stage rules. */
   async #playBeside(): Promise<void> {
     const { runBeside } = this.#gathering;
     if (runBeside === undefined) return;
+    let canSimulate = true;
     const play = async (windows: number): Promise<void> => {
+      if (!canSimulate) return;
       const outcome = await runBeside({ ...this.#beside.test, windows }, null, this.#over.signal);
       if (outcome === null) return;
+      canSimulate = outcome.verdict !== 'failed';
       // Nodes that serve nobody here may need something that the simulator lacks.
       const hasComplained = outcome.complaint !== undefined && outcome.hasServed;
       if (outcome.verdict !== 'valid' && outcome.verdict !== 'invalid' && !hasComplained) return;
@@ -157,12 +173,16 @@ class Gatherer {
         (round > 1 && isScenes === true && missingScenes(this.#evidence, gathering) !== null),
     );
     for (const one of due) if (one.runs.length > 0 && !isDecided(one.runs)) one.test = withLongerWindows(one.test);
-    const sceneWindows = repeatedSceneWindows[gathering.setting.hasLeader ? 'withLeader' : 'withoutLeader'];
+    const sceneWindows =
+      gathering.hasSmallBudget === true
+        ? 1
+        : repeatedSceneWindows[gathering.setting.hasLeader ? 'withLeader' : 'withoutLeader'];
     await this.#inLanes(due, (one) => this.#run(one, one === this.#scenes ? sceneWindows : one.test.windows));
     const hasRun = this.#tests.flatMap(({ runs }) => runs).length > all.length;
     if (this.#isOver() || (due.length > 0 && !hasRun)) return false;
     if (gathering.setting.hasLeader && !someRun(this.#evidence, 'hasLeaderChange'))
       return round === 1 && !due.every(({ runs }) => runs[0]?.verdict === 'valid');
+    if (this.#hasPath('contradicted')) return false;
     if ((this.#paths.length === 0 || this.#hasPath('unmeasured')) && !(await this.#measure())) return false;
     let hasTime = true;
     await this.#inLanes(open, async (control) => {

@@ -50,9 +50,7 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
   // The main figure comes first, in case the time runs out. A new leader needs both phases, whatever other writes need.
   const crashed = await trialsOn(clusters, request, { path: 'leaderCrashed', hasLeader, needs: 'phase2', before: [] });
   const hasWorked = crashed.length === 0 || crashed.some(({ killed }) => killed !== null);
-  const isFragile = crashed.some(
-    (row) => row.agrees === false && row.hasProgress === false && crashesOf(row, system) === 1,
-  );
+  const isFragile = stopsAtOneCrash(crashed, system);
   const measure = settable === 'sizes' ? measurePaths : measureWeights;
   const paths: MeasuredPaths =
     hasWorked && !isFragile ? await measure(request, clusters.observe.bind(clusters)) : { rows: [] };
@@ -92,6 +90,11 @@ export async function measureCrashes(
   // Elections come first, because they show how long the nodes may take.
   const crashed = await trialsOn(clusters, request, { ...habits, path: 'leaderCrashed', before: [] });
   return [...crashed, ...(await trialsOn(clusters, request, { ...habits, path: 'leaderAlive', before: crashed }))];
+}
+
+/** Whether one crash has stopped the writes, against the promise of the quorums. Pure. */
+export function stopsAtOneCrash(rows: readonly AvailabilityRow[], system: QuorumSystem): boolean {
+  return rows.some((row) => row.agrees === false && row.hasProgress === false && crashesOf(row, system) === 1);
 }
 
 async function trialsOn(

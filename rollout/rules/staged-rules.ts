@@ -128,7 +128,7 @@ export function whyTooLittle(stagings: readonly Staging[], setting: RuleSetting)
 export function whyNoRivals(stagings: readonly Staging[], { quorums }: RuleSetting): string | null {
   const count = stagings.reduce((sum, { rivals = 0 }) => sum + rivals, 0);
   if (count >= rivalScenesMin || rivalQuorums(quorums) === null) return null;
-  return `these quorums are not for Raft, and only ${counted(count, 'scene')} tested whether two nodes can lead the same term, but ${rivalScenesMin} are needed`;
+  return `only ${counted(count, 'scene')} tested whether two nodes can lead the same term, but ${rivalScenesMin} are needed`;
 }
 
 function whyIdle(stagings: readonly Staging[], setting: RuleSetting): string | null {
