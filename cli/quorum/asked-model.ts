@@ -1,6 +1,7 @@
 import { impliedModel } from '#definitions';
 import { oneOf, UsageError } from '#foundation';
 import { examineQuorums, type QuorumModel, type QuorumSystem, systemText, whyUnsettable } from '#quorums';
+import { withdrawNotice } from '../built-in-notice.ts';
 
 /** The options that say what the software does with its quorums. */
 export type AskedModel = Readonly<{ system?: string; rounds?: string; today?: string }>;
@@ -20,6 +21,13 @@ export async function askedModel(
   throw new UsageError(
     `--rounds ${asked}: the rounds of ${system ?? 'ZooKeeper'} are ${model.rounds}; leave out --rounds.`,
   );
+}
+
+/** Tests of the built-in node would say nothing about a `zoo.cfg`, so such a file chooses the bundled ZooKeeper. @throws UsageError */
+export function withImpliedSystem<Options extends AskedModel>(file: string | undefined, options: Options): Options {
+  if (options.system !== undefined || impliedModel(file, options.today).rounds === undefined) return options;
+  withdrawNotice();
+  return { ...options, system: 'zookeeper' };
 }
 
 /** Unsafe quorums pass, because that is the worse news. @throws UsageError if `--system` cannot be set to safe `quorums` */

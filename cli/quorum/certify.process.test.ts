@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
@@ -51,6 +52,24 @@ test('an unsafe rolling restart is ruled out before anything runs', async () => 
     expect.stringMatching(/^DO NOT: .*rolling restart.*pass through 5\/4\/3 /s),
   ]);
   expect(readdirSync(join(store, 'rolling'))).toEqual(['.gitignore', 'certificates']);
+});
+
+test('a zoo.cfg chooses ZooKeeper and its words, also from a pipe', async () => {
+  const root = join(import.meta.dirname, '../..');
+  const files = '<(cat examples/zookeeper/weighted.cfg) --today <(cat examples/zookeeper/five.cfg)';
+  const script = `"$0" bin/ballotproof.mjs quorum certify ${files} --store "$1"`;
+  const ended = await execa('bash', ['-c', script, process.execPath, join(store, 'piped')], {
+    cwd: root,
+    reject: false,
+  });
+  expect([ended.exitCode, ended.stdout]).toEqual([1, expect.stringContaining('and weight.1=2 on all servers')]);
+  expect(ended.stderr).not.toContain('built-in');
+});
+
+test("the answer says that today's quorums are unsafe", async () => {
+  const options = ['--today', '5/2/2', '--system', example, '--store', join(store, 'unsafe-today')];
+  const { stdout } = await callBallotproof('quorum', 'certify', '5/3/3', ...options);
+  expect(stdout).toContain("Today's quorums N=5 L=2 R=2 are unsafe");
 });
 
 test('a gate that requires a contested pick does not pass once the claims are deleted', async () => {

@@ -8,6 +8,7 @@ import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { commandProgress, sayEvent } from '../progress/show-progress.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
+import { withImpliedSystem } from './asked-model.ts';
 import { askedSystem } from './asked-system.ts';
 
 /** The options of `quorum certify` as parsed by commander. */
@@ -15,12 +16,13 @@ export type CertifyCommandOptions = AskedCircumstances & CertifyOptions & Readon
 
 /** Returns 0 if no problem was found, 1 if one was, and 2 if the evidence is insufficient. */
 export async function certifyCommand(file: string, given: CertifyCommandOptions): Promise<number> {
+  const options = withImpliedSystem(file, given);
   const candidate = askedSystem(file, {});
-  const implied = impliedModel(file, given.today);
-  // Tests of the built-in node would say nothing about a zoo.cfg.
-  const options = { ...(implied.rounds !== undefined && { system: 'zookeeper' }), ...given };
   const source = await systemNamed(options.system).testSource(candidate, options);
-  const circumstances = askedCircumstances(options, [candidate], { ...implied, ...source.about.model });
+  const circumstances = askedCircumstances(options, [candidate], {
+    ...impliedModel(file, given.today),
+    ...source.about.model,
+  });
   const { today } = circumstances;
   if (source.changeMethod === 'log' && today !== null && nodeNames(today).join() !== nodeNames(candidate).join())
     throw new UsageError(

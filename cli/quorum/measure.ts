@@ -6,6 +6,7 @@ import { systemNamed } from '#systems';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
+import { withImpliedSystem } from './asked-model.ts';
 import { type AskedSystem, askedAgain, askedSystem } from './asked-system.ts';
 
 /** The options of `quorum measure` as parsed by commander. */
@@ -24,7 +25,7 @@ const statuses = {
 export async function measureCommand(file: string | undefined, options: MeasureOptions): Promise<number> {
   const { environment, seed, set, image, store } = options;
   const given = Object.entries({ environment, seed, set, image }).filter(([, value]) => value !== undefined);
-  const measure = await systemNamed(options.system).planMeasurement({
+  const measure = await systemNamed(withImpliedSystem(file, options).system).planMeasurement({
     options: { ...Object.fromEntries(given), store },
     namesQuorums: askedAgain(file, options) !== '',
     quorums: () => askedSystem(file, options),

@@ -40,9 +40,9 @@ export function readQuorums(fileOrJson: string): QuorumSystem | readonly QuorumS
   return read(fileOrJson, name, (value) => (isPerRound(value) ? parseRoundFamilies(value) : parseQuorumSystem(value)));
 }
 
-/** The `zoo.cfg` that such a value names; null if it is anything else, or a pipe, which can be read only once. @throws UsageError */
+/** The `zoo.cfg` that such a value names; null if it is anything else. @throws UsageError */
 export function zooCfgNamed(named: string | undefined): ZooCfg | null {
-  if (named === undefined || !isFile(named)) return null;
+  if (named === undefined || !(isFile(named) || isPipe(named))) return null;
   return explained(named, () => zooCfgIn(fileText(named, named), named));
 }
 
@@ -106,6 +106,10 @@ function isFile(path: string): boolean {
   return existsSync(path) && statSync(path).isFile();
 }
 
+function isPipe(path: string): boolean {
+  return existsSync(path) && statSync(path).isFIFO();
+}
+
 function explained<Value>(name: string, parse: () => Value): Value {
   try {
     return parse();
@@ -117,9 +121,14 @@ function explained<Value>(name: string, parse: () => Value): Value {
   }
 }
 
+/** A pipe can be read only once, but a command asks for its quorums, its model and its words. */
+const pipedTexts = new Map<string, string>();
+
 function fileText(path: string, name: string): string {
   try {
-    return decodedText(readFileSync(path));
+    const text = pipedTexts.get(path) ?? decodedText(readFileSync(path));
+    if (isPipe(path)) pipedTexts.set(path, text);
+    return text;
   } catch (error) {
     if (!(error instanceof Error && 'code' in error)) throw error;
     const why = error.code === 'ENOENT' ? 'there is no such file' : error.message;

@@ -50,6 +50,7 @@ export const remedyTable: readonly RemedySection[] = [
         'Correct the action in the definition. The message ends with the last answer of the node.',
       ],
       [['window …) failed'], 'Ballotproof could not inject this fault. `doctor` says what this machine can do.'],
+      [['the change of the quorums was not proved'], 'Check that the nodes get and use the new quorums and members.'],
       [['nodes got old data'], 'Use the workload `register` with linearizable reads.'],
       [['the run ended before it tried'], 'Raise `--time-limit`.'],
     ],

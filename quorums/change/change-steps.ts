@@ -3,10 +3,10 @@ import type { QuorumModel } from '../model.ts';
 import { nodeSetNodesMax } from '../node-set.ts';
 import { fitsBetween, passThrough } from '../safety/pass-through.ts';
 import { safetySideBySide } from '../safety/side-by-side.ts';
-import { asGroups, isPlainMajority } from '../settable.ts';
+import { asGroups, isPlainMajority, whyUnsettable } from '../settable.ts';
 import { majorityOf } from '../systems/groups.ts';
 import { nodeNames } from '../systems/nodes.ts';
-import { nodesOfBoth } from '../systems/over-nodes.ts';
+import { nodesOfBoth, overNodesOrNull } from '../systems/over-nodes.ts';
 import type { CardinalitySystem, QuorumSystem } from '../systems/system.ts';
 import { weightsBetween } from './weights-between.ts';
 
@@ -21,7 +21,21 @@ export function changeSteps(
   model: QuorumModel = {},
 ): readonly QuorumSystem[] | null {
   const between = stepsBetween(today, candidate, model);
-  return between && [...between, candidate];
+  if (between === null) return null;
+  return [...between, candidate].flatMap((step, place) => [
+    ...beforeSwap(between[place - 1] ?? today, step, model),
+    step,
+  ]);
+}
+
+/** One step cannot both add and remove nodes. So the nodes that leave stay for a further step, in which they need not count. */
+function beforeSwap(from: QuorumSystem, to: QuorumSystem, model: QuorumModel): readonly QuorumSystem[] {
+  const nodes = nodesOfBoth(from, to);
+  if ([from, to].some((end) => nodeNames(end).length === nodes.length)) return [];
+  const step = [majorityOf(nodes), overNodesOrNull(to, nodes)].find(
+    (one) => one !== null && whyUnsettable(one, model) === null && fitsBetween(from, to, model)(one),
+  );
+  return step ? [step] : [];
 }
 
 function stepsBetween(

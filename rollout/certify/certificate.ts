@@ -77,10 +77,11 @@ export type Certificate = Readonly<{
   command: string;
   candidate: string;
   today: string;
-  /** What the definition states about its quorums. Absent in the certificates of earlier releases, like the next three. */
+  /** What the definition states about its quorums. Absent in the certificates of earlier releases, like the next four. */
   model?: QuorumModel;
   /** Whether no model is stated, and elections would make the new quorums unsafe. */
   isNotForRaft?: boolean;
+  isTodayUnsafe?: boolean;
   /** The values of `--set` that the tests have added, so that the system promises to pass them. */
   addedSettings?: readonly string[];
   /** Whether and how the change was performed on the nodes, as a sentence. Absent: no change was asked about. */

@@ -67,7 +67,8 @@ function settingsSentence(added: readonly string[]): string {
 }
 
 /** Without `--today` the answer says nothing about the change, but most clusters have majorities. */
-function warningOf({ change, today }: Certificate): readonly string[] {
+function warningOf({ change, today, isTodayUnsafe = false }: Certificate): readonly string[] {
+  if (isTodayUnsafe) return [`Today's quorums ${today} are unsafe, so writes can be lost until no node has them.`];
   if (change === null || change.method === 'log' || !change.isTodayAssumed || change.sideBySide === 'safe') return [];
   return [`If your quorums are ${today} today, a rolling restart can lose writes. Examine the change with --today.`];
 }

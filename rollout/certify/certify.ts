@@ -118,6 +118,7 @@ export async function certify({
   const system = options.explain === false ? undefined : source.system;
   const failures = failuresIn(tests.trials);
   const scene = await convictingScene(failures, { system, store, directory, leftMs, signal, say });
+  const ofToday = checkReport(today, circumstances);
   const certificate: Certificate = {
     version: 1,
     startedAt: started.toISOString(),
@@ -126,10 +127,11 @@ export async function certify({
     candidate: systemText(candidate),
     today: systemText(today),
     isNotForRaft: report.isNotForRaft,
+    isTodayUnsafe: ofToday.safety === 'unsafe',
     safety: report.safety,
     objection: isSafe ? null : objectionIn(report),
     proof: {
-      today: requirementLines(today, checkReport(today, circumstances)),
+      today: requirementLines(today, ofToday),
       candidate: requirementLines(candidate, report),
     },
     counterexample: counterexampleIn(report, file, options),

@@ -79,8 +79,9 @@ function zooKeeperSteps(
     const zooCfg = entries.map((entry) => `${entry.join('=')}\n`).join('');
     const { joining, leaving } = movedNodes(steps[place - 1] ?? today, system);
     const actions = [
-      `${edits || 'change nothing'} on all servers`,
-      ...phrase('start', joining),
+      // A restarted server may need the new one for its quorum.
+      ...phrase('start', joining).map((start) => `${start} with the new lines`),
+      `${joining.length > 0 ? 'then ' : ''}${edits || 'change nothing'} on all servers`,
       ...phrase('then stop', leaving),
     ];
     return { system, action: actions.join(', and '), zooCfg };

@@ -97,7 +97,7 @@ test('a step starts from the lines that the file really has, and keeps its addre
   expect(stepLines(zooKeeperChange([today, servers(1, 2, 3, 7, 8)])).slice(1)).toMatchInlineSnapshot(`
     [
       "1. set server.7=zk7:2888:3888;2181, and remove group.4 and weight.2 on all servers (step-1.cfg)",
-      "2. set server.8=zk8:2888:3888;2181 on all servers, and start n8 (step-2.cfg)",
+      "2. start n8 with the new lines, and then set server.8=zk8:2888:3888;2181 on all servers (step-2.cfg)",
     ]
   `);
 });

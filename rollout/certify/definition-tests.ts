@@ -118,7 +118,7 @@ function whyUnchanged(target: RunTarget, definition: SystemDefinition, request: 
   if (!can.has('quorum-change') || !can.has('persistence'))
     return 'it is tested if the definition has "changeQuorums" and keeps data';
   planOf(target, today, { nemesis: 'none' });
-  return null;
+  return runsWith(target, today) ? null : "today's quorums are unsafe, so any test that begins with them may fail";
 }
 
 function isSame(one: QuorumSystem, other: QuorumSystem): boolean {

@@ -102,7 +102,13 @@ export const healthRows: readonly VerdictRow[] = [
     find: (facts) =>
       facts.faultKinds.length === 0 || facts.windows.some(isEffective) || hasOnlyIdleCuts(facts)
         ? []
-        : ['no fault took effect, so fault tolerance was not tested'],
+        : [
+            ...facts.windows
+              .filter(({ kind }) => kind === 'quorums')
+              .slice(0, 1)
+              .map(({ evidence }) => `the change of the quorums was not proved: ${evidence}`),
+            'no fault took effect, so fault tolerance was not tested',
+          ],
   },
   {
     rule: 'onlyIdleCuts',
