@@ -3,7 +3,7 @@ import type { NamedVerdict } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
 import { sizes } from './testing/sizes.ts';
-import { safetyViolations, trialOutcome } from './trial-outcome.ts';
+import { isOnWayBack, safetyViolations, trialOutcome } from './trial-outcome.ts';
 
 const history: NamedVerdict = { checker: 'linearizability', verdict: { kind: 'valid', evidence: [] } };
 
@@ -56,3 +56,14 @@ test('nodes that do not start have shown nothing', () => {
     conflict: null,
   });
 });
+
+test.each([
+  ['report', 900, false],
+  ['report', 1100, true],
+  ['data', 1100, false],
+] as const)(
+  'a violation of the family %s at %i ms belongs to a rollback from 1000 ms on: %s',
+  (family, atMs, expected) => {
+    expect(isOnWayBack({ family, atMs }, [{ kind: 'quorums', outcome: 'effective', endMs: 1000 }])).toBe(expected);
+  },
+);

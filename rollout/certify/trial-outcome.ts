@@ -1,4 +1,5 @@
 import { type ClaimFacts, type ContestedPicks, firstViolation } from '#definitions';
+import type { Violation } from '#harness/failure';
 import { planWithRoles } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { type CommandResult, verdictOfResult } from '#harness/subcommand';
@@ -67,8 +68,18 @@ function failureOf({
   return {
     violations,
     ...(worst !== symptoms[0] && { sentence: worst.sentence }),
+    ...(isOnWayBack(worst, facts.windows) && { sentence: `on the way back to today's quorums: ${worst.sentence}` }),
     ...(exit !== undefined && 'code' in exit && !hasStack && { exitStatus: exit.code }),
   };
+}
+
+/** The heal of a change undoes it. A crash there speaks against the rollback. Wrong data may have an earlier cause. Pure. */
+export function isOnWayBack(
+  { family, atMs }: Pick<Violation, 'family' | 'atMs'>,
+  windows: readonly Pick<RunResults['facts']['windows'][number], 'kind' | 'outcome' | 'endMs'>[],
+): boolean {
+  const change = windows.find(({ kind, outcome }) => kind === 'quorums' && outcome === 'effective');
+  return family === 'report' && change !== undefined && atMs !== null && atMs >= change.endMs;
 }
 
 /** Empty: the command was no run, or neither the system nor its check has complained in it. Pure. */
