@@ -40,6 +40,19 @@ test.each([
   expect((await blameOf(staleRead, async (quorums) => (quorums === 'today' ? run : staleRead))).on).toBe('unknown');
 });
 
+test.each([
+  [100, 'change'],
+  [10, 'unknown'],
+])(
+  "wrong data after 50 operations, while today's quorums only exit after %i, gets the blame %s",
+  async (operations, on) => {
+    const failed = { ...staleRead, operations: 50 };
+    expect(
+      (await blameOf(failed, async (quorums) => (quorums === 'today' ? { ...exit, operations } : failed))).on,
+    ).toBe(on);
+  },
+);
+
 test('an old crash does not excuse a new one in the same run', async () => {
   const both = failedTrial(['report', 'an exit'], ['report', 'a panic']);
   expect((await blameOf(both, async (quorums) => (quorums === 'today' ? exit : both))).on).not.toBe('today');

@@ -1,6 +1,6 @@
 import { counted } from '#foundation';
 import type { Trial } from './certificate.ts';
-import { failsAlike } from './failures.ts';
+import { failsAlike, isLesserFailure } from './failures.ts';
 
 /** Whether a failed test speaks against the new quorums, or against the software with any quorums. */
 export type Blame = Readonly<{
@@ -12,7 +12,7 @@ export type Blame = Readonly<{
   directory?: string;
 }>;
 
-type Run = Pick<Trial, 'verdict' | 'violations' | 'directory'>;
+type Run = Pick<Trial, 'verdict' | 'violations' | 'operations' | 'directory'>;
 
 /** Makes the failed test again. `attempt` counts from 0, which has the seed of the failed run. Null: there is no time for it. */
 export type Repeat = (quorums: 'today' | 'candidate', attempt: number) => Promise<Run | null>;
@@ -29,13 +29,12 @@ export async function blameOf(failed: Run, repeat: Repeat): Promise<Blame> {
   const today = { passed: 0, others: 0 };
   const candidate = { failed: 0, others: 0 };
   const counts = (): string =>
-    `${candidate.failed + 1} of ${counted(candidate.failed + candidate.others + 1, 'run')} with the new quorums, and in 0 of ${today.passed + today.others} with today's`;
+    `${candidate.failed + 1} of ${counted(candidate.failed + candidate.others + 1, 'run')} with the new quorums, and in 0 of ${today.passed} with today's`;
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
     const old = await repeat('today', attempt);
     if (old === null) break;
     if (failsAlike(old, failed)) return sharedBlame(old);
-    // A run that ends for another reason may not have come far enough.
-    today[old.verdict === 'valid' ? 'passed' : 'others'] += 1;
+    today[speaksAgainst(old, failed) ? 'passed' : 'others'] += 1;
     const lead = candidate.failed - candidate.others;
     if (lead >= leadOfFailures && today.passed > candidate.failed + candidate.others)
       return { on: 'change', sentence: `The change is to blame: it happened in ${counts()}.` };
@@ -45,8 +44,18 @@ export async function blameOf(failed: Run, repeat: Repeat): Promise<Blame> {
     if (again === null) break;
     candidate[failsAlike(again, failed) ? 'failed' : 'others'] += 1;
   }
-  const hasRun = today.passed + today.others > 0;
-  return unknownBlame(hasRun ? `it happened in ${counts()}` : "there was no time to try today's quorums");
+  if (today.passed > 0) return unknownBlame(`it happened in ${counts()}`);
+  return unknownBlame(
+    today.others > 0
+      ? "the runs with today's quorums ended for other reasons"
+      : "there was no time to try today's quorums",
+  );
+}
+
+/** Whether a run had its chance to show the failure. After a crash, its data was still checked, but it may not have come far enough. */
+function speaksAgainst(run: Run, failed: Run): boolean {
+  const isAsLong = (run.operations ?? 0) >= (failed.operations ?? Number.POSITIVE_INFINITY);
+  return run.verdict === 'valid' || (isLesserFailure(run) && !isLesserFailure(failed) && isAsLong);
 }
 
 /** `run`: one with today's quorums that has failed in the same way. */

@@ -31,6 +31,8 @@ export type Trial = Readonly<{
   directory?: string;
   /** What went wrong, the worst first. Absent: nothing, or only `sentence` says it. */
   violations?: readonly Violation[];
+  /** The number of operations that succeeded in a run with violations. */
+  operations?: number;
   /** The status with which a node has ended by itself, and without a stack trace. Absent: none has. */
   exitStatus?: number;
   /** Absent: it has not failed, or a worse failure came first, or the system is the built-in node. */

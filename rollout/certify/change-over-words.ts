@@ -51,6 +51,9 @@ export function shortText(system: QuorumSystem): string {
   return system.kind === 'cardinality' ? quorumsArgument(system) : systemText(system);
 }
 
+const zooCfgHeading =
+  '# These lines replace the servers, groups and weights of your zoo.cfg. Only an observer has peerType=observer.';
+
 function zooKeeperSteps(
   today: QuorumSystem,
   steps: readonly QuorumSystem[],
@@ -76,12 +79,12 @@ function zooKeeperSteps(
     const removed = [...before.keys()].filter((key) => !all.has(key));
     before = new Map(entries);
     const edits = [...phrase('set', changed), ...phrase('remove', removed)].join(', and ');
-    const zooCfg = entries.map((entry) => `${entry.join('=')}\n`).join('');
+    const zooCfg = [zooCfgHeading, ...entries.map((entry) => entry.join('=')), ''].join('\n');
     const { joining, leaving } = movedNodes(steps[place - 1] ?? today, system);
     const actions = [
       // A restarted server may need the new one for its quorum.
       ...phrase('start', joining).map((start) => `${start} with the new lines`),
-      `${joining.length > 0 ? 'then ' : ''}${edits || 'change nothing'} on all servers`,
+      `${joining.length > 0 ? 'then ' : ''}${edits || 'change nothing'} on all ${leaving.length > 0 ? 'other ' : ''}servers`,
       ...phrase('then stop', leaving),
     ];
     return { system, action: actions.join(', and '), zooCfg };

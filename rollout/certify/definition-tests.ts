@@ -14,7 +14,7 @@ import {
 import { askedSeed, invariant } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { environmentFor } from '#harness/runner';
-import { type QuorumSystem, usesFastRounds } from '#quorums';
+import { type QuorumSystem, safetySideBySide, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
 import { testedRulesSentence } from '../rules/rules-text.ts';
 import { ruleCounts } from '../rules/staged-rules.ts';
@@ -194,7 +194,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     proofs: proofsOf(evidence, rules),
     missing: missingEvidence(evidence, rules),
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
-    ...(isChange && { performedChange: performedChange(evidence, whyNoChange) }),
+    ...(isChange && { performedChange: performedChange(evidence, whyNoChange, request) }),
     notCovered: notCovered({
       candidate,
       can,
@@ -231,11 +231,12 @@ function blaming(
   };
 }
 
-function performedChange({ tests }: Evidence, whyNot: string | null): string {
+function performedChange({ tests }: Evidence, whyNot: string | null, { today, candidate }: TestsRequest): string {
   if (whyNot !== null) return `The change was not performed on the nodes: ${whyNot}.`;
   const runs = tests.flatMap(({ test, runs: own }) => (test.startsWith === undefined ? [] : own));
   if (runs.some(({ verdict }) => verdict === 'invalid')) return 'The run that performs the change has failed.';
+  const needsOwners = safetySideBySide(today, candidate, { rounds: 'elected' }) !== 'safe';
   return runs.some(({ verdict }) => verdict === 'valid')
-    ? 'The change was performed on the nodes, under faults.'
+    ? `The change was performed on the nodes, under faults.${needsOwners ? ' It is not for Raft, and that test can miss two leaders.' : ''}`
     : 'No run has shown the change on the nodes.';
 }

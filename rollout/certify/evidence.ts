@@ -129,7 +129,7 @@ export function missingEvidence(evidence: Evidence, rules: EvidenceRules): reado
 
 export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
   return tests.flatMap(({ test: { what }, runs }) =>
-    runs.map(({ command, verdict, sentence, complaint, tight, directory, violations, exitStatus }) => ({
+    runs.map(({ command, verdict, sentence, complaint, tight, directory, violations, operations, exitStatus }) => ({
       what,
       command,
       verdict,
@@ -138,6 +138,7 @@ export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
       ...(tight !== undefined && { tight }),
       ...(directory !== undefined && { directory }),
       ...(violations !== undefined && { violations }),
+      ...(operations !== undefined && { operations }),
       ...(exitStatus !== undefined && { exitStatus }),
     })),
   );

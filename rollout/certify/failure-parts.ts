@@ -1,16 +1,19 @@
 import { type AnswerPart, type Content, htmlList, markup, withShortNames } from '#foundation';
 import type { Certificate, Trial } from './certificate.ts';
+import { failedCause } from './failed-rules.ts';
 import { failuresIn, isLesserFailure } from './failures.ts';
 
 /** What the screen says about the failed tests, below the worst failure. Empty: no test has failed. */
-export function failureParts(certificate: Pick<Certificate, 'trials' | 'controls' | 'missing'>): readonly AnswerPart[] {
+export function failureParts(
+  certificate: Pick<Certificate, 'trials' | 'controls' | 'missing' | 'failedRules' | 'isNotForRaft'>,
+): readonly AnswerPart[] {
   const [worst, ...others] = failuresIn(certificate.trials);
   if (worst === undefined) return [];
   return [
     { label: 'Blame', items: worst.blame === undefined ? [] : [worst.blame.sentence], isNeverCut: true },
     { label: 'Also', items: others.map(shortFailure), itemsMin: 1 },
     { label: 'Otherwise', items: isLesserFailure(worst) ? [otherwise(certificate)] : [] },
-    { label: 'To do', items: worst.blame === undefined ? [] : [remedyFor(worst)] },
+    { label: 'To do', items: worst.blame === undefined ? [] : [remedyFor(worst, certificate)] },
   ];
 }
 
@@ -41,11 +44,16 @@ function otherwise({ controls, missing: [lack] }: Pick<Certificate, 'controls' |
   return `All tests ran, and none saw wrong data. On the same code they convicted ${convicted}.`;
 }
 
-function remedyFor(failed: Trial): string {
+function remedyFor(
+  failed: Trial,
+  { failedRules: rules, isNotForRaft }: Pick<Certificate, 'failedRules' | 'isNotForRaft'>,
+): string {
   const { blame, exitStatus } = failed;
   if (exitStatus !== undefined && isLesserFailure(failed))
     return `If your nodes end on purpose, add "allowedExits: [${exitStatus}]" to the definition. Otherwise fix the crash.`;
   if (blame?.on === 'today') return 'Fix this bug or use another version. Keeping your quorums does not avoid it.';
+  if (failedCause(rules) !== null && isNotForRaft === true)
+    return 'Elections need 2L > N. With "quorumModel: { rounds: elected }", all quorum commands check that.';
   if (blame?.on === 'unknown') return 'Find the cause in the files of the run, and certify again after a fix.';
   return "Keep today's quorums. Choose other new ones or fix the nodes, and certify again.";
 }

@@ -59,7 +59,7 @@ export function trialOutcome(result: CommandResult, command: string, leaders: re
 function failureOf({
   symptoms = [],
   facts,
-}: RunResults): Partial<Pick<Trial, 'violations' | 'sentence' | 'exitStatus'>> {
+}: RunResults): Partial<Pick<Trial, 'violations' | 'sentence' | 'operations' | 'exitStatus'>> {
   const violations = bySeverity(symptoms);
   const [worst] = violations;
   if (worst === undefined) return {};
@@ -67,6 +67,7 @@ function failureOf({
   const hasStack = crash !== undefined && crash.frames.length > 0;
   return {
     violations,
+    operations: facts.ops.ok,
     ...(worst !== symptoms[0] && { sentence: worst.sentence }),
     ...(isOnWayBack(worst, facts.windows) && { sentence: `on the way back to today's quorums: ${worst.sentence}` }),
     ...(exit !== undefined && 'code' in exit && !hasStack && { exitStatus: exit.code }),

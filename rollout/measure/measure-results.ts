@@ -1,5 +1,5 @@
 import type { ClaimFacts } from '#definitions';
-import { type AnswerPart, oneScreen, textTable } from '#foundation';
+import { type AnswerPart, oneScreen, screenSize, textTable } from '#foundation';
 import type { QuorumPath } from '#quorums';
 import { lostText, type ZonesKept, zonesPart } from '#quorums/report';
 import { type CrashFigures, figureRows } from './crash-figures.ts';
@@ -106,7 +106,7 @@ export function comparisonTable(rows: readonly AvailabilityRow[]): readonly stri
     [false, 'NO'],
     [null, '?'],
   ]);
-  return textTable([
+  const cells = [
     heading,
     ...rows.map(({ path, survives, killed, predicted, measured, agrees }) => [
       pathWords[path],
@@ -116,7 +116,11 @@ export function comparisonTable(rows: readonly AvailabilityRow[]): readonly stri
       measured,
       predicted === 'either' && agrees === true ? '-' : (answers.get(agrees) ?? '?'),
     ]),
-  ]);
+  ];
+  const lines = textTable(cells);
+  if (lines.every(({ length }) => length <= screenSize.columns)) return lines;
+  // One long measurement would push the answer of every row off the screen, so that column goes last.
+  return textTable(cells.map((row) => [...row.slice(0, -2), ...row.slice(-2).toReversed()]));
 }
 
 /** A row as a part of a sentence. */
