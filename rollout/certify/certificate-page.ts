@@ -1,4 +1,14 @@
-import { type Content, htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, styleOf } from '#foundation';
+import {
+  type Content,
+  htmlList,
+  htmlPage,
+  htmlRow,
+  htmlTable,
+  type Markup,
+  markup,
+  styleOf,
+  withShortNames,
+} from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { zonesText } from '#quorums/report';
 import { stagedText, testedRulesSentence, weakRulesSentences } from '../rules/rules-text.ts';
@@ -8,7 +18,7 @@ import { convictingSceneSection } from './convicting-scene.ts';
 import { crashesTable } from './crashes-text.ts';
 import { failedRulesSection } from './failed-rules.ts';
 import { failuresSection } from './failure-parts.ts';
-import { failuresIn } from './failures.ts';
+import { failuresIn, isLesserFailure } from './failures.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
 
@@ -19,11 +29,11 @@ const rareFraction = 0.05;
 /** The self-contained page to attach to a change request. */
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
   const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
-  const { proof, counterexample, contestedPicks, crashes } = certificate;
+  const { proof, counterexample, contestedPicks, crashes, addedSettings = [] } = certificate;
   const [failed] = failuresIn(trials);
   return htmlPage(
     { title: `${today} → ${candidate}`, style: styleOf('certificate', 'explained') },
-    markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${reason}.</h1>
+    markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${withShortNames(reason)}.</h1>
 ${crashes.loss === null || counterexample.length > 0 ? '' : markup`<p><strong>${crashes.loss}</strong></p>`}
 ${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
 <p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>
@@ -45,7 +55,7 @@ ${throughputSection(certificate)}
 <p>Today: ${today}</p>${preformatted(proof.today)}
 ${pathsSection(certificate)}
 <h2>Tests performed</h2>
-<p>${nodes}</p>
+<p>${nodes}${addedSettings.length > 0 && trials.length > 0 && ` They had the settings ${addedSettings.join(' and ')}.`}</p>
 ${table([['Test', 'Result', '', 'Run'], ...trials.map(({ what, verdict: result, sentence, directory = '' }) => [what, result, sentence, directory])], 'None.')}
 ${tightEvents(certificate)}
 ${huntSection(certificate)}
@@ -104,8 +114,9 @@ function pathNotes(
   ];
 }
 
-function missingSection({ missing }: Certificate): Content {
-  if (missing.length < 2) return null; // the answer has the first
+function missingSection({ missing, trials }: Certificate): Content {
+  // The answer has the first one, unless it tells of a crash.
+  if (missing.length < (trials.some(isLesserFailure) ? 1 : 2)) return null;
   return markup`<h2>Missing evidence</h2>
 ${htmlList(missing.map((sentence) => `${sentence}.`))}`;
 }
