@@ -30,7 +30,11 @@ export async function blamedTrials(trials: readonly Trial[], blaming: Blaming): 
   const seenToday = (failed: Trial): Blame | undefined =>
     runsOfToday.filter((run) => failsAlike(run, failed)).map(sharedBlame)[0];
   const blames = new Map<Trial, Blame>();
-  for (const failed of failures.every(isLesserFailure) ? failures : failures.slice(0, 1))
+  // The test with the most violations may settle the others too.
+  const richestFirst = failures.toSorted(
+    (one, other) => (other.violations?.length ?? 0) - (one.violations?.length ?? 0),
+  );
+  for (const failed of failures.every(isLesserFailure) ? richestFirst : failures.slice(0, 1))
     blames.set(failed, blaming.withoutRuns ?? seenToday(failed) ?? (await blameByRuns(failed)));
   return trials.map((trial) => {
     // The runs for a later failure may have shown an earlier one.

@@ -86,7 +86,7 @@ export async function certify({
   const ofChange = change === null ? null : changeObjection(change);
   const obstacle = source.obstacle ?? (isTodayAssumed ? null : (source.obstacleFrom?.(today) ?? null));
   const untested = whyUntested(change, obstacle);
-  const environment = given ?? (untested === null ? await source.defaultEnvironment() : null);
+  const environment = given ?? (untested === null ? await source.defaultEnvironment({ store, signal, say }) : null);
   const known = lost === null ? ofChange && `NOT ENOUGH EVIDENCE: ${ofChange.reason}` : `DO NOT: ${lost}`;
   if (untested === null && known !== null) say(`${known}. The tests run anyway; Ctrl-C writes the page immediately.`);
   const {

@@ -13,7 +13,6 @@ import {
 } from '#definitions';
 import { askedSeed, invariant } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import { environmentFor } from '#harness/runner';
 import { type QuorumSystem, safetySideBySide, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
 import { testedRulesSentence } from '../rules/rules-text.ts';
@@ -33,6 +32,7 @@ import { hasSmallBudget, namedQuorums, planOf, type RunTarget, runsWith } from '
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
+import { usualEnvironment } from './usual-environment.ts';
 import { missingOrders, picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
 
 /** After this share of the time limit, the other tests come before further scenes. */
@@ -78,9 +78,9 @@ export async function definitionTests(
     // On real nodes, the scenes for proposers and their controls take several minutes.
     defaultTimeLimit: '20m',
     drawn: { seed: String(firstSeed) },
-    defaultEnvironment: async () => {
-      invariant(system !== null, 'only definitions with quorums need an environment');
-      return (await environmentFor(system)).name;
+    defaultEnvironment: (place) => {
+      invariant(target !== null, 'only definitions with quorums need an environment');
+      return usualEnvironment(target, candidate, place);
     },
     perform: (request) => {
       invariant(target !== null, 'only definitions with quorums are tested');

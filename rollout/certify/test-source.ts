@@ -25,7 +25,7 @@ export type TestSource = Readonly<{
   /** The options that were left out and drawn. The command on the page names them. */
   drawn?: Readonly<{ seed: string }>;
   /** Finding the default may build an image, so it is asked for only if nodes run. @throws UsageError */
-  defaultEnvironment(): Promise<string>;
+  defaultEnvironment(place: Pick<TestsRequest, 'store' | 'signal' | 'say'>): Promise<string>;
   perform(request: TestsRequest): Promise<Tested>;
 }>;
 
