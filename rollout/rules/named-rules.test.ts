@@ -68,6 +68,19 @@ test('a power failure gives a suspect only if the reduced scene needs it, and a 
   expect([true, false].map((isReduced) => idsOf('1 vote 2 a', scene, isReduced))).toEqual(['vote-survives-power', '']);
 });
 
+test.each([
+  ['write 1 ok 23+ 23+; power 3; read 5 ok 43+ 43+', 'vote-survives-power report-votes adopt-value'],
+  ['write 1 ok 23+ 23+; power 3; read 5 ok 23+ 23+', ''],
+  [
+    'write 4 open 25+ /; write 1 ok 23+ 23+; power 3; read 5 ok 43+ 43+',
+    'vote-survives-power report-votes adopt-value highest-round fast-pick',
+  ],
+])('without a reduction, a wrong answer in "%s" names "%s"', (steps, ids) => {
+  const scene = { ...playedScene(steps), isViolated: true };
+  const rules = namedRules({ ...ruleSetting(setting), verdicts: [], scene, isReduced: false });
+  expect(rules.map(({ id }) => id).join(' ')).toBe(ids);
+});
+
 test('the scene decides between the suspects of the claims', () => {
   const ids = idsOf(
     '1 promise 4; 1 restart; 1 promise 2; 1 vote 2 a',

@@ -1,6 +1,7 @@
 import type { NamedVerdict } from '#interfaces';
 import { paxosRules } from '#nemesis';
 import { claimedBreaches } from './claimed-breaches.ts';
+import { forgottenWrite } from './forgotten-write.ts';
 import { sceneSigns } from './scene-signs.ts';
 import { type LedRun, sharedTerm } from './shared-term.ts';
 
@@ -31,7 +32,8 @@ export function namedRules(run: FailedRun): readonly NamedRule[] {
     ...ofClaims(run.verdicts),
     ...ofPlay.filter(({ strength }) => strength !== 'trouble' || run.isReduced),
   ];
-  const mentions = [...ofRivals(run, shown), ...shown].toSorted(strongerFirst);
+  const direct = [...ofRivals(run, shown), ...shown].toSorted(strongerFirst);
+  const mentions = direct.length > 0 ? direct : ofForgottenWrite(run);
   const inScene = (id: string): readonly Mention[] => ofPlay.filter((mention) => mention.id === id);
   // Among equals, the scene decides.
   return [...Map.groupBy(mentions, ({ id }) => id)]
@@ -75,6 +77,11 @@ function ofScene({ scene: played, isReduced, quorums }: FailedRun): readonly Men
     rules.map((id) => ({ id, strength: kind, reason: `In the ${scene}, ${words}.` })),
   );
   return signs.filter((sign) => signs.find(({ id }) => id === sign.id) === sign);
+}
+
+function ofForgottenWrite({ scene, quorums }: FailedRun): readonly Mention[] {
+  const { rules = [], words } = (scene && forgottenWrite(scene, quorums)) ?? {};
+  return rules.map((id) => ({ id, strength: 'trouble', reason: `In the scene that failed, ${words}.` }));
 }
 
 /** Another broken rule can do the same harm, so the weaker evidence of a shared term gives way to the `others`. */
