@@ -25,9 +25,9 @@ export async function askedModel(
 
 /** Tests of the built-in node would say nothing about a `zoo.cfg`, so such a file chooses the bundled ZooKeeper. @throws UsageError */
 export function withImpliedSystem<Options extends AskedModel>(file: string | undefined, options: Options): Options {
-  if (options.system !== undefined || impliedModel(file, options.today).rounds === undefined) return options;
+  if (impliedModel(file, options.today).rounds === undefined) return options;
   withdrawNotice();
-  return { ...options, system: 'zookeeper' };
+  return { ...options, system: options.system ?? 'zookeeper' };
 }
 
 /** Unsafe quorums pass, because that is the worse news. @throws UsageError if `--system` cannot be set to safe `quorums` */

@@ -43,7 +43,7 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['quorum-border', 'computing', 280, 'nodes break exactly where the calculation of quorums says so'],
   ['races', 'computing', 60, 'hunts for races between threads'],
   ['roles', 'waiting', 170, 'roles as processes, in Docker and from a Compose file'],
-  ['rollout', 'computing', 570, 'whole certificates of safe quorums'],
+  ['rollout', 'computing', 610, 'whole certificates of safe quorums'],
   ['simulated-images', 'computing', 70, 'images and Compose files in the simulator'],
   ['simulated-programs', 'computing', 100, 'programs of many kinds in the simulator'],
   ['simulated-systems', 'computing', 100, 'the bundled systems repeat in the simulator'],

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { buildVotingStore } from '../../cli/testing/voting-store.ts';
 import { test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
 import { type ProgramResult, projectDirectory, type Shell } from './testing/shell.ts';
@@ -40,4 +41,13 @@ test('etcd gets a fourth member without a definition, and with no objection of t
   expect(stdout).toMatch(/^NO OBJECTION FOUND: |^Blame: +The change is not to blame/m);
   expect(stdout).toContain('convicted a cluster whose nodes got old data');
   expect(stdout).toMatch(/^Change: +The change was performed[^]*^writes, whichever nodes crash +1 +1 +1 +1$/m);
+});
+
+test("wrong data that today's quorums have too is called so, and the crashes are still measured", {
+  tags: ['simulator', 'cc'],
+}, async ({ shell }) => {
+  const system = buildVotingStore(join(shell.directory, 'nodes'), { bug: 'ignoresLogs' });
+  const { status, stdout } = await certify(shell, '5/3/3 --today 5/4/3 --seed 1 --no-explain', '--system', system);
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/^Blame: +The change is not to blame[^]*^writes, whichever nodes crash +1 +1 +2 +2$/m);
 });

@@ -23,7 +23,7 @@ import type { Certificate } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
 import { controlOf, type Evidence, missingEvidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
-import { measuredFailure } from './failures.ts';
+import { failuresIn, measuredFailure } from './failures.ts';
 import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
 import { notCovered } from './not-covered.ts';
@@ -170,27 +170,23 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
   const tested = [...evidence.tests, { test: denseHuntTest, runs: ofStoppedHunt === null ? [] : [ofStoppedHunt] }];
   const outcomes = tested.flatMap((one) => one.runs);
-  const trials = [
-    ...trialsOf(tested),
-    ...evidence.paths.flatMap(({ path, violation }): Tested['trials'] =>
-      violation === undefined
-        ? []
-        : [{ what: `the ${path} with nodes down`, ...violation, ...measuredFailure(violation.sentence) }],
-    ),
-  ];
+  const trials = await blamedTrials([...trialsOf(tested), ...failedMeasurements(evidence.paths)], {
+    ...blaming(target, request, outcomes),
+    runsOfToday: runs.rows.today.flatMap((row) => (row.isViolation === true ? measuredFailure(row.measured) : [])),
+  });
+  // Wrong data has ended the tests early. If today's quorums have it too, the change may still be made, so its price matters.
+  const lacksPrice = isChange && evidence.paths.length === 0 && failuresIn(trials)[0]?.blame?.on === 'today';
+  const latePaths = (lacksPrice ? await runs.measure(today) : null) ?? [];
   return {
     contestedPicks: { counts, sentence: picksSentence(counts) },
     rules: ruleCounts(stagingsOf(evidence), setting, { playsScenes }),
     denseHunt: hunts.summary,
     foundPhases: runs.phases,
     crashRows: isSame(today, candidate) ? { ...runs.rows, today: runs.rows.candidate } : runs.rows,
-    trials: await blamedTrials(trials, {
-      ...blaming(target, request, outcomes),
-      runsOfToday: runs.rows.today.flatMap((row) => (row.isViolation === true ? measuredFailure(row.measured) : [])),
-    }),
+    trials: [...trials, ...failedMeasurements(latePaths)],
     controls: evidence.controls.map(controlOf),
     measured: [],
-    paths: evidence.paths,
+    paths: [...evidence.paths, ...latePaths],
     proofs: proofsOf(evidence, rules),
     missing: missingEvidence(evidence, rules),
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
@@ -208,6 +204,14 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
       orders: counts === null ? [] : missingOrders(setting.picks, counts),
     }),
   };
+}
+
+function failedMeasurements(paths: Tested['paths']): Tested['trials'] {
+  return paths.flatMap(({ path, violation }) =>
+    violation === undefined
+      ? []
+      : { what: `the ${path} with nodes down`, ...violation, ...measuredFailure(violation.sentence) },
+  );
 }
 
 /** How failed tests are compared with today's quorums. `outcomes`: those of all tests on the new ones. */
