@@ -1,32 +1,21 @@
+import type { Choice } from '../self-test/shuffled.ts';
 import { checkTransactions } from '../transactions/check-transactions.ts';
-import { consistencyModels, modelsImpliedBy } from '../transactions/consistency-models.ts';
-import { type TransactionRow, tableOfTransactions } from '../transactions/table-of-transactions.ts';
-import { type TransactionWorkload, transactionTable } from '../transactions/transaction-table.ts';
-import { isExplainedByTrial, type TrialLevel } from './explained-by-trial.ts';
+import { modelsImpliedBy } from '../transactions/consistency-models.ts';
+import type { TransactionWorkload } from '../transactions/transaction-table.ts';
 import { Disagreement, type FuzzCounts } from './fuzz-deciders.ts';
+import { explanationMistake, historyText, legalLevels, verdictMistake, verdictOf } from './isolation-laws.ts';
+import { definedLevels, type TransactionHistory } from './legal-by-definition.ts';
 import { randomNumbers } from './random-numbers.ts';
 import { randomTransactions } from './random-transactions.ts';
-import { tinyTransactions } from './tiny-transactions.ts';
+import { tinyTransactions, withBystanders } from './tiny-transactions.ts';
 
-/** The models that can be checked by brute force, by name. */
-const triedModels: Readonly<Record<string, TrialLevel>> = {
-  serializable: { isolation: 'serializable', order: 'none' },
-  'strong-session-serializable': { isolation: 'serializable', order: 'process' },
-  'strict-serializable': { isolation: 'serializable', order: 'realtime' },
-  'snapshot-isolation': { isolation: 'snapshot', order: 'none' },
-  'strong-session-snapshot-isolation': { isolation: 'snapshot', order: 'process' },
-  'strong-snapshot-isolation': { isolation: 'snapshot', order: 'realtime' },
-};
-const triedNames = Object.keys(triedModels);
-
-/** One history in this many is larger, comes from a correct store, and is checked without brute force. */
+/** For one seed in this many, a larger history of a correct store is also checked, without brute force. */
 const largerOneIn = 16;
 
 /**
- * Checks `count` small random transaction histories with `checkTransactions` and by trying every execution. A history
- * that can be explained must not be reported invalid, for the model or for any model it implies. A list history whose
- * version order is fully known must be reported invalid if it cannot be explained. The history for a seed does not
- * depend on `count`.
+ * Checks `count` small random transaction histories with `checkHistory` and by trying every commit order, each at a random isolation
+ * level. The verdicts must agree. An illegal history must be explained by transactions that are illegal by themselves, and must not
+ * become valid among more transactions. The history for a seed does not depend on `count`.
  *
  * ```ts
  * import { fuzzTransactions } from 'ballotproof/checker/testing';
@@ -38,78 +27,47 @@ const largerOneIn = 16;
 export function fuzzTransactions({ seed, count }: Readonly<{ seed: number; count: number }>): FuzzCounts {
   const counts: FuzzCounts = {};
   for (let one = seed; one < seed + count; one++) {
-    const random = randomNumbers(one);
-    const workload = one % 2 === 0 ? 'list-append' : 'rw-register';
-    if (random(largerOneIn) === 0) judgeLarger(one, workload, random);
-    else judgeTiny(one, workload, random, counts);
+    // With the seed of the history, the level would depend on its shape.
+    const random = randomNumbers(randomNumbers(one)(2 ** 30));
+    const history = tinyTransactions(one);
+    const levels = definedLevels(history.hasRealTime);
+    const level = levels[random(levels.length)] ?? '';
+    const legal = legalLevels(history);
+    const isLegal = legal.includes(level);
+    const mistake =
+      verdictMistake(history, level, legal) ?? (isLegal ? falseAlarm : lostAnomaly)(history, level, random);
+    if (mistake !== null) throw new Disagreement(`seed ${one}, ${level}: ${mistake}\n${historyText(history)}`);
+    const tally = (counts[history.model] ??= { valid: 0, invalid: 0, deciders: {} });
+    tally[isLegal ? 'valid' : 'invalid']++;
+    tally.deciders[level] = (tally.deciders[level] ?? 0) + 1;
+    if (random(largerOneIn) === 0) judgeLarger(one, history.model, random);
   }
   return counts;
 }
 
-type Random = (limit: number) => number;
-
-function judgeTiny(seed: number, workload: TransactionWorkload, random: Random, counts: FuzzCounts): void {
-  const isReadWhole = random(2) === 0;
-  const rows = tinyTransactions(random, workload, isReadWhole);
-  const model = triedNames[random(triedNames.length)] ?? '';
-  const level = triedModels[model];
-  if (level === undefined) return;
-  const operations = tableOfTransactions(rows);
-  const expected = isExplainedByTrial(transactionTable(operations, workload), level) ? 'valid' : 'invalid';
-  const options = { workload, ...assumptionsOf(level, random) };
-  const asked = [model];
-  if (expected === 'valid') asked.push(impliedBy(model, random));
-  for (const consistency of asked) {
-    const { kind, anomalyTypes } = checkTransactions(operations, { ...options, consistency });
-    const isConvicted = kind === 'invalid';
-    const isAllKnown = workload === 'list-append' && isReadWhole && areListsOrdered(rows);
-    if (expected === 'valid' ? isConvicted : isAllKnown && !isConvicted) {
-      const reported = `it is ${expected} for ${model} by trial, and ${kind} for ${consistency}: ${anomalyTypes.join()}`;
-      throw new Disagreement(`${workload}, seed ${seed}: ${reported}\n${rows.map(lineOf).join('\n')}`);
-    }
-  }
-  const count = (counts[workload] ??= { valid: 0, invalid: 0, deciders: {} });
-  count[expected]++;
-  count.deciders[model] = (count.deciders[model] ?? 0) + 1;
-}
-
-/**
- * Whether the last transaction, which reads all lists, determines the order of appends. An element it does not find was
- * lost, and comes after all those it found. So a list may have lost appends from one transaction, but with two their
- * order is unknown.
- */
-function areListsOrdered(rows: readonly TransactionRow[]): boolean {
-  const found = new Map(rows.at(-1)?.value.map(([, key, list]) => [key, new Set(Array.isArray(list) ? list : [])]));
-  const losers = new Map<unknown, TransactionRow>();
-  for (const row of rows) {
-    if (row.type !== 'ok') continue;
-    for (const [f, key, value] of row.value) {
-      if (f !== 'append' || found.get(key)?.has(value)) continue;
-      if ((losers.get(key) ?? row) !== row) return false;
-      losers.set(key, row);
-    }
-  }
-  return true;
-}
-
-/** Random assumptions that are safe at this level. All of them hold for strictly serializable registers. */
-function assumptionsOf({ isolation, order }: TrialLevel, random: Random) {
-  const isStrict = isolation === 'serializable' && order === 'realtime';
-  return {
-    writesFollowReads: isolation === 'serializable' && random(2) === 0,
-    sequentialKeys: isStrict && random(2) === 0,
-    linearizableKeys: isStrict && random(2) === 0,
+/** A legal history is not invalid at a weaker model, also with assumptions about registers that its level implies. */
+function falseAlarm(history: TransactionHistory, level: string, random: Choice): string | null {
+  // In the lattice, models without sessions imply `causal-cerone`, but a check of that model has sessions.
+  const implied = [...modelsImpliedBy(level)].filter((model) => model !== 'causal-cerone');
+  const weaker = implied[random(2) * random(implied.length)] ?? level;
+  const assumes = (model: string): boolean =>
+    history.model === 'rw-register' && implied.includes(model) && random(2) === 0;
+  const assumptions = {
+    writesFollowReads: assumes('serializable'),
+    sequentialKeys: assumes('strict-serializable'),
+    linearizableKeys: assumes('strict-serializable'),
   };
+  const { kind } = verdictOf(history, weaker, assumptions);
+  return kind === 'invalid' ? `legal, but invalid at ${weaker} with ${JSON.stringify(assumptions)}` : null;
 }
 
-function impliedBy(model: string, random: Random): string {
-  const implied = modelsImpliedBy(model);
-  const weaker = consistencyModels.filter((each) => implied.has(each));
-  return weaker[random(weaker.length)] ?? model;
+function lostAnomaly(history: TransactionHistory, level: string, random: Choice): string | null {
+  const { kind } = verdictOf(withBystanders(history, 1 + random(30), random), level);
+  return kind === 'valid' ? 'valid among more transactions' : explanationMistake(history, level);
 }
 
 /** Few keys and many writes, so that one version has many readers and many successors. */
-function judgeLarger(seed: number, workload: TransactionWorkload, random: Random): void {
+function judgeLarger(seed: number, workload: TransactionWorkload, random: Choice): void {
   const table = randomTransactions({
     seed: random(2 ** 30),
     workload,
@@ -124,8 +82,4 @@ function judgeLarger(seed: number, workload: TransactionWorkload, random: Random
   const { kind, anomalyTypes } = checkTransactions(table, { workload });
   if (kind === 'invalid')
     throw new Disagreement(`${workload}, seed ${seed}: a correct store is reported to have ${anomalyTypes.join()}`);
-}
-
-function lineOf({ process, type, value, call, ret }: TransactionRow): string {
-  return `process ${process}, ${call} to ${ret}: ${type} ${JSON.stringify(value)}`;
 }
