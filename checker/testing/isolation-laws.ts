@@ -45,7 +45,7 @@ export function explanationMistake(history: TransactionHistory, level: string): 
   if (kind !== 'invalid') return null;
   const explanation = explanations.find((one) => one.kind === 'transactions');
   if (explanation === undefined) return 'no explanation';
-  const calls = explanation.transactions.map(({ call }) => call);
+  const calls = explanation.transactions.map(({ invokeIndex }) => invokeIndex);
   if (!isLegalByDefinition(excerpt(history, calls), level)) return null;
   return `the explanation is legal: ${explanation.anomaly} of the transactions that begin at ${calls.join()}`;
 }

@@ -105,8 +105,11 @@ function commitsOf(transactions: readonly Transaction[]): readonly Commit[] {
 }
 
 function isReadCommitted(commits: readonly Commit[], level: Level, isList: boolean): boolean {
-  const isClean = (reader: Commit, { key, seen }: Read): boolean =>
-    seen.every((value) => versions(commits, key).includes(value)) &&
+  // No value is garbage, aborted or from the reader's own future, and the last one is no intermediate write of another transaction.
+  const isClean = (reader: Commit, { key, seen, own }: Read): boolean =>
+    seen.every(
+      (value) => own.includes(value) || commits.some((one) => one !== reader && one.writes.get(key)?.includes(value)),
+    ) &&
     commits.every(
       (one) =>
         one === reader ||

@@ -25,8 +25,11 @@ const sketches = [
   'wx wy, rx0 ry1', // Fractured read.
   'rx0 wx, rx0 wx', // Lost update.
   'wx, rx1 wy, ry2 rx0', // An effect without its cause.
+  'wx, rx1 wy, ry2 wz, rz3 rx0', // The same over two steps.
   'wx, wy, rx1 ry0, ry2 rx0', // Long fork.
+  'wx, wy, rx1 ry0 wz, ry2 rx0 wa', // Long fork whose readers write.
   'rx0 wy, ry0 wx', // Write skew.
+  'rx0 wy, ry0 wz, rz0 wx', // Write skew of three.
   'wy, rx0 ry0 wx, rx0 ry1', // The read-only anomaly of snapshot isolation.
   'rx0 wy wz, ry0 wx wz', // Write skew with a conflict of blind writes.
   'wx, rx1, rx0', // Stale read.
@@ -96,7 +99,7 @@ function damaged(random: Choice, state: readonly number[], all: readonly number[
 
 /** Adds times and processes. In a third of the histories, the times have nothing to do with the order of effects. */
 function scheduled(random: Choice, outcomes: readonly Outcome[]): readonly Transaction[] {
-  const [overlap, reuse] = [random(3), random(3)];
+  const [overlap, reuse] = [random(4), random(3)];
   const rows = (random(3) === 0 ? [...shuffled(outcomes, random)] : outcomes).map((one, process) => ({
     ...one,
     process,
@@ -107,7 +110,9 @@ function scheduled(random: Choice, outcomes: readonly Outcome[]): readonly Trans
   const running: typeof rows = [];
   const idle: number[] = [];
   for (let position = 0; position < 2 * rows.length; position++) {
-    const begun = running.length === 0 || random(3) < overlap ? waiting.shift() : undefined;
+    // From an overlap of 2 on, all run at once. Only at 3 does that include the first one.
+    const begun =
+      running.length === 0 || (position > 1 && random(2) < overlap) || overlap === 3 ? waiting.shift() : undefined;
     if (begun) {
       begun.call = position;
       if (random(2) < reuse) begun.process = idle.splice(random(idle.length), 1)[0] ?? begun.process;

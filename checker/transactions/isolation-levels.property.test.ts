@@ -4,7 +4,7 @@ import { definedLevels } from '../testing/legal-by-definition.ts';
 import { randomNumbers } from '../testing/random-numbers.ts';
 import { tinyTransactions, withBystanders } from '../testing/tiny-transactions.ts';
 
-const samples = Array.from({ length: 600 }, (_, seed) => {
+const samples = Array.from({ length: 800 }, (_, seed) => {
   const history = tinyTransactions(seed);
   return { history, legal: legalLevels(history), text: `seed ${seed}, ${historyText(history)}` };
 });
