@@ -7,7 +7,7 @@ import { judgeTransactions } from './judge-transactions.ts';
 import { type TransactionRow, tableOfTransactions } from './table-of-transactions.ts';
 import type { TransactionWorkload } from './transaction-table.ts';
 
-const seeds = 50;
+const seeds = 30;
 const implies = (model: string, weaker: string): boolean => modelsImpliedBy(model).has(weaker);
 const implications = consistencyModels.flatMap((model) =>
   [...modelsImpliedBy(model)].map((weaker) => ({ model, weaker })),

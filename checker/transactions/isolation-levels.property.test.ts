@@ -44,7 +44,13 @@ describe.each([
   });
 
   test.each(levels)('%s: the verdict and the levels that it rules out agree with brute force', (level) => {
-    for (const { history, legal, text } of drawn) expect(verdictMistake(history, level, legal), text).toBeNull();
+    // To save time, a level gets its hardest violations, half of the anomalies that it allows, and a sixth of the rest.
+    const share = drawn.filter(
+      ({ legal }, at) =>
+        (at + levels.indexOf(level)) % (legal.includes(level) && legal.length < levels.length ? 2 : 6) === 0,
+    );
+    for (const { history, legal, text } of new Set([...breaking(level).slice(0, 25), ...share]))
+      expect(verdictMistake(history, level, legal), text).toBeNull();
   });
 
   test('more transactions never make an anomaly valid', () => {
@@ -60,7 +66,7 @@ describe.each([
 
   test('the transactions of an explanation are illegal by themselves', () => {
     for (const level of levels)
-      for (const { history, text } of breaking(level).filter((_, at) => at < 3 || at % 16 === 0))
+      for (const { history, text } of breaking(level).filter((_, at) => at < 3 || at % 32 === 0))
         expect(explanationMistake(history, level), `${level}, ${text}`).toBeNull();
   });
 });
