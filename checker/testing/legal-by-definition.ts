@@ -105,11 +105,9 @@ function commitsOf(transactions: readonly Transaction[]): readonly Commit[] {
 }
 
 function isReadCommitted(commits: readonly Commit[], level: Level, isList: boolean): boolean {
-  // No value is garbage, aborted or from the reader's own future, and the last one is no intermediate write of another transaction.
-  const isClean = (reader: Commit, { key, seen, own }: Read): boolean =>
-    seen.every(
-      (value) => own.includes(value) || commits.some((one) => one !== reader && one.writes.get(key)?.includes(value)),
-    ) &&
+  // No value is garbage or aborted, and the last one is no intermediate write of another transaction.
+  const isClean = (reader: Commit, { key, seen }: Read): boolean =>
+    seen.every((value) => versions(commits, key).includes(value)) &&
     commits.every(
       (one) =>
         one === reader ||
@@ -121,12 +119,12 @@ function isReadCommitted(commits: readonly Commit[], level: Level, isList: boole
   if (!commits.every((reader) => reader.reads.every((read) => isClean(reader, read)))) return false;
   const lists = isList ? commits.flatMap(({ reads }) => reads) : [];
   if (lists.some(({ seen }) => new Set(seen).size < seen.length)) return false;
-  const needs = (one: Commit, other: Commit): boolean =>
-    precedes(other, one, level) ||
-    isSeen(
-      other,
-      one.reads.filter(({ own }) => own.length === 0),
-    );
+  // A read of a register after an own write orders nothing. A reader of its own future needs itself, so it never commits.
+  const external = ({ reads }: Commit): readonly Read[] =>
+    reads
+      .filter(({ own }) => isList || own.length === 0)
+      .map((read) => ({ ...read, seen: read.seen.filter((value) => !read.own.includes(value)) }));
+  const needs = (one: Commit, other: Commit): boolean => precedes(other, one, level) || isSeen(other, external(one));
   return hasOrder(commits, needs, (one, earlier) =>
     lists.every(({ key, seen }) => !one.writes.has(key) || agree(seen, versions([...earlier, one], key))),
   );
