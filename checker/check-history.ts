@@ -39,9 +39,9 @@ import { plainVerdict } from './plain/plain-verdict.ts';
 import { relevantDoubts } from './relevant-doubts.ts';
 import { refuseRivalModel } from './rival-model.ts';
 import { settleDoubts } from './settle-doubts.ts';
-import { assumptionNames, judgeTransactions, type KeyAssumptions } from './transactions/judge-transactions.ts';
+import { judgeTransactions } from './transactions/judge-transactions.ts';
 import type { UnwrittenReads } from './transactions/register-anomalies.ts';
-import type { TransactionWorkload } from './transactions/transaction-table.ts';
+import { assumptionNames, type KeyAssumptions, type TransactionQuestion } from './transactions/transaction-question.ts';
 import { uncheckedResult } from './unchecked-result.ts';
 import { withUsualFunctions } from './usual-functions.ts';
 import type { Verdict } from './verdict.ts';
@@ -298,7 +298,7 @@ function modelOf(table: OperationTable, { model: asked, ...clues }: HistoryCheck
 
 function checkAsTransactions(
   { table, explain, limits, startMs }: Check,
-  question: Parameters<typeof judgeTransactions>[1] & Readonly<{ workload: TransactionWorkload }>,
+  question: TransactionQuestion,
 ): HistoryVerdict {
   const verdict = { ...judgeTransactions(table, question, limits), model: question.workload };
   if (!explain || verdict.kind !== 'invalid') return verdict;

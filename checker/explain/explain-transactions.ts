@@ -1,10 +1,12 @@
-import { isObject } from '#foundation';
+import { isObject, itemsOf } from '#foundation';
 import { monotonicMs } from '../adapters/monotonic-ms.ts';
 import { onlyRows } from '../history/only-rows.ts';
 import type { Operation } from '../history/operation.ts';
 import { endings, type OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
-import { judgeTransactions, type TransactionQuestion } from '../transactions/judge-transactions.ts';
+import { Effort } from '../transactions/effort.ts';
+import { findAnomalies } from '../transactions/find-anomalies.ts';
+import { askedBy, type TransactionQuestion } from '../transactions/transaction-question.ts';
 import type { Verdict } from '../verdict.ts';
 import { ddmin } from './ddmin.ts';
 import type { ExplainOptions } from './explain-linearizability.ts';
@@ -71,19 +73,28 @@ export function explainTransactions(
   { now = monotonicMs, timeLimitMs = 5_000 }: ExplainOptions = {},
 ): TransactionsExplanation | null {
   const deadlineMs = now() + timeLimitMs;
-  const judged = (rows: readonly number[]): Verdict => judgeTransactions(onlyRows(table, rows), question);
-  for (const { type, example } of anomaliesOf(verdict)) {
+  const asked = askedBy(question);
+  const foundIn = (rows: readonly number[]): readonly ReportedAnomaly[] =>
+    anomaliesIn(findAnomalies(onlyRows(table, rows), asked, new Effort({}, rows.length)).result);
+  for (const { type, example } of verdict.kind === 'invalid' ? anomaliesIn(verdict.details) : []) {
+    // The search for an order has already reduced its anomaly to a few transactions.
+    const illegal = itemsOf(fieldOf(example, 'illegalRows')).map(Number);
+    if (illegal.length > 0) {
+      const inCycle = cycleOf(example).map((row) => illegal.indexOf(row));
+      return explanation(table, { rows: illegal, blamed: illegal, inCycle, anomaly: type, example, question });
+    }
     const shows = (rows: readonly number[]): boolean =>
-      rows.length > 0 && anomaliesOf(judged(rows)).some((anomaly) => anomaly.type === type);
+      rows.length > 0 && foundIn(rows).some((anomaly) => anomaly.type === type);
     const start = firstOf(universes(table, rowsIn(example), example), shows);
     if (start === undefined) continue;
     const blamed = ddmin(start, shows, () => now() > deadlineMs);
     const rooted = withWriters(table, blamed);
     const rows = shows(rooted) ? rooted : blamed;
-    const shown = anomaliesOf(judged(rows)).find((anomaly) => anomaly.type === type);
+    const shown = foundIn(rows).find((anomaly) => anomaly.type === type);
     return explanation(table, {
       rows,
       blamed,
+      inCycle: cycleOf(shown?.example ?? example),
       anomaly: type,
       example: shown?.example ?? example,
       question,
@@ -123,6 +134,8 @@ function withWriters(table: OperationTable, rows: readonly number[]): readonly n
 type Found = Readonly<{
   rows: readonly number[];
   blamed: readonly number[];
+  /** The transactions of the cycle, as indices into `rows`. */
+  inCycle: readonly number[];
   anomaly: string;
   example: unknown;
   question: TransactionQuestion;
@@ -130,9 +143,8 @@ type Found = Readonly<{
 
 function explanation(
   table: OperationTable,
-  { rows, blamed, anomaly, example, question }: Found,
+  { rows, blamed, inCycle, anomaly, example, question }: Found,
 ): TransactionsExplanation {
-  const inCycle = cycleOf(example);
   const order = [...new Set([...inCycle, ...rows.keys()])];
   const transactions = rows.map(
     (row, place): ExplainedTransaction => ({
@@ -142,9 +154,8 @@ function explanation(
     }),
   );
   const sentences = fieldOf(example, 'explanation');
-  const steps = fieldOf(example, 'steps');
+  const steps = itemsOf(fieldOf(example, 'steps'));
   const reported = Array.isArray(sentences) ? sentences.map(String) : [`${anomaly}: ${JSON.stringify(example)}`];
-  const reasons = reported.slice(-inCycle.length);
   return {
     kind: 'transactions',
     model: question.workload,
@@ -155,27 +166,18 @@ function explanation(
     cycle: inCycle.map((from, place) => ({
       from,
       to: inCycle[(place + 1) % inCycle.length] ?? from,
-      type: typeOf(Array.isArray(steps) ? steps[place] : null),
-      reason: (reasons[place] ?? '').replace(/^However, /, '').replace(/: a contradiction\.$/, '.'),
+      type: String(fieldOf(steps[place], 'type')),
+      reason: `${String(itemsOf(fieldOf(example, 'reasons'))[place])}.`,
     })),
     sentences: reported,
   };
 }
 
-/**
- * The rows of a cycle in order, without repeating the first at the end. Empty if the cycle includes the initial state,
- * which is not a transaction.
- */
+/** The rows of a cycle in order, without repeating the first at the end. */
 function cycleOf(example: unknown): readonly number[] {
-  const cycle = fieldOf(example, 'cycle');
-  if (!Array.isArray(cycle)) return [];
-  const rows = cycle.slice(0, -1).flatMap((each) => rowsIn(each).slice(0, 1));
-  return rows.length === cycle.length - 1 ? rows : [];
-}
-
-function typeOf(step: unknown): string {
-  const type = fieldOf(step, 'type');
-  return typeof type === 'string' ? type : '';
+  return itemsOf(fieldOf(example, 'cycle'))
+    .slice(0, -1)
+    .map((shown) => Number(fieldOf(shown, 'row')));
 }
 
 function fieldOf(value: unknown, name: string): unknown {
@@ -190,15 +192,9 @@ function ascending(rows: readonly number[]): readonly number[] {
 /** An anomaly reported in a transaction verdict, with its first example. */
 type ReportedAnomaly = Readonly<{ type: string; example: unknown }>;
 
-/** The anomalies of an `invalid` verdict, from the cycle checker, the session checker or both. */
-function anomaliesOf({ kind, ...rest }: Verdict): readonly ReportedAnomaly[] {
-  return kind === 'invalid' && 'details' in rest ? anomaliesIn(rest.details) : [];
-}
-
 function anomaliesIn(details: unknown): readonly ReportedAnomaly[] {
-  if (!isObject(details)) return [];
-  const { anomalies, cycles, sessions } = details;
-  if (!isObject(anomalies)) return [...anomaliesIn(cycles), ...anomaliesIn(sessions)];
+  const anomalies = fieldOf(details, 'anomalies');
+  if (!isObject(anomalies)) return [];
   return Object.entries(anomalies).flatMap(([type, cases]) =>
     Array.isArray(cases) && cases.length > 0 ? [{ type, example: cases[0] }] : [],
   );

@@ -3,7 +3,7 @@ import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { type LinearizabilityResult, notLinearizableEither } from '../linearizability/linearizability-result.ts';
 import type { AnyModel } from '../models/model.ts';
-import type { TransactionQuestion } from '../transactions/judge-transactions.ts';
+import type { TransactionQuestion } from '../transactions/transaction-question.ts';
 import type { Verdict } from '../verdict.ts';
 import { type ExplainOptions, explainLinearizability } from './explain-linearizability.ts';
 import { explainTransactions } from './explain-transactions.ts';

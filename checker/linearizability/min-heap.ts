@@ -1,9 +1,9 @@
 /** A min-heap of numbers, ordered by `keyOf[number]`. O(log n) per operation. */
 export class MinHeap {
-  readonly #keyOf: Int32Array;
+  readonly #keyOf: Int32Array | Float64Array;
   readonly #items: number[] = [];
 
-  constructor(keyOf: Int32Array) {
+  constructor(keyOf: Int32Array | Float64Array) {
     this.#keyOf = keyOf;
   }
 
@@ -30,7 +30,7 @@ export class MinHeap {
   /** Undefined if the heap is empty. */
   pop(): number | undefined {
     const items = this.#items;
-    const [least] = items;
+    const least = items[0];
     const last = items.pop();
     if (last === undefined || items.length === 0) return least;
     items[0] = last;
@@ -50,6 +50,8 @@ export class MinHeap {
 
   #swap(one: number, other: number): void {
     const items = this.#items;
-    [items[one], items[other]] = [items[other] ?? 0, items[one] ?? 0];
+    const item = items[one] ?? 0;
+    items[one] = items[other] ?? 0;
+    items[other] = item;
   }
 }

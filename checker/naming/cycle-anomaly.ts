@@ -28,8 +28,8 @@ export function cycleAnomaly(
   const [one, other] = misses;
   const size = `${steps.length} transactions`;
 
-  if (steps.some(isByTime)) {
-    if (one === undefined || other !== undefined) return null;
+  if (steps.some(isByTime) && other === undefined) {
+    if (one === undefined) return null;
     const stale = (reason: string): Anomaly =>
       named('Stale read', `${onNode(one.from)}: a transaction missed ${missed(one)}, although ${reason}.`);
     if (precedes(one.to, one.from)) {

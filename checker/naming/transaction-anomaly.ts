@@ -78,6 +78,11 @@ function withoutCycle(operations: readonly Operation[], type: string, example: E
         'Internal inconsistency',
         `${at}: a transaction's read of ${name} contradicts its own earlier reads or writes.`,
       );
+    case 'torn-appends':
+      return named(
+        'Torn write',
+        `${at}: ${name} had the appends of one transaction only in part, or in another order.`,
+      );
     case 'dirty-update':
       return named('Dirty update', `: a committed write to ${name} builds on the write of a failed transaction.`);
     case 'lost-update': {

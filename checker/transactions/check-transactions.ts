@@ -12,7 +12,7 @@ import { type AnomalyCase, Findings } from './findings.ts';
 import { findInternalListAnomalies, findInternalRegisterAnomalies } from './internal-anomalies.ts';
 import { findListAnomalies } from './list-anomalies.ts';
 import { listDependencies } from './list-dependencies.ts';
-import { listOrders, listsRead } from './list-orders.ts';
+import { type ListOrders, listOrders, listsRead } from './list-orders.ts';
 import { findLostUpdates } from './lost-updates.ts';
 import { findRegisterAnomalies, type UnwrittenReads } from './register-anomalies.ts';
 import { registerDependencies } from './register-dependencies.ts';
@@ -70,7 +70,7 @@ export const hindrances: ReadonlySet<string> = new Set(['empty-transaction-graph
 /**
  * Checks a history of transactions over lists or registers by Elle's method (Kingsbury & Alvaro, VLDB 2020). Reads show the order
  * of versions, which implies an order of transactions. A cycle in that order is an anomaly of a known kind. There are no false
- * positives, but detection depends on the reads. Linear, except for the search for cycles, which is bounded. If a limit of
+ * positives, but detection depends on the reads; `checkHistory` also proves a valid answer. Linear, except for the search for cycles, which is bounded. If a limit of
  * time or memory is reached, the anomalies found so far count; without any, the result is unknown.
  *
  * ```ts
@@ -93,32 +93,75 @@ export const hindrances: ReadonlySet<string> = new Set(['empty-transaction-graph
  * checkTransactions(table, { workload: 'list-append', consistency: 'serializable' }).anomalyTypes; // ['G2-item']
  */
 export function checkTransactions(operations: OperationTable, options: TransactionCheckOptions): TransactionsResult {
-  const consistency = [options.consistency ?? 'strict-serializable'].flat().map(consistencyModel);
-  const forbidden = new Set([...anomaliesForbiddenBy(consistency), ...anomaliesImplying(options.anomalies ?? [])]);
-  const findings = new Findings(options.casesMax ?? 1000);
   const effort = new Effort(options, operations.size);
-  let dependencyCount = 0;
-  let unorderedKeyCount = 0;
-  let stopped: TransactionsResult['stopped'] = null;
-  try {
+  const result = effort.attempt({}, () => {
     const table = transactionTable(operations, options.workload, effort);
-    let dependencies: Dependencies;
-    if (options.workload === 'list-append') dependencies = lists(table, findings, effort);
-    else ({ dependencies, unorderedKeyCount } = registers(table, options, findings, effort));
-    dependencyCount = dependencies.edges.size;
-    findCycles(table, dependencies, forbidden, options.searchEdgesMax, findings, effort);
-  } catch (error) {
-    if (!(error instanceof LimitReached)) throw error;
-    stopped = { limit: error.limit, stage: effort.stage };
-  }
-  const transactionCount = operations.size;
-  const size = { transactionCount, dependencyCount, unorderedKeyCount };
-  return { ...judge(findings, forbidden, stopped !== null), consistency, ...size, stopped };
+    return searchCycles(table, options.workload === 'list-append' ? listOrders(table, effort) : null, options, effort);
+  });
+  return result instanceof LimitReached ? stoppedResult(operations, options, result, effort) : result;
 }
 
-function lists(table: TransactionTable, findings: Findings, effort: Effort): Dependencies {
-  effort.begin('versions');
-  const orders = listOrders(table, effort);
+/** The work of `checkTransactions` on a history that has been read. `orders` is null for registers. */
+export function searchCycles(
+  table: TransactionTable,
+  orders: ListOrders | null,
+  options: TransactionCheckOptions,
+  effort: Effort,
+): TransactionsResult {
+  const findings = new Findings(options.casesMax);
+  const extent = noDependencies(table.operations);
+  const ending = effort.attempt({}, () => {
+    let dependencies: Dependencies;
+    if (orders !== null) dependencies = lists(table, orders, findings, effort);
+    else ({ dependencies, unorderedKeyCount: extent.unorderedKeyCount } = registers(table, options, findings, effort));
+    extent.dependencyCount = dependencies.edges.size;
+    findCycles(table, dependencies, forbiddenBy(options), options.searchEdgesMax, findings, effort);
+  });
+  if (ending instanceof LimitReached) extent.stopped = { limit: ending.limit, stage: effort.stage };
+  return resultOf(findings, options, extent);
+}
+
+/** How much a check has looked at. */
+type Extent = {
+  transactionCount: number;
+  dependencyCount: number;
+  unorderedKeyCount: number;
+  stopped: TransactionsResult['stopped'];
+};
+
+/** The extent of a check that has not looked for dependencies. */
+export function noDependencies({ size }: OperationTable): Extent {
+  return { transactionCount: size, dependencyCount: 0, unorderedKeyCount: 0, stopped: null };
+}
+
+/** The result of a check that reached a limit before it had found anything. */
+export function stoppedResult(
+  operations: OperationTable,
+  options: TransactionCheckOptions,
+  { limit }: LimitReached,
+  { stage }: Effort,
+): TransactionsResult {
+  return resultOf(new Findings(), options, { ...noDependencies(operations), stopped: { limit, stage } });
+}
+
+/** Judges the findings by the models of `options`. */
+export function resultOf(findings: Findings, options: TransactionCheckOptions, extent: Extent): TransactionsResult {
+  return {
+    ...judge(findings, forbiddenBy(options), extent.stopped !== null),
+    consistency: modelsOf(options),
+    ...extent,
+  };
+}
+
+function modelsOf({ consistency = 'strict-serializable' }: TransactionCheckOptions): readonly string[] {
+  return [consistency].flat().map(consistencyModel);
+}
+
+function forbiddenBy(options: TransactionCheckOptions): ReadonlySet<string> {
+  return new Set([...anomaliesForbiddenBy(modelsOf(options)), ...anomaliesImplying(options.anomalies ?? [])]);
+}
+
+function lists(table: TransactionTable, orders: ListOrders, findings: Findings, effort: Effort): Dependencies {
   effort.begin('anomalies');
   findListAnomalies(table, orders, findings, effort);
   findInternalListAnomalies(table, findings);
@@ -191,10 +234,7 @@ function tell(found: CycleFindings, table: TransactionTable, dependencies: Depen
   }
 }
 
-type Judgement = Omit<
-  TransactionsResult,
-  'consistency' | 'transactionCount' | 'dependencyCount' | 'unorderedKeyCount' | 'stopped'
->;
+type Judgement = Omit<TransactionsResult, 'consistency' | keyof Extent>;
 
 function judge(findings: Findings, forbidden: ReadonlySet<string>, isStopped: boolean): Judgement {
   const found = findings.types;

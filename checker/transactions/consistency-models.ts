@@ -191,7 +191,12 @@ export function modelsRuledOutBy(anomalies: Iterable<string>): RuledOut {
 
 /** The models that a history does not satisfy if it violates `models`. */
 export function ruledOutWith(models: Iterable<string>): RuledOut {
-  const ruledOut = [...reachable(models, stronger)].sort();
+  return byStrength(reachable(models, stronger));
+}
+
+/** Divides the models that are ruled out into the weakest ones and the others. */
+export function byStrength(models: Iterable<string>): RuledOut {
+  const ruledOut = [...new Set(models)].sort();
   const isWeakest = (model: string): boolean => {
     const below = reachable([model], weaker);
     return ruledOut.every((other) => other === model || !below.has(other));

@@ -18,26 +18,61 @@ export class LimitReached extends Error {
 const stepsPerLook = 65_536;
 
 /** The stages of a check, in order. Each counts as an equal share of the progress. */
-export const stages = ['transactions', 'versions', 'anomalies', 'dependencies', 'cycles'] as const;
+export const stages = ['transactions', 'versions', 'anomalies', 'dependencies', 'cycles', 'order'] as const;
 export type Stage = (typeof stages)[number];
+
+/** The part of the remaining time, and the number of steps, that a part of a check may take. Default: all. */
+export type Share = Readonly<{ timeShare?: number; stepsMax?: number }>;
 
 /** Counts the steps and the array bytes of a transaction check, and stops the check at a limit. */
 export class Effort {
   readonly #budget: Budget;
+  readonly #now: () => number;
   readonly #total: number;
   #stepsLeft = stepsPerLook;
+  #stepsBefore = 0;
+  #stepsMax = Number.POSITIVE_INFINITY;
+  #deadlineMs = Number.POSITIVE_INFINITY;
   #stage: Stage = 'transactions';
 
   /** `total`: the number of transactions. */
-  constructor({ now, timeLimitMs, memoryLimitBytes, onProgress }: EffortOptions, total: number) {
+  constructor({ now = () => 0, timeLimitMs, memoryLimitBytes, onProgress }: EffortOptions, total: number) {
     this.#budget = new Budget({
-      now: now ?? (() => 0),
+      now,
       timeLimitMs: timeLimitMs ?? Number.POSITIVE_INFINITY,
-      memoryLimitBytes: memoryLimitBytes ?? Number.POSITIVE_INFINITY,
+      memoryLimitBytes: memoryLimitBytes ?? Number.MAX_SAFE_INTEGER,
       ...(onProgress && { onProgress }),
     });
+    this.#now = now;
     this.#total = total;
     this.#budget.expect(total);
+  }
+
+  get steps(): number {
+    return this.#stepsBefore + stepsPerLook - this.#stepsLeft;
+  }
+
+  /** Runs `part` within its share, and then releases the bytes that it reserved. Returns its result, or the limit that it reached. */
+  attempt<Result>(
+    { timeShare = 1, stepsMax = Number.POSITIVE_INFINITY }: Share,
+    part: () => Result,
+  ): Result | LimitReached {
+    const outer = { stepsMax: this.#stepsMax, deadlineMs: this.#deadlineMs, freeBytes: this.#budget.freeBytes };
+    this.#stepsMax = Math.min(outer.stepsMax, this.steps + stepsMax);
+    if (timeShare < 1)
+      this.#deadlineMs =
+        (1 - timeShare) * this.#now() + timeShare * Math.min(outer.deadlineMs, this.#budget.deadlineMs);
+    try {
+      this.#look();
+      return part();
+    } catch (error) {
+      if (error instanceof LimitReached) return error;
+      throw error;
+    } finally {
+      this.#stepsMax = outer.stepsMax;
+      this.#deadlineMs = outer.deadlineMs;
+      this.release(outer.freeBytes - this.#budget.freeBytes);
+    }
   }
 
   get stage(): Stage {
@@ -67,9 +102,12 @@ export class Effort {
   }
 
   #look(): void {
+    this.#stepsBefore = this.steps;
     this.#stepsLeft = stepsPerLook;
     const done = Math.floor((this.#total * stages.indexOf(this.#stage)) / stages.length);
     const limit = this.#budget.limitReached(done);
     if (limit !== null) throw new LimitReached(limit);
+    if (Number.isFinite(this.#deadlineMs) && this.#now() > this.#deadlineMs) throw new LimitReached('time');
+    if (this.#stepsBefore > this.#stepsMax) throw new LimitReached('steps');
   }
 }

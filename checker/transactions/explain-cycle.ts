@@ -1,7 +1,7 @@
 import { invariant } from '#foundation';
 import type { Cycle } from './cycle.ts';
 import { type CycleStep, type DataStep, type Dependencies, isDataKind } from './dependency.ts';
-import { type AnomalyCase, shownTransaction } from './findings.ts';
+import { type AnomalyCase, type ShownTransaction, shownTransaction } from './findings.ts';
 import type { TransactionTable } from './transaction-table.ts';
 
 /**
@@ -27,26 +27,32 @@ export function explainCycle(
     return step;
   });
   const shown = transactions.map((t) => shownTransaction(table, t));
-  return { type, cycle: [...shown, shown[0]], steps, explanation: sentences(table, transactions, steps) };
+  const reasons = steps.map((step, place) => {
+    const [a, b] = [`T${place + 1}`, `T${((place + 1) % steps.length) + 1}`];
+    return `${a} < ${b}, because ${reason(step, table.workload, a, b)}`;
+  });
+  return {
+    type,
+    cycle: [...shown, shown[0]],
+    steps,
+    reasons,
+    explanation: [...introductions(shown), ...contradiction(reasons)],
+  };
 }
 
-function sentences(
-  table: TransactionTable,
-  transactions: readonly number[],
-  steps: readonly CycleStep[],
-): readonly string[] {
-  const name = (place: number): string => `T${(place % transactions.length) + 1}`;
-  const introduced = transactions.map((t, place) => {
-    const { row, process, value } = shownTransaction(table, t);
-    return `Let ${name(place)} = operation ${row} of process ${process}: ${JSON.stringify(value)}.`;
-  });
-  const reasons = steps.map((step, place) => {
-    const a = name(place);
-    const b = name(place + 1);
-    const isLast = place === steps.length - 1;
-    return `${isLast ? 'However, ' : ''}${a} < ${b}, because ${reason(step, table.workload, a, b)}${isLast ? ': a contradiction.' : '.'}`;
-  });
-  return [...introduced, ...reasons];
+/** The sentences that call these transactions T1, T2 and so on. */
+export function introductions(shown: readonly ShownTransaction[]): readonly string[] {
+  return shown.map(
+    ({ row, process, value }, place) =>
+      `Let T${place + 1} = operation ${row} of process ${process}: ${JSON.stringify(value)}.`,
+  );
+}
+
+/** The reasons for the steps of a cycle as sentences. */
+export function contradiction(reasons: readonly string[]): readonly string[] {
+  return reasons.map((step, place) =>
+    place === reasons.length - 1 ? `However, ${step}: a contradiction.` : `${step}.`,
+  );
 }
 
 function reason(step: CycleStep, workload: TransactionTable['workload'], a: string, b: string): string {

@@ -40,7 +40,7 @@ export class Findings {
   readonly #counts = new Map<string, number>();
   readonly #casesMax: number;
 
-  constructor(casesMax: number) {
+  constructor(casesMax: number = 1000) {
     this.#casesMax = casesMax;
   }
 
@@ -52,6 +52,12 @@ export class Findings {
     const cases = this.#cases.get(type);
     if (cases) cases.push(show());
     else this.#cases.set(type, [show()]);
+  }
+
+  /** Forgets the cases of one type. */
+  drop(type: string): void {
+    this.#counts.delete(type);
+    this.#cases.delete(type);
   }
 
   get types(): readonly string[] {

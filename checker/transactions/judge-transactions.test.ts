@@ -2,8 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { isLevelKeptByTrial } from '../testing/levels-by-trial.ts';
 import { randomNumbers } from '../testing/random-numbers.ts';
 import type { Verdict } from '../verdict.ts';
-import { judgeTransactions, type TransactionQuestion } from './judge-transactions.ts';
+import { judgeTransactions } from './judge-transactions.ts';
 import { type TransactionRow, tableOfTransactions } from './table-of-transactions.ts';
+import type { TransactionQuestion } from './transaction-question.ts';
 import type { MicroOperation } from './transaction-table.ts';
 
 const r = (key: string, value: unknown): MicroOperation => ['r', key, value];

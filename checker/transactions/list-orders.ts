@@ -6,6 +6,8 @@ import { isSameValue } from './versions.ts';
 export type ListOrders = Readonly<{
   /** The longest list that was read of each key; empty if there was no read. Reads of aborted transactions do not count. */
   longest: readonly (readonly unknown[])[];
+  /** The micro-operation that read it; `none` if it is empty. */
+  longestRead: Int32Array;
   /** The distinct versions in `longest[key]`, in order. For an unread key with exactly one append, that append. */
   orderOf: readonly Int32Array[];
   /** A version's index in the order of its key; `none` if no read shows it. Includes versions that were never written. */
@@ -37,7 +39,7 @@ export function listOrders(table: TransactionTable, effort?: Effort): ListOrders
   const { seen, incompatible } = seenVersions(table, longest, versionsRead, effort);
   const position = new Int32Array(versions.size).fill(none);
   for (const order of orderOf) for (const [place, version] of order.entries()) position[version] = place;
-  return { longest, orderOf, position, seen, incompatible };
+  return { longest, longestRead, orderOf, position, seen, incompatible };
 }
 
 /** A list with one append and no elements read has two versions in a known order. */

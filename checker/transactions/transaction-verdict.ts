@@ -1,7 +1,23 @@
 import type { Verdict } from '../verdict.ts';
 import type { TransactionsResult } from './check-transactions.ts';
-import type { JudgedTransactions } from './judge-by-sessions.ts';
-import { ordersVersionsInRealTime } from './versions-in-real-time.ts';
+import type { Asked } from './transaction-question.ts';
+
+/** The anomalies of a history, and what the search for an order of commits has shown. */
+export type JudgedTransactions = TransactionsResult &
+  Readonly<{
+    /** The levels for which a replay has verified an order of commits, the strongest last. */
+    proved: readonly string[];
+    /** If the history is valid: the rows of the transactions that committed, in such an order. */
+    commitOrder?: readonly number[];
+    /** The values that several transactions wrote to one key, and the reads of them, which were left out. */
+    duplicateWrites: number;
+    untracedReads: number;
+    /** The reads of values that nobody wrote, if they were left out. */
+    ignoredReads: number;
+  }>;
+
+/** The code of a verdict that found no violation, and has no method to prove that there is none. */
+export const noCompleteMethod = 'no-complete-method';
 
 const namesShownMax = 8;
 /** The number of sentences shown from the start and from the end of an explanation. */
@@ -10,30 +26,81 @@ const sentencesShownMax = 12;
 const exampleMax = 2_000;
 
 /** The result of a check as a verdict: the anomalies in sentences, an example of each, and the models ruled out. */
-export function transactionVerdict(result: JudgedTransactions): Verdict {
-  const { kind, anomalyTypes, counts, anomalies, consistency, not, alsoNot, notRuledOut, transactionCount, stopped } =
-    result;
-  const allowed = result.allowedAnomalyTypes;
-  const models = consistency.join(' and ');
-  if (kind === 'valid') {
+export function transactionVerdict(result: JudgedTransactions, asked: Asked): Verdict {
+  const { kind, anomalyTypes, not, alsoNot, notRuledOut, transactionCount, stopped, duplicateWrites } = result;
+  if (kind === 'valid') return validVerdict(result, asked);
+  const shown = anomalySentences(anomalyTypes, result);
+  const reported = stopped === null ? shown : [...shown, stoppedAt(stopped, transactionCount)];
+  if (kind === 'invalid') {
+    const ruledOut = `Ruled out: ${[...not, ...alsoNot].join(', ')}.`;
     return {
       kind,
       evidence: [
-        `${transactionCount} transactions show no anomaly that ${models} forbids.`,
-        ...(allowed.length === 0 ? [] : [`Seen but allowed: ${allowed.join(', ')}.`]),
-        ...independent(result),
-        ...unorderedKeys(result),
-        ...sessionsLookedAt(result),
+        ...reported.toSpliced(1, 0, ...meaningOf(asked)),
+        ...strongestProved(result),
+        ruledOut,
         standing(notRuledOut),
       ],
-      details: result,
     };
   }
-  const shown = anomalySentences(anomalyTypes, { counts, anomalies });
-  const reported = stopped === null ? shown : [...shown, stoppedAt(stopped, transactionCount)];
-  if (kind === 'unknown') return { kind, reasons: reported, details: result };
-  const ruledOut = `Ruled out: ${[...not, ...alsoNot].join(', ')}.`;
-  return { kind, evidence: [...reported, ruledOut, standing(notRuledOut)], details: result };
+  if (stopped !== null) return { kind, reasons: [...reported, strongestProved(result)[0] ?? 'No level was proved.'] };
+  return duplicateWrites > 0
+    ? { kind, code: noCompleteMethod, reasons: [repeatedValues] }
+    : { kind, reasons: reported };
+}
+
+function validVerdict(result: JudgedTransactions, asked: Asked): Verdict {
+  const { transactionCount, allowedAnomalyTypes: allowed, ignoredReads } = result;
+  const { model, level } = asked;
+  const clean = `${transactionCount} transactions show no anomaly that ${model} forbids`;
+  const notes = [
+    ...meaningOf(asked),
+    ...(allowed.length === 0 ? [] : [`Seen but allowed: ${allowed.join(', ')}.`]),
+    ...independent(result),
+  ];
+  // The forms of read uncommitted forbid only cycles of writes, and the search for cycles finds all of those.
+  if (level === undefined) return { kind: 'valid', evidence: [`${clean}.`, ...notes] };
+  if (result.proved.includes(model))
+    return {
+      kind: 'valid',
+      evidence: [`${clean}.`, 'An order of commits explains all their reads, and a replay has verified it.', ...notes],
+    };
+  const gap =
+    ignoredReads > 0
+      ? `the reads of values that nobody wrote were left out (${ignoredReads})`
+      : 'there is no complete method for this model';
+  const evidence = [
+    `${clean}, but that is no proof: ${gap}.`,
+    ...strongestProved(result),
+    ...notes,
+    ...(level.name === model ? [] : unorderedKeys(result)),
+  ];
+  return { kind: 'valid', code: noCompleteMethod, evidence };
+}
+
+const repeatedValues =
+  'Several transactions wrote the same value to one key, and there is no complete method for repeated values. Write each value once.';
+
+/** Databases and papers mean different things by these names. */
+const meanings: Readonly<Record<string, string>> = {
+  'repeatable-read':
+    "Here repeatable-read is Adya's level, which forbids write skew. For PostgreSQL's level of that name, ask for snapshot-isolation.",
+  'read-committed':
+    "Here read-committed is Adya's level, in which a view may go backwards. To forbid that, ask for monotonic-atomic-view.",
+  'causal-cerone': 'Here causal consistency includes the order of each process.',
+};
+
+function meaningOf({ model, level, hasRealTime }: Asked): readonly string[] {
+  const meaning = meanings[model] ?? [];
+  if (hasRealTime || level === undefined || model === 'causal-cerone') return [meaning].flat();
+  const sessions = `Without times, ${model} includes the order of each session`;
+  return model === 'read-committed'
+    ? [`${sessions}, and forbids a view to go backwards.`]
+    : [meaning, `${sessions}.`].flat();
+}
+
+function strongestProved({ proved }: JudgedTransactions): readonly string[] {
+  return proved.slice(-1).map((level) => `The strongest level that was proved is ${level}.`);
 }
 
 function independent({ dependencyCount }: TransactionsResult): readonly string[] {
@@ -41,23 +108,12 @@ function independent({ dependencyCount }: TransactionsResult): readonly string[]
   return ['No transaction read or overwrote a write of another one, so this shows little about the system.'];
 }
 
-function unorderedKeys({ unorderedKeyCount: count, consistency }: TransactionsResult): readonly string[] {
+function unorderedKeys({ unorderedKeyCount: count }: TransactionsResult): readonly string[] {
   if (count === 0) return [];
   const unknown = `The version order of ${count} ${count === 1 ? 'key' : 'keys'} is not fully known, so cycles may be missed.`;
-  if (consistency.some(ordersVersionsInRealTime)) return [unknown];
   const options =
     '--linearizable-keys, --sequential-keys or --wfr-keys (linearizableKeys, sequentialKeys, writesFollowReads)';
   return [`${unknown} Real time was not used to order them. If the system promises it, add ${options}.`];
-}
-
-/** Why the order of commits was not fully checked. Empty if it was. */
-function sessionsLookedAt({ sessions }: JudgedTransactions): readonly string[] {
-  if (sessions === undefined || (sessions !== null && sessions.stopped === null)) return [];
-  const why =
-    sessions === null
-      ? 'the product of transactions and sessions is too large. Check fewer transactions at a time'
-      : `the ${sessions.stopped} limit was reached. Raise it`;
-  return [`The order of commits was not fully checked, because ${why}.`];
 }
 
 const nothingDepends = 'no transaction could be shown to depend on another, so nothing is known.';

@@ -1,4 +1,3 @@
-import { neverReturned } from '../history/operation-table.ts';
 import { components } from './components.ts';
 import { type Digraph, digraph } from './digraph.ts';
 import { EdgeList, edgeKinds } from './edge-list.ts';
@@ -6,8 +5,8 @@ import type { Effort } from './effort.ts';
 import type { Findings } from './findings.ts';
 import type { ExternalOperations } from './register-versions.ts';
 import { searchRoom } from './search-room.ts';
-import { initialOf, none, ok, type TransactionTable } from './transaction-table.ts';
-import { keyRealTimeOrder, keySessionOrder, keyWriteOrder } from './version-sources.ts';
+import { initialOf, none, type TransactionTable } from './transaction-table.ts';
+import { keyRealTimeOrder, keySessionOrder } from './version-sources.ts';
 
 /**
  * Assumptions that order the versions of registers. Each holds only if the system promises it. Without any, only the initial
@@ -20,17 +19,12 @@ export type RegisterAssumptions = Readonly<{
   sequentialKeys?: boolean;
   /** Each key by itself is linearizable: versions follow real time. */
   linearizableKeys?: boolean;
-  /**
-   * The model implies a real-time order. Reads that reveal missing writes are then ignored. Where `linearizableKeys`
-   * makes the order cyclic, writes are ordered without later reads, so that a stale read is found as a cycle of transactions.
-   */
-  isImpliedByModel?: boolean;
   /** The rank of the transaction in a row, used to order versions; undefined if it is unknown. */
   transactionOrder?: (row: number) => number | undefined;
 }>;
 
-/** A source of order, with its name in results. `insteadOf`: it is used only if that source makes the order cyclic. */
-type Source = Readonly<{ name: string; insteadOf?: string; add: (edges: EdgeList) => void }>;
+/** A source of order, with its name in results. */
+type Source = Readonly<{ name: string; add: (edges: EdgeList) => void }>;
 
 /**
  * The combined version order of all sources: a graph over versions, with the initial ones last. A source that makes
@@ -47,7 +41,6 @@ export function versionOrder(
   const accepted: Source[] = [];
   let order = digraph(new EdgeList(), vertexCount);
   for (const source of sourcesOf(table, external, assumptions)) {
-    if (accepted.some(({ name }) => name === source.insteadOf)) continue;
     const edges = new EdgeList(effort);
     for (const { add } of [...accepted, source]) add(edges);
     const graph = digraph(edges, vertexCount, effort);
@@ -70,18 +63,15 @@ export function versionOrder(
 function sourcesOf(
   table: TransactionTable,
   external: ExternalOperations,
-  { writesFollowReads, sequentialKeys, linearizableKeys, isImpliedByModel, transactionOrder }: RegisterAssumptions,
+  { writesFollowReads, sequentialKeys, linearizableKeys, transactionOrder }: RegisterAssumptions,
 ): readonly Source[] {
   const sources: Source[] = [{ name: 'initial-state', add: (edges) => addInitialState(table, external, edges) }];
-  const known = isImpliedByModel ? withoutMissingWrites(table, external) : external;
-  if (writesFollowReads) sources.push({ name: 'wfr-keys', add: (edges) => addWritesFollowReads(table, known, edges) });
-  if (sequentialKeys) sources.push({ name: 'sequential-keys', add: (edges) => keySessionOrder(table, known, edges) });
+  if (writesFollowReads)
+    sources.push({ name: 'wfr-keys', add: (edges) => addWritesFollowReads(table, external, edges) });
+  if (sequentialKeys)
+    sources.push({ name: 'sequential-keys', add: (edges) => keySessionOrder(table, external, edges) });
   if (linearizableKeys)
-    sources.push({ name: 'linearizable-keys', add: (edges) => keyRealTimeOrder(table, known, edges) });
-  if (isImpliedByModel) {
-    const add = (edges: EdgeList): void => keyWriteOrder(table, known, edges);
-    sources.push({ name: 'writes-in-real-time', insteadOf: 'linearizable-keys', add });
-  }
+    sources.push({ name: 'linearizable-keys', add: (edges) => keyRealTimeOrder(table, external, edges) });
   if (transactionOrder) {
     sources.push({
       name: 'transaction-order',
@@ -154,33 +144,4 @@ function cyclicVersions(graph: Digraph, effort: Effort | undefined): readonly In
 
 function keyOf({ versions }: TransactionTable, version: number): number {
   return version < versions.size ? versions.keyOf(version) : version - versions.size;
-}
-
-/**
- * The external operations, minus the reads that reveal a write missing from the history. A value with no recorded write
- * is the initial state if it was read before any write of its key had completed. If it was only read later, an
- * unrecorded transaction wrote it. That transaction may also have rewritten known values, so such reads say nothing
- * about the version order.
- */
-function withoutMissingWrites(table: TransactionTable, external: ExternalOperations): ExternalOperations {
-  const { key, keys, transaction, version, versions, writer, failedWriter, operations } = table;
-  const { type, call, ret } = operations;
-  const { reads, writes, seen } = external;
-  const isUnwritten = (place: number): boolean => {
-    const of = seen[place] ?? none;
-    return of < versions.size && writer[of] === none && failedWriter[of] === none;
-  };
-  if (!reads.some(isUnwritten)) return external;
-  const firstWritten = new Int32Array(keys.length).fill(neverReturned); // position at which a write of the key completed
-  for (const place of writes) {
-    const k = key[place] ?? 0;
-    const t = transaction[place] ?? 0;
-    if (type[t] === ok) firstWritten[k] = Math.min(firstWritten[k] ?? 0, ret[t] ?? neverReturned);
-  }
-  const initial = new Set<number>();
-  for (const place of reads) {
-    const isBeforeWrites = (call[transaction[place] ?? 0] ?? 0) < (firstWritten[key[place] ?? 0] ?? 0);
-    if (isBeforeWrites && isUnwritten(place)) initial.add(version[place] ?? none);
-  }
-  return { ...external, reads: reads.filter((place) => !isUnwritten(place) || initial.has(version[place] ?? none)) };
 }

@@ -4,7 +4,7 @@ import type { ExternalOperations } from './register-versions.ts';
 import { none, ok, type TransactionTable } from './transaction-table.ts';
 
 /** One transaction's access to one key: the first and the last version that it read or wrote. */
-type Visit = { readonly t: number; first: number; last: number; isWrite: boolean };
+type Visit = { readonly t: number; first: number; last: number };
 
 /**
  * Orders the versions of each key by process: the last version of one transaction precedes the first version of the
@@ -48,35 +48,6 @@ export function keyRealTimeOrder(table: TransactionTable, external: ExternalOper
   }
 }
 
-/**
- * Orders writes in real time only: a version that a transaction read or wrote comes before each version that is written by a
- * transaction that was invoked after the first one was ok. This order has no cycles, even where stale reads make the order of
- * \`keyRealTimeOrder\` cyclic.
- */
-export function keyWriteOrder(table: TransactionTable, external: ExternalOperations, edges: EdgeList): void {
-  const { call, ret, type } = table.operations;
-  for (const visits of visitsByKey(table, external)) {
-    const returning = visits
-      .filter(({ t }) => type[t] === ok && ret[t] !== neverReturned)
-      .sort((a, b) => (ret[a.t] ?? 0) - (ret[b.t] ?? 0));
-    const writing = visits.filter(({ isWrite }) => isWrite).sort((a, b) => (call[a.t] ?? 0) - (call[b.t] ?? 0));
-    // Versions that are not known to be overwritten, each with the position at which it was first seen by a completed transaction.
-    const current = new Map<number, number>();
-    let next = 0;
-    for (const { t, last: written } of writing) {
-      const calledAt = call[t] ?? 0;
-      for (let over = returning[next]; over && (ret[over.t] ?? 0) < calledAt; over = returning[++next]) {
-        const seenAt = ret[over.t] ?? 0;
-        if (!current.has(over.last)) current.set(over.last, seenAt);
-        if (!over.isWrite) continue;
-        const began = call[over.t] ?? 0;
-        for (const [version, at] of current) if (at < began) current.delete(version);
-      }
-      for (const version of current.keys()) if (version !== written) edges.add(version, written, edgeKinds.ww);
-    }
-  }
-}
-
 /** The visits of each key, in the order of the history. */
 function visitsByKey(
   table: TransactionTable,
@@ -95,10 +66,8 @@ function visitsByKey(
     const t = transaction[place] ?? 0;
     const ofKey = visits[key[place] ?? 0];
     const visit = ofKey?.at(-1);
-    if (visit?.t === t) {
-      visit.last = shown;
-      visit.isWrite = true;
-    } else ofKey?.push({ t, first: shown, last: shown, isWrite: !isRead });
+    if (visit?.t === t) visit.last = shown;
+    else ofKey?.push({ t, first: shown, last: shown });
     if (isRead) nextRead++;
     else nextWrite++;
   }

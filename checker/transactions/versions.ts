@@ -52,6 +52,6 @@ export function isSameValue(a: unknown, b: unknown): boolean {
 }
 
 /** A key for a `Map`: equal JSON values have equal names. Lists and objects are marked, so that no string equals them. */
-function nameOf(value: unknown): unknown {
+export function nameOf(value: unknown): unknown {
   return typeof value === 'object' && value !== null ? `\u0000${JSON.stringify(value)}` : value;
 }

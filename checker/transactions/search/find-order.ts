@@ -1,0 +1,74 @@
+import { type Effort, LimitReached } from '../effort.ts';
+import type { Level } from '../isolation-levels.ts';
+import { type CertainEdges, certainEdges } from './certain-edges.ts';
+import type { Commits } from './commits.ts';
+import { areTimesMisleading, estimatedTimes } from './estimated-times.ts';
+import { firstOrder, type Hint } from './first-order.ts';
+import { OrderSearch } from './order-search.ts';
+import { partOf, withWitnesses } from './part-of.ts';
+import { type Problem, problemOf } from './problem.ts';
+import { onShortCycle, suspectsOf, Troubles } from './suspects.ts';
+
+/** A legal order of the rows that committed, or the rows that were involved in showing that there is none. Neither is verified yet. */
+export type Found = Readonly<{ kind: 'order' | 'suspects'; rows: readonly number[] }>;
+
+/** The steps that a search gets before another way is tried. A usual one takes a tenth of them. */
+export function usualStepsMax({ firstVersions }: Commits): number {
+  return 2_000_000 + 500 * firstVersions;
+}
+
+/**
+ * Decides whether a history has a legal order of commits at a level. The search begins with the recorded times or with estimated ones. If it takes
+ * long, it tries both by turns, each time for longer.
+ * @throws LimitReached
+ */
+export function findOrder(commits: Commits, level: Level, effort: Effort): Found {
+  const problem = problemOf(commits, level, effort);
+  const certain = certainEdges(problem, effort);
+  const recorded = (): Hint => commits.table.operations;
+  if (level.follows === 'time') return searchFrom(recorded(), problem, certain, effort);
+  const estimated = (): Hint => estimatedTimes(problem, certain, effort);
+  const hints = areTimesMisleading(problem) ? [estimated, recorded] : [recorded, estimated];
+  for (let stepsMax = usualStepsMax(commits); ; stepsMax *= 8) {
+    for (const [rank, hint] of hints.entries()) {
+      const found = effort.attempt({ stepsMax: stepsMax / (1 + rank) }, () =>
+        searchFrom(hint(), problem, certain, effort),
+      );
+      if (!(found instanceof LimitReached)) return found;
+      if (found.limit !== 'steps') throw found;
+      effort.begin('order'); // It throws if the caller's steps are used up too.
+    }
+  }
+}
+
+/** Whether the transactions in `rows` are found to be illegal by themselves within `stepsMax`. */
+export function isPartIllegal(
+  commits: Commits,
+  rows: readonly number[],
+  level: Level,
+  effort: Effort,
+  stepsMax: number,
+): boolean {
+  return (
+    effort.attempt({ stepsMax }, () => findOrder(partOf(commits, rows, effort), level, effort).kind) === 'suspects'
+  );
+}
+
+const stepsPerSuspect = 5_000;
+
+function searchFrom(hint: Hint, problem: Problem, certain: CertainEdges, effort: Effort): Found {
+  const first = firstOrder(problem, certain, hint, effort);
+  if (first === null) return { kind: 'suspects', rows: onShortCycle(problem, certain, effort) };
+  const search = new OrderSearch(problem, certain, first, hint, effort);
+  const troubles = new Troubles(problem);
+  for (let conflict = search.nextConflict(); conflict !== null; conflict = search.nextConflict()) {
+    if (!search.retreat(conflict)) return { kind: 'suspects', rows: suspectsOf(problem, conflict) };
+    // A few transactions that are illegal by themselves fit nowhere among the others, and the search would try every place.
+    for (const group of troubles.groupsAfter(conflict)) {
+      const rows = withWitnesses(problem, group);
+      if (isPartIllegal(problem, rows, problem.level, effort, stepsPerSuspect * rows.length))
+        return { kind: 'suspects', rows };
+    }
+  }
+  return { kind: 'order', rows: search.order };
+}

@@ -1,0 +1,179 @@
+import { Int32Column } from '../../history/growing-columns.ts';
+import { MinHeap } from '../../linearizability/min-heap.ts';
+import type { Effort } from '../effort.ts';
+import { none } from '../transaction-table.ts';
+
+/** The distance between two neighbours in the first order. It leaves room for the vertices that move between them. */
+export const spacing = 4096;
+
+const bytesPerVertex = 48;
+/** Five columns, which double when they are full. */
+const bytesPerEdge = 40;
+
+/**
+ * A graph without cycles, and an order of its vertices that follows its edges. Each vertex stands at its place in the first order, or as little
+ * before it as the edges demand. So adding or removing an edge moves only the vertices near it.
+ */
+export class OrderGraph {
+  /** The position of each vertex. Vertices without a path between them may have the same one. */
+  readonly at: Float64Array;
+  /** Called after a vertex has moved. */
+  onMove: (vertex: number) => void = () => {};
+  readonly #home: Float64Array;
+  readonly #effort: Effort;
+  // The edges into a vertex form a linked list, and so do those out of it. The newest edge comes first.
+  readonly #from = new Int32Column();
+  readonly #to = new Int32Column();
+  readonly #label = new Int32Column();
+  readonly #nextIn = new Int32Column();
+  readonly #nextOut = new Int32Column();
+  readonly #firstIn: Int32Array;
+  readonly #firstOut: Int32Array;
+  readonly #freeEdges: number[] = [];
+  // The vertices whose position may be outdated, the latest one first.
+  readonly #unsettled: MinHeap;
+  readonly #urgency: Float64Array;
+  readonly #isUnsettled: Uint8Array;
+  // The last search that reached each vertex, and the edge by which it came.
+  readonly #reachedIn: Int32Array;
+  readonly #reachedBy: Int32Array;
+  #searches = 0;
+
+  constructor(vertexCount: number, effort: Effort) {
+    effort.reserve(bytesPerVertex * vertexCount);
+    this.#effort = effort;
+    this.at = new Float64Array(vertexCount);
+    this.#home = new Float64Array(vertexCount);
+    this.#firstIn = new Int32Array(vertexCount).fill(none);
+    this.#firstOut = new Int32Array(vertexCount).fill(none);
+    this.#urgency = new Float64Array(vertexCount);
+    this.#unsettled = new MinHeap(this.#urgency);
+    this.#isUnsettled = new Uint8Array(vertexCount);
+    this.#reachedIn = new Int32Array(vertexCount);
+    this.#reachedBy = new Int32Array(vertexCount);
+  }
+
+  /** Negative if `one` comes before `other`. */
+  compare(one: number, other: number): number {
+    return (this.at[one] ?? 0) - (this.at[other] ?? 0) || one - other;
+  }
+
+  /** Adds an edge, and returns its number. It must not close a cycle. No vertex moves before `settle`. */
+  link(from: number, to: number, label: number = none): number {
+    const edge = this.#freeEdges.pop() ?? this.#newEdge();
+    this.#from.set(edge, from);
+    this.#to.set(edge, to);
+    this.#label.set(edge, label);
+    this.#nextIn.set(edge, this.#firstIn[to] ?? none);
+    this.#nextOut.set(edge, this.#firstOut[from] ?? none);
+    this.#firstIn[to] = this.#firstOut[from] = edge;
+    if ((this.at[from] ?? 0) >= (this.at[to] ?? 0)) this.#unsettle(from);
+    return edge;
+  }
+
+  /** Removes an edge. No vertex moves before `settle`. */
+  unlink(edge: number): void {
+    const from = this.#from.at(edge);
+    this.#remove(edge, this.#firstOut, from, this.#nextOut);
+    this.#remove(edge, this.#firstIn, this.#to.at(edge), this.#nextIn);
+    this.#freeEdges.push(edge);
+    if (this.at[from] !== this.#home[from]) this.#unsettle(from);
+  }
+
+  /** Sets the first order, before there are edges. */
+  startWith(order: Int32Array): void {
+    for (let rank = 0; rank < order.length; rank++) this.#home[order[rank] ?? 0] = rank * spacing;
+    this.at.set(this.#home);
+  }
+
+  /** Moves the vertices to where the changed edges put them. @throws LimitReached */
+  settle(): void {
+    const { at } = this;
+    for (let vertex = this.#unsettled.pop(); vertex !== undefined; vertex = this.#unsettled.pop()) {
+      this.#isUnsettled[vertex] = 0;
+      const old = at[vertex] ?? 0;
+      let latest = this.#home[vertex] ?? 0;
+      let steps = 4;
+      for (let edge = this.#firstOut[vertex] ?? none; edge !== none; edge = this.#nextOut.at(edge), steps++)
+        latest = Math.min(latest, (at[this.#to.at(edge)] ?? 0) - 1);
+      this.#effort.spend(steps);
+      if (latest === old) continue;
+      at[vertex] = latest;
+      for (let edge = this.#firstIn[vertex] ?? none; edge !== none; edge = this.#nextIn.at(edge)) {
+        const from = this.#from.at(edge);
+        if ((at[from] ?? 0) >= Math.min(latest, old - 1)) this.#unsettle(from);
+      }
+      this.onMove(vertex);
+    }
+  }
+
+  /**
+   * Tries edges from `sources` to `goal`, and changes nothing. Returns the vertices that would have to move before the goal. If the edges would
+   * close a cycle, returns a shortest one, with the labels of its other edges.
+   * @throws LimitReached
+   */
+  tryEdges(sources: readonly number[], goal: number): Trial {
+    const { at } = this;
+    const search = ++this.#searches;
+    const floor = at[goal] ?? 0;
+    const moved = sources.filter((source) => (at[source] ?? 0) >= floor);
+    for (const source of moved) {
+      this.#reachedIn[source] = search;
+      this.#reachedBy[source] = none;
+    }
+    let steps = sources.length;
+    for (let next = 0; next < moved.length && this.#reachedIn[goal] !== search; next++) {
+      for (let edge = this.#firstIn[moved[next] ?? 0] ?? none; edge !== none; edge = this.#nextIn.at(edge), steps++) {
+        const from = this.#from.at(edge);
+        if (this.#reachedIn[from] === search || (at[from] ?? 0) < floor) continue;
+        this.#reachedIn[from] = search;
+        this.#reachedBy[from] = edge;
+        moved.push(from);
+      }
+    }
+    this.#effort.spend(steps);
+    return this.#reachedIn[goal] === search ? this.#cycleFrom(goal) : { kind: 'possible', moved };
+  }
+
+  #cycleFrom(goal: number): Trial {
+    const vertices = [goal];
+    const labels: number[] = [];
+    for (let edge = this.#reachedBy[goal] ?? none; edge !== none; edge = this.#reachedBy[this.#to.at(edge)] ?? none) {
+      vertices.push(this.#to.at(edge));
+      if (this.#label.at(edge) !== none) labels.push(this.#label.at(edge));
+    }
+    return { kind: 'cycle', vertices, labels };
+  }
+
+  #newEdge(): number {
+    this.#effort.reserve(bytesPerEdge);
+    this.#from.push(none);
+    this.#to.push(none);
+    this.#label.push(none);
+    this.#nextIn.push(none);
+    this.#nextOut.push(none);
+    return this.#from.length - 1;
+  }
+
+  #remove(edge: number, first: Int32Array, vertex: number, next: Int32Column): void {
+    let before = first[vertex] ?? none;
+    if (before === edge) {
+      first[vertex] = next.at(edge);
+      return;
+    }
+    for (; next.at(before) !== edge; before = next.at(before)) this.#effort.spend(1);
+    next.set(before, next.at(edge));
+  }
+
+  #unsettle(vertex: number): void {
+    if (this.#isUnsettled[vertex] === 1) return;
+    this.#isUnsettled[vertex] = 1;
+    this.#urgency[vertex] = -(this.at[vertex] ?? 0);
+    this.#unsettled.push(vertex);
+  }
+}
+
+/** What new edges would do. */
+export type Trial =
+  | Readonly<{ kind: 'possible'; moved: readonly number[] }>
+  | Readonly<{ kind: 'cycle'; vertices: readonly number[]; labels: readonly number[] }>;
