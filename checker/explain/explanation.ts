@@ -13,7 +13,7 @@ import { violationPage } from './violation-page.ts';
 /** Explains why a history is invalid, for any kind of model. JSON-serializable. */
 export type Explanation = LinearizabilityExplanation | TransactionsExplanation | PlainExplanation;
 
-/** An explanation in every output format. */
+/** An explanation in every output format. The page and the diagram are drawn when they are read. */
 export type ExplanationForms = Readonly<{
   words: ExplanationInWords;
   /** A self-contained page. */
@@ -45,8 +45,12 @@ export function explanationForms(explanations: readonly Explanation[], anomaly?:
     const size = `${transactions.length} of ${transactionCount} transactions are enough to show the anomaly.`;
     return {
       words: { sentences: [size], operations: [] },
-      html: anomalyPage(first, anomaly),
-      svg: cycleSvg(first),
+      get html() {
+        return anomalyPage(first, anomaly);
+      },
+      get svg() {
+        return cycleSvg(first);
+      },
       minimal: first.hasRealTime ? minimalHistory(transactions) : minimalSessions(transactions),
     };
   }
@@ -55,7 +59,9 @@ export function explanationForms(explanations: readonly Explanation[], anomaly?:
     const size = `${operations.length} of ${operationCount} operations are enough to show the violation${isMinimal ? '' : '; there was no time to shrink the set'}.`;
     return {
       words: { sentences: [size, ...sentences], operations: [] },
-      html: plainPage(first, anomaly),
+      get html() {
+        return plainPage(first, anomaly);
+      },
       svg: null,
       minimal: minimalHistory(operations),
     };
@@ -64,8 +70,12 @@ export function explanationForms(explanations: readonly Explanation[], anomaly?:
   const operations: readonly Operation[] = first.operations;
   return {
     words: explanationSentences(first),
-    html: violationPage(others, anomaly),
-    svg: timelineSvg(first),
+    get html() {
+      return violationPage(others, anomaly);
+    },
+    get svg() {
+      return timelineSvg(first);
+    },
     minimal: minimalHistory(operations),
   };
 }
