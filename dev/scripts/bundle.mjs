@@ -2,6 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { recordFile } from './are-bundles-fresh.mjs';
+import { joinedChunks } from './joined-chunks.mjs';
 import { writeWhole } from './write-whole.mjs';
 
 // Bundles the sources into `dist`, for the package and for the command in a checkout. Plain JavaScript, because it runs on
@@ -9,7 +11,6 @@ import { writeWhole } from './write-whole.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const dist = join(root, 'dist');
-const recordFile = join(dist, 'sources.json');
 
 /** The modules behind `exports` in package.json. */
 const library = [
@@ -92,6 +93,27 @@ const lazyNodeModules = {
   },
 };
 
+/** The command loads these modules of Node at their first use. They are slow to load, and a short command uses none of them. */
+const deferredNodeModules = {
+  name: 'deferred-node-modules',
+  load: {
+    filter: { id: /^\0lazy-node:(?:child_process|crypto|worker_threads)$/ },
+    async handler(id) {
+      const name = id.slice('\0lazy-'.length);
+      const keys = Object.keys((await import(name)).default);
+      const getters = keys.map((key) => `get ${key}() { return (loaded ??= require('${name}')).${key}; }`);
+      return `let loaded; module.exports = { ${getters.join(', ')} };`;
+    },
+  },
+};
+
+/** The check of a history file imports these in turn, and every command imports the first. Each becomes one chunk of this name. */
+const commandSteps = {
+  start: join(root, 'cli/main.ts'),
+  'check-command': join(root, 'cli/check.ts'),
+  checker: join(root, 'cli/check-parts.ts'),
+};
+
 /** V8 keeps a text with only ASCII characters in half the memory, and need not decode it. Names and lines stay readable. */
 const plainText = {
   comments: false,
@@ -116,16 +138,6 @@ const embeddedStyle = {
 /** Old chunks are kept for a day, because a running command may still have to load one. */
 const chunkLifeMs = 24 * 3_600_000;
 
-/** Whether `dist` is up to date: none of its inputs has changed since the build. */
-export function areBundlesFresh() {
-  try {
-    const record = JSON.parse(readFileSync(recordFile, 'utf8'));
-    return Object.entries(record).every(([path, changedMs]) => statSync(root + path).ctimeMs === changedMs);
-  } catch {
-    return false; // the bundles or a source are missing
-  }
-}
-
 /** Builds the bundles and records their sources. @throws if a source has an error */
 export async function makeBundles() {
   const startedMs = Date.now();
@@ -139,13 +151,15 @@ export async function makeBundles() {
   for (const group of entryGroups) {
     const startsOften = oftenStarted.includes(group[0]);
     const isShared = group.length > 1;
+    const isCommand = group.includes('cli/main.ts');
     const bundle = await rolldown({
       cwd: root,
       input: Object.fromEntries(
         [...group, ...(isShared ? [fileNames] : [])].map((source) => [source.replace(/\.ts$/, ''), join(root, source)]),
       ),
       platform: 'node',
-      plugins: startsOften ? [embeddedStyle, lazyNodeModules] : [embeddedStyle],
+      plugins: [embeddedStyle, isCommand && deferredNodeModules, startsOften && lazyNodeModules],
+      ...(isCommand && { preserveEntrySignatures: 'allow-extension' }),
       external: Object.keys({ ...dependencies, ...peerDependencies }),
       resolve: { alias: Object.fromEntries(leftOut.map((name) => [name, leftOutModule])) },
       transform: {
@@ -163,7 +177,7 @@ export async function makeBundles() {
       format: 'esm',
       entryFileNames: '[name].js',
       chunkFileNames: 'chunks/[name]-[hash].js',
-      codeSplitting: isShared,
+      codeSplitting: isCommand ? joinedChunks((await bundle.generate()).output, commandSteps) : isShared,
       ...(startsOften && plainText),
       banner: ({ isEntry, name }) =>
         group === library && isEntry && library.includes(`${name}.ts`)
@@ -217,6 +231,7 @@ function changeTimes(sources, startedMs) {
       'package.json',
       'node_modules/.package-lock.json',
       'dev/scripts/bundle.mjs',
+      'dev/scripts/joined-chunks.mjs',
       'dev/scripts/refuse-old-library.mjs',
     ].map((path) => {
       const { ctimeMs } = statSync(join(root, path));

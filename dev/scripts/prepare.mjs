@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { areBundlesFresh, makeBundles, recordCommit } from './bundle.mjs';
+import { areBundlesFresh } from './are-bundles-fresh.mjs';
+import { makeBundles, recordCommit } from './bundle.mjs';
 import { makeDeclarations } from './declarations.mjs';
 import { linkRuntime } from './ensure-installed.mjs';
 import { projectRoot } from './run-program.mjs';

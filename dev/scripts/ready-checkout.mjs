@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { areBundlesFresh, makeBundles } from './bundle.mjs';
+import { areBundlesFresh } from './are-bundles-fresh.mjs';
 
 const root = join(import.meta.dirname, '../..');
 const modules = join(root, 'node_modules');
@@ -20,5 +20,5 @@ export async function readyCheckout() {
     process.exit(await runProgram(node, process.argv.slice(1), { cwd: process.cwd() }));
   }
   process.env.NODE_COMPILE_CACHE ??= join(modules, '.cache', 'node-compile');
-  if (!areBundlesFresh()) await makeBundles();
+  if (!areBundlesFresh()) await (await import('./bundle.mjs')).makeBundles();
 }
