@@ -37,7 +37,7 @@ export function writeExplanation(
   { html, minimal }: ExplanationFiles,
 ): readonly string[] {
   const isPicture = /\.svg$/i.test(html ?? '');
-  const drawn = isPicture ? forms?.svg : forms?.html;
+  const drawn = html === undefined ? null : forms?.[isPicture ? 'svg' : 'html'];
   const write = (
     flag: string,
     file: string | undefined,
