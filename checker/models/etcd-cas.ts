@@ -1,4 +1,5 @@
 import { assertNever } from '#foundation';
+import { areEqual } from '../history/value-interner.ts';
 import { defineModel } from './define-model.ts';
 import { type Model, refused } from './model.ts';
 import { type RegisterState, type RegisterValue, registerModel } from './register.ts';
@@ -35,13 +36,13 @@ export const etcdCasModel: Model<RegisterState, EtcdCasInput, RegisterValue> = d
   step(state, input, output) {
     switch (input.f) {
       case 'read':
-        return output === undefined || output === state.value ? state : null;
+        return output === undefined || areEqual(output, state.value) ? state : null;
       case 'write':
         return { value: input.value };
       case 'cas':
-        return input.from === state.value ? { value: input.to } : null;
+        return areEqual(input.from, state.value) ? { value: input.to } : null;
       case 'failed-cas':
-        return input.from === state.value ? null : state;
+        return areEqual(input.from, state.value) ? null : state;
       default:
         return assertNever(input);
     }

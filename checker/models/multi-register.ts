@@ -33,7 +33,8 @@ export function multiRegisterModel(
       let next = state;
       for (const { f, register, value } of accesses) {
         if (f === 'write') next = { ...next, [register]: value ?? null };
-        else if (value !== undefined && value !== (next[register] ?? null)) return null;
+        else if (value !== undefined && value !== (Object.hasOwn(next, register) ? (next[register] ?? null) : null))
+          return null;
       }
       return next;
     },

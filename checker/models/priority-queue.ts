@@ -7,15 +7,16 @@ import type { Model } from './model.ts';
 export type PriorityQueueState = Readonly<{ items: readonly Scalar[] }>;
 
 /**
- * Compares two priorities; negative if `one` leaves the queue first. Numbers come first, by size, and other values follow by their
- * JSON text.
+ * Compares two priorities; negative if `one` leaves the queue first. Numbers come first, by size, then strings by their UTF-16 code
+ * units, then false and true.
  */
 export function comparePriorities(one: Scalar, other: Scalar): number {
   if (typeof one === 'number' && typeof other === 'number') return one - other;
   if (typeof one === 'number') return -1;
   if (typeof other === 'number') return 1;
-  const first = JSON.stringify(one);
-  const second = JSON.stringify(other);
+  if ((typeof one === 'string') !== (typeof other === 'string')) return typeof one === 'string' ? -1 : 1;
+  const first = String(one);
+  const second = String(other);
   return first < second ? -1 : first > second ? 1 : 0;
 }
 
