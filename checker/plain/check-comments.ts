@@ -7,8 +7,12 @@ import { endOf, nameOf, type PlainResult } from './plain-result.ts';
 /** A read that shows a write, but not all writes that completed before that write began. */
 export type CommentsError = Readonly<{ read: Operation; missing: readonly unknown[]; expectedCount: number }>;
 
-/** The result of `checkComments`. */
-export type CommentsResult = PlainResult<{ readCount: number; errors: readonly CommentsError[] }>;
+/** The result of `checkComments`. `unexpected`: values that were read although their write failed. */
+export type CommentsResult = PlainResult<{
+  readCount: number;
+  errors: readonly CommentsError[];
+  unexpected: readonly unknown[];
+}>;
 
 /**
  * Checks `write`s of distinct values in separate transactions, and `read`s of all values. A read that shows a write must show every
@@ -35,20 +39,28 @@ export function checkComments(table: OperationTable): CommentsResult {
   const over = writes.filter(({ type }) => type === 'ok').sort((a, b) => endOf(a) - endOf(b));
   const overBefore = new Map<string, number>(); // the number of writes that had completed when each one began
   let count = 0;
-  for (const { input, invokeIndex } of writes.toSorted((a, b) => a.invokeIndex - b.invokeIndex)) {
+  for (const { type, input, invokeIndex } of writes) {
     for (let next = over[count]; next && endOf(next) < invokeIndex; next = over[++count]);
-    overBefore.set(nameOf(input), count);
+    // If a write was repeated, a read may show its first attempt.
+    if (type !== 'fail' && !overBefore.has(nameOf(input))) overBefore.set(nameOf(input), count);
   }
   const reads = operations.filter(({ f, type }) => f === 'read' && type === 'ok');
+  const failed = new Map(
+    writes.map(({ input }) => [nameOf(input), input] as const).filter(([name]) => !overBefore.has(name)),
+  );
+  const unexpected = new Set<unknown>();
   const errors = reads.flatMap((read): readonly CommentsError[] => {
     const seen = new Set(itemsOf(read.output).map(nameOf));
     let expectedCount = 0;
-    for (const name of seen) expectedCount = Math.max(expectedCount, overBefore.get(name) ?? 0);
+    for (const name of seen) {
+      expectedCount = Math.max(expectedCount, overBefore.get(name) ?? 0);
+      if (failed.has(name)) unexpected.add(failed.get(name));
+    }
     const missing = over.slice(0, expectedCount).filter(({ input }) => !seen.has(nameOf(input)));
     return missing.length === 0 ? [] : [{ read, missing: missing.map(({ input }) => input), expectedCount }];
   });
-  const kind = errors.length > 0 ? 'invalid' : reads.length === 0 ? 'unknown' : 'valid';
-  return { kind, readCount: reads.length, errors };
+  const kind = errors.length + unexpected.size > 0 ? 'invalid' : reads.length === 0 ? 'unknown' : 'valid';
+  return { kind, readCount: reads.length, errors, unexpected: [...unexpected] };
 }
 
 const vocabulary: Vocabulary = {

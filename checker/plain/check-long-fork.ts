@@ -4,8 +4,10 @@ import type { OperationTable } from '../history/operation-table.ts';
 import { knownOperations, type Vocabulary } from './known-operations.ts';
 import { nameOf, type PlainResult } from './plain-result.ts';
 
-/** Two reads of the same keys, each of which saw a write that the other one missed. */
+/** Two reads, each of which saw a write that the other one missed. */
 export type Fork = readonly [Operation, Operation];
+
+type Read = Readonly<{ operation: Operation; seen: ReadonlyMap<string, string | null>; count: number; group: string }>;
 
 /** The result of `checkLongFork`. */
 export type LongForkResult = PlainResult<{
@@ -14,6 +16,8 @@ export type LongForkResult = PlainResult<{
   earlyReadCount: number;
   lateReadCount: number;
   forks: readonly Fork[];
+  /** Keys whose value was read although its write failed. */
+  unexpected: readonly unknown[];
   /** A key that was written more than once, so that the verdict is unknown. */
   multipleWrites: unknown;
 }>;
@@ -22,7 +26,7 @@ export type LongForkResult = PlainResult<{
  * Checks transactions that write one key once (`[["w", k, v]]`) or read a group of keys (`[["r", k, v], …]`). Under
  * snapshot isolation the reads of a group are totally ordered, each seeing everything the previous one saw; parallel
  * snapshot isolation lets them fork (Sovran et al., SOSP 2011). Each group is sorted by the number of writes seen, and
- * each read is compared with the next. O(n log n).
+ * each read is compared with the next. O(n log n), if no key is in two groups.
  *
  * ```ts
  * import { checkLongFork, tableOfTransactions } from 'ballotproof/checker';
@@ -39,20 +43,13 @@ export type LongForkResult = PlainResult<{
 export function checkLongFork(table: OperationTable): LongForkResult {
   const operations = knownOperations(table, vocabulary);
   const multipleWrites = keyWrittenTwice(operations);
-  const reads = operations.flatMap((operation) => {
+  const reads = operations.flatMap((operation): readonly Read[] => {
     const seen = operation.type === 'ok' ? readsOf(operation.output) : null;
-    return seen === null
-      ? []
-      : [{ operation, seen, count: [...seen.values()].filter((value) => value !== null).length }];
+    if (seen === null) return [];
+    const count = [...seen.values()].filter((value) => value !== null).length;
+    return [{ operation, seen, count, group: nameOf([...seen.keys()].sort()) }];
   });
-  const groups = new Map<string, (typeof reads)[number][]>();
-  for (const read of reads) {
-    const group = nameOf([...read.seen.keys()].sort());
-    const others = groups.get(group);
-    if (others) others.push(read);
-    else groups.set(group, [read]);
-  }
-  const forks = [...groups.values()].flatMap((group) => {
+  const inGroups = [...Map.groupBy(reads, ({ group }) => group).values()].flatMap((group) => {
     const sorted = group.sort((a, b) => a.count - b.count);
     return sorted.flatMap((read, place): readonly Fork[] => {
       const next = sorted[place + 1];
@@ -60,15 +57,54 @@ export function checkLongFork(table: OperationTable): LongForkResult {
       return isMissed ? [[read.operation, next.operation]] : [];
     });
   });
+  const forks = inGroups.length > 0 ? inGroups : forkAcrossGroups(reads);
+  const unexpected = failedWritesSeen(operations, reads);
   return {
-    kind: multipleWrites !== null ? 'unknown' : forks.length > 0 ? 'invalid' : reads.length === 0 ? 'unknown' : 'valid',
+    kind:
+      multipleWrites !== null
+        ? 'unknown'
+        : forks.length + unexpected.length > 0
+          ? 'invalid'
+          : reads.length === 0
+            ? 'unknown'
+            : 'valid',
     ...(multipleWrites !== null && { error: `Key ${nameOf(multipleWrites)} was written more than once.` }),
     readsCount: reads.length,
     earlyReadCount: reads.filter(({ count }) => count === 0).length,
     lateReadCount: reads.filter(({ seen, count }) => count === seen.size).length,
     forks,
+    unexpected,
     multipleWrites,
   };
+}
+
+/** The first fork between reads that share only some keys. Each read costs at most the square of its number of keys. */
+function forkAcrossGroups(reads: readonly Read[]): readonly Fork[] {
+  const answers = reads
+    .filter(({ seen, count }) => count > 0 && count < seen.size)
+    .flatMap((read) => [...read.seen].map(([key, value]) => ({ key, isSeen: value !== null, read })));
+  for (const ofKey of Map.groupBy(answers, ({ key }) => key).values()) {
+    if (ofKey.every(({ read }) => read.group === ofKey[0]?.read.group)) continue;
+    const seenWithout = new Map<string, Operation>(); // the keys that were seen while this one was missing
+    for (const { read } of ofKey.filter(({ isSeen }) => !isSeen))
+      for (const [key, value] of read.seen) if (value !== null) seenWithout.set(key, read.operation);
+    for (const { read } of ofKey.filter(({ isSeen }) => isSeen)) {
+      for (const [key, value] of read.seen) {
+        const other = value === null ? seenWithout.get(key) : undefined;
+        if (other) return [[read.operation, other]];
+      }
+    }
+  }
+  return [];
+}
+
+function failedWritesSeen(operations: readonly Operation[], reads: readonly Read[]): readonly unknown[] {
+  const failed = operations
+    .flatMap(({ type, input }) => (type === 'fail' ? itemsOf(input).map(itemsOf) : []))
+    .filter(([f]) => f === 'w');
+  const values = new Map(failed.map(([, key, value]) => [nameOf(key), nameOf(value)]));
+  const keys = reads.flatMap(({ seen }) => [...seen.keys()].filter((key) => seen.get(key) === values.get(key)));
+  return [...new Set(keys)].map((key): unknown => JSON.parse(key));
 }
 
 function keyWrittenTwice(operations: readonly Operation[]): unknown {

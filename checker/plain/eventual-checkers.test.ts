@@ -3,6 +3,7 @@ import type { Operation } from '../history/operation.ts';
 import { pairOps } from '../history/pair-ops.ts';
 import { stableLatencies } from '../statistics/stable-latencies.ts';
 import { historyOf } from '../testing/history-of.ts';
+import { randomNumbers } from '../testing/random-numbers.ts';
 import { checkEcho } from './check-echo.ts';
 import { checkFinalSums } from './check-final-sums.ts';
 
@@ -26,6 +27,25 @@ test('a final read of a counter has the acknowledged adds, and any selection of 
   const isValid = (sum: number): boolean =>
     checkFinalSums(operationsOf(`${adds}\n9 invoke read\n9 ok read ${sum}`)).kind === 'valid';
   expect(Array.from({ length: 150 }, (_, at) => at - 20).filter(isValid)).toEqual([5, 8, 10, 13]);
+});
+
+test('final sums agree with a test of every selection, also among thousands of other adds', () => {
+  const pick = randomNumbers(1);
+  for (let round = 0; round < 50; round++) {
+    const changes = Array.from({ length: 6 }, () => [['ok', 'fail', 'info'][pick(3)], pick(9) - 4] as const);
+    for (let fresh = 100; round === 0 && fresh < 2200; fresh++) changes.push(['ok', fresh], ['ok', -fresh]);
+    let sums = [0];
+    for (const [type, amount] of changes)
+      sums = [...(type === 'ok' ? [] : sums), ...(type === 'fail' ? [] : sums.map((sum) => sum + amount))];
+    const lines = changes.map(
+      ([type, amount], at) => `${10 + at} invoke add ${amount}\n${10 + at} ${type} add ${amount}`,
+    );
+    const added = operationsOf(lines.join('\n'));
+    for (let sum = -12; sum <= 12; sum++) {
+      const { kind } = checkFinalSums([...added, ...operationsOf(`9 invoke read\n9 ok read ${sum}`)]);
+      expect(kind, `round ${round}, sum ${sum}`).toBe(sums.includes(sum) ? 'valid' : 'invalid');
+    }
+  }
 });
 
 test('a counter without a final read is unknown', () => {

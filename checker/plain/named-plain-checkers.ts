@@ -39,7 +39,9 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     'comments',
     plainChecker(
       (table) => checkComments(table),
-      sameWrongs(({ errors }) => errors.map(callOfRead)),
+      sameElements(({ errors }) => errors.map(callOfRead)),
+      ({ unexpected: [first] }) =>
+        first === undefined ? null : `A read shows ${JSON.stringify(first)}, although its write failed.`,
     ),
   ],
   [
@@ -69,7 +71,11 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     'long-fork',
     plainChecker(
       (table) => checkLongFork(table),
-      sameWrongs(({ forks }) => forks.map((fork) => fork.map(({ invokeIndex }) => invokeIndex))),
+      sameElements(({ forks }) =>
+        forks.map((fork) => fork.map(({ invokeIndex }) => invokeIndex).sort((a, b) => a - b)),
+      ),
+      ({ unexpected: [first] }) =>
+        first === undefined ? null : `A read shows the write of key ${JSON.stringify(first)}, although it failed.`,
     ),
   ],
   [

@@ -33,6 +33,13 @@ describe('a set', () => {
     expect(result).toMatchObject({ kind: 'invalid', lost: [1], recovered: [3], unexpected: [9], okCount: 2 });
   });
 
+  test('is unknown if an element was added after the last read', () => {
+    expect(checkSet(history(['add', 1], ['read', null, [1]], ['add', 2]))).toMatchObject({
+      kind: 'unknown',
+      error: expect.stringContaining('The last read lacks 2'),
+    });
+  });
+
   test('is valid if every element is read, and unknown without a read', () => {
     expect(checkSet(history(['add', 1], ['read', null, [1]])).kind).toBe('valid');
     expect(checkSet(history(['add', 1])).kind).toBe('unknown');

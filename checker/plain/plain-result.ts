@@ -1,6 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
+import { canonicalJson } from '../models/json.ts';
 import type { VerdictKind } from '../verdict.ts';
 
 /**
@@ -19,9 +20,10 @@ export function endOf({ completeIndex }: Operation): number {
   return completeIndex ?? Number.POSITIVE_INFINITY;
 }
 
-/** A canonical string: equal JSON values give the same string. */
+/** A canonical string: equal JSON values give the same string, in whichever order their fields are. */
 export function nameOf(value: unknown): string {
-  return JSON.stringify(value) ?? 'null';
+  const text = JSON.stringify(value) ?? 'null';
+  return typeof value === 'object' && text.includes('{') ? canonicalJson(JSON.parse(text)) : text;
 }
 
 /** The number of occurrences of each value, by name. */
