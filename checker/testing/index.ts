@@ -11,6 +11,7 @@ export { Disagreement, type FuzzCounts, fuzzDeciders } from './fuzz-deciders.ts'
 export { fuzzRegisters, type RegisterFuzz } from './fuzz-registers.ts';
 export { fuzzTransactions } from './fuzz-transactions.ts';
 export { type GeneratedRegisters, generateRegisters } from './generate-registers.ts';
+export { type IsolatedStore, isolatedStoreHistory } from './isolated-store.ts';
 export { type LogShape, longLogHistory } from './long-log-history.ts';
 export { modelLaws, type Sample } from './model-laws.ts';
 export { hasOrderWithOthersFree } from './order-with-others-free.ts';
