@@ -1,6 +1,6 @@
-import { countIn, durationIn } from '#foundation';
+import { durationIn } from '#foundation';
 import type { CheckerBenchOptions } from './checker-benchmark.ts';
-import { BenchUsageError, parsed, positive } from './options.ts';
+import { BenchUsageError, parsed, positive, wholeNumber } from './options.ts';
 
 /** Parses the arguments of `npm run bench -- checker`. @throws BenchUsageError */
 export function parseCheckerBenchOptions(argv: readonly string[]): CheckerBenchOptions {
@@ -25,10 +25,4 @@ export function parseCheckerBenchOptions(argv: readonly string[]): CheckerBenchO
     plainSeconds: durationIn(values['plain-limit'], 1000) === 0 ? 0 : positive('plain-limit', values['plain-limit']),
     peers,
   };
-}
-
-function wholeNumber(option: string, text: string, least: number): number {
-  const value = countIn(text) ?? Number.NaN;
-  if (Number.isSafeInteger(value) && value >= least) return value;
-  throw new BenchUsageError(`--${option} ${text} is not a whole number of at least ${least}.`);
 }

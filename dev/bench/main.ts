@@ -51,6 +51,10 @@ async function bench(args: readonly string[]): Promise<number> {
     const { benchmarkRules } = await import('./rules/rules-benchmark.ts');
     return (await benchmarkRules(args.slice(1), console.log)) ? 0 : 1;
   }
+  if (args[0] === 'isolation' && !args.includes('--help')) {
+    const { benchmarkIsolation } = await import('./isolation/isolation-benchmark.ts');
+    return benchmarkIsolation(args.slice(1), console.log) ? 0 : 1;
+  }
   if (args[0] === 'yield' && !args.includes('--help')) {
     const { benchmarkYield } = await import('./bugs/yield-table.ts');
     benchmarkYield(args.slice(1), console.log);

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { checkHistory, checkLinearizability, checkTransactions, type OperationTable, readTable } from '#checker';
+import { checkHistory, checkLinearizability, type OperationTable, readTable } from '#checker';
 import {
   checkRegistersPlainly,
   generateRegisters,
@@ -41,8 +41,8 @@ function judge(table: OperationTable, cell: CheckerCell, limitSeconds: number): 
     return { verdict: checkHistory(table, { ...limits, model: 'log' }).kind, deciders: ['log'], heldBytes: null };
   if (cell.kind === 'transactions') {
     const { workload, consistency } = cell;
-    const { kind } = checkTransactions(table, { ...limits, workload, consistency });
-    return { verdict: kind, deciders: ['cycles'], heldBytes: null };
+    const { kind } = checkHistory(table, { ...limits, model: workload, consistency });
+    return { verdict: kind, deciders: ['isolation'], heldBytes: null };
   }
   const model = cell.kind === 'recorded' ? cell.model : 'register';
   const { kind, deciders, cost } = checkLinearizability(table, model, limits);

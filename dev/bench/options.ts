@@ -61,6 +61,10 @@ export const benchUsage = `Usage: npm run bench [-- start]
        npm run bench -- checker --peer COMMAND [--peer COMMAND] [--only TEXT] [--seed NUMBER] [--repetitions NUMBER] [--limit SECONDS]
                         "ballotproof check" and other checkers by turns: wall time, CPU time, peak memory and verdicts;
                         COMMAND gets the path of a history, and prints valid, invalid or unknown (docs/contributing/benchmarks.md)
+       npm run bench -- isolation [--against CHECKOUT] [--only TEXT] [--repetitions NUMBER] [--seed NUMBER]
+                                  [--count NUMBER] [--clients NUMBER] [--keys NUMBER] [--staleness NUMBER]
+                        cost of checking --count valid transactions (default: 100k) at twelve levels, compared with a tenth of them,
+                        and with another built checkout; exit status 1: a cost is too high, or a verdict is not valid
        npm run bench -- node [options]
   --seconds NUMBER      duration of each load (default: 5)
   --warm-up NUMBER      duration of the warm-up before it, in seconds (default: 1)
@@ -100,7 +104,7 @@ export function parseBenchOptions(argv: readonly string[]): BenchOptions | null 
   if (values.help === true) return null;
   if (positionals.length !== 1 || positionals[0] !== 'node') {
     throw new BenchUsageError(
-      'choose a benchmark: npm run bench -- start, -- run, -- figures, -- node, -- record, -- quorum, -- checker, -- sim, -- supervisor, -- trace, -- collisions or -- environment',
+      'choose a benchmark: npm run bench -- start, -- run, -- figures, -- node, -- record, -- quorum, -- checker, -- isolation, -- sim, -- supervisor, -- trace, -- collisions or -- environment',
     );
   }
   return {
@@ -157,6 +161,13 @@ export function count(option: string, text: string): number {
     throw new BenchUsageError(`--${option} ${text} is not a whole number from 1 to 10000.`);
   }
   return value;
+}
+
+/** Parses a count without an upper limit. @throws BenchUsageError */
+export function wholeNumber(option: string, text: string, least: number): number {
+  const value = countIn(text) ?? Number.NaN;
+  if (Number.isSafeInteger(value) && value >= least) return value;
+  throw new BenchUsageError(`--${option} ${text} is not a whole number of at least ${least}.`);
 }
 
 /** Parses a number of nodes. @throws BenchUsageError */

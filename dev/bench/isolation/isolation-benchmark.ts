@@ -1,0 +1,134 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { type IsolatedStore, isolatedStoreHistory } from '#checker/testing';
+import { BenchUsageError, optionValues, wholeNumber } from '../options.ts';
+import { temporaryDirectory } from '../temporary-directory.ts';
+import { type CheckCost, type CostLimits, isolationHeading, isolationRow } from './isolation-report.ts';
+
+/** A history, and the level that it is checked against. */
+type Cell = Readonly<{ name: string; consistency: string; store: IsolatedStore }>;
+
+/** Compares this checkout with `baseCheckout`, which gets `baseCount` transactions. */
+type Table = CostLimits &
+  Readonly<{ title: string; cells: readonly Cell[]; baseCheckout: string; baseCount: number; turns: number }>;
+
+const root = join(import.meta.dirname, '../../..');
+
+/** The store that makes the histories of each level. */
+const stores: Readonly<Record<string, Pick<IsolatedStore, 'level'> & { staleness?: 0 }>> = {
+  'read-atomic': { level: 'read-atomic' },
+  'update-atomic': { level: 'update-atomic' },
+  causal: { level: 'causal' },
+  prefix: { level: 'prefix' },
+  'parallel-snapshot-isolation': { level: 'parallel-snapshot-isolation' },
+  'snapshot-isolation': { level: 'snapshot-isolation' },
+  'strong-session-snapshot-isolation': { level: 'snapshot-isolation', staleness: 0 },
+  'strong-snapshot-isolation': { level: 'snapshot-isolation', staleness: 0 },
+  'repeatable-read': { level: 'serializable' },
+  serializable: { level: 'serializable' },
+  'strong-session-serializable': { level: 'serializable', staleness: 0 },
+  'strict-serializable': { level: 'serializable', staleness: 0 },
+};
+
+/** With staleness, these stores show lists with gaps, which the checker reports as `incompatible-order`. */
+const levelsWithGaps = new Set(['read-atomic', 'update-atomic', 'causal']);
+const comparedLevels = new Set(['serializable', 'snapshot-isolation']);
+
+/** Runs `npm run bench -- isolation`. False: a cost is too high, or a verdict is not valid. @throws BenchUsageError */
+export function benchmarkIsolation(argv: readonly string[], print: (line: string) => void): boolean {
+  const tables = tablesOf(argv);
+  // The command rebuilds `dist` if the sources have changed.
+  execFileSync(process.execPath, [join(root, 'bin/ballotproof.mjs'), '--version']);
+  using folder = temporaryDirectory();
+  const fileOf = (store: IsolatedStore): string => {
+    const file = join(folder.path, `${store.count}.json`);
+    writeFileSync(file, JSON.stringify(isolatedStoreHistory(store)));
+    return file;
+  };
+  let isPassed = true;
+  for (const table of tables) {
+    print(`\n${table.title}\n${isolationHeading}`);
+    for (const cell of table.cells) {
+      const file = fileOf(cell.store);
+      const baseFile = table.baseCount === cell.store.count ? file : fileOf({ ...cell.store, count: table.baseCount });
+      const turns = Array.from({ length: table.turns }, () => ({
+        base: measure(cell, { checkout: table.baseCheckout, file: baseFile }),
+        measured: measure(cell, { checkout: root, file }),
+      }));
+      const row = isolationRow(cell.name, turns, table);
+      print(row.line);
+      isPassed &&= row.isPassed;
+    }
+  }
+  return isPassed;
+}
+
+function tablesOf(argv: readonly string[]): readonly Table[] {
+  const defaults = { count: '100k', clients: '20', keys: '100', staleness: '10', seed: '1' };
+  const { against, only, repetitions, ...given } = optionValues(argv, {
+    against: '',
+    only: '',
+    repetitions: '',
+    ...defaults,
+  });
+  const count = wholeNumber('count', given.count, 1_000);
+  const cells = cellsOf({
+    count,
+    clients: wholeNumber('clients', given.clients, 1),
+    keys: wholeNumber('keys', given.keys, 1),
+    staleness: wholeNumber('staleness', given.staleness, 0),
+    seed: wholeNumber('seed', given.seed, 0),
+    blindShare: 0.5,
+    unknownShare: 0.02,
+  }).filter(({ name }) => name.includes(only));
+  if (cells.length === 0) throw new BenchUsageError(`--only ${only} matches no history.`);
+  const growth: Table = {
+    title: `${count} transactions. The base has a tenth of them.`,
+    cells,
+    baseCheckout: root,
+    baseCount: Math.round(count / 10),
+    turns: wholeNumber('repetitions', repetitions || '1', 1),
+    cpuRatioMax: 15,
+    megabytesMax: Infinity,
+  };
+  if (against === '') return [growth];
+  if (!existsSync(libraryOf(against)))
+    throw new BenchUsageError(`--against ${against} is not a built checkout of Ballotproof.`);
+  const comparison: Table = {
+    title: `${count} transactions. The base is ${against}.`,
+    cells: cells.filter(({ consistency }) => comparedLevels.has(consistency)),
+    baseCheckout: against,
+    baseCount: count,
+    turns: wholeNumber('repetitions', repetitions || '3', 1),
+    cpuRatioMax: 1.5,
+    megabytesMax: 500,
+  };
+  if (comparison.cells.length === 0)
+    throw new BenchUsageError(
+      `--against compares ${[...comparedLevels].join(' and ')}, and --only ${only} matches neither.`,
+    );
+  return [comparison, growth];
+}
+
+function cellsOf(load: Omit<IsolatedStore, 'level' | 'workload'>): readonly Cell[] {
+  return (['rw-register', 'list-append'] as const).flatMap((workload) =>
+    Object.entries(stores).map(([consistency, store]) => {
+      const staleness = workload === 'list-append' && levelsWithGaps.has(store.level) ? 0 : load.staleness;
+      return { name: `${workload} ${consistency}`, consistency, store: { ...load, workload, staleness, ...store } };
+    }),
+  );
+}
+
+function measure(
+  { store, consistency }: Cell,
+  { checkout, file }: Readonly<{ checkout: string; file: string }>,
+): CheckCost {
+  const args = [join(import.meta.dirname, 'measure-check.ts'), libraryOf(checkout), file, store.workload, consistency];
+  const cost: CheckCost = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' }));
+  return cost;
+}
+
+function libraryOf(checkout: string): string {
+  return resolve(checkout, 'dist/checker/index.js');
+}
