@@ -11,6 +11,7 @@ test.each([
   ['prefix', 'update-atomic', 'rw-register'],
   ['parallel-snapshot-isolation', 'snapshot-isolation', 'list-append'],
   ['causal', 'update-atomic', 'rw-register'],
+  ['causal', 'update-atomic', 'list-append'],
   ['update-atomic', 'causal', 'rw-register'],
   ['read-atomic', 'causal', 'rw-register'],
 ] as const)('a stale store satisfies %s, but not %s', (level, other, workload) => {

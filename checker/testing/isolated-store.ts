@@ -46,8 +46,8 @@ const keysPerTransactionMax = 4;
 const fullListLength = 32;
 
 /**
- * A history that satisfies `level` as Cerone et al. (2015) define it, in the order of the calls. The store prevents nothing
- * else, so a long history with some staleness violates the stronger levels. The time is linear in `count`.
+ * A history that satisfies `level` as Cerone et al. (2015) define it, in the order of the calls. A long
+ * history with some staleness violates the stronger levels. The time is linear in `count`.
  */
 export function isolatedStoreHistory(shape: IsolatedStore): TransactionRow[] {
   const below = randomNumbers(shape.seed);
@@ -117,6 +117,7 @@ class Store {
 
   /** False: the transaction is aborted. */
   commit({ replica, view, reads, writes }: Attempt): boolean {
+    if (this.#shape.workload === 'list-append' && reads.some((item) => hasGap(view, item))) return false;
     if (writes.length === 0) return true;
     const guarded = { reads, writes: writes.map(({ item }) => item), nothing: [] }[designs[this.#shape.level].guards];
     if (!guarded.every((item) => includesAll(view, item))) return false;
@@ -154,6 +155,11 @@ function valueIn(view: View, { versions }: Item, workload: TransactionWorkload):
   const isSeen = (version: Version): boolean => includes(view, version);
   if (workload === 'list-append') return versions.filter(isSeen).map(({ value }) => value);
   return versions.findLast(isSeen)?.value ?? null;
+}
+
+/** A read of a list has to be a prefix of its final value, at every level. */
+function hasGap(view: View, { versions }: Item): boolean {
+  return versions.filter((version) => includes(view, version)).some((version, index) => version !== versions[index]);
 }
 
 function includesAll(view: View, { versions }: Item): boolean {

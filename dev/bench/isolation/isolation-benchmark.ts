@@ -31,8 +31,6 @@ const stores: Readonly<Record<string, Pick<IsolatedStore, 'level'> & { staleness
   'strict-serializable': { level: 'serializable', staleness: 0 },
 };
 
-/** With staleness, these stores show lists with gaps, which the checker reports as `incompatible-order`. */
-const levelsWithGaps = new Set(['read-atomic', 'update-atomic', 'causal']);
 const comparedLevels = new Set(['serializable', 'snapshot-isolation']);
 
 /** Runs `npm run bench -- isolation`. False: a cost is too high, or a verdict is not valid. @throws BenchUsageError */
@@ -113,10 +111,11 @@ function tablesOf(argv: readonly string[]): readonly Table[] {
 
 function cellsOf(load: Omit<IsolatedStore, 'level' | 'workload'>): readonly Cell[] {
   return (['rw-register', 'list-append'] as const).flatMap((workload) =>
-    Object.entries(stores).map(([consistency, store]) => {
-      const staleness = workload === 'list-append' && levelsWithGaps.has(store.level) ? 0 : load.staleness;
-      return { name: `${workload} ${consistency}`, consistency, store: { ...load, workload, staleness, ...store } };
-    }),
+    Object.entries(stores).map(([consistency, store]) => ({
+      name: `${workload} ${consistency}`,
+      consistency,
+      store: { ...load, workload, ...store },
+    })),
   );
 }
 
