@@ -103,6 +103,6 @@ export { checkTransactions } from './transactions/check-transactions.ts';
 export { anomaliesForbiddenBy, consistencyModel } from './transactions/consistency-models.ts';
 export { TransactionError } from './transactions/transaction-error.ts';
 export type { TransactionWorkload } from './transactions/transaction-table.ts';
-export { anomalySentences } from './transactions/transaction-verdict.ts';
+export { anomalySentences, noCompleteMethod } from './transactions/transaction-verdict.ts';
 export { strongestVerdict, type Verdict, type VerdictKind } from './verdict.ts';
 export { pollOf } from './watch/poll.ts';

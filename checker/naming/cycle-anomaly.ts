@@ -28,6 +28,8 @@ export function cycleAnomaly(
   const [one, other] = misses;
   const size = `${steps.length} transactions`;
 
+  // Stored fingerprints know such a cycle of Elle's search without a name.
+  if (steps.some(isByTime) && other !== undefined && !('illegalRows' in example)) return null;
   if (steps.some(isByTime) && other === undefined) {
     if (one === undefined) return null;
     const stale = (reason: string): Anomaly =>

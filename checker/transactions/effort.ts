@@ -63,7 +63,7 @@ export class Effort {
       this.#deadlineMs =
         (1 - timeShare) * this.#now() + timeShare * Math.min(outer.deadlineMs, this.#budget.deadlineMs);
     try {
-      this.#look();
+      this.look();
       return part();
     } catch (error) {
       if (error instanceof LimitReached) return error;
@@ -82,13 +82,13 @@ export class Effort {
   /** Begins a stage. @throws LimitReached */
   begin(stage: Stage): void {
     this.#stage = stage;
-    this.#look();
+    this.look();
   }
 
   /** Counts steps. @throws LimitReached */
   spend(steps: number): void {
     this.#stepsLeft -= steps;
-    if (this.#stepsLeft < 0) this.#look();
+    if (this.#stepsLeft < 0) this.look();
   }
 
   /** Accounts for arrays that are about to be allocated. @throws LimitReached */
@@ -101,7 +101,8 @@ export class Effort {
     this.#budget.release(bytes);
   }
 
-  #look(): void {
+  /** Reads the clock. @throws LimitReached if the time or the steps are used up */
+  look(): void {
     this.#stepsBefore = this.steps;
     this.#stepsLeft = stepsPerLook;
     const done = Math.floor((this.#total * stages.indexOf(this.#stage)) / stages.length);

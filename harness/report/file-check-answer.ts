@@ -1,4 +1,4 @@
-import type { ExplanationForms, FileCheck } from '#checker';
+import { type ExplanationForms, type FileCheck, noCompleteMethod } from '#checker';
 import type { Answer } from '#foundation';
 import { remedyPart } from '../verdict/remedies.ts';
 
@@ -10,9 +10,10 @@ export function fileCheckAnswer(
 ): Answer {
   const { kind, model, anomaly } = verdict;
   const { sentences = [], operations = [] } = forms?.words ?? {};
+  const caveat = verdict.code === noCompleteMethod ? ' (not proved: there is no complete method for this check)' : '';
   return [
     [
-      { items: [`${kind.toUpperCase()}${model === 'auto' ? '' : ` as ${model}`}`] },
+      { items: [`${kind.toUpperCase()}${model === 'auto' ? '' : ` as ${model}`}${caveat}`] },
       { label: 'Violation', items: anomaly === undefined ? [] : [anomaly] },
       kind === 'unknown'
         ? { label: 'Missing', items: verdict.reasons }

@@ -74,6 +74,18 @@ export function writerOf({ table, firstVersions }: Commits, version: number): nu
   return version < firstVersions && version !== none ? (table.transaction[version] ?? none) : none;
 }
 
+/** The transactions that read a version of `t`. */
+export function readersOf({ table, reads }: Commits, t: number): readonly number[] {
+  const places = reads.rows.subarray(reads.start[table.start[t] ?? 0], reads.start[table.start[t + 1] ?? 0]);
+  return Array.from(places, (place) => table.transaction[place] ?? 0);
+}
+
+/** The transactions whose versions `t` read. */
+export function sourcesOf(commits: Commits, t: number): readonly number[] {
+  const versions = commits.source.subarray(commits.table.start[t], commits.table.start[t + 1]);
+  return Array.from(versions, (version) => writerOf(commits, version)).filter((writer) => writer !== none);
+}
+
 /** Calls `visit` with each transaction whose write the micro-operation `place` shows, the last one first, until it returns false. */
 export function forEachShown(commits: Commits, place: number, visit: (writer: number) => boolean): void {
   const { source, listedAfter, firstVersions } = commits;

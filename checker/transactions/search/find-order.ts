@@ -7,7 +7,8 @@ import { firstOrder, type Hint } from './first-order.ts';
 import { OrderSearch } from './order-search.ts';
 import { partOf, withWitnesses } from './part-of.ts';
 import { type Problem, problemOf } from './problem.ts';
-import { onShortCycle, suspectsOf, Troubles } from './suspects.ts';
+import { onShortCycle, suspectsOf } from './suspects.ts';
+import { Troubles } from './troubles.ts';
 
 /** A legal order of the rows that committed, or the rows that were involved in showing that there is none. Neither is verified yet. */
 export type Found = Readonly<{ kind: 'order' | 'suspects'; rows: readonly number[] }>;
@@ -36,7 +37,7 @@ export function findOrder(commits: Commits, level: Level, effort: Effort): Found
       );
       if (!(found instanceof LimitReached)) return found;
       if (found.limit !== 'steps') throw found;
-      effort.begin('order'); // It throws if the caller's steps are used up too.
+      effort.look(); // The steps of the caller may be used up too.
     }
   }
 }
@@ -59,12 +60,12 @@ const stepsPerSuspect = 5_000;
 function searchFrom(hint: Hint, problem: Problem, certain: CertainEdges, effort: Effort): Found {
   const first = firstOrder(problem, certain, hint, effort);
   if (first === null) return { kind: 'suspects', rows: onShortCycle(problem, certain, effort) };
-  const search = new OrderSearch(problem, certain, first, hint, effort);
   const troubles = new Troubles(problem);
-  for (let conflict = search.nextConflict(); conflict !== null; conflict = search.nextConflict()) {
-    if (!search.retreat(conflict)) return { kind: 'suspects', rows: suspectsOf(problem, conflict) };
-    // A few transactions that are illegal by themselves fit nowhere among the others, and the search would try every place.
-    for (const group of troubles.groupsAfter(conflict)) {
+  const search = new OrderSearch(problem, certain, first, hint, troubles, effort);
+  for (let state = search.step(); state !== 'legal'; state = search.step()) {
+    if (state !== 'searching') return { kind: 'suspects', rows: suspectsOf(problem, state) };
+    if (!troubles.areDue) continue;
+    for (const group of troubles.groups()) {
       const rows = withWitnesses(problem, group);
       if (isPartIllegal(problem, rows, problem.level, effort, stepsPerSuspect * rows.length))
         return { kind: 'suspects', rows };

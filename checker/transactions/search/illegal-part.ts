@@ -1,8 +1,6 @@
-import { ddmin } from '../../explain/ddmin.ts';
 import type { Effort } from '../effort.ts';
 import type { Level } from '../isolation-levels.ts';
-import { none } from '../transaction-table.ts';
-import { type Commits, writerOf } from './commits.ts';
+import { type Commits, readersOf, sourcesOf } from './commits.ts';
 import { isPartIllegal, usualStepsMax } from './find-order.ts';
 import { withWitnesses } from './part-of.ts';
 
@@ -24,35 +22,31 @@ export function illegalPart(
   const isIllegal = (rows: readonly number[]): boolean => isPartIllegal(commits, rows, level, effort, stepsMax);
   let part: readonly number[] = [];
   for (part of growingParts(commits, suspects)) if (isIllegal(part)) break;
-  let smallest = part;
-  effort.attempt({ timeShare: 0.5, stepsMax: shrinkingStepsMin + stepsMax }, () =>
-    ddmin(part, (rows) => {
-      effort.begin('order'); // It throws at the limits of this attempt.
-      if (!isIllegal(rows)) return false;
-      smallest = rows;
-      return true;
-    }),
-  );
-  return smallest;
+  effort.attempt({ timeShare: 0.5, stepsMax: shrinkingStepsMin + stepsMax }, () => {
+    // More transactions never make a part legal. So a piece that was needed once stays needed, and one pass for each size is enough.
+    for (let size = 2 ** Math.floor(Math.log2(part.length / 2)); size >= 1; size /= 2) {
+      for (let end = part.length; end > 0; end -= size) {
+        effort.look();
+        const rest = [...part.slice(0, Math.max(0, end - size)), ...part.slice(end)];
+        if (isIllegal(rest)) part = rest;
+      }
+    }
+  });
+  return part;
 }
 
-/** Each part has about twice as many transactions as the one before, and the last one has all. */
+/** Adds the writers that the part has read, then also its readers, and at last all transactions. It yields the part each time that it has doubled. */
 function* growingParts(commits: Commits, suspects: readonly number[]): Generator<readonly number[]> {
-  const { table, source, reads, isCommitted } = commits;
-  const part = new Set(suspects);
-  let size = 0;
   yield withWitnesses(commits, suspects);
+  const part = new Set(suspects.flatMap((t) => [t, ...sourcesOf(commits, t)]));
+  let size = 0;
   for (const t of part) {
-    for (let place = table.start[t] ?? 0; place < (table.start[t + 1] ?? 0); place++) {
-      const writer = writerOf(commits, source[place] ?? none);
-      if (writer !== none) part.add(writer);
-      for (const read of reads.rows.subarray(reads.start[place], reads.start[place + 1]))
-        part.add(table.transaction[read] ?? 0);
+    if (part.size >= 2 * size) {
+      size = part.size;
+      yield withWitnesses(commits, [...part]);
     }
-    if (part.size < 2 * size) continue;
-    size = part.size;
-    yield withWitnesses(commits, [...part]);
+    for (const neighbour of [...sourcesOf(commits, t), ...readersOf(commits, t)]) part.add(neighbour);
   }
   yield withWitnesses(commits, [...part]);
-  yield [...isCommitted.keys()].filter((t) => isCommitted[t] === 1);
+  yield [...commits.isCommitted.keys()].filter((t) => commits.isCommitted[t] === 1);
 }

@@ -3,11 +3,13 @@ import { none } from '../transaction-table.ts';
 import { Agenda } from './agenda.ts';
 import type { CertainEdges } from './certain-edges.ts';
 import { ChainOrder } from './chain-order.ts';
-import { type Choice, Choices, type Cost, evident, type Nogood } from './choices.ts';
+import { type Choice, Choices, evident, type Nogood } from './choices.ts';
+import { costByTime } from './cost-by-time.ts';
 import type { FirstOrder, Hint } from './first-order.ts';
 import { MissedWrites } from './missed-writes.ts';
-import { OrderGraph, spacing } from './order-graph.ts';
-import { type Problem, transactionAt } from './problem.ts';
+import { OrderGraph } from './order-graph.ts';
+import type { Problem } from './problem.ts';
+import type { Troubles } from './troubles.ts';
 
 /**
  * Searches a legal order of commits. It begins with a likely order, and mends it where it breaks the level: two chains overlap, or a transaction
@@ -19,21 +21,28 @@ export class OrderSearch {
   readonly #graph: OrderGraph;
   readonly #chains: ChainOrder;
   readonly #choices: Choices;
+  readonly #troubles: Troubles;
   readonly #missed: MissedWrites | null;
   /** Its items are the chains that begin with a write, and `firstVersions + t` for the reads of transaction t. */
   readonly #agenda: Agenda;
   readonly #transactions: Int32Array;
   #hasMoved = true;
-  /** The choice that the last conflict has ruled out. */
-  #learned: Choice | null = null;
 
-  constructor(problem: Problem, { edges, vertexCount }: CertainEdges, first: FirstOrder, hint: Hint, effort: Effort) {
+  constructor(
+    problem: Problem,
+    { edges, vertexCount }: CertainEdges,
+    first: FirstOrder,
+    hint: Hint,
+    troubles: Troubles,
+    effort: Effort,
+  ) {
     const { table, firstVersions, level } = problem;
     const graph = new OrderGraph(vertexCount, effort);
     graph.startWith(first.vertices);
     for (let edge = 0; edge < edges.size; edge++) graph.link(edges.from[edge] ?? 0, edges.to[edge] ?? 0);
     this.#problem = problem;
     this.#graph = graph;
+    this.#troubles = troubles;
     this.#transactions = first.vertices.filter((vertex) => vertex < table.size && problem.isCommitted[vertex] === 1);
     this.#agenda = new Agenda(firstVersions + table.size);
     this.#choices = new Choices(problem, graph, costByTime(problem, graph, first, hint), effort);
@@ -51,36 +60,28 @@ export class OrderSearch {
     this.#addReaders();
   }
 
-  /** The committed transactions in the current order. It is legal once `nextConflict` has returned null. */
+  /** The committed transactions in the current order. It is legal once `step` says so. */
   get order(): number[] {
     return Array.from(this.#transactions).sort((one, other) => this.#graph.compare(one, other));
   }
 
-  /** Mends the order until the choices contradict each other. Returns null if the order is legal. @throws LimitReached */
-  nextConflict(): Nogood | null {
-    if (this.#learned !== null) {
-      const conflict = this.#decide(this.#learned, true);
-      this.#learned = null;
-      if (typeof conflict === 'object') return conflict;
+  /** Looks at one item, and mends the order there. Returns a nogood without a guess if no order is legal. @throws LimitReached */
+  step(): 'searching' | 'legal' | Nogood {
+    if (this.#agenda.isEmpty) this.#addReaders();
+    const { mayGuess } = this.#agenda;
+    const item = this.#agenda.take();
+    if (item === undefined) return 'legal';
+    const { firstVersions } = this.#problem;
+    let outcome =
+      item < firstVersions ? this.#mendChain(item, mayGuess) : this.#mendReads(item - firstVersions, mayGuess);
+    if (outcome === 'open') this.#agenda.postpone(item);
+    else if (outcome !== 'legal') this.#agenda.add(item);
+    while (typeof outcome === 'object') {
+      const ruledOut = this.#choices.learn(outcome);
+      if (ruledOut === null) return outcome;
+      outcome = this.#decide(ruledOut, true);
     }
-    for (;;) {
-      if (this.#agenda.isEmpty) this.#addReaders();
-      const { mayGuess } = this.#agenda;
-      const item = this.#agenda.take();
-      if (item === undefined) return null;
-      const { firstVersions } = this.#problem;
-      const outcome =
-        item < firstVersions ? this.#mendChain(item, mayGuess) : this.#mendReads(item - firstVersions, mayGuess);
-      if (outcome === 'open') this.#agenda.postpone(item);
-      else if (outcome !== 'legal') this.#agenda.add(item);
-      if (typeof outcome === 'object') return outcome;
-    }
-  }
-
-  /** Takes back the guess that led to `conflict`. Returns false if there was none, so that no order is legal. @throws LimitReached */
-  retreat(conflict: Nogood): boolean {
-    this.#learned = this.#choices.learn(conflict);
-    return this.#learned !== null;
+    return 'searching';
   }
 
   /** A move can show a write to a distant reader, so all of them are checked until nothing moves any more. */
@@ -117,6 +118,7 @@ export class OrderSearch {
     const [best, another] = ways.sort((one, other) => one.cost - other.cost);
     if (best === undefined) return nogood;
     if (another !== undefined && !mayGuess) return 'open';
+    this.#troubles.count(best.choice);
     this.#choices.take(best.choice, another === undefined ? nogood : null);
     return 'changed';
   }
@@ -135,32 +137,10 @@ export class OrderSearch {
     else if (typeof other === 'object') this.#choices.take(choice, other);
     else if (mayGuess) this.#choices.take(own <= other ? choice : choice.opposite, null);
     else return 'open';
+    this.#troubles.count(choice);
     return 'changed';
   }
 }
 
 /** `open`: only a guess can mend it. A nogood: nothing can, because all of its choices are taken. */
 type Outcome = 'legal' | 'changed' | 'open' | Nogood;
-
-/** Stale snapshots are common, but a commit before the start of its transaction is not. */
-const commitWeight = 1000;
-
-/** The cost of a move is how far it pulls a transaction before its start. */
-function costByTime(problem: Problem, graph: OrderGraph, { times }: FirstOrder, { call }: Hint): Cost {
-  const { table, isVersion } = problem;
-  const isWriter = new Uint8Array(graph.at.length);
-  for (let place = 0; place < isVersion.length; place++)
-    if (isVersion[place] === 1) isWriter[table.transaction[place] ?? 0] = 1;
-  return (moved, goal) => {
-    const time = times[Math.max(0, Math.ceil((graph.at[goal] ?? 0) / spacing))] ?? 0;
-    let [any, commit] = [Number.MIN_SAFE_INTEGER, 0];
-    for (const vertex of moved) {
-      const t = transactionAt(problem, vertex);
-      if (t === none) continue;
-      const early = (call[t] ?? 0) - time;
-      any = Math.max(any, early);
-      if (isWriter[vertex] === 1) commit = Math.max(commit, early);
-    }
-    return any + commitWeight * commit;
-  };
-}

@@ -37,28 +37,6 @@ export function onShortCycle(
   return cycle.map((vertex) => transactionAt(problem, vertex)).filter((t) => t !== none);
 }
 
-/** Counts in how many conflicts each transaction was involved. */
-export class Troubles {
-  readonly #problem: Problem;
-  readonly #counts = new Map<number, number>();
-  #threshold = 16;
-
-  constructor(problem: Problem) {
-    this.#problem = problem;
-  }
-
-  /** Counts a conflict. Each time that the highest count has doubled, it yields growing groups of the transactions with the highest counts. */
-  *groupsAfter(conflict: Nogood): Generator<readonly number[]> {
-    const involved = transactionsIn(this.#problem, [conflict, ...conflict.from]);
-    for (const t of involved) this.#counts.set(t, (this.#counts.get(t) ?? 0) + 1);
-    if (involved.every((t) => (this.#counts.get(t) ?? 0) < this.#threshold)) return;
-    this.#threshold *= 2;
-    const ranked = [...this.#counts].sort(([, one], [, other]) => other - one).map(([t]) => t);
-    const sizeMax = Math.min(this.#threshold, 2 * ranked.length, this.#problem.table.size / 4);
-    for (let size = 8; size <= sizeMax; size *= 2) yield ranked.slice(0, size);
-  }
-}
-
 function transactionsIn(problem: Problem, nogoods: readonly Nogood[]): readonly number[] {
   const found = new Set<number>();
   for (const { choices, vertices } of nogoods) {
