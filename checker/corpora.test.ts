@@ -16,12 +16,15 @@ const isThere = folder !== '' && existsSync(index);
 
 /** The expected result for one file. `anything`: the corpus gives no verdict, but the check must reach one. */
 type Case = Readonly<{ file: string; options: Asked; expected: VerdictKind | 'anything' }>;
-type Asked = Pick<HistoryCheckOptions, 'model' | 'consistency' | 'initial'>;
+type Asked = Pick<HistoryCheckOptions, 'model' | 'consistency' | 'initial' | 'unwrittenReads'>;
 
 /** Histories in which no operation succeeded. Knossos reports them as valid; here they prove nothing. */
 const withoutSuccess: ReadonlySet<string> = new Set(
   ['', '10', '11'].map((number) => `knossos/cas-register/good/mongodb-v0-ack-rollback-${number}.edn`),
 );
+
+/** One process writes 2, reads a 3 that nobody wrote, and reads 2 again. Elle ignores such reads, and reports it as valid. */
+const withUnwrittenValue = 'elle-cli/elle/rw-register.json';
 
 const cases = isThere ? casesOf(readFileSync(index, 'utf8')) : [];
 
@@ -54,6 +57,11 @@ function casesOf(text: string): readonly Case[] {
 function expectations(file: string, model: string, expected: string): readonly Case[] {
   const options = asked(model);
   if (withoutSuccess.has(file)) return [{ file, options, expected: 'unknown' }];
+  if (file === withUnwrittenValue)
+    return [
+      { file, options, expected: 'invalid' },
+      { file, options: { ...options, unwrittenReads: 'ignored' }, expected: 'valid' },
+    ];
   if (/^(?:ok|valid)/.test(expected)) return [{ file, options: options, expected: 'valid' }];
   if (/^(?:illegal|invalid)/.test(expected)) return [{ file, options, expected: 'invalid' }];
   if (/^(?:satisfies|violates)/.test(expected)) {

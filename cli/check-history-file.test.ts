@@ -39,7 +39,7 @@ describe('a standalone history file', () => {
     ['write-skew.edn', 1, 'INVALID as list-append\nViolation:  Write skew: '],
     ['write-skew.edn', 1, '\nDetails:    G2-item: [["r","x",[]],["append","y",1]] by process 0 '],
     ['bank.edn', 1, 'INVALID as bank\n'],
-    ['sessions.txt', 1, 'break causal-cerone and serializable. Satisfied: read-committed, read-atomic.\n'],
+    ['sessions.txt', 1, 'Without times, serializable includes the order of each session.\n'],
     ['queues-by-key.json', 0, 'VALID as fifo-queue\nChecked:    3 operations in 2 parts'],
   ])('%s is checked with the model inferred from its operations', async (name, status, words) => {
     const { stdout, stderr, ...ended } = await check(example(name));
@@ -55,7 +55,14 @@ describe('a standalone history file', () => {
       0,
       'no anomaly that snapshot-isolation',
     ],
-    ['--consistency of sessions', ['sessions.txt', '--consistency', 'read-atomic'], 0, 'satisfy read-atomic'],
+    ['--consistency of sessions', ['sessions.txt', '--consistency', 'read-atomic'], 0, 'a replay has verified it'],
+    [
+      'a level without a complete method',
+      ['write-skew.edn', '--consistency', 'cursor-stability'],
+      0,
+      'VALID as list-append (not proved: ',
+    ],
+    ['a level with several meanings', ['write-skew.edn', '--consistency', 'repeatable-read'], 1, "is Adya's level"],
     ['a level that cannot be decided', ['write-skew.edn', '--consistency', 'PRAM'], 2, 'cannot be decided'],
     ['--initial of a bank', ['bank.edn', '--initial', '{"0": 10, "1": 7}'], 1, '"total":20'],
     ['--format', ['stale-read.jsonl', '--format', 'json'], 1, 'read as json'],
@@ -74,7 +81,7 @@ describe('a standalone history file', () => {
   });
 
   test('--unwritten-reads controls whether reads of unwritten values are allowed', async () => {
-    const path = fileOf('rubbish.jsonl', transactions([['w', 'x', 1]], [['r', 'x', 7]]));
+    const path = fileOf('rubbish.jsonl', transactions([['r', 'x', 7]], [['w', 'x', 1]]));
     expect(await check(path)).toMatchObject({ status: 0, stdout: expect.stringContaining('possible-initial-read') });
     const strict = await check(path, '--unwritten-reads', 'garbage-read');
     expect(strict).toMatchObject({ status: 1, stdout: expect.stringContaining('garbage-read: 1 case.') });
@@ -86,13 +93,13 @@ describe('a standalone history file', () => {
   const done = (process: number, ...value: readonly unknown[]): string =>
     event(process, 'invoke', 'txn', value) + event(process, 'ok', 'txn', value);
   const halfSeen = (): string => done(0, w('x', 1)) + done(0, w('x', 2), w('y', 2)) + done(1, r('x', 1), r('y', 2));
-  const writeSkew = (): string =>
-    done(0, w('x', 1), w('y', 1)) + done(0, r('x', 1), r('y', 1), w('x', 2)) + done(1, r('x', 1), r('y', 1), w('y', 2));
+  const readSkew = (): string =>
+    done(0, w('x', 1), w('y', 1)) + done(0, r('x', 1), w('x', 2), w('y', 2)) + done(1, r('x', 1), r('y', 2));
 
   test.each([
     ['--linearizable-keys', 'serializable', halfSeen],
     ['--sequential-keys', 'serializable', halfSeen],
-    ['--wfr-keys', 'repeatable-read', writeSkew],
+    ['--wfr-keys', 'consistent-view', readSkew],
   ])('%s orders register versions, and other models reject it', async (flag, model, history) => {
     const path = fileOf('half.jsonl', history());
     expect((await check(path, '--consistency', model)).status).toBe(0);

@@ -22,7 +22,7 @@ describe('a violation', () => {
   test.each([
     ['stale-read.jsonl', '<svg'],
     ['write-skew.edn', 'G2-item'],
-    ['sessions.txt', 'commit-cycle'],
+    ['sessions.txt', 'G-single-item-process'],
     ['bank.edn', 'wrong-total'],
   ])('in %s is drawn, and its minimal history is a violation too', async (name, drawn) => {
     const html = inside(`${name}.html`);

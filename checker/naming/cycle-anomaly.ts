@@ -28,21 +28,29 @@ export function cycleAnomaly(
   const [one, other] = misses;
   const size = `${steps.length} transactions`;
 
-  // Stored fingerprints know such a cycle of Elle's search without a name.
-  if (steps.some(isByTime) && other !== undefined && !('illegalRows' in example)) return null;
-  if (steps.some(isByTime) && other === undefined) {
-    if (one === undefined) return null;
-    const stale = (reason: string): Anomaly =>
-      named('Stale read', `${onNode(one.from)}: a transaction missed ${missed(one)}, although ${reason}.`);
-    if (precedes(one.to, one.from)) {
-      return (
-        (isList ? lostAppend(operations, one.key) : null) ??
-        stale(`it had been acknowledged ${earlier(one.to, one.from)}`)
-      );
+  if (steps.some(isByTime)) {
+    // Cycles that the history shows directly keep the names under which stored fingerprints know them, also where that is no name.
+    const isShown = !('illegalRows' in example);
+    if (one !== undefined && other === undefined) {
+      const stale = (reason: string): Anomaly =>
+        named('Stale read', `${onNode(one.from)}: a transaction missed ${missed(one)}, although ${reason}.`);
+      // Without a step of real time, the positions may be those of a file without times.
+      if (!isShown && !type.endsWith('-realtime'))
+        return stale(
+          `${one.from.process === one.to.process ? 'its own process had made it' : 'it or its process had seen effects of that write'}`,
+        );
+      if (precedes(one.to, one.from))
+        return (
+          (isList ? lostAppend(operations, one.key) : null) ??
+          stale(`it had been acknowledged ${earlier(one.to, one.from)}`)
+        );
+      const witness = before(one).from;
+      if (precedes(witness, one.from) && steps.filter(isByTime).length === 1 && isByTime(before(one)))
+        return stale(`a transaction${onNode(witness)} that depends on it had ended ${earlier(witness, one.from)}`);
     }
-    const witness = before(one).from;
-    if (!precedes(witness, one.from) || steps.filter(isByTime).length > 1 || !isByTime(before(one))) return null;
-    return stale(`a transaction${onNode(witness)} that depends on it had ended ${earlier(witness, one.from)}`);
+    if (isShown) return null;
+    if (one === undefined)
+      return named('Read from the future', `: a transaction depends on one that ran after it (${type}).`);
   }
   if (one === undefined) {
     return steps.every((step) => step.type === 'ww')

@@ -96,6 +96,7 @@ export function checkTransactions(operations: OperationTable, options: Transacti
   const effort = new Effort(options, operations.size);
   const result = effort.attempt({}, () => {
     const table = transactionTable(operations, options.workload, effort);
+    effort.begin('versions');
     return searchCycles(table, options.workload === 'list-append' ? listOrders(table, effort) : null, options, effort);
   });
   return result instanceof LimitReached ? stoppedResult(operations, options, result, effort) : result;
@@ -176,7 +177,6 @@ function registers(
   findings: Findings,
   effort: Effort,
 ): Readonly<{ dependencies: Dependencies; unorderedKeyCount: number }> {
-  effort.begin('versions');
   const external = externalOperations(table);
   effort.begin('anomalies');
   findRegisterAnomalies(table, options.unwrittenReads ?? 'initial-state', findings);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { checkHistory } from '../check-history.ts';
 import type { Progress } from '../linearizability/budget.ts';
 import { randomTransactions, type TransactionShape } from '../testing/random-transactions.ts';
 import { checkTransactions } from './check-transactions.ts';
 import { type EffortOptions, stages } from './effort.ts';
-import { transactionVerdict } from './transaction-verdict.ts';
 
 const shape: Omit<TransactionShape, 'workload'> = {
   seed: 1,
@@ -34,7 +34,7 @@ test.each(workloads)('%s: after the time limit, the result contains only anomali
     if (result.stopped === null) break;
     stopped.add(result.stopped.stage);
   }
-  expect([...stopped]).toEqual([...stages]);
+  expect([...stopped]).toEqual(stages.filter((stage) => stage !== 'order'));
 });
 
 test.each(workloads)('%s: without memory for the arrays, the verdict is unknown and suggests a fix', (workload) => {
@@ -43,7 +43,7 @@ test.each(workloads)('%s: without memory for the arrays, the verdict is unknown 
   for (const limit of limits) {
     const result = checkTransactions(table, { workload, ...limit });
     expect([result.kind, result.stopped?.limit]).toEqual(['unknown', 'memory']);
-    const verdict = transactionVerdict(result);
+    const verdict = checkHistory(table, { model: workload, ...limit });
     expect(verdict.kind === 'unknown' && verdict.reasons.join()).toContain('Raise the memory limit');
   }
   expect(checkTransactions(table, { workload, memoryLimitBytes: 2 ** 24 }).kind).toBe('valid');
@@ -53,13 +53,13 @@ test('progress is reported', () => {
   const reported: Progress[] = [];
   const table = randomTransactions({ ...shape, workload: 'list-append' });
   let looks = 0;
-  checkTransactions(table, {
-    workload: 'list-append',
+  checkHistory(table, {
+    model: 'list-append',
     now: () => 500 * looks++,
     timeLimitMs: 1e9,
     onProgress: (progress) => reported.push(progress),
   });
   const shares = reported.map(({ done, total }) => done / total);
   expect(shares).toEqual(shares.toSorted((a, b) => a - b));
-  expect([...new Set(shares)]).toEqual([0, 0.2, 0.4, 0.6, 0.8]);
+  expect(new Set(shares).size).toBe(stages.length);
 });

@@ -3,7 +3,7 @@ import { contradiction, introductions } from './explain-cycle.ts';
 import { type AnomalyCase, shownTransaction } from './findings.ts';
 import type { Dependency, WriteOrder } from './proof/dependency-graph.ts';
 import type { Refutation } from './proof/refute.ts';
-import type { TransactionTable } from './transaction-table.ts';
+import { microOperationsOf, none, type TransactionTable } from './transaction-table.ts';
 
 type Cycle = readonly Dependency[];
 
@@ -29,11 +29,15 @@ export function explainRefutation(
   );
   const explanation = [
     ...introductions(numbered.map((t) => shownTransaction(table, rows[t] ?? 0))),
+    ...assumedFirstValues(table, rows, main),
     ...ordersOf(main).flatMap((order) => words.knownOrder(order)),
     ...(others.length === 0 ? [] : [`Suppose that ${words.supposed(main)}.`]),
     ...contradiction(reasons),
     ...(others.length === 0 ? [] : ['Every other order of the writes has a contradiction too.']),
-    ...others.map((cycle) => `If ${words.supposed(cycle)}: ${cycle.map((step) => words.reason(step)).join('; ')}.`),
+    ...others.map(
+      (cycle) =>
+        `If ${words.supposed(cycle)}, this is a cycle: ${cycle.map((step) => words.reason(step)).join(', and ')}.`,
+    ),
   ];
   return {
     type: `${kindOf(main)}${suffixOf(refutation)}`,
@@ -82,7 +86,23 @@ function ordersOf(cycle: Cycle): readonly WriteOrder[] {
   return [...new Set(cycle.flatMap(({ order }) => order ?? []))];
 }
 
+/** If the cycle rests on a first value that is not null, the user may know better. */
+function assumedFirstValues(table: TransactionTable, rows: readonly number[], cycle: Cycle): readonly string[] {
+  return cycle.flatMap(({ type, from, key, value }) => {
+    if (type !== 'rw' || value !== null || table.workload === 'list-append') return [];
+    const k = table.keys.indexOf(key ?? '');
+    const first = microOperationsOf(table, rows[from] ?? 0).find(
+      ([, of, seen]) => of === key && table.writer[table.versions.find(k, seen)] === none,
+    )?.[2];
+    const advice = 'If the history lacks some writes, add --unwritten-reads ignored.';
+    return first === undefined
+      ? []
+      : [`Nobody wrote ${text(first)} to ${keyText(key)}, so it is taken for its first value. ${advice}`];
+  });
+}
+
 const text = JSON.stringify;
+const keyText = (key: unknown): string => (typeof key === 'number' ? `key ${key}` : text(key));
 
 /** The phrases about the transactions of a part, which are called T1, T2 and so on in the order of `numbered`. */
 class Words {
@@ -120,9 +140,7 @@ class Words {
     const [a, b] = [this.name(from), this.name(to)];
     const isList = this.#table.workload === 'list-append';
     const write = (by: string, written: unknown): string =>
-      isList
-        ? `${by}'s append of ${text(written)} to ${text(key)}`
-        : `${by}'s write of ${text(key)} = ${text(written)}`;
+      `${by}'s ${isList ? 'append' : 'write'} of ${text(written)} to ${keyText(key)}`;
     switch (type) {
       case 'process':
         return `process ${this.#table.operations.process[this.#rows[to] ?? 0]} executed ${a} before ${b}`;
@@ -138,6 +156,6 @@ class Words {
   }
 
   #order({ first, second }: WriteOrder): string {
-    return `${this.name(first.by)} wrote ${text(first.key)} before ${this.name(second.by)}`;
+    return `${this.name(first.by)} wrote ${keyText(first.key)} before ${this.name(second.by)}`;
   }
 }

@@ -29,6 +29,7 @@ export function findAnomalies(operations: OperationTable, asked: Asked, effort: 
   const isOnLists = workload === 'list-append';
   const areSessions = !hasRealTime && !isOnLists && level !== undefined;
   const table = transactionTable(operations, workload, effort, areSessions ? 'several' : 'refused');
+  effort.begin('versions');
   const lists = isOnLists ? listOrders(table, effort) : null;
   const anomalies = [
     ...(level !== undefined && seesAtLeast(level, 'atomic') ? ['internal'] : []),

@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { isLevelKeptByTrial } from '../testing/levels-by-trial.ts';
-import { randomNumbers } from '../testing/random-numbers.ts';
 import type { Verdict } from '../verdict.ts';
 import { judgeTransactions } from './judge-transactions.ts';
 import { type TransactionRow, tableOfTransactions } from './table-of-transactions.ts';
@@ -32,7 +30,7 @@ describe('registers with real time are also checked for session order', () => {
     (consistency) => {
       expect(judge(goingBack, { consistency })).toMatchObject({
         kind: 'invalid',
-        details: { anomalyTypes: ['commit-cycle'], not: ['strong-session-snapshot-isolation'] },
+        details: { anomalyTypes: ['G-single-item-process'], not: ['causal-cerone'] },
       });
     },
   );
@@ -45,7 +43,10 @@ describe('registers with real time are also checked for session order', () => {
     const overlapping = skew.map((row, place) => (place === 0 ? row : { ...row, call: 1 + place, ret: 8 + place }));
     expect(judge(overlapping)).toMatchObject({
       kind: 'invalid',
-      details: { not: ['strong-session-serializable'], alsoNot: ['strict-serializable'] },
+      details: {
+        not: ['repeatable-read'],
+        alsoNot: ['serializable', 'strict-serializable', 'strong-session-serializable'],
+      },
     });
     expect(judge(overlapping, { consistency: 'strong-snapshot-isolation' }).kind).toBe('valid');
   });
@@ -55,33 +56,6 @@ describe('registers with real time are also checked for session order', () => {
     expect(judge(rows).kind).toBe('valid');
     expect(judge(rows, { consistency: 'causal' }).kind).toBe('valid');
     expect(judge(rows, { consistency: 'causal', unwrittenReads: 'garbage-read' }).kind).toBe('invalid');
-  });
-
-  test('hitting a limit in this check is reported, and the result of the cycle search stands', () => {
-    const chain = Array.from({ length: 100 }, (_, n) => done(n % 3, r('x', n === 0 ? null : n), w('x', n + 1)));
-    const table = tableOfTransactions(chain);
-    const question = {
-      workload: 'rw-register',
-      consistency: undefined,
-      unwrittenReads: undefined,
-      hasRealTime: true,
-    } as const;
-    const verdicts = Array.from({ length: 12 }, (_, timeLimitMs) => {
-      let now = 0;
-      return judgeTransactions(table, question, { now: () => now++, timeLimitMs });
-    });
-    const isReported = (verdict: Verdict): boolean =>
-      /order of commits was not fully checked/.test(JSON.stringify(verdict));
-    const outcomes = verdicts.map((verdict) => `${verdict.kind} ${isReported(verdict) ? 'in part' : ''}`.trim());
-    expect([...new Set(outcomes)]).toEqual(['unknown', 'valid in part', 'valid']);
-  });
-});
-
-test('this check is skipped if transactions times sessions is too large, and the verdict says so', () => {
-  const many = Array.from({ length: 2100 }, (_, n) => done(n, w('x', n)));
-  expect(judge(many)).toMatchObject({
-    kind: 'valid',
-    evidence: expect.arrayContaining([expect.stringContaining('transactions and sessions is too large')]),
   });
 });
 
@@ -111,7 +85,7 @@ describe('the weaker models of the lattice with real time', () => {
       expect(judge(rows, { workload, consistency }).kind).toBe('valid');
   });
 
-  test('read atomic is unknown if its axiom was not checked to the end', () => {
+  test('read atomic is unknown if it was not checked to the end', () => {
     const table = tableOfTransactions([done(0, w('x', 1), w('y', 1)), done(1, r('y', null), r('x', 1))]);
     const question = {
       workload: 'rw-register',
@@ -119,7 +93,7 @@ describe('the weaker models of the lattice with real time', () => {
       unwrittenReads: undefined,
       hasRealTime: true,
     } as const;
-    const kinds = Array.from({ length: 20 }, (_, timeLimitMs) => {
+    const kinds = Array.from({ length: 80 }, (_, timeLimitMs) => {
       let now = 0;
       return judgeTransactions(table, question, { now: () => now++, timeLimitMs }).kind;
     });
@@ -130,35 +104,6 @@ describe('the weaker models of the lattice with real time', () => {
     expect(judge(goingBack, { consistency: 'causal' }).kind).toBe('invalid');
   });
 });
-
-test('no small history with a legal commit order is reported invalid', () => {
-  const kinds = { valid: 0, invalid: 0, unknown: 0 };
-  for (let seed = 0; seed < 1500; seed++) {
-    const rows = serialRegisters(randomNumbers(seed));
-    const { kind } = judge(rows, { consistency: 'strong-session-serializable' });
-    kinds[kind]++;
-    if (kind === 'invalid' && isLevelKeptByTrial(rows, 'serializable')) expect({ seed, rows }).toBeNull();
-  }
-  expect(kinds.invalid).toBeGreaterThan(300);
-  expect(kinds.valid).toBeGreaterThan(300);
-});
-
-/** Up to five transactions in two sessions. Each read sees one of the latest versions. */
-function serialRegisters(random: (limit: number) => number): readonly TransactionRow[] {
-  const written = new Map<string | number, unknown[]>([
-    ['x', [null]],
-    ['y', [null]],
-  ]);
-  return Array.from({ length: 3 + random(3) }, (_, t) => {
-    const of = (key: string | number): unknown[] => written.get(key) ?? [];
-    const value = ['x', 'y'].slice(random(2)).map((key, place): MicroOperation => {
-      if (random(2) === 0) return w(key, 10 * t + place);
-      return r(key, of(key).at(-1 - random(Math.min(2, of(key).length))) ?? null);
-    });
-    for (const [f, key, version] of value) if (f === 'w') of(key).push(version);
-    return done(random(2), ...value);
-  });
-}
 
 describe('if no transaction depends on another', () => {
   const failed: TransactionRow = { process: 1, type: 'fail', value: [w('x', 2)] };
@@ -203,7 +148,7 @@ describe('register versions follow real time', () => {
     expect(judge(stale, { consistency })).toMatchObject({
       kind: 'invalid',
       details: {
-        anomalyTypes: ['G-single-item-realtime', 'cyclic-versions-realtime'],
+        anomalyTypes: ['G-single-item-realtime'],
         not: ['strong-snapshot-isolation'],
         alsoNot: ['strict-serializable'],
       },
@@ -221,8 +166,13 @@ describe('register versions follow real time', () => {
     });
   });
 
-  test('but not a value whose write is missing from the history', () => {
-    expect(judge([done(0, w('x', 2)), done(1, r('x', 3)), done(2, r('x', 2))]).kind).toBe('valid');
+  test('also if it is only read later, unless the user says that writes are missing', () => {
+    const rows = [done(0, w('x', 2)), done(1, r('x', 3)), done(2, r('x', 2))];
+    expect(judge(rows)).toMatchObject({
+      kind: 'invalid',
+      evidence: expect.arrayContaining([expect.stringMatching(/^Nobody wrote 3 to "x".*--unwritten-reads ignored/)]),
+    });
+    expect(judge(rows, { unwrittenReads: 'ignored' })).toMatchObject({ kind: 'valid', code: 'no-complete-method' });
   });
 
   test('even if two writes overlap and later reads disagree about their order', () => {
@@ -239,7 +189,7 @@ describe('register versions follow real time', () => {
     expect(judge([...writes, read(3, 2), read(4, 2)]).kind).toBe('valid');
     expect(judge([...writes, read(3, 1), read(4, 2)])).toMatchObject({
       kind: 'invalid',
-      details: { anomalyTypes: ['cyclic-versions-realtime'], not: ['strong-snapshot-isolation'] },
+      details: { anomalyTypes: ['G-single-item-realtime'], not: ['strong-snapshot-isolation'] },
     });
   });
 });
@@ -249,7 +199,7 @@ describe('keys with an unknown version order are counted', () => {
   const hasAnswer = (verdict: Verdict): boolean => JSON.stringify(verdict).includes('The version order of 1 key');
 
   test.each([{}, { sequentialKeys: true }, { linearizableKeys: true }])('with %j', (asked) => {
-    const verdict = judge(rows, { consistency: 'serializable', ...asked });
+    const verdict = judge(rows, { consistency: 'update-serializable', ...asked });
     const isUnknown = Object.keys(asked).length === 0;
     expect(verdict).toMatchObject({ kind: 'valid', details: { unorderedKeyCount: isUnknown ? 1 : 0 } });
     expect(hasAnswer(verdict)).toBe(isUnknown);

@@ -1,5 +1,6 @@
 import type { Effort } from './effort.ts';
 import { type AnomalyCase, type Findings, shownPlace, shownTransaction } from './findings.ts';
+import { intermediateVersions } from './last-writes.ts';
 import { isBeginning, type ListOrders } from './list-orders.ts';
 import { fail, listReadAt, microOperationKinds, none, ok, type TransactionTable } from './transaction-table.ts';
 
@@ -17,7 +18,7 @@ export function findListAnomalies(
   const incompatible = new Set(orders.incompatible);
   const flaws = orders.longest.map((list, key) => flawsOf(table, key, list));
   const isGarbageReported = new Set<number>();
-  const last = lastAppends(table);
+  const isIntermediate = intermediateVersions(table);
   for (let place = 0; place < table.kind.length; place++) {
     if (table.kind[place] !== microOperationKinds.read) continue;
     const t = table.transaction[place] ?? 0;
@@ -42,7 +43,7 @@ export function findListAnomalies(
       findings.add('duplicate-elements', () => ({ ...show(), duplicates: duplicatesIn(list) }));
     }
     const writer = writerOfSeen(table, orders, place);
-    if (writer !== none && writer !== t && last.isOverwritten(orders.seen[place] ?? none)) {
+    if (writer !== none && writer !== t && isIntermediate(orders.seen[place] ?? none)) {
       findings.add('G1b', () => ({ ...show(), writer: shownTransaction(table, writer), element: list.at(-1) }));
     }
   }
@@ -74,22 +75,6 @@ function duplicatesIn(list: readonly unknown[]): readonly (readonly [element: un
   const times = new Map<unknown, number>();
   for (const element of list) times.set(element, (times.get(element) ?? 0) + 1);
   return [...times].filter(([, count]) => count > 1);
-}
-
-/** Marks appends that are followed by another append to the same list in the same transaction. */
-function lastAppends(table: TransactionTable): Readonly<{ isOverwritten: (version: number) => boolean }> {
-  const overwritten = new Uint8Array(table.writer.length);
-  const lastOf = new Int32Array(table.keys.length).fill(none); // the last append to each key
-  for (let place = 0; place < table.kind.length; place++) {
-    if (table.kind[place] !== microOperationKinds.write) continue;
-    const key = table.key[place] ?? 0;
-    const before = lastOf[key] ?? none;
-    if (before !== none && table.transaction[before] === table.transaction[place]) {
-      overwritten[table.version[before] ?? 0] = 1;
-    }
-    lastOf[key] = place;
-  }
-  return { isOverwritten: (version) => overwritten[version] === 1 };
 }
 
 /** The transaction that appended the last element of a read, even if it was aborted. */

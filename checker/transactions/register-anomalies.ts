@@ -1,5 +1,6 @@
 import { type AnomalyCase, type Findings, shownPlace, shownTransaction } from './findings.ts';
-import { microOperationKinds, none, type TransactionTable } from './transaction-table.ts';
+import { intermediateVersions } from './last-writes.ts';
+import { microOperationKinds, none, several, type TransactionTable } from './transaction-table.ts';
 
 /**
  * How to treat reads of values that were never written. `initial-state`: one such value per key may be its initial
@@ -19,11 +20,11 @@ export function findRegisterAnomalies(
   findings: Findings,
 ): void {
   const { kind, version, transaction } = table;
-  const isOverwritten = overwrittenVersions(table);
+  const isIntermediate = intermediateVersions(table);
   const mayBeInitial = unwrittenReads === 'initial-state' ? possibleInitialVersions(table) : null;
   for (let place = 0; place < kind.length; place++) {
     const seen = version[place] ?? none;
-    if (kind[place] !== microOperationKinds.read || seen === none) continue;
+    if (kind[place] !== microOperationKinds.read || seen === none || table.writer[seen] === several) continue;
     const t = transaction[place] ?? 0;
     const writer = writerOf(table, table.writer, seen);
     const aborted = writerOf(table, table.failedWriter, seen);
@@ -34,7 +35,7 @@ export function findRegisterAnomalies(
       else if (unwrittenReads !== 'ignored') findings.add('garbage-read', show);
     }
     const by = writer === none ? aborted : writer;
-    if (by !== none && by !== t && isOverwritten[seen] === 1)
+    if (by !== none && by !== t && isIntermediate(seen))
       findings.add('G1b', () => ({ ...show(), writer: shownTransaction(table, by) }));
   }
 }
@@ -60,19 +61,4 @@ export function possibleInitialVersions(table: TransactionTable): ReadonlySet<nu
 function writerOf({ transaction }: TransactionTable, writers: Int32Array, version: number): number {
   const place = writers[version] ?? none;
   return place === none ? none : (transaction[place] ?? none);
-}
-
-/** Marks versions that were overwritten by the transaction that wrote them. */
-function overwrittenVersions({ kind, key, keys, version, versions, transaction }: TransactionTable): Uint8Array {
-  const overwritten = new Uint8Array(versions.size);
-  const lastWrite = new Int32Array(keys.length).fill(none);
-  for (let place = 0; place < kind.length; place++) {
-    if (kind[place] !== microOperationKinds.write) continue;
-    const before = lastWrite[key[place] ?? 0] ?? none;
-    if (before !== none && transaction[before] === transaction[place] && version[before] !== version[place]) {
-      overwritten[version[before] ?? 0] = 1;
-    }
-    lastWrite[key[place] ?? 0] = place;
-  }
-  return overwritten;
 }

@@ -1,5 +1,6 @@
 import { type AssumedOrder, assumedOrders } from '../assumed-orders.ts';
 import type { Effort } from '../effort.ts';
+import { lastWrites } from '../last-writes.ts';
 import { type ListOrders, listOrders } from '../list-orders.ts';
 import { type Rows, rowsOf } from '../rows.ts';
 import { listReadAt, microOperationKinds, none, ok, type TransactionTable } from '../transaction-table.ts';
@@ -95,19 +96,6 @@ export function forEachShown(commits: Commits, place: number, visit: (writer: nu
     version = listedAfter[version] ?? none
   )
     if (!visit(writerOf(commits, version))) return;
-}
-
-/** Per write, the last write of the same transaction to the same key. */
-function lastWrites({ kind, key, keys, transaction }: TransactionTable): Int32Array {
-  const last = new Int32Array(kind.length).fill(none);
-  const later = new Int32Array(keys.length).fill(none);
-  for (let place = kind.length - 1; place >= 0; place--) {
-    if (kind[place] !== write) continue;
-    const k = key[place] ?? 0;
-    const known = later[k] ?? none;
-    later[k] = last[place] = known !== none && transaction[known] === transaction[place] ? known : place;
-  }
-  return last;
 }
 
 function registerSources({ kind, key, keys, transaction, version, writer }: TransactionTable): Int32Array {
