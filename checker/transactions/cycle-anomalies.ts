@@ -102,7 +102,7 @@ export function cycleAnomalies(
   const { graph } = transactions;
   effort?.reserve(20 * graph.vertexCount); // the three columns below
   const room = searchRoom(graph.vertexCount, effort);
-  const all = Int32Array.from({ length: graph.vertexCount }, (_, vertex) => vertex);
+  const all = new Int32Array(graph.vertexCount).map((_, vertex) => vertex);
   const parts = new Int32Array(2 * graph.vertexCount).fill(none);
   const everything: WalkRule = { base: ww | wr | process | realtime, rw: 'any' };
   const { cycles: cyclic } = components(graph, everything, all, null, room, parts);

@@ -16,13 +16,19 @@ export function findListAnomalies(
   effort?: Effort,
 ): void {
   const incompatible = new Set(orders.incompatible);
-  const flaws = orders.longest.map((list, key) => flawsOf(table, key, list));
+  const flaws = orders.longest.map((list, key) => {
+    const order = orders.orderOf[key] ?? [];
+    const isFlawless =
+      order.length === list.length && order.every((version) => (table.writer[version] ?? none) !== none);
+    return isFlawless ? undefined : flawsOf(table, key, list);
+  });
   const isGarbageReported = new Set<number>();
   const isIntermediate = intermediateVersions(table);
   for (let place = 0; place < table.kind.length; place++) {
     if (table.kind[place] !== microOperationKinds.read) continue;
     const t = table.transaction[place] ?? 0;
     const key = table.key[place] ?? 0;
+    if (flaws[key] === undefined && !incompatible.has(place) && !isIntermediate(orders.seen[place] ?? none)) continue;
     const list = listReadAt(table, place);
     effort?.spend(incompatible.has(place) ? 16 * list.length : 4);
     const flawsHere = incompatible.has(place) ? flawsOf(table, key, list) : flaws[key];
@@ -48,7 +54,7 @@ export function findListAnomalies(
     }
   }
   findIncompatibleOrders(table, orders, findings);
-  findDirtyUpdates(table, orders, findings);
+  if (flaws.some((flaw) => flaw !== undefined)) findDirtyUpdates(table, orders, findings);
 }
 
 type Flaw = Readonly<{ at: number; version: number }>;

@@ -18,7 +18,11 @@ const init = 'init';
 export function listDependencies(table: TransactionTable, orders: ListOrders, effort?: Effort): Dependencies {
   const { kind, key, version, versions, transaction, keys, operations, start } = table;
   const { orderOf, position, seen } = orders;
-  const readers = rowsOf(seen, versions.size + keys.length);
+  const transactionsBy = (versionOf: Int32Array): Rows => {
+    const { start: first, rows } = rowsOf(versionOf, versions.size + keys.length);
+    return { start: first, rows: rows.map((place) => transaction[place] ?? 0) };
+  };
+  const readers = transactionsBy(seen);
   const edges = new EdgeList(effort);
 
   const versionBefore = (append: number): number => {
@@ -47,9 +51,8 @@ export function listDependencies(table: TransactionTable, orders: ListOrders, ef
     }
   }
   const gates = new Gates(edges, table.size);
-  const appends = rowsOf(previous, versions.size + keys.length);
-  const transactionsAt = (rows: Rows, of: number): Int32Array =>
-    rows.rows.subarray(rows.start[of], rows.start[of + 1]).map((place) => transaction[place] ?? 0);
+  const appends = transactionsBy(previous);
+  const transactionsAt = (rows: Rows, of: number): Int32Array => rows.rows.subarray(rows.start[of], rows.start[of + 1]);
   for (let before = 0; before < versions.size + keys.length; before++) {
     if (readers.start[before] === readers.start[before + 1] || appends.start[before] === appends.start[before + 1])
       continue;

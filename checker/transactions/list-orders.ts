@@ -9,7 +9,7 @@ export type ListOrders = Readonly<{
   /** The micro-operation that read it; `none` if it is empty. */
   longestRead: Int32Array;
   /** The distinct versions in `longest[key]`, in order. For an unread key with exactly one append, that append. */
-  orderOf: readonly Int32Array[];
+  orderOf: readonly (readonly number[])[];
   /** A version's index in the order of its key; `none` if no read shows it. Includes versions that were never written. */
   position: Int32Array;
   /** The version that each read with a known answer saw, possibly the initial one; `none` for other operations. */
@@ -32,20 +32,27 @@ export function listOrders(table: TransactionTable, effort?: Effort): ListOrders
     longestRead[k] = place;
   }
   const longest = [...longestRead].map((place) => (place === none ? [] : listReadAt(table, place)));
-  const versionsRead = longest.map((list, k) => Int32Array.from(list, (element) => versions.intern(k, element)));
-  const orderOf = versionsRead.map((list) => Int32Array.from(new Set(list)));
+  const versionsRead = longest.map((list, k) => list.map((element) => versions.intern(k, element)));
+  const isListed = new Uint8Array(versions.size);
+  const orderOf = versionsRead.map((list) =>
+    list.filter((version) => {
+      const isFirst = isListed[version] === 0;
+      isListed[version] = 1;
+      return isFirst;
+    }),
+  );
   addSingleAppends(table, orderOf);
 
   const { seen, incompatible } = seenVersions(table, longest, versionsRead, effort);
   const position = new Int32Array(versions.size).fill(none);
-  for (const order of orderOf) for (const [place, version] of order.entries()) position[version] = place;
+  for (const order of orderOf) for (let place = 0; place < order.length; place++) position[order[place] ?? 0] = place;
   return { longest, longestRead, orderOf, position, seen, incompatible };
 }
 
 /** A list with one append and no elements read has two versions in a known order. */
 function addSingleAppends(
   { kind, key, version, transaction, operations }: TransactionTable,
-  orderOf: Int32Array[],
+  orderOf: (readonly number[])[],
 ): void {
   const appends = new Int32Array(orderOf.length);
   const single = new Int32Array(orderOf.length);
@@ -56,14 +63,14 @@ function addSingleAppends(
     single[k] = version[place] ?? none;
   }
   for (const [k, order] of orderOf.entries()) {
-    if (order.length === 0 && appends[k] === 1) orderOf[k] = single.slice(k, k + 1);
+    if (order.length === 0 && appends[k] === 1) orderOf[k] = [single[k] ?? none];
   }
 }
 
 function seenVersions(
   table: TransactionTable,
   longest: readonly (readonly unknown[])[],
-  versionsRead: readonly Int32Array[],
+  versionsRead: readonly (readonly number[])[],
   effort: Effort | undefined,
 ): Pick<ListOrders, 'seen' | 'incompatible'> {
   const { kind, key, versions } = table;

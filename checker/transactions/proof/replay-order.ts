@@ -24,14 +24,15 @@ export function replayOrder(
   spend: (steps: number) => void,
 ): string | null {
   const positions = new Int32Array(history.length).fill(-1);
-  for (const [position, row] of order.entries()) positions[row] = position;
+  for (let position = 0; position < order.length; position++) positions[order[position] ?? 0] = position;
   if (history.some(({ type }, row) => type === 'ok' && positions[row] === -1))
     return 'a committed transaction is missing';
   if (assumed.some(({ first, second }) => (positions[first] ?? 0) > (positions[second] ?? 0)))
     return 'an assumed order is reversed';
   const predecessors = lastPredecessors(history, positions, level);
   const store = new Store(level, spend);
-  for (const [position, row] of order.entries()) {
+  for (let position = 0; position < order.length; position++) {
+    const row = order[position] ?? 0;
     const transaction = history[row];
     if (transaction === undefined || transaction.type === 'fail' || positions[row] !== position)
       return `operation ${row} cannot commit`;

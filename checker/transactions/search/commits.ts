@@ -3,7 +3,7 @@ import type { Effort } from '../effort.ts';
 import { lastWrites } from '../last-writes.ts';
 import { type ListOrders, listOrders } from '../list-orders.ts';
 import { type Rows, rowsOf } from '../rows.ts';
-import { listReadAt, microOperationKinds, none, ok, type TransactionTable } from '../transaction-table.ts';
+import { microOperationKinds, none, ok, type TransactionTable } from '../transaction-table.ts';
 import type { RegisterAssumptions } from '../version-order.ts';
 
 /**
@@ -120,13 +120,15 @@ function listSources(
     index < 0 ? kind.length + k : (lastWrite[writer[lists.orderOf[k]?.[index] ?? 0] ?? 0] ?? none);
   for (const [k, { length }] of lists.longest.entries()) {
     for (let index = 0; index < length; index++) {
-      const [before, version] = [versionAt(k, index - 1), versionAt(k, index)];
+      const before = versionAt(k, index - 1);
+      const version = versionAt(k, index);
       if (before !== version) listedAfter[version] = before;
     }
   }
   return key.map((k, place) => {
     if (kind[place] !== read) return none;
-    const version = versionAt(k, listReadAt(table, place).length - 1);
+    const seen = lists.seen[place] ?? 0;
+    const version = seen >= table.versions.size ? kind.length + k : (lastWrite[writer[seen] ?? 0] ?? none);
     return transaction[version] === transaction[place] ? (listedAfter[version] ?? none) : version;
   });
 }

@@ -26,7 +26,10 @@ export function firstOrder(
   effort.reserve(32 * vertexCount + 4 * edges.size);
   const incoming = rowsOf(edges.to.subarray(0, edges.size), vertexCount);
   const successors = new Int32Array(vertexCount);
-  for (const from of edges.from.subarray(0, edges.size)) successors[from] = (successors[from] ?? 0) + 1;
+  for (let edge = 0; edge < edges.size; edge++) {
+    const from = edges.from[edge] ?? 0;
+    successors[from] = (successors[from] ?? 0) + 1;
+  }
   const urgency = new Float64Array(vertexCount);
   const ready = new MinHeap(urgency);
   for (let vertex = vertexCount - 1; vertex >= 0; vertex--) {

@@ -1,5 +1,5 @@
-import { Int32Column } from '../../history/growing-columns.ts';
 import { MinHeap } from '../../linearizability/min-heap.ts';
+import type { EdgeList } from '../edge-list.ts';
 import type { Effort } from '../effort.ts';
 import { none } from '../transaction-table.ts';
 
@@ -7,8 +7,7 @@ import { none } from '../transaction-table.ts';
 export const spacing = 4096;
 
 const bytesPerVertex = 48;
-/** Five columns, which double when they are full. */
-const bytesPerEdge = 40;
+const bytesPerEdge = 20;
 
 /**
  * A graph without cycles, and an order of its vertices that follows its edges. Each vertex stands at its place in the first order, or as little
@@ -22,13 +21,14 @@ export class OrderGraph {
   readonly #home: Float64Array;
   readonly #effort: Effort;
   // The edges into a vertex form a linked list, and so do those out of it. The newest edge comes first.
-  readonly #from = new Int32Column();
-  readonly #to = new Int32Column();
-  readonly #label = new Int32Column();
-  readonly #nextIn = new Int32Column();
-  readonly #nextOut = new Int32Column();
+  #from: Int32Array = new Int32Array();
+  #to: Int32Array = new Int32Array();
+  #label: Int32Array = new Int32Array();
+  #nextIn: Int32Array = new Int32Array();
+  #nextOut: Int32Array = new Int32Array();
   readonly #firstIn: Int32Array;
   readonly #firstOut: Int32Array;
+  #edgeCount = 0;
   readonly #freeEdges: number[] = [];
   // The vertices whose position may be outdated, the latest one first.
   readonly #unsettled: MinHeap;
@@ -39,7 +39,9 @@ export class OrderGraph {
   readonly #reachedBy: Int32Array;
   #searches = 0;
 
-  constructor(vertexCount: number, effort: Effort) {
+  /** `order` is the first order, and follows `edges`. */
+  constructor(order: Int32Array, edges: EdgeList, effort: Effort) {
+    const vertexCount = order.length;
     effort.reserve(bytesPerVertex * vertexCount);
     this.#effort = effort;
     this.at = new Float64Array(vertexCount);
@@ -51,6 +53,10 @@ export class OrderGraph {
     this.#isUnsettled = new Uint8Array(vertexCount);
     this.#reachedIn = new Int32Array(vertexCount);
     this.#reachedBy = new Int32Array(vertexCount);
+    for (let rank = 0; rank < vertexCount; rank++) this.#home[order[rank] ?? 0] = rank * spacing;
+    this.at.set(this.#home);
+    this.#addRoom(edges.size + (edges.size >> 3));
+    for (let edge = 0; edge < edges.size; edge++) this.link(edges.from[edge] ?? 0, edges.to[edge] ?? 0);
   }
 
   /** Negative if `one` comes before `other`. */
@@ -61,11 +67,11 @@ export class OrderGraph {
   /** Adds an edge, and returns its number. It must not close a cycle. No vertex moves before `settle`. */
   link(from: number, to: number, label: number = none): number {
     const edge = this.#freeEdges.pop() ?? this.#newEdge();
-    this.#from.set(edge, from);
-    this.#to.set(edge, to);
-    this.#label.set(edge, label);
-    this.#nextIn.set(edge, this.#firstIn[to] ?? none);
-    this.#nextOut.set(edge, this.#firstOut[from] ?? none);
+    this.#from[edge] = from;
+    this.#to[edge] = to;
+    this.#label[edge] = label;
+    this.#nextIn[edge] = this.#firstIn[to] ?? none;
+    this.#nextOut[edge] = this.#firstOut[from] ?? none;
     this.#firstIn[to] = this.#firstOut[from] = edge;
     if ((this.at[from] ?? 0) >= (this.at[to] ?? 0)) this.#unsettle(from);
     return edge;
@@ -73,17 +79,11 @@ export class OrderGraph {
 
   /** Removes an edge. No vertex moves before `settle`. */
   unlink(edge: number): void {
-    const from = this.#from.at(edge);
+    const from = this.#from[edge] ?? none;
     this.#remove(edge, this.#firstOut, from, this.#nextOut);
-    this.#remove(edge, this.#firstIn, this.#to.at(edge), this.#nextIn);
+    this.#remove(edge, this.#firstIn, this.#to[edge] ?? none, this.#nextIn);
     this.#freeEdges.push(edge);
     if (this.at[from] !== this.#home[from]) this.#unsettle(from);
-  }
-
-  /** Sets the first order, before there are edges. */
-  startWith(order: Int32Array): void {
-    for (let rank = 0; rank < order.length; rank++) this.#home[order[rank] ?? 0] = rank * spacing;
-    this.at.set(this.#home);
   }
 
   /** Moves the vertices to where the changed edges put them. @throws LimitReached */
@@ -94,13 +94,13 @@ export class OrderGraph {
       const old = at[vertex] ?? 0;
       let latest = this.#home[vertex] ?? 0;
       let steps = 4;
-      for (let edge = this.#firstOut[vertex] ?? none; edge !== none; edge = this.#nextOut.at(edge), steps++)
-        latest = Math.min(latest, (at[this.#to.at(edge)] ?? 0) - 1);
+      for (let edge = this.#firstOut[vertex] ?? none; edge !== none; edge = this.#nextOut[edge] ?? none, steps++)
+        latest = Math.min(latest, (at[this.#to[edge] ?? 0] ?? 0) - 1);
       this.#effort.spend(steps);
       if (latest === old) continue;
       at[vertex] = latest;
-      for (let edge = this.#firstIn[vertex] ?? none; edge !== none; edge = this.#nextIn.at(edge)) {
-        const from = this.#from.at(edge);
+      for (let edge = this.#firstIn[vertex] ?? none; edge !== none; edge = this.#nextIn[edge] ?? none) {
+        const from = this.#from[edge] ?? none;
         if ((at[from] ?? 0) >= Math.min(latest, old - 1)) this.#unsettle(from);
       }
       this.onMove(vertex);
@@ -123,8 +123,12 @@ export class OrderGraph {
     }
     let steps = sources.length;
     for (let next = 0; next < moved.length && this.#reachedIn[goal] !== search; next++) {
-      for (let edge = this.#firstIn[moved[next] ?? 0] ?? none; edge !== none; edge = this.#nextIn.at(edge), steps++) {
-        const from = this.#from.at(edge);
+      for (
+        let edge = this.#firstIn[moved[next] ?? 0] ?? none;
+        edge !== none;
+        edge = this.#nextIn[edge] ?? none, steps++
+      ) {
+        const from = this.#from[edge] ?? none;
         if (this.#reachedIn[from] === search || (at[from] ?? 0) < floor) continue;
         this.#reachedIn[from] = search;
         this.#reachedBy[from] = edge;
@@ -138,31 +142,40 @@ export class OrderGraph {
   #cycleFrom(goal: number): Trial {
     const vertices = [goal];
     const labels: number[] = [];
-    for (let edge = this.#reachedBy[goal] ?? none; edge !== none; edge = this.#reachedBy[this.#to.at(edge)] ?? none) {
-      vertices.push(this.#to.at(edge));
-      if (this.#label.at(edge) !== none) labels.push(this.#label.at(edge));
+    for (let edge = this.#reachedBy[goal] ?? none; edge !== none; edge = this.#reachedBy[this.#to[edge] ?? 0] ?? none) {
+      vertices.push(this.#to[edge] ?? none);
+      if (this.#label[edge] !== none) labels.push(this.#label[edge] ?? none);
     }
     return { kind: 'cycle', vertices, labels };
   }
 
   #newEdge(): number {
-    this.#effort.reserve(bytesPerEdge);
-    this.#from.push(none);
-    this.#to.push(none);
-    this.#label.push(none);
-    this.#nextIn.push(none);
-    this.#nextOut.push(none);
-    return this.#from.length - 1;
+    if (this.#edgeCount === this.#from.length) this.#addRoom(1 + (this.#edgeCount >> 1));
+    return this.#edgeCount++;
   }
 
-  #remove(edge: number, first: Int32Array, vertex: number, next: Int32Column): void {
+  #addRoom(edges: number): void {
+    this.#effort.reserve(bytesPerEdge * edges);
+    const longer = (column: Int32Array): Int32Array => {
+      const copy = new Int32Array(column.length + edges);
+      copy.set(column);
+      return copy;
+    };
+    this.#from = longer(this.#from);
+    this.#to = longer(this.#to);
+    this.#label = longer(this.#label);
+    this.#nextIn = longer(this.#nextIn);
+    this.#nextOut = longer(this.#nextOut);
+  }
+
+  #remove(edge: number, first: Int32Array, vertex: number, next: Int32Array): void {
     let before = first[vertex] ?? none;
     if (before === edge) {
-      first[vertex] = next.at(edge);
+      first[vertex] = next[edge] ?? none;
       return;
     }
-    for (; next.at(before) !== edge; before = next.at(before)) this.#effort.spend(1);
-    next.set(before, next.at(edge));
+    for (; next[before] !== edge; before = next[before] ?? none) this.#effort.spend(1);
+    next[before] = next[edge] ?? none;
   }
 
   #unsettle(vertex: number): void {

@@ -30,16 +30,14 @@ export class OrderSearch {
 
   constructor(
     problem: Problem,
-    { edges, vertexCount }: CertainEdges,
+    { edges }: CertainEdges,
     first: FirstOrder,
     hint: Hint,
     troubles: Troubles,
     effort: Effort,
   ) {
     const { table, firstVersions, level } = problem;
-    const graph = new OrderGraph(vertexCount, effort);
-    graph.startWith(first.vertices);
-    for (let edge = 0; edge < edges.size; edge++) graph.link(edges.from[edge] ?? 0, edges.to[edge] ?? 0);
+    const graph = new OrderGraph(first.vertices, edges, effort);
     this.#problem = problem;
     this.#graph = graph;
     this.#troubles = troubles;
