@@ -134,7 +134,7 @@ class Store {
     if (snapshot === 'atomic') return replicas.map((replica) => (replica === home ? this.#commits : lagging()));
     // A causal replica has all old commits, and sometimes receives the view of another replica.
     const sender = this.#below(4) === 0 ? this.#below(replicas.length) : home;
-    const [own, sent] = [this.#received[home], this.#received[sender]];
+    const [own, sent] = [this.#received[home], this.#received[sender]?.with(sender, this.#commits)];
     const view = replicas.map((replica) =>
       replica === home ? this.#commits : Math.max(this.#commits - staleness, own?.[replica] ?? 0, sent?.[replica] ?? 0),
     );

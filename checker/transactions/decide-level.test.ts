@@ -99,3 +99,49 @@ test('a search that has to stop is unknown, and names the strongest level that i
     ],
   });
 });
+
+test.each(['serializable', 'snapshot-isolation', 'causal'])(
+  '%s: a reader that is stuck at one key costs few steps',
+  (consistency) => {
+    const rows = Array.from({ length: 3_000 }, (_, n): readonly TransactionRow[] => [
+      { process: 0, type: 'ok', value: [['w', 'x', n]] },
+      { process: 1, type: 'ok', value: [['w', 'y', n]] },
+      {
+        process: 2,
+        type: 'ok',
+        value: [
+          ['r', 'x', 0],
+          ['r', 'y', consistency === 'causal' ? 0 : n],
+        ],
+      },
+    ]).flat();
+    expect(check(rows, { consistency, timeLimitMs: 150 }).kind).toBe('valid');
+  },
+);
+
+test.each(['read-committed', 'update-atomic', 'causal', 'prefix'])(
+  '%s: a list must not lack the earlier append of a session',
+  (consistency) => {
+    const rows: readonly TransactionRow[] = [
+      {
+        process: 1,
+        type: 'ok',
+        value: [
+          ['r', 'x', []],
+          ['append', 'x', 1],
+        ],
+      },
+      { process: 1, type: 'ok', value: [['append', 'x', 2]] },
+      { process: 0, type: 'ok', value: [['r', 'x', [2]]] },
+    ];
+    expect(check(rows, { consistency, hasRealTime: false }).kind).toBe('invalid');
+  },
+);
+
+test('an object may be read with its fields in another order', () => {
+  const rows: readonly TransactionRow[] = [
+    { process: 0, type: 'ok', value: [['w', 'x', { a: 1, b: 2 }]] },
+    { process: 1, type: 'ok', value: [['r', 'x', { b: 2, a: 1 }]] },
+  ];
+  expect(check(rows, {}).kind).toBe('valid');
+});

@@ -120,10 +120,11 @@ class Words {
     return `T${this.#numbers.get(t)}`;
   }
 
-  /** Why two writes have their order. A supposed order has no reason, and a list shows its own. */
+  /** Why two writes have their order. A supposed order has no reason. */
   knownOrder(order: WriteOrder): readonly string[] {
     const { because } = order;
-    if (because === null || because === 'listed') return [];
+    if (because === null) return [];
+    if (because === 'listed') return [`${this.#order(order)}, as a read of that list shows.`];
     return [
       `${this.#order(order)}, because ${because === 'assumed' ? 'the assumption about keys says so' : this.reason(because)}.`,
     ];

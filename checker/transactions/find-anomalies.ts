@@ -1,16 +1,17 @@
 import type { OperationTable } from '../history/operation-table.ts';
 import { noDependencies, resultOf, searchCycles, type TransactionsResult } from './check-transactions.ts';
+import { anomaliesForbiddenBy } from './consistency-models.ts';
 import type { Effort } from './effort.ts';
 import { Findings } from './findings.ts';
 import { findMissedOwnWrites, findTornAppends } from './impossible-reads.ts';
-import { seesAtLeast } from './isolation-levels.ts';
+import { areListsPrefixes, seesAtLeast } from './isolation-levels.ts';
 import { type ListOrders, listOrders } from './list-orders.ts';
 import { findRegisterAnomalies } from './register-anomalies.ts';
 import type { Asked } from './transaction-question.ts';
 import { several, type TransactionTable, transactionTable } from './transaction-table.ts';
 import { withViolation } from './with-violation.ts';
 
-/** `lists` is null for registers. `lacksCycles`: the question needs the search for cycles, which repeated values make impossible. */
+/** `lists` is null for registers. `lacksCycles`: the model needs the search for cycles, which repeated values make impossible. */
 export type Anomalies = Readonly<{
   result: TransactionsResult;
   table: TransactionTable;
@@ -33,7 +34,10 @@ export function findAnomalies(operations: OperationTable, asked: Asked, effort: 
   const lists = isOnLists ? listOrders(table, effort) : null;
   const anomalies = [
     ...(level !== undefined && seesAtLeast(level, 'atomic') ? ['internal'] : []),
-    ...(level?.follows === 'session' && isOnLists ? ['G1c-process'] : []),
+    // The order of a list has to agree with the sessions. At the other levels, the order of commits sees to that.
+    ...(level?.follows === 'session' && isOnLists && !areListsPrefixes(level)
+      ? anomaliesForbiddenBy(['strong-session-read-committed'])
+      : []),
   ];
   const options = { ...assumptions, workload, consistency: model, unwrittenReads, anomalies };
   // In sessions on registers, cycles show little, and would hide the weakest level that is broken.
@@ -42,7 +46,7 @@ export function findAnomalies(operations: OperationTable, asked: Asked, effort: 
   const result = hasCycles
     ? searchCycles(table, lists, options, effort)
     : resultOf(new Findings(), options, noDependencies(operations));
-  const found = { table, lists, lacksCycles: needsCycles && !hasCycles };
+  const found = { table, lists, lacksCycles: level?.name !== model && !hasCycles };
   if (result.kind === 'invalid') return { ...found, result: withViolation(result, new Findings(), [], asked) };
   if (level === undefined || result.stopped !== null) return { ...found, result };
 

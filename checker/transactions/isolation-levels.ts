@@ -84,3 +84,11 @@ export function implies(level: Level, other: Level): boolean {
   const isAsOrdered = orders.indexOf(level.follows) >= orders.indexOf(other.follows);
   return isAsOrdered && seesAtLeast(level, other.view) && (level.seesConflicts || !other.seesConflicts);
 }
+
+/**
+ * Whether the appends that a read shows are the first ones in the order of commits. At update atomic, one that the reader does not see may come before
+ * them. At the other levels, it is impossible or makes no difference.
+ */
+export function areListsPrefixes({ view, seesConflicts }: Level): boolean {
+  return view !== 'atomic' || !seesConflicts;
+}

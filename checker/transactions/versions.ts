@@ -1,3 +1,5 @@
+import { canonicalJson } from '../models/json.ts';
+
 /**
  * The versions of all keys, numbered from 0. A version is a key with a value: the written value for a register, the
  * last appended element for a list. The initial version of each key is separate: see `TransactionTable.initialOf`.
@@ -53,5 +55,5 @@ export function isSameValue(a: unknown, b: unknown): boolean {
 
 /** A key for a `Map`: equal JSON values have equal names. Lists and objects are marked, so that no string equals them. */
 export function nameOf(value: unknown): unknown {
-  return typeof value === 'object' && value !== null ? `\u0000${JSON.stringify(value)}` : value;
+  return typeof value === 'object' && value !== null ? `\u0000${canonicalJson(value)}` : value;
 }

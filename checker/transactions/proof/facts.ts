@@ -1,6 +1,7 @@
 import { invariant, itemsOf } from '#foundation';
+import { canonicalJson } from '../../models/json.ts';
 import type { AssumedOrder } from '../assumed-orders.ts';
-import type { Level } from '../isolation-levels.ts';
+import { areListsPrefixes, type Level } from '../isolation-levels.ts';
 import type { Dependency, Write, WriteOrder } from './dependency-graph.ts';
 import type { Transaction } from './transaction.ts';
 
@@ -43,6 +44,7 @@ export function factsOf(
     else {
       const missed = (writes.get(key) ?? []).filter((write) => write.by !== by && !shown.includes(write));
       spend(8 * missed.length);
+      if (areListsPrefixes(level)) for (const write of missed) order(shown.at(-1), write, 'listed');
       for (const write of missed)
         dependencies.push({
           type: 'rw',
@@ -83,14 +85,14 @@ function readsOf(
 ): readonly Read[] {
   const writes = new Map<string, Write | undefined>();
   for (const [t, { value }] of history.entries())
-    for (const [f, key, one] of value) if (f !== 'r') writes.set(JSON.stringify([key, one]), written[t]?.get(key));
+    for (const [f, key, one] of value) if (f !== 'r') writes.set(canonicalJson([key, one]), written[t]?.get(key));
   return history.flatMap(({ type, value, isOnLists }, by) => {
     const ownKeys = new Set<unknown>();
     return value.flatMap(([f, key, result = null], index): readonly Read[] => {
       if (f === 'w') ownKeys.add(key);
       if (type !== 'ok' || f !== 'r' || ownKeys.has(key)) return [];
       const shown = (isOnLists || result === null ? itemsOf(result) : [result]).map((one) => {
-        const write = writes.get(JSON.stringify([key, one]));
+        const write = writes.get(canonicalJson([key, one]));
         invariant(write !== undefined, 'a part has the writer of each value that it reads', { key, value: one });
         return write;
       });

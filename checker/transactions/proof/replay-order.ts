@@ -86,7 +86,8 @@ class Store {
     for (const [f, key, value = null] of transaction.value) {
       const log = this.#logOf(key);
       const written = own.get(log);
-      if (f !== 'r') own.set(log, f === 'append' ? [...(written ?? []), nameOf(value)] : [nameOf(value)]);
+      if (f === 'append' && written !== undefined) written.push(nameOf(value));
+      else if (f !== 'r') own.set(log, [nameOf(value)]);
       // Adya's read committed says nothing about a read after an own write.
       else if (transaction.type === 'ok' && (written === undefined || view !== 'committed')) {
         const read = transaction.isOnLists

@@ -14,6 +14,8 @@ export type Commits = Readonly<{
   table: TransactionTable;
   /** A transaction of unknown outcome has committed if one of its writes was read. Leaving out the others makes no history illegal. */
   isCommitted: Uint8Array;
+  /** Per transaction: 1 if it has a write. */
+  isWriter: Uint8Array;
   firstVersions: number;
   /** Per micro-operation: 1 if it is a version. */
   isVersion: Uint8Array;
@@ -48,7 +50,9 @@ export function commitsOf(
   const source = lists === null ? registerSources(table) : listSources(table, lists, lastWrite, listedAfter);
   const reads = rowsOf(source, listedAfter.length);
   const isCommitted = operations.type.map((type) => Number(type === ok));
+  const isWriter = new Uint8Array(table.size);
   for (let place = 0; place < kind.length; place++) {
+    if (kind[place] === write) isWriter[transaction[place] ?? 0] = 1;
     const isRead = listedAfter[place] !== none || reads.start[place] !== reads.start[place + 1];
     if (isRead) isCommitted[transaction[place] ?? 0] = 1;
   }
@@ -62,6 +66,7 @@ export function commitsOf(
     assumptions,
     assumed,
     isCommitted,
+    isWriter,
     firstVersions: kind.length,
     isVersion,
     source,

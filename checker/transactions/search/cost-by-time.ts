@@ -9,10 +9,6 @@ const commitWeight = 1000;
 
 /** The cost of a move is how far it pulls a transaction before its start. */
 export function costByTime(problem: Problem, graph: OrderGraph, { times }: FirstOrder, { call }: Hint): Cost {
-  const { table, isVersion } = problem;
-  const isWriter = new Uint8Array(graph.at.length);
-  for (let place = 0; place < isVersion.length; place++)
-    if (isVersion[place] === 1) isWriter[table.transaction[place] ?? 0] = 1;
   return (moved, goal) => {
     const time = times[Math.max(0, Math.ceil((graph.at[goal] ?? 0) / spacing))] ?? 0;
     let [any, commit] = [Number.MIN_SAFE_INTEGER, 0];
@@ -21,7 +17,7 @@ export function costByTime(problem: Problem, graph: OrderGraph, { times }: First
       if (t === none) continue;
       const early = (call[t] ?? 0) - time;
       any = Math.max(any, early);
-      if (isWriter[vertex] === 1) commit = Math.max(commit, early);
+      if (vertex === t && problem.isWriter[t] === 1) commit = Math.max(commit, early);
     }
     return any + commitWeight * commit;
   };

@@ -51,5 +51,19 @@ export function firstOrder(
       if (successors[from] === 0) ready.push(from);
     }
   }
-  return { vertices, times };
+  if (problem.hasSnapshots) return { vertices, times };
+
+  // Without snapshots, no choice moves a transaction that only reads. Right after its predecessors, it misses the fewest writes.
+  const places = new Int32Array(vertexCount);
+  const placeOfRank = vertices.map((vertex, rank) => {
+    if (problem.isWriter[vertex] !== 0) return (places[vertex] = rank);
+    for (let index = incoming.start[vertex] ?? 0; index < (incoming.start[vertex + 1] ?? 0); index++)
+      places[vertex] = Math.max(places[vertex] ?? 0, places[edges.from[incoming.rows[index] ?? 0] ?? 0] ?? 0);
+    return places[vertex] ?? 0;
+  });
+  const ranks = rowsOf(placeOfRank, vertexCount).rows;
+  return {
+    vertices: ranks.map((rank) => vertices[rank] ?? 0),
+    times: ranks.map((rank) => times[placeOfRank[rank] ?? 0] ?? 0),
+  };
 }

@@ -1,11 +1,11 @@
 import type { Effort } from '../effort.ts';
-import { seesAtLeast } from '../isolation-levels.ts';
+import { areListsPrefixes, seesAtLeast } from '../isolation-levels.ts';
 import { type Rows, rowsOf } from '../rows.ts';
 import { none, ok } from '../transaction-table.ts';
 import type { ChainOrder } from './chain-order.ts';
 import { forEachShown, writerOf } from './commits.ts';
 import type { OrderGraph } from './order-graph.ts';
-import { areListsChained, type Problem } from './problem.ts';
+import type { Problem } from './problem.ts';
 
 /** A transaction missed a write that it has to see, because of these transactions, and because the first chain of each pair comes first. */
 export type Miss = Readonly<{ transactions: readonly number[]; pairs: readonly Pair[] }>;
@@ -43,7 +43,7 @@ export class MissedWrites {
     this.#previous = previousInSession(problem);
     const unreadKey = (k: number, place: number): number =>
       isVersion[place] === 1 && listedAfter[place] === none ? k : none;
-    const isLoose = table.workload === 'list-append' && !areListsChained(level);
+    const isLoose = table.workload === 'list-append' && !areListsPrefixes(level);
     this.#unread = isLoose ? rowsOf(table.key.map(unreadKey), table.keys.length) : null;
     this.#staleRead = new Int32Array(table.keys.length).fill(none);
     this.#nextStale = new Int32Array(table.key.length);

@@ -14,7 +14,7 @@ const bytesPerEdge = 20;
  * before it as the edges demand. So adding or removing an edge moves only the vertices near it.
  */
 export class OrderGraph {
-  /** The position of each vertex. Vertices without a path between them may have the same one. */
+  /** The position of each vertex. Vertices with the same one keep their first order, so a group that moves together stays in order. */
   readonly at: Float64Array;
   /** Called after a vertex has moved. */
   onMove: (vertex: number) => void = () => {};
@@ -61,7 +61,7 @@ export class OrderGraph {
 
   /** Negative if `one` comes before `other`. */
   compare(one: number, other: number): number {
-    return (this.at[one] ?? 0) - (this.at[other] ?? 0) || one - other;
+    return (this.at[one] ?? 0) - (this.at[other] ?? 0) || (this.#home[one] ?? 0) - (this.#home[other] ?? 0);
   }
 
   /** Adds an edge, and returns its number. It must not close a cycle. No vertex moves before `settle`. */
@@ -73,7 +73,7 @@ export class OrderGraph {
     this.#nextIn[edge] = this.#firstIn[to] ?? none;
     this.#nextOut[edge] = this.#firstOut[from] ?? none;
     this.#firstIn[to] = this.#firstOut[from] = edge;
-    if ((this.at[from] ?? 0) >= (this.at[to] ?? 0)) this.#unsettle(from);
+    if (this.compare(from, to) > 0) this.#unsettle(from);
     return edge;
   }
 
@@ -92,10 +92,13 @@ export class OrderGraph {
     for (let vertex = this.#unsettled.pop(); vertex !== undefined; vertex = this.#unsettled.pop()) {
       this.#isUnsettled[vertex] = 0;
       const old = at[vertex] ?? 0;
-      let latest = this.#home[vertex] ?? 0;
+      const home = this.#home[vertex] ?? 0;
+      let latest = home;
       let steps = 4;
-      for (let edge = this.#firstOut[vertex] ?? none; edge !== none; edge = this.#nextOut[edge] ?? none, steps++)
-        latest = Math.min(latest, (at[this.#to[edge] ?? 0] ?? 0) - 1);
+      for (let edge = this.#firstOut[vertex] ?? none; edge !== none; edge = this.#nextOut[edge] ?? none, steps++) {
+        const to = this.#to[edge] ?? 0;
+        latest = Math.min(latest, (at[to] ?? 0) - (home < (this.#home[to] ?? 0) ? 0 : 1));
+      }
       this.#effort.spend(steps);
       if (latest === old) continue;
       at[vertex] = latest;
@@ -113,10 +116,8 @@ export class OrderGraph {
    * @throws LimitReached
    */
   tryEdges(sources: readonly number[], goal: number): Trial {
-    const { at } = this;
     const search = ++this.#searches;
-    const floor = at[goal] ?? 0;
-    const moved = sources.filter((source) => (at[source] ?? 0) >= floor);
+    const moved = sources.filter((source) => this.compare(source, goal) >= 0);
     for (const source of moved) {
       this.#reachedIn[source] = search;
       this.#reachedBy[source] = none;
@@ -129,7 +130,7 @@ export class OrderGraph {
         edge = this.#nextIn[edge] ?? none, steps++
       ) {
         const from = this.#from[edge] ?? none;
-        if (this.#reachedIn[from] === search || (at[from] ?? 0) < floor) continue;
+        if (this.#reachedIn[from] === search || this.compare(from, goal) < 0) continue;
         this.#reachedIn[from] = search;
         this.#reachedBy[from] = edge;
         moved.push(from);
@@ -181,7 +182,7 @@ export class OrderGraph {
   #unsettle(vertex: number): void {
     if (this.#isUnsettled[vertex] === 1) return;
     this.#isUnsettled[vertex] = 1;
-    this.#urgency[vertex] = -(this.at[vertex] ?? 0);
+    this.#urgency[vertex] = -(this.at[vertex] ?? 0) - (this.#home[vertex] ?? 0) / (spacing * this.at.length);
     this.#unsettled.push(vertex);
   }
 }

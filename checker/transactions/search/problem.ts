@@ -1,5 +1,5 @@
 import type { Effort } from '../effort.ts';
-import { type Level, seesAtLeast } from '../isolation-levels.ts';
+import { areListsPrefixes, type Level, seesAtLeast } from '../isolation-levels.ts';
 import { none } from '../transaction-table.ts';
 import { type Commits, writerOf } from './commits.ts';
 
@@ -66,14 +66,6 @@ export function problemOf(commits: Commits, level: Level, effort: Effort): Probl
   };
 }
 
-/**
- * Whether the appends that a read shows are neighbours in the order of commits. At update atomic, one that the reader does not see may come between
- * them. At the other levels, it is impossible or makes no difference.
- */
-export function areListsChained({ view, seesConflicts }: Level): boolean {
-  return view !== 'atomic' || !seesConflicts;
-}
-
 /** The vertex that has to come after the commit of the previous writer, if `version` is to follow it. */
 export function entryOf(problem: Problem, version: number): number {
   return writerOf(problem, version) + (problem.level.seesConflicts ? problem.snapshotOffset : 0);
@@ -103,7 +95,7 @@ export function transactionAt({ table: { size }, snapshotOffset }: Problem, vert
 function nextVersions({ table, isVersion, source, listedAfter }: Commits, level: Level): Int32Array {
   const { key, keys, transaction } = table;
   const next = new Int32Array(listedAfter.length).fill(none);
-  if (table.workload === 'list-append' && !areListsChained(level)) return next;
+  if (table.workload === 'list-append' && !areListsPrefixes(level)) return next;
   for (let version = 0; version < key.length; version++)
     if (listedAfter[version] !== none) next[listedAfter[version] ?? 0] = version;
   if (!level.seesConflicts) return next;
