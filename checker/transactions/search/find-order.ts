@@ -13,7 +13,7 @@ import { Troubles } from './troubles.ts';
 /** A legal order of the rows that committed, or the rows that were involved in showing that there is none. Neither is verified yet. */
 export type Found = Readonly<{ kind: 'order' | 'suspects'; rows: readonly number[] }>;
 
-/** The steps that a search gets before another way is tried. A usual one takes a tenth of them. */
+/** Ten times the steps of a usual search. Attempts that may be given up get about so many. */
 export function usualStepsMax({ firstVersions }: Commits): number {
   return 2_000_000 + 500 * firstVersions;
 }
@@ -30,9 +30,9 @@ export function findOrder(commits: Commits, level: Level, effort: Effort): Found
   if (level.follows === 'time') return searchFrom(recorded(), problem, certain, effort);
   const estimated = (): Hint => estimatedTimes(problem, certain, effort);
   const hints = areTimesMisleading(problem) ? [estimated, recorded] : [recorded, estimated];
-  for (let stepsMax = usualStepsMax(commits); ; stepsMax *= 8) {
+  for (let stepsMax = 4 * usualStepsMax(commits); ; stepsMax *= 8) {
     for (const [rank, hint] of hints.entries()) {
-      const found = effort.attempt({ stepsMax: stepsMax / (1 + rank) }, () =>
+      const found = effort.attempt({ stepsMax: rank === 0 ? stepsMax : stepsMax / 4 }, () =>
         searchFrom(hint(), problem, certain, effort),
       );
       if (!(found instanceof LimitReached)) return found;
