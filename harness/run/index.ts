@@ -6,6 +6,7 @@
  * Invariant: an operation whose outcome is in doubt is recorded as `info`.
  */
 
+export { claimFolder, hasLivingOwner } from './adapters/claim-folder.ts';
 export { type BuildDifference, buildDifference, type FirstDifference } from './build-difference.ts';
 export type { ClientNumbers } from './client-of-process.ts';
 export { clientOfProcess } from './client-of-process.ts';
@@ -17,6 +18,7 @@ export { readPlaces } from './reached-places.ts';
 export { localReadWorkload } from './read-locally.ts';
 export { readScenes } from './read-scenes.ts';
 export { FileRecorder } from './recorder.ts';
+export { appendEssential, ReservedRoom, writeEssential } from './reserved-room.ts';
 export type { RunEvent, RunPhase } from './run-event.ts';
 export { runPhases } from './run-event.ts';
 export { nodeFiles, type RunObservations, relativeTo } from './run-observations.ts';
