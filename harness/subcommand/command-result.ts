@@ -18,6 +18,10 @@ export type CommandMessage =
   | Readonly<{ kind: 'system'; system: SystemVersion }>
   | Readonly<{ kind: 'page'; page: string }>
   | (Readonly<{ kind: 'evidence' }> & CommandEvidence)
+  /** All findings so far. They count if the command does not reach its end. */
+  | Readonly<{ kind: 'found'; findings: readonly SentFinding[] }>
+  /** The command has got this signal, and ends early. */
+  | Readonly<{ kind: 'signal'; signal: string }>
   | Readonly<{ kind: 'findings'; findings: readonly SentFinding[] }>;
 
 /** The part of a hunt's report that does not depend on the system. */
@@ -34,6 +38,14 @@ export const sendsResultsVariable = 'BALLOTPROOF_SENDS_RESULTS';
 /** Whether the parent process has asked for results. */
 export function sendsResults(): boolean {
   return process.env[sendsResultsVariable] !== undefined;
+}
+
+/**
+ * Whether `stop` has cancelled this command, so that it must doubt its own verdict. Under a night or a certification it has not: only that parent
+ * can tell a cancellation from the end of its time, so the doubt is the parent's.
+ */
+export function isCancelled(stop: AbortSignal): boolean {
+  return stop.aborted && !sendsResults();
 }
 
 /** Sends a result to the parent process, if it has asked for results. */

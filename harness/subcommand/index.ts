@@ -10,6 +10,7 @@ export { isWorker } from './ask-owner.ts';
 export {
   type CommandMessage,
   type CommandResult,
+  isCancelled,
   sendResult,
   sendsResults,
   sendVersion,
@@ -17,5 +18,6 @@ export {
 } from './command-result.ts';
 export { commandWords } from './command-words.ts';
 export { memoryFolder, memoryStart } from './memory-start.ts';
+export { recordFindings } from './record-findings.ts';
 export { retestCommands } from './retest-commands.ts';
 export { resultOfCommand, runCommand } from './run-command.ts';

@@ -13,6 +13,8 @@ import { askOwner, type QuestionMessage } from './ask-owner.ts';
 import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
 import { commandWords } from './command-words.ts';
 import { memoryVariable } from './memory-start.ts';
+import { type JournalPlace, journalVariable } from './record-findings.ts';
+import { killGroup, tether } from './tether.ts';
 
 export type CommandRequest = Readonly<{
   /** Without `ballotproof`, for example `run register --environment sim`. */
@@ -29,7 +31,12 @@ export type CommandRequest = Readonly<{
   expects?: string | undefined;
   /** The command is interrupted after this time, and ends a little later. */
   timeLimitMs: number;
+  /** Ends the command within two seconds. */
   signal: AbortSignal;
+  /** Where the command stores its findings before it announces them (default: nowhere). */
+  journal?: JournalPlace;
+  /** Gets all findings so far, while the command runs. */
+  onFindings?: (findings: readonly SentFinding[]) => void;
 }>;
 
 /** How a command ended. */
@@ -38,7 +45,7 @@ export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'
     /** `failed`: an error in Ballotproof itself. */
     verdict: VerdictKind | 'failed';
     sentence: string;
-    /** Why it is `unknown`, if `sentence` is that of a finding. */
+    /** Why it is `unknown` or `failed`, if `sentence` is that of a finding. */
     doubt?: string;
     /** Identifies the kind of violation; null if there is none. */
     fingerprint: string | null;
@@ -54,6 +61,10 @@ export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'
     moreFindings?: readonly SentFinding[];
     /** What it had to show, and what it has shown. Absent: only its verdict is known, as in the records of earlier releases. */
     shown?: CommandEvidence;
+    /** Whether it did not reach its end. Then only its findings count (default: false). */
+    isCutOff?: boolean;
+    /** The signal with which something else has ended it, such as the kernel when memory ran out (default: none). */
+    lostTo?: string;
     tookMs: number;
   }>;
 
@@ -62,23 +73,14 @@ const program = fileURLToPath(new URL('bin/ballotproof.mjs', packageRoot));
 const graceMs = 60_000;
 
 /** Runs one command in a separate process, so that its failure cannot end this one. */
-export async function runCommand({
-  command,
-  seed,
-  store,
-  memory,
-  known,
-  expects,
-  timeLimitMs,
-  signal,
-}: CommandRequest): Promise<CommandOutcome> {
+export async function runCommand({ command, seed, store, ...request }: CommandRequest): Promise<CommandOutcome> {
   const startMs = performance.now();
   const args = [
     ...commandWords(command),
     ...(seed === undefined ? [] : ['--seed', String(seed)]),
     ...(store === undefined ? [] : ['--store', store]),
   ];
-  const result = await resultOfCommand(args, { memory, known, expects, timeLimitMs, signal });
+  const result = await resultOfCommand(args, request);
   const reproduce = `npx ballotproof ${command}${seed === undefined ? '' : ` --seed ${seed}`}`;
   const [main, ...more] = result.findings.length > 0 ? result.findings : unsortedFindings(result);
   const { directory, ...details } = { fingerprint: null, directory: null, reproduce, ...(main ?? detailsOf(result)) };
@@ -89,7 +91,8 @@ export async function runCommand({
     verdict,
     sentence,
     ...details,
-    ...(verdict === 'unknown' && main !== undefined && { doubt: sentence }),
+    ...(['unknown', 'failed'].includes(verdict) && main !== undefined && { doubt: sentence }),
+    ...(result.lostTo !== undefined && { lostTo: result.lostTo }),
     systems: result.systems,
     ...(result.shown !== null && { shown: result.shown }),
     ...(result.page !== undefined && { page: store === undefined ? result.page : relative(store, result.page) }),
@@ -102,7 +105,15 @@ export async function runCommand({
 /** Runs a command in a separate process and returns the result that it sent; of several runs, the one that sets the exit status. */
 export async function resultOfCommand(
   args: readonly string[],
-  { memory, known, expects, timeLimitMs, signal }: Omit<CommandRequest, 'command' | 'seed' | 'store'>,
+  {
+    memory,
+    known,
+    expects,
+    timeLimitMs,
+    signal,
+    journal,
+    onFindings,
+  }: Omit<CommandRequest, 'command' | 'seed' | 'store'>,
 ): Promise<
   CommandResult &
     Readonly<{
@@ -110,6 +121,7 @@ export async function resultOfCommand(
       findings: readonly SentFinding[];
       shown: CommandEvidence | null;
       page?: string;
+      lostTo?: string;
     }>
 > {
   const child = execa(process.execPath, [program, ...args], {
@@ -118,32 +130,34 @@ export async function resultOfCommand(
       [memoryVariable]: memory,
       [knownVariable]: known?.join(),
       [expectsVariable]: expects,
+      [journalVariable]: journal && JSON.stringify(journal),
     },
     stdio: ['ignore', 'ignore', 'pipe'],
     ipc: true,
     serialization: 'json',
     detached: true, // in its own session, so that Ctrl-C in the terminal reaches it only once
     timeout: Math.max(1, timeLimitMs),
-    cancelSignal: signal,
     killSignal: 'SIGINT',
     forceKillAfterDelay: graceMs,
     reject: false,
   });
-  child.on('message', (message) => {
-    const { kind, id, question } = message as QuestionMessage;
-    if (kind === 'question')
-      void askOwner(question).then((answer) => child.sendMessage({ id, answer }).catch(() => null));
+  using _ = child.pid === undefined ? null : tether(child.pid, signal);
+  const messages: CommandMessage[] = [];
+  child.on('message', (received) => {
+    const message = received as CommandMessage | QuestionMessage;
+    if (message.kind === 'question')
+      void askOwner(message.question).then((answer) => child.sendMessage({ id: message.id, answer }).catch(() => null));
+    else if (message.kind === 'found') onFindings?.(message.findings);
+    else messages.push(message);
   });
+  // The helpers of a killed command would keep its stderr open.
+  child.on('exit', (status) => status === null && killGroup(child.pid));
   const ended = await child;
-  const messages = ended.ipcOutput as readonly unknown[] as readonly (CommandMessage | QuestionMessage)[];
-  const results = messages.filter(
-    (message) =>
-      message.kind !== 'system' &&
-      message.kind !== 'question' &&
-      message.kind !== 'page' &&
-      message.kind !== 'evidence' &&
-      message.kind !== 'findings',
-  );
+  const got = ended.signal ?? messages.find((message) => message.kind === 'signal')?.signal;
+  const lostTo = signal.aborted || ended.timedOut ? undefined : got;
+  const results = messages
+    .filter((one) => one.kind === 'run' || one.kind === 'hunt' || one.kind === 'empty-hunt' || one.kind === 'error')
+    .filter((one) => lostTo === undefined || verdictOfResult(one).verdict === 'invalid');
   const page = messages.find((message) => message.kind === 'page')?.page;
   const findings = messages.flatMap((message) => (message.kind === 'findings' ? message.findings : []));
   const sent = messages.filter((message) => message.kind === 'system');
@@ -152,10 +166,20 @@ export async function resultOfCommand(
   const result = results.findLast((one) => verdictOfResult(one).verdict === strongest);
   // A process that crashed has sent nothing.
   const lastLine = ended.stderr.trim().split('\n').at(-1);
-  const sentence = lastLine || `it ended with status ${ended.exitCode ?? ended.signal}`;
+  const sentence =
+    lostTo === undefined
+      ? lastLine || `it ended with status ${ended.exitCode ?? ended.signal}`
+      : `the command was killed by ${lostTo}`;
   const evidence = messages.filter((message) => message.kind === 'evidence');
   const shown = evidence.length === 0 ? null : commandsTogether(evidence);
-  return { ...(result ?? { kind: 'error', sentence }), systems, findings, shown, ...(page !== undefined && { page }) };
+  return {
+    ...(result ?? { kind: 'error', sentence }),
+    systems,
+    findings,
+    shown,
+    ...(lostTo !== undefined && { lostTo }),
+    ...(page !== undefined && { page }),
+  };
 }
 
 /** The violations of a run that has made no experiments about them. */
