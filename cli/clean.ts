@@ -8,7 +8,7 @@ export async function cleanCommand({ store }: Readonly<{ store: string }>): Prom
   const engine = await engineWithVirtualRuns();
   if (engine !== null) return inController(engine, ['clean', '--store', store]);
   const tell = (line: string): void => void process.stdout.write(`${line}\n`);
-  const { removed, failures } = await removeAllLeftOvers({ store, say: tell });
+  const { removed, failures } = await removeAllLeftOvers({ store, isThorough: true, say: tell });
   if (removed > 0) tell(`${removed} ${removed === 1 ? 'leftover' : 'leftovers'} removed`);
   else if (failures === 0) tell('nothing to clean up');
   const left = await findLeftOvers(store);

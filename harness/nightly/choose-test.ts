@@ -17,19 +17,22 @@ export function chooseTest(
   records: readonly NightRecord[],
   leftMs: number,
 ): SuiteTest | null {
-  const spent = (test: SuiteTest): number =>
-    records.reduce((sum, { command, tookMs }) => (command === test.command ? sum + tookMs : sum), 0) / test.weight;
-  const expected = (test: SuiteTest): number => expectedMs(test.command, records);
-  const [next = null] = tests
-    .filter((test) => expected(test) <= leftMs)
-    .toSorted((one, other) => spent(one) - spent(other) || expected(other) - expected(one));
-  return next;
+  const byCommand = Map.groupBy(records, ({ command }) => command);
+  const [next] = tests
+    .map((test) => {
+      const own = byCommand.get(test.command) ?? [];
+      const spent = own.reduce((sum, { tookMs }) => sum + tookMs, 0) / test.weight;
+      return { test, spent, expected: expectedMs(test.command, own) };
+    })
+    .filter(({ expected }) => expected <= leftMs)
+    .toSorted((one, other) => one.spent - other.spent || other.expected - one.expected);
+  return next?.test ?? null;
 }
 
 /** The expected duration of a command, from its earlier runs or else from its options. */
 export function expectedMs(command: string, records: readonly NightRecord[]): number {
-  const before = records.filter((record) => record.command === command).map(({ tookMs }) => tookMs);
-  if (before.length > 0) return Math.max(...before);
+  const before = records.filter((record) => record.command === command);
+  if (before.length > 0) return before.reduce((longest, { tookMs }) => Math.max(longest, tookMs), 0);
   const words = commandWords(command).flatMap((word) => word.split(/(?<=^--time-limit)=/));
   const place = words.lastIndexOf('--time-limit');
   const limitMs = place === -1 ? null : durationIn(words[place + 1] ?? '', 1000);

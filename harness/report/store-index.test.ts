@@ -54,6 +54,6 @@ test('many valid runs neither fill the page nor push an old failure out of it', 
     appendFileSync(join(store, 'index.jsonl'), `${JSON.stringify(run)}\n`);
   }
   add('new', {});
-  expect(page()).toContain('1 invalid, 0 unknown, 1001 valid. These are the latest 400');
+  expect(page()).toContain('1 invalid, 0 unknown, over 400 valid. These are the latest 400');
   expect([page().includes('register/old/'), page().includes('register/5/')]).toEqual([true, false]);
 });

@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { VerdictKind } from '#checker';
 import {
@@ -8,25 +8,18 @@ import {
   htmlPage,
   htmlRow,
   htmlTable,
+  isObject,
   jsonOrNull,
+  lacksRoom,
   type Markup,
   markup,
   orElse,
   styleOf,
 } from '#foundation';
-import { writeJson } from '../run/run-store.ts';
+import { writeEssential } from '../run/reserved-room.ts';
+import { readCache, writeCache } from './index-cache.ts';
+import { appendRun, type IndexedRun, latestRuns, runListPath, runsShownMax } from './run-list.ts';
 import type { RunResults } from './write-report.ts';
-
-/** A run in the list of its store: a line of `index.jsonl`. */
-export type IndexedRun = Readonly<{
-  /** Relative to the store. */
-  directory: string;
-  verdict: VerdictKind;
-  sentence: string;
-  what: string;
-  seed: number;
-  commit: string | null;
-}>;
 
 /** A hunt or a night in the index: the content of `listed.json` in its folder. `word`: its own word for the verdict. Pages are relative to the store. */
 export type IndexedJob = Readonly<{
@@ -41,15 +34,17 @@ export type IndexedJob = Readonly<{
 }>;
 
 const listedName = 'listed.json';
-/** Of each verdict. A browser needs seconds for 10,000 rows. */
-const runsShownMax = 400;
+/** Of each verdict. */
+const huntsShownMax = 100;
+
+/** `olderHunts`: the number of hunts that are left out. */
+type ShownJobs = Readonly<{ jobs: readonly IndexedJob[]; olderHunts: number }>;
 
 /** Lists the hunt or night that has this folder, and rewrites the index page if that changes it. */
 export function listInIndex(store: string, directory: string, job: IndexedJob): void {
   const path = join(directory, listedName);
   if (JSON.stringify(jsonOrNull(fileTextOrNull(path) ?? '')) === JSON.stringify(job)) return;
-  writeJson(path, job);
-  writeIndex(store);
+  if (writeEssential(path, `${JSON.stringify(job, null, 2)}\n`)) writeIndex(store);
 }
 
 /** A link to a page of the store, by its relative path. */
@@ -68,46 +63,65 @@ export function addToIndex(store: string, results: RunResults): void {
     seed: plan.seed,
     commit,
   };
-  appendFileSync(join(store, 'index.jsonl'), `${JSON.stringify(run)}\n`);
+  try {
+    appendRun(store, run);
+  } catch (error) {
+    // The run has its verdict, which a full disk must not take away.
+    if (!lacksRoom(error)) throw error;
+  }
   writeIndex(store);
 }
 
-/** Rewrites the index page of a store. */
+/** Rewrites the index page of a store. On a full disk, the page stays as it is. */
 export function writeIndex(store: string): void {
   const path = join(store, 'index.html');
-  const jobs = indexedJobs(store);
-  if (jobs.length === 0 && !existsSync(join(store, 'index.jsonl'))) return rmSync(path, { force: true });
-  writeFileSync(`${path}.${process.pid}`, indexPage(indexedRuns(store), jobs));
-  renameSync(`${path}.${process.pid}`, path); // other runs may write it concurrently
+  const { jobs: hunts, olderHunts } = latestHunts(store);
+  const nights = namesIn(join(store, 'nights')).flatMap((name) => listedIn(join(store, 'nights', name)) ?? []);
+  const jobs = [...hunts, ...nights].toSorted((one, other) => (one.startedAt < other.startedAt ? 1 : -1));
+  if (jobs.length === 0 && !existsSync(runListPath(store))) return rmSync(path, { force: true });
+  writeEssential(path, indexPage(latestRuns(store), { jobs, olderHunts }));
 }
 
-/** The latest first. */
-function indexedJobs(store: string): readonly IndexedJob[] {
-  return ['hunts', 'nights']
-    .flatMap((folder) =>
-      orElse(() => readdirSync(join(store, folder)), []).map((name) => join(folder, name, listedName)),
-    )
-    .flatMap(
-      (path) => orElse(() => jsonOrNull(fileTextOrNull(join(store, path)) ?? '') as IndexedJob | null, null) ?? [],
-    )
-    .toSorted((one, other) => (one.startedAt < other.startedAt ? 1 : -1));
-}
-
-/** The runs that still exist, latest first. If a run was judged again, its latest verdict is used. */
-function indexedRuns(store: string): readonly IndexedRun[] {
-  const lines = (fileTextOrNull(join(store, 'index.jsonl')) ?? '').split('\n');
-  const runs = new Map<string, IndexedRun>();
-  for (const line of lines) {
-    const run = jsonOrNull(line) as IndexedRun | null;
-    if (run === null) continue; // an incomplete line
-    runs.delete(run.directory);
-    runs.set(run.directory, run);
+/** The cache has the verdicts of the hunts that were left out, so their files are not read again. */
+function latestHunts(store: string): ShownJobs {
+  const cached = readCache(store, 'hunts');
+  const counts = new Map<unknown, number>();
+  const isFull = (verdict: unknown): boolean => counts.get(verdict) === huntsShownMax;
+  const jobs: IndexedJob[] = [];
+  const older: [name: string, verdict: unknown][] = [];
+  let needlessReads = 0;
+  for (const name of namesIn(join(store, 'hunts'))) {
+    if (isObject(cached) && isFull(cached[name])) {
+      older.push([name, cached[name]]);
+      continue;
+    }
+    const job = listedIn(join(store, 'hunts', name));
+    if (job === null) continue;
+    if (job.verdict !== 'running' && isFull(job.verdict)) {
+      older.push([name, job.verdict]);
+      needlessReads++;
+    } else {
+      jobs.push(job);
+      counts.set(job.verdict, (counts.get(job.verdict) ?? 0) + 1);
+    }
   }
-  return [...runs.values()].filter(({ directory }) => existsSync(join(store, directory, 'report.html'))).reverse();
+  if (needlessReads > huntsShownMax / 10) writeCache(store, 'hunts', Object.fromEntries(older));
+  return { jobs, olderHunts: older.length };
 }
 
-/** All hunts, nights and runs of a store as one page. Only the search needs a script. */
-function indexPage(runs: readonly IndexedRun[], jobs: readonly IndexedJob[]): string {
+/** The latest first, because each name begins with a time. */
+function namesIn(folder: string): readonly string[] {
+  return orElse(() => readdirSync(folder), [])
+    .toSorted()
+    .toReversed();
+}
+
+function listedIn(directory: string): IndexedJob | null {
+  return orElse(() => jsonOrNull(fileTextOrNull(join(directory, listedName)) ?? 'null') as IndexedJob | null, null);
+}
+
+/** The hunts, nights and runs of a store as one page. Only the search needs a script. */
+function indexPage(runs: readonly IndexedRun[], jobs: ShownJobs): string {
   const byVerdict = Map.groupBy(runs, ({ verdict }) => verdict);
   const shown = new Set([...byVerdict.values()].flatMap((some) => some.slice(0, runsShownMax)));
   const more = shown.size < runs.length && ` These are the latest ${runsShownMax} of each; index.jsonl has all.`;
@@ -117,7 +131,10 @@ function indexPage(runs: readonly IndexedRun[], jobs: readonly IndexedJob[]): st
       const link = pageLink(`${directory}/report.html`, directory);
       return htmlRow([markup`<strong>${verdict.toUpperCase()}</strong>`, link, what, seed, sentence, commit], verdict);
     });
-  const count = (verdict: VerdictKind): number => byVerdict.get(verdict)?.length ?? 0;
+  const count = (verdict: VerdictKind): string => {
+    const { length } = byVerdict.get(verdict) ?? [];
+    return length > runsShownMax ? `over ${runsShownMax}` : String(length);
+  };
   return htmlPage(
     { title: 'Results', style: styleOf('hunt') },
     markup`<h1>Results</h1>
@@ -139,7 +156,7 @@ document.getElementById('search').addEventListener('input', ({ target }) => {
   );
 }
 
-function jobsSection(jobs: readonly IndexedJob[]): Content {
+function jobsSection({ jobs, olderHunts }: ShownJobs): Content {
   const rows = jobs.map(({ kind, startedAt, page, what, verdict, word, sentence, findings }) => {
     const found = findings.map((one) => (one.page === null ? one.sentence : pageLink(one.page, one.sentence)));
     const name = `${kind === 'night' ? 'nightly run' : kind} of ${startedAt.replace('T', ' ').slice(0, 16)} UTC`;
@@ -147,5 +164,8 @@ function jobsSection(jobs: readonly IndexedJob[]): Content {
     return htmlRow([markup`<strong>${word.toUpperCase()}</strong>`, link, what, [sentence, htmlList(found)]], verdict);
   });
   const table = htmlTable(['Verdict', 'Page', 'What', 'Result'], rows);
-  return jobs.length > 0 && markup`<h2>Hunts and nightly runs</h2><div class="scroll wide">${table}</div>`;
+  const more =
+    olderHunts > 0 &&
+    markup`<p>These are the latest ${huntsShownMax} hunts of each verdict; the folder <a href="hunts/">hunts</a> has ${olderHunts} more.</p>`;
+  return jobs.length > 0 && markup`<h2>Hunts and nightly runs</h2>${more}<div class="scroll wide">${table}</div>`;
 }

@@ -1,10 +1,11 @@
-import { existsSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, opendirSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { makeFolder, orElse } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 
 /** What commands put into a store beside the folders of runs. */
-const ownEntry = /^(?:latest|\.latest-\d+|index\.jsonl|memory|nights|hunts|tries|shrunk|moments|checks|certificates)$/;
+const ownEntry =
+  /^(?:latest|\.latest-\d+|\.index|\.owning|index\.jsonl|memory|nights|hunts|tries|shrunk|moments|checks|certificates)$/;
 
 /** Creates a store if it is missing, and lets it ignore itself in Git. A folder with other files gets no `.gitignore`. */
 export function makeStore(given: string): void {
@@ -22,11 +23,28 @@ export function makeStore(given: string): void {
 function hasOnlyResults(store: string): boolean {
   if (join(realpathSync('.'), '/').startsWith(join(realpathSync(store), '/'))) return false;
   const entries = readdirSync(store, { withFileTypes: true });
-  const hasRuns = (name: string): boolean =>
-    orElse(() => readdirSync(join(store, name)).every((run) => existsSync(join(store, name, run, 'plan.json'))), false);
-  return entries.every(
-    (entry) =>
-      ownEntry.test(entry.name) ||
-      (entry.isDirectory() ? hasRuns(entry.name) : entry.name === 'index.html' && entries.length > 1),
-  );
+  const fits = (runsMax: number): boolean =>
+    entries.every(
+      (entry) =>
+        ownEntry.test(entry.name) ||
+        (entry.isDirectory()
+          ? orElse(() => startsWithRuns(join(store, entry.name), runsMax), false)
+          : entry.name === 'index.html' && entries.length > 1),
+    );
+  // In a folder with other files, every run asks again. A short look is enough there.
+  return fits(1) && fits(Number.POSITIVE_INFINITY);
+}
+
+function startsWithRuns(folder: string, runsMax: number): boolean {
+  const listing = opendirSync(folder);
+  try {
+    for (let seen = 0; seen < runsMax; seen++) {
+      const entry = listing.readSync();
+      if (entry === null) break;
+      if (!existsSync(join(folder, entry.name, 'plan.json'))) return false;
+    }
+    return true;
+  } finally {
+    listing.closeSync();
+  }
 }

@@ -7,6 +7,8 @@ export type CleanUpOptions = Readonly<{
   store: string;
   /** The environment of the next run. For a virtual one the container engine is not contacted. */
   environment?: string | undefined;
+  /** Whether it looks into every run, which is slow in a large store (default: false). */
+  isThorough?: boolean;
   /** Receives one line for each removal and each failure. */
   say: (line: string) => void;
 }>;
@@ -17,8 +19,13 @@ export type CleanUpCounts = Readonly<{ removed: number; failures: number }>;
  * Removes the processes of killed runs in `store`, and the containers and networks of all killed runs. Failures are only
  * reported, because they do not prevent another run.
  */
-export async function removeAllLeftOvers({ store, environment, say }: CleanUpOptions): Promise<CleanUpCounts> {
-  const processes = await removeLeftOvers(store);
+export async function removeAllLeftOvers({
+  store,
+  environment,
+  isThorough = false,
+  say,
+}: CleanUpOptions): Promise<CleanUpCounts> {
+  const processes = await removeLeftOvers(store, { isThorough });
   if (processes.notice !== null) say(processes.notice);
   for (const { name, pid, runDirectory } of processes.removed) {
     say(`removed leftover process ${pid} (${name ?? 'unnamed'}) of ${runDirectory}`);

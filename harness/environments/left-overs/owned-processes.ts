@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { invariant } from '#foundation';
 import { identifyProcess, type ProcessIdentity } from '../../injectors/process-identity.ts';
+import { noteOwning } from './owning-runs.ts';
 
 /** Name of a file in a run's directory. It exists as long as the run may have live processes. */
 export const ownedFileName = 'owned.jsonl';
@@ -43,6 +44,7 @@ export class OwnedProcesses implements Disposable {
     const claim: Claim = { runId, mark: this.#mark, controller };
     writeFileSync(`${this.#path}.new`, `${JSON.stringify(claim)}\n`);
     renameSync(`${this.#path}.new`, this.#path);
+    noteOwning(runDirectory, true);
   }
 
   /** Environment variables for every process of the run. */
@@ -67,5 +69,6 @@ export class OwnedProcesses implements Disposable {
   [Symbol.dispose](): void {
     rmSync(this.privateFolder, { recursive: true, force: true });
     rmSync(this.#path, { force: true });
+    noteOwning(dirname(this.#path), false);
   }
 }

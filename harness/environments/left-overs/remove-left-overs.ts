@@ -11,6 +11,7 @@ import {
   type ProcessIdentity,
 } from '../../injectors/process-identity.ts';
 import { type Claim, markVariable, type OwnedProcess, ownedFileName, privateFolderOf } from './owned-processes.ts';
+import { noteOwning, owningRuns, runsIn } from './owning-runs.ts';
 
 /** A terminated process of a killed run. `name`: the node, or null when only the mark of the run identified it. */
 export type LeftOver = Readonly<{ runDirectory: string; runId: string; name: string | null; pid: number }>;
@@ -30,16 +31,21 @@ const killTimeoutMs = 5_000;
 /**
  * Kills the processes that killed runs left in `storeDirectory` (`<scenario>/<run>/owned.jsonl`). A run counts as killed
  * when its controller has ended: no process has its pid, start time and boot. Live runs are not touched, nor are other
- * processes that were later given a pid of such a run.
+ * processes that were later given a pid of such a run. `isThorough`: it also looks into the runs that a large store has not noted.
  */
-export async function removeLeftOvers(storeDirectory: string): Promise<Removal> {
+export async function removeLeftOvers(
+  storeDirectory: string,
+  { isThorough = false }: Readonly<{ isThorough?: boolean }> = {},
+): Promise<Removal> {
   if (!hasProc()) {
     const notice = 'processes of killed runs cannot be recognised here: this machine has no /proc.';
     return { removed: [], notice, failures: [] };
   }
   const removed: LeftOver[] = [];
   const failures: string[] = [];
-  for (const runDirectory of runDirectories(storeDirectory)) {
+  const candidates = (store: string): readonly string[] =>
+    isThorough ? runsIn(store) : owningRuns(store, ownedFileName);
+  for (const runDirectory of withTries(storeDirectory).flatMap(candidates)) {
     const record = readRecord(join(runDirectory, ownedFileName));
     if (record === null || !hasSurelyEnded(record.claim.controller)) continue;
     const { killed, failure } = await removeOf(runDirectory, record);
@@ -99,6 +105,7 @@ async function tidyUp(runDirectory: string, { claim, processes }: OwnedRecord): 
     if (!processes.every(({ process: identity }) => hasSurelyEnded(identity)))
       return 'a process belongs to another user';
     rmSync(join(runDirectory, ownedFileName), { force: true });
+    noteOwning(runDirectory, false);
     return null;
   } catch (error) {
     return errorMessage(error);
@@ -139,16 +146,11 @@ function signalProcess(identity: ProcessIdentity, signal: 'SIGKILL' | 'SIGCONT')
 
 /** The directories of all runs in a store. A run is stored in STORE/PRESET/RUN. */
 export function runDirectories(storeDirectory: string): readonly string[] {
-  return [storeDirectory, join(storeDirectory, triesFolder)].flatMap(subdirectories).flatMap(subdirectories);
+  return withTries(storeDirectory).flatMap(runsIn);
 }
 
-function subdirectories(directory: string): readonly string[] {
-  try {
-    const entries = readdirSync(directory, { withFileTypes: true });
-    return entries.filter((entry) => entry.isDirectory()).map(({ name }) => join(directory, name));
-  } catch {
-    return [];
-  }
+function withTries(storeDirectory: string): readonly string[] {
+  return [storeDirectory, join(storeDirectory, triesFolder)];
 }
 
 /** Null when there is no such file, or its first line cannot be read. A torn last line is ignored. */
