@@ -1,16 +1,21 @@
 import { engineWithVirtualRuns } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
+import { removePassedOfNights } from '#harness/nightly';
 import { findLeftOvers, removeAllLeftOvers } from '#harness/runner';
 import { inController } from './in-controller.ts';
 
 /** Cleans up after killed runs. Live runs are not touched. Returns 255 if something could not be removed. */
-export async function cleanCommand({ store }: Readonly<{ store: string }>): Promise<number> {
+export async function cleanCommand({
+  store,
+  passed = false,
+}: Readonly<{ store: string; passed?: boolean }>): Promise<number> {
+  const tell = (line: string): void => void process.stdout.write(`${line}\n`);
+  if (passed) tell(`passed runs and hunts removed: ${removePassedOfNights(store, tell)}`);
   const engine = await engineWithVirtualRuns();
   if (engine !== null) return inController(engine, ['clean', '--store', store]);
-  const tell = (line: string): void => void process.stdout.write(`${line}\n`);
   const { removed, failures } = await removeAllLeftOvers({ store, isThorough: true, say: tell });
   if (removed > 0) tell(`${removed} ${removed === 1 ? 'leftover' : 'leftovers'} removed`);
-  else if (failures === 0) tell('nothing to clean up');
+  else if (failures === 0 && !passed) tell('nothing to clean up');
   const left = await findLeftOvers(store);
   for (const what of left) tell(`left over from a killed run: ${what}`);
   return failures === 0 && left.length === 0 ? 0 : exitStatus.failed;

@@ -232,7 +232,8 @@ export function commandLine(end: (status: number) => void): Command {
   })
     .description('remove the processes, containers and networks of killed runs')
     .option('--store <dir>', storeHelp, storeDefault)
-    .action(async (options: Readonly<{ store: string }>) =>
+    .option('--passed', 'also remove the passed runs and hunts of nightly runs')
+    .action(async (options: Readonly<{ store: string; passed?: boolean }>) =>
       end(await (await import('./clean.ts')).cleanCommand(options)),
     );
   program.commandsGroup('Help:').helpCommand('help [command]', 'show the help of a command');

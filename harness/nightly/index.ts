@@ -9,7 +9,9 @@
 export type { NightlyOptions } from './adapters/run-night.ts';
 export { mergeNights, runNight } from './adapters/run-night.ts';
 export { compareStored, storedComparisonText } from './compare-stored.ts';
+export { folderBytes } from './kept-runs.ts';
 export type { NightSummary } from './night.ts';
 export { nightVerdicts } from './night.ts';
 export { nightScreen } from './night-screen.ts';
+export { removePassedOfNights } from './old-nights.ts';
 export type { Suite, SuiteTest } from './suite.ts';
