@@ -43,6 +43,10 @@ async function bench(args: readonly string[]): Promise<number> {
     const { benchmarkSupervisor } = await import('./supervisor-benchmark.ts');
     return (await benchmarkSupervisor(args.slice(1), console.log)) ? 0 : 1;
   }
+  if (args[0] === 'night' && !args.includes('--help')) {
+    const { benchmarkNight } = await import('./night-benchmark.ts');
+    return benchmarkNight(args.slice(1), console.log);
+  }
   if (args[0] === 'bugs' && !args.includes('--help')) {
     const { benchmarkBugs } = await import('./bugs/bugs-benchmark.ts');
     return (await benchmarkBugs(args.slice(1), console.log)) ? 0 : 1;

@@ -25,6 +25,8 @@ export const benchUsage = `Usage: npm run bench [-- start]
                         start-up time of commands, compared with "node -e 0"; exit status 1: over 5 times as long
        npm run bench -- run [--seconds NUMBER] [--clients NUMBER] [--repetitions NUMBER]
                         operations per second that a run can issue and record, with clients that do nothing
+       npm run bench -- night [--minutes NUMBER]
+                        CPU time, memory and disk of one nightly run (default: 60 minutes); exit status 1: a cost grows
        npm run bench -- figures [--out DIR] [--processes on|off]
                         draws latency and throughput of the four protocols into DIR (default: docs/paxos/figures);
                         exit status 2: some points of real processes are missing
