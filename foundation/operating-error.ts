@@ -26,6 +26,13 @@ export class NodeLost extends OperatingError {
   }
 }
 
+/** A signal from outside the test has ended a process of a simulation. That says nothing about the tested system. */
+export class WorkerLost extends OperatingError {
+  constructor(worker: string, signal: string) {
+    super('WORKER_LOST', `${worker} was killed by ${signal}.`);
+  }
+}
+
 /** No source has the version that a run asks for. Another try would not help. */
 export class VersionUnavailable extends UsageError {}
 

@@ -1,5 +1,5 @@
 import { existsSync, rmSync } from 'node:fs';
-import { NoRoute, OperatingError, storeFull, UsageError } from '#foundation';
+import { NoRoute, OperatingError, storeFull, UsageError, WorkerLost } from '#foundation';
 import type { Environment } from '#interfaces';
 import { CheckMistake } from '#workloads';
 import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from '../judge/judge-run.ts';
@@ -101,7 +101,7 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
     noRoom.signal.throwIfAborted();
     if (error instanceof CheckMistake)
       throw new UsageError(`${error.message} The run is kept; after the fix, use "ballotproof check ${directory}".`);
-    if (error instanceof UsageError || error instanceof NoRoute) throw error;
+    if (error instanceof UsageError || error instanceof NoRoute || error instanceof WorkerLost) throw error;
     if (stop.aborted && error === stop.reason)
       throw new OperatingError(
         'RUN_FAILED',

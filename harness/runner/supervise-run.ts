@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { declaredSecrets, fileTextOrNull, invariant, OperatingError, UsageError } from '#foundation';
+import { declaredSecrets, fileTextOrNull, invariant, OperatingError, UsageError, WorkerLost } from '#foundation';
 import type { System, VersionSource } from '#interfaces';
 import { hitsReads, isStack, type NemesisEvent, namedFunctions, plannedNeeds } from '#nemesis';
 import {
@@ -56,7 +56,7 @@ export type ControllerMessage =
 export type EarlyEnd = Pick<Inspection, 'stop' | 'cores'> & Readonly<{ untilMs?: number }>;
 
 /** What earlier attempts at a run have shown. */
-type Attempt = Readonly<{ mayBeInner: boolean; longerStepNs?: number }>;
+type Attempt = Readonly<{ mayBeInner: boolean; longerStepNs?: number; losses?: number }>;
 
 /** With `off`, the classes of a JVM get no probes in new runs. A stored run repeats as it was made. */
 const probesVariable = 'BALLOTPROOF_JVM_PROBES';
@@ -79,6 +79,9 @@ class NeedsTracing extends Error {}
 /** A run with such a loop starts again with each of these. They are not the default, because they distort the timing of other programs. */
 const longerClockStepsNs = [25_000, 2_500_000];
 
+/** A run is made again after so many lost workers. A machine that lacks the memory for it would kill every attempt. */
+const lossesMax = 2;
+
 /** Whether the nodes are the programs of a definition, in virtual time. */
 export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'profile'>): boolean {
   return traitsOf(plan.environment).isVirtual && profile.controller !== undefined;
@@ -87,7 +90,7 @@ export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'prof
 /**
  * Lets a supervised controller test the cluster, and stores the record of the simulation. `early`: when everything ends, with the files as they
  * are then.
- * @throws NotSimulated; the errors of the controller
+ * @throws NotSimulated, WorkerLost; the errors of the controller
  */
 export async function superviseRun(
   run: StoredRun,
@@ -101,9 +104,13 @@ export async function superviseRun(
       return await simulate(run, execution, early, attempt);
     } catch (error) {
       const longerStepNs = longerClockStepsNs.find((ns) => ns > (attempt.longerStepNs ?? 0));
+      const { losses = 0 } = attempt;
       if (error instanceof NeedsTracing) attempt = { ...attempt, mayBeInner: false };
       else if (error instanceof TimesItself && longerStepNs !== undefined) attempt = { ...attempt, longerStepNs };
-      else throw error;
+      else if (error instanceof WorkerLost && losses < lossesMax && !execution.stop.aborted) {
+        process.stderr.write(`${error.message} Its run is made again.\n`);
+        attempt = { ...attempt, losses: losses + 1 };
+      } else throw error;
     } finally {
       maskData(directory, execution.system.secrets);
     }

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { invariant, OperatingError } from '#foundation';
+import { invariant, OperatingError, WorkerLost } from '#foundation';
 import { type SimulationEnd, type SimulationRequest, type SitesQuestion, sitesFile, storeFullStatus } from '#simulator';
 import type { CoverageOption } from '../../plan/tested-system.ts';
 import { SupervisorProcess } from './supervisor-process.ts';
@@ -68,6 +68,7 @@ async function endOfRun(
   }
   const { code, signal } = await supervisor.end();
   if (code === storeFullStatus) throw new OperatingError('ENOSPC', 'the simulation could not write its files.');
+  if (signal !== null && !abandon.aborted) throw new WorkerLost('the supervisor of the simulation', signal);
   throw new OperatingError(
     'SUPERVISOR_FAILED',
     `the supervisor of the simulation ended with ${signal ?? `status ${code}`}.`,

@@ -2,7 +2,7 @@ import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'n
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { fileTextOrNull, helperProgram, invariant, orElse } from '#foundation';
+import { fileTextOrNull, helperProgram, invariant, jsonOrNull, orElse } from '#foundation';
 import { type SupervisorMessage, supervisorProgram } from '#simulator';
 import { namespaces, unshare } from './namespaces.ts';
 
@@ -14,6 +14,9 @@ const savingMs = 10_000;
 const idleMs = 30_000;
 /** Without these, V8 lets the heap grow for many minutes, and gains no speed by that. */
 const smallHeap = ['--max-semi-space-size=2', '--heap-growing-percent=20'];
+
+/** `unshare` ends itself with the signal that ended its child. Some versions fail to do so for SIGKILL, and end with this line and status 1. */
+const lineOfKill = /^unshare: .*sigprocmask/;
 
 /** The warm supervisors, each with the timer that ends it. */
 const idle = new Map<SupervisorProcess, NodeJS.Timeout>();
@@ -45,7 +48,11 @@ export class SupervisorProcess {
     // Detached, so that Ctrl-C in the terminal reaches only the command.
     const child = spawn(unshare, [...found.options, ...program], { detached: true, stdio: 'pipe' });
     child.stdin.on('error', () => undefined); // it has ended, and its status says why
-    child.stderr.on('data', (chunk: Buffer) => process.stderr.write(chunk));
+    let isKilled = false;
+    createInterface({ input: child.stderr }).on('line', (line) => {
+      if (lineOfKill.test(line)) isKilled = true;
+      else process.stderr.write(`${line}\n`);
+    });
     child.once('exit', () => void this.end());
     this.#surroundings = inherited;
     this.#child = child;
@@ -55,7 +62,7 @@ export class SupervisorProcess {
     this.#ended = statusOf(child).then(async (status) => {
       this.#reaper.kill('SIGKILL');
       await reaperEnd;
-      return status;
+      return isKilled ? { code: null, signal: 'SIGKILL' } : status;
     });
   }
 
@@ -63,10 +70,10 @@ export class SupervisorProcess {
     if (!this.#isEnding) this.#child.stdin.write(`${line}\n`);
   }
 
-  /** Null: it has ended. */
+  /** Null: it has ended, perhaps in the middle of a line. */
   async next(): Promise<SupervisorMessage | null> {
     const line = await this.#lines.next();
-    return line.done === true ? null : (JSON.parse(line.value) as SupervisorMessage);
+    return line.done === true ? null : (jsonOrNull(line.value) as SupervisorMessage | null);
   }
 
   /** Our path for one of the current run. The child is `unshare`, whose /proc has the supervisor as its process 1. */
