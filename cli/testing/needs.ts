@@ -30,6 +30,7 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
     tracing: missingTracing('processes'),
     'container-tracing': missingTracing('containers'),
     disks: missingDisks() ?? fromDebian('e2fsprogs mount', 'mkfs.ext4', 'mount'),
+    mount: fromDebian('mount', 'mount'),
     root: unless(process.getuid?.() === 0, 'run the tests as root'),
     docker: isEngine(engine) ? null : `${engine.reason}; start Docker, or ${dockerSetup}`,
     compose: unless(compose !== null, `install Docker Compose, or ${dockerSetup}`),
