@@ -15,7 +15,7 @@ import { asksForVirtualTime, runOptions } from '#harness/plan';
 import { huntOnWorkers, ownersHunt } from '#harness/remote';
 import type { RunResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
-import { isWorker, memoryFolder, memoryStart, sendResult } from '#harness/subcommand';
+import { isWorker, memoryFolder, memoryStart, recordFindings, sendResult } from '#harness/subcommand';
 import { withTestFiles } from '#harness/test-files';
 import type { BaselineSystem } from '#harness/triage';
 import { baselineSystem, knownSystems, systemNamed } from '#systems';
@@ -148,7 +148,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   // The runs that try round numbers in a test file keep to the time limit too.
   const deadline = AbortSignal.timeout(Math.ceil(Math.min(limits.timeLimitMs ?? 2 ** 31, 2 ** 31 - 1)));
   const trying = cluster === null ? { runner, store, deadline } : null;
-  const place = {
+  const place: HuntContext = {
     ...limits,
     runner,
     store,
@@ -158,6 +158,8 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
     known,
     expects: expectedFinding(),
     hasPage: !isWorker(),
+    onFindings: isPart ? undefined : (findings) => recordFindings(findings.map((one) => withEntry(one, system))),
+    answer: (ended) => printResult(options, ended, () => huntScreen(ended)),
     complete:
       asksForVirtualTime(options) && !isPart
         ? (ended: HuntedSystem) => withTestFiles(ended, system, trying)
@@ -166,7 +168,6 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt(system.name, store) }) })
     : huntOnWorkers(system, fixed, { ...place, cluster, args: command.parent?.args ?? [], abandon: runner.abandon }));
-  printResult(options, report, () => huntScreen(report));
   const { verdict, sentence, failures } = report;
   const directory = verdict === 'invalid' ? (failures[0]?.directory ?? null) : null;
   if (report.page !== null) await sendResult({ kind: 'page', page: report.page });
@@ -211,6 +212,7 @@ function limitsOf(options: SystemHuntOptions): Omit<HuntContext, 'runner' | 'sto
   const timeLimit = given ?? (seeds === undefined ? systemHuntLimit : undefined);
   return {
     workers: askedWorkers(workers),
+    hasOwnLimit: (given ?? seeds) !== undefined,
     continues: options.continue === true,
     firstSeed: askedSeed(seed, Number.MAX_SAFE_INTEGER - runsMax),
     runsMax: seeds === undefined ? null : wholeNumber('--seeds', seeds, 1, runsMax),

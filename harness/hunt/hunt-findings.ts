@@ -7,7 +7,7 @@ import { hasTrigger } from '../failure/known-findings.ts';
 import { mutedNames } from '../lab/edit-plan.ts';
 import { Laboratory } from '../lab/laboratory.ts';
 import type { Attempt } from '../lab/search.ts';
-import { type SideFailure } from '../lab/side-failures.ts';
+import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { type PlannedTest } from '../plan/tested-system.ts';
@@ -15,7 +15,7 @@ import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { Baseline } from '../triage/baseline.ts';
 import { isNew } from '../triage/suspect.ts';
-import { Triage } from '../triage/triage.ts';
+import { Triage, type TriagedRun } from '../triage/triage.ts';
 import { type ExplainerParts, HuntExplainer } from './hunt-explainer.ts';
 import type { HuntLog } from './hunt-log.ts';
 import type { HuntContext, OpenedHunt } from './hunt-system.ts';
@@ -24,14 +24,14 @@ import type { Finding } from './report/findings.ts';
 import type { HuntRecord } from './report/hunt-record.ts';
 import type { HuntedSystem } from './report/hunt-report.ts';
 import type { Combination } from './runs/combination.ts';
-import type { HuntedPlan } from './runs/hunt-runs.ts';
+import type { HuntedPlan, PlanAttempt } from './runs/hunt-runs.ts';
 
-/** `leftMs`: the time until `deadline`. */
+/** `leftMs`: the time until `deadline`. `save` stores the record. */
 export type HuntFindingsParts = Omit<HuntContext, 'known'> &
   Readonly<{ known: readonly string[] }> &
   Pick<OpenedHunt, 'combinations' | 'isSimulated'> &
   Readonly<{ system: TestedSystem; record: HuntRecord; lab: Laboratory; deadline: AbortSignal; leftMs: () => number }> &
-  Readonly<Record<'say' | 'log', (line: string) => void> & { lines: HuntLog }>;
+  Readonly<Record<'say' | 'log', (line: string) => void> & { lines: HuntLog; save: () => void }>;
 
 /** If experiments have to decide whether a failure is new, no run begins in this last share of the time. */
 const decidingShare = 1 / 5;
@@ -47,6 +47,8 @@ export class HuntFindings implements Disposable {
   /** The run that has ended the hunt. It is explained when the others have stopped. */
   #last: Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null = null;
   #hasFinished = false;
+  /** The run whose turn it is. */
+  #current: HuntedPlan | null = null;
 
   /** @throws UsageError if the baseline cannot run */
   static async open(parts: HuntFindingsParts, change: Change | null): Promise<HuntFindings> {
@@ -62,10 +64,15 @@ export class HuntFindings implements Disposable {
     const { system, memory, known } = parts;
     const explains = parts.isSimulated && parts.explains === true;
     const open = async (plan: RunPlan): Promise<PlannedTest> => system.open(plan);
+    const onNew = (run: TriagedRun): void => {
+      if (this.#current === null) return;
+      const { reproduce: _reproduce, ...ofHunt } = this.#current;
+      this.hold({ ...ofHunt, ...run });
+    };
     this.#parts = parts;
     this.#baseline = baseline;
     this.#triage =
-      baseline === null && known.length === 0 ? null : new Triage({ ...parts, open, explains, known, baseline });
+      baseline === null && known.length === 0 ? null : new Triage({ ...parts, open, explains, known, baseline, onNew });
     const takeOther = (other: SideFailure): boolean => this.setAside(other);
     const ofTriage: Pick<ExplainerParts, 'sharesTrigger' | 'hasTimeForRun'> = {
       sharesTrigger: async (...given) => (await this.#triage?.sharesTrigger(...given)) ?? true,
@@ -106,6 +113,27 @@ export class HuntFindings implements Disposable {
     this.#explainer?.adopt(triggers);
   }
 
+  /** Stores a run that is not counted yet, and keeps its files for good, if it is the first to fail in its way. True: it is. */
+  hold(run: HuntedPlan): boolean {
+    const { record, lab, save } = this.#parts;
+    if (!record.pending.add(run)) return false;
+    lab.settle(run.directory, true);
+    save();
+    return true;
+  }
+
+  /** Takes a run that ended when the hunt had stopped at a finding. */
+  leaveOut(number: number, ended: PlanAttempt): void {
+    const { record, lab, save } = this.#parts;
+    const own = new SideFailures();
+    own.addOthers(ended, [], 'It is not counted, because it ended when the hunt had stopped at its first finding.');
+    const isNamed = record.isNewFailure(ended) && own.all.map((failure) => this.setAside(failure)).includes(true);
+    if (isNamed) lab.settle(ended.directory, true);
+    for (const failure of ended.aside ?? []) lab.settle(failure.directory, record.setAside(failure));
+    record.pending.settle(number, ended);
+    save();
+  }
+
   /** Takes the failure of a run that the hunt does not count. True: its files have to stay. */
   setAside(failure: SideFailure): boolean {
     return [this.#triage?.addStray(failure), this.#parts.record.setAside(failure)].includes(true);
@@ -125,6 +153,7 @@ export class HuntFindings implements Disposable {
 
   /** The run, in which each violation has its standing. */
   async triaged(ended: HuntedPlan): Promise<HuntedPlan> {
+    this.#current = ended;
     const run = await this.#withoutOldComplaint(ended);
     const { directory, violations = [] } = run;
     if (this.#triage === null || directory === null || violations.length === 0) return run;
@@ -163,10 +192,13 @@ export class HuntFindings implements Disposable {
     for (const failure of run.second?.difference ? (run.aside ?? []) : []) this.#triage?.addStray(failure);
     // An experiment is a run of the tested program too, so its other violations count.
     const stray = await this.#triage?.nextStray();
-    if (!stray) return;
+    if (!stray) return record.pending.settle(run.number, this.#current ?? run);
     const { reproduce: _reproduce, ...ofHunt } = run;
     const other = { ...ofHunt, ...stray, kind: '' };
-    await this.follow(other, record.findings.add(other));
+    const own = record.findings.add(other);
+    this.#parts.lab.settle(own.some(({ first }) => first === other) ? other.directory : null, true);
+    this.#parts.save();
+    await this.follow(other, own);
   }
 
   /** Explains the finding that has ended the hunt. The others of its run only get the explanations that were already made. */

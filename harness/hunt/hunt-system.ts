@@ -3,8 +3,8 @@ import { counted, visibleText } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import { policy, printFault } from '#nemesis';
 import { Change } from '../coverage/index.ts';
+import type { SentFinding } from '../failure/sent-finding.ts';
 import { Laboratory } from '../lab/laboratory.ts';
-import { SideFailures } from '../lab/side-failures.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
@@ -20,15 +20,16 @@ import { HuntDraws } from './draws/hunt-draws.ts';
 import { isTurn } from './draws/is-turn.ts';
 import { leftOutFaults } from './draws/left-out.ts';
 import { isShownByNode, UsableValues } from './draws/varied-clients.ts';
+import { HuntEnding } from './hunt-ending.ts';
 import { HuntFindings } from './hunt-findings.ts';
 import { HuntLearning, type MemoryFolders, type WorkerUpdate } from './hunt-learning.ts';
 import { HuntLog } from './hunt-log.ts';
-import { type KnownTrigger, rememberedFingerprints } from './known-triggers.ts';
+import type { KnownTrigger } from './known-triggers.ts';
 import type { Findings } from './report/findings.ts';
 import type { HuntOffer } from './report/hunt-proofs.ts';
 import { HuntRecord } from './report/hunt-record.ts';
 import type { HuntedSystem } from './report/hunt-report.ts';
-import { HuntWatch, type WatchedHunt } from './report/page/hunt-watch.ts';
+import type { WatchedHunt } from './report/page/hunt-watch.ts';
 import type { Combination } from './runs/combination.ts';
 import { huntCases } from './runs/hunt-cases.ts';
 import type { HuntedPlan } from './runs/hunt-runs.ts';
@@ -61,6 +62,12 @@ export type HuntContext = Readonly<{
   hasPage?: boolean;
   /** Completes the last report, before the page gets it (default: it stays as it is). */
   complete?: ((report: HuntedSystem) => Promise<HuntedSystem>) | undefined;
+  /** Whether the user has set a limit, so that a hunt that is cancelled before it is `unknown` (default: false). */
+  hasOwnLimit?: boolean;
+  /** Gets all findings so far, before one of them is announced. */
+  onFindings?: ((findings: readonly SentFinding[]) => void) | undefined;
+  /** Gives the user the last report. Until then, the next hunt would report its findings. */
+  answer?: (report: WatchedHunt) => void;
 }>;
 
 export type WholeHunt = Readonly<{
@@ -115,9 +122,9 @@ export async function huntSystem(
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
   using change = isSimulated && baseline !== undefined ? new Change() : null;
   const fingerprints = known.map(({ fingerprint }) => fingerprint);
-  const remembered = rememberedFingerprints(context.memory?.from ?? null, system.name, known);
+  const save = (): void => ending.save();
   using findings = await HuntFindings.open(
-    { ...context, ...opened, known: fingerprints, system, record, lab, deadline, leftMs, say, log, lines },
+    { ...context, ...opened, known: fingerprints, system, record, lab, deadline, leftMs, say, log, lines, save },
     change,
   );
   const sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
@@ -138,31 +145,19 @@ export async function huntSystem(
   /** A hunt sabotages the check of `eventually` only until one run has done so. */
   let sparing: Pick<Combination, 'sparesCheck'> = {};
   const sum = new MergedRuns(firstSeed, runsMax);
-  const reportNow = (): HuntedSystem => {
-    const durationMs = Math.round(performance.now() - startMs);
-    const ending = {
-      store,
-      firstSeed,
-      runsMax,
-      known,
-      remembered,
-      durationMs,
-      isInterrupted: runner.stop.aborted,
-      ...(baseline && { baseline: baseline.title }),
-    };
-    return { ...record.report(sum.hunted, ending), ...learning.report(), ...findings.avoidance };
-  };
-  using watch = new HuntWatch({ ...context, title: opened.title, reportNow });
+  const detailed = (report: HuntedSystem): HuntedSystem => ({ ...report, ...learning.report(), ...findings.avoidance });
+  using ending = new HuntEnding({ ...context, name: system.name, title: opened.title, startMs, record, sum, detailed });
+  const { watch } = ending;
   const isRepeated = (number: number): boolean => policy.order.repeated.some((row) => isTurn(row, number));
-  const runsTwice = (number: number, ended: PlanAttempt): boolean => {
+  const runsTwice = (number: number, one: Combination, ended: PlanAttempt): boolean => {
     if (!record.isNewFailure(ended)) return isRepeated(number);
+    if (findings.hold({ ...ended, number, one, freshCount: 0 })) watch.suspect(number, ended.sentence);
     lines.failed(number, ended);
-    watch.suspect(number, ended.sentence);
     return true;
   };
   /** The runs that have ended before their turn. */
   const uncounted = new Map<number, PlanAttempt>();
-  await huntCases<Combination, PlanAttempt>(
+  const cases = huntCases<Combination, PlanAttempt>(
     {
       draw: (seed) =>
         values.withoutRefused(
@@ -176,21 +171,25 @@ export async function huntSystem(
         findings.adopt(shared?.triggers ?? []);
         const confirm = (first: PlanAttempt) => findings.confirm(first, { mustRepeat: isRepeated(number), unwanted });
         const perform = (plan: RunPlan, matters: (ended: PlanAttempt) => boolean): Promise<PlanAttempt | null> =>
-          isSimulated ? runs.twice(plan, { matters, confirm }, unwanted) : runs.once(plan, unwanted);
+          isSimulated
+            ? runs.twice(plan, { matters, confirm }, AbortSignal.any([unwanted, ending.overdue]))
+            : runs.once(plan, unwanted);
         const run = (one: Combination): Promise<PlanAttempt | null> =>
-          perform(combinations.plan(one), (ended) => runsTwice(number, ended));
+          perform(combinations.plan(one), (ended) => runsTwice(number, one, ended));
         const ended = await values.run(drawn, {
           calmly: async (one) => {
             const trial = await perform(
               combinations.calmPlan(one),
-              (first) => isShownByNode(first) && runsTwice(number, first),
+              (first) => isShownByNode(first) && runsTwice(number, one, first),
             );
             if (trial?.verdict !== 'invalid') lab.settle(trial?.directory ?? null, false);
             return trial;
           },
           asDrawn: (one) => draws.withUsableSize(one, (sized) => draws.races.withUsableHolds(sized, run)),
         });
-        if (ended !== null) uncounted.set(number, ended);
+        if (ended === null) return null;
+        uncounted.set(number, ended);
+        findings.hold({ ...ended, number, one: drawn, freshCount: 0 });
         return ended;
       },
     },
@@ -212,6 +211,11 @@ export async function huntSystem(
         const { number, verdict, directory, second } = ended;
         uncounted.delete(number);
         const isFinding = record.isNewFailure(ended);
+        const kept = record.keptDirectories(ended);
+        for (const one of kept) lab.settle(one, true);
+        const own = record.add(ended);
+        sum.add(firstSeed, ended, fresh);
+        if (verdict === 'invalid' || kept.length > 0) save();
         lines.ended(ended);
         const statistics = learning.learnFrom(ended);
         failing.learn(ended.one, verdict);
@@ -219,9 +223,6 @@ export async function huntSystem(
         if (ended.hasSabotaged === true) sparing = { sparesCheck: true };
         if (ended.performed && ended.cost && ended.one.holdsThreads !== true)
           draws.dense.learn({ ...ended.performed, ...ended.cost });
-        const kept = record.keptDirectories(ended);
-        const own = record.add(ended);
-        sum.add(firstSeed, ended, fresh);
         watch.add({ ...learning.reach, run: number, signs: sum.hunted.reached.size, isFinding });
         if (isFinding && directory !== null) pointLatest(store, directory);
         const ifKept = (one: string | null): string | null => (one !== null && kept.includes(one) ? one : null);
@@ -229,25 +230,18 @@ export async function huntSystem(
         await whole?.tell({ ...ended, directory: ifKept(directory), aside }, fresh, learning.update(statistics));
         await findings.follow(ended, own);
         for (const one of [ended, second, ...(ended.aside ?? [])].flatMap((run) => run?.directory ?? []))
-          lab.settle(one, kept.includes(one));
+          lab.settle(one, false);
         await whole?.tellFindings(record.findings, findings.avoidance);
       },
     },
   );
-  for (const ended of uncounted.values()) {
-    const own = new SideFailures();
-    own.addOthers(ended, [], 'It is not counted, because it ended when the hunt had stopped at its first finding.');
-    const isNamed = record.isNewFailure(ended) && own.all.map((failure) => findings.setAside(failure)).includes(true);
-    if (isNamed) lab.settle(ended.directory, true);
-    for (const failure of ended.aside ?? []) lab.settle(failure.directory, record.setAside(failure));
-  }
-  await findings.finish();
-  await whole?.tellFindings(record.findings, findings.avoidance);
-  const report = reportNow();
-  // The next command is mostly about the new finding, and its run may have begun with an old one.
-  const [first] = baseline === undefined && known.length === 0 ? [] : report.failures;
-  if (first?.directory) pointLatest(store, first.directory);
-  return watch.finish((await context.complete?.(report)) ?? report);
+  return await ending.after(async () => {
+    await cases;
+    for (const [number, ended] of uncounted) findings.leaveOut(number, ended);
+    await findings.finish();
+    await whole?.tellFindings(record.findings, findings.avoidance);
+    return {};
+  });
 }
 
 /** Checks the options, and says what the hunt will draw. @throws UsageError */

@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs';
 import { counted, errorLine, visibleText, waitUntil } from '#foundation';
 import type { FixedOptions } from '../hunt/draws/combinations.ts';
+import { HuntEnding } from '../hunt/hunt-ending.ts';
 import { HuntLearning } from '../hunt/hunt-learning.ts';
 import { withSentence } from '../hunt/hunt-log.ts';
 import { type HuntContext, openHunt } from '../hunt/hunt-system.ts';
-import { knownTriggersPath, rememberedFingerprints } from '../hunt/known-triggers.ts';
+import { knownTriggersPath } from '../hunt/known-triggers.ts';
 import { HuntRecord } from '../hunt/report/hunt-record.ts';
 import type { HuntedSystem } from '../hunt/report/hunt-report.ts';
-import { HuntWatch, type WatchedHunt } from '../hunt/report/page/hunt-watch.ts';
+import type { WatchedHunt } from '../hunt/report/page/hunt-watch.ts';
 import type { HuntedPlan } from '../hunt/runs/hunt-runs.ts';
 import { HuntRuns } from '../hunt/runs/hunt-runs.ts';
 import { MergedRuns, seedsOfPart } from '../hunt/runs/merged-runs.ts';
@@ -54,7 +55,6 @@ export async function huntOnWorkers(
   const record = new HuntRecord(system.name, opened, { continues: continues || hasOldFindings });
   using learning = new HuntLearning(system.name, context.memory, say);
   const { folder: memory, from = null } = context.memory ?? {};
-  const remembered = rememberedFingerprints(from, system.name, known);
   const triggers = new SharedTriggers(system.name, memory);
   const reports = new WorkerReports();
   const merged = new MergedRuns(firstSeed, runsMax);
@@ -69,17 +69,20 @@ export async function huntOnWorkers(
   const hasEnded = (): boolean => isTimeOver() || found.signal.aborted || merged.hasAllRuns;
   const hasNewFinding = (): boolean => record.findings.all.some(({ violation }) => isNew(violation));
   const alone = inTurns(1);
-  const reportNow = (doubts: readonly string[] = []): HuntedSystem => {
-    const durationMs = Math.round(performance.now() - startMs);
-    const ending = { store, firstSeed, runsMax, known, remembered, doubts, durationMs };
-    const report = record.report(merged.hunted, {
-      ...ending,
-      isInterrupted: runner.stop.aborted,
-      ...(baseline && { baseline: baseline.title }),
-    });
-    return reports.addTo({ ...report, ...learning.report() });
+  const detailed = (report: HuntedSystem): HuntedSystem => reports.addTo({ ...report, ...learning.report() });
+  using ending = new HuntEnding({
+    ...context,
+    name: system.name,
+    title: opened.title,
+    startMs,
+    record,
+    sum: merged,
+    detailed,
+  });
+  const sayOfFinding = (line: string): void => {
+    ending.save();
+    say(line);
   };
-  using watch = new HuntWatch({ ...context, title: opened.title, reportNow });
 
   /** The seed of a finding is enough to make its files here. */
   const repeatHere = async (run: HuntedPlan): Promise<string | null> => {
@@ -93,20 +96,20 @@ export async function huntOnWorkers(
     lab.settle(again.directory, true);
     return again.directory;
   };
-  const received = new ReceivedFindings({ record, repeatHere, say });
+  const received = new ReceivedFindings({ record, repeatHere, say: sayOfFinding });
   const takeRun = async (member: Member, message: RunMessage): Promise<void> => {
     const { worker, part } = member;
     const run = merged.add(part, await received.fetched(worker, message.run, message.folders), message.fresh);
     member.number = run.number;
     suspects.delete(part);
     const isFinding = record.isNewFailure(run);
-    if (isFinding || (run.verdict === 'unknown' && record.keptDirectories(run).length > 0))
-      say(withSentence(`run ${run.number}, in pod ${worker.name}: ${run.verdict}: `, run.sentence));
-    if (isFinding && run.directory !== null) say(`  ${run.directory}`);
+    const isNews = isFinding || (run.verdict === 'unknown' && record.keptDirectories(run).length > 0);
     record.add(run);
+    if (isNews) sayOfFinding(withSentence(`run ${run.number}, in pod ${worker.name}: ${run.verdict}: `, run.sentence));
+    if (isFinding && run.directory !== null) say(`  ${run.directory}`);
     learning.take(message.update);
     reports.changes.set(part, message.update.code?.changes ?? []);
-    watch.add({ ...learning.reach, run: merged.count, signs: merged.hunted.reached.size, isFinding });
+    ending.watch.add({ ...learning.reach, run: merged.count, signs: merged.hunted.reached.size, isFinding });
     if (isFinding && run.directory !== null) pointLatest(store, run.directory);
   };
   const take = async (member: Member, message: HuntMessage): Promise<void> => {
@@ -169,26 +172,25 @@ export async function huntOnWorkers(
 
   const stored = from === null ? [] : [knownTriggersPath(from, system.name)].filter((path) => existsSync(path));
   const sent = [...sentFiles(args, store), ...stored.flatMap(withLinks)];
-  const { workers, refusal } = await runWorkers(
-    { place: context.cluster, count: context.workers, trials, sent, runner, store },
-    {
-      perform,
-      hasMore: () => !hasEnded() && !hasWorkerEnded,
-      // After the last run, a finding may still get its explanation.
-      hasEnded: () => isTimeOver() || (merged.hasAllRuns && record.findings.all.length === 0),
-      over,
-      progress,
-    },
-  );
-  await alone(async () => {});
-  if (refusal !== null && !hasNewFinding()) throw refusal;
-  if (refusal !== null) say(errorLine(refusal));
-  const hasNoRun = merged.count === 0 && (workers.started === 0 || workers.lost.length > 0);
-  const isWhole = runner.stop.aborted || (!hasNoRun && (hasEnded() || hasWorkerEnded));
-  const doubt = hasNoRun ? 'no worker finished a run' : 'the hunt lost all its workers before its end';
-  const undecided = [...suspects.values()].map((one) => `a worker ended before it knew if this is new, with ${one}`);
-  const report = { ...reportNow([...(finder === null ? undecided : []), ...(isWhole ? [] : [doubt])]), workers };
-  const { directory = null } = (hasOldFindings && report.failures[0]) || {};
-  if (directory !== null) pointLatest(store, directory);
-  return watch.finish((await context.complete?.(report)) ?? report);
+  return await ending.after(async () => {
+    const { workers, refusal } = await runWorkers(
+      { place: context.cluster, count: context.workers, trials, sent, runner, store },
+      {
+        perform,
+        hasMore: () => !hasEnded() && !hasWorkerEnded,
+        // After the last run, a finding may still get its explanation.
+        hasEnded: () => isTimeOver() || (merged.hasAllRuns && record.findings.all.length === 0),
+        over,
+        progress,
+      },
+    );
+    await alone(async () => {});
+    if (refusal !== null && !hasNewFinding()) throw refusal;
+    if (refusal !== null) say(errorLine(refusal));
+    const hasNoRun = merged.count === 0 && (workers.started === 0 || workers.lost.length > 0);
+    const isWhole = runner.stop.aborted || (!hasNoRun && (hasEnded() || hasWorkerEnded));
+    const doubt = hasNoRun ? 'no worker finished a run' : 'the hunt lost all its workers before its end';
+    const undecided = [...suspects.values()].map((one) => `a worker ended before it knew if this is new, with ${one}`);
+    return { doubts: [...(finder === null ? undecided : []), ...(isWhole ? [] : [doubt])], workers };
+  });
 }

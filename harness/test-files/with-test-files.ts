@@ -39,6 +39,11 @@ export async function withTestFiles(
   for (const other of seen) others.add(other);
   const failures: ReportedFailure[] = [];
   for (const failure of report.failures) {
+    // The program may have changed since that hunt.
+    if (failure.killedHunt !== undefined) {
+      failures.push(failure);
+      continue;
+    }
     const isNew = (failure.violations?.[0]?.standing ?? 'new') === 'new';
     try {
       for (const explained of failure.explanations) writeSceneTest(explained, system);

@@ -32,6 +32,8 @@ export type TriageParts = Required<LaboratoryContext> &
     baseline: Baseline | null;
     /** Whether the hunt goes on after a new finding (default: false). */
     continues?: boolean;
+    /** Gets a violation that the baseline lacks, before that is announced. */
+    onNew?: (run: TriagedRun) => void;
   }>;
 
 export type TriagedRun = Readonly<{ directory: string; violations: readonly Triaged[] }>;
@@ -85,8 +87,8 @@ export class Triage {
     };
     const standing = (await this.#parts.baseline?.standingOfTrigger(suspect, failure)) ?? null;
     if (standing === null) return true;
-    this.#learn(violation, standing);
     const directory = failure?.explained.directories.result ?? run.files.directory;
+    this.#learn(violation, standing, directory);
     const own = (await storedViolations(runFiles(directory))).find((one) => isSameViolation(violation, one));
     this.#unshared.push({ directory, violations: [{ ...(own ?? violation), standing, ...(failure && { failure }) }] });
     return false;
@@ -132,7 +134,7 @@ export class Triage {
     if (standing.is !== 'known' && baseline !== null) {
       const isBrief = !continues && this.#newKinds.size > 0;
       standing = this.#newKinds.get(violation.kind) ?? (await baseline.standingOf(suspect, isBrief));
-      this.#learn(violation, standing);
+      this.#learn(violation, standing, run.files.directory);
     }
     const { store, deadline } = this.#parts;
     const shown =
@@ -155,9 +157,11 @@ export class Triage {
   }
 
   /** A new finding is told at once, because its explanation may take the rest of the time. */
-  #learn({ kind }: Violation, { difference: _ofOneRun, ...standing }: Standing): void {
+  #learn(violation: Violation, { difference: _ofOneRun, ...standing }: Standing, directory: string): void {
+    const { kind } = violation;
     if (standing.is !== 'new' || this.#newKinds.has(kind)) return;
     this.#newKinds.set(kind, standing);
+    this.#parts.onNew?.({ directory, violations: [{ ...violation, standing }] });
     this.#parts.runner.say(`  it is new: it ${standing.evidence}`);
   }
 

@@ -3,18 +3,18 @@
 import { basename } from 'node:path';
 import { type AnswerPart, oneLine, toCopy, withShortNames } from '#foundation';
 import { knownEntryLine } from '../../failure/known-bug.ts';
-import type { Standing } from '../../failure/sent-finding.ts';
 import { briefColumns, codePart } from '../../report/answer-parts.ts';
 import { type ShownDifference, watchedMs } from '../../report/builds-compared.ts';
 import { explanationLine, explanationParts } from '../../report/explained.ts';
 import { briefFailure, failureWords } from '../../report/failure-words.ts';
 import { isTooLongToPrint } from '../../report/reproduce-line.ts';
-import { type HuntedSystem, type ReportedFailure, storeCommand } from './hunt-report.ts';
+import { type HuntedSystem, type ReportedFailure, standingOf, storeCommand } from './hunt-report.ts';
 
 const othersMin = 4;
 
-export function standingOf({ violations: [own] = [] }: ReportedFailure): Standing['is'] {
-  return own?.standing ?? 'new';
+/** Whether the finding is new, or may be. */
+export function needsAttention(failure: ReportedFailure): boolean {
+  return ['new', 'undecided'].includes(standingOf(failure));
 }
 
 /** What has failed, and what the change has to do with it. `label` null: the first line of the screen has its sentence. */

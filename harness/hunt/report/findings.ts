@@ -143,9 +143,11 @@ export class Findings {
    */
   explain(finding: Finding, explained: Explained, seen: readonly (readonly Violation[])[]): Finding {
     const { violation, behind } = finding;
+    // An old finding may be explained each time that it returns.
+    if (!isNew(violation) && finding.explanations.length > 0) return finding;
     this.given.push({ finding, explained, seen });
     if (!isNew(violation)) {
-      if (finding.explanations.length === 0) finding.explanations.push(explained);
+      finding.explanations.push(explained);
       return finding;
     }
     const sighting = { violation, run: finding.first };
@@ -303,7 +305,8 @@ function isSameTrigger(one: Explained, other: Explained): boolean {
   return isEmpty || (one.enough !== null && one.enough.steps.join() === other.enough?.steps.join());
 }
 
-function violationsOf(ended: Ended): readonly Triaged[] {
+/** Each failing run has at least one. */
+export function violationsOf(ended: Ended): readonly Triaged[] {
   const { verdict, violations = [], sentence } = ended;
   if (verdict !== 'invalid') return [];
   return violations.length > 0

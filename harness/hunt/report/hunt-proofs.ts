@@ -102,7 +102,7 @@ export class HuntProofs {
     const named = this.#named;
     const mustStrike = [
       ...named.filter((name) => this.#has(turnSubject(name))),
-      ...listed.filter((name) => this.#injected.has(name)),
+      ...listed.filter((name) => named.includes(name) && this.#injected.has(name)),
     ];
     // The second run has all quick kinds. A hunt that had no time for them has hardly begun.
     const due = kinds.filter((name) => named.includes(name) || !slow.includes(name));

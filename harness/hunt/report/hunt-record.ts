@@ -9,7 +9,8 @@ import type { HuntedCases } from '../runs/merged-runs.ts';
 import { nothingTried, triedTogether } from '../runs/tried.ts';
 import { type Finding, Findings } from './findings.ts';
 import { type HuntOffer, HuntProofs } from './hunt-proofs.ts';
-import { type HuntedSystem, huntedSystem, type Untried } from './hunt-report.ts';
+import { type HuntedSystem, huntedSystem, type Inherited, type Untried } from './hunt-report.ts';
+import { PendingFailures } from './pending-failures.ts';
 import { RuleYields } from './rule-yields.ts';
 import { RunsByKind } from './runs-by-kind.ts';
 
@@ -18,6 +19,11 @@ type Offer = HuntOffer & Readonly<{ isSimulated: boolean }>;
 /** `known`: the entries that hold. `remembered`: those whose triggers most runs avoid from the start. `doubts`: as for `verdictOf`. */
 type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted' | 'baseline'> &
   Readonly<{ store: string; runsMax: number | null; known?: readonly KnownBug[] }> &
+  Readonly<{
+    /** Whether the pending failures count as findings (default: true). */
+    hasPending?: boolean;
+    inherited?: Inherited;
+  }> &
   Partial<Readonly<Record<'remembered' | 'doubts', readonly string[]>>>;
 
 /** A hunt keeps the first run of so many reasons for `unknown`. */
@@ -26,6 +32,7 @@ const unknownKindsMax = 10;
 /** What a hunt remembers of its runs, wherever they ran. Pure. */
 export class HuntRecord {
   readonly findings: Findings;
+  readonly pending: PendingFailures;
   readonly #name: string;
   readonly #offer: Offer;
   readonly #done = { runs: 0, faults: new Set<string>(), workloads: new Set<string>() };
@@ -37,6 +44,7 @@ export class HuntRecord {
   readonly #yields = new RuleYields();
   /** Whether the only run so far is the first dense one. */
   #isOneShortRun = false;
+  #hasJudgedRun = false;
   #tried = nothingTried;
   #lastNewsRun = 0;
   /** Null: no run has had busy threads. */
@@ -45,6 +53,7 @@ export class HuntRecord {
   /** `name`: of the system. `continues`: whether the hunt goes on after a failure. */
   constructor(name: string, offer: Offer, { continues = false }: Readonly<{ continues?: boolean }> = {}) {
     this.findings = new Findings(continues);
+    this.pending = new PendingFailures(this.findings);
     this.#name = name;
     this.#offer = offer;
     this.#proofs = new HuntProofs(offer);
@@ -66,6 +75,11 @@ export class HuntRecord {
   /** As `owed` of `HuntProofs`. */
   get owedFaults(): readonly string[] {
     return this.#proofs.owed;
+  }
+
+  /** False: no run has got as far as its verdict. */
+  get hasJudgedRun(): boolean {
+    return this.#hasJudgedRun;
   }
 
   /** Whether two runs of one plan have differed. */
@@ -105,6 +119,7 @@ export class HuntRecord {
     this.#done.workloads.add(one.workload);
     this.#isOneShortRun = this.#done.runs === 0 && one.isDense === true && one.sort !== 'services';
     this.#done.runs += 1;
+    this.#hasJudgedRun ||= ended.proved !== undefined;
     this.#proofs.add(ended);
     this.#yields.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
@@ -120,11 +135,21 @@ export class HuntRecord {
     const differences = violations.flatMap(({ standing }) => standing?.difference ?? []);
     if (differences.length > 0) this.#compared.runs += 1;
     if (differences.length > 0 && differences.every(({ kind }) => kind === 'none')) this.#compared.alike += 1;
+    this.pending.settle(number, ended);
     return this.findings.add(ended);
   }
 
-  report(hunted: HuntedCases, { runsMax, doubts = [], ...ending }: Ending): HuntedSystem {
-    const otherFailures = this.#aside.all.filter((failure) => !this.findings.has(failureKey(failure)));
+  report(
+    { counts, reached }: HuntedCases,
+    { runsMax, doubts = [], hasPending = true, inherited, ...ending }: Ending,
+  ): HuntedSystem {
+    const mayBeOld = ending.baseline !== undefined || (ending.known ?? []).length > 0;
+    const pending = hasPending ? this.pending.findings(mayBeOld) : [];
+    const uncounted = new Set(pending.flatMap(({ runs }) => runs).filter((run) => run > this.#done.runs));
+    const hunted = { counts: { ...counts, invalid: counts.invalid + uncounted.size }, reached };
+    const aside = new SideFailures();
+    for (const failure of [...this.#aside.all, ...(inherited?.otherFailures ?? [])]) aside.add(failure);
+    const otherFailures = aside.all.filter((failure) => !this.findings.has(failureKey(failure)));
     const shown = this.#proofs.shown({
       hasAllRuns: this.#done.runs === runsMax,
       hasBusyThreads: this.#runsWithHolds !== null,
@@ -132,7 +157,8 @@ export class HuntRecord {
     });
     const differs = `no violation was found, but ${this.#name} does not repeat in the simulator`;
     return huntedSystem(hunted, {
-      failures: this.findings.all,
+      failures: [...this.findings.all, ...pending],
+      inherited: inherited?.failures ?? [],
       shown: { ...shown, doubts: [...doubts, ...(this.hasDiffered ? [differs] : [])] },
       name: this.#name,
       kinds: this.#offer.kinds,

@@ -3,7 +3,7 @@ import { shellQuoted } from '#foundation';
 import type { KnownBug, Property } from '#interfaces';
 import type { CoverageReport } from '../../coverage/index.ts';
 import { exactNeeds } from '../../failure/known-findings.ts';
-import type { SentFinding } from '../../failure/sent-finding.ts';
+import type { SentFinding, Standing } from '../../failure/sent-finding.ts';
 import { sentFinding } from '../../failure/sent-finding.ts';
 import { mayFollow } from '../../failure/violation.ts';
 import { faultSubject } from '../../judge/proofs.ts';
@@ -59,7 +59,12 @@ export type ReportedFailure = ReportedRun &
     difference?: ReportedDifference;
     /** Its own violation and those of `alsoSeen`, each with its fingerprint and standing. Absent in the reports of earlier releases. */
     violations?: readonly SentFinding[];
+    /** The folder of the killed hunt that has found it. Absent: this hunt has. */
+    killedHunt?: string;
   }>;
+
+/** What killed hunts have found, and never reported. */
+export type Inherited = Required<Pick<HuntedSystem, 'failures' | 'otherFailures'>>;
 
 /** The result of a hunt. */
 export type HuntedSystem = Readonly<{
@@ -158,6 +163,8 @@ type Circumstances = Pick<
     leftOut: readonly string[];
     isOneShortRun: boolean;
     failures: readonly Finding[];
+    /** The findings of killed hunts (default: none). */
+    inherited?: readonly ReportedFailure[];
     /** Of the system. */
     name: string;
     unknown: readonly RunsOfKind[];
@@ -167,10 +174,11 @@ type Circumstances = Pick<
   }>;
 
 export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Circumstances): HuntedSystem {
-  const { failures, unknown, repeats, store, name: system, ...ofVerdict } = circumstances;
+  const { failures, inherited = [], unknown, repeats, store, name: system, ...ofVerdict } = circumstances;
   const { known = [], remembered = [], kinds, untriedChoices, leftOut, isOneShortRun, ...rest } = ofVerdict;
   const findings = [
     ...failures.map((finding) => countedFinding(finding.violation.standing, known, hinderedBy(finding))),
+    ...inherited.map((failure) => ({ standing: standingOf(failure) })),
     ...remembered.map((knownAs) => countedFinding({ is: 'known', knownAs }, known)),
   ];
   const decided = verdictOf({ ...rest.shown, findings });
@@ -232,13 +240,16 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       ...(ticket !== '' && { ticket }),
     };
   };
+  const all = [...failures.map(reportedFailure), ...inherited].toSorted(
+    (one, other) => Number(standingOf(other) === 'new') - Number(standingOf(one) === 'new'),
+  );
   return {
     version: 1,
     verdict: decided.verdict,
     sentence: huntSentence(decided, {
       evidence: rest.shown.evidence,
       validRuns: counts.valid,
-      findings: failures,
+      findings: all,
       kinds,
       untried: rest.untried.faults,
       untriedChoices,
@@ -256,12 +267,17 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
     ...(goals.length > 0 && { assertions: { met, neverTrue } }),
     ...(properties.length > 0 && { properties }),
-    failures: failures.map(reportedFailure),
+    failures: all,
     unknown: unknown.map(reported),
     ...(repeats !== null && {
       repeats: { twice: repeats.twice, different: repeats.different, first: differentRuns(repeats.first) },
     }),
   };
+}
+
+/** A finding of an earlier release is new. */
+export function standingOf({ violations: [own] = [] }: ReportedFailure): Standing['is'] {
+  return own?.standing ?? 'new';
 }
 
 /** A command about a path, which keeps its runs in the results folder of the hunt. */

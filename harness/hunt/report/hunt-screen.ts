@@ -1,9 +1,9 @@
 import { type Answer, type AnswerPart, counted, oneLine, oneScreen, toCopy, withShortNames } from '#foundation';
 import { failureWords } from '../../report/failure-words.ts';
 import { remedyPart } from '../../verdict/remedies.ts';
-import { commandParts, failureParts, othersPart, standingOf, stepsParts } from './finding-parts.ts';
-import { type HuntedSystem, type ReportedFailure, storeCommand } from './hunt-report.ts';
-import { runsLine } from './hunt-text.ts';
+import { commandParts, failureParts, needsAttention, othersPart, stepsParts } from './finding-parts.ts';
+import { type HuntedSystem, type ReportedFailure, standingOf, storeCommand } from './hunt-report.ts';
+import { killedLines, runsLine } from './hunt-text.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
 import { differencePart, notesPart, notTestedPart, testedPart, unknownPart, workersPart } from './tested-parts.ts';
 
@@ -14,7 +14,7 @@ const headColumns = 280;
 
 /** The answer of a hunt. Its page, its summary file and `--json` have the rest. */
 export function huntScreen(hunted: ShownHunt): string {
-  const lead = hunted.failures.find((one) => ['new', 'undecided'].includes(standingOf(one)));
+  const lead = hunted.failures.find(needsAttention);
   return oneScreen(lead === undefined ? testedAnswer(hunted) : findingAnswer(hunted, lead));
 }
 
@@ -31,6 +31,7 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
     stepsParts(lead, others.length > 0),
     [
       othersPart(lead, others),
+      { label: 'Earlier', items: killedLines(hunted), itemsMin: 1 },
       restPart(hunted, [lead, ...others]),
       { ...differencePart(hunted), itemsMin: 1 },
       workersPart(hunted),

@@ -3,13 +3,13 @@ import { faultSubject } from '../../judge/proofs.ts';
 import type { Evidence } from '../../verdict/evidence.ts';
 import type { CommandVerdict } from '../../verdict/verdict-of.ts';
 import { doubtText, untestedText } from '../../verdict/verdict-text.ts';
-import type { Finding } from './findings.ts';
 
 export type SentenceParts = Readonly<{
   evidence: Evidence;
   /** The number of runs without any violation or doubt. */
   validRuns: number;
-  findings: readonly Finding[];
+  /** The new ones come first. */
+  findings: readonly Readonly<{ sentence: string }>[];
   /** The kinds of fault that the hunt can draw, and those that no run had. */
   kinds: readonly string[];
   untried: readonly string[];
@@ -27,7 +27,7 @@ export function huntSentence(decided: CommandVerdict, parts: SentenceParts): str
   const { evidence, findings, kinds, untried, untriedChoices, isOneShortRun, hasBaseline, isInterrupted } = parts;
   const { passed, failed, inconclusive } = evidence.runs;
   if (reason.kind === 'new') {
-    const first = findings[0]?.violation.sentence;
+    const first = findings[0]?.sentence;
     return hasBaseline || first === undefined ? `${counted(reason.findings, 'new finding')}.` : first;
   }
   if (reason.kind === 'undecided' && hasBaseline)

@@ -23,6 +23,7 @@ export function huntSummary(hunted: HuntedSystem & Partial<WatchedHunt>): string
     ...failures.flatMap((failure) => buildsLines(failure, failures)),
     '',
     runsLine(hunted),
+    ...killedLines(hunted),
     ...(hunted.baseline === undefined ? [] : [`Baseline: ${hunted.baseline}`]),
     ...comparedLines(hunted),
     ...changedLines(hunted, Number.POSITIVE_INFINITY),
@@ -145,6 +146,15 @@ export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedS
   return `${total} in ${spanText(durationMs)}, from seed ${firstSeed}${isInterrupted ? ', interrupted' : ''}: ${verdictCounts(runs)}.`;
 }
 
+/** Says which findings come from killed hunts. */
+export function killedLines({ failures }: HuntedSystem): readonly string[] {
+  return [...Map.groupBy(failures, ({ killedHunt }) => killedHunt)].flatMap(([folder, { length }]) =>
+    folder === undefined
+      ? []
+      : `${counted(length, 'finding')} came from a hunt that was killed before its answer: ${folder}`,
+  );
+}
+
 export function countsText({ runs, failures }: HuntedSystem): string {
   const found = failures.length === 0 ? 'no finding' : counted(failures.length, 'finding');
   return `${counted(runs.valid + runs.unknown + runs.invalid, 'run')}: ${verdictCounts(runs)}; ${found}`;
@@ -172,6 +182,7 @@ export function reachedLine({ reached }: HuntedSystem): string {
 export function doubtLines(hunted: HuntedSystem): readonly string[] {
   return [
     ...untriedLines({ ...hunted, untried: { faults: [], workloads: [] } }),
+    ...killedLines(hunted),
     ...avoidedLines(hunted),
     ...(hunted.repeats?.first ? repeatLines(hunted) : []),
     ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),

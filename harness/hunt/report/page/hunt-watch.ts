@@ -1,12 +1,11 @@
-import { renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { errorLine, orElse } from '#foundation';
-import { listInIndex, writeIndex } from '../../../report/store-index.ts';
-import { newDirectory, writeJson } from '../../../run/run-store.ts';
-import { timeStamp } from '../../../run/time-stamp.ts';
+import { errorLine } from '#foundation';
+import { listInIndex } from '../../../report/store-index.ts';
+import { writeEssential } from '../../../run/reserved-room.ts';
 import type { TestRunner } from '../../../runner/test-runner.ts';
 import type { HuntedSystem } from '../hunt-report.ts';
-import { countsText, huntSummary, progressText } from '../hunt-text.ts';
+import { countsText, progressText } from '../hunt-text.ts';
 import { huntPage } from './hunt-page.ts';
 import { type Outlook, outlookOf, Timeline, type TimelinePoint } from './timeline.ts';
 
@@ -18,10 +17,9 @@ export type HuntWatchParts = Readonly<{
   title: string;
   runner: Pick<TestRunner, 'say' | 'show'>;
   store: string;
-  firstSeed: number;
   timeLimitMs: number | null;
-  /** Whether the hunt gets a folder in the store, with its page (default: false). */
-  hasPage?: boolean;
+  /** The folder of the hunt; null: it has none. */
+  directory: string | null;
   /** The report on the runs so far. */
   reportNow: () => HuntedSystem;
 }>;
@@ -40,19 +38,17 @@ export class HuntWatch implements Disposable {
   readonly #timeline = new Timeline();
   readonly #suspected = new Map<number, string>();
   readonly #timer = setInterval(() => this.#look(), lookEveryMs).unref();
-  #directory: string | null = null;
+  #directory: string | null;
   #hasNews = true;
   #isFinished = false;
   #updatedMs = 0;
   #restMs = 0;
 
   constructor(parts: HuntWatchParts) {
-    const { runner, store, firstSeed, timeLimitMs, hasPage = false } = parts;
+    const { runner, timeLimitMs, directory } = parts;
     this.#parts = parts;
     runner.show?.({ timeLimitMs });
-    const name = `${timeStamp(this.#startedAt)}-${firstSeed}`;
-    // The first run says what is wrong with the store.
-    if (hasPage) this.#directory = orElse(() => newDirectory(resolve(store, 'hunts'), name), null);
+    this.#directory = directory;
     this.#look();
     if (this.#directory !== null) runner.say(`page: ${join(this.#directory, 'hunt.html')}`);
   }
@@ -71,22 +67,12 @@ export class HuntWatch implements Disposable {
 
   finish(report: HuntedSystem): WatchedHunt {
     this.#isFinished = true;
+    this.#directory = this.#parts.directory;
     return this.#update(report);
   }
 
-  /** After an error, a hunt without runs leaves nothing, and any other its last state. */
   [Symbol.dispose](): void {
     clearInterval(this.#timer);
-    const directory = this.#directory;
-    if (this.#isFinished || directory === null) return;
-    if (this.#timeline.points.length > 0) {
-      const report = this.#parts.reportNow();
-      const cutOff = { verdict: 'unknown', sentence: 'the hunt ended with an error; its output has it.' } as const;
-      return void this.finish({ ...report, ...(report.verdict !== 'invalid' && cutOff) });
-    }
-    rmSync(directory, { recursive: true, force: true });
-    orElse(() => rmdirSync(dirname(directory)), undefined); // it may hold other hunts
-    orElse(() => writeIndex(resolve(this.#parts.store)), undefined);
   }
 
   #look(): void {
@@ -124,11 +110,11 @@ export class HuntWatch implements Disposable {
     const running = this.#isFinished
       ? null
       : { leftMs, suspected: [...this.#suspected.values()], updatedAt: new Date() };
-    writeFileSync(`${page}.new`, huntPage(hunt, directory, running));
-    renameSync(`${page}.new`, page);
-    if (running === null) {
-      writeJson(join(directory, 'hunt.json'), hunt);
-      writeFileSync(join(directory, 'summary.txt'), huntSummary(hunt));
+    const text = huntPage(hunt, directory, running);
+    // Only the last state of the page may use the reserved room.
+    if (running !== null || !writeEssential(page, text)) {
+      writeFileSync(`${page}.new`, text);
+      renameSync(`${page}.new`, page);
     }
     listInIndex(store, directory, {
       kind: 'hunt',
