@@ -225,6 +225,7 @@ export function commandLine(end: (status: number) => void): Command {
       end(await (await import('./doctor.ts')).doctorCommand(clusterAccess(program), options)),
     );
   withHelp(program.command('clean'), {
+    rare: ['--passed'],
     notes: [
       'It also removes their disks, and leaves alone the runs that are still going. Each run does the same when it starts, and goes on if that fails.',
     ],

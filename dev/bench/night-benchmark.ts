@@ -7,7 +7,7 @@ import { fileTextOrNull, jsonOrNull, orElse } from '#foundation';
 import { folderBytes, type NightSummary } from '#harness/nightly';
 import { childrenCpuMs } from './children-cpu.ts';
 import { nightHeading, nightVerdict, type Sixth, sixthLine } from './night-report.ts';
-import { optionValues, positive } from './options.ts';
+import { count, optionValues } from './options.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -23,8 +23,8 @@ const referenceEveryMs = 15_000;
 
 /** Runs one night on a tiny store, and prints its costs for each sixth of the time. Returns the exit status. @throws BenchUsageError */
 export async function benchmarkNight(argv: readonly string[], print: (line: string) => void): Promise<number> {
-  const minutes = positive('minutes', optionValues(argv, { minutes: '60' }).minutes);
-  const keepBytes = Math.ceil(minutes * 300) * 1000;
+  const minutes = count('minutes', optionValues(argv, { minutes: '60' }).minutes);
+  const keepBytes = minutes * 300_000;
   using folder = temporaryDirectory();
   const cwd = folder.path;
   execFileSync('cc', ['-O1', '-o', 'server', join(root, 'cli/testing/tiny-store.c')], { cwd });

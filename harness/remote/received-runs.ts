@@ -94,8 +94,8 @@ export class ReceivedRuns {
 
   /** Whether only plain folders of the store lead to `path`, and no run of somebody else. */
   #mayHold(path: string): boolean {
-    const [first = ''] = relative(this.store, path).split(sep);
-    if (first === '' || reserved.test(first)) return false;
+    const [first = '', second = ''] = relative(this.store, path).split(sep);
+    if (first === '' || reserved.test(first) || second.startsWith('.')) return false;
     for (let folder = dirname(path); folder !== this.store; folder = dirname(folder)) {
       const status = lstatSync(folder, { throwIfNoEntry: false });
       if (status !== undefined && !(status.isDirectory() && (this.#own.has(folder) || !isRun(folder)))) return false;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
-import { addToIndex } from './store-index.ts';
+import { addToIndex, writeIndex } from './store-index.ts';
 import type { RunResults } from './write-report.ts';
 
 let store = '';
@@ -47,7 +47,7 @@ test('removed runs are omitted, and a rechecked run shows its latest verdict', (
 
 test('many valid runs neither fill the page nor push an old failure out of it', () => {
   add('old', { verdict: 'invalid' });
-  for (let seed = 0; seed < 1000; seed++) {
+  for (let seed = 0; seed < 520; seed++) {
     mkdirSync(join(store, 'register', `${seed}`));
     writeFileSync(join(store, 'register', `${seed}`, 'report.html'), '');
     const run = { directory: `register/${seed}`, verdict: 'valid', sentence: '', what: '', seed, commit: null };
@@ -56,4 +56,49 @@ test('many valid runs neither fill the page nor push an old failure out of it', 
   add('new', {});
   expect(page()).toContain('1 invalid, 0 unknown, over 400 valid. These are the latest 400');
   expect([page().includes('register/old/'), page().includes('register/5/')]).toEqual([true, false]);
+
+  // The lines before the bookmark are read again only when older runs have to fill the page.
+  const list = join(store, 'index.jsonl');
+  writeFileSync(list, readFileSync(list, 'utf8').replace('"invalid"', '"unknown"'));
+  add('newer', {});
+  expect(page()).toContain('1 invalid, 0 unknown');
+  expect(page()).toContain('register/newer/');
+  for (let seed = 390; seed < 520; seed++) rmSync(join(store, 'register', `${seed}`), { recursive: true });
+  writeIndex(store);
+  expect(page()).toContain('0 invalid, 1 unknown, 392 valid.');
+});
+
+test('the lines of removed runs are dropped, and a run that gets its page later is listed', () => {
+  add('late', { verdict: 'invalid' });
+  rmSync(join(store, 'register/late/report.html'));
+  appendFileSync(join(store, 'index.jsonl'), `${'{"directory":"register/gone"}\n'.repeat(1000)}{"torn`);
+  add('new', {});
+  expect(readFileSync(join(store, 'index.jsonl'), 'utf8').match(/register\/\w+/g)).toEqual([
+    'register/late',
+    'register/new',
+  ]);
+  writeFileSync(join(store, 'register/late/report.html'), '');
+  writeIndex(store);
+  expect(page()).toContain('1 invalid, 0 unknown, 1 valid.');
+});
+
+test('many valid hunts do not push an old failure out, and older ones return when there is room', () => {
+  for (let name = 100; name <= 220; name++) {
+    const job = {
+      startedAt: `${name}`,
+      page: `hunts/${name}/`,
+      verdict: name === 100 ? 'invalid' : 'valid',
+      word: '',
+      findings: [],
+    };
+    mkdirSync(join(store, job.page), { recursive: true });
+    writeFileSync(join(store, job.page, 'listed.json'), JSON.stringify({ ...job, what: '', sentence: '' }));
+  }
+  const shown = (): readonly number[] => [100, 120, 121].filter((name) => page().includes(`hunts/${name}/`));
+  writeIndex(store);
+  expect(shown()).toEqual([100, 121]);
+  rmSync(join(store, 'hunts/220'), { recursive: true });
+  writeIndex(store);
+  expect(shown()).toEqual([100, 120, 121]);
+  expect(page()).toContain('has 19 more');
 });

@@ -55,6 +55,16 @@ describe('removing leftovers', () => {
     expect(existsSync(privateFolderOf(mark))).toBe(false);
   });
 
+  test('in a large store it looks only into the runs that had processes, unless it is thorough', async () => {
+    for (let run = 0; run < 101; run++) await mkdir(join(store, 'register', `old-${run}`));
+    await removeLeftOvers(store);
+    await killController((await startController()).controller);
+    expect((await removeLeftOvers(store)).removed).toHaveLength(3);
+    await writeRecord({ controller: deadController(), processes: [startBystander()] });
+    expect((await removeLeftOvers(store)).removed).toEqual([]);
+    expect((await removeLeftOvers(store, { isThorough: true })).removed).toHaveLength(1);
+  });
+
   test('leaves a run alone while its controller is alive', async () => {
     const { pids } = await startController();
     expect((await removeLeftOvers(store)).removed).toEqual([]);
