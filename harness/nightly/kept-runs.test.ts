@@ -40,9 +40,9 @@ test('large old nights get a line, and its command removes only their passed run
   const night = { records: [run('1'), run('2'), run('3', { verdict: 'invalid' }), run('../../shard/register/4')] };
   mkdirSync(join(store, 'nights/1'), { recursive: true });
   writeFileSync(join(store, 'nights/1/summary.json'), JSON.stringify(night));
-  expect(oldNightsLine(store, [night], 200)).toBeNull();
-  expect(oldNightsLine(store, [night], 199)).toContain('clean --passed');
+  expect(oldNightsLine(store, [{ summary: night }], 200)).toBeNull();
+  expect(oldNightsLine(store, [{ summary: night }], 199)).toContain('clean --passed');
   expect(removePassedOfNights(store, expect.unreachable)).toBe(2);
   expect(left()).toEqual(['3', 'by-hand']);
-  expect(oldNightsLine(store, [night], 0)).toBeNull();
+  expect(oldNightsLine(store, [{ summary: night }], 0)).toBeNull();
 });

@@ -6,12 +6,14 @@ import type { NightRecord } from './night.ts';
 
 type RecordedRun = Pick<NightRecord, 'directory' | 'verdict' | 'fingerprint'>;
 
-/** Applies `keep` to the runs of one night while it runs. Each run is measured once. */
+/** Applies `keep` to the runs of one night while it runs. Each passed run is measured once. */
 export class KeptRuns {
   readonly #store: string;
   readonly #say: (line: string) => void;
   /** The sizes of the passed runs by their paths, oldest first. */
   readonly #passed = new Map<string, number>();
+  /** The sizes of the other runs. Several records may name one of them. */
+  readonly #staying = new Map<string, number>();
   #freeBytes: number;
 
   constructor(store: string, keepBytes: number, say: (line: string) => void) {
@@ -26,8 +28,9 @@ export class KeptRuns {
       if (record.directory === null) continue;
       const path = join(this.#store, record.directory);
       const bytes = folderBytes(path);
-      this.#freeBytes -= bytes;
-      if (hasPassed(record) && bytes > 0) this.#passed.set(path, bytes);
+      this.#freeBytes -= bytes - (this.#staying.get(path) ?? 0);
+      if (!hasPassed(record)) this.#staying.set(path, bytes);
+      else if (bytes > 0) this.#passed.set(path, bytes);
     }
     const surplus: string[] = [];
     for (const [path, bytes] of this.#passed) {

@@ -10,12 +10,12 @@ import { readNight } from './night-files.ts';
 /** The advice to give if the passed runs of earlier nights take more than `keepBytes`, or null. It measures no more runs than that takes. */
 export function oldNightsLine(
   store: string,
-  earlier: readonly Pick<NightSummary, 'records'>[],
+  earlier: readonly Readonly<{ summary: Pick<NightSummary, 'records'> | null }>[],
   keepBytes: number,
 ): string | null {
   let bytes = 0;
-  for (const night of earlier) {
-    for (const folder of passedFolders(store, night)) {
+  for (const { summary } of earlier) {
+    for (const folder of summary === null ? [] : passedFolders(store, summary)) {
       bytes += folderBytes(folder);
       if (bytes > keepBytes)
         return `earlier nightly runs take more room than "keep"; to free it: npx ballotproof clean --passed --store ${shellQuoted(store)}`;

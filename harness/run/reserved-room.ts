@@ -6,6 +6,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  statfsSync,
   statSync,
   truncateSync,
   writeFileSync,
@@ -14,8 +15,8 @@ import { dirname, join } from 'node:path';
 import { orElse } from '#foundation';
 
 const sparePrefix = '.room-';
-/** Each file that is written on a full disk uses one spare file. */
-const spareCount = 8;
+/** Each file that is written on a full disk uses one spare file. These are their sizes, as shares of the largest file. */
+const spareShares = [1, 1, 0.6, 0.25, 0, 0, 0, 0];
 const spareBytesMin = 16 * 1024;
 
 /** Keeps spare files in an existing folder, with which `writeEssential` and `appendEssential` can write there on a full disk. It never throws. */
@@ -27,12 +28,17 @@ export class ReservedRoom implements Disposable {
     this.growTo(0);
   }
 
-  /** Reserves room for files of up to `fileBytes` each, as far as the disk has it. It is cheap if the room is there already. */
+  /** Reserves room for reports whose largest file has `fileBytes`. It is cheap if the room is there already. */
   growTo(fileBytes: number): void {
-    const wantedBytes = Math.max(1, Math.ceil(fileBytes / spareBytesMin)) * spareBytesMin;
-    for (let number = 0; number < spareCount; number++) {
-      const path = join(this.#directory, `${sparePrefix}${number}`);
-      const missingBytes = wantedBytes - sizeOf(path);
+    const paths = spareShares.map((_share, number) => join(this.#directory, `${sparePrefix}${number}`));
+    for (const [number, path] of paths.entries()) {
+      const wantedBytes = Math.ceil((fileBytes * (spareShares[number] ?? 0)) / spareBytesMin) * spareBytesMin;
+      const bytes = sizeOf(path);
+      // The reserve itself must not fill a small disk, so it grows only while as much stays free.
+      const mayGrow =
+        wantedBytes > bytes &&
+        paths.reduce((sum, one) => sum + sizeOf(one), 2 * (wantedBytes - bytes)) <= freeBytes(this.#directory);
+      const missingBytes = (mayGrow ? wantedBytes : spareBytesMin) - bytes;
       // A file system that compresses would reserve nothing for zeros.
       if (missingBytes > 0) succeeds(() => appendFileSync(path, randomBytes(missingBytes)));
     }
@@ -90,6 +96,11 @@ function sparesIn(directory: string): readonly Readonly<{ path: string; bytes: n
     .map((name) => join(directory, name))
     .map((path) => ({ path, bytes: orElse(() => Math.max(statSync(path).blocks * 512, sizeOf(path)), 0) }))
     .toSorted((one, other) => one.bytes - other.bytes);
+}
+
+function freeBytes(directory: string): number {
+  const disk = orElse(() => statfsSync(directory), null);
+  return disk === null ? 0 : disk.bavail * disk.bsize;
 }
 
 function sizeOf(path: string): number {
