@@ -19,7 +19,7 @@ const failed: NightRecord = { ...common, command: 'run set', verdict: 'invalid',
 /** A store with one night. A night without records is unfinished. */
 function storeWith(shard: string, ...records: readonly NightRecord[]): string {
   const store = mkdtempSync(join(folder, 'store-'));
-  const files = NightFiles.open(store, 'tests: [run bank, run set]', new Date());
+  const files = NightFiles.create(store, 'tests: [run bank, run set]', new Date());
   const night = {
     suite: readSuite(files.suitePath),
     records,
@@ -38,7 +38,7 @@ function merge(...stores: readonly string[]): ReturnType<typeof callBallotproof>
 
 test('two merged shards equal one nightly run, and failures are logged even if stdout is JSON', async () => {
   const { status, stdout, stderr } = await merge(storeWith('1/2', passed), storeWith('2/2', failed));
-  const whole = NightFiles.last(storeWith('1/1', passed, failed))?.summary;
+  const whole = NightFiles.all(storeWith('1/1', passed, failed))[0]?.summary;
   expect({ ...(JSON.parse(stdout) as NightSummary), startedAt: '' }).toEqual(whole);
   expect([status, stderr]).toEqual([
     1,
@@ -57,7 +57,7 @@ test('a missing or unfinished shard fails the merge', async () => {
 
 test('a summary that a cache kept from an earlier night is not merged', async () => {
   const cached = storeWith('2/2', passed);
-  rmSync(NightFiles.last(cached)?.suitePath ?? '');
+  rmSync(NightFiles.all(cached)[0]?.suitePath ?? '');
   expect(await merge(storeWith('1/2', passed), cached)).toMatchObject({
     status: 254,
     stderr: expect.stringContaining('only the summary of an earlier nightly run'),
@@ -80,7 +80,7 @@ test('two nightly runs are shown side by side', async () => {
   ];
   const { stdout } = await callBallotproof(
     'compare',
-    ...nights.map((store) => NightFiles.last(store)?.directory ?? ''),
+    ...nights.map((store) => NightFiles.all(store)[0]?.directory ?? ''),
   );
   expect(stdout).toMatch(
     /unknown +red +verdict\nnot recorded +commit 3f2c1aa\+ +system shop\n- +new +finding f\nnot run +1 invalid +.*run set\n/,

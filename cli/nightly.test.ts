@@ -72,7 +72,7 @@ test('the example suite for CI is accepted with the example systems', { tags: ['
 test('a night that does not start replaces the last night as the newest one, until the next night opens', async () => {
   const store = join(folder, 'store');
   const nights = join(store, 'nights');
-  const earlier = NightFiles.open(store, 'tests: [hunt]', new Date(0));
+  const earlier = NightFiles.create(store, 'tests: [hunt]', new Date(0));
   const results = { records: [], earlier: [], shrunk: new Map(), startedAt: '', tookMs: 0 };
   earlier.finish(summarizeNight({ ...results, suite: readSuite(earlier.suitePath) }));
 
@@ -87,6 +87,6 @@ test('a night that does not start replaces the last night as the newest one, unt
   const merged = await callBallotproof('nightly', 'merge', store, '--store', join(folder, 'merged'));
   expect(merged).toMatchObject({ status: 254, stderr: expect.stringContaining('did not start') });
 
-  expect(NightFiles.open(store, 'tests: [hunt]', new Date()).earlier).toHaveLength(1);
+  expect(NightFiles.create(store, 'tests: [hunt]', new Date()).earlier).toHaveLength(1);
   expect(readdirSync(nights)).not.toContain(newest);
 });

@@ -34,8 +34,7 @@ export function addNightly(nightly: Command, end: (status: number) => void): voi
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
     .action(async (file: string, options: Options) => {
-      const summary = await night(file, options, workersCluster(nightly));
-      end(summary === null ? exitStatus.unknown : printNight(summary, options));
+      end(await night(file, options, workersCluster(nightly)));
     });
   withHelp(nightly.command('merge'), mergeHelp)
     .argument('<stores...>', 'the results folders of the shards')
@@ -66,8 +65,8 @@ const mergeHelp: HelpPage = {
   ],
 };
 
-/** Null: it was interrupted. `cluster` null: it runs on this machine. */
-async function night(file: string, options: Options, cluster: ClusterAccess | null): Promise<NightSummary | null> {
+/** Prints the answer while signals are still handled, and returns the exit status. `cluster` null: it runs on this machine. */
+async function night(file: string, options: Options, cluster: ClusterAccess | null): Promise<number> {
   const { store, shard, workers } = options;
   if (cluster === null && workers !== undefined) throw new UsageError('--workers needs --on kubernetes.');
   if (cluster !== null && shard !== undefined) throw new UsageError('--shard and --on kubernetes cannot be combined.');
@@ -76,9 +75,9 @@ async function night(file: string, options: Options, cluster: ClusterAccess | nu
     isQuiet: true,
   });
   const request = { ...options, refuseWrongCommands, shrinksPlan, signal: runner.stop, say };
-  if (cluster === null) return await runNight(file, request);
+  if (cluster === null) return printNight(await runNight(file, request), options);
   const trials = new Map<string, readonly Trial[]>();
-  return await nightOnWorkers(file, {
+  const summary = await nightOnWorkers(file, {
     ...request,
     refuseWrongCommands: (suite, tests) => refuseWrongCommands(suite, tests, trials),
     cluster,
@@ -87,6 +86,7 @@ async function night(file: string, options: Options, cluster: ClusterAccess | nu
     abandon: runner.abandon,
     trials,
   });
+  return printNight(summary, options);
 }
 
 async function shrinksPlan(directory: string): Promise<boolean> {

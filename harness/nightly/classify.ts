@@ -3,6 +3,8 @@ import type { KnownBug } from '#interfaces';
 import { isExpired } from '../failure/known-bug.ts';
 import { hasTrigger } from '../failure/known-findings.ts';
 import { partSubject } from '../verdict/subjects.ts';
+import { noEvidence } from '../verdict/evidence.ts';
+import { verdictOf } from '../verdict/verdict-of.ts';
 import { doubtText, untestedText } from '../verdict/verdict-text.ts';
 import {
   findingRecords,
@@ -27,13 +29,25 @@ export type NightResults = Readonly<{
   explanationOf?: (record: NightRecord) => readonly string[];
   /** The number of the records from before an interruption (default: 0). */
   resumedAt?: number;
+  /** Why the night itself cannot be green (default: none). */
+  doubts?: readonly string[];
   startedAt: string;
   tookMs: number;
 }>;
 
+const colours = { valid: 'green', invalid: 'red', unknown: 'unknown' } as const;
+
 /** Groups the findings of a night, and decides whether it needs attention. Pure. */
 export function summarizeNight(results: NightResults): NightSummary {
-  const { suite, records, earlier, shrunk, explanationOf = () => [], startedAt, tookMs, resumedAt = 0 } = results;
+  const { suite, earlier, shrunk, explanationOf = () => [], startedAt, tookMs, resumedAt = 0 } = results;
+  const records = results.records.filter(
+    ({ isCutOff, kind, fingerprint }) => isCutOff !== true || (kind !== 'control' && fingerprint !== null),
+  );
+  const doubts = [...new Set([...(results.doubts ?? []), ...lostCommands(results.records)])];
+  // The suite is not to blame if a cancellation or a killed command has taken the time of a canary.
+  const isDisturbed = doubts.length > 0 || results.records.some(({ lostTo }) => lostTo !== undefined);
+  const late = lateControls(suite.controls.length, records);
+  if (isDisturbed && doubts.length === 0) doubts.push(...late);
   const violations = records
     .filter(({ kind, verdict, standing }) => kind !== 'control' && (verdict === 'invalid' || standing !== undefined))
     .flatMap(findingRecords);
@@ -67,7 +81,8 @@ export function summarizeNight(results: NightResults): NightSummary {
     };
   }).filter((finding) => finding !== null);
   const reasons = [
-    ...controlReasons(suite.controls.length, records, unexpired(suite.known, startedAt)),
+    ...controlReasons(records, unexpired(suite.known, startedAt)),
+...(isDisturbed ? [] : late),
     ...failureReasons(records),
     ...findingReasons(findings),
   ];
@@ -75,30 +90,37 @@ export function summarizeNight(results: NightResults): NightSummary {
   const undecided = findings.filter(({ state }) => state === 'undecided').map(findingReason);
   const tests = testsOfNight(suite.tests, records, findings);
   const open = tests.find(({ verdict }) => verdict !== 'valid');
-  const isProved = tests.length > 0 && open === undefined && undecided.length === 0;
+  // Each test counts as one run of the night.
+  const { verdict } = verdictOf({
+    wanted: [],
+    evidence: { ...noEvidence, runs: { ...noEvidence.runs, passed: tests.length, failed: Number(open?.verdict === 'invalid') } },
+    findings: reasons.map(() => ({ standing: 'new' })),
+    doubts: [...doubts, ...undecided, ...(open === undefined ? [] : [testDoubt(open) ?? open.command])],
+  });
+  const absent = (last?.findings ?? []).filter(
+    ({ fingerprint }) => !groups.has(fingerprint) && violations.every(({ names }) => names?.earlier !== fingerprint),
+  );
+  const untried = doubts.length === 0 ? [] : absent.filter(({ fingerprint }) => !passed.includes(fingerprint));
   const limits = tests.flatMap((test) => limitOf(test) ?? []);
   const warnings = wideEntries(suite.known, violations);
   const limit =
     open === undefined
-      ? untestedText([...tests.flatMap(({ missing }) => missing), ...notResumed(tests, records.slice(resumedAt))])
+      ? untestedText([...tests.flatMap(({ missing }) => missing), ...notResumed(tests, results.records.slice(resumedAt))])
       : testDoubt(open);
   return {
     version: 1,
     startedAt,
     tookMs,
-    verdict: reasons.length > 0 || open?.verdict === 'invalid' ? 'red' : isProved ? 'green' : 'unknown',
+    verdict: colours[verdict],
+...(doubts.length > 0 && { doubts }),
+...(untried.length > 0 && { untried }),
     ...(limit !== null && { limit }),
     reasons,
-    notes: [...undecided, ...tests.flatMap(notesOf)],
+    notes: [...doubts, ...undecided, ...untried.map(untriedNote), ...tests.flatMap(notesOf), ...lossNotes(results.records)],
     ...(limits.length > 0 && { limits }),
     ...(warnings.length > 0 && { warnings }),
     findings,
-    gone: (last?.findings ?? [])
-      .map(({ fingerprint }) => fingerprint)
-      .filter(
-        (each) =>
-          !groups.has(each) && violations.every(({ names }) => names?.earlier !== each) && passed.includes(each),
-      ),
+    gone: absent.map(({ fingerprint }) => fingerprint).filter((each) => passed.includes(each)),
     records,
   };
 }
@@ -115,25 +137,43 @@ function stateOf(wasInLast: boolean, wasInAny: boolean): NightlyFailure['state']
 
 /** A night whose checks do not notice broken nodes proves nothing. */
 function controlReasons(
-  wanted: number,
   records: readonly NightRecord[],
   known: readonly KnownBug[],
 ): readonly string[] {
   const controls = records.filter(({ kind }) => kind === 'control');
   const missed = controls.filter((control) => !isDetected(control, known));
-  return [
-    ...missed.map(({ command, verdict, fingerprint }) =>
+  return missed.map(({ command, verdict, fingerprint }) =>
       fingerprint === null
         ? `a canary was ${verdict} and should have been invalid: ${command}`
         : `a canary failed only with an old bug (${fingerprint}), so it does not show that a new one is noticed: ${command}`,
-    ),
-    ...(controls.length < wanted ? [`${wanted - controls.length} of ${wanted} canaries had no time to run`] : []),
-  ];
+);
+}
+
+function lateControls(wanted: number, records: readonly NightRecord[]): readonly string[] {
+  const { length } = records.filter(({ kind }) => kind === 'control');
+  return length < wanted ? [`${wanted - length} of ${wanted} canaries had no time to run`] : [];
+}
+
+/** The commands that were killed, and have not reached their end since. */
+function lostCommands(records: readonly NightRecord[]): readonly string[] {
+  const telling = records.filter(({ isCutOff, lostTo }) => isCutOff !== true || lostTo !== undefined);
+  const latest = new Map(telling.map((record) => [`${record.kind} ${record.expects} ${record.command}`, record]));
+  return [...latest.values()].flatMap(({ command, lostTo }) =>
+    lostTo === undefined ? [] : `a command was killed by ${lostTo}, and no further try has ended: ${command}`,
+  );
+}
+
+function lossNotes(records: readonly NightRecord[]): readonly string[] {
+  return [...new Set(records.flatMap(({ command, lostTo }) => (lostTo === undefined ? [] : `killed by ${lostTo}: ${command}`)))];
+}
+
+function untriedNote({ fingerprint, sentence }: NightlyFailure): string {
+  return `not tried again yet (${fingerprint}): ${sentence}`;
 }
 
 function failureReasons(records: readonly NightRecord[]): readonly string[] {
   const failed = records.filter(({ kind, verdict }) => kind !== 'control' && verdict === 'failed');
-  return failed.map(({ command, sentence }) => `${command} failed: ${sentence}`);
+  return failed.map(({ command, sentence, doubt }) => `${command} failed: ${doubt ?? sentence}`);
 }
 
 function findingReasons(findings: readonly NightlyFailure[]): readonly string[] {

@@ -1,41 +1,64 @@
-import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileTextOrNull, jsonOrNull, makeFolder } from '#foundation';
+import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { fileTextOrNull, jsonOrNull, makeFolder, orElse, UsageError } from '#foundation';
 import { listInIndex } from '../report/store-index.ts';
 import { makeStore } from '../run/make-store.ts';
-import { readJson, writeJson } from '../run/run-store.ts';
-import type { NightRecord, NightSummary } from './night.ts';
+import { claimFolder, hasLivingOwner } from '../run/adapters/claim-folder.ts';
+import { writeEssential } from '../run/reserved-room.ts';
+import { type NightSummary, type Shard, wholeSuite } from './night.ts';
+import { NightJournal } from './night-journal.ts';
 import { indexedNight, indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
 
 const nightsName = 'nights';
 /** Ends the directory name of a night that did not start. */
 const notStartedSuffix = '_not-started';
 
+/** The content of `shard.json`. `isMerged`: `nightly merge` has made the night. */
+type Part = Shard & Readonly<{ isMerged?: boolean }>;
+
 /** The nights of a store, one directory each, named after their start time. */
 export class NightFiles {
   readonly directory: string;
-  readonly #store: string;
+  readonly store: string;
+  readonly journal: NightJournal;
+  #earlier: readonly Pick<NightSummary, 'findings'>[] | undefined;
 
   private constructor(store: string, name: string) {
-    this.#store = store;
+    this.store = store;
     this.directory = join(store, nightsName, name);
+    this.journal = new NightJournal(join(this.directory, 'night.jsonl'));
   }
 
-  /** Resumes the interrupted night if its suite is the same. Otherwise opens a new night that begins at `now`. */
-  static open(store: string, suiteText: string, now: Date): NightFiles {
-    removeNotStarted(store);
-    const [last] = namesIn(store);
-    if (last !== undefined) {
-      const files = new NightFiles(store, last);
-      const isOpen = !existsSync(join(files.directory, 'summary.json'));
-      if (isOpen && fileTextOrNull(files.suitePath) === suiteText) return files;
-    }
-    const files = new NightFiles(store, nameAt(now));
+  /** Makes this process the only one that writes nights to the store. @throws UsageError if another one does */
+  static claim(store: string): Disposable {
     makeStore(store);
+    makeFolder(join(store, nightsName));
+    const claim = claimFolder(join(store, nightsName));
+    if (claim === null) throw stillRunning(store);
+    removeNotStarted(store);
+    return claim;
+  }
+
+  /** It writes nothing. @throws UsageError if a night runs in the store */
+  static refuseRunning(store: string): void {
+    if (hasLivingOwner(join(store, nightsName))) throw stillRunning(store);
+  }
+
+  /** Begins a night in a folder of its own. */
+  static create(store: string, suiteText: string, now: Date): NightFiles {
+    const files = new NightFiles(store, nextName(store, now));
     makeFolder(files.directory);
     writeFileSync(files.suitePath, suiteText);
-    writeFileSync(join(files.directory, 'night.jsonl'), '');
+    writeFileSync(files.journal.path, '');
     return files;
+  }
+
+  /** The last night before one of this shard, if it has not reached its end. A CI cache keeps only summaries, which cannot be continued. */
+  static unfinished(store: string, shard: Shard): NightFiles | null {
+    const last = NightFiles.all(store).find((night) => !areBeside(night.#part, shard));
+    if (last === undefined || !existsSync(last.journal.path) || last.#part?.isMerged === true) return null;
+    const { summary } = last;
+    return summary === null || summary.isUnfinished === true ? last : null;
   }
 
   /**
@@ -44,7 +67,7 @@ export class NightFiles {
    */
   static recordNotStarted(store: string, reason: string, now: Date): void {
     if (namesIn(store).length === 0) return;
-    removeNotStarted(store);
+    using _ = NightFiles.claim(store);
     const summary: NightSummary = {
       version: 1,
       startedAt: now.toISOString(),
@@ -55,17 +78,20 @@ export class NightFiles {
       gone: [],
       records: [],
     };
-    const { directory } = new NightFiles(store, `${nameAt(now)}${notStartedSuffix}`);
+    const { directory } = new NightFiles(store, `${nextName(store, now)}${notStartedSuffix}`);
     mkdirSync(directory);
     writeFileSync(join(directory, 'summary.md'), summaryMarkdown(summary));
     writeFileSync(join(store, nightsName, 'index.html'), indexOfNights([summary, ...summariesIn(store)]));
     listInIndex(store, directory, indexedNight(summary));
   }
 
-  /** The last night of a store; null: there is none. */
-  static last(store: string): NightFiles | null {
-    const [last] = namesIn(store);
-    return last === undefined ? null : new NightFiles(store, last);
+  /** The nights of a store, newest first. */
+  static all(store: string): readonly NightFiles[] {
+    return namesIn(store).map((name) => new NightFiles(store, name));
+  }
+
+  get createdAt(): Date {
+    return new Date(timeOfName(basename(this.directory)) || 0);
   }
 
   get hasStarted(): boolean {
@@ -76,47 +102,77 @@ export class NightFiles {
     return join(this.directory, 'suite.yaml');
   }
 
-  /** Null if the night is unfinished. */
+  get suiteText(): string | null {
+    return fileTextOrNull(this.suitePath);
+  }
+
+  /** Null: an earlier release has left the night unfinished. */
+  get shard(): Shard | null {
+    const own = this.#part;
+    return own && { part: own.part, parts: own.parts };
+  }
+
+  get #part(): Part | null {
+    const stored = jsonOrNull(fileTextOrNull(join(this.directory, 'shard.json')) ?? '') as Part | null;
+    return stored ?? this.summary?.shard ?? null;
+  }
+
+  /** Null if the night has written none yet. */
   get summary(): NightSummary | null {
     return readNight(this.directory);
   }
 
-  /** The commands that have ended so far. An incomplete line is skipped. */
-  get records(): readonly NightRecord[] {
-    const lines = (fileTextOrNull(join(this.directory, 'night.jsonl')) ?? '').split('\n');
-    return lines.flatMap((line) => (jsonOrNull(line) as NightRecord | null) ?? []);
+  /** The findings that earlier nights have left open, newest night first. They are read once. */
+  get earlier(): readonly Pick<NightSummary, 'findings'>[] {
+    const own = this.#part ?? wholeSuite;
+    this.#earlier ??= NightFiles.all(this.store)
+      .filter((night) => night.directory < this.directory && !areBeside(night.#part, own))
+      .flatMap(({ summary }) => (summary === null ? [] : { findings: [...summary.findings, ...(summary.untried ?? [])] }));
+    return this.#earlier;
   }
 
-  /** The summaries of earlier nights, newest first. */
-  get earlier(): readonly NightSummary[] {
-    return summariesIn(this.#store).slice(this.summary === null ? 0 : 1);
+  /** Stores which part of the suite the night has. */
+  markAs(part: Part): void {
+    writeEssential(join(this.directory, 'shard.json'), JSON.stringify(part));
   }
 
-  add(record: NightRecord): void {
-    appendFileSync(join(this.directory, 'night.jsonl'), `${JSON.stringify(record)}\n`);
+  /** False: the disk has refused one. `usesReserve`: whether they may use up the reserved room, which is for the last reports. */
+  writeReports(summary: NightSummary, { usesReserve }: Readonly<{ usesReserve: boolean }>): boolean {
+    const room = usesReserve ? this.directory : join(this.store, nightsName);
+    // The last one marks the night as finished, so a kill between them leaves a night that can be continued.
+    const texts = {
+      'summary.md': summaryMarkdown(summary),
+      'junit.xml': junitXml(summary),
+      'summary.json': `${JSON.stringify(summary, null, 2)}\n`,
+    };
+    return Object.entries(texts)
+      .map(([name, text]) => writeEssential(join(this.directory, name), text, room))
+      .every(Boolean);
   }
 
-  /** Writes the results of the night, and the page of all nights. */
-  finish(summary: NightSummary): void {
-    writeJson(join(this.directory, 'summary.json'), summary);
-    writeFileSync(join(this.directory, 'junit.xml'), junitXml(summary));
-    writeFileSync(join(this.directory, 'summary.md'), summaryMarkdown(summary));
-    writeFileSync(join(this.#store, nightsName, 'index.html'), indexOfNights(summariesIn(this.#store)));
+  /** Writes the reports of the night, and the page of all nights. False: one could not be written. */
+  finish(summary: NightSummary): boolean {
+    const hasReports = this.writeReports(summary, { usesReserve: true });
+    return orElse(() => this.#writePages(), false) && hasReports;
+  }
+
+  #writePages(): boolean {
+    const { store } = this;
+    const nights = NightFiles.all(store).flatMap(({ directory, summary }) => (summary === null ? [] : { directory, summary }));
+    const page = indexOfNights(nights.map(({ summary }) => summary));
+    const isWritten = writeEssential(join(store, nightsName, 'index.html'), page, this.directory);
     // Earlier releases did not list their nights.
-    for (const name of namesIn(this.#store)) {
-      const directory = join(this.#store, nightsName, name);
-      const night = readNight(directory);
-      if (night !== null) listInIndex(this.#store, directory, indexedNight(night));
-    }
+    for (const { directory, summary } of nights) listInIndex(store, directory, indexedNight(summary));
+    return isWritten;
   }
 
   /** Removes the files of passed runs, the oldest first, until all runs of the night take at most `bytes`. */
   keepWithin(bytes: number): void {
     // A valid hunt may have a finding of its baseline, and the report names that run.
-    const runs = this.records.flatMap(({ directory, verdict, fingerprint }) =>
+    const runs = this.journal.records().flatMap(({ directory, verdict, fingerprint }) =>
       directory === null
         ? []
-        : [{ path: join(this.#store, directory), isPassed: verdict === 'valid' && fingerprint === null }],
+        : [{ path: join(this.store, directory), isPassed: verdict === 'valid' && fingerprint === null }],
     );
     const sizes = new Map(runs.map(({ path }) => [path, sizeOf(path)]));
     let total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
@@ -136,11 +192,30 @@ function summariesIn(store: string): readonly NightSummary[] {
 
 /** The summary in the directory of a night; null: there is none. */
 export function readNight(directory: string): NightSummary | null {
-  return (readJson(join(directory, 'summary.json')) as NightSummary | undefined) ?? null;
+  return jsonOrNull(fileTextOrNull(join(directory, 'summary.json')) ?? '') as NightSummary | null;
 }
 
-function nameAt(time: Date): string {
-  return time.toISOString().replaceAll(/[-:]|\.\d+/g, '');
+/** Whether two nights are different parts of one suite, or a part and the merged whole. Then neither follows the other. */
+function areBeside(one: Part | null, other: Part): boolean {
+  if (one === null) return false;
+  if (one.isMerged === true || other.isMerged === true) return one.parts !== other.parts;
+  return one.parts === other.parts && one.part !== other.part;
+}
+
+function stillRunning(store: string): UsageError {
+  return new UsageError(`another nightly run is running in ${store}; wait for its end, or give each its own --store.`);
+}
+
+/** It sorts after all others, also within one second or after the clock was set back. */
+function nextName(store: string, now: Date): string {
+  const lastMs = namesIn(store).map(timeOfName).find(Number.isFinite) ?? Number.NEGATIVE_INFINITY;
+  return new Date(Math.max(now.getTime(), lastMs + 1000)).toISOString().replaceAll(/[-:]|\.\d+/g, '');
+}
+
+/** NaN: the name is no time. */
+function timeOfName(name: string): number {
+  const [, year, month, day, ...time] = /^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z/.exec(name) ?? [];
+  return Date.parse(`${year}-${month}-${day}T${time.join(':')}Z`);
 }
 
 function removeNotStarted(store: string): void {

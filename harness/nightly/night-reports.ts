@@ -26,8 +26,8 @@ import { testedSystems } from './tested-systems.ts';
  * A JUnit report for CI servers. It matches the schemas of Ant (JUnit.xsd) and Jenkins (junit-10.xsd); Ant's requires the
  * empty elements.
  */
-export function junitXml({ records, startedAt, tookMs, findings }: NightSummary): string {
-  const cases = records
+export function junitXml({ records, startedAt, tookMs, findings, doubts = [] }: NightSummary): string {
+  const commands = records
     .flatMap((record) => (record.kind === 'control' ? [record] : findingRecords(record)))
     .map((record) =>
       testCase(
@@ -35,6 +35,10 @@ export function junitXml({ records, startedAt, tookMs, findings }: NightSummary)
         findings.find(({ fingerprint }) => fingerprint === record.fingerprint),
       ),
     );
+  const ofNight = doubts.map(
+    (doubt) => markup`<testcase classname="night" name="${doubt}" time="0"><skipped message="UNKNOWN: ${doubt}"/></testcase>`,
+  );
+  const cases = [...commands, ...ofNight];
   const count = (element: string): number => cases.filter(({ text }) => text.includes(`<${element}`)).length;
   const counts = markup`tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${seconds(tookMs)}"`;
   const properties = Array.from(
@@ -110,7 +114,7 @@ export function indexOfNights(nights: readonly NightSummary[]): string {
 }
 
 /** A night in the index of its store. */
-export function indexedNight({ startedAt, verdict, reasons, findings, records }: NightSummary): IndexedJob {
+export function indexedNight({ startedAt, verdict, reasons, doubts = [], findings, records }: NightSummary): IndexedJob {
   return {
     kind: 'night',
     startedAt,
@@ -118,7 +122,7 @@ export function indexedNight({ startedAt, verdict, reasons, findings, records }:
     what: [...testedSystems(records).keys()].join(', '),
     verdict: nightVerdicts[verdict].kind,
     word: verdict,
-    sentence: records.length === 0 ? reasons.join('; ') : countsText(records, findings),
+    sentence: records.length === 0 ? [...reasons, ...doubts].join('; ') : countsText(records, findings),
     findings: findings.map(({ state, sentence, first }) => ({
       sentence: `${state}: ${sentence}`,
       page: pageOf(first),

@@ -54,6 +54,7 @@ export function nightScreen(summary: NightSummary, store: string): string {
     [
       listPart('Also', open.filter((one) => one !== first).map(findingLine), 3),
       { label: 'Problems', items: problemsOf(summary).map(withShortNames), itemsMin: 1 },
+      listPart('Incomplete', summary.doubts?.slice(isRed ? 0 : 1) ?? [], 1),
       { label: 'Tested', items: tested, itemsMin: first === undefined ? 2 : 1 },
       { label: 'Not tested', items: [...untested.items, ...limitLines(summary)], ...(isRed && { itemsMin: 0 }) },
       ...knownParts(summary),
@@ -127,7 +128,7 @@ function limitLines({ limits = [], limit }: NightSummary): readonly string[] {
   });
 }
 
-function knownParts({ findings, gone, warnings = [] }: NightSummary): readonly AnswerPart[] {
+function knownParts({ findings, gone, untried = [], warnings = [] }: NightSummary): readonly AnswerPart[] {
   const known = findings
     .filter(({ state }) => state === 'known')
     .map(({ fingerprint, ticket }) => (ticket ? `${fingerprint} (${ticket})` : fingerprint));
@@ -137,6 +138,7 @@ function knownParts({ findings, gone, warnings = [] }: NightSummary): readonly A
   const subject = warnings.length === 1 ? `The known entry ${wide} is` : `The known entries ${wide} are`;
   return [
     listPart('Known', countedList(known), 1),
+    listPart('Not retried', countedList(untried.map(({ fingerprint }) => fingerprint), ' of the previous nightly run'), 1),
     listPart('Gone', countedList(gone, ' of the previous nightly run'), 0),
     {
       label: 'Warning',

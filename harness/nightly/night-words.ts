@@ -10,6 +10,14 @@ import {
   nightVerdicts,
 } from './night.ts';
 
+/** The doubts of a night that has not reached its end. */
+export const endingWords = {
+  cancelled: 'the nightly run was cancelled before its end',
+  unfinished: 'the nightly run has not reached its end',
+  fullDisk: 'the nightly run stopped, because the disk of the store is full',
+  error: 'the nightly run stopped after an error',
+} as const;
+
 /** The sentence after the verdict, without its full stop. */
 export function nightSentence(summary: NightSummary): string {
   const { verdict, findings, limit } = summary;
@@ -17,6 +25,7 @@ export function nightSentence(summary: NightSummary): string {
   const count = (...states: readonly NightlyFailure['state'][]): number =>
     findings.filter(({ state }) => states.includes(state)).length;
   if (verdict === 'green') return limit === undefined ? sentence : `${sentence}; ${limit}`;
+  if (verdict === 'unknown' && summary.doubts?.[0] !== undefined) return summary.doubts[0];
   if (verdict === 'unknown' && count('undecided') > 0)
     return 'a finding may be new, and the experiments could not tell';
   if (verdict === 'unknown') return limit === undefined ? sentence : `a test has shown too little: ${limit}`;

@@ -4,6 +4,8 @@ import type { CommandOutcome } from '../subcommand/run-command.ts';
 /** One command of a night and how it ended: a line of `night.jsonl`. */
 export type NightRecord = CommandOutcome &
   Readonly<{
+    /** A later line with the same id replaces this one. Earlier releases wrote none. */
+    id?: string;
     kind: 'test' | 'control' | 'regression';
     command: string;
     seed: number;
@@ -62,6 +64,12 @@ export type NightSummary = Readonly<{
   warnings?: readonly WideEntry[];
   /** Default: the whole suite. */
   shard?: Shard;
+  /** Why the night itself cannot be green, such as a cancellation, as parts of sentences (default: none). */
+  doubts?: readonly string[];
+  /** Whether it has not reached its end, so that its command continues it (default: false). */
+  isUnfinished?: boolean;
+  /** The findings of the last night that a night with doubts has not settled. The next one tries them again (default: none). */
+  untried?: readonly NightlyFailure[];
   /** The reasons why the night failed. */
   reasons: readonly string[];
   findings: readonly NightlyFailure[];
@@ -81,6 +89,9 @@ export type WideEntry = Readonly<{
 
 /** One of several machines that share a night. `part` counts from 1. */
 export type Shard = Readonly<{ part: number; parts: number }>;
+
+/** The shard of a night that has all tests. */
+export const wholeSuite: Shard = { part: 1, parts: 1 };
 
 /** The verdicts of a night, each mapped to the run verdict with the same exit status. */
 export const nightVerdicts = {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { UsageError } from '#foundation';
-import type { NightRecord, Shard } from './night.ts';
-import { withDirectories } from './night.ts';
+import type { NightRecord, NightSummary, Shard } from './night.ts';
+import { wholeSuite, withDirectories } from './night.ts';
 import { NightFiles } from './night-files.ts';
 import type { SuiteTest } from './suite.ts';
 
@@ -20,31 +20,46 @@ export function testsOfShard(tests: readonly SuiteTest[], { part, parts }: Shard
 }
 
 /**
- * The last nights of several stores: their suite, and all records, with run paths relative to `store`.
- * @throws UsageError if a shard is missing or unfinished, because the rest could look like a green night
+ * The last nights of several stores: their suite, their doubts, and all records, with run paths relative to `store`.
+ * @throws UsageError if a shard is missing or has no answer, because the rest could look like a green night
  */
 export function readShards(
   stores: readonly string[],
   store: string,
-): Readonly<{ suitePath: string; records: readonly NightRecord[] }> {
-  const nights = stores.map((path) => {
-    const files = NightFiles.last(resolve(path));
-    if (files === null) throw new UsageError(`${path} contains no nightly run; specify the --store of a shard.`);
-    if (!files.hasStarted)
-      throw new UsageError(`the last nightly run in ${path} did not start; its summary.md says why.`);
-    const { summary, suitePath } = files;
-    if (summary === null)
-      throw new UsageError(`the nightly run in ${path} has not finished; rerun its command to resume it.`);
-    // A CI cache keeps only the summaries.
-    if (!existsSync(suitePath))
-      throw new UsageError(`${path} has only the summary of an earlier nightly run; run this shard again.`);
-    return { path, summary, suitePath };
-  });
+): Readonly<{ suitePath: string; records: readonly NightRecord[]; doubts: readonly string[] }> {
+  const paths = [...new Map(stores.map((path) => [resolve(path), path])).values()];
+  const nights = paths.map((path) => answered(path, NightFiles.all(resolve(path))[0]));
+  // Shards may have run one after the other in one store.
+  for (const { path, files } of nights.slice()) {
+    for (const other of NightFiles.all(files.store)) {
+      const { shard } = other;
+      if (shard === null || shard.parts !== files.shard?.parts || other.suiteText !== files.suiteText) continue;
+      if (nights.every(({ summary }) => summary.shard?.part !== shard.part)) nights.push(answered(path, other));
+    }
+  }
   refuseMissing(nights.flatMap(({ summary }) => summary.shard ?? []));
-  const records = nights.flatMap(({ path, summary }) =>
-    summary.records.map((record) => withDirectories(record, (directory) => relative(store, resolve(path, directory)))),
+  const records = nights.flatMap(({ path, files: { journal }, summary }) => {
+    // The journal of a killed shard is ahead of its summary.
+    const own = summary.isUnfinished === true && existsSync(journal.path) ? journal.records() : summary.records;
+    return own.map((record) => withDirectories(record, (directory) => relative(store, resolve(path, directory))));
+  });
+  const doubts = nights.flatMap(({ summary: { shard = wholeSuite, doubts: own = [] } }) =>
+    own.map((doubt) => `in shard ${shard.part}/${shard.parts}, ${doubt}`),
   );
-  return { suitePath: nights[0]?.suitePath ?? '', records };
+  return { suitePath: nights[0]?.files.suitePath ?? '', records, doubts };
+}
+
+function answered(path: string, files: NightFiles | undefined): Readonly<{ path: string; files: NightFiles; summary: NightSummary }> {
+  if (files === undefined) throw new UsageError(`${path} contains no nightly run; specify the --store of a shard.`);
+  if (!files.hasStarted)
+    throw new UsageError(`the last nightly run in ${path} did not start; its summary.md says why.`);
+  const { summary, suitePath } = files;
+  if (summary === null)
+    throw new UsageError(`the nightly run in ${path} has not finished; rerun its command to resume it.`);
+  // A CI cache keeps only the summaries.
+  if (!existsSync(suitePath))
+    throw new UsageError(`${path} has only the summary of an earlier nightly run; run this shard again.`);
+  return { path, files, summary };
 }
 
 function refuseMissing(shards: readonly Shard[]): void {

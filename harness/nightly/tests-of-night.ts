@@ -36,7 +36,7 @@ export function testsOfNight(
       const is = standingInNight(finding, standing);
       return [countedFinding({ is, knownAs: finding.fingerprint }, known, hinders)];
     });
-    const shown = commandsTogether(records.map(shownBy));
+    const shown = commandsTogether(records.filter(({ isCutOff }) => isCutOff !== true).map(shownBy));
     return { command, records, evidence: shown.evidence, ...verdictOf({ ...shown, findings: own }) };
   });
 }

@@ -1,17 +1,16 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { counted, decodedText, errorLine, fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
+import { counted, errorLine, fileTextOrNull, isObject, jsonOrNull, orElse, storeFull } from '#foundation';
 import { workerLines } from '../hunt/report/hunt-text.ts';
 import {
   beforeNight,
-  finishNight,
   type NightRequest,
   planNight,
   progressLine,
   type RecordMessage,
 } from '../nightly/adapters/run-night.ts';
-import { type NightRecord, type NightSummary, withDirectories } from '../nightly/night.ts';
-import { NightFiles } from '../nightly/night-files.ts';
+import { findingRecords, type NightRecord, type NightSummary, withDirectories } from '../nightly/night.ts';
+import { RunningNight } from '../nightly/adapters/running-night.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { commandWords } from '../subcommand/command-words.ts';
 import { inTurns } from './in-turns.ts';
@@ -34,6 +33,8 @@ export type WorkersNight = NightRequest &
   }>;
 
 const copiesAtOnce = 4;
+/** The workers of a cancelled night have this long to send their findings. */
+const lastWordsMs = 2000;
 /** A shard that begins later could not finish its controls. */
 const leftShareMin = 1 / 2;
 
@@ -41,7 +42,7 @@ const leftShareMin = 1 / 2;
  * Like `runNight`, with a pod for each shard. Each command is recorded here when it ends, with its files unless it has passed. The next pod
  * repeats a lost shard. @throws UsageError, OperatingError
  */
-export async function nightOnWorkers(path: string, request: WorkersNight): Promise<NightSummary | null> {
+export async function nightOnWorkers(path: string, request: WorkersNight): Promise<NightSummary> {
   const { cluster: place, workers: count, runner, trials, signal, say } = request;
   const store = resolve(request.store);
   const { suite, shard } = await beforeNight(store, say, () => planNight(path, request));
@@ -52,12 +53,9 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
     const found = await Promise.all(ofCommand.map(async ({ test }) => (await test.profile.version?.()) ?? []));
     if (ofCommand.length > 0) versions.set(command, found.flat());
   }
-  const started = new Date();
-  const files = NightFiles.open(store, decodedText(readFileSync(path)), started);
-  const regressions = files.earlier[0]?.findings.map(({ first }) => first) ?? [];
+  using night = new RunningNight(path, { store, suite, shard, signal, say });
+  const { done, regressions } = night;
   const ownCommands = new Set([...suite.controls, ...suite.tests, ...regressions].map(({ command }) => command));
-  const done = files.records;
-  if (done.length > 0) say(`continuing the night in ${files.directory}: ${done.length} commands are done`);
   const timeLimitMs = suite.timeLimitMs - done.reduce((sum, { tookMs }) => sum + tookMs, 0) / count;
   let startMs: number | null = null;
   const leftMs = (): number => timeLimitMs - (startMs === null ? 0 : performance.now() - startMs);
@@ -65,12 +63,18 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
   const unfinished = new Set(open);
   const copying = inTurns(copiesAtOnce);
   let ended = done.length;
+  const doubts: string[] = [];
+  const copied = new Set<string>();
+  const over = new AbortController();
+  night.signal.addEventListener('abort', () => setTimeout(() => over.abort(), lastWordsMs).unref());
 
   const fetched = (worker: WorkerPod, directories: readonly string[]): Promise<boolean> =>
     copying(() => worker.fetch(directories)).then(
       () => true,
       (error: unknown) => {
         say(errorLine(error));
+        const full = storeFull(store, error);
+ if (full !== null) night.fail(full);
         return false;
       },
     );
@@ -80,19 +84,29 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
     if (!ownCommands.has(command) || !Number.isSafeInteger(seed))
       throw refused(`the command "${command}", which the night does not have`);
     const hasPassed = verdict === (record.kind === 'control' ? 'invalid' : 'valid');
-    const isHere = directory !== null && !hasPassed && (await fetched(worker, [directory]));
     if (kind === 'shrunk') {
+      const isHere = directory !== null && !hasPassed && (await fetched(worker, [directory]));
       const small = isHere ? shrunkRun(worker.pathOf(directory)) : null;
       return void (small !== null && (await fetched(worker, [small])));
     }
-    files.add({
-      ...withDirectories(record, (one) => (isHere && one === directory ? relative(store, worker.pathOf(one)) : null)),
-      systems: versions.get(command) ?? record.systems ?? [],
-    });
+    const isCopied = (run: string): boolean => copied.has(`${worker.name} ${run}`);
+    const add = (): void =>
+      night.add({
+        ...withDirectories(record, (run) => (isCopied(run) ? relative(store, worker.pathOf(run)) : null)),
+        systems: versions.get(command) ?? record.systems ?? [],
+      });
+    add(); // the night may end during the copy
+    const runs = hasPassed ? [] : findingRecords(record).flatMap((one) => one.directory ?? []);
+    for (const run of new Set(runs)) {
+      if ((kind === 'found' && isCopied(run)) || !(await fetched(worker, [run]))) continue;
+      copied.add(`${worker.name} ${run}`);
+      add();
+    }
+    if (kind === 'found') return;
     ended += 1;
     if (!hasPassed) say(progressLine(record, leftMs()));
   };
-  const hasMore = (): boolean => open.length > 0 && !signal.aborted && leftMs() >= timeLimitMs * leftShareMin;
+  const hasMore = (): boolean => open.length > 0 && !night.signal.aborted && leftMs() >= timeLimitMs * leftShareMin;
   const perform = async (worker: WorkerPod): Promise<void> => {
     startMs ??= performance.now();
     const part = hasMore() ? open.shift() : undefined;
@@ -102,8 +116,10 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
     try {
       await worker.run({
         args: ['nightly', path, ...own],
-        interrupt: signal,
+        interrupt: night.signal,
         onMessage: (message) => {
+          if (isObject(message) && message['kind'] === 'stopped')
+            doubts.push(`in shard ${part}/${count}, ${String(message['doubt'])}`);
           if (!isObject(message) || !('record' in message)) return;
           taking = taking.then(() => take(worker, message as RecordMessage));
           taking.catch(() => worker[Symbol.dispose]()); // it is awaited later
@@ -128,26 +144,30 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
       { ...trial, planners },
     ]),
   );
-  const { workers, refusal } = await runWorkers(
+  const working = runWorkers(
     { place, count, trials: [...distinct.values()], sent, runner, store },
     {
       perform,
       hasMore,
-      hasEnded: () => signal.aborted || leftMs() <= 0,
-      over: request.abandon,
+      hasEnded: () => night.signal.aborted || leftMs() <= 0,
+      over: AbortSignal.any([request.abandon, over.signal]),
       progress: () => `${counted(ended, 'command')} done`,
     },
   );
-  if (refusal !== null) throw refusal;
-  if (signal.aborted) return null;
-  for (const line of workerLines(workers)) say(line);
-  const why = workers.lost.at(-1) ?? workers.obstacle ?? 'it did not end in time.';
-  const missing = [...unfinished].map((part) => `${part}/${count}`);
-  const failures =
-    missing.length === 0
-      ? []
-      : [`${counted(missing.length, 'shard')} did not finish (${missing.slice(0, 10).join(', ')}): ${why}`];
-  return finishNight(files, files.records, { suite, store, started, shard, failures });
+  try {
+    const { workers, refusal } = await working;
+    if (refusal !== null) throw refusal;
+    for (const line of workerLines(workers)) say(line);
+    const why = (workers.lost.at(-1) ?? workers.obstacle ?? 'it did not end in time').replace(/\.$/, '');
+    const missing = [...unfinished].map((part) => `${part}/${count}`);
+    if (missing.length > 0)
+      doubts.push(`${counted(missing.length, 'shard')} did not finish (${missing.slice(0, 10).join(', ')}): ${why}`);
+  } catch (error) {
+    // Without a record, the night has not begun.
+    if (night.files.journal.records().length === 0) throw error;
+    night.fail(error);
+  }
+  return night.finish(night.signal.aborted ? [] : doubts);
 }
 
 /** A night repeats the failures of the last one. */

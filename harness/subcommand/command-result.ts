@@ -18,8 +18,8 @@ export type CommandMessage =
   | Readonly<{ kind: 'system'; system: SystemVersion }>
   | Readonly<{ kind: 'page'; page: string }>
   | (Readonly<{ kind: 'evidence' }> & CommandEvidence)
-  /** All findings so far. They count if the command does not reach its end. */
-  | Readonly<{ kind: 'found'; findings: readonly SentFinding[] }>
+  /** All findings so far. They count if the command does not reach its end. `isStored`: the journal of its night has them. */
+  | Readonly<{ kind: 'found'; findings: readonly SentFinding[]; isStored: boolean }>
   /** The command has got this signal, and ends early. */
   | Readonly<{ kind: 'signal'; signal: string }>
   | Readonly<{ kind: 'findings'; findings: readonly SentFinding[] }>;

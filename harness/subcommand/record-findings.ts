@@ -1,7 +1,8 @@
-import { appendFileSync, closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { relative } from 'node:path';
 import { orElse } from '#foundation';
 import type { SentFinding } from '../failure/sent-finding.ts';
+import { appendEssential } from '../run/reserved-room.ts';
 import { sendResult } from './command-result.ts';
 import type { CommandOutcome } from './run-command.ts';
 
@@ -18,13 +19,13 @@ export type JournalPlace = Readonly<{ path: string; store: string; stub: object 
 export function recordFindings(findings: readonly SentFinding[]): void {
   if (findings.length === 0) return;
   const place = process.env[journalVariable];
-  if (place !== undefined) {
-    const { path, store, stub } = JSON.parse(place) as JournalPlace;
+  const append = ({ path, store, stub }: JournalPlace): boolean => {
     const record = { ...stub, ...outcomeSoFar(findings, store), tookMs: Math.round(process.uptime() * 1000) };
-    orElse(() => appendFileSync(path, journalLine(path, record)), undefined);
-  }
-  // The disk may be full, and a container may not see the journal.
-  void sendResult({ kind: 'found', findings });
+    return appendEssential(path, journalLine(path, record));
+  };
+  // A command in a container does not see the journal, so its night has to store them.
+  const isStored = place !== undefined && append(JSON.parse(place) as JournalPlace);
+  void sendResult({ kind: 'found', findings, isStored });
 }
 
 /** The outcome of a command that has not reached its end. Its directories are relative to `store`. */

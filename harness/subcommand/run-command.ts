@@ -14,7 +14,7 @@ import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictO
 import { commandWords } from './command-words.ts';
 import { memoryVariable } from './memory-start.ts';
 import { type JournalPlace, journalVariable } from './record-findings.ts';
-import { killGroup, tether } from './tether.ts';
+import { tether } from './tether.ts';
 
 export type CommandRequest = Readonly<{
   /** Without `ballotproof`, for example `run register --environment sim`. */
@@ -35,8 +35,8 @@ export type CommandRequest = Readonly<{
   signal: AbortSignal;
   /** Where the command stores its findings before it announces them (default: nowhere). */
   journal?: JournalPlace;
-  /** Gets all findings so far, while the command runs. */
-  onFindings?: (findings: readonly SentFinding[]) => void;
+  /** Gets all findings so far, while the command runs. `isStored`: the journal has them. */
+  onFindings?: (findings: readonly SentFinding[], isStored: boolean) => void;
 }>;
 
 /** How a command ended. */
@@ -141,20 +141,22 @@ export async function resultOfCommand(
     forceKillAfterDelay: graceMs,
     reject: false,
   });
-  using _ = child.pid === undefined ? null : tether(child.pid, signal);
+  const storeAt = args.lastIndexOf('--store');
+  const clean = [process.execPath, program, 'clean', ...(storeAt < 0 ? [] : args.slice(storeAt, storeAt + 2))];
+  await using _ = tether(child, { signal, clean });
   const messages: CommandMessage[] = [];
   child.on('message', (received) => {
     const message = received as CommandMessage | QuestionMessage;
     if (message.kind === 'question')
       void askOwner(message.question).then((answer) => child.sendMessage({ id: message.id, answer }).catch(() => null));
-    else if (message.kind === 'found') onFindings?.(message.findings);
+    else if (message.kind === 'found') onFindings?.(message.findings, message.isStored);
     else messages.push(message);
   });
-  // The helpers of a killed command would keep its stderr open.
-  child.on('exit', (status) => status === null && killGroup(child.pid));
   const ended = await child;
   const got = ended.signal ?? messages.find((message) => message.kind === 'signal')?.signal;
-  const lostTo = signal.aborted || ended.timedOut ? undefined : got;
+  // A command that hangs kills itself, and says why.
+  const isOverdue = ended.timedOut || ended.stderr.includes('the command was killed, because');
+  const lostTo = signal.aborted || isOverdue ? undefined : got;
   const results = messages
     .filter((one) => one.kind === 'run' || one.kind === 'hunt' || one.kind === 'empty-hunt' || one.kind === 'error')
     .filter((one) => lostTo === undefined || verdictOfResult(one).verdict === 'invalid');

@@ -1,34 +1,43 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 
-/** The first interrupt asks the command to end, and the second aborts it. If it has to be killed, its watchdog removes its nodes. */
+/** The first interrupt asks the command to end, and the second aborts it. */
 const script = `trap '' INT TERM HUP; read -r _
-kill -s INT "$0" && sleep 1 && kill -s INT "$0" && sleep 1; kill -s KILL -- "-$0"`;
+kill -s INT "$0" && sleep 1 && kill -s INT "$0" && sleep 1; kill -s KILL -- "-$0"; exec "$@"`;
+/** An answer waits this long for the removal of nodes, which goes on without it. */
+const cleanWaitMs = 700;
 
 /**
  * Ends a detached command within two seconds, when `signal` aborts or this process dies. A shell does it, because this process may be killed and
- * the command may hang. Dispose it when the command has ended.
+ * the command may hang. The command line `clean` removes the nodes of a killed command. Dispose of it when the command has ended.
  */
-export function tether(pid: number, signal: AbortSignal): Disposable {
-  const shell = spawn('/bin/sh', ['-c', script, String(pid)], {
-    cwd: '/',
+export function tether(
+  child: Pick<ChildProcess, 'pid' | 'signalCode' | 'once'>,
+  { signal, clean }: Readonly<{ signal: AbortSignal; clean: readonly string[] }>,
+): AsyncDisposable | null {
+  const { pid } = child;
+  if (pid === undefined) return null;
+  const shell = spawn('/bin/sh', ['-c', script, String(pid), ...clean], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   });
+  const ended = new Promise((resolve) => shell.once('exit', resolve).once('error', resolve));
   const hasShell = (): boolean => shell.pid !== undefined && shell.exitCode === null && shell.signalCode === null;
   const cut = (): void => void (hasShell() ? shell.stdin.destroy() : killGroup(pid));
-  shell.on('error', () => undefined); // `cut` works without it
   if (signal.aborted) cut();
   signal.addEventListener('abort', cut);
+  // The helpers of a killed command would keep its stderr open.
+  child.once('exit', (status) => status === null && cut());
   return {
-    [Symbol.dispose]: () => {
+    async [Symbol.asyncDispose]() {
       signal.removeEventListener('abort', cut);
-      if (hasShell()) killGroup(shell.pid);
+      if (child.signalCode !== null) await Promise.race([ended, sleep(cleanWaitMs)]);
+      else if (hasShell()) killGroup(shell.pid);
     },
   };
 }
 
-/** Kills the processes that are left in the group of a detached child. */
-export function killGroup(pid: number | undefined): void {
+function killGroup(pid: number | undefined): void {
   try {
     if (pid !== undefined) process.kill(-pid, 'SIGKILL');
   } catch {

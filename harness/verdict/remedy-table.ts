@@ -218,6 +218,12 @@ export const remedyTable: readonly RemedySection[] = [
         ['may be new'],
         'Raise the time limit, so that the experiments can tell. If you know this bug, list it under `known`.',
       ],
+      [
+        ['the nightly run was cancelled', 'the nightly run has not reached its end', 'the nightly run stopped after an error'],
+        'Repeat the command to continue.',
+      ],
+      [['the nightly run stopped, because the disk of the store is full'], 'Make room, and repeat the command.'],
+      [['a command was killed by'], 'Check whether memory ran out.'],
       [['had no time to run'], 'Raise `--time-limit`, or split the suite with `--shard`.'],
     ],
   },

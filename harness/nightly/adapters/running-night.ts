@@ -1,0 +1,151 @@
+import { readFileSync } from 'node:fs';
+import { counted, decodedText, errorLine, lacksRoom, orElse, StoreFull } from '#foundation';
+import { ReservedRoom } from '../../run/reserved-room.ts';
+import { findingRecords, type NightRecord, type NightSummary, type Shard, wholeSuite } from '../night.ts';
+import { NightFiles } from '../night-files.ts';
+import { endingWords } from '../night-words.ts';
+import { testsOfShard } from '../shards.ts';
+import { readSuite, type Suite } from '../suite.ts';
+import { summaryOfFiles } from '../summary-of-files.ts';
+
+/** `suite` has only the tests of `shard`. `signal` cancels the night. */
+export type NightPlace = Readonly<{
+  store: string;
+  suite: Suite;
+  shard: Shard;
+  signal: AbortSignal;
+  say: (line: string) => void;
+}>;
+
+/** `summary.json` is indented, and repeats the record of each finding. */
+const summaryBytesPerJournalByte = 2;
+
+/** A night that this process owns, on this machine or on workers. Each of its endings answers from the journal. */
+export class RunningNight implements Disposable {
+  readonly files: NightFiles;
+  readonly startedAt: string;
+  /** The records from before an interruption. */
+  readonly before: readonly NightRecord[];
+  /** The findings of earlier nights that have to be tried again. */
+  readonly regressions: readonly NightRecord[];
+  /** Aborts when the night has to end early. */
+  readonly signal: AbortSignal;
+  readonly #place: NightPlace;
+  readonly #resources: DisposableStack;
+  readonly #room: ReservedRoom;
+  readonly #stop = new AbortController();
+  readonly #reported = new Set<string>();
+
+  /** Continues the unfinished night of the suite in `path`, or begins one. @throws UsageError if another one runs in the store */
+  constructor(path: string, place: NightPlace) {
+    const { store, shard, signal, say } = place;
+    using resources = new DisposableStack();
+    resources.use(NightFiles.claim(store));
+    const now = new Date();
+    const text = decodedText(readFileSync(path));
+    const last = NightFiles.unfinished(store, shard);
+    const isContinued = last !== null && last.suiteText === text && isOfShard(last, place);
+    if (last !== null && !isContinued) close(last, place);
+    this.files = isContinued ? last : NightFiles.create(store, text, now);
+    this.files.markAs(shard);
+    this.#place = place;
+    this.#room = resources.use(new ReservedRoom(this.files.directory));
+    this.startedAt = now.toISOString();
+    this.before = this.files.journal.records();
+    this.regressions = this.files.earlier[0]?.findings.map(({ first }) => first) ?? [];
+    this.signal = this.#stop.signal;
+    if (this.before.length > 0) say(`continuing the nightly run: ${this.done.length} commands are done`);
+    const cancel = (): void => {
+      this.stop(endingWords.cancelled);
+      this.#report();
+    };
+    if (signal.aborted) cancel();
+    signal.addEventListener('abort', cancel);
+    resources.defer(() => signal.removeEventListener('abort', cancel));
+    this.#resources = resources.move();
+  }
+
+  /** The commands that have ended before an interruption. Those that it cut off get their time again. */
+  get done(): readonly NightRecord[] {
+    return this.before.filter(({ isCutOff }) => isCutOff !== true);
+  }
+
+  /** Stores a record. Call it before the record is announced. */
+  add(record: NightRecord): void {
+    this.files.journal.add(record);
+    this.#room.growTo(this.files.journal.sizeBytes * summaryBytesPerJournalByte);
+    this.notice(record);
+  }
+
+  /** Writes the reports if a record of the journal has a finding that they lack, because a killed night can write none. */
+  notice(record: NightRecord): void {
+    if (record.kind === 'control' || record.fingerprint === null) return;
+    const { size } = this.#reported;
+    for (const { fingerprint, standing } of findingRecords(record)) this.#reported.add(`${fingerprint} ${standing}`);
+    if (this.#reported.size > size) this.#report();
+  }
+
+  /** Ends the night early. The first reason counts. */
+  stop(doubt: string): void {
+    this.#stop.abort(doubt);
+  }
+
+  /** Ends the night early because of an error. */
+  fail(error: unknown): void {
+    this.#place.say(errorLine(error));
+    const isFull = error instanceof StoreFull || lacksRoom(error);
+    this.stop(isFull ? endingWords.fullDisk : `${endingWords.error}: ${errorLine(error).replace(/\.$/, '')}`);
+  }
+
+  /** Writes the reports, and returns the answer even if it could not. `doubts`: further reasons why it is not green. */
+  finish(doubts: readonly string[] = []): NightSummary {
+    const summary = this.#summary(this.signal.aborted ? String(this.signal.reason) : null, doubts);
+    if (!this.files.finish(summary)) this.#place.say(`some reports could not be written to ${this.files.directory}`);
+    return summary;
+  }
+
+  [Symbol.dispose](): void {
+    this.#resources.dispose();
+  }
+
+  #report(): void {
+    try {
+      this.files.writeReports(this.#summary(endingWords.unfinished), { usesReserve: false });
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  #summary(stoppedBy: string | null, doubts: readonly string[] = []): NightSummary {
+    return summaryOfFiles(this.files, {
+      suite: this.#place.suite,
+      startedAt: this.startedAt,
+      resumedAt: this.before.length,
+      doubts: stoppedBy === null ? doubts : [stoppedBy, ...doubts],
+      isUnfinished: stoppedBy !== null,
+    });
+  }
+}
+
+/** Earlier releases did not store the shard of an unfinished night, so its tests have to tell. */
+function isOfShard({ shard: own, journal }: NightFiles, { shard, suite }: NightPlace): boolean {
+  if (own !== null) return own.part === shard.part && own.parts === shard.parts;
+  const commands = new Set(suite.tests.map(({ command }) => command));
+  return journal.records().every(({ kind, command }) => kind !== 'test' || commands.has(command));
+}
+
+/** Gives a night that cannot be continued its answer, so that the next one tries its findings again. */
+function close(files: NightFiles, { suite: { known }, say }: NightPlace): void {
+  // The test files that its suite names may be gone.
+  const suite = orElse(() => readSuite(files.suitePath), null) ?? { known, controls: [], tests: [] };
+  const summary = summaryOfFiles(files, {
+    suite: { ...suite, tests: testsOfShard(suite.tests, files.shard ?? wholeSuite) },
+    startedAt: files.summary?.startedAt ?? files.createdAt.toISOString(),
+    doubts: files.summary?.doubts ?? [endingWords.unfinished],
+    isUnfinished: true,
+  });
+  using _ = new ReservedRoom(files.directory);
+  files.finish(summary);
+  const found = counted(summary.findings.length, 'finding');
+  say(`the unfinished nightly run in ${files.directory} has another suite or shard; it leaves ${found} to try again`);
+}

@@ -1,0 +1,45 @@
+import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { isObject, jsonOrNull, orElse } from '#foundation';
+import { appendEssential } from '../run/reserved-room.ts';
+import { journalLine } from '../subcommand/record-findings.ts';
+import type { NightRecord } from './night.ts';
+
+/** The `night.jsonl` of a night. The night and its current command both append to it. */
+export class NightJournal {
+  readonly path: string;
+  /** The records that the disk has refused. The answer still gets them. */
+  #unwritten: readonly NightRecord[] = [];
+
+  constructor(path: string) {
+    this.path = path;
+  }
+
+  get sizeBytes(): number {
+    return orElse(() => statSync(this.path).size, 0);
+  }
+
+  /** It never throws. */
+  add(record: NightRecord): void {
+    const waiting = [...this.#unwritten, record];
+    const refused = waiting.findIndex((one) => !appendEssential(this.path, journalLine(this.path, one)));
+    this.#unwritten = refused < 0 ? [] : waiting.slice(refused);
+  }
+
+  /** The latest record of each command, from an earlier size of the file on. A torn line is skipped. */
+  records(fromBytes: number = 0): readonly NightRecord[] {
+    const lines: readonly unknown[] = this.#text(fromBytes).split('\n').map(jsonOrNull).filter(isObject);
+    const all = [...(lines as readonly NightRecord[]), ...this.#unwritten];
+    return [...new Map(all.map((record, place) => [record.id ?? place, record])).values()];
+  }
+
+  #text(fromBytes: number): string {
+    const bytes = Buffer.alloc(Math.max(0, this.sizeBytes - fromBytes));
+    if (bytes.length === 0) return '';
+    const file = openSync(this.path, 'r');
+    try {
+      return bytes.toString('utf8', 0, readSync(file, bytes, 0, bytes.length, fromBytes));
+    } finally {
+      closeSync(file);
+    }
+  }
+}

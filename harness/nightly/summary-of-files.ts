@@ -1,0 +1,30 @@
+import { join } from 'node:path';
+import { orElse } from '#foundation';
+import { explainedLines, readExplained } from '../report/explained.ts';
+import { runFiles } from '../run/run-store.ts';
+import { type NightResults, summarizeNight } from './classify.ts';
+import type { NightRecord, NightSummary } from './night.ts';
+import type { NightFiles } from './night-files.ts';
+import { shrunkCommands } from './shrink-finding.ts';
+
+/** `records`: by default those of the journal. */
+export type Ending = Pick<NightResults, 'suite' | 'startedAt' | 'resumedAt' | 'doubts'> &
+  Partial<Pick<NightSummary, 'records' | 'isUnfinished'>>;
+
+/** The answer of a night, however it ends. */
+export function summaryOfFiles(files: NightFiles, { isUnfinished, ...ending }: Ending): NightSummary {
+  const { store, earlier, shard } = files;
+  const { records = files.journal.records() } = ending;
+  const explanationOf = ({ directory }: NightRecord): readonly string[] => {
+    // A command that was killed may have left half a file.
+    const explained = directory === null ? null : orElse(() => readExplained(runFiles(join(store, directory))), null);
+    return explained === null ? [] : explainedLines(explained);
+  };
+  const tookMs = records.reduce((sum, record) => sum + record.tookMs, 0);
+  const shrunk = shrunkCommands(records, store);
+  return {
+    ...summarizeNight({ ...ending, records, earlier, shrunk, explanationOf, tookMs }),
+    ...(shard !== null && { shard }),
+    ...(isUnfinished === true && { isUnfinished }),
+  };
+}
