@@ -87,6 +87,7 @@ test('a night that does not start replaces the last night as the newest one, unt
   const merged = await callBallotproof('nightly', 'merge', store, '--store', join(folder, 'merged'));
   expect(merged).toMatchObject({ status: 254, stderr: expect.stringContaining('did not start') });
 
+  using _ = NightFiles.claim(store);
   expect(NightFiles.create(store, 'tests: [hunt]', new Date()).earlier).toHaveLength(1);
   expect(readdirSync(nights)).not.toContain(newest);
 });

@@ -2,8 +2,8 @@ import { counted } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import { isExpired } from '../failure/known-bug.ts';
 import { hasTrigger } from '../failure/known-findings.ts';
-import { partSubject } from '../verdict/subjects.ts';
 import { noEvidence } from '../verdict/evidence.ts';
+import { partSubject } from '../verdict/subjects.ts';
 import { verdictOf } from '../verdict/verdict-of.ts';
 import { doubtText, untestedText } from '../verdict/verdict-text.ts';
 import {
@@ -82,7 +82,7 @@ export function summarizeNight(results: NightResults): NightSummary {
   }).filter((finding) => finding !== null);
   const reasons = [
     ...controlReasons(records, unexpired(suite.known, startedAt)),
-...(isDisturbed ? [] : late),
+    ...(isDisturbed ? [] : late),
     ...failureReasons(records),
     ...findingReasons(findings),
   ];
@@ -93,7 +93,10 @@ export function summarizeNight(results: NightResults): NightSummary {
   // Each test counts as one run of the night.
   const { verdict } = verdictOf({
     wanted: [],
-    evidence: { ...noEvidence, runs: { ...noEvidence.runs, passed: tests.length, failed: Number(open?.verdict === 'invalid') } },
+    evidence: {
+      ...noEvidence,
+      runs: { ...noEvidence.runs, passed: tests.length, failed: Number(open?.verdict === 'invalid') },
+    },
     findings: reasons.map(() => ({ standing: 'new' })),
     doubts: [...doubts, ...undecided, ...(open === undefined ? [] : [testDoubt(open) ?? open.command])],
   });
@@ -105,18 +108,27 @@ export function summarizeNight(results: NightResults): NightSummary {
   const warnings = wideEntries(suite.known, violations);
   const limit =
     open === undefined
-      ? untestedText([...tests.flatMap(({ missing }) => missing), ...notResumed(tests, results.records.slice(resumedAt))])
+      ? untestedText([
+          ...tests.flatMap(({ missing }) => missing),
+          ...notResumed(tests, results.records.slice(resumedAt)),
+        ])
       : testDoubt(open);
   return {
     version: 1,
     startedAt,
     tookMs,
     verdict: colours[verdict],
-...(doubts.length > 0 && { doubts }),
-...(untried.length > 0 && { untried }),
+    ...(doubts.length > 0 && { doubts }),
+    ...(untried.length > 0 && { untried }),
     ...(limit !== null && { limit }),
     reasons,
-    notes: [...doubts, ...undecided, ...untried.map(untriedNote), ...tests.flatMap(notesOf), ...lossNotes(results.records)],
+    notes: [
+      ...doubts,
+      ...undecided,
+      ...untried.map(untriedNote),
+      ...tests.flatMap(notesOf),
+      ...lossNotes(results.records),
+    ],
     ...(limits.length > 0 && { limits }),
     ...(warnings.length > 0 && { warnings }),
     findings,
@@ -136,17 +148,14 @@ function stateOf(wasInLast: boolean, wasInAny: boolean): NightlyFailure['state']
 }
 
 /** A night whose checks do not notice broken nodes proves nothing. */
-function controlReasons(
-  records: readonly NightRecord[],
-  known: readonly KnownBug[],
-): readonly string[] {
+function controlReasons(records: readonly NightRecord[], known: readonly KnownBug[]): readonly string[] {
   const controls = records.filter(({ kind }) => kind === 'control');
   const missed = controls.filter((control) => !isDetected(control, known));
   return missed.map(({ command, verdict, fingerprint }) =>
-      fingerprint === null
-        ? `a canary was ${verdict} and should have been invalid: ${command}`
-        : `a canary failed only with an old bug (${fingerprint}), so it does not show that a new one is noticed: ${command}`,
-);
+    fingerprint === null
+      ? `a canary was ${verdict} and should have been invalid: ${command}`
+      : `a canary failed only with an old bug (${fingerprint}), so it does not show that a new one is noticed: ${command}`,
+  );
 }
 
 function lateControls(wanted: number, records: readonly NightRecord[]): readonly string[] {
@@ -164,7 +173,11 @@ function lostCommands(records: readonly NightRecord[]): readonly string[] {
 }
 
 function lossNotes(records: readonly NightRecord[]): readonly string[] {
-  return [...new Set(records.flatMap(({ command, lostTo }) => (lostTo === undefined ? [] : `killed by ${lostTo}: ${command}`)))];
+  return [
+    ...new Set(
+      records.flatMap(({ command, lostTo }) => (lostTo === undefined ? [] : `killed by ${lostTo}: ${command}`)),
+    ),
+  ];
 }
 
 function untriedNote({ fingerprint, sentence }: NightlyFailure): string {

@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } f
 import { basename, join } from 'node:path';
 import { fileTextOrNull, jsonOrNull, makeFolder, orElse, UsageError } from '#foundation';
 import { listInIndex } from '../report/store-index.ts';
-import { makeStore } from '../run/make-store.ts';
 import { claimFolder, hasLivingOwner } from '../run/adapters/claim-folder.ts';
+import { makeStore } from '../run/make-store.ts';
 import { writeEssential } from '../run/reserved-room.ts';
 import { type NightSummary, type Shard, wholeSuite } from './night.ts';
 import { NightJournal } from './night-journal.ts';
@@ -127,7 +127,9 @@ export class NightFiles {
     const own = this.#part ?? wholeSuite;
     this.#earlier ??= NightFiles.all(this.store)
       .filter((night) => night.directory < this.directory && !areBeside(night.#part, own))
-      .flatMap(({ summary }) => (summary === null ? [] : { findings: [...summary.findings, ...(summary.untried ?? [])] }));
+      .flatMap(({ summary }) =>
+        summary === null ? [] : { findings: [...summary.findings, ...(summary.untried ?? [])] },
+      );
     return this.#earlier;
   }
 
@@ -158,7 +160,9 @@ export class NightFiles {
 
   #writePages(): boolean {
     const { store } = this;
-    const nights = NightFiles.all(store).flatMap(({ directory, summary }) => (summary === null ? [] : { directory, summary }));
+    const nights = NightFiles.all(store).flatMap(({ directory, summary }) =>
+      summary === null ? [] : { directory, summary },
+    );
     const page = indexOfNights(nights.map(({ summary }) => summary));
     const isWritten = writeEssential(join(store, nightsName, 'index.html'), page, this.directory);
     // Earlier releases did not list their nights.
@@ -169,11 +173,13 @@ export class NightFiles {
   /** Removes the files of passed runs, the oldest first, until all runs of the night take at most `bytes`. */
   keepWithin(bytes: number): void {
     // A valid hunt may have a finding of its baseline, and the report names that run.
-    const runs = this.journal.records().flatMap(({ directory, verdict, fingerprint }) =>
-      directory === null
-        ? []
-        : [{ path: join(this.store, directory), isPassed: verdict === 'valid' && fingerprint === null }],
-    );
+    const runs = this.journal
+      .records()
+      .flatMap(({ directory, verdict, fingerprint }) =>
+        directory === null
+          ? []
+          : [{ path: join(this.store, directory), isPassed: verdict === 'valid' && fingerprint === null }],
+      );
     const sizes = new Map(runs.map(({ path }) => [path, sizeOf(path)]));
     let total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
     for (const { path, isPassed } of runs) {

@@ -36,7 +36,8 @@ export function junitXml({ records, startedAt, tookMs, findings, doubts = [] }: 
       ),
     );
   const ofNight = doubts.map(
-    (doubt) => markup`<testcase classname="night" name="${doubt}" time="0"><skipped message="UNKNOWN: ${doubt}"/></testcase>`,
+    (doubt) =>
+      markup`<testcase classname="night" name="${doubt}" time="0"><skipped message="UNKNOWN: ${doubt}"/></testcase>`,
   );
   const cases = [...commands, ...ofNight];
   const count = (element: string): number => cases.filter(({ text }) => text.includes(`<${element}`)).length;
@@ -114,7 +115,14 @@ export function indexOfNights(nights: readonly NightSummary[]): string {
 }
 
 /** A night in the index of its store. */
-export function indexedNight({ startedAt, verdict, reasons, doubts = [], findings, records }: NightSummary): IndexedJob {
+export function indexedNight({
+  startedAt,
+  verdict,
+  reasons,
+  doubts = [],
+  findings,
+  records,
+}: NightSummary): IndexedJob {
   return {
     kind: 'night',
     startedAt,

@@ -138,7 +138,14 @@ function knownParts({ findings, gone, untried = [], warnings = [] }: NightSummar
   const subject = warnings.length === 1 ? `The known entry ${wide} is` : `The known entries ${wide} are`;
   return [
     listPart('Known', countedList(known), 1),
-    listPart('Not retried', countedList(untried.map(({ fingerprint }) => fingerprint), ' of the previous nightly run'), 1),
+    listPart(
+      'Not retried',
+      countedList(
+        untried.map(({ fingerprint }) => fingerprint),
+        ' of the previous nightly run',
+      ),
+      1,
+    ),
     listPart('Gone', countedList(gone, ' of the previous nightly run'), 0),
     {
       label: 'Warning',

@@ -21,13 +21,14 @@ const suite: Suite = {
 async function night(changes: Partial<NightPerformance> = {}): Promise<readonly NightRecord[]> {
   let nowMs = 0;
   let seed = 0;
-  return performNight({
+  const records = [...(changes.done ?? [])];
+  await performNight({
     suite,
     done: [],
     regressions: [],
     nowMs: () => nowMs,
     newSeed: () => (seed += 1),
-    record: () => {},
+    record: (record) => void records.push(record),
     shrink: async () => {},
     signal: never,
     ...changes,
@@ -36,6 +37,7 @@ async function night(changes: Partial<NightPerformance> = {}): Promise<readonly 
       return changes.run?.(request) ?? outcome({});
     },
   });
+  return records;
 }
 
 function outcome(changes: Partial<CommandOutcome>): CommandOutcome {
@@ -73,6 +75,13 @@ test('a test with an unknown verdict is retried once with the same seed', async 
   const [first, second, third] = records.filter(({ kind }) => kind === 'test');
   expect(second).toMatchObject({ command: first?.command, seed: first?.seed, isRepetition: true });
   expect(third).not.toHaveProperty('isRepetition');
+});
+
+test('a killed command gets three tries with one seed, and then the other tests get its time', async () => {
+  const lost = outcome({ verdict: 'unknown', isCutOff: true, lostTo: 'SIGKILL' });
+  const records = await night({ run: async ({ command }) => (command.startsWith('run a') ? lost : outcome({})) });
+  expect(records.filter(({ command }) => command.startsWith('run a')).map(({ seed }) => seed)).toEqual([2, 2, 2]);
+  expect(records).toHaveLength(20);
 });
 
 test('a resumed nightly run does not repeat one-time steps', async () => {

@@ -49,7 +49,10 @@ export function readShards(
   return { suitePath: nights[0]?.files.suitePath ?? '', records, doubts };
 }
 
-function answered(path: string, files: NightFiles | undefined): Readonly<{ path: string; files: NightFiles; summary: NightSummary }> {
+function answered(
+  path: string,
+  files: NightFiles | undefined,
+): Readonly<{ path: string; files: NightFiles; summary: NightSummary }> {
   if (files === undefined) throw new UsageError(`${path} contains no nightly run; specify the --store of a shard.`);
   if (!files.hasStarted)
     throw new UsageError(`the last nightly run in ${path} did not start; its summary.md says why.`);

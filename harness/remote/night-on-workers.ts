@@ -9,8 +9,8 @@ import {
   progressLine,
   type RecordMessage,
 } from '../nightly/adapters/run-night.ts';
-import { findingRecords, type NightRecord, type NightSummary, withDirectories } from '../nightly/night.ts';
 import { RunningNight } from '../nightly/adapters/running-night.ts';
+import { findingRecords, type NightRecord, type NightSummary, withDirectories } from '../nightly/night.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { commandWords } from '../subcommand/command-words.ts';
 import { inTurns } from './in-turns.ts';
@@ -74,7 +74,7 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
       (error: unknown) => {
         say(errorLine(error));
         const full = storeFull(store, error);
- if (full !== null) night.fail(full);
+        if (full !== null) night.fail(full);
         return false;
       },
     );

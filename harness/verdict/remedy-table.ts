@@ -219,7 +219,11 @@ export const remedyTable: readonly RemedySection[] = [
         'Raise the time limit, so that the experiments can tell. If you know this bug, list it under `known`.',
       ],
       [
-        ['the nightly run was cancelled', 'the nightly run has not reached its end', 'the nightly run stopped after an error'],
+        [
+          'the nightly run was cancelled',
+          'the nightly run has not reached its end',
+          'the nightly run stopped after an error',
+        ],
         'Repeat the command to continue.',
       ],
       [['the nightly run stopped, because the disk of the store is full'], 'Make room, and repeat the command.'],

@@ -58,7 +58,8 @@ async function runCommands(night: RunningNight, suite: Suite, { say, shrinksPlan
     nowMs,
     newSeed: () => randomInt(2 ** 31),
     run: (request) => {
-      const run = (memory?: string): Promise<CommandOutcome> => runRecorded(night, { ...request, memory }, (record) => tellOwner({ kind: 'found', record }));
+      const run = (memory?: string): Promise<CommandOutcome> =>
+        runRecorded(night, { ...request, memory }, (record) => tellOwner({ kind: 'found', record }));
       return starts?.around(request, run) ?? run();
     },
     shrink: async (record, leftMs) => {
@@ -129,7 +130,10 @@ export async function planNight(path: string, options: NightRequest): Promise<Pi
 }
 
 /** The line for a command that has ended. */
-export function progressLine({ kind, command, verdict, tookMs, isCutOff, lostTo }: NightRecord, leftMs: number): string {
+export function progressLine(
+  { kind, command, verdict, tookMs, isCutOff, lostTo }: NightRecord,
+  leftMs: number,
+): string {
   const what = kind === 'test' ? '' : `${kind === 'control' ? 'canary' : kind}: `;
   const left = Math.max(0, Math.round(leftMs / 60_000));
   const cut = lostTo === undefined ? 'cut off after ' : `killed by ${lostTo} after `;

@@ -58,7 +58,10 @@ function findingsOf(record: NightRecord): readonly SentFinding[] {
   const { fingerprint, sentence, directory, reproduce, names, evidence, standing, entry, hinders } = record;
   if (fingerprint === null) return [];
   const details = Object.entries({ names, evidence, standing, entry, hinders }).filter(([, one]) => one !== undefined);
-  return [{ ...Object.fromEntries(details), fingerprint, sentence, directory, reproduce }, ...(record.moreFindings ?? [])];
+  return [
+    { ...Object.fromEntries(details), fingerprint, sentence, directory, reproduce },
+    ...(record.moreFindings ?? []),
+  ];
 }
 
 /** A command removes the run that did not fit, so the disk may have some room again. Then only its words tell. */
