@@ -54,6 +54,6 @@ test.each([
 test.each(['--time-limit 2m', "--time-limit='1m 60s'", '--time-limit 5 --time-limit 120'])(
   'a night expects that a run with %s takes two minutes and its overhead',
   (options) => {
-    expect(expectedMs(`run bank ${options}`, [])).toBe(140_000);
+    expect(expectedMs(`run bank ${options}`)).toBe(140_000);
   },
 );

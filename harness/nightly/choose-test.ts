@@ -21,7 +21,7 @@ export function chooseTest(
 ): SuiteTest | null {
   const [next] = tests
     .map((test) => {
-      const { spentMs = 0, longestMs = estimatedMs(test.command) } = times.get(test.command) ?? {};
+      const { spentMs = 0, longestMs = expectedMs(test.command) } = times.get(test.command) ?? {};
       return { test, spent: spentMs / test.weight, expected: longestMs };
     })
     .filter(({ expected }) => expected <= leftMs)
@@ -30,7 +30,7 @@ export function chooseTest(
 }
 
 /** The expected duration of a command that has not run yet. */
-function estimatedMs(command: string): number {
+export function expectedMs(command: string): number {
   const words = commandWords(command).flatMap((word) => word.split(/(?<=^--time-limit)=/));
   const place = words.lastIndexOf('--time-limit');
   const limitMs = place === -1 ? null : durationIn(words[place + 1] ?? '', 1000);

@@ -11,6 +11,7 @@ import {
 } from '../nightly/adapters/run-night.ts';
 import { RunningNight } from '../nightly/adapters/running-night.ts';
 import { findingRecords, type NightRecord, type NightSummary, withDirectories } from '../nightly/night.ts';
+import { NightFiles } from '../nightly/night-files.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { commandWords } from '../subcommand/command-words.ts';
 import { inTurns } from './in-turns.ts';
@@ -53,6 +54,7 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
     const found = await Promise.all(ofCommand.map(async ({ test }) => (await test.profile.version?.()) ?? []));
     if (ofCommand.length > 0) versions.set(command, found.flat());
   }
+  using _ = NightFiles.claim(store);
   using night = new RunningNight(path, { store, suite, shard, signal, say });
   const { done, regressions } = night;
   const ownCommands = new Set([...suite.controls, ...suite.tests, ...regressions].map(({ command }) => command));

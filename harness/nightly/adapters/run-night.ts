@@ -35,6 +35,7 @@ export type RecordMessage = Readonly<{ kind: 'found' | 'ended' | 'shrunk'; recor
 export async function runNight(path: string, options: NightRequest): Promise<NightSummary> {
   const store = resolve(options.store);
   const { suite, shard } = await beforeNight(store, options.say, () => planNight(path, options));
+  using _ = NightFiles.claim(store);
   using night = new RunningNight(path, { ...options, store, suite, shard });
   await runCommands(night, suite, options).catch((error: unknown) => night.fail(error));
   if (night.signal.aborted) tellOwner({ kind: 'stopped', doubt: String(night.signal.reason) });

@@ -31,16 +31,15 @@ export class RunningNight implements Disposable {
   /** Aborts when the night has to end early. */
   readonly signal: AbortSignal;
   readonly #place: NightPlace;
-  readonly #resources: DisposableStack;
+  readonly #resources = new DisposableStack();
   readonly #room: ReservedRoom;
   readonly #stop = new AbortController();
   readonly #reported = new Set<string>();
 
-  /** Continues the unfinished night of the suite in `path`, or begins one. @throws UsageError if another one runs in the store */
+  /** Continues the unfinished night of the suite in `path`, or begins one. The caller has claimed the store. */
   constructor(path: string, place: NightPlace) {
     const { store, shard, signal, say } = place;
-    using resources = new DisposableStack();
-    resources.use(NightFiles.claim(store));
+    const resources = this.#resources;
     const now = new Date();
     const text = decodedText(readFileSync(path));
     const last = NightFiles.unfinished(store, shard);
@@ -62,7 +61,6 @@ export class RunningNight implements Disposable {
     if (signal.aborted) cancel();
     signal.addEventListener('abort', cancel);
     resources.defer(() => signal.removeEventListener('abort', cancel));
-    this.#resources = resources.move();
   }
 
   /** The commands that have ended before an interruption. Those that it cut off get their time again. */
