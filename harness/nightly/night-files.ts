@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileTextOrNull, jsonOrNull, makeFolder, orElse, UsageError } from '#foundation';
 import { listInIndex } from '../report/store-index.ts';
@@ -169,26 +169,6 @@ export class NightFiles {
     for (const { directory, summary } of nights) listInIndex(store, directory, indexedNight(summary));
     return isWritten;
   }
-
-  /** Removes the files of passed runs, the oldest first, until all runs of the night take at most `bytes`. */
-  keepWithin(bytes: number): void {
-    // A valid hunt may have a finding of its baseline, and the report names that run.
-    const runs = this.journal
-      .records()
-      .flatMap(({ directory, verdict, fingerprint }) =>
-        directory === null
-          ? []
-          : [{ path: join(this.store, directory), isPassed: verdict === 'valid' && fingerprint === null }],
-      );
-    const sizes = new Map(runs.map(({ path }) => [path, sizeOf(path)]));
-    let total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
-    for (const { path, isPassed } of runs) {
-      if (total <= bytes) return;
-      if (!isPassed) continue;
-      rmSync(path, { recursive: true, force: true });
-      total -= sizes.get(path) ?? 0;
-    }
-  }
 }
 
 /** The summaries of all nights of a store, newest first. */
@@ -238,11 +218,4 @@ function namesIn(store: string): readonly string[] {
     .map(({ name }) => name)
     .toSorted()
     .toReversed();
-}
-
-function sizeOf(path: string): number {
-  if (!existsSync(path)) return 0;
-  return readdirSync(path, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .reduce((sum, entry) => sum + statSync(join(entry.parentPath, entry.name)).size, 0);
 }

@@ -75,7 +75,6 @@ async function runCommands(night: RunningNight, suite: Suite, { say, shrinksPlan
     },
     signal,
   });
-  files.keepWithin(suite.keepBytes);
 }
 
 /** Merges the latest nights of several stores into one. @throws UsageError */

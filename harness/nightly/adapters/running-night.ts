@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { counted, decodedText, errorLine, lacksRoom, orElse, StoreFull } from '#foundation';
 import { ReservedRoom } from '../../run/reserved-room.ts';
+import { KeptRuns } from '../kept-runs.ts';
 import { findingRecords, type NightRecord, type NightSummary, type Shard, wholeSuite } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
 import { endingWords } from '../night-words.ts';
+import { oldNightsLine } from '../old-nights.ts';
 import { testsOfShard } from '../shards.ts';
 import { readSuite, type Suite } from '../suite.ts';
 import { summaryOfFiles } from '../summary-of-files.ts';
@@ -33,6 +35,7 @@ export class RunningNight implements Disposable {
   readonly #place: NightPlace;
   readonly #resources = new DisposableStack();
   readonly #room: ReservedRoom;
+  readonly #kept: KeptRuns;
   readonly #stop = new AbortController();
   readonly #reported = new Set<string>();
 
@@ -54,6 +57,11 @@ export class RunningNight implements Disposable {
     this.regressions = this.files.earlier[0]?.findings.map(({ first }) => first) ?? [];
     this.signal = this.#stop.signal;
     if (this.before.length > 0) say(`continuing the nightly run: ${this.done.length} commands are done`);
+    this.#kept = new KeptRuns(store, place.suite.keepBytes, say);
+    this.#kept.add(this.before);
+    const earlier = NightFiles.all(store).filter(({ directory }) => directory !== this.files.directory);
+    const advice = orElse(() => oldNightsLine(store, earlier, place.suite.keepBytes), null);
+    if (advice !== null) say(advice);
     const cancel = (): void => {
       this.stop(endingWords.cancelled);
       this.#report();
@@ -68,9 +76,10 @@ export class RunningNight implements Disposable {
     return this.before.filter(({ isCutOff }) => isCutOff !== true);
   }
 
-  /** Stores a record. Call it before the record is announced. */
+  /** Stores a record, and applies `keep`. Call it before the record is announced. */
   add(record: NightRecord): void {
     this.files.journal.add(record);
+    this.#kept.add([record]);
     this.#room.growTo(this.files.journal.sizeBytes * summaryBytesPerJournalByte);
     this.notice(record);
   }
