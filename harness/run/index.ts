@@ -6,6 +6,7 @@
  * Invariant: an operation whose outcome is in doubt is recorded as `info`.
  */
 
+export { AnswerFolder, type AnswerPlace } from './adapters/answer-folder.ts';
 export { claimFolder, hasLivingOwner } from './adapters/claim-folder.ts';
 export { type BuildDifference, buildDifference, type FirstDifference } from './build-difference.ts';
 export type { ClientNumbers } from './client-of-process.ts';
