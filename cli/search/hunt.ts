@@ -8,7 +8,7 @@ import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';
 import { commandProgress } from '../progress/show-progress.ts';
 
-/** Exit status 0: no failure, 1: a failure, 2: a seed exceeded its time limit, or no run finished. */
+/** Exit status 0: no failure, 1: a failure, 2: a seed exceeded its time limit, no run finished, or it was cancelled. */
 export async function huntCommand(
   file: string | undefined,
   options: HuntOptions & Readonly<{ store: string; json?: boolean }>,
@@ -22,8 +22,8 @@ export async function huntCommand(
     clock,
     stop: interrupts.stop,
     observe: showHunt(clock),
+    print: (ended) => printResult(options, ended, () => huntText(ended)),
   });
-  printResult(options, report, () => huntText(report));
   await sendResult({ kind: 'hunt', report });
   return exitStatus[report.verdict];
 }

@@ -34,10 +34,7 @@ describe('hunt', () => {
     child.kill('SIGINT');
     const { status, stdout, stderr } = await ended;
     expect(stderr).toContain('stopping: the report covers the results so far');
-    expect([status, stdout]).toEqual([
-      expect.toSatisfy((one) => one === 0 || one === 2),
-      expect.stringMatching(/^(VALID|UNKNOWN): /),
-    ]);
+    expect([status, stdout]).toEqual([2, expect.stringMatching(/^UNKNOWN: .*cancelled/s)]);
   });
 });
 

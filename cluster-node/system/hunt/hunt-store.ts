@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { type HuntReport, type SimOutcome, type SimScenario, scenarioText } from '#cluster-node/simulator';
-import { OperatingError } from '#foundation';
-import { newDirectory, writeJson } from '#harness/run';
+import { orElse } from '#foundation';
+import { AnswerFolder, type AnswerPlace, newDirectory, writeJson } from '#harness/run';
 
 /** A failing run to store. */
 export type KeptRun = Readonly<{ scenario: SimScenario; outcome: SimOutcome }>;
@@ -12,18 +12,27 @@ export const keptFiles = { scenario: 'scenario.json', outcome: 'outcome.json' } 
 
 /**
  * The directory for failures of a hunt: `<store>/hunts/<time>/`, with `hunt.json` and a directory for each failing
- * seed. It is created at the first failure. For each fingerprint, only the first ten failures are stored.
+ * seed. It is created at the first failure. For each fingerprint, only the first ten failures are stored. It never throws
+ * when it cannot write, because the seed alone repeats a failure.
  */
-export class HuntStore {
-  readonly #parent: string;
+export class HuntStore implements Disposable {
+  readonly #place: AnswerPlace;
   readonly #name: string;
-  #directory: string | null = null;
+  #folder: AnswerFolder | null = null;
   readonly #kept = new Map<number, string>();
   readonly #alike = new Map<string, number>();
 
-  constructor(storeDirectory: string, startedAt: string) {
-    this.#parent = join(resolve(storeDirectory), 'hunts');
+  /** Hunts with the same `key` continue each other. */
+  constructor(storeDirectory: string, { startedAt, key }: Readonly<{ startedAt: string; key: string }>) {
+    this.#place = { parent: join(resolve(storeDirectory), 'hunts'), file: 'hunt.json', key };
     this.#name = startedAt;
+  }
+
+  /** Takes over the directory of the same hunt that was killed after a failure, and returns its report. Null: there is none. */
+  takeOver(): HuntReport | null {
+    const killed = AnswerFolder.takeOver(this.#place);
+    this.#folder = killed?.folder ?? null;
+    return killed && (killed.report as HuntReport);
   }
 
   /** The directory of a seed, relative to the working directory. null: the seed was not stored. */
@@ -32,34 +41,29 @@ export class HuntStore {
     return directory === undefined ? null : shownPath(directory);
   }
 
-  /** @throws OperatingError STORE_NOT_WRITABLE */
-  keep(seed: number, { scenario, outcome }: KeptRun): void {
+  /** Stores a failing run. False: enough others have failed in the same way. */
+  keep(seed: number, { scenario, outcome }: KeptRun): boolean {
     const fingerprint = outcome.violation?.fingerprint ?? '';
     const before = this.#alike.get(fingerprint) ?? 0;
     this.#alike.set(fingerprint, before + 1);
-    if (before >= alikeMax) return;
-    this.#write((hunt) => {
-      const directory = newDirectory(hunt, `seed-${seed}`);
+    if (before >= alikeMax) return false;
+    orElse(() => {
+      this.#folder ??= AnswerFolder.create(this.#place, this.#name);
+      const directory = newDirectory(this.#folder.directory, `seed-${seed}`);
       writeFileSync(join(directory, keptFiles.scenario), scenarioText(scenario));
       writeJson(join(directory, keptFiles.outcome), outcome);
       this.#kept.set(seed, directory);
-    });
+    }, undefined);
+    return true;
   }
 
-  /** Writes the report next to the stored runs, if there are any. */
-  finish(report: HuntReport): void {
-    if (this.#directory !== null) this.#write((hunt) => writeJson(join(hunt, 'hunt.json'), report));
+  /** Writes the report next to the stored runs, if there are any. `isUnanswered`: the next hunt has to print it if this one is killed. */
+  write(report: HuntReport, isUnanswered: boolean): void {
+    this.#folder?.writeReport(report, isUnanswered);
   }
 
-  #write(write: (directory: string) => void): void {
-    try {
-      this.#directory ??= newDirectory(this.#parent, this.#name);
-      write(this.#directory);
-    } catch (error) {
-      throw new OperatingError('STORE_NOT_WRITABLE', `cannot write to ${this.#parent}; choose another --store.`, {
-        cause: error,
-      });
-    }
+  [Symbol.dispose](): void {
+    this.#folder?.[Symbol.dispose]();
   }
 }
 

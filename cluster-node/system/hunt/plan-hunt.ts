@@ -23,6 +23,8 @@ export type HuntPlan = Pick<
   Readonly<{
     /** The file or the options that were asked for, followed by a comma; empty if there are none. */
     sourceText: string;
+    /** Whether the user has given a time limit or a number of seeds. */
+    hasLimit: boolean;
     /** The arguments with which `replay` repeats a seed. */
     argumentsFor: (seed: number) => string;
   }>;
@@ -41,6 +43,7 @@ export function planHunt(file: string | undefined, options: HuntOptions): HuntPl
     seedLimitMs: durationMs('--seed-limit', seedLimit, { bare: 'seconds' }),
     workers: askedWorkers(workers),
     continues: options.continue === true,
+    hasLimit: (timeLimit ?? seeds) !== undefined,
     sourceText: sourceText(file, options),
     argumentsFor: (one) => (file === undefined ? `${one}${toFlags(options)}` : `${shellQuoted(file)} --seed ${one}`),
   };
