@@ -13,6 +13,7 @@ export { type CertifyOptions, certify } from './certify/certify.ts';
 export { commandText } from './certify/command-text.ts';
 export { definitionTests } from './certify/definition-tests.ts';
 export { plainProofs } from './certify/proofs.ts';
+export { resultOfTest } from './certify/result-of-test.ts';
 export { type Tested, type TestSource, type TestsRequest } from './certify/test-source.ts';
 export { complaintOf } from './certify/trial-outcome.ts';
 export { builtInHabits } from './measure/crash-figures.ts';

@@ -35,9 +35,14 @@ export async function certifyCommand(file: string, given: CertifyCommandOptions)
     progress.show({ doing: `last: ${line}` });
   };
   const request = { candidate, file, circumstances, options, source, signal: interrupts.stop, say: tell };
-  const certified = await certify({ ...request, onTimeLimit: (timeLimitMs) => progress.show({ timeLimitMs }) });
-  const text = certifiedText(certified);
-  printResult(options, { ...certified.certificate, page: certified.page }, () => text);
-  if (options.json === true) say(text.trimEnd());
-  return exitStatus[certified.answer.verdict];
+  const { answer } = await certify({
+    ...request,
+    onTimeLimit: (timeLimitMs) => progress.show({ timeLimitMs }),
+    print: (certified) => {
+      const text = certifiedText(certified);
+      printResult(options, { ...certified.certificate, page: certified.page }, () => text);
+      if (options.json === true) say(text.trimEnd());
+    },
+  });
+  return exitStatus[answer.verdict];
 }

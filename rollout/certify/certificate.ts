@@ -126,6 +126,8 @@ export type Certificate = Readonly<{
   /** Where the nodes ran: `sim`, `process` or `docker`. Null: none was needed. */
   environment: string | null;
   isInterrupted: boolean;
+  /** Why only the `trials` so far are known, for example after a full disk. Absent: the tests have ended in order. */
+  doubt?: string;
   /** Whether the system can be given quorums. Only then its nodes are tested. */
   takesQuorums: boolean;
   /** Whether the system is the built-in node. Only for readers of `certificate.json`. */
@@ -151,7 +153,7 @@ export type Answer = Readonly<{
 /** `passedText`: the reason if nothing speaks against the change. */
 type Judged = Pick<
   Certificate,
-  'safety' | 'objection' | 'trials' | 'failedRules' | 'change' | 'isInterrupted' | 'isNotForRaft'
+  'safety' | 'objection' | 'trials' | 'failedRules' | 'change' | 'isInterrupted' | 'doubt' | 'isNotForRaft'
 > &
   Readonly<{ proofs: Proofs; passedText: string }>;
 
@@ -164,7 +166,7 @@ const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: '
 export function answerOf(certificate: Judged, lostText: string | null): Answer {
   const { safety, objection, trials, proofs, change, isInterrupted, passedText } = certificate;
   const ofChange = change === null ? null : changeObjection(change);
-  const { failedRules: rules } = certificate;
+  const { failedRules: rules, doubt } = certificate;
   const [failed] = failuresIn(trials);
   const objections = [
     ...(safety === 'unsafe' ? [objection ?? 'the quorums are unsafe'] : []),
@@ -185,7 +187,7 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     ...proofs.shown,
     ...(ofChange === null ? ['a safe change'] : []),
   ];
-  const tested = testedEvidence({ wanted, shown }, trials);
+  const tested = { ...testedEvidence({ wanted, shown }, trials), doubts: doubt === undefined ? [] : [doubt] };
   const { verdict } = verdictOf({ ...tested, findings: objections.map(() => ({ standing: 'new' })) });
   return {
     verdict,

@@ -11,13 +11,17 @@ import { failuresIn, isLesserFailure } from './failures.ts';
 
 /** The answer with its reason, on one screen. The page has the scenes of each rule, and all tests. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
-  const { counterexample, trials, crashes, scene, change, performedChange, addedSettings = [] } = certificate;
+  const { counterexample, trials, crashes, scene, change, performedChange, doubt, addedSettings = [] } = certificate;
   const [failed] = failuresIn(trials);
   const isFinished = failed === undefined || isLesserFailure(failed);
   const isUnsafe = counterexample.length > 0;
   // Each sentence of a reason begins a line, so that a long one does not lose its advice.
   const reason = withShortNames(`${answer.words}: ${answer.reason}.`).split(/(?<=\.) (?=[A-Z])/);
-  const warnings = [...(crashes.loss === null || isUnsafe ? [] : [crashes.loss]), ...warningOf(certificate)];
+  const warnings = [
+    ...(crashes.loss === null || isUnsafe ? [] : [crashes.loss]),
+    ...warningOf(certificate),
+    ...(failed === undefined || doubt === undefined ? [] : [`The results are incomplete, because ${doubt}.`]),
+  ];
   return oneScreen([
     [
       { items: reason },

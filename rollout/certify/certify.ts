@@ -1,11 +1,10 @@
-import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { storedSetting } from '#definitions';
 import { durationMs, oneOf, shellQuoted } from '#foundation';
 import { environmentNames } from '#harness/plan';
-import { newDirectory, writeJson } from '#harness/run';
+import { AnswerFolder } from '#harness/run';
 import { timeStamp } from '#harness/runner';
-import { type QuorumSystem, systemText } from '#quorums';
+import { type QuorumSystem, systemJson, systemText } from '#quorums';
 import {
   type CheckReport,
   type Circumstances,
@@ -19,8 +18,8 @@ import {
 import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
 import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
-import { certificatePage } from './certificate-page.ts';
-import { type Change, changeFiles, changeObjection, changeOf, changeOverText, stepWords } from './change-over.ts';
+import { answerWith, type StoredCertificate, storeCertificate } from './certificate-folder.ts';
+import { type Change, changeObjection, changeOf, changeOverText, stepWords } from './change-over.ts';
 import { commandText } from './command-text.ts';
 import { convictingScene } from './convicting-scene.ts';
 import { comparedCrashes } from './crashes-text.ts';
@@ -28,6 +27,7 @@ import { failedRules } from './failed-rules.ts';
 import { failuresIn } from './failures.ts';
 import { statedPhases } from './phases-text.ts';
 import { required } from './proofs.ts';
+import { recordedTests } from './recorded-tests.ts';
 import type { Tested, TestSource } from './test-source.ts';
 
 /** The options of `quorum certify` as the user wrote them. The page repeats them. */
@@ -50,23 +50,20 @@ export type CertifyRequest = Readonly<{
   source: TestSource;
   signal: AbortSignal;
   say: (line: string) => void;
+  /** Gives the user the answer. */
+  print: (certified: Certified) => void;
   onTimeLimit?: (timeLimitMs: number) => void;
 }>;
 
 /** `page`: the path of the page for the change request. */
 export type Certified = Readonly<{ certificate: Certificate; answer: Answer; page: string }>;
 
-/** Examines a change of the quorums, tests it if the system can be given quorums, and writes a page. @throws UsageError */
-export async function certify({
-  candidate,
-  file,
-  circumstances,
-  options,
-  source,
-  signal,
-  say,
-  onTimeLimit,
-}: CertifyRequest): Promise<Certified> {
+/**
+ * Examines a change of the quorums, tests it if the system can be given quorums, and writes a page. If the same certification was killed after a
+ * failure, this one only gives its answer. @throws UsageError
+ */
+export async function certify(request: CertifyRequest): Promise<Certified> {
+  const { candidate, file, circumstances, options, source, signal, say, onTimeLimit } = request;
   const today = todayOf(candidate, circumstances);
   const given =
     options.environment === undefined ? null : oneOf('--environment', options.environment, environmentNames);
@@ -74,6 +71,13 @@ export async function certify({
   onTimeLimit?.(timeLimitMs);
   const store = resolve(options.store);
   const started = new Date();
+  const place = { parent: join(store, 'certificates'), file: 'certificate.json', key: keyOf(candidate, options) };
+  const killed = AnswerFolder.takeOver(place);
+  if (killed !== null) {
+    using folder = killed.folder;
+    const doubt = 'they are those of an earlier certification that was killed. Run the command again for new tests';
+    return answerWith(folder, { ...(killed.report as StoredCertificate), isInterrupted: true, doubt }, request);
+  }
   const startMs = performance.now();
   const nowMs = (): number => performance.now() - startMs;
   const report = checkReport(candidate, { ...circumstances, today });
@@ -89,81 +93,80 @@ export async function certify({
   const environment = given ?? (untested === null ? await source.defaultEnvironment({ store, signal, say }) : null);
   const known = lost === null ? ofChange && `NOT ENOUGH EVIDENCE: ${ofChange.reason}` : `DO NOT: ${lost}`;
   if (untested === null && known !== null) say(`${known}. The tests run anyway; Ctrl-C writes the page immediately.`);
-  const {
-    foundPhases = null,
-    crashRows = { today: [], candidate: [] },
-    proofs,
-    ...tests
-  } = untested === null && environment !== null
-    ? await source.perform({
-        candidate,
-        today,
+  const ofToday = checkReport(today, circumstances);
+  const certificateOf = (
+    { foundPhases = null, crashRows = { today: [], candidate: [] }, proofs, ...tests }: Tested,
+    explanation: Pick<Certificate, 'scene' | 'failedRules'> = {},
+  ): StoredCertificate => {
+    const phases = source.hasLeader === undefined ? null : statedPhases(foundPhases, source.hasLeader, candidate);
+    const habits = phases ?? builtInHabits;
+    const certificate: Certificate = {
+      version: 1,
+      startedAt: started.toISOString(),
+      tookMs: Math.round(nowMs()),
+      command: commandOf(file, { ...options, ...source.drawn, ...(environment !== null && { environment }) }),
+      candidate: systemText(candidate),
+      today: systemText(today),
+      isNotForRaft: report.isNotForRaft,
+      isTodayUnsafe: ofToday.safety === 'unsafe',
+      safety: report.safety,
+      objection: isSafe ? null : objectionIn(report),
+      proof: {
+        today: requirementLines(today, ofToday),
+        candidate: requirementLines(candidate, report),
+      },
+      counterexample: counterexampleIn(report, file, options),
+      comparison: comparison(today, candidate, { ...circumstances, ...(phases !== null && { protocol: phases }) }),
+      crashes: comparedCrashes(
+        crashFigures(today, habits, crashRows.today),
+        crashFigures(candidate, habits, crashRows.candidate),
         isTodayAssumed,
-        testsChange: !isTodayAssumed && change?.sideBySide === 'safe',
-        environment,
-        delays: circumstances.delays,
-        store,
-        startedAt: timeStamp(started),
-        timeLimitMs,
-        hasTimeLimit: options.timeLimit !== undefined,
-        nowMs,
-        signal,
-        say,
-      })
-    : noTests(untested ?? '', obstacle);
-  const phases = source.hasLeader === undefined ? null : statedPhases(foundPhases, source.hasLeader, candidate);
-  const habits = phases ?? builtInHabits;
-  const directory = newDirectory(join(store, 'certificates'), timeStamp(started));
+      ),
+      phases,
+      zones: report.zones,
+      contestedPicks: null,
+      denseHunt: null,
+      rules:
+        source.hasLeader === undefined
+          ? []
+          : untestedRules(untested === null ? 'the tests ended early' : 'no tests ran'),
+      ...tests,
+      ...explanation,
+      delaysFrom: options.latency ?? null,
+      environment,
+      isInterrupted: signal.aborted,
+      ...source.about,
+      change,
+      changeOver: change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change),
+      notCovered: [...notSpecified(options), ...tests.notCovered],
+    };
+    const answer = answerOf({ ...certificate, proofs, passedText: source.passedText(certificate) }, lost);
+    return { ...certificate, answer };
+  };
+
+  const startedAt = timeStamp(started);
+  using folder = AnswerFolder.create(place, startedAt);
+  const testsChange = !isTodayAssumed && change?.sideBySide === 'safe';
+  const setting = { candidate, today, isTodayAssumed, testsChange, delays: circumstances.delays };
+  const time = { startedAt, timeLimitMs, hasTimeLimit: options.timeLimit !== undefined, nowMs };
+  const tested =
+    untested === null && environment !== null
+      ? await recordedTests(source, { ...setting, ...time, environment, store, signal, say }, (soFar) =>
+          storeCertificate(folder, certificateOf(soFar)),
+        )
+      : noTests(untested ?? '', obstacle);
+  const { directory } = folder;
   const leftMs = timeLimitMs - nowMs();
   const system = options.explain === false ? undefined : source.system;
-  const failures = failuresIn(tests.trials);
+  const failures = failuresIn(tested.trials);
   const scene = await convictingScene(failures, { system, store, directory, leftMs, signal, say });
-  const ofToday = checkReport(today, circumstances);
-  const certificate: Certificate = {
-    version: 1,
-    startedAt: started.toISOString(),
-    tookMs: Math.round(nowMs()),
-    command: commandOf(file, { ...options, ...source.drawn, ...(environment !== null && { environment }) }),
-    candidate: systemText(candidate),
-    today: systemText(today),
-    isNotForRaft: report.isNotForRaft,
-    isTodayUnsafe: ofToday.safety === 'unsafe',
-    safety: report.safety,
-    objection: isSafe ? null : objectionIn(report),
-    proof: {
-      today: requirementLines(today, ofToday),
-      candidate: requirementLines(candidate, report),
-    },
-    counterexample: counterexampleIn(report, file, options),
-    comparison: comparison(today, candidate, { ...circumstances, ...(phases !== null && { protocol: phases }) }),
-    crashes: comparedCrashes(
-      crashFigures(today, habits, crashRows.today),
-      crashFigures(candidate, habits, crashRows.candidate),
-      isTodayAssumed,
-    ),
-    phases,
-    zones: report.zones,
-    contestedPicks: null,
-    denseHunt: null,
-    rules: source.hasLeader === undefined ? [] : untestedRules('no tests ran'),
-    ...tests,
-    scene,
-    failedRules: source.system === undefined ? null : await failedRules(failures, { candidate, reduced: scene, say }),
-    delaysFrom: options.latency ?? null,
-    environment,
-    isInterrupted: signal.aborted,
-    ...source.about,
-    change,
-    changeOver: change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change),
-    notCovered: [...notSpecified(options), ...tests.notCovered],
-  };
-  const answer = answerOf({ ...certificate, proofs, passedText: source.passedText(certificate) }, lost);
-  const page = join(directory, 'certificate.html');
-  writeFileSync(page, certificatePage(certificate, answer));
-  writeJson(join(directory, 'certificate.json'), { ...certificate, answer });
-  for (const { name, content } of change === null ? [] : changeFiles(change))
-    writeFileSync(join(directory, name), content);
-  return { certificate, answer, page };
+  const rules = source.system === undefined ? null : await failedRules(failures, { candidate, reduced: scene, say });
+  return answerWith(folder, certificateOf(tested, { scene, failedRules: rules }), request);
+}
+
+/** Certifications that differ only in their seeds and time limits ask the same question. */
+function keyOf(candidate: QuorumSystem, { seed: _seed, timeLimit: _timeLimit, ...options }: CertifyOptions): string {
+  return commandOf(JSON.stringify(systemJson(candidate)), options);
 }
 
 const harms: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { type AnswerPart, type Content, markup, OperatingError, shellQuoted, toCopy, visibleText } from '#foundation';
+import { type AnswerPart, type Content, errorLine, markup, shellQuoted, toCopy, visibleText } from '#foundation';
 import { explainScene } from '#harness/explain';
 import { sideFailureLines, storedFailure } from '#harness/lab';
 import type { TestedSystem } from '#harness/plan';
@@ -57,8 +57,7 @@ export async function convictingScene(
     return { explanation: failure.explained, diagram, testFile };
   } catch (error) {
     // The answer is known already, and must not get lost.
-    if (!(error instanceof OperatingError)) throw error;
-    runner.say(error.message);
+    runner.say(errorLine(error));
     return null;
   }
 }

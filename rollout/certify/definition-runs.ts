@@ -3,7 +3,6 @@ import { counted, OperatingError, UsageError } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { type RunFiles, readObservations, readScenes, readSimulationRecord, runFiles } from '#harness/run';
 import { environmentNamed, removeAllLeftOvers } from '#harness/runner';
-import { resultOfCommand } from '#harness/subcommand';
 import type { Environment } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import { contradictionText } from '../measure/contradiction-text.ts';
@@ -18,6 +17,7 @@ import { commandText } from './command-text.ts';
 import { DenseHunts } from './dense-hunts.ts';
 import { nameOf } from './evidence.ts';
 import { type FaultTest, withQuorumsOfToday } from './fault-tests.ts';
+import { resultOfTest } from './result-of-test.ts';
 import {
   hasSmallBudget,
   namedQuorums,
@@ -145,7 +145,7 @@ export class DefinitionRuns {
     const length = test.isScenes === true ? counted(test.windows, 'window') : `${seconds} s`;
     say(`${neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`}, ${length}`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
-    const result = await resultOfCommand([...args, '--store', store], { timeLimitMs, signal });
+    const result = await resultOfTest(args, { store, signal, say }, timeLimitMs);
     if (result.kind !== 'run') return trialOutcome(result, commandText(args), []);
     const { directory, facts } = result.results;
     this.hasFailedPower ||= facts.windows.some(({ kind, outcome }) => kind === 'power' && outcome === 'effective');

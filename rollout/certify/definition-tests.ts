@@ -163,7 +163,12 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     ...(simulated !== null && { runBeside: simulated.run.bind(simulated) }),
     isLate: () => request.nowMs() > request.timeLimitMs * scenesFirstShare,
     afterScenes: () => runs.beginHunt(),
-    measure: () => runs.measure(measuresToday ? today : null),
+    measure: async () => {
+      const paths = await runs.measure(measuresToday ? today : null);
+      failedMeasurements(paths ?? []).forEach(request.record);
+      return paths;
+    },
+    record: request.record,
     say: request.say,
   });
   const ofStoppedHunt = await hunts.stop();

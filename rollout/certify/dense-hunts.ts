@@ -2,6 +2,7 @@ import { addAbortListener } from 'node:events';
 import { availableParallelism } from 'node:os';
 import type { DefinedRunPlan } from '#definitions';
 import { counted, errorLine, OperatingError, UsageError } from '#foundation';
+import type { SentFinding } from '#harness/failure';
 import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/hunt';
 import { traitsOf } from '#harness/plan';
 import type { RunResults } from '#harness/report';
@@ -12,6 +13,8 @@ import { type QuorumSystem, systemJson, systemText } from '#quorums';
 import type { Repeat } from './blame.ts';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';
+import { trialsOf } from './evidence.ts';
+import { denseHuntTest } from './fault-tests.ts';
 import { lackOf, required } from './proofs.ts';
 import {
   hasSmallBudget,
@@ -117,7 +120,7 @@ export class DenseHunts implements AsyncDisposable {
     const { environment, seed } = failed;
     const target = { ...this.#target, environment, firstSeed: this.#target.firstSeed + attempt * runsPerHunt };
     if (namedQuorums(target, quorums).nodes.join() !== failed.nodes.join()) {
-      const other = new DenseHunts(target, { ...this.#request, candidate: quorums });
+      const other = new DenseHunts(target, { ...this.#request, candidate: quorums, record: () => {} });
       other.#environment = environment;
       return (await other.#hunt(runsPerHunt, leftMs, timeMax.share))?.outcome ?? null;
     }
@@ -141,7 +144,7 @@ export class DenseHunts implements AsyncDisposable {
   }
 
   async #huntFor(runsMax: number, timeLimitMs: number): Promise<Ended> {
-    const { candidate, store, say } = this.#request;
+    const { candidate, store, say, record } = this.#request;
     const stop = AbortSignal.any([this.#request.signal, this.#unwanted.signal]);
     const environment = this.#environment;
     const target = { ...this.#target, environment };
@@ -169,7 +172,7 @@ export class DenseHunts implements AsyncDisposable {
         runAndReport(test, {
           store,
           stop,
-          abandon: AbortSignal.any([abandon, this.#unwanted.signal]),
+          abandon: AbortSignal.any([abandon, stop]),
           observe: () => {},
           ...more,
         }),
@@ -184,9 +187,12 @@ export class DenseHunts implements AsyncDisposable {
       conflict: null,
       twoChosen: null,
     });
+    const onFindings = ([first]: readonly SentFinding[]): void => {
+      if (first?.directory) trialsOf([{ test: denseHuntTest, runs: [storedOutcome(first.directory)] }]).forEach(record);
+    };
     try {
       // A known bug speaks against the quorums like any other, so the hunt must not avoid or excuse it.
-      const place = { runner, store, firstSeed, runsMax, timeLimitMs, workers: 1, known: [] };
+      const place = { runner, store, firstSeed, runsMax, timeLimitMs, workers: 1, known: [], onFindings };
       const fixed = { ...requestOf(target, candidate), when: 'any', ...(nemesis !== '' && { nemesis }) };
       const report = await huntSystem(target.tested, fixed, place);
       const hunted = { ...report, environment };
@@ -198,15 +204,19 @@ export class DenseHunts implements AsyncDisposable {
         const outcome = withoutViolation(doubtAbout(report, target.hasLeader));
         return { hunted, outcome: { ...outcome, ...(complaint !== null && { complaint }) } };
       }
-      const results = readJson(runFiles(directory).results) as RunResults;
       const repeat: Repeat = (quorums, attempt) =>
         this.#repeat(readPlan(runFiles(directory)) as DefinedRunPlan, this.#request[quorums], attempt);
-      return { hunted, outcome: { ...trialOutcome({ kind: 'run', results }, results.reproduce, []), repeat } };
+      return { hunted, outcome: { ...storedOutcome(directory), repeat } };
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OperatingError)) throw error;
       return { hunted: null, outcome: withoutViolation(errorLine(error)) };
     }
   }
+}
+
+function storedOutcome(directory: string): TrialOutcome {
+  const results = readJson(runFiles(directory).results) as RunResults;
+  return trialOutcome({ kind: 'run', results }, results.reproduce, []);
 }
 
 /**

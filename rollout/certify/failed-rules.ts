@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { type AnswerPart, type Content, htmlList, markup, OperatingError, withShortNames } from '#foundation';
+import { type AnswerPart, type Content, errorLine, htmlList, markup, withShortNames } from '#foundation';
 import { storedScene } from '#harness/explain';
 import type { RunResults } from '#harness/report';
 import { readJson, readObservations, readPlan, readScenes, runFiles } from '#harness/run';
@@ -43,8 +43,7 @@ export async function failedRules(
     });
   } catch (error) {
     // The answer is known already, and must not get lost.
-    if (!(error instanceof OperatingError)) throw error;
-    say(`naming the rules: ${error.message}`);
+    say(`naming the rules: ${errorLine(error)}`);
     return [];
   }
 }

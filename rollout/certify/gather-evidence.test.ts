@@ -70,6 +70,7 @@ async function certified({
   const tests = faultTests(sizes(setting), new Set(['persistence', 'leader']), { hasClaims, playsScenes });
   const rules = { hasClaims, setting: ruleSetting(setting, true) };
   const begun: string[] = [];
+  const told: string[] = [];
   const evidence = await gatherEvidence({
     ...rules,
     tests: hunt === undefined ? tests : [...tests, denseHuntTest],
@@ -98,7 +99,8 @@ async function certified({
         { path: 'classic path', outcome: path, isFragile, sentence: 'progress with 4 crashes' },
       ];
     },
-    say: () => {},
+    say: (line) => told.push(line),
+    record: ({ verdict }) => told.push(`recorded ${verdict}`),
   });
   const judged = {
     safety: 'safe',
@@ -110,8 +112,14 @@ async function certified({
     proofs: proofsOf(evidence, rules),
     missing: missingEvidence(evidence, rules),
   } as const;
-  return { ...answerOf(judged, null), runs, measurements, begun, evidence, missing: judged.missing };
+  return { ...answerOf(judged, null), runs, measurements, begun, told, evidence, missing: judged.missing };
 }
+
+test('a failure is recorded before it is announced, and that of a control is not recorded', async () => {
+  const { told } = await certified({ candidate: () => convicted });
+  expect(told).toEqual(['recorded invalid', expect.stringMatching(/: invalid$/)]);
+  expect((await certified({})).told).not.toContain('recorded invalid');
+});
 
 test('correct nodes take each test once', async () => {
   expect(await certified({})).toMatchObject({

@@ -1,4 +1,4 @@
-import type { PathResult } from './certificate.ts';
+import type { PathResult, Trial } from './certificate.ts';
 import {
   controlOf,
   type Evidence,
@@ -7,6 +7,7 @@ import {
   missingEvidence,
   missingScenes,
   nameOf,
+  trialsOf,
 } from './evidence.ts';
 import { controlTest, type FaultTest, oldDataControl, scenesControl, scenesTest } from './fault-tests.ts';
 import { firstSceneRuns, laterSceneRuns, repeatedSceneWindows, smallShare } from './scene-runs.ts';
@@ -37,6 +38,8 @@ export type Gathering = EvidenceRules &
     /** Null: there is no time for it. */
     measure(): Promise<readonly PathResult[] | null>;
     say(line: string): void;
+    /** Gets each test of the candidate before its verdict is announced. */
+    record(trial: Trial): void;
   }>;
 
 type Tested = { test: FaultTest; readonly runs: TrialOutcome[] };
@@ -78,13 +81,7 @@ class Gatherer {
   }
 
   async gather(): Promise<Evidence> {
-    const work = [this.#playBeside(), this.#testAll()];
-    try {
-      await Promise.all(work);
-    } finally {
-      this.#over.abort();
-      await Promise.allSettled(work);
-    }
+    await this.#together([this.#playBeside(), this.#testAll()]);
     // Nodes with other quorums overwrite a value that only the declared ones have chosen.
     if (!this.#evidence.tests.some(({ runs }) => runs.some(isOnlyByVotes))) return this.#evidence;
     this.#paths = (await this.#gathering.measure()) ?? this.#paths;
@@ -207,6 +204,7 @@ class Gatherer {
   /** A run that was ended early counts only if it has found a violation. */
   #take({ test, runs }: Tested, outcome: TrialOutcome): void {
     if (this.#isOver() && outcome.verdict !== 'invalid') return;
+    for (const trial of trialsOf([{ test, runs: [outcome] }])) this.#gathering.record(trial);
     this.#gathering.say(`${test.what}: ${outcome.verdict}`);
     runs.push(outcome);
     if (endsTests(outcome) || isOnlyByVotes(outcome)) this.#over.abort();
@@ -259,7 +257,18 @@ class Gatherer {
     const lane = async (): Promise<void> => {
       for (const item of queue) if (!this.#isOver()) await perform(item);
     };
-    await Promise.all(Array.from({ length: this.#gathering.lanes }, lane));
+    await this.#together(Array.from({ length: this.#gathering.lanes }, lane));
+  }
+
+  /** After an error, it ends the other work and waits for it, because that may still report a failure. */
+  async #together(work: readonly Promise<void>[]): Promise<void> {
+    try {
+      await Promise.all(work);
+    } catch (error) {
+      this.#over.abort();
+      await Promise.allSettled(work);
+      throw error;
+    }
   }
 }
 

@@ -3,7 +3,7 @@ import type { QuorumSystem } from '#quorums';
 import type { Circumstances } from '#quorums/report';
 import type { AvailabilityRow } from '../measure/measure-results.ts';
 import type { FoundPhases } from '../measure/needed-phases.ts';
-import type { Certificate } from './certificate.ts';
+import type { Certificate, Trial } from './certificate.ts';
 import type { ChangeMethod } from './change-over.ts';
 import type { Proofs } from './proofs.ts';
 
@@ -47,13 +47,15 @@ export type TestsRequest = Readonly<{
   nowMs: () => number;
   signal: AbortSignal;
   say: (line: string) => void;
+  /** Gets each test of the candidate before its result is announced. The runs of controls are no such tests. */
+  record: (trial: Trial) => void;
 }>;
 
 export type Tested = Pick<
   Certificate,
   'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
 > &
-  Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt' | 'rules' | 'performedChange'>> &
+  Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt' | 'rules' | 'performedChange' | 'doubt'>> &
   Readonly<{
     proofs: Proofs;
     foundPhases?: FoundPhases | null;

@@ -1,7 +1,7 @@
 import { mutants } from '#cluster-node';
 import { traitsOf } from '#harness/plan';
 import { defaultEnvironment, environmentNamed } from '#harness/runner';
-import { resultOfCommand, verdictOfResult } from '#harness/subcommand';
+import { verdictOfResult } from '#harness/subcommand';
 import { type CardinalitySystem, examineQuorums, type QuorumSystem, systemJson, systemText } from '#quorums';
 import {
   type Certificate,
@@ -9,6 +9,7 @@ import {
   commandText,
   complaintOf,
   plainProofs,
+  resultOfTest,
   rowText,
   type Tested,
   type TestSource,
@@ -75,6 +76,10 @@ async function performTests(request: CertifiedTests): Promise<Performed> {
   const simulatedMs = Math.max(0, timeLimitMs - realNodesMs);
   const trials: Trial[] = [];
   const controls: Control[] = [];
+  const recorded = (trial: Trial): Trial => {
+    request.record(trial);
+    return trial;
+  };
   const planned = controlsOf(candidate);
   const eachMs = (simulatedMs * shares.controls) / planned.length;
   for (const { what, flags } of planned) {
@@ -85,11 +90,11 @@ async function performTests(request: CertifiedTests): Promise<Performed> {
   const crashRows = await crashesWithin(request, Math.min(simulatedMs * shares.crashes, (leftMs() - realNodesMs) / 2));
   if (leftMs() > realNodesMs) {
     say('random clusters in the simulator');
-    trials.push(await hunted(request, (leftMs() - realNodesMs) / 1000));
+    trials.push(recorded(await hunted(request, (leftMs() - realNodesMs) / 1000)));
   }
   const run = (forSeconds: number): Promise<Trial> => {
     say('nodes under quorum faults');
-    return ran(request, forSeconds, leftMs() - aroundMs * endOfRunShare);
+    return ran(request, forSeconds, leftMs() - aroundMs * endOfRunShare).then(recorded);
   };
   // The certificate needs the verdict of a run, so the first run and its retry come before the answer times.
   const first = await runsWithin({ leftMs, aroundMs, runsMax: 1, run });
@@ -168,38 +173,40 @@ function smallerOnes(system: CardinalitySystem): readonly CardinalitySystem[] {
 }
 
 async function control(
-  { store, signal }: CertifiedTests,
+  request: CertifiedTests,
   what: string,
   flags: readonly string[],
   timeLimitMs: number,
 ): Promise<Control> {
   const args = ['hunt', ...flags, '--seed', '1', '--seeds', String(controlSeeds), '--continue'];
-  const limited = [...args, '--time-limit', seconds(timeLimitMs), '--store', store];
-  const result = await resultOfCommand(limited, { timeLimitMs: timeLimitMs + aroundHuntMs, signal });
+  const limited = [...args, '--time-limit', seconds(timeLimitMs)];
+  const result = await resultOfTest(limited, request, timeLimitMs + aroundHuntMs);
   const { seeds, failures } = result.kind === 'hunt' ? result.report : { seeds: 0, failures: [] };
   return { what, command: commandText(args), seeds, convicted: failures.length };
 }
 
-async function hunted({ candidate, store, signal }: CertifiedTests, forSeconds: number): Promise<Trial> {
-  const args = ['hunt', ...flagsOf(candidate), '--time-limit', String(Math.max(1, Math.round(forSeconds)))];
-  const limits = { timeLimitMs: forSeconds * 1000 + aroundHuntMs, signal };
-  const result = await resultOfCommand([...args, '--store', store], limits);
+async function hunted(request: CertifiedTests, forSeconds: number): Promise<Trial> {
+  const args = ['hunt', ...flagsOf(request.candidate), '--time-limit', String(Math.max(1, Math.round(forSeconds)))];
+  const result = await resultOfTest(args, request, forSeconds * 1000 + aroundHuntMs);
   const trial = { what: 'random clusters in the simulator', command: commandText(args), ...verdictOfResult(result) };
-  if (result.kind !== 'hunt' || result.report.failures.length > 0) return trial;
+  if (result.kind !== 'hunt') return trial;
+  const { command, directory = null } = result.report.failures[0] ?? {};
+  if (command !== undefined) return { ...trial, command, ...(directory !== null && { directory }) };
   return { ...trial, sentence: `${result.report.seeds} clusters, ${result.report.operations} operations` };
 }
 
 /** The run is interrupted after `withinMs`, whatever it is doing. */
 async function ran(request: CertifiedTests, forSeconds: number, withinMs: number): Promise<Trial> {
   const args = runArgs(request, forSeconds);
-  const limits = { timeLimitMs: withinMs, signal: request.signal };
-  const result = await resultOfCommand([...args, '--store', request.store], limits);
+  const result = await resultOfTest(args, request, withinMs);
+  const failed = result.kind === 'run' && result.results.verdict === 'invalid' ? result.results : null;
   const tight = result.kind === 'run' ? (result.results.facts as Partial<PaxosFacts>).tight : undefined;
   return {
     what: nodesOf(request),
     command: commandText(args),
     ...verdictOfResult(result),
     ...complaintOf(result),
+    ...(failed !== null && { command: failed.reproduce, directory: failed.directory }),
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
   };
 }

@@ -1,0 +1,79 @@
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { StoreFull, UsageError } from '#foundation';
+import { usualCircumstances } from '#quorums/report';
+import type { Trial } from './certificate.ts';
+import { certify } from './certify.ts';
+import type { TestsRequest } from './test-source.ts';
+import { sizes } from './testing/sizes.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'certify-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const passed: Trial = { what: 'kills', command: 'run', verdict: 'valid', sentence: 'all held' };
+const failed: Trial = { ...passed, verdict: 'invalid', sentence: 'Lost write', directory: 'run-1' };
+const [red, green] = ['DO NOT: a test failed (kills): Lost write', 'NO OBJECTION FOUND: all held'];
+
+/** The answer of a certification whose tests do `act`, and then return only a pass. */
+async function answered(
+  store: string,
+  act: (request: TestsRequest) => void = () => {},
+  file = '3/2/2',
+): Promise<string> {
+  const nothing = { controls: [], measured: [], paths: [], missing: [], nodes: '', notCovered: [] };
+  const { answer } = await certify({
+    candidate: sizes(file),
+    file,
+    circumstances: usualCircumstances,
+    options: { store: join(root, store) },
+    source: {
+      about: { takesQuorums: true, isBuiltIn: true, controlsIntro: '' },
+      passedText: () => 'all held',
+      changeMethod: 'log',
+      obstacle: null,
+      defaultTimeLimit: '1m',
+      defaultEnvironment: async () => 'sim',
+      perform: async (request) => {
+        act(request);
+        return { ...nothing, trials: [passed], proofs: { wanted: [], shown: [] } };
+      },
+    },
+    signal: new AbortController().signal,
+    say: () => {},
+    print: () => {},
+  });
+  return `${answer.words}: ${answer.reason}`;
+}
+
+const throwsAfter = (trials: readonly Trial[], error: Error) => (request: TestsRequest) => {
+  trials.forEach(request.record);
+  throw error;
+};
+
+test.each([new StoreFull('no room.'), new TypeError('no room')])(
+  'after %s, the tests so far give the answer',
+  async (error) => {
+    expect(await answered('error', throwsAfter([passed, failed], error))).toBe(red);
+    expect(await answered('error', throwsAfter([passed], error))).toBe(
+      'NOT ENOUGH EVIDENCE: the tests ended early: no room',
+    );
+  },
+);
+
+test('an error before any test is thrown', async () => {
+  await expect(answered('refused', throwsAfter([], new UsageError('no image')))).rejects.toThrow('no image');
+});
+
+test('a recorded failure is in the answer, or once in that of the same certification after a kill', async () => {
+  const failAndCopy = ({ record, store }: TestsRequest): void => {
+    record(failed);
+    cpSync(store, join(root, 'killed'), { recursive: true }); // as a kill would leave it
+  };
+  expect(await answered('whole', failAndCopy)).toBe(red);
+  expect(await answered('whole')).toBe(green);
+  expect(await answered('killed', undefined, '5/3/3')).toBe(green);
+  expect(await answered('killed')).toBe(red);
+  expect(await answered('killed')).toBe(green);
+});
