@@ -1,14 +1,14 @@
 import { readHistory } from '#checker';
-import { errorLine, NoRoute, oneLine, oneScreen, UsageError, withShortNames } from '#foundation';
-import { knownBugs, knownFindings, withEntry } from '#harness/failure';
+import { counted, errorLine, NoRoute, oneLine, oneScreen, UsageError, withShortNames } from '#foundation';
+import { knownBugs, knownFindings, type SentFinding, withEntry } from '#harness/failure';
 import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
 import { planTests, prepareTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/runner';
-import { sendResult, sendsResults } from '#harness/subcommand';
-import { findingsOfRun } from '#harness/triage';
-import { askedFaults, evidenceOfCommand, hinderedIn } from '#harness/verdict';
+import { isCancelled, recordFindings, sendResult, sendsResults } from '#harness/subcommand';
+import { findingsOfRun, unsortedFindings } from '#harness/triage';
+import { askedFaults, evidenceOfCommand, evidenceOfVerdict, hinderedIn, together, verdictOf } from '#harness/verdict';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { introAnswer, introLines } from './intro.ts';
 import { printResult, say } from './print.ts';
@@ -35,9 +35,11 @@ export async function runCommand(
   const toTheEnd = known.length > 0 && request.endAt === 'violation' && { endAt: 'time-limit' };
   const tests = await prepareTests(system, { ...request, ...toTheEnd, preset }, { store, say });
   const isIntro = intro === true && (options.system ?? options.antithesis) === undefined;
+  const earlier: SentFinding[] = [];
   return runTests(tests, { store, json, ...(isIntro && { intro: typed }) }, async (test, run, runner) => {
     if (!sendsResults()) return;
     const { judgement, cause, files } = run;
+    if (judgement.verdict === 'invalid') recordFindings([...earlier, ...unsortedFindings(run, known)]);
     const { environment, scenario, nemesis } = test.plan;
     const offer = system.plan({ ...request, environment }, scenario);
     const asked = request.nemesis === undefined ? [] : askedFaults(nemesis, test.plan, offer);
@@ -47,7 +49,10 @@ export async function runCommand(
     if (!sortsFindings || judgement.verdict !== 'invalid') return;
     const found = await findingsOfRun(test, run, { runner, store, known, open: async (plan) => system.open(plan) });
     const hinders = hinderedIn(shown.evidence);
-    await sendResult({ kind: 'findings', findings: found.map((one) => withEntry({ ...one, hinders }, system)) });
+    const findings = found.map((one) => withEntry({ ...one, hinders }, system));
+    earlier.push(...findings);
+    recordFindings(earlier);
+    await sendResult({ kind: 'findings', findings });
   });
 }
 
@@ -64,11 +69,33 @@ export async function runTests(
 ): Promise<number> {
   using runner = terminalRunner(store);
   const outcomes: RunOutcome[] = [];
-  for (const test of tests) {
-    if (runner.stop.aborted) break;
-    outcomes.push(await runOnce(test, runner, output, afterRun));
+  try {
+    for (const test of tests) {
+      if (runner.stop.aborted) break;
+      outcomes.push(await runOnce(test, runner, output, afterRun));
+    }
+  } catch (error) {
+    if (!outcomes.includes('invalid')) throw error;
+    return endEarly(
+      outcomes,
+      `run ${outcomes.length + 1} of ${tests.length} could not be made: ${errorLine(error)}`,
+      output,
+    );
   }
+  if (tests.length > 1 && isCancelled(runner.stop))
+    return endEarly(outcomes, `the command was cancelled in run ${outcomes.length} of ${tests.length}.`, output);
   return exitStatus[strongestOutcome(outcomes)];
+}
+
+/** Prints the verdict of runs that have ended before the last one was complete, and returns its exit status. */
+function endEarly(outcomes: readonly RunOutcome[], doubt: string, { json }: Output): number {
+  const judged = outcomes.filter((outcome) => outcome !== 'failed');
+  const evidence = together(judged.map((outcome) => evidenceOfVerdict({ verdict: outcome, sentence: doubt })));
+  const { verdict } = verdictOf({ wanted: [], evidence, findings: [], doubts: [doubt] });
+  const line = `${verdict.toUpperCase()}: ${counted(evidence.runs.failed, 'run')} failed, and ${doubt}`;
+  if (json === true) say(line);
+  else printResult({}, { verdict }, () => oneScreen([[{ items: [line] }]]));
+  return exitStatus[verdict];
 }
 
 /** The runs of a command line. Starts nothing but the survey of a set-up. @throws UsageError */
@@ -93,7 +120,12 @@ async function runOnce(
   try {
     const run = await runner.run(test);
     const { judgement, files, results, answer } = run;
-    await afterRun?.(test, run, runner);
+    try {
+      await afterRun?.(test, run, runner);
+    } catch (error) {
+      if (judgement.verdict !== 'invalid') throw error;
+      say(errorLine(error));
+    }
     printResult({ json }, results, () => oneScreen(intro === undefined ? answer() : introAnswer(run, intro)));
     await sendResult({ kind: 'run', results });
     if (json) for (const line of briefLines(results, files)) say(line);

@@ -1,8 +1,8 @@
-import { OperatingError, oneLine } from '#foundation';
+import { errorLine, OperatingError, oneLine } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/environments';
 import { knownBugs, knownFindings, withEntry } from '#harness/failure';
 import { exitStatus } from '#harness/judge';
-import { sendResult, sendVersion } from '#harness/subcommand';
+import { recordFindings, sendResult, sendVersion } from '#harness/subcommand';
 import {
   measureReach,
   type OpenTestFile,
@@ -33,7 +33,7 @@ export async function retestFiles(
   using runner = terminalRunner(store, { stopping: 'stopping: unfinished tests end unknown', isQuiet: true });
   const isOtherBuild = (options.system ?? options.set ?? options.image) !== undefined;
   const files: TestedFile[] = [];
-  for (const file of opened) {
+  const retestFile = async (file: OpenTestFile): Promise<TestedFile> => {
     const { system, failed, path } = file;
     await sendVersion(system.open(file.plan(request.seed).plan).profile);
     const within = (share: number) => ({
@@ -51,6 +51,7 @@ export async function retestFiles(
         ...context,
         known: knownBugs(system),
         namesTriggers: knownFindings() !== null,
+        onFindings: (found) => recordFindings(found.map((finding) => withEntry(finding, system))),
         onFailure: ({ results }) => sendResult({ kind: 'run', results }),
         onEnd: (shown) => sendResult({ kind: 'evidence', ...shown }),
       },
@@ -62,11 +63,24 @@ export async function retestFiles(
     const note =
       'The file lacks "reached", so its own system was measured. --json has that key, which you can add and edit.';
     if (opened.length > 1) runner.say(oneLine(`file ${files.length + 1} of ${opened.length} is ${verdict}: ${path}`));
-    files.push(isMeasured ? { ...tested, notes: [...tested.notes, note], reached } : tested);
+    return isMeasured ? { ...tested, notes: [...tested.notes, note], reached } : tested;
+  };
+  for (const file of opened) {
+    try {
+      files.push(await retestFile(file));
+    } catch (error) {
+      if (!files.some((earlier) => earlier.verdict === 'invalid')) throw error;
+      files.push(untested(file.path, errorLine(error).replace(/\.$/, '')));
+    }
   }
   const { verdict, sentence } = testedFilesSummary(files);
   printResult(options, { version: 1, verdict, sentence, files }, () => testedFilesText(files));
   return exitStatus[verdict];
+}
+
+function untested(file: string, sentence: string): TestedFile {
+  const nothing = { limits: [], steps: [], violations: [], findings: [], notes: [] };
+  return { file, verdict: 'unknown', sentence, runs: 0, step: null, directory: null, ...nothing };
 }
 
 /** The file with its own system. Null: that is gone. */

@@ -36,6 +36,12 @@ const cured = pairs(7, 'failed', 'passed');
 const judged = (more: Partial<RetestRuns>) =>
   retestVerdict({ singles: [passed], pairs: cured, wanted: stale, ...more });
 
+test('a retest that ends early is not valid, and keeps its failure', () => {
+  const doubts = ['it was cancelled'];
+  expect(judged({ doubts })).toMatchObject({ verdict: 'unknown', sentence: expect.stringMatching(/cancelled$/) });
+  expect(judged({ doubts, singles: [runs.crashed] }).verdict).toBe('invalid');
+});
+
 test.each([
   ['seven seeds that fail only before', [cured, pairs(93, 'passed', 'passed')], 'valid', 'fixed'],
   ['six such seeds', [pairs(6, 'failed', 'passed'), pairs(94, 'passed', 'passed')], 'unknown', 'too-rare'],

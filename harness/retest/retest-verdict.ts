@@ -46,6 +46,8 @@ export type RetestRuns = Readonly<{
   unreached?: readonly WantedProof[];
   /** The other violations of the new program, with their standings. A failed run without any counts as new (default: none). */
   others?: readonly CountedFinding[];
+  /** Why the retest has ended before its limit (default: it has not). */
+  doubts?: readonly string[];
 }>;
 
 /** A proof, and the `outcome` of a retest that lacks it. `isShown`: the sum of the runs shows it, and no single run can. */
@@ -78,7 +80,8 @@ export function retestVerdict(sources: RetestRuns): RetestVerdict {
   const isDemanded = ({ subject }: WantedProof): boolean => subject.startsWith(effectSubject(''));
   const evidence = { ...all, wanted: all.wanted.map((one) => ({ ...one, isRequired: isDemanded(one) })) };
   const stillFails = runs.some((run) => outcomeOf(run, wanted) === 'same');
-  const judged = verdictOf({ wanted: proofs, evidence, findings: stillFails ? [{ standing: 'new' }] : others });
+  const { doubts = [] } = sources;
+  const judged = verdictOf({ wanted: proofs, evidence, doubts, findings: stillFails ? [{ standing: 'new' }] : others });
   const { verdict, reason, missing } = judged;
   const ended = (outcome: RetestVerdict['outcome'], sentence: string): RetestVerdict => ({
     verdict,

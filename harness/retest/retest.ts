@@ -1,5 +1,5 @@
 import { readHistory } from '#checker';
-import { counted, inOrder, type Job, UsageError } from '#foundation';
+import { counted, errorLine, inOrder, type Job, UsageError } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import { failureKey, type WantedViolation } from '../failure/violation.ts';
@@ -52,7 +52,7 @@ export type Retested = RetestVerdict &
     changed: readonly string[];
     /** The plan that the counts belong to, in words; null: only the stored seed has run. */
     plan: string | null;
-    /** Whether Ctrl-C or the time limit has ended it. */
+    /** Whether Ctrl-C, an error or the time limit has ended it. */
     isCutShort: boolean;
     /** The run of the new program that explains the verdict; null: there is none. */
     kept: Readonly<{ sentence: string; directory: string }> | null;
@@ -172,8 +172,22 @@ export async function retest(
   const pairs: Pair[] = [];
   const cured: RunPlan[] = [];
   let unreached: readonly WantedProof[] = [];
+  const doubts: string[] = [];
+  const endEarly = (error: unknown): null => {
+    runner.say(errorLine(error));
+    doubts.push(`the retest ended early: ${errorLine(error)}`);
+    return null;
+  };
   const judge = (): RetestVerdict =>
-    retestVerdict({ singles, pairs, wanted, demands, unreached, others: countedFindings([...found.values()], known) });
+    retestVerdict({
+      singles,
+      pairs,
+      wanted,
+      demands,
+      unreached,
+      doubts,
+      others: countedFindings([...found.values()], known),
+    });
   const hasAnswer = (): boolean => {
     const { outcome, before } = judge();
     const isEnough = pairs.length >= usualSeeds || before.same >= failuresEnough;
@@ -186,7 +200,7 @@ export async function retest(
       : await likeliestPlan(
           reduced ? [reduced] : retestPlans(withHarshestFaults(plan), planBeforeShrinking(files)),
           context,
-        );
+        ).catch(endEarly);
   let hasFunctions = true;
   function* jobs(one: RunPlan): Iterator<Job<readonly [RunPlan, RetestAttempt | null, NewAttempt | null]>> {
     for (let count = 1; count <= (seeds ?? Number.POSITIVE_INFINITY); count++) {
@@ -205,23 +219,30 @@ export async function retest(
       ];
     }
   }
-  for await (const [seeded, before, now] of inOrder(chosen === null ? [].values() : jobs(chosen.plan), workers)) {
-    if (before === null || now === null) break;
-    pairs.push({ before, now });
-    hasFunctions &&= now.lacksHolds !== true;
-    const outcome = outcomeOf(now, wanted);
-    settleOld(before);
-    take(now);
-    if (outcomeOf(before, wanted) === 'same' && now.evidence.runs.passed > 0 && cured.push(seeded) === reachRuns)
-      unreached = await unreachedCode(cured, { lab, wanted, old, current });
-    const failed = (side: keyof Pair): number =>
-      pairs.filter((pair) => outcomeOf(pair[side], wanted) === 'same').length;
-    const tally = `failed ${failed('before')} of ${pairs.length} before, ${failed('now')} now`;
-    runner.show?.({ doing: 'each seed on the old and the new program', results: [tally] });
-    if (before.verdict === 'invalid' || now.verdict === 'invalid' || pairs.length % 10 === 0)
-      say(`seed ${seeded.seed}: ${tally}${outcome === 'other' ? `; the new program ${attemptText(now, wanted)}` : ''}`);
-    if (hasAnswer()) break;
+  try {
+    for await (const [seeded, before, now] of inOrder(chosen === null ? [].values() : jobs(chosen.plan), workers)) {
+      if (before === null || now === null) break;
+      pairs.push({ before, now });
+      hasFunctions &&= now.lacksHolds !== true;
+      const outcome = outcomeOf(now, wanted);
+      settleOld(before);
+      take(now);
+      if (outcomeOf(before, wanted) === 'same' && now.evidence.runs.passed > 0 && cured.push(seeded) === reachRuns)
+        unreached = await unreachedCode(cured, { lab, wanted, old, current });
+      const failed = (side: keyof Pair): number =>
+        pairs.filter((pair) => outcomeOf(pair[side], wanted) === 'same').length;
+      const tally = `failed ${failed('before')} of ${pairs.length} before, ${failed('now')} now`;
+      runner.show?.({ doing: 'each seed on the old and the new program', results: [tally] });
+      if (before.verdict === 'invalid' || now.verdict === 'invalid' || pairs.length % 10 === 0)
+        say(
+          `seed ${seeded.seed}: ${tally}${outcome === 'other' ? `; the new program ${attemptText(now, wanted)}` : ''}`,
+        );
+      if (hasAnswer()) break;
+    }
+  } catch (error) {
+    endEarly(error);
   }
+  if (runner.stop.aborted && !hasAnswer()) doubts.push('the retest was cancelled');
 
   const verdict = judge();
   const shown =
@@ -237,7 +258,7 @@ export async function retest(
     ...verdict,
     changed,
     plan: chosen && planText(chosen, hasFunctions),
-    isCutShort: !hasAnswer(),
+    isCutShort: doubts.length > 0 || !hasAnswer(),
     kept,
     findings: [...(shown?.findings ?? []).filter((one) => !isExcused(one)), ...[...found.values()].filter(isExcused)],
     ...(others.length > 0 && { otherFailures: others }),

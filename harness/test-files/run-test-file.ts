@@ -11,6 +11,7 @@ import type { Reach } from '../retest/reach/reach.ts';
 import { rebuiltPlaces } from '../retest/reach/written-place.ts';
 import { countedFindings, isExcused, retestFindings } from '../retest/retest-findings.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
+import { unsortedFindings } from '../triage/findings-of-run.ts';
 import {
   anyFault,
   type CommandEvidence,
@@ -39,6 +40,8 @@ export type TestFileContext = LaboratoryContext &
     namesTriggers?: boolean;
     /** Whether the last run of a test that passes is kept (default: false). */
     keepsPass?: boolean;
+    /** Gets all findings so far, before a failure is announced and again when it is sorted. */
+    onFindings?(findings: readonly SentFinding[]): void;
     onFailure?(run: ReportedRun): Promise<void>;
     onEnd?(shown: CommandEvidence): Promise<void>;
   }>;
@@ -73,6 +76,7 @@ const spoiledPerNeeded = 4;
 export async function runTestFile(file: OpenTestFile, context: TestFileContext): Promise<TestedFile> {
   const { runner, workers, known = [], keepsPass = false } = context;
   using lab = new Laboratory(context);
+  const listed = known.map(({ fingerprint }) => fingerprint);
   const places = new Map<number, readonly string[]>();
   const all: FileRun[] = [];
   const findings: SentFinding[] = [];
@@ -129,6 +133,8 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
     for await (const run of inOrder(jobs.values(), workers)) {
       if (run === null) break;
       const { attempt, misses, evidence } = run;
+      const unsorted = run.judged === null ? [] : unsortedFindings(run.judged, listed);
+      if (unsorted.length > 0) context.onFindings?.([...findings, ...unsorted]);
       (runner.log ?? runner.say)(
         shortLine(`${basename(file.path)}, run ${all.length + 1}: ${attemptText(attempt, null)}`),
       );
@@ -137,6 +143,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
         (one) => !findings.some((old) => old.fingerprint === one.fingerprint && old.standing === one.standing),
       );
       findings.push(...fresh);
+      if (unsorted.length > 0) context.onFindings?.(findings);
       for (const list of [all, counting]) list.push({ ...run, judged: null });
       if (fresh.length > 0) lab.settle(attempt.directory, true);
       // The run of the first complaint explains the verdict, unless a violation follows.

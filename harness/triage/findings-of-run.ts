@@ -1,7 +1,8 @@
 /** What a test of a night tells the night: one finding for each violation, so that a known one hides no other. */
 
+import { errorLine } from '#foundation';
 import { systemOfPlan } from '../failure/fingerprint.ts';
-import { exactNeeds } from '../failure/known-findings.ts';
+import { entriesFor, exactNeeds } from '../failure/known-findings.ts';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import { sentFinding } from '../failure/sent-finding.ts';
 import { Laboratory } from '../lab/laboratory.ts';
@@ -11,11 +12,39 @@ import { isSupervised } from '../runner/supervise-run.ts';
 import { isNew } from './suspect.ts';
 import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
 
-/** The findings of a single run, and of the experiments that have sorted them. The new ones come first. */
+type Sorting = Pick<TriageParts, 'runner' | 'store' | 'known' | 'open' | 'namesTriggers'>;
+
+/** The findings of a single run, and of the experiments that have sorted them. The new ones come first. An error loses only the experiments. */
 export async function findingsOfRun(
   test: PlannedTest,
+  run: ReportedRun,
+  context: Sorting,
+): Promise<readonly SentFinding[]> {
+  try {
+    return await sortedFindings(test, run, context);
+  } catch (error) {
+    context.runner.say(errorLine(error));
+    return unsortedFindings(run, context.known);
+  }
+}
+
+/** The findings of a run before any experiment. One that an entry of `known` may cover is `undecided`. Pure. */
+export function unsortedFindings(
+  { judgement, files, cause, results }: ReportedRun,
+  known: readonly string[],
+): readonly SentFinding[] {
+  if (judgement.verdict !== 'invalid') return [];
+  const system = systemOfPlan(judgement.plan);
+  const source = { system, needs: undefined, directory: files.directory, reproduce: results.reproduce };
+  return cause.violations.map((one) =>
+    sentFinding({ ...one, standing: { is: entriesFor(one, system, known).length > 0 ? 'undecided' : 'new' } }, source),
+  );
+}
+
+async function sortedFindings(
+  test: PlannedTest,
   { files, cause, results }: ReportedRun,
-  context: Pick<TriageParts, 'runner' | 'store' | 'known' | 'open' | 'namesTriggers'>,
+  context: Sorting,
 ): Promise<readonly SentFinding[]> {
   using lab = new Laboratory(context);
   const explains = isSupervised(test);

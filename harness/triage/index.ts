@@ -7,4 +7,4 @@
  */
 
 export type { BaselineSystem } from './baseline.ts';
-export { findingsOfRun } from './findings-of-run.ts';
+export { findingsOfRun, unsortedFindings } from './findings-of-run.ts';
