@@ -146,7 +146,7 @@ export class DefinitionRuns {
     say(`${neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`}, ${length}`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfTest(args, { store, signal, say }, timeLimitMs);
-    if (result.kind !== 'run') return trialOutcome(result, commandText(args), []);
+    if (result.kind !== 'run') return signal.aborted ? null : trialOutcome(result, commandText(args), []);
     const { directory, facts } = result.results;
     this.hasFailedPower ||= facts.windows.some(({ kind, outcome }) => kind === 'power' && outcome === 'effective');
     const leaders = (readObservations(runFiles(directory))?.leaders ?? []).map(({ text }) =>
