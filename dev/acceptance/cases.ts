@@ -8,7 +8,14 @@
 export type CaseKind = 'computing' | 'waiting' | 'alone';
 
 /** The tests of a case are in `NAME.acceptance.test.ts`. `seconds`: its duration on a machine with two cores. */
-export type Case = Readonly<{ name: string; kind: CaseKind; seconds: number; subject: string }>;
+export type Case = Readonly<{ name: string; kind: CaseKind; seconds: number; subject: string }> & Demands;
+
+type Demands = Readonly<{
+  /** Why the case can fail without a bug. CI never runs such a case. */
+  dependsOn?: string;
+  /** The programs that it needs, and that `.ci/run` does not install. */
+  programs?: readonly string[];
+}>;
 
 /** The whole suite has to fit into this time. */
 export const suiteSecondsMax: number = 2 * 3600;
@@ -53,12 +60,42 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['upgraded-images', 'waiting', 70, 'the fault "upgrade" in Docker'],
 ];
 
-/** All acceptance cases. */
-export const cases: readonly Case[] = rows.map(([name, kind, seconds, subject]) => ({ name, kind, seconds, subject }));
+const speed = 'the speed of the machine';
+
+const demands: Readonly<Record<string, Demands>> = {
+  arm64: { programs: ['qemu-system-aarch64'] },
+  'as-in-docker': { dependsOn: speed },
+  'built-in-node-docker': { dependsOn: speed },
+  'dqlite-story': { dependsOn: 'downloaded sources' },
+  'findings-docker': { dependsOn: 'luck' },
+  'findings-simulated': { dependsOn: 'luck', programs: ['patroni'] },
+  'findings-weak-settings': { dependsOn: 'luck' },
+  'kubernetes-guest': { dependsOn: speed },
+  'kubernetes-nodes': { dependsOn: speed },
+  'kubernetes-workers': { dependsOn: speed },
+  manual: { dependsOn: speed, programs: ['pg_ctlcluster'] },
+  'moved-simulations': { dependsOn: speed },
+  rollout: { dependsOn: speed },
+};
+
+/** The cases of the whole suite. */
+export const cases: readonly Case[] = rows.map(([name, kind, seconds, subject]) => ({
+  name,
+  kind,
+  seconds,
+  subject,
+  ...demands[name],
+}));
+
+/** CI runs these each time. They repeat parts of other cases, so the whole suite leaves them out. */
+export const shortCases: readonly Case[] = [
+  { name: 'short-crossed-checks', kind: 'computing', seconds: 120, subject: 'a part of crossed-checks' },
+  { name: 'short-declared-checks', kind: 'computing', seconds: 120, subject: 'a part of declared-checks' },
+];
 
 /** The case with this name, or those whose names begin with these words: `kubernetes` names three. */
 export function casesNamed(words: string): readonly Case[] {
-  return cases.filter(({ name }) => `${name}-`.startsWith(`${words}-`));
+  return [...cases, ...shortCases].filter(({ name }) => `${name}-`.startsWith(`${words}-`));
 }
 
 /** Relative to the project's directory. */

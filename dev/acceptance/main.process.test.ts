@@ -1,4 +1,12 @@
-import { cpSync, mkdirSync, mkdtempDisposableSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempDisposableSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -6,7 +14,11 @@ import { expect, test } from 'vitest';
 import { projectDirectory } from './testing/shell.ts';
 
 const acceptance = (args: readonly string[], root = projectDirectory) =>
-  execa(process.execPath, [join(root, 'dev/acceptance/main.ts'), ...args], { reject: false });
+  execa(
+    process.execPath,
+    ['--import', `data:text/javascript,${clock}`, join(root, 'dev/acceptance/main.ts'), ...args],
+    { reject: false },
+  );
 
 test('--list shows the named cases without the excepted ones', async () => {
   const { stdout } = await acceptance(['--list', 'compose', 'races', '--except', 'compose-endings']);
@@ -18,29 +30,65 @@ test.each([
   ['25', 'there is no case "25".'],
   ['--except 25', 'there is no case "25".'],
   ['races --except races', '--except leaves no case.'],
+  ['--turn 2027-01-01', '--turn needs --seconds.'],
+  ['--seconds 5m', '--seconds needs a whole number'],
+  ['--seconds 5 --turn monday', '--turn needs a day'],
   ['--short', "Unknown option '--short'."],
 ])('"%s" is refused in one line', async (words, sentence) => {
   const { exitCode, stderr } = await acceptance(words.split(' '));
   expect([exitCode, stderr.split('\n')]).toEqual([254, [expect.stringContaining(sentence)]]);
 });
 
-/** In place of Vitest, it passes `races`, fails `roles`, and dies in any other case. */
+/** In place of Vitest, it passes `races`, fails `roles`, hangs in `fuzzers` until the time is up, and dies in any other case. */
 const vitest = `#!/bin/sh
 case $4 in
   */races.*) echo '{"passed":3,"failed":0,"skipped":0}' >"$BALLOTPROOF_TEST_COUNTS" ;;
   */roles.*) echo '{"passed":1,"failed":2,"skipped":0}' >"$BALLOTPROOF_TEST_COUNTS"; printf 'noise\\n⎯⎯ Failed Tests\\nwhy\\n'; exit 1 ;;
+  */fuzzers.*) cat earlier-tests; sh -c 'trap "echo ended >>events; exit" TERM; kill -USR2 $0; while :; do sleep 1; done' $PPID & wait ;;
   *) kill -KILL $$ ;;
 esac`;
 
-test('a case that fails or dies stops no other, and the end says how to run them again', async () => {
-  using copy = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-acceptance-'));
+/** Replaces the timer of a turn, so that its time is up at SIGUSR2. */
+const clock = `const real = setTimeout;
+globalThis.setTimeout = (call, ms) => { if (ms === 999_000) process.on('SIGUSR2', call); return real(call, ms); };`;
+
+function projectWithStubs(): Disposable & Readonly<{ path: string }> {
+  const copy = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-acceptance-'));
   mkdirSync(join(copy.path, 'node_modules/.bin'), { recursive: true });
   for (const path of ['package.json', 'dev/acceptance'])
     cpSync(join(projectDirectory, path), join(copy.path, path), { recursive: true });
   for (const path of ['foundation', 'node_modules/execa'])
     symlinkSync(join(projectDirectory, path), join(copy.path, path));
   writeFileSync(join(copy.path, 'node_modules/.bin/vitest'), vitest, { mode: 0o755 });
+  mkdirSync(join(copy.path, 'bin'));
+  const command = `(await import('node:fs')).appendFileSync('${copy.path}/events', process.argv[2]);`;
+  writeFileSync(join(copy.path, 'bin/ballotproof.mjs'), command);
+  return copy;
+}
 
+test.each([
+  [' ✓ a test', 'Not finished', 0],
+  [' × a test', 'Failed', 1],
+])('a case that overruns its turn after "%s" is stopped and cleaned up: %s', async (earlier, label, failed) => {
+  using copy = projectWithStubs();
+  writeFileSync(join(copy.path, 'earlier-tests'), `${earlier}\n`);
+  const { exitCode, stdout } = await acceptance(
+    'races fuzzers roles --seconds 999 --turn 1970-01-01'.split(' '),
+    copy.path,
+  );
+  expect([exitCode, ...stdout.split('\n').slice(-5)]).toEqual([
+    failed,
+    'Passed: races',
+    `${label}: fuzzers`,
+    'Not started: roles',
+    'Reproduce: npm run acceptance -- fuzzers roles',
+    `3 passed, ${failed} failed`,
+  ]);
+  expect(readFileSync(join(copy.path, 'events'), 'utf8')).toBe('ended\nclean');
+});
+
+test('a case that fails or dies stops no other, and the end says how to run them again', async () => {
+  using copy = projectWithStubs();
   const { exitCode, stdout } = await acceptance(['arm64', 'races', 'roles'], copy.path);
   expect(stdout).toMatch(/passed +races .*: 3 passed, 0 failed$/m);
   expect(stdout).toMatch(/FAILED +roles .*\n⎯⎯ Failed Tests\nwhy\nLog: .*roles\.log$/m);

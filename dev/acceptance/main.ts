@@ -1,28 +1,41 @@
-import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
 import { errorMessage } from '#foundation';
 import { type Case, cases, casesNamed } from './cases.ts';
-import { type Counts, runCase } from './run-case.ts';
+import { chooseTurn, turnOfDay } from './choose-turn.ts';
+import { type CaseResult, type Counts, runCase } from './run-case.ts';
 import { plannedSeconds, runCases } from './schedule.ts';
 import { projectDirectory } from './testing/shell.ts';
 
 // `npm run acceptance`: runs acceptance cases by name. Exit status: 0 all passed, 1 some failed or none ran, 254 wrong usage.
+// A turn also ends with 0 if its time was too short for a case.
 
-const usage = `Usage: npm run acceptance -- [NAME…] [--except NAME] [--list]
+const usage = `Usage: npm run acceptance -- [NAME…] [--except NAME] [--seconds N [--turn DAY]] [--list]
   NAME           a case, or the first words of several, such as kubernetes (default: all cases)
   --except NAME  leave these cases out; may be repeated
+  --seconds N    run only the cases whose turn it is, as CI does, and stop after N seconds
+  --turn DAY     take the turn of this day, such as 2027-01-31 (default: today, in UTC)
   --list         list the cases with their kinds and seconds, and run none
 Example: npm run acceptance -- races roles`;
 
 const options = {
   except: { type: 'string', multiple: true },
+  seconds: { type: 'string' },
+  turn: { type: 'string' },
   list: { type: 'boolean' },
   help: { type: 'boolean' },
 } as const;
 
 const nameWidth = Math.max(...cases.map(({ name }) => name.length));
 const lastLinesMax = 20;
+const outcomeLabels = {
+  passed: 'Passed',
+  SKIPPED: 'With skipped tests',
+  FAILED: 'Failed',
+  STOPPED: 'Not finished',
+  unstarted: 'Not started',
+} as const;
 
 process.exitCode = await main(process.argv.slice(2));
 
@@ -47,7 +60,26 @@ async function main(args: string[]): Promise<number> {
   const named = new Set(positionals.length === 0 ? cases : positionals.flatMap(casesNamed));
   const chosen = [...named].filter((one) => !except.flatMap(casesNamed).includes(one));
   if (chosen.length === 0) return refuse('--except leaves no case.');
-  return values.list ? list(chosen) : run(chosen);
+  if (values.seconds === undefined) {
+    if (values.turn !== undefined) return refuse('--turn needs --seconds.');
+    return values.list ? list(chosen) : run(chosen, null);
+  }
+
+  const { turn: day = new Date().toISOString().slice(0, 10) } = values;
+  const number = turnOfDay(day);
+  if (number === null) return refuse(`--turn needs a day such as 2027-01-31, not "${day}".`);
+  if (!/^\d{1,5}$/.test(values.seconds)) return refuse('--seconds needs a whole number from 0 to 99999.');
+  const leftSeconds = Number(values.seconds);
+  const missingPrograms = chosen.flatMap(({ programs = [] }) => programs).filter((name) => !isInstalled(name));
+  const choice = chooseTurn(chosen, { number, leftSeconds, missingPrograms });
+  console.log(`Chosen by --turn ${day} --seconds ${leftSeconds}: ${namesOf(choice.chosen)}`);
+  for (const [reason, some] of Map.groupBy(choice.leftOut.keys(), (one) => choice.leftOut.get(one)))
+    console.log(`${reason}: ${namesOf(some)}`);
+  return values.list ? 0 : run(choice.chosen, leftSeconds);
+}
+
+function isInstalled(program: string): boolean {
+  return (process.env['PATH'] ?? '').split(delimiter).some((folder) => existsSync(join(folder, program)));
 }
 
 function refuse(reason: string): number {
@@ -63,36 +95,55 @@ function list(chosen: readonly Case[]): number {
   return 0;
 }
 
-async function run(chosen: readonly Case[]): Promise<number> {
+/** `turnSeconds`: the time limit of a turn, whose cases run one at a time so that none slows another; null: it is no turn. */
+async function run(chosen: readonly Case[], turnSeconds: number | null): Promise<number> {
   mkdirSync(join(projectDirectory, 'store'), { recursive: true });
   const directory = mkdtempSync(join(projectDirectory, 'store', 'acceptance-'));
   const interrupt = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => interrupt.abort());
-  console.log(`Planned time: ${minutes(plannedSeconds(chosen))}. Files: ${directory}`);
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => interrupt.abort());
+  const isTurn = turnSeconds !== null;
+  const timeUp = new AbortController();
+  if (isTurn) setTimeout(() => timeUp.abort(), turnSeconds * 1000).unref();
+  const stop = AbortSignal.any([interrupt.signal, timeUp.signal]);
+  console.log(`Planned time: ${minutes(turnSeconds ?? plannedSeconds(chosen))}. Files: ${directory}`);
 
-  const results = new Map<Case, Counts>();
+  const results = new Map<Case, CaseResult>();
   const runAndReport = async (one: Case): Promise<void> => {
-    const log = chosen.length === 1 ? null : join(directory, `${one.name}.log`);
+    const log = chosen.length === 1 && !isTurn ? null : join(directory, `${one.name}.log`);
     const startMs = performance.now();
     report('started', one, `planned ${one.seconds} s`);
-    const counts = await runCase(one, { directory: join(directory, one.name), log }, interrupt.signal);
+    const counts = await runCase(one, { directory: join(directory, one.name), log }, stop);
     results.set(one, counts);
-    const outcome = counts.failed > 0 ? 'FAILED' : counts.skipped > 0 ? 'SKIPPED' : 'passed';
+    const outcome = outcomeOf(counts);
     const seconds = Math.round((performance.now() - startMs) / 1000);
     report(outcome, one, `${seconds} s (planned ${one.seconds} s): ${countsText([counts])}`);
     if (outcome !== 'passed' && log !== null) console.log(`${troubleIn(log)}\nLog: ${log}\n`);
   };
-  await runCases(chosen, runAndReport, interrupt.signal);
+  if (!isTurn) await runCases(chosen, runAndReport, stop);
+  else for (const one of chosen) if (!stop.aborted) await runAndReport(one);
 
-  const failed = chosen.filter((one) => (results.get(one)?.failed ?? 0) > 0);
-  const unstarted = chosen.filter((one) => !results.has(one));
-  const isComplete = failed.length + unstarted.length === 0;
   console.log(`\nDone in ${minutes(process.uptime())}. Files: ${directory}`);
-  if (failed.length > 0) console.log(`Failed: ${namesOf(failed)}`);
-  if (unstarted.length > 0) console.log(`Not started: ${namesOf(unstarted)}`);
-  if (!isComplete) console.log(`Reproduce: npm run acceptance -- ${namesOf([...failed, ...unstarted])}`);
+  const isComplete = reportAll(chosen, results);
+  const all = [...results.values()];
+  if (isTurn) return interrupt.signal.aborted || all.some(({ failed }) => failed > 0) ? 1 : 0;
+  return isComplete && all.some(({ passed }) => passed > 0) ? 0 : 1;
+}
+
+/** Names the cases by their outcomes, and returns whether all have finished without a failure. */
+function reportAll(chosen: readonly Case[], results: ReadonlyMap<Case, CaseResult>): boolean {
+  const byOutcome = Map.groupBy(chosen, (one) => outcomeOf(results.get(one)));
+  for (const [outcome, some] of byOutcome) console.log(`${outcomeLabels[outcome]}: ${namesOf(some)}`);
+  const open = (['FAILED', 'STOPPED', 'unstarted'] as const).flatMap((outcome) => byOutcome.get(outcome) ?? []);
+  if (open.length > 0) console.log(`Reproduce: npm run acceptance -- ${namesOf(open)}`);
   console.log(countsText([...results.values()]));
-  return isComplete && [...results.values()].some(({ passed }) => passed > 0) ? 0 : 1;
+  return open.length === 0;
+}
+
+function outcomeOf(result: CaseResult | undefined): keyof typeof outcomeLabels {
+  if (result === undefined) return 'unstarted';
+  if (result.failed > 0) return 'FAILED';
+  if (!result.isFinished) return 'STOPPED';
+  return result.skipped > 0 ? 'SKIPPED' : 'passed';
 }
 
 function report(event: string, { name }: Case, details: string): void {
@@ -112,7 +163,7 @@ function countsText(all: readonly Counts[]): string {
 }
 
 function namesOf(some: readonly Case[]): string {
-  return some.map(({ name }) => name).join(' ');
+  return some.map(({ name }) => name).join(' ') || 'none';
 }
 
 function minutes(seconds: number): string {
