@@ -1,4 +1,4 @@
-# docs/ci.md describes this action, and bin/ci-job.mjs has its logic.
+# docs/ci.md describes this action, and bin/ci-job.mjs and bin/ci-archive.mjs have its logic.
 name: Ballotproof
 description: Tests a distributed system under faults, writes the job summary, and keeps the results.
 
@@ -52,7 +52,7 @@ runs:
         restore-keys: |
           ballotproof-nights:${{ inputs.name }}:
 
-    # With "exec", the script gets the signals of a cancelled job.
+    # With "exec", the script gets the signals of a cancelled job. It then has ten seconds, and the later steps have five minutes.
     - name: Run Ballotproof
       id: job
       shell: bash
@@ -76,9 +76,20 @@ runs:
         path: ${{ steps.folder.outputs.path }}/store/nights/*/summary.json
         key: ballotproof-nights:${{ inputs.name }}:${{ github.run_id }}-${{ github.run_attempt }}
 
+    # It follows the caches, because a large archive may use up the disk or the time.
+    - name: Pack the pages and the runs
+      id: pack
+      if: always() && steps.job.outputs.has-started == 'true'
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env:
+        BALLOTPROOF_JOB_NAME: ${{ inputs.name }}
+        BALLOTPROOF_JOB_STATUS: ${{ job.status }}
+      run: node "$GITHUB_ACTION_PATH/bin/ci-archive.mjs"
+
     - name: Upload the pages and the runs
-      if: always() && steps.job.outputs.archive != ''
+      if: always() && steps.pack.outputs.archive != ''
       uses: actions/upload-artifact@v7
       with:
-        path: ${{ steps.job.outputs.archive }}
+        path: ${{ steps.pack.outputs.archive }}
         archive: false

@@ -1,15 +1,16 @@
 #!/usr/bin/env node
 import { spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { constants } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { reserveRoom, setOutputs, writeSummary } from './ci-files.mjs';
 
 // One job of a user's CI: installs this checkout, prepares the runner, runs BALLOTPROOF_COMMAND in the working directory, writes the job
 // summary, and ends with the status of the command. action.yml and examples/ci/gitlab-ci.yml call it; docs/ci.md has its rules.
-// It runs before anything is installed, so it imports only modules of Node.
+// It runs before anything is installed, so it imports no packages.
 
 const checkout = fileURLToPath(new URL('..', import.meta.url));
 const { env } = process;
@@ -21,10 +22,14 @@ const meanings = new Map([
   [2, 'reached no verdict'],
   [wrongUsage, 'refused the command'],
 ]);
-const summaryFile = 'store/job-summary.md';
-/** GitHub drops a summary of more than 1 MiB, and a character takes up to three bytes. */
-const charactersMax = 300_000;
+/** GitHub drops a summary of more than 1 MiB. It has up to two parts, and a character takes up to three bytes. */
+const charactersMax = 150_000;
 const errorLinesMax = 20;
+const summaryEveryMs = 500;
+/** The programs of a killed command may keep its output open. */
+const outputGraceMs = 1000;
+/** The progress lines with which hunts, nights and certifications announce a failure. */
+const announcement = /\bhas failed: |^ {2}files: |^INVALID (?!canary: )|: invalid$/;
 const isGitHub = Boolean(env.GITHUB_OUTPUT || env.GITHUB_ACTIONS);
 /** GitHub reads the two streams in any order, so only standard output is sure to come while its commands are stopped. */
 const errorStream = isGitHub ? process.stdout : process.stderr;
@@ -35,6 +40,18 @@ const reasonWords = new Map([
   [wrongUsage, 'REFUSED'],
   [harnessFailed, 'FAILED'],
 ]);
+
+/** The program that runs, or ran last, with its output so far. */
+let current = null;
+let isCancelled = false;
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
+  process.on(signal, () => {
+    isCancelled = true;
+    current?.child.kill(signal);
+  });
+}
+// A runner may stop reading the log of a cancelled job.
+for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
 
 // GitHub takes a line that begins with "::", or contains "##[", for a command. The output has values of the system under test.
 const resumeToken = randomUUID();
@@ -50,22 +67,29 @@ process.exitCode = job.status;
 async function runJob() {
   const words = commandWords(env.BALLOTPROOF_COMMAND ?? '');
   const name = env.BALLOTPROOF_JOB_NAME ?? 'job';
-  const earlierNights = nightFiles('summary.md');
-
+  const earlierNights = nightVersions();
   const objection = objectionTo(words, name);
   if (objection !== null) console.error(objection);
-  const ended = objection === null ? await installAndRun(words) : { status: wrongUsage, stdout: '', stderr: objection };
 
-  const night = nightFiles('summary.md').findLast((path) => !earlierNights.includes(path));
-  const archive = objection === null ? packStore(name) : null;
-  const summary = [night === undefined ? commandSummary(ended) : nightSummary(night), ...archiveAdvice(archive)];
-  const text = `${summary.join('\n\n')}\n`;
-  if (env.GITHUB_STEP_SUMMARY) appendFileSync(env.GITHUB_STEP_SUMMARY, text);
-  else {
-    mkdirSync('store', { recursive: true });
-    writeFileSync(summaryFile, text);
-  }
-  if (env.GITHUB_OUTPUT) setOutputs(ended, archive);
+  // The runner may kill this script at any time, so the outputs and the summary always describe a command that did not finish.
+  if (objection === null)
+    setOutputs({ status: harnessFailed, 'has-started': true, 'has-memory': true, 'has-nights': true });
+  const updates = setInterval(() => {
+    // The command creates the store, because only then Git ignores it.
+    if (env.GITHUB_STEP_SUMMARY || existsSync('store'))
+      writeSummary(() => jobSummary({ ...current.output, status: harnessFailed }, earlierNights));
+  }, summaryEveryMs).unref();
+  const freeRoom = reserveRoom();
+  const ended = objection === null ? await installAndRun(words) : { status: wrongUsage, stdout: '', stderr: objection };
+  clearInterval(updates);
+  freeRoom();
+
+  writeSummary(() => jobSummary(ended, earlierNights));
+  setOutputs({
+    status: ended.status,
+    'has-memory': existsSync('store/memory'),
+    'has-nights': nightFiles('summary.json').length > 0,
+  });
   return ended;
 }
 
@@ -91,6 +115,7 @@ function objectionTo(words, name) {
 
 async function installAndRun(words) {
   const installed = await run(process.execPath, [join(checkout, 'dev/scripts/install-and-run.mjs'), 'true']);
+  if (isCancelled) return { status: harnessFailed, stdout: '', stderr: 'The job was cancelled before its command.' };
   if (installed.status !== 0) return { ...installed, status: harnessFailed, stdout: '' };
   permitUserNamespaces();
   // The checkout's Node is named by its path. PATH stays as it is, because the system under test may need another Node.
@@ -110,11 +135,12 @@ function permitUserNamespaces() {
   if (status !== 0) console.error(`Could not set ${setting}=0, so the simulator may not work on this runner.`);
 }
 
-/** Runs a program, shows its output as it comes, and passes signals on to it. Resolves with its status and its output. */
+/** Runs a program as the current one, and shows its output as it comes. Resolves with its status and its output. */
 function run(file, args) {
   // In a session of its own, the program gets a signal once, also if the runner sends it to the whole process group.
   const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
-  const output = { stdout: '', stderr: '', firstLines: new Map() };
+  const output = { stdout: '', stderr: '', firstLines: new Map(), announced: [] };
+  current = { child, output };
   child.stdout.setEncoding('utf8').on('data', (text) => {
     process.stdout.write(text);
     if (output.stdout.length <= charactersMax) output.stdout += text;
@@ -128,7 +154,16 @@ function run(file, args) {
     errorStream.write(text);
     output.stderr = (output.stderr + text).slice(-charactersMax);
   });
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
+  createInterface({ input: child.stderr }).on('line', (line) => {
+    if (announcement.test(line)) output.announced.push(line);
+  });
+  child.once('exit', () => {
+    const closeOutput = () => {
+      for (const stream of [child.stdout, child.stderr]) stream.destroy();
+    };
+    // Before an immediate, Node reads the output that is still waiting.
+    setTimeout(() => setImmediate(closeOutput), outputGraceMs).unref();
+  });
   return new Promise((resolve, reject) => {
     child.once('error', reject);
     child.once('close', (status, signal) => resolve({ ...output, status: status ?? 128 + constants.signals[signal] }));
@@ -141,14 +176,27 @@ function nightFiles(file) {
   return nights.map((night) => join('store/nights', night, file)).filter((path) => existsSync(path));
 }
 
-function nightSummary(path) {
-  return forSummary(readFileSync(path, 'utf8'));
+/** When each summary of a night was written. A continued night replaces its summary. */
+function nightVersions() {
+  return new Map(nightFiles('summary.md').map((path) => [path, statSync(path, { throwIfNoEntry: false })?.mtimeMs]));
 }
 
-/** The report of the command. If it ended without a verdict, its last messages follow, because they have the reason. */
-function commandSummary({ status, stdout, stderr }) {
+/** The summary of this job's night, or the report of the command. A night that was cut short gets both. */
+function jobSummary(ended, earlierNights) {
+  const [path] =
+    [...nightVersions()].findLast(([one, version]) => version !== undefined && version !== earlierNights.get(one)) ??
+    [];
+  const night = path === undefined ? '' : forSummary(readFileSync(path, 'utf8'));
+  if (night !== '' && !isCancelled && meanings.has(ended.status)) return night;
+  return `${commandSummary(ended)}\n\n${night}`.trimEnd();
+}
+
+/** The report of the command. If it ended without a verdict, the failures that it announced and its last messages follow. */
+function commandSummary({ status, stdout, stderr, announced = [] }) {
   const hasReport = status <= 2 && stdout.trim() !== '';
-  const text = forSummary(hasReport ? stdout : `${stdout}${lastLines(stderr, errorLinesMax)}`);
+  const last = lastLines(stderr, errorLinesMax);
+  const messages = [...announced.filter((line) => !last.includes(line)), last].join('\n');
+  const text = forSummary(hasReport ? stdout : `${stdout}${messages}`);
   const longest = (text.match(/`+/g) ?? []).reduce((length, ticks) => Math.max(length, ticks.length), 2);
   const fence = '`'.repeat(longest + 1);
   return `# ${headline(status)}\n\n${fence}text\n${text}\n${fence}`;
@@ -167,41 +215,6 @@ function forSummary(text) {
 
 function lastLines(text, count) {
   return text.trimEnd().split('\n').slice(-count).join('\n');
-}
-
-/**
- * Packs the store for GitHub, and returns the path of the archive; null: there is none. GitHub's own archives lose links, modes and hidden
- * files, and refuse names with a colon, which the data of a node may have.
- */
-function packStore(name) {
-  if (!env.RUNNER_TEMP || !existsSync('store')) return null;
-  const archive = join(env.RUNNER_TEMP, `ballotproof-${name}.tar.gz`);
-  const { status, stderr } = spawnSync('tar', ['--ignore-failed-read', '-czf', archive, 'store'], {
-    maxBuffer: Infinity,
-  });
-  errorStream.write(stderr ?? '');
-  if (status === 0 || status === 1) return archive; // 1: a file changed while it was read
-  console.error('Could not pack the folder "store", so the job has no archive.');
-  return null;
-}
-
-function archiveAdvice(archive) {
-  if (archive === null) return [];
-  const file = basename(archive);
-  return [
-    `To see the pages, download \`${file}\` from the artifacts of this run, and unpack it in your project with \`tar -xzf ${file}\`.`,
-  ];
-}
-
-/** Sets the outputs that action.yml reads. */
-function setOutputs({ status }, archive) {
-  const outputs = {
-    status,
-    archive: archive ?? '',
-    'has-memory': existsSync('store/memory'),
-    'has-nights': nightFiles('summary.json').length > 0,
-  };
-  for (const [key, value] of Object.entries(outputs)) appendFileSync(env.GITHUB_OUTPUT, `${key}=${value}\n`);
 }
 
 /** The command that makes the checks of a pull request show why the job failed. */

@@ -1,5 +1,8 @@
+import { execFileSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Subprocess } from 'execa';
 import { expect, test } from 'vitest';
 import { ciRunner } from './testing/ci-runner.ts';
 
@@ -8,7 +11,8 @@ import { ciRunner } from './testing/ci-runner.ts';
 /** `body`: the code of the stub for `ballotproof`. */
 function runnerWith(body: string) {
   const runner = ciRunner();
-  runner.write('checkout/bin/ci-job.mjs', readFileSync(join(import.meta.dirname, '../bin/ci-job.mjs'), 'utf8'));
+  for (const file of ['ci-job.mjs', 'ci-files.mjs', 'ci-archive.mjs'])
+    runner.write(`checkout/bin/${file}`, readFileSync(join(import.meta.dirname, '../bin', file), 'utf8'));
   runner.write('checkout/dev/scripts/install-and-run.mjs', '');
   runner.write('checkout/bin/ballotproof.mjs', body);
   return { ...runner, job: runner.job.bind(null, join(runner.folder, 'checkout')) };
@@ -26,7 +30,7 @@ test.each([
   expect(ended).toMatchObject({
     status,
     summary: `# Ballotproof ${meaning} (exit status ${status})\n\n\`\`\`text\n${text}\n\`\`\`\n`,
-    outputs: { status: String(status), archive: '', 'has-memory': 'false', 'has-nights': 'false' },
+    outputs: { status: String(status), 'has-memory': 'false', 'has-nights': 'false' },
   });
   expect(/^::error .*::(.*)/m.exec(ended.log)?.[1]).toBe(status === 0 ? undefined : text.split('\n').at(-1));
 });
@@ -88,6 +92,73 @@ test('a cancelled job lets its command write a report', async () => {
     child.stdout?.on('data', (text) => String(text).includes('ready') && child.kill('SIGINT')),
   );
   expect(ended).toMatchObject({ status: 2, summary: expect.stringContaining('the runs so far') });
+});
+
+/** A stub that continues the night `1`, announces a failure, and says much more. */
+const failingNight = `
+  import { writeFileSync } from 'node:fs';
+  for (const file of ['summary.md', 'summary.json', 'junit.xml']) writeFileSync('store/nights/1/' + file, '# RED');
+  console.error('run 3 has failed: a lost write' + '\\nprogress'.repeat(50));`;
+/** Runs until nobody reads its output. */
+const lingering = `setInterval(() => process.stderr.write(' '), 100);`;
+const bothParts = /^# Ballotproof did not finish[^]*a lost write[^]*^# RED/m;
+const filesIn = (archive = ''): string => execFileSync('tar', ['-tf', archive], { encoding: 'utf8' });
+
+test('a job that GitHub has to kill has its summary, its caches and its archive', async () => {
+  const { job, write, folder } = runnerWith(`
+    for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => console.error(signal));${failingNight}${lingering}`);
+  write('project/store/nights/1/summary.md', '# UNKNOWN');
+  const started = Promise.withResolvers<Subprocess['kill']>();
+  const ending = job('nightly', {}, (child) => started.resolve(child.kill.bind(child)));
+  const kill = await started.promise;
+  for (const [shown, signal] of [
+    ['progress', 'SIGINT'],
+    ['SIGINT', 'SIGTERM'],
+    ['SIGTERM', 'SIGKILL'],
+  ] as const) {
+    await expect.poll(() => readFileSync(join(folder, 'summary'), 'utf8')).toContain(shown);
+    kill(signal);
+  }
+  const { summary, outputs } = await ending;
+  expect(summary).toMatch(bothParts);
+  expect(outputs).toMatchObject({ status: '255', 'has-nights': 'true' });
+  expect(filesIn(outputs['archive'])).toContain('store/nights/1/junit.xml');
+});
+
+test('the job reports a killed command whose programs keep its output open', async () => {
+  const { job, write } = runnerWith(`${failingNight}
+    (await import('node:child_process')).spawn(process.execPath, ['-e', "${lingering}"], { stdio: 'inherit' });
+    process.kill(process.pid, 'SIGKILL');`);
+  write('project/store/nights/1/suite.yaml', '');
+  expect(await job('nightly')).toMatchObject({ status: 137, summary: expect.stringMatching(bothParts) });
+});
+
+test('a job that can write neither its log nor its summary keeps the status of its command', async () => {
+  const { job, folder } = runnerWith('console.log("UNKNOWN"); process.exitCode = 2;');
+  const ended = await job('hunt', { GITHUB_STEP_SUMMARY: join(folder, 'gone/summary') }, (child) =>
+    child.stdout?.destroy(),
+  );
+  expect(ended).toMatchObject({ status: 2, outputs: { status: '2' } });
+});
+
+test.each([
+  ['valid', 'the passed runs', ['store/hunts/1/hunt.html', 'store/tries/invalid/plan.json']],
+  ['invalid', 'all runs', ['store/hunts/1/hunt.html']],
+])('if the disk has no room for the %s run, the archive lacks %s', async (large, lacks, files) => {
+  const { job, write } = runnerWith('');
+  write('stubs/tar', '#!/bin/sh\nulimit -f 20\nexec /bin/tar "$@"\n');
+  write('project/store/hunts/1/hunt.html', '');
+  for (const verdict of ['valid', 'invalid']) {
+    write(`project/store/tries/${verdict}/plan.json`, verdict === large ? randomBytes(100_000).toString('hex') : '');
+    write(`project/store/tries/${verdict}/results.json`, JSON.stringify({ verdict }));
+  }
+  const { summary, outputs } = await job('hunt');
+  expect(summary).toContain(`It lacks ${lacks}`);
+  expect(
+    filesIn(outputs['archive'])
+      .match(/.*(?:plan\.json|html)$/gm)
+      ?.toSorted(),
+  ).toEqual(files);
 });
 
 test('outside of GitHub, the summary goes into the store, and the machine stays as it is', async () => {

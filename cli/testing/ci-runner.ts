@@ -22,14 +22,14 @@ export type CiRunner = Readonly<{
   write(path: string, text: string): void;
   /** All calls of `sudo`, one on each line. */
   sudoCalls(): string;
-  /** Runs the script of action.yml, from the Ballotproof in `checkout`. */
+  /** Runs the scripts of action.yml, from the Ballotproof in `checkout`. */
   job(checkout: string, command: string, variables?: Variables, onStart?: (job: Subprocess) => void): Promise<EndedJob>;
 }>;
 
 const { runs } = parse(readFileSync(join(import.meta.dirname, '../../action.yml'), 'utf8')) as Readonly<{
   runs: Readonly<{ steps: readonly Readonly<{ run?: string }>[] }>;
 }>;
-const script = runs.steps.find(({ run }) => run?.includes('ci-job.mjs'))?.run ?? '';
+const scriptWith = (file: string): string => runs.steps.find(({ run }) => run?.includes(file))?.run ?? '';
 
 /** Imitates a runner of GitHub with Ubuntu 24.04, until the test ends. Its `sudo` and `sysctl` are stubs, so this machine is never changed. */
 export function ciRunner(): CiRunner {
@@ -60,9 +60,16 @@ export function ciRunner(): CiRunner {
       BALLOTPROOF_JOB_NAME: 'hunt-0',
       ...variables,
     };
-    const child = execa('bash', ['-e', '-c', script], { cwd: project, env, reject: false, all: true });
+    const child = execa('bash', ['-e', '-c', scriptWith('ci-job.mjs')], {
+      cwd: project,
+      env,
+      reject: false,
+      all: true,
+    });
     onStart?.(child);
     const { exitCode, all } = await child;
+    if (read('outputs').includes('has-started=true'))
+      await execa('bash', ['-e', '-c', scriptWith('ci-archive.mjs')], { cwd: project, env });
     const lines = Array.from(read('outputs').matchAll(/^(.+?)=(.*)$/gm), ([, key, value]) => [key, value]);
     return { status: exitCode, log: all, summary: read('summary'), outputs: Object.fromEntries(lines) };
   };

@@ -76,7 +76,7 @@ test('the action saves what it restores, and uploads the pages, also after a fai
       .map((step) => [step.with?.['path'], step.with?.['key']]);
   expect(caches('save')).toEqual(caches('restore'));
   const later = steps.slice(steps.findIndex(({ id }) => id === 'job') + 1);
-  expect(later.map((step) => step.if?.startsWith('always() && '))).toEqual([true, true, true]);
+  expect(later.map((step) => step.if?.startsWith('always() && '))).toEqual([true, true, true, true]);
 });
 
 test.each([

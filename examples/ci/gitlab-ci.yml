@@ -11,7 +11,11 @@
     # Build your system here, if it needs a build.
     - folder=$(mktemp -d)
     - git clone --depth 1 https://github.com/OWNER/ballotproof.git "$folder"
-    - node "$folder/bin/ci-job.mjs"
+    # Without "exec", a cancelled job ends with its shell, before the script has its answer.
+    - exec node "$folder/bin/ci-job.mjs"
+  after_script:
+    # The log of a cancelled script may lack the answer.
+    - if [ "$CI_JOB_STATUS" != success ]; then cat store/job-summary.md; fi
   artifacts:
     when: always
     expire_in: 2 weeks
@@ -26,6 +30,7 @@ hunt:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   timeout: 20 minutes
   variables:
+    RUNNER_SCRIPT_TIMEOUT: 15m # after "timeout", GitLab uploads nothing
     BALLOTPROOF_COMMAND: hunt --system my-kv-process.yaml --environment sim --time-limit 5m
 
 night:
@@ -34,4 +39,5 @@ night:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   timeout: 45 minutes
   variables:
+    RUNNER_SCRIPT_TIMEOUT: 40m # after "timeout", GitLab uploads nothing
     BALLOTPROOF_COMMAND: nightly nightly.yaml
