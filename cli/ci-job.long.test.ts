@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, globSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, globSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Subprocess } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { type CiRunner, ciRunner } from './testing/ci-runner.ts';
 
@@ -35,6 +36,32 @@ describe('the job of the action', { tags: ['simulator', 'python3', 'cc'], timeou
   test('passes with the fixed system', async () => {
     const { status, summary } = await runnerWithStore('-DFIXED').job(checkout, `${hunt} --seed 1 --seeds 1`);
     expect([status, summary]).toEqual([0, expect.stringMatching(/^# Ballotproof passed.*\n\n```text\nVALID: /)]);
+  });
+
+  test('shows and uploads the finding of a cancelled night, and the next job knows it from the cache', async () => {
+    const { job, write, project, folder } = runnerWithStore();
+    write('project/nightly.yaml', `time-limit: 1h\ntests:\n  - ${hunt} --continue --no-explain --time-limit 10m\n`);
+    const started = Promise.withResolvers<Subprocess['kill']>();
+    const ending = job(checkout, 'nightly nightly.yaml', {}, (child) => started.resolve(child.kill.bind(child)));
+    await expect
+      .poll(() => readFileSync(join(folder, 'summary'), 'utf8'))
+      .toContain('# RED')
+      .finally(async () => (await started.promise)('SIGINT'));
+    const { status, summary, outputs } = await ending;
+    expect([status, summary]).toEqual([1, expect.stringMatching(/^RED: [^]*^# RED: /m)]);
+
+    execFileSync('tar', ['-xzf', outputs['archive'] ?? ''], { cwd: folder });
+    const [cached = ''] = globSync('store/nights/*/summary.json', { cwd: folder });
+    const { first } = JSON.parse(readFileSync(join(folder, cached), 'utf8')).findings[0];
+    expect(readFileSync(join(folder, cached, '../junit.xml'), 'utf8')).toContain('<failure');
+    expect(existsSync(join(folder, 'store', first.directory, 'plan.json'))).toBe(true);
+
+    rmSync(join(project, 'store'), { recursive: true });
+    cpSync(join(folder, cached), join(project, cached));
+    const next = await job(checkout, 'nightly nightly.yaml --time-limit 1s');
+    const [latest = ''] = globSync('store/nights/*/junit.xml', { cwd: project });
+    expect([1, 2], next.log).toContain(next.status);
+    expect(readFileSync(join(project, latest, '../summary.json'), 'utf8')).toContain(first.fingerprint);
   });
 
   test('shows the summary of a night, and never that of a night from the cache', async () => {
