@@ -14,11 +14,14 @@ const root = join(import.meta.dirname, '../..');
 const program = join(root, 'bin/ballotproof.mjs');
 const common = '--system tiny.yaml --environment sim --nemesis power --nemesis-interval 2 --rate 20';
 const run = `run register ${common} --time-limit 4`;
-const hunt = `hunt ${common} --workers 1 --seeds 2 --time-limit 15`;
+const hunt = `hunt ${common} --workers 1 --seeds 2 --time-limit 35`;
 const definition = `nodes: 1
 process: exec ./server {port} {data}
 register: { read: "GET /{key}", write: "PUT /{key} {value}" }
 `;
+const withoutBugs = ['CRASHES_AT_START', 'DROPS_WRITES', 'LOSES_WRITES_IN_KILL', 'FORGETS_IN_PAUSE'].map(
+  (bug) => `-D${bug}=0`,
+);
 const referenceEveryMs = 15_000;
 
 /** Runs one night on a tiny store, and prints its costs for each sixth of the time. Returns the exit status. @throws BenchUsageError */
@@ -27,7 +30,7 @@ export async function benchmarkNight(argv: readonly string[], print: (line: stri
   const keepBytes = minutes * 300_000;
   using folder = temporaryDirectory();
   const cwd = folder.path;
-  execFileSync('cc', ['-O1', '-o', 'server', join(root, 'cli/testing/tiny-store.c')], { cwd });
+  execFileSync('cc', ['-O1', ...withoutBugs, '-o', 'server', join(root, 'cli/testing/tiny-store.c')], { cwd });
   writeFileSync(join(cwd, 'tiny.yaml'), definition);
   const suite = { 'time-limit': `${minutes * 60}s`, keep: `${keepBytes / 1000}KB`, tests: [run, hunt] };
   writeFileSync(join(cwd, 'suite.yaml'), JSON.stringify(suite));
