@@ -177,6 +177,8 @@ export type SupervisorMessage =
 export type SimulationEnd = Readonly<{
   kind: 'ended';
   reason: EndReason;
+  /** A signal that a process has got, and that the simulation has not sent. Absent: none. */
+  outsideSignal?: string;
   /** Of the trace: the system calls of the nodes, and all packets. */
   hash: string;
   calls: number;

@@ -8,6 +8,7 @@ import { type InnerProgram, NeedsTracing } from './inner/inner-controller.ts';
 import { MS, SECOND } from './linux.ts';
 import { lowLimits } from './machine/limits.ts';
 import { killProcesses } from './processes/lifecycle.ts';
+import { noteOutsideKill } from './processes/outside-signals.ts';
 import type { EndReason, SimulationEnd, SimulationRequest } from './protocol.ts';
 import { Refusal } from './refusals/refusal.ts';
 import { Spin, TimingSpin } from './refusals/spin.ts';
@@ -78,6 +79,10 @@ function run(world: World): EndReason {
     if (error instanceof Spin && error.isBesideHold)
       return { kind: 'refused', sentence: error.message, isBesideHold: true };
     if (error instanceof Refusal) return { kind: 'refused', sentence: error.message };
+    // Any call about a killed process may fail.
+    for (const host of world.hosts) for (const one of host.processes.values()) noteOutsideKill(one);
+    if (world.outsideSignal !== null)
+      return { kind: 'refused', sentence: `a process was killed by ${world.outsideSignal}` };
     throw error;
   }
 }
@@ -95,6 +100,7 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
   return {
     kind: 'ended',
     reason,
+    ...(world.outsideSignal !== null && { outsideSignal: world.outsideSignal }),
     hash: world.trace.close(),
     calls: world.trace.calls,
     packets: world.trace.packets,

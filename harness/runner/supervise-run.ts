@@ -126,7 +126,7 @@ async function simulate(
   { files }: StoredRun,
   { plan, system, profile, simulation = {}, stop, abandon, observe }: Omit<RunExecution, 'environment'>,
   early: EarlyEnd | null,
-  { mayBeInner, longerStepNs }: Attempt,
+  { mayBeInner, longerStepNs, losses = 0 }: Attempt,
 ): Promise<SimulationEnd> {
   invariant(profile.controller !== undefined, 'a supervised run has a controller');
   const { repeats, earlierFiles, hasNewImages = false, capture, coverage, onPaths, listsPlaces = false } = simulation;
@@ -221,6 +221,9 @@ async function simulate(
     { system, planFile: files.plan },
   );
   abandon.throwIfAborted();
+  // A signal that comes in every attempt may be the program's own doing, such as a limit that it has set. So the last one is judged.
+  if (end.outsideSignal !== undefined && losses < lossesMax)
+    throw new WorkerLost('a process of the simulation', end.outsideSignal);
   if (end.reason.kind === 'refused' && end.reason.needsTracing === true) throw new NeedsTracing(end.reason.sentence);
   const real = (paths: readonly string[] = []): readonly string[] => paths.map((path) => outsidePath(path, folders));
   const ofVersions = [unpacked, upgrade].flatMap((version) => (version ? [version.folder, ...version.programs] : []));

@@ -22,6 +22,7 @@ import type { RunAs } from '../protocol.ts';
 import { wakeRobustFutexes } from '../system-calls/futex.ts';
 import { callFilter, clientFilter } from '../system-calls/untraced.ts';
 import { prepareProgram } from './new-program.ts';
+import { noteOutsideKill } from './outside-signals.ts';
 import { Process } from './process.ts';
 import { noticeSignal, signalBit, signalState } from './signal-state.ts';
 import { Thread } from './thread.ts';
@@ -140,6 +141,7 @@ function setPaused(process: Process, isPaused: boolean): void {
 
 /** Kills processes at once, so that none of them sees the end of another. */
 export function killProcesses(processes: readonly Process[]): void {
+  for (const process of processes) noteOutsideKill(process);
   for (const { pid } of processes) syscall(SYS.kill, pid, SIGNAL.SIGKILL);
   for (const process of processes) endProcess(process, null, false);
 }

@@ -37,6 +37,7 @@ import { auxiliaryVector } from '../machine/elf.ts';
 import { filesMax, limitFiles } from '../machine/file-limit.ts';
 import { seedProgram } from '../machine/random-device.ts';
 import { lostSdkVariable } from '../machine/sdk-output.ts';
+import { noteOutsideSignal } from './outside-signals.ts';
 import type { Thread } from './thread.ts';
 
 /** The clock page lies at such an address, and its mapping fills the gap up to the vDSO. So the size of that does not move the libraries. */
@@ -71,6 +72,7 @@ export function prepareProgram(thread: Thread): void {
   limitFiles(tid, limit);
   processor.prepareProgram((...values) => injector.call(...values));
   injector.restore();
+  for (const signal of injector.outsideSignals) noteOutsideSignal(thread, signal);
   patchCode(tid, vdso.address, virtualVdso(vdso, clockPage));
   const entry = fixFirstStack(thread);
   seedProgram(thread, program, entry);

@@ -297,6 +297,7 @@ export const PTRACE_DETACH = 17;
 export const PTRACE_SYSCALL = 24;
 export const PTRACE_O_TRACESECCOMP = 0x80;
 export const PTRACE_GETEVENTMSG = 0x4201;
+export const PTRACE_GETSIGINFO = 0x4202;
 export const PTRACE_GETREGSET = 0x4204;
 export const PTRACE_SETREGSET = 0x4205;
 export const PTRACE_SEIZE = 0x4206;
@@ -368,6 +369,7 @@ export const SHT_DYNSYM = 11;
 
 export const SHUT_WR = 1;
 
+export const SI_USER = 0;
 export const SI_TIMER = -2;
 
 export const SIGEV_NONE = 1;

@@ -17,6 +17,7 @@ export {
   blockedSignals,
   EVENT,
   interrupt,
+  isSentFromOutside,
   isStopped,
   newThreadOf,
   passOn,

@@ -2,7 +2,7 @@ import { architecture, REGISTER } from './architecture/index.ts';
 import { MAP_ANONYMOUS, MAP_PRIVATE, PROT_READ, PROT_WRITE, SIGNAL, SYS } from './constants.ts';
 import { RemoteMemory } from './memory.ts';
 import { check, syscall } from './native.ts';
-import { EVENT, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
+import { EVENT, isSentFromOutside, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
 import { readVdso, type Vdso } from './vdso.ts';
 
 const SYSCALL_INSTRUCTION = Buffer.from(architecture.instructions.systemCall, 'hex');
@@ -13,6 +13,8 @@ const SYSCALL_INSTRUCTION = Buffer.from(architecture.instructions.systemCall, 'h
  */
 export class Injector {
   readonly vdso: Vdso;
+  /** The signals that arrived meanwhile from another namespace. After `restore`, they no longer show their sender. */
+  readonly outsideSignals: number[] = [];
   readonly #tid: number;
   readonly #memory: RemoteMemory;
   readonly #original: Registers;
@@ -44,6 +46,7 @@ export class Injector {
       if (report.event !== EVENT.NONE) continue;
       if (report.signal === SIGNAL.TRAP) return registers.load().word(REGISTER.result);
       this.#heldSignals.push(report.signal);
+      if (isSentFromOutside(this.#tid)) this.outsideSignals.push(report.signal);
     }
   }
 

@@ -12,6 +12,7 @@ import {
   PTRACE_CONT,
   PTRACE_GETEVENTMSG,
   PTRACE_GETREGSET,
+  PTRACE_GETSIGINFO,
   PTRACE_GETSIGMASK,
   PTRACE_INTERRUPT,
   PTRACE_LISTEN,
@@ -26,12 +27,13 @@ import {
   PTRACE_SETSIGMASK,
   PTRACE_SINGLESTEP,
   PTRACE_SYSCALL,
+  SI_USER,
   SIGNAL,
   SYS,
   WUNTRACED,
 } from './constants.ts';
 import { check, NativeBuffer, syscall } from './native.ts';
-import { iovec, user_regs_struct } from './structures.ts';
+import { iovec, siginfo_t, user_regs_struct } from './structures.ts';
 
 const options =
   PTRACE_O_TRACESYSGOOD |
@@ -193,6 +195,14 @@ export function keepPaused(tid: number): void {
 /** Whether a thread still stands at its stop. It leaves it unasked only when its process is being ended. */
 export function isStopped(tid: number): boolean {
   return syscall(SYS.ptrace, PTRACE_GETEVENTMSG, tid, 0, answer.address) === 0;
+}
+
+const info = new NativeBuffer(siginfo_t.sizeof);
+
+/** At the stop for a signal: whether its sender is outside of the thread's namespace of processes. Such a sender has the id 0. */
+export function isSentFromOutside(tid: number): boolean {
+  if (syscall(SYS.ptrace, PTRACE_GETSIGINFO, tid, 0, info.address) !== 0) return false;
+  return siginfo_t.si_code.get(info.bytes) === SI_USER && siginfo_t.si_pid.get(info.bytes) === 0;
 }
 
 /** At a clone or fork event: the id of the new thread. At an exec event: the id that the thread had before. */
