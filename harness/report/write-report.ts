@@ -9,7 +9,7 @@ import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';
 import { planWithRoles, type StoredPlan, storedPlan } from '../plan/run-plan.ts';
 import { nodeFiles } from '../run/run-observations.ts';
-import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
+import { type RunFiles, readJson, replaceFile, runFiles, writeJson } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
 import type { BuildsCompared } from './builds-compared.ts';
 import { type Cause, causeOf } from './cause/cause.ts';
@@ -97,7 +97,7 @@ export async function writeReport(
     ...ofFailure,
   };
   if (hasPages) {
-    writeFileSync(
+    replaceFile(
       files.report.html,
       reportPage({
         judgement,
@@ -119,7 +119,7 @@ export async function writeReport(
   }
   const parts = { directory, reproduce, cause, explained, page: files.report.html, violation };
   writeJson(files.results, results);
-  writeFileSync(files.summary, summaryText(judgement, parts));
+  replaceFile(files.summary, summaryText(judgement, parts));
   return { results, cause, answer: () => runAnswer(judgement, parts) };
 }
 
@@ -159,7 +159,7 @@ function writeViolation({ violation }: RunFiles, forms: ExplanationForms | null)
     for (const file of Object.values(violation)) rmSync(file, { force: true });
     return null;
   }
-  writeFileSync(violation.html, forms.html);
+  replaceFile(violation.html, forms.html);
   if (forms.svg === null) rmSync(violation.svg, { force: true });
   else writeFileSync(violation.svg, forms.svg);
   writeFileSync(violation.minimal, forms.minimal.join(''));

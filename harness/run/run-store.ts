@@ -151,7 +151,12 @@ export function copyDefinition(source: string, copy: string, secrets: Secrets): 
 
 /** Writes `value` atomically: a reader sees the old file or the complete new one. */
 export function writeJson(path: string, value: unknown): void {
-  writeFileSync(`${path}.new`, `${JSON.stringify(value, null, 2)}\n`);
+  replaceFile(path, `${JSON.stringify(value, null, 2)}\n`);
+}
+
+/** Writes a file atomically, so that a full disk or a kill leaves the old one. */
+export function replaceFile(path: string, text: string): void {
+  writeFileSync(`${path}.new`, text);
   renameSync(`${path}.new`, path);
 }
 
