@@ -77,7 +77,12 @@ export const remedyTable: readonly RemedySection[] = [
         'Some node did not serve reads at the end. Read its log in `nodes/`.',
       ],
       [
-        ['the run ended before the final reads', 'the run was cut short', 'interrupted before the first run ended'],
+        [
+          'the run ended before the final reads',
+          'the run was cut short',
+          'interrupted before the first run ended',
+          'was cancelled',
+        ],
         'Run it again, and let it end by itself.',
       ],
       [
@@ -227,7 +232,8 @@ export const remedyTable: readonly RemedySection[] = [
         'Repeat the command to continue.',
       ],
       [['the nightly run stopped, because the disk of the store is full'], 'Make room, and repeat the command.'],
-      [['a command was killed by'], 'Check whether memory ran out.'],
+      [['a command was killed by', 'of the simulation… was killed by'], 'Check whether memory ran out.'],
+      [['the hunt ended with an error'], 'Remove its cause, and hunt again.'],
       [['had no time to run'], 'Raise `--time-limit`, or split the suite with `--shard`.'],
     ],
   },

@@ -18,7 +18,10 @@ const widths = [26, 6, 6, 6, 5];
 export function benchmarkYield(folders: readonly string[], say: (line: string) => void): void {
   const files = folders.flatMap((cwd) => globSync('**/hunts/*/hunt.json', { cwd }).map((file) => join(cwd, file)));
   const hunts = files.flatMap(
-    (file) => z.object({ yields: yieldsSchema }).safeParse(jsonOrNull(readFileSync(file, 'utf8'))).data ?? [],
+    (file) =>
+      z
+        .object({ yields: yieldsSchema, unfinished: z.optional(z.never()) })
+        .safeParse(jsonOrNull(readFileSync(file, 'utf8'))).data ?? [],
   );
   if (hunts.length === 0)
     throw new BenchUsageError(

@@ -15,7 +15,10 @@ import { huntSummary } from './hunt-text.ts';
 /** `kinds`: the faults that the hunt can draw. `nemesis`: those of the user instead. */
 type Circumstances = Partial<
   Readonly<
-    { hasAllRuns: boolean; nemesis: string } & Record<'reached' | 'kinds' | 'slow' | 'listed', readonly string[]>
+    { hasAllRuns: boolean; isBundled: boolean; nemesis: string } & Record<
+      'reached' | 'kinds' | 'slow' | 'listed',
+      readonly string[]
+    >
   >
 >;
 type Run = MadeRun & Readonly<{ more?: Partial<HuntedPlan> }>;
@@ -35,6 +38,7 @@ function huntOf(runs: readonly Run[], circumstances: Circumstances = {}): Hunted
     kinds,
     slow,
     listed,
+    isBundled: circumstances.isBundled === true,
     asked,
     workloads: ['register', 'set'],
     isSimulated: false,
@@ -69,6 +73,13 @@ test('a hunt whose time ends before it has tried each kind of fault is unknown',
   expect(within('kill', 'power', 'pause')).toMatch(
     /^VALID: no violation in 1 valid run; 1 workload or setting is untried\.\n/,
   );
+});
+
+test('a fault that a bundled definition lists only has to be injected', () => {
+  const runs = [{ ...kill, more: { injected: ['kill', 'pause'] } }];
+  const listed = ['kill', 'pause'];
+  expect(reportOf(runs, { listed, isBundled: true })).toMatch(/^VALID: .*not tested: pause/);
+  expect(reportOf(runs, { listed })).toMatch(/^UNKNOWN: .*not tested: pause/);
 });
 
 test('a hunt whose time ends before a slow kind of its own choice is valid, and says so', () => {
