@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { cells } from '../../cli/testing/crossed-checks.ts';
 import { expectCell } from '../../cli/testing/expect-cell.ts';
 
-// Each command has to fail a broken store. The keys are mostly those that short-declared-checks lacks.
+// The keys are mostly those that short-declared-checks lacks. A retest takes as long as six other cells, so only the whole case has it.
 
 test.for([
   'run register (yaml) with actions: correct',
@@ -15,7 +15,6 @@ test.for([
   'run bank (module) with customFaults: operator',
   'hunt counter (module) with actions: correct',
   'hunt keyed-lock (module) with claims: votes',
-  'retest counter (module) with digest: wrong-digest',
 ])('%s', { tags: ['simulator', 'python3'] }, (name) =>
   expectCell(cells.find((cell) => cell.name === name) ?? expect.unreachable('there is no such cell')),
 );
