@@ -1,0 +1,145 @@
+import { appendFileSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { NightRecord, NightSummary } from '../night.ts';
+import { NightFiles } from '../night-files.ts';
+import { nightScreen } from '../night-screen.ts';
+import { parseShard } from '../shards.ts';
+import { readSuite } from '../suite.ts';
+import { beforeNight, mergeNights } from './run-night.ts';
+import { RunningNight } from './running-night.ts';
+
+let store = '';
+beforeEach(() => {
+  store = mkdtempSync(join(tmpdir(), 'ballotproof-night-'));
+});
+afterEach(() => rmSync(store, { recursive: true }));
+
+const say = (): void => {};
+const common = { kind: 'test', command: 'run set', seed: 1, directory: null, reproduce: '', tookMs: 1 } as const;
+const passed: NightRecord = { ...common, verdict: 'valid', sentence: 'fine', fingerprint: null };
+const cutOff: NightRecord = { ...passed, verdict: 'unknown', isCutOff: true };
+const found: NightRecord = { ...cutOff, id: 'a', verdict: 'invalid', sentence: 'Lost write', fingerprint: 'f' };
+
+type Options = Readonly<{ text?: string; shard?: string; isCancelled?: boolean }>;
+
+/** A night with these further records. If nothing finishes it, it is like a killed one. */
+function night(
+  records: readonly NightRecord[],
+  { text = 'tests: [run set]', shard = '1/1', isCancelled }: Options = {},
+): RunningNight {
+  const path = join(store, 'suite.yaml');
+  writeFileSync(path, text);
+  const cancel = new AbortController();
+  const running = new RunningNight(path, {
+    store,
+    suite: readSuite(path),
+    shard: parseShard(shard),
+    signal: cancel.signal,
+    say,
+  });
+  for (const record of records) running.add(record);
+  if (isCancelled === true) cancel.abort();
+  return running;
+}
+
+function fileOf({ files }: RunningNight, name: string): string {
+  return readFileSync(join(files.directory, name), 'utf8');
+}
+
+test('a cancelled night is unknown, and green when its command has continued it', () => {
+  const cancelled = night([passed, cutOff], { isCancelled: true });
+  expect(nightScreen(cancelled.finish(), store)).toMatch(/^UNKNOWN: the nightly run was cancelled.*To do:/s);
+  expect(fileOf(cancelled, 'junit.xml')).toContain('<skipped message="UNKNOWN: the nightly run was cancelled');
+  expect(night([passed]).finish()).toMatchObject({ verdict: 'green', records: [passed, passed] });
+});
+
+test('a canary that was cut off makes no red night, and runs again', () => {
+  const text = 'controls: [run bank]\ntests: [run set]';
+  const cancelled = night([{ ...cutOff, kind: 'control' }], { text, isCancelled: true });
+  expect(cancelled.finish()).toMatchObject({ verdict: 'unknown', reasons: [] });
+  expect(night([], { text }).done).toEqual([]);
+});
+
+test('a finding is in the reports at once, and in the continued night, also after a torn line', () => {
+  const killed = night([]);
+  appendFileSync(killed.files.journal.path, '{"kind":"te');
+  killed.add(found);
+  expect(fileOf(killed, 'summary.md')).toMatch(/^# RED.*Lost write/s);
+  expect(night([passed]).finish().verdict).toBe('red');
+});
+
+test('the final record of a command replaces its earlier one', () => {
+  const { findings } = night([found, { ...found, isCutOff: false, fingerprint: 'f-power' }]).finish();
+  expect(findings).toMatchObject([{ fingerprint: 'f-power', times: 1 }]);
+});
+
+test('the summary of a cancelled night alone passes on its findings and those of the night before', () => {
+  night([{ ...found, fingerprint: 'old' }]).finish();
+  night([found], { isCancelled: true }).finish();
+  for (const { directory } of NightFiles.all(store))
+    for (const name of readdirSync(directory)) if (name !== 'summary.json') rmSync(join(directory, name));
+  expect(night([]).regressions).toMatchObject([{ fingerprint: 'f' }, { fingerprint: 'old' }]);
+});
+
+test('a killed night whose suite has changed gets its report, and its findings are tried again', () => {
+  const killed = night([]);
+  killed.files.journal.add(found);
+  expect(night([], { text: 'tests: [run bank]' })).toMatchObject({ before: [], regressions: [found] });
+  expect(fileOf(killed, 'summary.md')).toContain('Lost write');
+});
+
+test('a killed command is a doubt until a further try has ended', () => {
+  const lost = { ...cutOff, lostTo: 'SIGKILL' };
+  expect(nightScreen(night([passed, lost]).finish(), store)).toMatch(/^UNKNOWN: a command was killed by SIGKILL/);
+  expect(night([lost, passed]).finish().verdict).toBe('green');
+});
+
+test.each([
+  ['ENOSPC', /^UNKNOWN: .*is full.*To do: +Make room/s],
+  ['EIO', /^UNKNOWN: the nightly run stopped after an error: .*no luck/],
+])('the error %s ends a night with its answer', (code, answer) => {
+  const running = night([passed]);
+  running.fail(Object.assign(new Error('no luck'), { code }));
+  expect(nightScreen(running.finish(), store)).toMatch(answer);
+});
+
+test('the answer has a finding that no file could take', () => {
+  const running = night([]);
+  rmSync(running.files.directory, { recursive: true });
+  running.add(found);
+  expect(running.finish().verdict).toBe('red');
+});
+
+test('shards in one store keep their own nights, and a cancelled one keeps their merge from being green', async () => {
+  const merge = (): Promise<NightSummary> => mergeNights([store], { store: join(store, 'merged'), say });
+  night([passed], { shard: '1/2', isCancelled: true }).finish();
+  expect(night([passed], { shard: '2/2' }).finish().records).toHaveLength(1);
+  expect(await merge()).toMatchObject({ verdict: 'unknown', doubts: [expect.stringContaining('shard 1/2')] });
+  expect(night([found], { shard: '1/2' }).done).toEqual([passed]);
+  expect(await merge()).toMatchObject({ verdict: 'red', findings: [{ fingerprint: 'f' }] });
+  night([], { shard: '1/2' }).finish();
+  expect(['1/2', '2/2'].map((shard) => night([], { shard }).regressions)).toEqual([[found], []]);
+});
+
+test('a second night is refused and changes nothing, even if its suite is wrong', async () => {
+  using _ = NightFiles.claim(store);
+  night([passed]);
+  const before = readdirSync(store, { recursive: true });
+  await expect(beforeNight(store, say, () => readSuite('absent.yaml'))).rejects.toThrow('another nightly run');
+  expect(() => NightFiles.claim(store)).toThrow('another nightly run');
+  expect(readdirSync(store, { recursive: true })).toEqual(before);
+});
+
+test('two nights in one second get different folders', () => {
+  for (const text of ['first', 'second']) NightFiles.create(store, text, new Date(0));
+  expect(NightFiles.all(store).map(({ suiteText }) => suiteText)).toEqual(['second', 'first']);
+});
+
+test.each(['1/1', '2/2'])('shard %s continues a night that an earlier release has left unfinished', (shard) => {
+  const directory = join(store, 'nights', '20260101T000000Z');
+  cpSync(join(import.meta.dirname, '../testing/unfinished-night'), directory, { recursive: true });
+  const continued = night([], { shard, text: readFileSync(join(directory, 'suite.yaml'), 'utf8') });
+  expect([continued.files.directory, continued.done.length, continued.finish().verdict]).toEqual([directory, 1, 'red']);
+});

@@ -1,0 +1,34 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+
+/** Its command ignores interrupts, and shares its stdout. SIGTERM cancels that command. */
+const parentScript = `
+import { spawn } from 'node:child_process';
+import { tether } from '${new URL('tether.ts', import.meta.url).href}';
+const cancel = new AbortController();
+process.on('SIGTERM', () => cancel.abort());
+const script = 'trap "" INT; read -r _; echo ready; sleep 20; echo survived';
+const child = spawn('sh', ['-c', script], { detached: true, stdio: ['pipe', 'inherit', 'ignore'] });
+tether(child, { signal: cancel.signal, clean: ['rmdir', process.argv[1]] });
+child.stdin.end();`;
+
+test.each(['SIGTERM', 'SIGKILL'] as const)(
+  'a hanging command is killed and cleaned up when its parent gets %s',
+  async (signal) => {
+    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-tether-'));
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const parent = spawn(process.execPath, ['--input-type=module', '-e', parentScript, folder]);
+    let printed = '';
+    parent.stdout.on('data', (text) => {
+      printed += String(text);
+      parent.kill(signal);
+    });
+    await once(parent, 'close');
+    expect(printed).toBe('ready\n');
+    await expect.poll(() => existsSync(folder), { timeout: 10_000 }).toBe(false);
+  },
+);
