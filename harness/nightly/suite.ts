@@ -55,7 +55,7 @@ const suiteFile = is.fields({
   'time-limit': is.optional(is.time, 'The total time (default: `15m`).', '`--time-limit` overrides it.'),
   keep: is.optional(
     is.size,
-    'The limit for the files of passed runs (default: `1GB`, which is 10⁹ bytes).',
+    'The limit for the passed runs per night (default: `1GB`, which is 10⁹ bytes).',
     'The oldest ones are removed first. Failing runs always stay.',
   ),
   $schema: is.schemaKey,
