@@ -14,7 +14,7 @@ export function owningRuns(store: string, fileName: string): readonly string[] {
   const owns = (directory: string): boolean => existsSync(join(directory, fileName));
   const names = orElse(() => readdirSync(folder), []);
   if (names.includes(completeName))
-    return names.flatMap((name) => orElse(() => join(store, decodeURIComponent(name)), [])).filter(owns);
+    return names.flatMap((name) => orElse(() => [join(store, decodeURIComponent(name))], [])).filter(owns);
   const runs = runsIn(store);
   const noteAll = (): void => {
     mkdirSync(folder, { recursive: true });
