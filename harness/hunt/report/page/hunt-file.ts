@@ -8,6 +8,7 @@ import { ReservedRoom, writeEssential } from '../../../run/reserved-room.ts';
 import { needsAttention } from '../finding-parts.ts';
 import type { HuntedSystem, Inherited } from '../hunt-report.ts';
 import { huntSummary } from '../hunt-text.ts';
+import type { WatchedHunt } from './hunt-watch.ts';
 
 /** `isOfNight`: its night reports its findings. `continuedBy`: the folder of the hunt that has reported them (default: none has). */
 export type Unfinished = Readonly<{ system: string; isOfNight: boolean; continuedBy?: string | null }>;
@@ -89,7 +90,7 @@ export class HuntFile implements Disposable {
 }
 
 /** The reserved room may be too small for the statistics. */
-function close(directory: string, hunt: StoredHunt & Readonly<{ timeline?: unknown }>): void {
+function close(directory: string, hunt: StoredHunt & Partial<WatchedHunt>): void {
   const { coverage: _coverage, memory: _memory, timeline: _timeline, ...essential } = hunt;
   const path = join(directory, 'hunt.json');
   if (!writeEssential(path, textOf(hunt))) writeEssential(path, textOf(essential));

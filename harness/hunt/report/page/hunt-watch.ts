@@ -1,8 +1,9 @@
-import { renameSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { errorLine } from '#foundation';
+import { errorLine, orElse } from '#foundation';
 import { listInIndex } from '../../../report/store-index.ts';
 import { writeEssential } from '../../../run/reserved-room.ts';
+import { replaceFile } from '../../../run/run-store.ts';
 import type { TestRunner } from '../../../runner/test-runner.ts';
 import type { HuntedSystem } from '../hunt-report.ts';
 import { countsText, progressText } from '../hunt-text.ts';
@@ -97,6 +98,7 @@ export class HuntWatch implements Disposable {
     } catch (error) {
       // A full store must not hide a finding.
       runner.say(`the page of the hunt is no longer updated: ${errorLine(error)}`);
+      orElse(() => rmSync(`${page}.new`), undefined);
       this.#directory = null;
       return { ...hunt, page: null };
     }
@@ -112,10 +114,7 @@ export class HuntWatch implements Disposable {
       : { leftMs, suspected: [...this.#suspected.values()], updatedAt: new Date() };
     const text = huntPage(hunt, directory, running);
     // Only the last state of the page may use the reserved room.
-    if (running !== null || !writeEssential(page, text)) {
-      writeFileSync(`${page}.new`, text);
-      renameSync(`${page}.new`, page);
-    }
+    if (running !== null || !writeEssential(page, text)) replaceFile(page, text);
     listInIndex(store, directory, {
       kind: 'hunt',
       startedAt: this.#startedAt.toISOString(),
