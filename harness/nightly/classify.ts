@@ -103,7 +103,8 @@ export function summarizeNight(results: NightResults): NightSummary {
   const absent = (last?.findings ?? []).filter(
     ({ fingerprint }) => !groups.has(fingerprint) && violations.every(({ names }) => names?.earlier !== fingerprint),
   );
-  const untried = doubts.length === 0 ? [] : absent.filter(({ fingerprint }) => !passed.includes(fingerprint));
+  const tried = doubts.length === 0 ? records.map(({ expects }) => expects) : passed;
+  const untried = absent.filter(({ fingerprint }) => !tried.includes(fingerprint));
   const limits = tests.flatMap((test) => limitOf(test) ?? []);
   const warnings = wideEntries(suite.known, violations);
   const limit =

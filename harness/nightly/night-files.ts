@@ -1,10 +1,11 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileTextOrNull, jsonOrNull, makeFolder, orElse, UsageError } from '#foundation';
 import { listInIndex } from '../report/store-index.ts';
 import { claimFolder, hasLivingOwner } from '../run/adapters/claim-folder.ts';
 import { makeStore } from '../run/make-store.ts';
 import { writeEssential } from '../run/reserved-room.ts';
+import { nextName } from './adapters/night-names.ts';
 import { type NightSummary, type Shard, wholeSuite } from './night.ts';
 import { NightJournal } from './night-journal.ts';
 import { indexedNight, indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
@@ -46,7 +47,7 @@ export class NightFiles {
 
   /** Begins a night in a folder of its own. */
   static create(store: string, suiteText: string, now: Date): NightFiles {
-    const files = new NightFiles(store, nextName(store, now));
+    const files = new NightFiles(store, nextName(namesIn(store), now));
     makeFolder(files.directory);
     writeFileSync(files.suitePath, suiteText);
     writeFileSync(files.journal.path, '');
@@ -78,7 +79,7 @@ export class NightFiles {
       gone: [],
       records: [],
     };
-    const { directory } = new NightFiles(store, `${nextName(store, now)}${notStartedSuffix}`);
+    const { directory } = new NightFiles(store, `${nextName(namesIn(store), now)}${notStartedSuffix}`);
     mkdirSync(directory);
     writeFileSync(join(directory, 'summary.md'), summaryMarkdown(summary));
     writeFileSync(join(store, nightsName, 'index.html'), indexOfNights([summary, ...summariesIn(store)]));
@@ -88,10 +89,6 @@ export class NightFiles {
   /** The nights of a store, newest first. */
   static all(store: string): readonly NightFiles[] {
     return namesIn(store).map((name) => new NightFiles(store, name));
-  }
-
-  get createdAt(): Date {
-    return new Date(timeOfName(basename(this.directory)) || 0);
   }
 
   get hasStarted(): boolean {
@@ -190,18 +187,6 @@ function areBeside(one: Part | null, other: Part): boolean {
 
 function stillRunning(store: string): UsageError {
   return new UsageError(`another nightly run is running in ${store}; wait for its end, or give each its own --store.`);
-}
-
-/** It sorts after all others, also within one second or after the clock was set back. */
-function nextName(store: string, now: Date): string {
-  const lastMs = namesIn(store).map(timeOfName).find(Number.isFinite) ?? Number.NEGATIVE_INFINITY;
-  return new Date(Math.max(now.getTime(), lastMs + 1000)).toISOString().replaceAll(/[-:]|\.\d+/g, '');
-}
-
-/** NaN: the name is no time. */
-function timeOfName(name: string): number {
-  const [, year, month, day, ...time] = /^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z/.exec(name) ?? [];
-  return Date.parse(`${year}-${month}-${day}T${time.join(':')}Z`);
 }
 
 function removeNotStarted(store: string): void {

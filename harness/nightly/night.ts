@@ -68,7 +68,7 @@ export type NightSummary = Readonly<{
   doubts?: readonly string[];
   /** Whether it has not reached its end, so that its command continues it (default: false). */
   isUnfinished?: boolean;
-  /** The findings of the last night that a night with doubts has not settled. The next one tries them again (default: none). */
+  /** The findings of the last night that this one has not tried again. The next one does (default: none). */
   untried?: readonly NightlyFailure[];
   /** The reasons why the night failed. */
   reasons: readonly string[];

@@ -80,6 +80,7 @@ test('the summary of a cancelled night alone passes on its findings and those of
   night([found], { isCancelled: true }).finish();
   for (const { directory } of NightFiles.all(store))
     for (const name of readdirSync(directory)) if (name !== 'summary.json') rmSync(join(directory, name));
+  night([]).finish(); // it has no time to try them
   expect(night([]).regressions).toMatchObject([{ fingerprint: 'f' }, { fingerprint: 'old' }]);
 });
 

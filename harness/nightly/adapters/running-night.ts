@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { counted, decodedText, errorLine, lacksRoom, orElse, StoreFull } from '#foundation';
 import { ReservedRoom } from '../../run/reserved-room.ts';
 import { KeptRuns } from '../kept-runs.ts';
@@ -9,6 +10,7 @@ import { oldNightsLine } from '../old-nights.ts';
 import { testsOfShard } from '../shards.ts';
 import { readSuite, type Suite } from '../suite.ts';
 import { summaryOfFiles } from '../summary-of-files.ts';
+import { timeOfName } from './night-names.ts';
 
 /** `suite` has only the tests of `shard`. `signal` cancels the night. */
 export type NightPlace = Readonly<{
@@ -147,7 +149,7 @@ function close(files: NightFiles, { suite: { known }, say }: NightPlace): void {
   const suite = orElse(() => readSuite(files.suitePath), null) ?? { known, controls: [], tests: [] };
   const summary = summaryOfFiles(files, {
     suite: { ...suite, tests: testsOfShard(suite.tests, files.shard ?? wholeSuite) },
-    startedAt: files.summary?.startedAt ?? files.createdAt.toISOString(),
+    startedAt: files.summary?.startedAt ?? (timeOfName(basename(files.directory)) ?? new Date()).toISOString(),
     doubts: files.summary?.doubts ?? [endingWords.unfinished],
     isUnfinished: true,
   });
