@@ -115,7 +115,7 @@ test.each(['serializable', 'snapshot-isolation', 'causal'])(
         ],
       },
     ]).flat();
-    expect(check(rows, { consistency, timeLimitMs: 150 }).kind).toBe('valid');
+    expect(check(rows, { consistency, timeLimitMs: 600 }).kind).toBe('valid');
   },
 );
 

@@ -133,7 +133,9 @@ export class OrderSearch {
       };
     if (typeof own === 'object') this.#choices.take(choice.opposite, own);
     else if (typeof other === 'object') this.#choices.take(choice, other);
-    else if (mayGuess) this.#choices.take(own <= other ? choice : choice.opposite, null);
+    // Moving the readers of a very stale version once is cheaper than moving each later writer past it.
+    else if (mayGuess)
+      this.#choices.take(own <= other || this.#troubles.isRestless(choice.first) ? choice : choice.opposite, null);
     else return 'open';
     this.#troubles.count(choice);
     return 'changed';

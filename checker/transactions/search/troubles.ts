@@ -1,6 +1,8 @@
 import type { Choice } from './choices.ts';
 import { type Commits, readersOf, sourcesOf, writerOf } from './commits.ts';
 
+const restlessCount = 128;
+
 /**
  * Counts how many choices were about each writer. A few transactions that are illegal by themselves fit nowhere among the others, and the search
  * would try every place for them. Their counts soon stand out, and by themselves they are quickly refuted.
@@ -19,6 +21,11 @@ export class Troubles {
   /** Whether the highest count has doubled since the last groups. */
   get areDue(): boolean {
     return this.#highest >= this.#threshold;
+  }
+
+  /** Whether so many choices were about the writer of `chain` that further ones would probably follow. */
+  isRestless(chain: number): boolean {
+    return (this.#counts[writerOf(this.#commits, chain)] ?? 0) > restlessCount;
   }
 
   count({ first, second }: Choice): void {
