@@ -104,6 +104,13 @@ describe('a run', () => {
     expect(nodes.filter(isAlive)).toEqual([]);
   });
 
+  test('that is cancelled is not green, even if it has shown all that it had to', async () => {
+    const { child, ended } = startRun('--nodes', '3', '--seed', '7', '--nemesis', 'none');
+    await untilOpsAre(300);
+    child.kill('SIGTERM');
+    expect(await ended).toMatchObject({ status: 2, stdout: expect.stringMatching(/^UNKNOWN: the run was cancelled/) });
+  });
+
   test('whose controller is killed leaves a checkable history, and nodes that clean removes', async () => {
     const { child, ended } = startRun('--nodes', '3', '--seed', '7');
     await untilOpsAre(300);

@@ -3,7 +3,7 @@ import { Command, CommanderError, type ParseOptionsResult } from 'commander';
 import { durationMs, errorLine, lacksRoom, NoRoute, orElse, packageRoot, storeFull, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
-import { sendResult } from '#harness/subcommand';
+import { sendError } from '#harness/subcommand';
 import { addWhenNamed } from './add-when-named.ts';
 import { announceBuiltIn, withdrawNotice } from './built-in-notice.ts';
 import { CommandGuard } from './guard/command-guard.ts';
@@ -85,7 +85,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     if (isUsage && error.exitCode === 0) return 0; // help and version
     const sentence = isUsage ? usageLine(error) : withShippedFiles(errorLine(error));
     say(sentence);
-    await sendResult({ kind: 'error', sentence });
+    await sendError(error, sentence);
     return isUsage ? exitStatus.usage : errorStatus(error);
   }
 }

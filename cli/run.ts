@@ -6,9 +6,10 @@ import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunFiles } from '#harness/run';
 import { planTests, prepareTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/runner';
-import { isCancelled, recordFindings, sendResult, sendsResults } from '#harness/subcommand';
+import { isCancelled, recordFindings, sendError, sendResult, sendsResults } from '#harness/subcommand';
 import { findingsOfRun, unsortedFindings } from '#harness/triage';
 import { askedFaults, evidenceOfCommand, evidenceOfVerdict, hinderedIn, together, verdictOf } from '#harness/verdict';
+import { cancelledRun } from './cancelled-run.ts';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { introAnswer, introLines } from './intro.ts';
 import { printResult, say } from './print.ts';
@@ -119,21 +120,25 @@ async function runOnce(
   for (const line of intro === undefined ? [title] : introLines(plan)) say(line);
   try {
     const run = await runner.run(test);
-    const { judgement, files, results, answer } = run;
+    const { judgement, files } = run;
+    const isCutShort = judgement.verdict === 'valid' && judgement.facts.isInterrupted && isCancelled(runner.stop);
+    const { results, answer } = isCutShort ? cancelledRun(run) : run;
     try {
       await afterRun?.(test, run, runner);
     } catch (error) {
       if (judgement.verdict !== 'invalid') throw error;
       say(errorLine(error));
     }
-    printResult({ json }, results, () => oneScreen(intro === undefined ? answer() : introAnswer(run, intro)));
+    printResult({ json }, results, () =>
+      oneScreen(intro === undefined || isCutShort ? answer() : introAnswer(run, intro)),
+    );
     await sendResult({ kind: 'run', results });
     if (json) for (const line of briefLines(results, files)) say(line);
-    return judgement.verdict;
+    return results.verdict;
   } catch (error) {
     if (error instanceof UsageError || error instanceof NoRoute) throw error;
     say(errorLine(error));
-    await sendResult({ kind: 'error', sentence: errorLine(error) });
+    await sendError(error, errorLine(error));
     return 'failed';
   }
 }

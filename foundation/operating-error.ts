@@ -28,8 +28,11 @@ export class NodeLost extends OperatingError {
 
 /** A signal from outside the test has ended a process of a simulation. That says nothing about the tested system. */
 export class WorkerLost extends OperatingError {
+  readonly signal: string;
+
   constructor(worker: string, signal: string) {
     super('WORKER_LOST', `${worker} was killed by ${signal}.`);
+    this.signal = signal;
   }
 }
 

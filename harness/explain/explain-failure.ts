@@ -2,11 +2,11 @@
 
 import { readHistory } from '#checker';
 import { type Violation } from '../failure/violation.ts';
-import { removeRun } from '../lab/remove-run.ts';
 import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
 import { simulationCost } from '../lab/run-cost.ts';
 import type { SideFailure } from '../lab/side-failures.ts';
 import { type Explained } from '../report/explained.ts';
+import { removeRun } from '../report/remove-run.ts';
 import { isTelling, unanswered, withoutVoidAnswers } from './answers.ts';
 import { type Avoided } from './avoidance.ts';
 import { avoidedIn } from './avoided-in.ts';

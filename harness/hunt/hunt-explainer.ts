@@ -14,11 +14,11 @@ import {
 import { storedScene } from '../explain/scenes/explain-scene.ts';
 import { exactNeeds, fingerprintToList } from '../failure/known-findings.ts';
 import { saysLittle, type Violation } from '../failure/violation.ts';
-import { removeRun } from '../lab/remove-run.ts';
 import type { Attempt } from '../lab/search.ts';
 import { type SideFailure } from '../lab/side-failures.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { explanationLine } from '../report/explained.ts';
+import { removeRun } from '../report/remove-run.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';

@@ -8,10 +8,10 @@ import { verdictOfShortRun } from '../judge/proofs.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import { type PlannedTest } from '../plan/tested-system.ts';
+import { removeRun } from '../report/remove-run.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import type { ReportedRun } from '../runner/run-and-report.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
-import { removeRun } from './remove-run.ts';
 import { type Attempt } from './search.ts';
 
 /** `deadline` aborts the current runs, and no other starts after it (default: there is none). */

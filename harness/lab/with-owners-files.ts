@@ -1,11 +1,11 @@
 import { OperatingError } from '#foundation';
 import type { AskedPaths } from '#interfaces';
 import { simulatedWith } from '../plan/tested-system.ts';
+import { removeRun } from '../report/remove-run.ts';
 import type { RunEvent } from '../run/run-event.ts';
 import { isSupervised } from '../runner/supervise-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { askOwner } from '../subcommand/ask-owner.ts';
-import { removeRun } from './remove-run.ts';
 
 /**
  * The runs of a worker. It has only those files of the user's machine that earlier runs have read. A simulation that has missed one says

@@ -5,7 +5,6 @@ import type { Place } from '#interfaces';
 import { Laboratory } from '../lab/laboratory.ts';
 import { laterSeed } from '../lab/later-seed.ts';
 import { type SearchContext } from '../lab/plan-search.ts';
-import { removeRun } from '../lab/remove-run.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import { placeKey } from '../lab/retest-demands.ts';
 import type { Attempt } from '../lab/search.ts';
@@ -24,6 +23,7 @@ import {
 import { codePart, otherFailuresParts, runParts, shortLine, verdictParts } from '../report/answer-parts.ts';
 import { readShortPlan } from '../report/explained.ts';
 import { failureWords } from '../report/failure-words.ts';
+import { removeRun } from '../report/remove-run.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { readPlaces } from '../run/reached-places.ts';
 import { readJson, runFiles } from '../run/run-store.ts';

@@ -1,3 +1,4 @@
+import { WorkerLost } from '#foundation';
 import type { SystemProfile, SystemVersion } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import { type RunOutcome } from '../judge/exit-status.ts';
@@ -20,7 +21,7 @@ export type CommandMessage =
   | (Readonly<{ kind: 'evidence' }> & CommandEvidence)
   /** All findings so far. They count if the command does not reach its end. `isStored`: the journal of its night has them. */
   | Readonly<{ kind: 'found'; findings: readonly SentFinding[]; isStored: boolean }>
-  /** The command has got this signal, and ends early. */
+  /** The command ends early, because it has got this signal, or each try of its run has. */
   | Readonly<{ kind: 'signal'; signal: string }>
   | Readonly<{ kind: 'findings'; findings: readonly SentFinding[] }>;
 
@@ -46,6 +47,12 @@ export function sendsResults(): boolean {
  */
 export function isCancelled(stop: AbortSignal): boolean {
   return stop.aborted && !sendsResults();
+}
+
+/** Sends the `sentence` about an error that has ended a run or the command. */
+export async function sendError(error: unknown, sentence: string): Promise<void> {
+  if (error instanceof WorkerLost) await sendResult({ kind: 'signal', signal: error.signal });
+  await sendResult({ kind: 'error', sentence });
 }
 
 /** Sends a result to the parent process, if it has asked for results. */

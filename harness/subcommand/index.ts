@@ -11,6 +11,7 @@ export {
   type CommandMessage,
   type CommandResult,
   isCancelled,
+  sendError,
   sendResult,
   sendsResults,
   sendVersion,

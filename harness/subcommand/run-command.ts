@@ -153,7 +153,7 @@ export async function resultOfCommand(
     else messages.push(message);
   });
   const ended = await child;
-  const got = ended.signal ?? messages.flatMap((message) => signalIn(message) ?? [])[0];
+  const got = ended.signal ?? messages.flatMap((message) => (message.kind === 'signal' ? message.signal : []))[0];
   // A command that hangs kills itself, and says why.
   const isOverdue = ended.timedOut || ended.stderr.includes('the command was killed, because');
   const lostTo = signal.aborted || isOverdue ? undefined : got;
@@ -182,12 +182,6 @@ export async function resultOfCommand(
     ...(lostTo !== undefined && { lostTo }),
     ...(page !== undefined && { page }),
   };
-}
-
-/** The signal that has ended a command early, or each try of its run. An error reaches this process only as its sentence. */
-function signalIn(message: CommandMessage): string | undefined {
-  if (message.kind === 'error') return /of the simulation was killed by (SIG\w+)/.exec(message.sentence)?.[1];
-  return message.kind === 'signal' ? message.signal : undefined;
 }
 
 /** The violations of a run that has made no experiments about them. */

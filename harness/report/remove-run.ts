@@ -1,8 +1,8 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { errorLine } from '#foundation';
-import { runListPath } from '../report/run-list.ts';
-import { writeIndex } from '../report/store-index.ts';
+import { runListPath } from './run-list.ts';
+import { writeIndex } from './store-index.ts';
 
 /** Removes a run, also from the index of its store. */
 export function removeRun(directory: string | null, say: (line: string) => void): void {
