@@ -70,6 +70,7 @@ const demands: Readonly<Record<string, Demands>> = {
   'findings-docker': { dependsOn: 'luck' },
   'findings-simulated': { dependsOn: 'luck', programs: ['patroni'] },
   'findings-weak-settings': { dependsOn: 'luck' },
+  'fresh-machine': { dependsOn: 'a downloaded Debian' },
   'kubernetes-guest': { dependsOn: speed },
   'kubernetes-nodes': { dependsOn: speed },
   'kubernetes-workers': { dependsOn: speed },

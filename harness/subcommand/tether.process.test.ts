@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 /** Its command ignores interrupts, and shares its stdout. SIGTERM cancels that command. */
 const parentScript = `
 import { spawn } from 'node:child_process';
-import { tether } from '${new URL('./tether.ts', import.meta.url).href}';
+const { tether } = await import(${JSON.stringify(new URL('./tether.ts', import.meta.url).href)});
 const cancel = new AbortController();
 process.on('SIGTERM', () => cancel.abort());
 const script = 'trap "" INT; read -r _; echo ready; sleep 20; echo survived';
