@@ -1,4 +1,4 @@
-import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
@@ -64,7 +64,7 @@ function huntOf(more: Partial<EndingParts> = {}, runs = [passed]) {
   return {
     stop,
     record,
-    fail: () => record.pending.add(failed) && ending.save(),
+    fail: (run = failed) => record.pending.add(run) && ending.save(),
     end: (error?: Error) => ending.after(async () => (error === undefined ? {} : Promise.reject(error))),
     [Symbol.dispose]: () => ending[Symbol.dispose](),
   };
@@ -137,6 +137,16 @@ test('the next hunt of the system that answers reports the findings of a killed 
     ['1 finding came from a hunt'],
   ]);
   expect(await nextScreen()).toMatch(/^VALID/);
+});
+
+test('the runs of a killed hunt follow its results folder to another place', async () => {
+  const [before, after] = [join(store, 'before'), join(store, 'after')];
+  {
+    using killed = huntOf({ store: before });
+    killed.fail({ ...failed, directory: join(before, 'run') });
+  }
+  renameSync(before, after);
+  expect(await nextScreen({ store: after })).toContain(`Files: ${join(after, 'run')}`);
 });
 
 test('the findings of a living hunt and those of a night stay theirs', async () => {

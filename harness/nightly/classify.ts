@@ -31,6 +31,8 @@ export type NightResults = Readonly<{
   resumedAt?: number;
   /** Why the night itself cannot be green (default: none). */
   doubts?: readonly string[];
+  /** Whether it had to try the findings of the last night again. A merge leaves that to its shards (default: false). */
+  retries?: boolean;
   startedAt: string;
   tookMs: number;
 }>;
@@ -90,6 +92,13 @@ export function summarizeNight(results: NightResults): NightSummary {
   const undecided = findings.filter(({ state }) => state === 'undecided').map(findingReason);
   const tests = testsOfNight(suite.tests, records, findings);
   const open = tests.find(({ verdict }) => verdict !== 'valid');
+  const absent = (last?.findings ?? []).filter(
+    ({ fingerprint }) => !groups.has(fingerprint) && violations.every(({ names }) => names?.earlier !== fingerprint),
+  );
+  const tried = doubts.length === 0 ? records.map(({ expects }) => expects) : passed;
+  const untried = absent.filter(({ fingerprint }) => !tried.includes(fingerprint));
+  if (results.retries === true && doubts.length === 0)
+    doubts.push(...lateRetries(untried, unexpired(suite.known, startedAt)));
   // Each test counts as one run of the night.
   const { verdict } = verdictOf({
     wanted: [],
@@ -100,11 +109,6 @@ export function summarizeNight(results: NightResults): NightSummary {
     findings: reasons.map(() => ({ standing: 'new' })),
     doubts: [...doubts, ...undecided, ...(open === undefined ? [] : [testDoubt(open) ?? open.command])],
   });
-  const absent = (last?.findings ?? []).filter(
-    ({ fingerprint }) => !groups.has(fingerprint) && violations.every(({ names }) => names?.earlier !== fingerprint),
-  );
-  const tried = doubts.length === 0 ? records.map(({ expects }) => expects) : passed;
-  const untried = absent.filter(({ fingerprint }) => !tried.includes(fingerprint));
   const limits = tests.flatMap((test) => limitOf(test) ?? []);
   const warnings = wideEntries(suite.known, violations);
   const limit =
@@ -162,6 +166,15 @@ function controlReasons(records: readonly NightRecord[], known: readonly KnownBu
 function lateControls(wanted: number, records: readonly NightRecord[]): readonly string[] {
   const { length } = records.filter(({ kind }) => kind === 'control');
   return length < wanted ? [`${wanted - length} of ${wanted} canaries had no time to run`] : [];
+}
+
+/** Nothing shows that these bugs are fixed. */
+function lateRetries(untried: readonly NightlyFailure[], known: readonly KnownBug[]): readonly string[] {
+  const { length } = untried.filter(
+    ({ state, fingerprint, first }) =>
+      state !== 'known' && !known.some((entry) => [fingerprint, first.names?.earlier].includes(entry.fingerprint)),
+  );
+  return length === 0 ? [] : [`the retry of ${counted(length, 'earlier finding')} had no time to run`];
 }
 
 /** The commands that were killed, and have not reached their end since. */

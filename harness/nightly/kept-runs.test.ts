@@ -35,6 +35,12 @@ test('the oldest passed runs go as soon as the night exceeds keep, and all other
   expect(left()).toEqual(['1', '5', '6', '7', 'earlier']);
 });
 
+test('keep counts each passed run of a command', () => {
+  const morePassed = ['1', '2'].flatMap((name) => run(name).directory ?? []);
+  new KeptRuns(store, 200, expect.unreachable).add([run('3', { verdict: 'invalid', morePassed })]);
+  expect(left()).toEqual(['2', '3']);
+});
+
 test('large old nights get a line, and its command removes only their passed runs in this store', () => {
   run('by-hand');
   const night = { records: [run('1'), run('2'), run('3', { verdict: 'invalid' }), run('../../shard/register/4')] };

@@ -4,7 +4,7 @@ import { orElse } from '#foundation';
 import { removeRuns } from '../report/remove-run.ts';
 import type { NightRecord } from './night.ts';
 
-type RecordedRun = Pick<NightRecord, 'directory' | 'verdict' | 'fingerprint'>;
+type RecordedRun = Pick<NightRecord, 'directory' | 'verdict' | 'fingerprint' | 'morePassed' | 'page'>;
 
 /** Applies `keep` to the runs of one night while it runs. Each passed run is measured once. */
 export class KeptRuns {
@@ -24,7 +24,7 @@ export class KeptRuns {
 
   /** Counts further runs. Then it removes passed runs, the oldest first, until all runs of the night fit. */
   add(records: readonly RecordedRun[]): void {
-    for (const record of records) {
+    for (const record of records.flatMap(runsOf)) {
       if (record.directory === null) continue;
       const path = join(this.#store, record.directory);
       const bytes = folderBytes(path);
@@ -41,6 +41,12 @@ export class KeptRuns {
     }
     removeRuns(surplus, this.#say);
   }
+}
+
+/** A record for each run of a command. */
+export function runsOf(record: RecordedRun): readonly RecordedRun[] {
+  const { morePassed = [] } = record;
+  return [...morePassed.map((directory): RecordedRun => ({ directory, verdict: 'valid', fingerprint: null })), record];
 }
 
 /** Whether no report needs the run. A valid hunt may have a finding of its baseline, and the report names that run. */

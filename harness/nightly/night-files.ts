@@ -9,6 +9,7 @@ import { nextName } from './adapters/night-names.ts';
 import { type NightSummary, type Shard, wholeSuite } from './night.ts';
 import { NightJournal } from './night-journal.ts';
 import { indexedNight, indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
+import { endingWords } from './night-words.ts';
 
 const nightsName = 'nights';
 /** Ends the directory name of a night that did not start. */
@@ -17,12 +18,15 @@ const notStartedSuffix = '_not-started';
 /** The content of `shard.json`. `isMerged`: `nightly merge` has made the night. */
 type Part = Shard & Readonly<{ isMerged?: boolean }>;
 
+/** `unanswered`: its own findings, if it was killed before it gave its answer. */
+type EarlierNight = Readonly<Record<'findings' | 'unanswered', NightSummary['findings']>>;
+
 /** The nights of a store, one directory each, named after their start time. */
 export class NightFiles {
   readonly directory: string;
   readonly store: string;
   readonly journal: NightJournal;
-  #earlier: readonly Pick<NightSummary, 'findings'>[] | undefined;
+  #earlier: readonly EarlierNight[] | undefined;
 
   private constructor(store: string, name: string) {
     this.store = store;
@@ -120,13 +124,18 @@ export class NightFiles {
   }
 
   /** The findings that earlier nights have left open, newest night first. They are read once. */
-  get earlier(): readonly Pick<NightSummary, 'findings'>[] {
+  get earlier(): readonly EarlierNight[] {
     const own = this.#part ?? wholeSuite;
     this.#earlier ??= NightFiles.all(this.store)
       .filter((night) => night.directory < this.directory && !areBeside(night.#part, own))
-      .flatMap(({ summary }) =>
-        summary === null ? [] : { findings: [...summary.findings, ...(summary.untried ?? [])] },
-      );
+      .flatMap(({ summary }) => {
+        if (summary === null) return [];
+        const { findings, untried = [], doubts = [] } = summary;
+        return {
+          findings: [...findings, ...untried],
+          unanswered: doubts.includes(endingWords.unfinished) ? findings : [],
+        };
+      });
     return this.#earlier;
   }
 

@@ -103,7 +103,7 @@ export const nightVerdicts = {
   },
 } as const;
 
-/** The record with other paths for the runs of its findings; null: that run is not here. */
+/** The record with other paths for its runs; null: that run is not here. */
 export function withDirectories(record: NightRecord, pathOf: (directory: string) => string | null): NightRecord {
   const moved = <Found extends Pick<NightRecord, 'directory'>>(found: Found): Found => ({
     ...found,
@@ -111,6 +111,7 @@ export function withDirectories(record: NightRecord, pathOf: (directory: string)
   });
   return {
     ...moved(record),
+    ...(record.morePassed !== undefined && { morePassed: record.morePassed.flatMap((run) => pathOf(run) ?? []) }),
     ...(record.moreFindings !== undefined && { moreFindings: record.moreFindings.map(moved) }),
   };
 }

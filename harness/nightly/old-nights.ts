@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { orElse, shellQuoted } from '#foundation';
 import { removeRuns } from '../report/remove-run.ts';
-import { folderBytes, hasPassed } from './kept-runs.ts';
+import { folderBytes, hasPassed, runsOf } from './kept-runs.ts';
 import type { NightSummary } from './night.ts';
 import { readNight } from './night-files.ts';
 
@@ -37,6 +37,7 @@ export function removePassedOfNights(store: string, say: (line: string) => void)
 /** A merged night also names runs of other stores, which are left alone. */
 function passedFolders(store: string, { records }: Pick<NightSummary, 'records'>): readonly string[] {
   return records
+    .flatMap(runsOf)
     .filter(hasPassed)
     .flatMap(({ directory, page }) => [directory ?? [], page === undefined ? [] : dirname(page)].flat())
     .map((folder) => resolve(store, folder))

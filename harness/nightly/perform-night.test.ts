@@ -84,6 +84,15 @@ test('a killed command gets three tries with one seed, and then the other tests 
   expect(records).toHaveLength(20);
 });
 
+test('a second try that the time limit ends at its start is no failed command', async () => {
+  const outcomes = [outcome({ verdict: 'unknown', isCutOff: true, lostTo: 'SIGKILL' })];
+  const records = await night({
+    suite: { ...suite, controls: [], timeLimitMs: 30_100 },
+    run: async () => outcomes.shift() ?? outcome({ verdict: 'failed' }),
+  });
+  expect(records.map(({ isCutOff }) => isCutOff)).toEqual([true, true]);
+});
+
 test('a resumed nightly run does not repeat one-time steps', async () => {
   const records = await night();
   const continued = await night({ done: records.slice(0, 3) });

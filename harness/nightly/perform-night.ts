@@ -59,8 +59,9 @@ export async function performNight(performance: NightPerformance): Promise<void>
     const isSorted = kind !== 'control' || suite.known.length > 0;
     const known = isSorted ? suite.known.map(({ fingerprint }) => fingerprint) : undefined;
     const outcome = await run({ kind, command, seed, known, expects, timeLimitMs: leftMs() });
-    // The second try of a canary may have had too little time to fail.
-    const isShort = kind === 'control' && tries > 1 && leftMs() <= 0 && outcome.verdict !== 'invalid';
+    // A second try may have had too little time to start, or to fail as a canary or an earlier finding should.
+    const mayNeedTime = kind === 'test' ? outcome.verdict === 'failed' : outcome.verdict !== 'invalid';
+    const isShort = tries > 1 && leftMs() <= 0 && mayNeedTime;
     const ended = { ...test, ...outcome, ...(isShort && { isCutOff: true }) };
     record(ended);
     if (ended.isCutOff === true) {

@@ -8,7 +8,7 @@ import type { NightFiles } from './night-files.ts';
 import { shrunkCommands } from './shrink-finding.ts';
 
 /** `records`: by default those of the journal. */
-export type Ending = Pick<NightResults, 'suite' | 'startedAt' | 'resumedAt' | 'doubts'> &
+export type Ending = Pick<NightResults, 'suite' | 'startedAt' | 'resumedAt' | 'doubts' | 'retries'> &
   Partial<Pick<NightSummary, 'records' | 'isUnfinished'>>;
 
 /** The answer of a night, however it ends. */

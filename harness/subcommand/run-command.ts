@@ -51,6 +51,8 @@ export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'
     fingerprint: string | null;
     /** The run's directory, relative to the store; null if there is none. */
     directory: string | null;
+    /** The directories of its other runs that have passed, as with `--test-count`; absent: none. */
+    morePassed?: readonly string[];
     /** The command that repeats it. */
     reproduce: string;
     /** The versions that it tested; none for the built-in node. Earlier releases did not store them. */
@@ -87,6 +89,7 @@ export async function runCommand({ command, seed, store, ...request }: CommandRe
   const inStore = (path: string | null): string | null =>
     path === null || store === undefined ? path : relative(store, path);
   const { verdict, sentence } = verdictOfResult(result);
+  const morePassed = result.passed.filter((path) => path !== directory).flatMap((path) => inStore(path) ?? []);
   return {
     verdict,
     sentence,
@@ -97,6 +100,7 @@ export async function runCommand({ command, seed, store, ...request }: CommandRe
     ...(result.shown !== null && { shown: result.shown }),
     ...(result.page !== undefined && { page: store === undefined ? result.page : relative(store, result.page) }),
     directory: inStore(directory),
+    ...(morePassed.length > 0 && { morePassed }),
     ...(more.length > 0 && { moreFindings: more.map((one) => ({ ...one, directory: inStore(one.directory) })) }),
     tookMs: Math.round(performance.now() - startMs),
   };
@@ -120,6 +124,8 @@ export async function resultOfCommand(
       systems: readonly SystemVersion[];
       findings: readonly SentFinding[];
       shown: CommandEvidence | null;
+      /** The directories of the runs that have passed. */
+      passed: readonly string[];
       page?: string;
       lostTo?: string;
     }>
@@ -179,6 +185,9 @@ export async function resultOfCommand(
     systems,
     findings,
     shown,
+    passed: messages.flatMap((one) =>
+      one.kind === 'run' && one.results.verdict === 'valid' ? one.results.directory : [],
+    ),
     ...(lostTo !== undefined && { lostTo }),
     ...(page !== undefined && { page }),
   };

@@ -91,6 +91,28 @@ test('a killed night whose suite has changed gets its report, and its findings a
   expect(fileOf(killed, 'summary.md')).toContain('Lost write');
 });
 
+test.each(['suite.yaml', 'night.jsonl'])(
+  'without its %s, a killed night makes the next one red, and no other',
+  (name) => {
+    const retried: NightRecord = { ...passed, kind: 'regression', expects: 'f' };
+    rmSync(join(night([found]).files.directory, name));
+    night([]); // it is killed too
+    expect(night([retried, passed]).finish()).toMatchObject({
+      verdict: 'red',
+      findings: [{ fingerprint: 'f', times: 1 }],
+    });
+    expect(night([retried, passed]).finish()).toMatchObject({ verdict: 'green', gone: ['f'] });
+  },
+);
+
+test('a finding that was not tried again keeps a night from being green, unless it is known', () => {
+  night([found]).finish();
+  expect(nightScreen(night([passed]).finish(), store)).toMatch(
+    /^UNKNOWN: the retry of 1 earlier finding.*To do: +Raise/s,
+  );
+  expect(night([passed], { text: 'tests: [run set]\nknown: [{ fingerprint: f }]' }).finish().verdict).toBe('green');
+});
+
 test('a killed command is a doubt until a further try has ended', () => {
   const lost = { ...cutOff, lostTo: 'SIGKILL' };
   expect(nightScreen(night([passed, lost]).finish(), store)).toMatch(/^UNKNOWN: a command was killed by SIGKILL/);

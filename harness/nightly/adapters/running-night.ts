@@ -1,9 +1,16 @@
-import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { counted, decodedText, errorLine, lacksRoom, orElse, StoreFull } from '#foundation';
 import { ReservedRoom } from '../../run/reserved-room.ts';
 import { KeptRuns } from '../kept-runs.ts';
-import { findingRecords, type NightRecord, type NightSummary, type Shard, wholeSuite } from '../night.ts';
+import {
+  findingRecords,
+  type NightRecord,
+  type NightSummary,
+  type Shard,
+  wholeSuite,
+  withDirectories,
+} from '../night.ts';
 import { NightFiles } from '../night-files.ts';
 import { endingWords } from '../night-words.ts';
 import { oldNightsLine } from '../old-nights.ts';
@@ -59,6 +66,7 @@ export class RunningNight implements Disposable {
     this.regressions = this.files.earlier[0]?.findings.map(({ first }) => first) ?? [];
     this.signal = this.#stop.signal;
     if (this.before.length > 0) say(`continuing the nightly run: ${this.done.length} commands are done`);
+    for (const record of unansweredBefore(this.files)) this.files.journal.add(record);
     this.#kept = new KeptRuns(store, place.suite.keepBytes, say);
     this.#kept.add(this.before);
     const earlier = NightFiles.all(store).filter(({ directory }) => directory !== this.files.directory);
@@ -129,11 +137,25 @@ export class RunningNight implements Disposable {
     return summaryOfFiles(this.files, {
       suite: this.#place.suite,
       startedAt: this.startedAt,
+      retries: true,
       resumedAt: this.before.length,
       doubts: stoppedBy === null ? doubts : [stoppedBy, ...doubts],
       isUnfinished: stoppedBy !== null,
     });
   }
+}
+
+/** The findings of a killed night that could not be continued. They count in the next one, because a rare bug may pass its second try. */
+function unansweredBefore({ earlier: [last], store }: NightFiles): readonly NightRecord[] {
+  const open = (last?.unanswered ?? []).filter(({ state }) => state !== 'known');
+  return open.map(({ fingerprint, first: { lostTo: _lostTo, expects: _expects, ...first } }) => ({
+    ...withDirectories(first, (run) => (existsSync(join(store, run)) ? run : null)),
+    id: `unanswered ${fingerprint}`,
+    kind: 'regression',
+    verdict: 'invalid',
+    isCutOff: true,
+    tookMs: 0,
+  }));
 }
 
 /** Earlier releases did not store the shard of an unfinished night, so its tests have to tell. */

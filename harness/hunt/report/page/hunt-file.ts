@@ -1,7 +1,7 @@
 /** `hunt.json` is the record of a hunt. It has each failure before that is announced, and says whether the hunt has given its answer. */
 
 import { existsSync, readdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { fileTextOrNull, jsonOrNull, orElse } from '#foundation';
 import { claimFolder } from '../../../run/adapters/claim-folder.ts';
 import { ReservedRoom, writeEssential } from '../../../run/reserved-room.ts';
@@ -13,8 +13,8 @@ import type { WatchedHunt } from './hunt-watch.ts';
 /** `isOfNight`: its night reports its findings. `continuedBy`: the folder of the hunt that has reported them (default: none has). */
 export type Unfinished = Readonly<{ system: string; isOfNight: boolean; continuedBy?: string | null }>;
 
-/** `unfinished` is absent once the hunt has given its answer. */
-type StoredHunt = HuntedSystem & Readonly<{ unfinished?: Unfinished }>;
+/** `unfinished` is absent once the hunt has given its answer. Its `store` is where the results folder was at that time. */
+type StoredHunt = HuntedSystem & Readonly<{ unfinished?: Unfinished & Readonly<{ store?: string }> }>;
 
 /** The record of a running hunt. It also owns the records of the killed hunts of its system, until it has reported their findings. */
 export class HuntFile implements Disposable {
@@ -55,7 +55,7 @@ export class HuntFile implements Disposable {
   /** Stores the report of the hunt so far. */
   save(report: HuntedSystem): void {
     if (this.#directory === null) return;
-    const text = textOf({ unfinished: this.#unfinished, ...report });
+    const text = textOf({ unfinished: { ...this.#unfinished, store: storeOf(this.#directory) }, ...report });
     writeEssential(join(this.#directory, 'hunt.json'), text);
     this.#room?.growTo(2 * text.length);
   }
@@ -85,8 +85,20 @@ export class HuntFile implements Disposable {
     const hunt = jsonOrNull(text ?? '') as StoredHunt | null;
     const { system, isOfNight, continuedBy } = hunt?.unfinished ?? {};
     const isOwed = system === this.#unfinished.system && isOfNight === false && continuedBy === undefined;
-    return isOwed && hunt?.version === 1 && Array.isArray(hunt.failures) ? hunt : null;
+    return isOwed && hunt?.version === 1 && Array.isArray(hunt.failures) ? movedTo(storeOf(directory), hunt) : null;
   }
+}
+
+function storeOf(directory: string): string {
+  return dirname(dirname(directory));
+}
+
+/** A CI may restore the results folder in another place, so the paths of a record have to follow it. */
+function movedTo(store: string, hunt: StoredHunt): StoredHunt {
+  const inJson = (folder: string): string => JSON.stringify(folder + sep).slice(1, -1);
+  return JSON.parse(
+    JSON.stringify(hunt).replaceAll(inJson(hunt.unfinished?.store ?? store), () => inJson(store)),
+  ) as StoredHunt;
 }
 
 /** The reserved room may be too small for the statistics. */
