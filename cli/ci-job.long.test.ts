@@ -46,7 +46,7 @@ describe('the job of the action', { tags: ['simulator', 'python3', 'cc'], timeou
     await expect
       .poll(() => readFileSync(join(folder, 'summary'), 'utf8'))
       .toContain('# RED')
-      .finally(async () => (await started.promise)('SIGINT'));
+      .finally(() => void started.promise.then((signal) => signal('SIGINT')));
     const { status, summary, outputs } = await ending;
     expect([status, summary]).toEqual([1, expect.stringMatching(/^RED: [^]*^# RED: /m)]);
 
