@@ -4,6 +4,7 @@ import { onlyRows } from '../history/only-rows.ts';
 import type { Operation } from '../history/operation.ts';
 import { endings, type OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
+import { hindrances } from '../transactions/check-transactions.ts';
 import { Effort } from '../transactions/effort.ts';
 import { findAnomalies } from '../transactions/find-anomalies.ts';
 import { askedBy, type TransactionQuestion } from '../transactions/transaction-question.ts';
@@ -196,7 +197,7 @@ function anomaliesIn(details: unknown): readonly ReportedAnomaly[] {
   const anomalies = fieldOf(details, 'anomalies');
   if (!isObject(anomalies)) return [];
   return Object.entries(anomalies).flatMap(([type, cases]) =>
-    Array.isArray(cases) && cases.length > 0 ? [{ type, example: cases[0] }] : [],
+    Array.isArray(cases) && cases.length > 0 && !hindrances.has(type) ? [{ type, example: cases[0] }] : [],
   );
 }
 

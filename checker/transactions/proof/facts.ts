@@ -12,7 +12,7 @@ export type Facts = Readonly<{
   orders: readonly WriteOrder[];
 }>;
 
-/** A read, with the writes of other transactions that it shows. */
+/** A read, with the writes that it shows. Those of a list may end with the reader's own. */
 type Read = Readonly<{ by: number; index: number; key: string | number; shown: readonly Write[] }>;
 
 /** The facts of a history that has the writer of each value that it reads. `spend` is called with the number of steps. */
@@ -36,7 +36,7 @@ export function factsOf(
     if (first !== undefined && second !== undefined) orders.push({ first, second, because });
   };
   for (const { by, index, key, shown } of reads) {
-    for (const write of shown)
+    for (const write of shown.filter((one) => one.by !== by))
       dependencies.push({ type: 'wr', from: write.by, to: by, key, value: write.value, index });
     for (const [place, write] of shown.entries()) order(shown[place - 1], write, 'listed');
     // The writes that a read of a register missed depend on their order, unless it returned the first value.
@@ -96,7 +96,7 @@ function readsOf(
         invariant(write !== undefined, 'a part has the writer of each value that it reads', { key, value: one });
         return write;
       });
-      return [{ by, index, key, shown: [...new Set(shown)].filter((write) => write.by !== by) }];
+      return [{ by, index, key, shown: [...new Set(shown)] }];
     });
   });
 }

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { errorLine, orElse } from '#foundation';
+import { errorLine, lacksRoom, orElse } from '#foundation';
 import { listInIndex } from '../../../report/store-index.ts';
 import { writeEssential } from '../../../run/reserved-room.ts';
 import { replaceFile } from '../../../run/run-store.ts';
@@ -97,7 +97,9 @@ export class HuntWatch implements Disposable {
       return hunt;
     } catch (error) {
       // A full store must not hide a finding.
-      runner.say(`the page of the hunt is no longer updated: ${errorLine(error)}`);
+      runner.say(
+        `the page of the hunt is no longer updated: ${lacksRoom(error) ? 'its disk is full.' : errorLine(error)}`,
+      );
       orElse(() => rmSync(`${page}.new`), undefined);
       this.#directory = null;
       return { ...hunt, page: null };
