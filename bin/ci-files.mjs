@@ -28,7 +28,7 @@ export function writeSummary(textOf) {
     if (!env.GITHUB_STEP_SUMMARY) mkdirSync('store', { recursive: true });
     const file = openSync(env.GITHUB_STEP_SUMMARY || 'store/job-summary.md', constants.O_WRONLY | constants.O_CREAT);
     try {
-      const bytes = Buffer.from(`${earlierSummary}${textOf()}\n`);
+      const bytes = Buffer.from(`${String(earlierSummary)}${textOf()}\n`);
       writeFileSync(file, bytes);
       ftruncateSync(file, bytes.length);
     } finally {
