@@ -40,7 +40,10 @@ describe('the job of the action', { tags: ['simulator', 'python3', 'cc'], timeou
 
   test('shows and uploads the finding of a cancelled night, and the next job knows it from the cache', async () => {
     const { job, write, project, folder } = runnerWithStore();
-    write('project/nightly.yaml', `time-limit: 1h\ntests:\n  - ${hunt} --continue --no-explain --time-limit 10m\n`);
+    // A night draws its own seeds, so this store has to fail with any of them: each start erases its data.
+    write('project/kv.yaml', readFileSync(join(project, 'kv.yaml'), 'utf8').replace('exec', 'rm -f {data}/*; exec'));
+    const kills = 'hunt --system kv.yaml --environment sim --workers 1 --nemesis kill --nemesis-interval 1 --rate 40';
+    write('project/nightly.yaml', `time-limit: 1h\ntests:\n  - ${kills} --continue --no-explain --time-limit 10m\n`);
     const started = Promise.withResolvers<Subprocess['kill']>();
     const ending = job(checkout, 'nightly nightly.yaml', {}, (child) => started.resolve(child.kill.bind(child)));
     await expect
