@@ -6,7 +6,7 @@
  * Invariant: a run is the same with and without coverage, and a program that cannot be covered is reported with its reason, not with a share.
  */
 
-export { Change } from './change/change.ts';
+export { Change, type ReachedChange } from './change/change.ts';
 export { changeLines, type ProgramChange } from './change/change-report.ts';
 export { type ChangeHit, lastChange } from './change/last-change.ts';
 export { Coverage, reachedIn } from './coverage.ts';

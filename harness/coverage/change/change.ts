@@ -8,8 +8,18 @@ import type { ProgramChange } from './change-report.ts';
 import { type CodeDifference, changedFunctions } from './changed-functions.ts';
 import type { ChangeHit } from './last-change.ts';
 
-/** A changed function that a run has reached. `atNs`: the first time, in its history. */
-export type ReachedChange = Readonly<{ name: string; atNs: number }>;
+/** A changed function that a run has reached. */
+export type ReachedChange = Readonly<{
+  name: string;
+  /** The first time, in the history of the run. */
+  atNs: number;
+  /** The compiled functions that have its code. Places have these names. */
+  hosts: readonly string[];
+  /** Whether its changed lines are known. */
+  hasLines: boolean;
+  /** Those that the run has reached, each with its first time. `isRemoval`: code before this line was removed. */
+  lines: readonly Readonly<{ file: string; line: number; isRemoval: boolean; atNs: number }>[];
+}>;
 
 /** A program of the baseline. It is kept open, because its path leads nowhere once its process has ended. */
 type OldProgram = { readonly name: string; readonly descriptor: number; isServer: boolean };
@@ -53,10 +63,20 @@ export class Change implements Disposable {
     }
   }
 
+  /** The names of the functions that only one of the builds has. */
+  get unshared(): ReadonlySet<string> {
+    const all = [...this.#compared.values()].filter((one) => typeof one === 'object');
+    return new Set(
+      all.flatMap(({ functions, removed }) => [...removed, ...functions.flatMap((one) => (one.isNew ? one.name : []))]),
+    );
+  }
+
   /** The addresses that need a breakpoint in every run. */
   marks(id: string): readonly number[] {
     const compared = this.#compared.get(id);
-    return typeof compared === 'object' ? compared.functions.flatMap((one) => [...one.marks, ...one.likelyMarks]) : [];
+    return typeof compared === 'object'
+      ? compared.functions.flatMap((one) => [...one.places.map(({ address }) => address), ...one.likelyMarks])
+      : [];
   }
 
   /** Takes the programs of a run that had those breakpoints. */
@@ -65,13 +85,21 @@ export class Change implements Disposable {
       const compared = this.#compared.get(id);
       if (typeof compared !== 'object' || !isServer) return [];
       const timeAt = new Map(addresses.map((address, hit) => [address, timesNs[hit] ?? 0]));
-      return compared.functions.flatMap(({ name, marks, likelyMarks, hosts }) => {
+      return compared.functions.flatMap(({ name, marks, likelyMarks, hosts, places }) => {
         for (const host of hosts) this.hosts.add(host);
         if (likelyMarks.some((address) => timeAt.has(address))) compared.likely.add(name);
         const [atNs] = marks.flatMap((address) => timeAt.get(address) ?? []).toSorted((one, other) => one - other);
         if (atNs === undefined) return [];
         compared.runs.set(name, (compared.runs.get(name) ?? 0) + 1);
-        return { name, atNs };
+        const changed = places.filter(({ is }) => is !== 'function');
+        const lines = [...Map.groupBy(changed, ({ file, line }) => `${file}:${line}`).values()].flatMap((all) => {
+          const times = all.flatMap(({ address }) => timeAt.get(address) ?? []);
+          const { file, line, is } = all[0] ?? {};
+          return file && line && times.length > 0
+            ? { file, line, isRemoval: is !== 'changed', atNs: Math.min(...times) }
+            : [];
+        });
+        return { name, atNs, hosts, hasLines: changed.length > 0, lines };
       });
     });
   }
