@@ -12,8 +12,16 @@ type Status = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>;
 const savingMs = 10_000;
 /** How long a supervisor waits for another run. */
 const idleMs = 30_000;
-/** Without these, V8 lets the heap grow for many minutes, and gains no speed by that. */
-const smallHeap = ['--max-semi-space-size=2', '--heap-growing-percent=20'];
+/**
+ * Without limits, V8 lets the heap grow for many minutes, and with tighter ones it collects too often. In a heap of this size, waking the
+ * collector's threads costs more than they save.
+ */
+const heapFlags = [
+  '--min-semi-space-size=8',
+  '--max-semi-space-size=8',
+  '--heap-growing-percent=50',
+  '--single-threaded-gc',
+];
 
 /** `unshare` ends itself with the signal that ended its child. Some versions fail to do so for SIGKILL, and end with this line and status 1. */
 const lineOfKill = /^unshare: .*sigprocmask/;
@@ -44,7 +52,7 @@ export class SupervisorProcess {
   private constructor(inherited: string) {
     const found = namespaces();
     invariant('options' in found, 'the environment has checked the namespaces');
-    const program = [process.execPath, ...smallHeap, fileURLToPath(supervisorProgram)];
+    const program = [process.execPath, ...heapFlags, fileURLToPath(supervisorProgram)];
     // Detached, so that Ctrl-C in the terminal reaches only the command.
     const child = spawn(unshare, [...found.options, ...program], { detached: true, stdio: 'pipe' });
     child.stdin.on('error', () => undefined); // it has ended, and its status says why
