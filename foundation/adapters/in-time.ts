@@ -1,5 +1,8 @@
-import { runInNewContext } from 'node:vm';
+import { type Context, createContext, runInContext } from 'node:vm';
 import { isObject } from '../json-value.ts';
+
+/** All calls share it, because a new context takes a millisecond and leaves much garbage. */
+let context: Context | undefined;
 
 /** The result of a user's function, or `late`. A loop is stopped only before the first `await`, because only a script can have a time limit. */
 export async function inTime<Result>(
@@ -21,10 +24,14 @@ export async function inTime<Result>(
 
 /** The same for a function that has to return at once. */
 export function returnedInTime<Result>(call: () => Result, timeLimitMs: number): Result | 'late' {
+  context ??= createContext();
+  context['call'] = call;
   try {
-    return runInNewContext('call()', { call }, { timeout: Math.ceil(timeLimitMs), displayErrors: false }) as Result;
+    return runInContext('call()', context, { timeout: Math.ceil(timeLimitMs), displayErrors: false }) as Result;
   } catch (error) {
     if (isObject(error) && error['code'] === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return 'late';
     throw error;
+  } finally {
+    context['call'] = null;
   }
 }

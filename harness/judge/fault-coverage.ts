@@ -32,6 +32,9 @@ export type FaultCoverage = Readonly<{
 type AskedFault = ReturnType<typeof partsOf>[number];
 type FaultAndTarget = Pick<FaultCoverage, 'kind' | 'fault' | 'target'>;
 
+/** By the names of the nodes. The list takes hundreds of tries of the parser, and all runs of a hunt need it. */
+const possibleByNodes = new Map<string, readonly FaultAndTarget[]>();
+
 /** Every fault that `--nemesis` can name, on every target, with its outcome in this run. */
 export function faultCoverage(
   { schedule, nemesis, nodes }: Pick<RunPlan, 'schedule' | 'nemesis' | 'nodes'>,
@@ -48,7 +51,9 @@ export function faultCoverage(
   const asked = askedFaults(nemesis, nodes)
     .filter(({ name }) => !planned.some(({ kind, fault }) => kind === 'own' && fault === name))
     .filter(({ kind }) => !isOnlyAtPlaces(kind, schedule));
-  const places = new Map([...possible(nodes), ...planned].map((place) => [nameOf(place), place]));
+  const all = possibleByNodes.get(nodes.join()) ?? possible(nodes);
+  possibleByNodes.set(nodes.join(), all);
+  const places = new Map([...all, ...planned].map((place) => [nameOf(place), place]));
   const byName = Map.groupBy(planned, nameOf);
   return [...places].map(([name, { kind, fault, target }]) => {
     const outcomes = (byName.get(name) ?? []).map(({ outcome }) => outcome);
