@@ -86,6 +86,7 @@ export function prepareRun<Asked, Own extends object>(
     triesEachKind: true,
     judgesRefusals: true,
     readsEveryKey: true,
+    sparesDeadNodes: true,
     ...(system.hasFinalCheck === true && { testsCheck: true }),
     ...(system.usesZero === true && { usesZero: true }),
     ...(system.delivery !== undefined && { delivery: system.delivery }),

@@ -44,6 +44,8 @@ export type RunPlan = Readonly<
     watchesRoles?: boolean;
     /** Whether the final reads and `localRead` cover every key. Absent: of many keys, only a sample is read. */
     readsEveryKey?: boolean;
+    /** Whether the final reads back off whenever a node is down or stuck. Absent: only in dense runs and in those that may end early. */
+    sparesDeadNodes?: boolean;
     /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */
     endsAtLostNode?: boolean;
     /** Whether a cluster that is shown to take no write after the faults gets no final reads. Only experiments have it (default: false). */

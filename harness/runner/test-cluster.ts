@@ -227,10 +227,11 @@ async function observeCluster(
       ? await readLocally(cluster, { used, agreeMs, isSampled: plan.readsEveryKey !== true, signal: abandon })
       : null;
   load.look();
+  const hasDeadNode = notReady !== null || cluster.unexpectedExits().length > 0 || stage.outages?.hasAny === true;
   const final = await readAllKeys(stage, {
     processes: idle,
     timeLimitMs: isStuck ? 0 : finalReadsMs,
-    backsOff: hasLostNode || violations !== null,
+    backsOff: hasLostNode || violations !== null || (plan.sparesDeadNodes === true && hasDeadNode),
     skipped: hasEndedEarly && notReady !== null ? cluster.unexpectedExits().map(({ node }) => node) : [],
     stop,
     signal: abandon,
