@@ -13,6 +13,14 @@ export const diskCalls: readonly DiskCall[] = [
   'read',
 ];
 
+/** The place of a call usually names so many functions of its stack. */
+export const usualStackSize = 4;
+
+/** Whether it names more. Then it means only the calls that come from those callers too. */
+export function isDeep(place: Place | NamedPlaces): boolean {
+  return place.kind === 'call' && place.stack.length > usualStackSize;
+}
+
 /** A text that is equal for equal places, also in another run or build. It has none of the signs that separate the parts of an option. */
 export function printPlace(place: Place): string {
   const fields =

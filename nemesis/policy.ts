@@ -230,6 +230,8 @@ export const policy = {
       /** A swap mostly follows a write, whose commit is still on its way. The others come before a new leader has committed anything. */
       atElectionShare: 0.2,
     },
+    /** Stores that are set up for tests compact their log after some dozens of writes. */
+    catchUp: { writes: [16, 64], longest: 5 },
     /** The answers of the old leader are stale only after its successor has changed several keys. */
     deposed: { writes: [4, 12], longest: 6, clockGap: [0.02, 1], clockExtraWrites: 2 },
     /** A recovery that has left a file damaged shows only at the next one. A crash within a write is the most likely to cause that. */
@@ -404,12 +406,40 @@ export const policy = {
     withFaults: { rate: 40, timeLimitMsMax: 20_000, lengthMin: 8 },
   },
 
-  /** With a baseline, a hunt prefers the functions that differ. A change can also break code far from it, so the rest keeps a share. */
+  /** With a baseline, a hunt adds short runs that aim at the changed code. A short failing run is cheap to compare with the baseline. */
   change: {
-    /** If only some runs reach a changed function, one dense run in so many takes the workload, settings and kinds of fault of such a run. */
-    runsEvery: 2,
-    /** A place in a changed function comes first, and then gets so many times the faults of another. */
-    placeFactor: 4,
+    /**
+     * So many follow the first usual run, which measures the pace, and so many each later one. A usual run costs about as much as two
+     * or three of them, and a change can also break code far from it. While no changed code has run, one is enough to go on looking.
+     */
+    runs: { first: 6, later: 3, unreached: 1 },
+    /** A user who gives the number of runs expects a short hunt. */
+    withSeeds: { perRun: 2, most: 6 },
+    /** After this share of its time, a hunt adds no run while it still owes a kind of fault. */
+    owingShare: 0.3,
+    /** The start and the checks of a run cost as much as a few episodes, so fewer would save little. Slow ones end the run at `length`. */
+    episodes: 6,
+    length: 30,
+    /** The episodes that look for the change mostly have one step, so a run has more of them. */
+    scouted: 8,
+    /** The kinds of run, in turn. `aimed-episodes.ts` says what each is. One that is not possible yet becomes a scouting or a mixed run. */
+    order: ['scouting', 'calls', 'around', 'mixed', 'scouting', 'calls', 'mixed', 'around', 'calls', 'mixed', 'around'],
+    /** With few operations, no later write hides a loss. With many, logs differ in length, and are compacted. */
+    opsPerInterval: [12, 3, 24, 6],
+    clientsPerNode: 4,
+    /** A node reports a changed line once in this time. A change with more addresses than `sampledMax` reports only the first hit of each. */
+    sampledEvery: 0.25,
+    sampledMax: 4000,
+    /** Code that runs within this time after a step may be its effect. An election comes about one interval after a removal. */
+    effectWithin: 1.5,
+    /** A call that mostly comes this soon after changed code may be work that the code has handed to another thread. It counts less than one beneath it. */
+    handedOver: { withinMs: 20, share: 0.5, weight: 0.25 },
+    /** An episode counts by the share of its tries that have reached a line, to this power. Few tries prove little, so one is added. */
+    lead: { power: 3, doubtTries: 1 },
+    /** The entry of a function says less than one of its changed lines. */
+    entryWeight: 0.25,
+    /** A fault after a function comes at once, or when its messages and writes have had their effect. It is a quick restart, or else a removal. */
+    sequel: { patience: 5, delay: [0.005, 0.5], restartShare: 0.5, down: [0.05, 0.5] },
   },
 } as const;
 

@@ -77,9 +77,15 @@ export type SimulationRequest = Readonly<{
   listsSeen?: boolean;
   /**
    * With it, the end has `places`. The steady work of a node recurs within `paceMs`. With `entries`, the list has the steady places
-   * too, and these functions. A named function that a program has and never enters is listed with the count 0.
+   * too, and these functions. A named function that a program has and never enters is listed with the count 0. A call far `beneath` one of
+   * those compiled functions is listed a second time, with a stack that goes up to the function.
    */
-  listsPlaces?: Readonly<{ paceMs: number; hasFunctions: boolean; entries?: 'all' | readonly string[] }>;
+  listsPlaces?: Readonly<{
+    paceMs: number;
+    hasFunctions: boolean;
+    entries?: 'all' | readonly string[];
+    beneath?: readonly string[];
+  }>;
   /** Whether the end tells which requests the nodes have sent to each other (default: false). */
   listsExchanges?: boolean;
   /** The functions that the user has named, which the programs must have (default: none). */
@@ -123,6 +129,8 @@ export type ProgramAnswer = Readonly<{
   sourceFiles?: readonly string[];
   /** Only this node gets the breakpoints. From this time of the history on, they come back after each call, and all hits are listed. */
   repeats?: Readonly<{ node: string; fromNs: number }>;
+  /** The breakpoints at these addresses come back after this time, on each node. Their hits are the `samples`. */
+  sampled?: Readonly<{ addresses: readonly number[]; everyMs: number }>;
 }>;
 
 /** The addresses in the order of their first hits, and the times of those in the history. `isServer`: it had a port, or messages on its input. */
@@ -131,6 +139,8 @@ export type ReachedProgram = Readonly<{
   isServer: boolean;
   addresses: readonly number[];
   timesNs: readonly number[];
+  /** The hits of the `sampled` addresses, in their order. */
+  samples?: Pick<ReachedProgram, 'addresses' | 'timesNs'>;
 }>;
 
 /** What to find out about a run, which that does not change. */

@@ -28,6 +28,8 @@ export class Coverage {
   change: Change | null = null;
   /** Of servers, by id. That is the hash of a program that has one. */
   readonly #known: Map<string, Known>;
+  /** The blocks of `addToReport`, by id. */
+  readonly #onlyReported = new Map<string, Uint8Array>();
   readonly #listed = new Map<string, Listed>();
   readonly #listings = new Map<string, Promise<void>>();
   /** By `NewProgram.file`. */
@@ -64,13 +66,27 @@ export class Coverage {
    * in ascending order; a time before the history is negative. The result depends on the runs that were added before, but not on when it began.
    */
   add(files: RunFiles): readonly number[] {
+    return this.#mark(files, (_, { reached }) => reached);
+  }
+
+  /** Takes a run that must not change what is new to the others. Only the report has its blocks. */
+  addToReport(files: RunFiles): void {
+    this.#mark(files, (id, { reached }) => {
+      const own = this.#onlyReported.get(id) ?? new Uint8Array(reached.length);
+      this.#onlyReported.set(id, own);
+      return own;
+    });
+  }
+
+  #mark(files: RunFiles, reachedOf: (id: string, known: Known) => Uint8Array): readonly number[] {
     const fresh: number[] = [];
     for (const { id, isServer, addresses, timesNs } of reachedIn(files)) {
       const listed = this.#listed.get(id);
       if (listed === undefined || !isServer) continue;
-      const { reached, isHarmed } = this.#knownOf(id, listed);
+      const known = this.#knownOf(id, listed);
       const { blocks } = listed;
-      if (typeof blocks === 'string' || isHarmed) continue;
+      if (typeof blocks === 'string' || known.isHarmed) continue;
+      const reached = reachedOf(id, known);
       if (addresses.length > 0) this.#open.delete(id);
       for (const [hit, address] of addresses.entries())
         for (let place = lastAtMost(blocks.addresses, address); blocks.addresses[place] === address; place--) {
@@ -116,7 +132,9 @@ export class Coverage {
       .filter(([id]) => this.#known.has(id))
       .toSorted(([id, one], [otherId, other]) => (`${one.name} ${id}` < `${other.name} ${otherId}` ? -1 : 1))
       .map(([id, listed]) => {
-        const { reached, isHarmed } = this.#knownOf(id, listed);
+        const { reached: usual, isHarmed } = this.#knownOf(id, listed);
+        const more = this.#onlyReported.get(id);
+        const reached = more?.map((one, block) => one | (usual[block] ?? 0)) ?? usual;
         return { id, name: listed.name, blocks: isHarmed ? harmed : listed.blocks, reached };
       });
     if (programs.length === 0) return null;

@@ -1,18 +1,19 @@
 import { counted } from '#foundation';
 import type { ReachedPlace } from '#interfaces';
-import { isStack } from '#nemesis';
+import { isDeep, isStack } from '#nemesis';
 import { type Coverage, type CoverageReport, reachedIn } from '../coverage/index.ts';
 import { readPlaces } from '../run/reached-places.ts';
 import { type RunFiles, runFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
-import type { RunChoices } from './memory/change-runs.ts';
+import { ChangeTable } from './memory/change-table.ts';
 import { betweenRoles } from './memory/exchange-table.ts';
 import { HuntMemory } from './memory/hunt-memory.ts';
 import { MemoryFile } from './memory/memory-file.ts';
 import { type MemoryReport, memoryReport } from './memory/memory-report.ts';
 import { statisticsOf } from './memory/statistics-of-run.ts';
 import type { Reach } from './report/page/timeline.ts';
+import type { Combination } from './runs/combination.ts';
 import type { PlanAttempt } from './runs/hunt-runs.ts';
 import { type RunStatistics, statisticsSchema } from './runs/run-statistics.ts';
 
@@ -29,6 +30,8 @@ export type WorkerUpdate = Readonly<{
 /** Feeds the memory of one hunt, from its own runs or from those of workers, and keeps it in the store. */
 export class HuntLearning implements Disposable {
   readonly memory: HuntMemory = new HuntMemory();
+  /** It is not saved, because the next hunt has another change. */
+  readonly change: ChangeTable = new ChangeTable();
   readonly #file: MemoryFile | null;
   readonly #earlierRuns: number;
   #workersCoverage: CoverageReport | null = null;
@@ -49,26 +52,31 @@ export class HuntLearning implements Disposable {
     return this.#file === null ? null : this.memory.coverage;
   }
 
-  /** Call it in the order of the runs, while their files are there. */
+  /** Call it in the order of the runs, while their files are there. Null: the run was added, so the usual runs learn nothing from it. */
   learnFrom({
     directory,
     performed,
     one,
-  }: Pick<PlanAttempt, 'directory' | 'performed'> & Readonly<{ one?: RunChoices }>): RunStatistics {
+  }: Pick<PlanAttempt, 'directory' | 'performed'> & Readonly<{ one?: Combination }>): RunStatistics | null {
     const files = directory === null ? null : runFiles(directory);
-    const freshNs = files === null ? [] : (this.coverage?.add(files) ?? []);
     const reached = files === null || performed === undefined ? [] : readPlaces(files);
     const sparesStarts = files !== null && reached.length > 0 && isStack(readPlan(files));
-    const places = sparesStarts ? reached.filter((place) => !isOfStart(place)) : reached;
-    const changed = files === null ? [] : (this.coverage?.change?.add(reachedIn(files)) ?? []);
-    if (one !== undefined)
-      this.memory.changeRuns.learn(
-        one,
-        changed.map(({ name }) => name),
-      );
-    const changedNs = changed.map(({ atNs }) => atNs);
+    const all = sparesStarts ? reached.filter((place) => !isOfStart(place)) : reached;
+    const change = this.coverage?.change;
+    if (files !== null && change) {
+      const programs = reachedIn(files);
+      const functions = change.add(programs);
+      const hits = change.hitsIn(programs.map((program) => ({ ...program, ...program.samples }))) ?? [];
+      if (one !== undefined) this.change.learn({ one, performed, functions, hits, places: all });
+    }
+    if (one?.isAdded === true) {
+      if (files !== null) this.coverage?.addToReport(files);
+      return null;
+    }
+    const freshNs = files === null ? [] : (this.coverage?.add(files) ?? []);
+    const places = all.filter(({ place }) => !isDeep(place));
     const statistics = {
-      ...statisticsOf(performed, { places, freshNs, changedNs }, this.memory),
+      ...statisticsOf(performed, { places, freshNs }, this.memory),
       ...(files && performed && exchangesIn(files)),
     };
     (this.#file ?? this.memory).learn(statistics);
@@ -96,12 +104,13 @@ export class HuntLearning implements Disposable {
     this.#workersCoverage = code === null ? this.#workersCoverage : { ...code, lcov: null };
   }
 
-  report(): Readonly<{ memory?: MemoryReport; coverage?: CoverageReport }> {
+  report(): Readonly<{ memory?: MemoryReport; coverage?: CoverageReport; aimedFaults?: number }> {
     const coverage =
       (this.#file === null ? null : this.memory.coverage.report(this.#file.lcov)) ?? this.#workersCoverage;
     return {
       ...(this.memory.episodes > 0 && { memory: memoryReport(this.memory, this.#earlierRuns) }),
       ...(coverage !== null && { coverage }),
+      ...(this.coverage?.change && { aimedFaults: this.change.strikes }),
     };
   }
 

@@ -4,6 +4,7 @@ import { Laboratory } from '../lab/laboratory.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
+import { AimedDraws } from './draws/aimed-draws.ts';
 import { FailingSettings } from './draws/failing-settings.ts';
 import { HuntDraws } from './draws/hunt-draws.ts';
 import { isTurn } from './draws/is-turn.ts';
@@ -45,6 +46,7 @@ type HuntLoopParts = HuntContext &
 export class HuntLoop {
   readonly #parts: HuntLoopParts;
   readonly #draws: HuntDraws;
+  readonly #aimed: AimedDraws;
   readonly #runs: HuntRuns;
   readonly #failing: FailingSettings;
   readonly #values: UsableValues;
@@ -60,19 +62,34 @@ export class HuntLoop {
     const sizes = nodes === undefined && quorums === undefined ? (system.hunt?.nodes ?? []) : [];
     this.#parts = parts;
     this.#draws = new HuntDraws(combinations, { sizes, memory, untriedFaults: () => record.wantedFaults, say });
+    this.#aimed = new AimedDraws(combinations, parts.learning.change, parts);
     this.#runs = new HuntRuns(system, lab, { runner, store, deadline, coverage });
     this.#failing = new FailingSettings(combinations.settings);
     this.#values = new UsableValues(say);
   }
 
+  /** Counts a run that was made before `run`, as an added one. */
+  async add(one: Combination, { reached: _reached, ...attempt }: PlanAttempt): Promise<void> {
+    const { findings, sum } = this.#parts;
+    const run = { ...attempt, number: sum.count + 1, one: { ...one, isAdded: true }, freshCount: 0 };
+    findings.hold(run);
+    await this.#count(run, []);
+  }
+
   /** Ends at a limit of the hunt, or at the finding that decides it. */
   async run(): Promise<void> {
-    const { firstSeed, runsMax, isSimulated, workers, findings, lab, lines, startMs } = this.#parts;
+    const { firstSeed, runsMax, isSimulated, workers, findings, lab, lines, startMs, sum } = this.#parts;
+    if (!findings.goesOn) return;
     await huntCases<Combination, PlanAttempt>(
-      { draw: (seed) => this.#draw(seed), run: (one, { number, unwanted }) => this.#perform(one, number, unwanted) },
+      {
+        draw: (seed) => this.#completed(this.#draws.draw(seed)),
+        run: (one, { number, unwanted }) => this.#perform(one, number, unwanted),
+      },
       {
         firstSeed,
+        earlierRuns: sum.count,
         continues: () => findings.goesOn,
+        added: () => this.#drawAimed(),
         atOnce: isSimulated ? workers : 1,
         ...(runsMax !== null && { runsMax }),
         onStart: ({ number, one }) => {
@@ -84,9 +101,19 @@ export class HuntLoop {
     for (const [number, ended] of this.#uncounted) findings.leaveOut(number, ended);
   }
 
-  #draw(seed: number): Combination {
+  /** Null: none is due. A hunt is not `valid` without the faults that it owes, so those come first when time gets short. */
+  #drawAimed(): Combination | null {
+    const { learning, record, slow = [], leftMs, timeLimitMs } = this.#parts;
+    if ((learning.coverage?.change?.hosts.size ?? 0) === 0) return null;
+    const owes = record.owedFaults.length > 0 || record.untried.faults.some((name) => !slow.includes(name));
+    if (owes && leftMs() < (timeLimitMs ?? 0) * (1 - policy.change.owingShare)) return null;
+    const one = this.#aimed.draw(this.#draws.dense.intervalMs);
+    return one && this.#completed(one);
+  }
+
+  #completed(drawn: Combination): Combination {
     const { combinations, findings, ofEachRun } = this.#parts;
-    const one = { ...this.#draws.races.withoutRefused(this.#draws.draw(seed)), ...ofEachRun, ...this.#sparing };
+    const one = { ...this.#draws.races.withoutRefused(drawn), ...ofEachRun, ...this.#sparing };
     const other = { ...one, set: this.#failing.avoided(one) };
     // With another setting, the system may not have to survive the same faults.
     const chosen = isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
@@ -95,9 +122,10 @@ export class HuntLoop {
 
   /** Null: the hunt is over. */
   async #perform(drawn: Combination, number: number, unwanted: AbortSignal): Promise<PlanAttempt | null> {
-    const { combinations, isSimulated, findings, record, ending, lab, lines } = this.#parts;
+    const { combinations, isSimulated, findings, record, ending, lab, lines, firstSeed } = this.#parts;
     if (!(await this.#mayRun())) return null;
-    const mustRepeat = policy.order.repeated.some((row) => isTurn(row, number));
+    const mustRepeat =
+      drawn.isAdded !== true && policy.order.repeated.some((row) => isTurn(row, drawn.seed - firstSeed + 1));
     const runsTwice = (one: Combination, ended: PlanAttempt): boolean => {
       if (!record.isNewFailure(ended)) return mustRepeat;
       if (findings.hold({ ...ended, number, one, freshCount: 0 })) ending.watch.suspect(number, ended.sentence);
@@ -170,6 +198,8 @@ export class HuntLoop {
 
   #learn(ended: HuntedPlan): WorkerUpdate['statistics'] {
     const statistics = this.#parts.learning.learnFrom(ended);
+    this.#aimed.count(ended.one);
+    if (ended.one.isAdded === true) return statistics;
     this.#failing.learn(ended.one, ended.verdict);
     this.#draws.races.learn(ended);
     if (ended.hasSabotaged === true) this.#sparing = { sparesCheck: true };

@@ -66,9 +66,12 @@ export type SimulationOptions = Readonly<{
   capture?: string;
   /**
    * Whether a simulated run of a definition leaves a list of the places that it has reached, for `readPlaces` (default: false). `calls` leaves
-   * out the entries of functions, which cost the most time. `entries` is as in `SimulationRequest`.
+   * out the entries of functions, which cost the most time. An object is as in `SimulationRequest`.
    */
-  listsPlaces?: boolean | 'calls' | Readonly<{ entries: 'all' | readonly string[] }>;
+  listsPlaces?:
+    | boolean
+    | 'calls'
+    | Readonly<{ entries: 'all' | readonly string[] } | { hasFunctions: boolean; beneath: readonly string[] }>;
   /** Present: the run notes which code of its nodes it reaches. That does not change it. */
   coverage?: CoverageOption | undefined;
 }>;

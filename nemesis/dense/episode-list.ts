@@ -8,6 +8,7 @@ import { parsePlace, placeText, printPlace } from '../place.ts';
 import { type PlaceOutcome, placeOutcomes } from '../place-fault.ts';
 import { isScripted, scriptedNames } from './episodes.ts';
 import { familyOf } from './families.ts';
+import { isSequel, type Sequel } from './sequels.ts';
 import { faultOfFailure, type ServiceFailure, serviceAimOf } from './service-failures.ts';
 
 /** The word for any of the episodes that have a name. */
@@ -22,7 +23,7 @@ export const endName = 'end';
  */
 export type EpisodeEntry = Readonly<{
   name: string;
-  aim?: Readonly<{ place: Place; outcomes: readonly PlaceOutcome[] }>;
+  aim?: Readonly<{ place: Place; outcomes: readonly (PlaceOutcome | Sequel)[] }>;
 }>;
 
 /** The episode that has only one fault, of the kind with this name. */
@@ -113,6 +114,7 @@ function parseAim(words: string, text: string, specs: readonly SingleSpec[] | nu
     throw new FaultPlanError(`"${text}" is not an injection point; copy the whole list from the report of the hunt.`);
   const entries = specs?.map((spec) => spec.text);
   const outcomes = words.split('+').map((word) => {
+    if (place.kind === 'function' && isSequel(word)) return word;
     const all = placeOutcomes(place);
     const found = all.find(({ outcome }) => outcome === word);
     if (found === undefined)

@@ -19,10 +19,11 @@ export type Move = Omit<FaultStep, 'atMs' | 'cue' | 'plan'> &
 /** `anchor` stands for the leader, whom nobody knows when the episode is drawn. Null: the run lacks a fault, an event or the nodes for it. */
 type Episode = (draws: FaultDraws, anchor: string) => readonly Move[] | null;
 
-type ScriptedName = keyof typeof policy.mix.weights;
+/** An episode without a weight comes only if a list names it. */
+type ScriptedName = keyof typeof policy.mix.weights | 'catch-up';
 
 const { steps } = policy;
-const { chase, witness, relay, deposed, outages, burst, action, killAtWriteShare } = policy.episodes;
+const { chase, witness, relay, catchUp, deposed, outages, burst, action, killAtWriteShare } = policy.episodes;
 
 const scripted: Readonly<Record<ScriptedName, Episode>> = {
   /** Each new leader is removed as soon as it leads or has acknowledged a write, and the one before comes back. */
@@ -94,6 +95,13 @@ const scripted: Readonly<Record<ScriptedName, Episode>> = {
         });
     }
     return moves;
+  },
+
+  /** A follower misses many writes, and may need a snapshot when it is back. */
+  'catch-up': (draws) => {
+    if (!draws.canRemove) return null;
+    const plan = draws.fault('removal', [draws.rng.pick(draws.nodes.slice(1))]);
+    return [{ plan, aim: 'leader', healAfterMs: draws.ms(catchUp.longest), untilWrites: draws.count(catchUp.writes) }];
   },
 
   /** The leader is away while its successor changes some keys, and may not know it. Its clock may be wrong until it is back. */

@@ -1,6 +1,6 @@
 import { nearestWord } from '#foundation';
 import type { PlaceRule, ReachedPlace } from '#interfaces';
-import { isNamed, shortName } from '#nemesis';
+import { isDeep, isNamed, shortName } from '#nemesis';
 import { callNumbers, pathAt } from '#simulator/tracer';
 import { AT_FDCWD } from '#simulator/tracer/constants';
 import type { Capture } from '../inspection/capture.ts';
@@ -11,7 +11,7 @@ import type { World } from '../world.ts';
 import { isInSourceFile, jvmOf, loadableNames, ownCode } from './own-code.ts';
 import { OwnFunctions } from './own-functions.ts';
 import { PlaceList } from './place-list.ts';
-import { placeOfCall } from './place-of-call.ts';
+import { deepVisits, placeOfCall } from './place-of-call.ts';
 import { PlaceTrap } from './place-trap.ts';
 import { RareFunctions } from './rare-functions.ts';
 
@@ -24,6 +24,8 @@ export class Aim {
   readonly traps: PlaceTrap[] = [];
   readonly #world: World;
   #armed: readonly PlaceTrap[] = [];
+  /** The functions beneath which the list has deep places. */
+  #callers: readonly string[] = [];
   #historyNs = 0;
   #listing: Readonly<{ list: PlaceList; functions: RareFunctions | null; sinceNs: number; paceNs: number }> | null =
     null;
@@ -58,6 +60,7 @@ export class Aim {
   beginServing(): UnknownFunction | null {
     const { request, agenda } = this.#world;
     if (request.listsPlaces !== undefined) {
+      this.#callers = [...this.#callers, ...(request.listsPlaces.beneath ?? [])];
       const list = new PlaceList(this.#historyNs);
       const paceNs = request.listsPlaces.paceMs * MS;
       const functions = request.listsPlaces.hasFunctions ? new RareFunctions(this.#world, list, paceNs) : null;
@@ -73,6 +76,8 @@ export class Aim {
     const hosts = nodes.map((node) => world.named(node));
     const trap = new PlaceTrap(rule, hosts, () => world.control.send({ kind: 'struck', trap: number }));
     this.traps.push(trap);
+    if (rule.place.kind === 'call' && isDeep(rule.place))
+      this.#callers = [...this.#callers, ...rule.place.stack.slice(-1)];
     this.#armed = [...this.#armed, trap];
     return number;
   }
@@ -101,6 +106,9 @@ export class Aim {
     this.#capture?.call(thread, visit);
     if (visit.place.kind === 'call' || OwnFunctions.of(thread.process).isEmpty)
       listing?.list.add(thread, visit.place, visit.functions);
+    if (listing !== null)
+      for (const { place, functions } of deepVisits(thread, visit, this.#callers))
+        listing.list.add(thread, place, functions);
     if (!traps.some((trap) => trap.atCall(thread, visit, proceed))) proceed();
   }
 

@@ -1,6 +1,7 @@
 import { constants, readlinkSync } from 'node:fs';
 import { hiddenSecrets, logMessage } from '#foundation';
 import type { DiskCall, Place } from '#interfaces';
+import { usualStackSize } from '#nemesis';
 import { callNumbers, numbersOfKind, pathAt, spansOf } from '#simulator/tracer';
 import { AT_FDCWD } from '#simulator/tracer/constants';
 import { statusAt } from '../disk/name-journal.ts';
@@ -13,7 +14,7 @@ import { type Frame, ownStack } from './own-stack.ts';
 /** A place at which a thread stands. `detail`: the path of the file, or what is written to the log. */
 export type Visit = Readonly<{ place: Place; functions: readonly Frame[]; detail: string }>;
 
-const stackSize = 4;
+const deepStackSize = 24;
 const lineBytesMax = 2048;
 
 const kinds: ReadonlyMap<number, DiskCall> = new Map(
@@ -52,6 +53,16 @@ export function placeOfCall(thread: Thread, lines: 'all' | 'without-functions' |
   return lines === 'all' || OwnFunctions.of(process).isEmpty ? lineOf(thread) : null;
 }
 
+/** The same call with a stack that goes up to each of these functions, if the usual stack does not get that far. */
+export function deepVisits(thread: Thread, { place, detail }: Visit, callers: readonly string[]): readonly Visit[] {
+  if (place.kind !== 'call' || place.stack.length < usualStackSize || callers.length === 0) return [];
+  return ownStack(thread, deepStackSize).flatMap(({ name }, at, all) => {
+    if (at < usualStackSize || !callers.includes(name)) return [];
+    const functions = all.slice(0, at + 1);
+    return { place: { ...place, stack: functions.map((own) => own.name) }, functions, detail };
+  });
+}
+
 /** For a call that names a path. Null: that is not on the disk, or the call will do nothing. */
 function visitOfPath(thread: Thread, call: DiskCall): Visit | null {
   const { tid, host, args } = thread;
@@ -70,7 +81,7 @@ function visitOf(thread: Thread, call: DiskCall, path: string): Visit {
   const { name } = thread.host;
   const directory = `${nodePlaces(name).directory}/`;
   const detail = shown(thread, path.startsWith(directory) ? path.slice(directory.length) : path);
-  const functions = ownStack(thread, stackSize);
+  const functions = ownStack(thread, usualStackSize);
   const stack = functions.map((own) => own.name);
   return { place: { kind: 'call', call, files: filePattern(detail, name), stack }, functions, detail };
 }

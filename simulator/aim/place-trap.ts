@@ -1,6 +1,6 @@
 import { maskedText } from '#foundation';
 import type { PlaceRule, Strike } from '#interfaces';
-import { filesPattern, isNamed, printPlace } from '#nemesis';
+import { filesPattern, isDeep, isNamed, printPlace } from '#nemesis';
 import { syncsEachWrite } from '#simulator/tracer';
 import type { BreakpointOwner } from '../code/breakpoints.ts';
 import { MS } from '../linux.ts';
@@ -12,7 +12,7 @@ import { takesNewChange } from './new-change.ts';
 import { jvmOf, ownCode, unwatchEntries, watchEntries } from './own-code.ts';
 import type { OwnFunction } from './own-functions.ts';
 import { ownStack } from './own-stack.ts';
-import type { Visit } from './place-of-call.ts';
+import { deepVisits, type Visit } from './place-of-call.ts';
 
 /** A rule that waits at its place on some hosts, across their restarts. It strikes only the first host that gets there. */
 export class PlaceTrap implements BreakpointOwner {
@@ -111,9 +111,13 @@ export class PlaceTrap implements BreakpointOwner {
     this.#onStrike();
   }
 
-  #isMeant(thread: Thread, { place: seen, detail }: Visit): boolean {
+  #isMeant(thread: Thread, visit: Visit): boolean {
+    const { place: seen, detail } = visit;
     const { place, files } = this.rule;
-    if (place.kind === 'call') return printPlace(place) === printPlace(seen);
+    if (place.kind === 'call') {
+      const visits = isDeep(place) ? deepVisits(thread, visit, place.stack.slice(-1)) : [visit];
+      return visits.some((one) => printPlace(one.place) === printPlace(place));
+    }
     // Earlier releases named a line by its first words, with its prefix.
     if (place.kind === 'line')
       return (

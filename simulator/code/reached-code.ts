@@ -11,6 +11,7 @@ import type { World } from '../world.ts';
 import type { BreakpointOwner } from './breakpoints.ts';
 import { ReachedLines } from './reached-lines.ts';
 import { RepeatedHits } from './repeated-hits.ts';
+import { SampledHits } from './sampled-hits.ts';
 
 /** Tells the command of a program, and waits until it has written the addresses. Null: the run is abandoned. */
 export type AskCommand = (program: NewProgram) => ProgramAnswer | null;
@@ -33,6 +34,7 @@ export class ReachedCode {
   readonly #servers = new WeakSet<Process>();
   readonly #ofJvm = new WeakMap<Jvm, JvmPrograms>();
   readonly #repeated = new Map<WatchedProgram, RepeatedHits>();
+  readonly #sampled = new Map<WatchedProgram, SampledHits>();
   #historyNs: number | null = null;
 
   constructor(world: World, request: CoverageRequest, ask: AskCommand) {
@@ -51,6 +53,7 @@ export class ReachedCode {
 
   beforeStep(thread: Thread): void {
     if (this.#repeated.size > 0) for (const repeated of this.#repeated.values()) repeated.beforeStep(thread);
+    if (this.#sampled.size > 0) for (const sampled of this.#sampled.values()) sampled.beforeStep(thread);
   }
 
   /** The process has bound a port, or accepted a connection. */
@@ -65,12 +68,14 @@ export class ReachedCode {
   save(): void {
     const beganNs = this.#historyNs ?? this.#world.agenda.nowNs;
     const programs = Array.from(this.#programs, ([id, program]) => {
-      const hits = this.#repeated.get(program)?.hits;
-      const all = hits && {
-        addresses: hits.map(({ address }) => address),
-        timesNs: hits.map(({ atNs }) => atNs - beganNs),
-      };
-      return { ...program.reached(id, beganNs), ...all };
+      const [all, samples] = [this.#repeated.get(program), this.#sampled.get(program)].map(
+        (owner) =>
+          owner && {
+            addresses: owner.hits.map(({ address }) => address),
+            timesNs: owner.hits.map(({ atNs }) => atNs - beganNs),
+          },
+      );
+      return { ...program.reached(id, beganNs), ...all, samples };
     });
     writeFileSync(`${places.run}/${this.#request.file}`, JSON.stringify(programs));
   }
@@ -84,6 +89,7 @@ export class ReachedCode {
     const repeated = this.#repeated.get(program);
     if (repeated === undefined) process.space.breakpoints.setAtExec(process, program, program.addresses);
     else repeated.atExec(process);
+    this.#sampled.get(program)?.atExec(process);
   }
 
   #atLoad(process: Process, methods: readonly WovenMethod[], source: string): void {
@@ -130,7 +136,7 @@ export class ReachedCode {
     const { file } = question;
     const known = this.#ofFile.get(file);
     if (known !== undefined) return known;
-    const { id, sourceFiles = [], repeats } = this.#ask(question) ?? {};
+    const { id, sourceFiles = [], repeats, sampled } = this.#ask(question) ?? {};
     if (id === undefined) return null;
     const list = `${places.run}/${this.#request.file}`;
     const program =
@@ -139,6 +145,7 @@ export class ReachedCode {
     rmSync(list);
     if (repeats !== undefined && !this.#programs.has(id))
       this.#repeated.set(program, new RepeatedHits(program.addresses, repeats));
+    if (sampled !== undefined && !this.#programs.has(id)) this.#sampled.set(program, new SampledHits(sampled));
     this.#programs.set(id, program);
     this.#ofFile.set(file, program);
     return program;

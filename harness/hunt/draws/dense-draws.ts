@@ -108,10 +108,7 @@ export class DenseDraws {
           rng.fraction() < (kinds.essential.some((one) => one === name) ? kinds.essentialKeptShare : kinds.keptShare)
         : name === 'partition';
     const kept = all.filter(isKept);
-    const hasPower = all.some(({ name }) => name === 'power');
-    const faults = (kept.length === 0 ? all : kept)
-      .flatMap(choicesOf)
-      .flatMap((fault) => (hasPower ? withPower(fault) : fault));
+    const faults = denseChoices(kept.length === 0 ? all : kept, all);
     return { seed, workload, set, faults, isDense: true, ...this.#timesAndLoad(rng) };
   }
 
@@ -163,6 +160,12 @@ export function isDense({ kind }: SurvivedFault): boolean {
 /** Rounds a time up, so that a command line shows a whole number of seconds. */
 export function wholeSeconds(ms: number): number {
   return Math.ceil(ms / 1000) * 1000;
+}
+
+/** The entries of `--nemesis` for some of `all` the kinds that a system survives. */
+export function denseChoices(some: readonly SurvivedFault[], all: readonly SurvivedFault[]): readonly FaultChoice[] {
+  const hasPower = all.some(({ name }) => name === 'power');
+  return some.flatMap(choicesOf).flatMap((fault) => (hasPower ? withPower(fault) : fault));
 }
 
 /** A system that survives power failures also survives one at any system call. */

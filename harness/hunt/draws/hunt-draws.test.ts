@@ -154,18 +154,3 @@ test.each([
 ])('a hunt with %o has %i dense runs of 12', (given, count) => {
   expect(plansAfter([200], given).dense).toHaveLength(count);
 });
-
-test('every second dense run is like the only one that has reached a changed function', () => {
-  const own = { ...definition, settings: { mode: 'a' }, hunt: { settings: { mode: ['a', 'b', 'c', 'd'] } } };
-  const system = testedDefinition({ name: 'kv', source: 'kv', definition: own });
-  const memory = new HuntMemory();
-  const combinations = new Combinations(system, { environment: 'sim', when: 'any' }, null);
-  const draws = new HuntDraws(combinations, { memory, sizes: [], untriedFaults: () => [], say: () => {} });
-  const modes = Array.from({ length: 16 }, (_, seed) => {
-    const one = draws.draw(seed);
-    memory.changeRuns.learn(one, one.set.includes('mode=c') ? ['always', 'rare'] : ['always']);
-    return one.set.join();
-  }).slice(4);
-  expect(modes.filter((_, at) => at % 2 === 1)).toEqual(Array(6).fill('mode=c'));
-  expect(new Set(modes).size).toBeGreaterThan(2);
-});

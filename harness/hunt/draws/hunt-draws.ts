@@ -40,7 +40,6 @@ export class HuntDraws {
   #raceRuns = 0;
   #serviceRuns = 0;
   #windowRuns = 0;
-  #denseRuns = 0;
 
   constructor(combinations: Combinations, circumstances: HuntCircumstances) {
     const { sizes, memory } = circumstances;
@@ -66,10 +65,7 @@ export class HuntDraws {
     if (sort === null) return plain;
     const slow = sort === 'dense' ? null : this.#withWindows(seed, sort, untried);
     if (slow !== null) return { ...slow, sort };
-    const model = this.#circumstances.memory.changeRuns.choose(++this.#denseRuns);
-    const { workload, set } = model ?? plain;
-    const kept = [...untried, ...(model?.faults ?? []).map(({ name }) => name)];
-    const dense = this.#drawDense({ ...plain, workload, set }, kept);
+    const dense = this.#drawDense(plain, untried);
     return dense === null ? plain : this.dense.withEpisodes(dense, untried);
   }
 

@@ -13,6 +13,7 @@ import {
 import type { HuntMemory } from './hunt-memory.ts';
 import type { Choice, PlaceCell } from './place-table.ts';
 import { anyFamily } from './statistics-of-run.ts';
+import { weightedPick } from './weighted-pick.ts';
 
 /** The next run. `names`: of its faults. `entries`: its `--nemesis`. `count`: about the episodes that fit into it. `isAlone`: it has one node. */
 export type NextRun = Readonly<{
@@ -42,7 +43,6 @@ export function chooseEpisodes(
   const choice: Choice = {
     isAllowed: (needs) => allowsOutcome(faults, needs),
     isUsable: (cell) => isCommon(cell) || Object.keys(cell.causes).some(isPossible),
-    changed: memory.coverage.change?.hosts,
     rng,
   };
   const errors = memory.places.chooseForErrors(Math.round(count * errorShare), choice);
@@ -57,7 +57,7 @@ export function chooseEpisodes(
   ];
   const scripted = Object.entries({ ...weights, outages: weights.outages * restartWeight });
   const entries: EpisodeEntry[] = slots.map((isScripted) => ({
-    name: (isScripted ? null : pairs.shift()) ?? weightedPick(scripted, rng),
+    name: (isScripted ? null : pairs.shift()) ?? weightedPick(scripted, rng) ?? anyScripted,
   }));
   for (const { place, outcomes, causes } of aims) {
     // A cause that came twice as often is four times as likely, because many are only chance.
@@ -66,16 +66,11 @@ export function chooseEpisodes(
       .map(
         ([cause, times]) => [cause, (familiesOfPair(cause) === null ? times / scriptedDiscount : times) ** 2] as const,
       );
-    const cause = weightedPick(likely, rng);
+    const cause = weightedPick(likely, rng) ?? anyScripted;
     const [before, second = ''] = familiesOfPair(cause) ?? [];
     const name = before === anyFamily ? pairName(rng.pick(families), second) : cause;
     entries.splice(rng.int(0, entries.length), 0, { name, aim: { place, outcomes } });
   }
   const needsPace = !isAlone && memory.failoversMs.length < samplesWanted && memory.runs < runsMax;
   return needsPace ? [{ name: 'chase' }, ...entries] : entries;
-}
-
-function weightedPick(counts: readonly (readonly [string, number])[], rng: Rng): string {
-  let left = rng.fraction() * counts.reduce((sum, [, count]) => sum + count, 0);
-  return counts.find(([, count]) => (left -= count) <= 0)?.[0] ?? anyScripted;
 }

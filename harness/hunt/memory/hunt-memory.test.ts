@@ -1,12 +1,10 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { Place } from '#interfaces';
 import type { EpisodeEntry } from '#nemesis';
-import { Change } from '../../coverage/index.ts';
 import type { RunStatistics } from '../runs/run-statistics.ts';
 import { chooseEpisodes } from './choose-episodes.ts';
 import { HuntMemory } from './hunt-memory.ts';
@@ -157,19 +155,6 @@ test.each(['', '{"version":1', '{"version":2}', 'null'])(
     expect([file.load(), memory.runs]).toEqual(['unreadable', 0]);
   },
 );
-
-test('a place in a function that differs from the baseline comes first and most often, whatever earlier hunts did there', () => {
-  const memory = new HuntMemory();
-  memory.adopt(taught({ episodes, places: [seen('a'), seen('b')], aims: Array(50).fill(struck('a')) }).save());
-  memory.coverage.change = new Change();
-  memory.coverage.change.hosts.add('a');
-  const names = Array.from({ length: 17 }, () => {
-    const name = isDeepStrictEqual(aimed(memory)[0]?.aim?.place, syncIn('a')) ? 'a' : 'b';
-    memory.learn({ ...nothing, aims: [struck(name)] });
-    return name;
-  });
-  expect(names.join('')).toMatch(/^aa(?:a*b){3,4}a*$/);
-});
 
 test('the memory of an earlier release is kept without the words that may be a password', () => {
   const exchanges = [{ caller: 'api', callee: 'db', words: 'AUTH sesame', count: 9, synced: 0 }];

@@ -2,7 +2,6 @@ import * as z from 'zod/mini';
 import { policy, serviceAimOf } from '#nemesis';
 import { Coverage, type SavedCoverage } from '../../coverage/index.ts';
 import type { RunStatistics } from '../runs/run-statistics.ts';
-import { ChangeRuns } from './change-runs.ts';
 import { type ExchangeCell, ExchangeTable, exchangesSchema } from './exchange-table.ts';
 import { PairTable, pairsSchema, type SavedPairs } from './pair-table.ts';
 import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
@@ -36,8 +35,6 @@ const schema = z.object({
 /** What the runs of a system have tried and reached, in this hunt and in those that it goes on from. */
 export class HuntMemory {
   readonly coverage: Coverage = new Coverage();
-  /** It is not saved, because the next hunt has another change. */
-  readonly changeRuns: ChangeRuns = new ChangeRuns();
   pairs: PairTable = new PairTable();
   places: PlaceTable = new PlaceTable();
   exchanges: ExchangeTable = new ExchangeTable();

@@ -42,12 +42,9 @@ export class PlaceTable {
   readonly #cells: Map<string, PlaceCell>;
   /** Whether the code of a known place has changed. Then a place that is not known may be new in the program. */
   #isNewBuild = false;
-  /** What earlier hunts have left. */
-  readonly #saved: ReadonlyMap<string, PlaceCell>;
 
   constructor(saved: readonly PlaceCell[] = []) {
     this.#cells = new Map(saved.map((cell) => [printPlace(cell.place), cell]));
-    this.#saved = new Map(this.#cells);
   }
 
   save(): readonly PlaceCell[] {
@@ -84,7 +81,7 @@ export class PlaceTable {
   }
 
   /** The calls that have never failed, although they could. Each has its own code for that, which nothing else reaches. */
-  chooseForErrors(count: number, { isAllowed, isUsable, changed, rng }: Choice): readonly Aim[] {
+  chooseForErrors(count: number, { isAllowed, isUsable, rng }: Choice): readonly Aim[] {
     const errorsAt = ({ place }: PlaceCell) =>
       placeOutcomes(place).filter(({ needs }) => needs === 'error' && isAllowed(needs));
     const isOwed = (cell: PlaceCell): boolean =>
@@ -92,20 +89,20 @@ export class PlaceTable {
       errorsAt(cell).length > 0 &&
       errorsAt(cell).every(({ outcome }) => cell.strikes[outcome] === undefined);
     return rng
-      .shuffled(this.#seenWith(changed).filter((cell) => cell.place.kind === 'call' && isUsable(cell) && isOwed(cell)))
+      .shuffled(this.save().filter((cell) => cell.place.kind === 'call' && isUsable(cell) && isOwed(cell)))
       .toSorted((one, other) => Number(other.isChanged) - Number(one.isChanged) || one.misses - other.misses)
       .slice(0, count)
       .map((cell) => ({ place: cell.place, causes: cell.causes, outcomes: [rng.pick(errorsAt(cell)).outcome] }));
   }
 
   /** `isAllowed` gets the entry of `--nemesis` that an outcome needs. `isUsable`: whether the run can bring the nodes to the place. */
-  choose(count: number, { isAllowed, isUsable, changed, rng }: Choice): readonly Aim[] {
+  choose(count: number, { isAllowed, isUsable, rng }: Choice): readonly Aim[] {
     const outcomesOf = ({ place }: PlaceCell) => placeOutcomes(place).filter(({ needs }) => isAllowed(needs));
-    const cells = rng.shuffled(this.#seenWith(changed).filter((cell) => isUsable(cell) && outcomesOf(cell).length > 0));
-    const cost = (cell: PlaceCell): number =>
-      spentOn(cell) / (isIn(changed, cell.place) ? policy.change.placeFactor : 1);
+    const cells = rng.shuffled(this.save().filter((cell) => isUsable(cell) && outcomesOf(cell).length > 0));
     const { calls = [], others = [] } = Object.groupBy(
-      cells.toSorted((one, other) => cost(one) - cost(other) || Number(comesFirst(other)) - Number(comesFirst(one))),
+      cells.toSorted(
+        (one, other) => spentOn(one) - spentOn(other) || Number(comesFirst(other)) - Number(comesFirst(one)),
+      ),
       ({ place }) => (place.kind === 'call' ? 'calls' : 'others'),
     );
     return Array.from({ length: Math.min(count, cells.length) }).flatMap((): readonly Aim[] => {
@@ -118,38 +115,13 @@ export class PlaceTable {
       return [{ place: cell.place, causes: cell.causes, outcomes: leastStruck(rng.shuffled(outcomesOf(cell)), cell) }];
     });
   }
-
-  /** A baseline knows better which places have changed. The faults of earlier hunts have struck other code there, so they do not count. */
-  #seenWith(changed: Choice['changed']): readonly PlaceCell[] {
-    if (changed === undefined || changed.size === 0) return this.save();
-    return Array.from(this.#cells, ([key, cell]) => {
-      const [isChanged, saved] = [isIn(changed, cell.place), this.#saved.get(key)];
-      if (!isChanged || saved?.fingerprint !== cell.fingerprint) return { ...cell, isChanged };
-      const strikes = Object.entries(cell.strikes)
-        .map(([outcome, count]) => [outcome, count - (saved.strikes[outcome] ?? 0)] as const)
-        .filter(([, count]) => count > 0);
-      return {
-        ...cell,
-        isChanged,
-        strikes: Object.fromEntries(strikes),
-        misses: Math.max(0, cell.misses - saved.misses),
-      };
-    });
-  }
 }
 
 export type Choice = Readonly<{
   isAllowed: (entry: string) => boolean;
   isUsable: (cell: PlaceCell) => boolean;
-  /** The functions that differ from the baseline (default: they are not known). */
-  changed?: ReadonlySet<string> | undefined;
   rng: Rng;
 }>;
-
-function isIn(functions: Choice['changed'], place: Place): boolean {
-  const names = place.kind === 'call' ? place.stack : place.kind === 'function' ? [place.name] : [];
-  return names.some((name) => functions?.has(name));
-}
 
 function comesFirst({ place }: PlaceCell): boolean {
   return place.kind === 'call' && firstCalls.some((call) => call === place.call);

@@ -7,11 +7,10 @@ import type { HuntMemory } from './hunt-memory.ts';
 /** In the cause of a place, a step that does not matter. */
 export const anyFamily = '*';
 
-/** What the nodes have done in the run. `freshNs`: when they reached code that is new to the hunt. `changedNs`: when they first reached each changed function. */
+/** What the nodes have done in the run. `freshNs`: when they reached code that is new to the hunt. */
 export type Reach = Readonly<{
   places: readonly ReachedPlace[];
   freshNs: readonly number[];
-  changedNs?: readonly number[];
 }>;
 
 const noFaults = { episodes: [], changes: [], failoversMs: [], aims: [] } as const;
@@ -20,7 +19,7 @@ const { afterEpisodes, episodesPerRarePlace } = policy.pairs.novelty;
 /** `memory` has not learned it yet. Pure. */
 export function statisticsOf(
   performed: PerformedFaults | undefined,
-  { places, freshNs, changedNs = [] }: Reach,
+  { places, freshNs }: Reach,
   memory: HuntMemory,
 ): RunStatistics {
   const { episodes, changes, failoversMs: failovers, aims } = performed ?? noFaults;
@@ -30,8 +29,8 @@ export function statisticsOf(
     ...freshNs,
     ...places.filter(isRare).flatMap(({ occurrences }) => occurrences.map(({ atNs }) => atNs)),
   ];
-  // At first all code is new, so only the change counts.
-  const tellingNs = [...changedNs, ...(memory.episodes >= afterEpisodes ? novelNs : [])];
+  // At first all code is new.
+  const tellingNs = memory.episodes >= afterEpisodes ? novelNs : [];
   const causesAt = (atNs: number): readonly string[] => {
     const episode = episodes.find(({ startNs, endNs }) => atNs >= startNs && atNs < endNs);
     const change = changes.findLast((one) => one.atNs <= atNs);

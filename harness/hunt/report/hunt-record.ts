@@ -3,6 +3,8 @@ import { fingerprintOfSentence } from '../../failure/fingerprint.ts';
 import { failureKey } from '../../failure/violation.ts';
 import { type SideFailure, SideFailures } from '../../lab/side-failures.ts';
 import { isNew, type Triaged } from '../../triage/suspect.ts';
+import { type Evidence, noEvidence, together } from '../../verdict/evidence.ts';
+import { evidenceOfVerdict } from '../../verdict/evidence-of-run.ts';
 import type { PlanAttempt } from '../runs/hunt-runs.ts';
 import { type HuntedPlan } from '../runs/hunt-runs.ts';
 import type { HuntedCases } from '../runs/merged-runs.ts';
@@ -35,7 +37,7 @@ export class HuntRecord {
   readonly pending: PendingFailures;
   readonly #name: string;
   readonly #offer: Offer;
-  readonly #done = { runs: 0, faults: new Set<string>(), workloads: new Set<string>() };
+  readonly #done = { runs: 0, usualRuns: 0, faults: new Set<string>(), workloads: new Set<string>() };
   readonly #unknown = new RunsByKind('unknown', unknownKindsMax);
   readonly #aside = new SideFailures();
   readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
@@ -45,6 +47,8 @@ export class HuntRecord {
   /** Whether the only run so far is the first dense one. */
   #isOneShortRun = false;
   #hasJudgedRun = false;
+  /** What the added runs have shown. It stays apart, because the other proofs steer the usual runs. */
+  #added: Evidence = noEvidence;
   #tried = nothingTried;
   #lastNewsRun = 0;
   /** Null: no run has had busy threads. */
@@ -111,16 +115,14 @@ export class HuntRecord {
 
   /** Returns the findings that the run has. */
   add(ended: HuntedPlan): readonly Finding[] {
-    const { number, freshCount, second, one, injected, tried = nothingTried } = ended;
+    const { number, freshCount, second, one, tried = nothingTried } = ended;
     this.#unknown.add(withoutOldBugs(ended));
     for (const failure of ended.aside ?? []) this.#aside.add(failure);
-    // A dense run injects only some of the faults that it is allowed.
-    for (const name of injected ?? one.faults.map((fault) => fault.name)) this.#done.faults.add(name);
-    this.#done.workloads.add(one.workload);
+    if (one.isAdded !== true) this.#addUsual(ended);
     this.#isOneShortRun = this.#done.runs === 0 && one.isDense === true && one.sort !== 'services';
     this.#done.runs += 1;
     this.#hasJudgedRun ||= ended.proved !== undefined;
-    this.#proofs.add(ended);
+    if (one.isAdded === true) this.#added = together([this.#added, evidenceOfAdded(ended)]);
     this.#yields.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
     if (ended.hasHolds === true || ended.hasBusyThreads === true)
@@ -139,6 +141,15 @@ export class HuntRecord {
     return this.findings.add(ended);
   }
 
+  #addUsual(ended: HuntedPlan): void {
+    const { one, injected } = ended;
+    // A dense run injects only some of the faults that it is allowed.
+    for (const name of injected ?? one.faults.map((fault) => fault.name)) this.#done.faults.add(name);
+    this.#done.workloads.add(one.workload);
+    this.#done.usualRuns += 1;
+    this.#proofs.add(ended);
+  }
+
   report(
     { counts, reached }: HuntedCases,
     { runsMax, doubts = [], hasPending = true, inherited, ...ending }: Ending,
@@ -151,7 +162,7 @@ export class HuntRecord {
     for (const failure of [...this.#aside.all, ...(inherited?.otherFailures ?? [])]) aside.add(failure);
     const otherFailures = aside.all.filter((failure) => !this.findings.has(failureKey(failure)));
     const shown = this.#proofs.shown({
-      hasAllRuns: this.#done.runs === runsMax,
+      hasAllRuns: this.#done.usualRuns === runsMax,
       hasBusyThreads: this.#runsWithHolds !== null,
       waitedForLeader: this.#tried.events['leader-change'] !== undefined,
     });
@@ -159,7 +170,11 @@ export class HuntRecord {
     return huntedSystem(hunted, {
       failures: [...this.findings.all, ...pending],
       inherited: inherited?.failures ?? [],
-      shown: { ...shown, doubts: [...doubts, ...(this.hasDiffered ? [differs] : [])] },
+      shown: {
+        ...shown,
+        evidence: together([shown.evidence, this.#added]),
+        doubts: [...doubts, ...(this.hasDiffered ? [differs] : [])],
+      },
       name: this.#name,
       kinds: this.#offer.kinds,
       leftOut: this.#offer.leftOut ?? [],
@@ -188,4 +203,10 @@ function withoutOldBugs(ended: HuntedPlan): HuntedPlan {
   const sentence = evidence?.complaint ?? null;
   if (verdict !== 'invalid' || sentence === null || violations.some(isNew)) return ended;
   return { ...ended, verdict: 'unknown', sentence, kind: fingerprintOfSentence(sentence), fingerprint: null };
+}
+
+/** An added run owes no proof, and leaves no doubt if it misses its aim. Its failure or complaint counts like any other. */
+function evidenceOfAdded(ended: HuntedPlan): Evidence {
+  const { runs, shown, complaint } = ended.evidence ?? evidenceOfVerdict(ended);
+  return { ...noEvidence, runs: { ...runs, inconclusive: 0 }, complaint, ...(runs.passed > 0 && { shown }) };
 }

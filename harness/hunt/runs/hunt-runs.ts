@@ -154,12 +154,17 @@ export class HuntRuns {
     const isOver = (): boolean => runner.stop.aborted || deadline.aborted || unwanted.aborted;
     if (isOver()) return null;
     let hasBreakpoints = false;
+    const change = plan.when === undefined ? null : coverage?.change;
+    const hasFunctions = plan.seed % policy.places.functionsEvery === 0;
     const covered = (option: CoverageOption): SimulationOptions => ({
-      listsPlaces: plan.when !== undefined && (plan.seed % policy.places.functionsEvery === 0 || 'calls'),
+      listsPlaces: plan.when !== undefined && { hasFunctions, beneath: [...(change?.hosts ?? [])] },
       coverage: async (...asked) => {
         const answer = await option(...asked);
         hasBreakpoints ||= answer.addresses.length > 0;
-        return answer;
+        const addresses = answer.addresses.length === 0 ? [] : (change?.marks(answer.id) ?? []);
+        const everyMs = policy.change.sampledEvery * plan.nemesisIntervalMs;
+        const isSampled = addresses.length > 0 && addresses.length <= policy.change.sampledMax;
+        return isSampled ? { ...answer, sampled: { addresses, everyMs } } : answer;
       },
     });
     const open = (): PlannedTest =>

@@ -19,6 +19,8 @@ export class MergedRuns {
   /** The parts whose run has begun, and is not counted yet. */
   readonly #running = new Set<number>();
   #parts = 0;
+  /** The runs that the limit counts. */
+  #usualRuns = 0;
 
   /** `runsMax` null: no limit. */
   constructor(firstSeed: number, runsMax: number | null) {
@@ -35,7 +37,7 @@ export class MergedRuns {
   }
 
   get hasAllRuns(): boolean {
-    return this.count >= this.#runsMax;
+    return this.#usualRuns >= this.#runsMax;
   }
 
   /** A new part, known by its first seed. */
@@ -45,7 +47,7 @@ export class MergedRuns {
 
   /** Whether the part may begin a run now. If not, it may later, because another part may leave. */
   begin(part: number): boolean {
-    if (this.count + this.#running.size >= this.#runsMax) return false;
+    if (this.#usualRuns + this.#running.size >= this.#runsMax) return false;
     this.#running.add(part);
     return true;
   }
@@ -61,6 +63,7 @@ export class MergedRuns {
     for (const situation of fresh) this.#reached.add(situation);
     this.leave(part);
     this.#counts[run.verdict] += 1;
+    if (run.one.isAdded !== true) this.#usualRuns += 1;
     return { ...run, number: this.count, freshCount: this.#reached.size - known };
   }
 }

@@ -10,7 +10,9 @@ export type PerformedFaults = Pick<RunStatistics, 'failoversMs' | 'aims'> &
   Readonly<{
     episodes: readonly Readonly<{ name: string; startNs: number; endNs: number; isEffective: boolean }>[];
     /** Each injection and heal. */
-    changes: readonly Readonly<{ family: string; atNs: number }>[];
+    changes: readonly Readonly<{ family: string; name: string; atNs: number }>[];
+    /** The faults that have taken effect just after the function for which they waited. */
+    sequels: number;
   }>;
 
 /** Pure. */
@@ -47,10 +49,14 @@ export function performedFaults(ops: readonly Op[], plan: Pick<RunPlan, 'schedul
         // An action does nothing when it ends.
         return [injectedNs, ...(fault.kind === 'action' ? [] : [endNs])].map((atNs) => ({
           family: familyOf(faultName(fault)),
+          name: faultName(fault),
           atNs,
         }));
       })
       .toSorted((one, other) => one.atNs - other.atNs),
+    sequels: steps.filter(
+      (one) => stepOf(one)?.cue?.on === 'function' && one.cue !== undefined && one.outcome === 'effective',
+    ).length,
     aims: planned.flatMap(({ fault, outcome }) => {
       const place = fault === null ? undefined : placeRuleOf(fault)?.place;
       if (fault === null || !('variant' in fault) || place === undefined || !isExact(place)) return [];

@@ -30,7 +30,7 @@ export const exchangeSchema: z.ZodMiniType<CountedExchange> = z.object({
 export type RunStatistics = Readonly<{
   /** For each leader that the run has removed to wait for the next one, the time that this took; null: none came. */
   failoversMs: readonly (number | null)[];
-  /** `isEffective`: both steps of a pair took effect. `isNovel`: the nodes reached new code, changed code or a rare place. */
+  /** `isEffective`: both steps of a pair took effect. `isNovel`: the nodes reached new code or a rare place. */
   episodes: readonly Readonly<{ name: string; isEffective: boolean; isNovel: boolean }>[];
   /** `causes`: the episodes in which the nodes were seen there, and `*>FAMILY` for the steps just before. */
   places: readonly Readonly<{ place: Place; fingerprint: string; count: number; causes: readonly string[] }>[];
