@@ -1,4 +1,4 @@
-import { counted, visibleText } from '#foundation';
+import { visibleText } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import { Change } from '../coverage/index.ts';
 import type { SentFinding } from '../failure/sent-finding.ts';
