@@ -83,7 +83,7 @@ export class MirroredMachine implements AsyncDisposable {
     for (const { test, baseline } of trials) {
       const what = `${test.profile.source}${baseline === undefined ? '' : ' and its baseline'}`;
       this.#context.runner.say(`simulating ${what} once on this machine, to see which files the workers need ...`);
-      using change = new Change();
+      using change = new Change(baseline);
       if (baseline !== undefined) add(await this.#runBaseline(baseline, test.plan, change));
       add(await this.#run(baseline === undefined ? test : comparedBy(change, test)));
       read.push(...change.sources);

@@ -1,5 +1,5 @@
 import { isObject } from '#foundation';
-import type { ProgramChange } from '../coverage/index.ts';
+import { lineStates, type ProgramChange } from '../coverage/index.ts';
 import type { HuntedSystem } from '../hunt/report/hunt-report.ts';
 
 /** Adds up the parts of a report that each worker counts for itself. A worker is known by its first seed. Pure. */
@@ -28,7 +28,7 @@ function sumOf(one: unknown, other: unknown): unknown {
   return Object.fromEntries(Object.keys({ ...one, ...other }).map((key) => [key, sumOf(one[key], other[key])]));
 }
 
-/** A function is untested only if no worker has reached it. */
+/** A function or a line is untested only if no worker has reached it. */
 function bothChanges(one: ProgramChange, other: ProgramChange): ProgramChange {
   if ('obstacle' in one) return other;
   if ('obstacle' in other) return one;
@@ -36,5 +36,13 @@ function bothChanges(one: ProgramChange, other: ProgramChange): ProgramChange {
     const { runs = 0, state = 'untested' } = other.functions.find(({ name }) => name === own.name) ?? {};
     return { ...own, runs: own.runs + runs, state: own.state === 'ran' || state === 'untested' ? own.state : state };
   });
-  return { ...one, functions };
+  const lines = (one.lines ?? []).map((own, at) => {
+    const same = other.lines?.[at];
+    const isBetter =
+      same?.file === own.file &&
+      same.line === own.line &&
+      lineStates.indexOf(same.state) > lineStates.indexOf(own.state);
+    return isBetter ? same : own;
+  });
+  return { ...one, functions, lines, baselineRuns: (one.baselineRuns ?? 0) + (other.baselineRuns ?? 0) };
 }

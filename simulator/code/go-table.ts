@@ -8,8 +8,11 @@ export type GoTable = Readonly<{
   /** Whether a function has this name, also one that is inlined everywhere. */
   hasName: (name: string) => boolean;
   /** Call it while the file is open. Its result gives the functions that are inlined in one, the innermost first. Null: they are not known. */
-  inlining: () => ((one: GoFunction) => readonly Span<readonly string[]>[]) | null;
+  inlining: () => ((one: GoFunction) => readonly Span<readonly InlinedCall[]>[]) | null;
 }>;
+
+/** The code at `callOffset`, from the start of the compiled function, has the file and the line of the call. */
+type InlinedCall = Readonly<{ name: string; callOffset: number }>;
 
 /** `files`: paths, or null for code without one. */
 export type GoFunction = Readonly<{
@@ -104,18 +107,18 @@ function inlining(
 ): ReturnType<GoTable['inlining']> {
   const { funcBytes, gofunc, call } = layouts[table[0] === 0xf0 ? 'old' : 'new'];
   const trees = moduleField(sections, address, gofunc);
-  const inlinedIn = ({ at }: GoFunction): readonly Span<readonly string[]>[] => {
+  const inlinedIn = ({ at }: GoFunction): readonly Span<readonly InlinedCall[]>[] => {
     const count = table.readUInt32LE(at + goFunc.npcdata);
     const listed = (place: number): number => table.readUInt32LE(at + funcBytes + 4 * place);
     if (count <= inlineTree.pcdata || listed(inlineTree.pcdata) === 0) return [];
     const indexes = spans(table, word(table, pcHeader.pctab) + listed(inlineTree.pcdata));
-    const chain = (index: number): readonly string[] => {
+    const chain = (index: number): readonly InlinedCall[] => {
       if (index < 0) return [];
       const row = listed(count + inlineTree.funcdata) + call.sizeof * index;
       const [nameAt, parentPc] = [trees.readUInt32LE(row + call.name), trees.readUInt32LE(row + call.parentPc)];
       const parent = indexes.find(({ end }) => parentPc < end)?.value ?? index;
       if (names[nameAt - 1] !== 0 || parent >= index) throw new RangeError('a tree of inlined calls is damaged');
-      return [textAt(names, nameAt), ...chain(parent)];
+      return [{ name: textAt(names, nameAt), callOffset: parentPc }, ...chain(parent)];
     };
     return indexes.map(({ end, value }) => ({ end, value: chain(value) }));
   };

@@ -1,8 +1,9 @@
 import { statSync } from 'node:fs';
+import { normalize } from 'node:path';
 import { functionName, goLibrary, goTable, lastAtMost, type ProgramFunction, type Sections } from '#simulator';
 import { codeBytesMax } from '../basic-blocks.ts';
 import { binutils } from '../binutils.ts';
-import { NotCoverable } from '../blocks.ts';
+import { type Blocks, NotCoverable } from '../blocks.ts';
 import { standardLibrary } from '../dwarf-lines.ts';
 import { debugSection } from '../line-tables.ts';
 import { ownFunctions, readSections } from '../program-blocks.ts';
@@ -25,6 +26,8 @@ export type Body = Compiled & Readonly<{ code: readonly OwnedInstruction[]; know
 export type Build = Readonly<{
   entry: number;
   image: ProgramImage;
+  blocks: Blocks;
+  isOptimized: boolean;
   /** It knows the functions in the `bodies` that were read. */
   texts: SourceTexts;
   functions: readonly Compiled[];
@@ -41,8 +44,12 @@ type Origin = Readonly<{ inlined: readonly string[]; sources: readonly Position[
 type Source = Pick<Build, 'functions' | 'has'> &
   Readonly<{ origins(addresses: readonly number[]): Promise<ReadonlyMap<number, Origin>> }>;
 
-/** Reads a program in C, C++ or Go. @throws NotCoverable; the reason of `signal` */
-export async function readBuild(path: string, signal: AbortSignal): Promise<Build> {
+/** Reads a program in C, C++ or Go. `folders` may have its sources. @throws NotCoverable; the reason of `signal` */
+export async function readBuild(
+  path: string,
+  { blocks, folders }: Readonly<{ blocks: Blocks; folders: readonly string[] }>,
+  signal: AbortSignal,
+): Promise<Build> {
   const { entry, image, source } = readSections(path, (sections, at) => {
     const read = new ProgramImage(sections);
     const file = { path, entry: at, signal };
@@ -52,7 +59,11 @@ export async function readBuild(path: string, signal: AbortSignal): Promise<Buil
   const listings = await disassembled(path, functions, signal);
   const names = new Set(functions.map(({ name }) => name));
   const instructions = (one: Compiled) => instructionsOf(image, one.symbol, listings.get(one) ?? '');
-  const texts = new SourceTexts(statSync(path).mtimeMs);
+  const texts = new SourceTexts(
+    statSync(path).mtimeMs,
+    blocks.files.map((file) => file.path),
+    folders,
+  );
   const isPlain =
     !image.isGo && isUnoptimized(functions.flatMap((one) => (one.isOwn ? (listings.get(one) ?? []) : [])));
   const bodies: Build['bodies'] = async (some) => {
@@ -68,7 +79,17 @@ export async function readBuild(path: string, signal: AbortSignal): Promise<Buil
       return { ...one, code, knowsInlining: isPlain || code.some(({ address }) => origins.has(address)) };
     });
   };
-  return { entry, image, texts, functions, instructions, bodies, has: (name) => names.has(name) || source.has(name) };
+  return {
+    entry,
+    image,
+    blocks,
+    isOptimized: !isPlain,
+    texts,
+    functions,
+    instructions,
+    bodies,
+    has: (name) => names.has(name) || source.has(name),
+  };
 }
 
 /** Then nothing is inlined. Each function makes a frame, and those with arguments copy them into it. */
@@ -133,10 +154,16 @@ function goSource(sections: Sections, image: ProgramImage): Source {
         const lineEnds = lines.map(({ end }) => start + end);
         const ends = spans.map(({ end }) => start + end);
         for (const address of inside) {
-          const names = spans[lastAtMost(ends, address) + 1]?.value ?? [];
-          const file = isOwn(names[0] ?? one.name) ? paths.find(({ end }) => address < start + end)?.value : null;
+          const calls = spans[lastAtMost(ends, address) + 1]?.value ?? [];
+          const names = calls.map(({ name }) => name);
+          const offsets = [address - start, ...calls.map(({ callOffset }) => callOffset)];
           origins.set(address, {
-            sources: file ? [{ file, line: lines[lastAtMost(lineEnds, address) + 1]?.value ?? 0 }] : [],
+            sources: offsets
+              .filter((_, depth) => isOwn(names[depth] ?? one.name))
+              .map((offset) => ({
+                file: paths.find(({ end }) => offset < end)?.value ?? '',
+                line: lines[lastAtMost(lineEnds, start + offset) + 1]?.value ?? 0,
+              })),
             inlined: names.filter(isOwn).map((name) => functionName(name, true)),
           });
         }
@@ -172,7 +199,7 @@ async function dwarfOrigins(
   const onLine = (text: string): void => {
     if (text.startsWith('0x')) frames.push([]);
     const [, name = '', file = '', line] = /^(?:0x\w+:| \(inlined by\)) (.*?) at (.*):(\d+|\?)/.exec(text) ?? [];
-    frames.at(-1)?.push({ name: functionName(name, false), file, line: Number(line) });
+    frames.at(-1)?.push({ name: functionName(name, false), file: normalize(file), line: Number(line) });
   };
   const args = ['--addresses', '--functions', '--inlines', '--pretty-print', `--exe=${path}`];
   const input = addresses.map((address) => `${address.toString(16)}\n`).join('');

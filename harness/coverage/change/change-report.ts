@@ -1,14 +1,24 @@
+import { basename } from 'node:path';
 import { counted } from '#foundation';
 import type { CodeDifference } from './changed-functions.ts';
+import type { ChangedLine } from './changed-lines.ts';
+import { type LineState, lineStates } from './line-signs.ts';
 
 /** How a server differs from the baseline. `obstacle` continues a sentence that begins with the name. */
 export type ProgramChange = ComparedProgram | Readonly<{ name: string; obstacle: string }>;
+
+/** The `state` of a removed line is that on the baseline. */
+export type ReportedLine = Omit<ChangedLine, 'signs'> & Readonly<{ state: LineState }>;
 
 type ComparedProgram = Readonly<{
   name: string;
   isSameFile: boolean;
   /** The changed and the new ones. `unknown`: it was never called, but code that may be an inlined copy of it ran. */
   functions: readonly Readonly<{ name: string; isNew: boolean; state: 'ran' | 'untested' | 'unknown'; runs: number }>[];
+  /** Absent in the reports of earlier releases, like the next. */
+  lines?: readonly ReportedLine[];
+  /** The runs of the baseline that have watched the removed lines. */
+  baselineRuns?: number;
   removed: readonly string[];
   lacks: CodeDifference['lacks'];
   /** Phrases for its code that was not compared. */
@@ -20,10 +30,17 @@ const doubts = {
   sources: 'Without the sources of both builds, a change in inlined code may count for a function next to it.',
 } as const;
 
+const lineLabels: Readonly<Record<LineState, string>> = {
+  untested: 'Lines that never ran',
+  unknown: 'Lines that may not have run',
+  partly: 'Lines that ran only in part',
+  ran: 'Lines that ran',
+};
+
 /** A sentence for the program, and indented ones with at most `namesMax` names each. */
 export function changeLines(change: ProgramChange, namesMax: number): readonly string[] {
-  if ('obstacle' in change) return [`The changed functions of ${change.name} are not known: it ${change.obstacle}.`];
-  const { functions, removed, lacks, leftOut } = change;
+  if ('obstacle' in change) return [`The changed lines of ${change.name} are not known: it ${change.obstacle}.`];
+  const { functions, lines = [], removed, lacks, leftOut } = change;
   const listed = (label: string, names: readonly string[]): readonly string[] => {
     const more = names.length > namesMax ? `, and ${names.length - namesMax} more` : '';
     return names.length === 0 ? [] : [`  ${label}: ${names.slice(0, namesMax).join(', ')}${more}.`];
@@ -42,9 +59,24 @@ export function changeLines(change: ProgramChange, namesMax: number): readonly s
     ...listed('May have run inlined', namesOf('unknown')),
     ...listed('Ran', namesOf('ran')),
     ...listed('Removed', removed),
+    ...lineStates.flatMap((state) => listed(lineLabels[state], lineRanges(lines.filter((one) => one.state === state)))),
     ...listed('Not compared', leftOut),
     ...(lacks === null ? [] : [`  ${doubts[lacks]}`]),
   ];
+}
+
+/** Such as `store.c:7,10-12 in put`, for each function. */
+export function lineRanges(lines: readonly ReportedLine[]): readonly string[] {
+  const groups = Map.groupBy(lines, (one) => JSON.stringify([one.file, one.function, one.isRemoved]));
+  return Array.from(groups.values(), (all) => {
+    const { file = '', function: name = null, isRemoved = false } = all[0] ?? {};
+    const numbers = all.map(({ line }, at) => {
+      if (all[at - 1]?.line !== line - 1) return `${at === 0 ? '' : ','}${line}`;
+      return all[at + 1]?.line === line + 1 ? '' : `-${line}`;
+    });
+    const owner = name === null ? '' : ` ${isRemoved ? 'removed from' : 'in'} ${name.replace(/.*\//, '')}`;
+    return `${basename(file)}:${numbers.join('')}${owner}`;
+  });
 }
 
 function headOf({ isSameFile, functions }: ComparedProgram): string {

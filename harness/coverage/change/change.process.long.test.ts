@@ -13,12 +13,12 @@ describe('the change between two builds', { tags: ['simulator', 'python3', 'cc',
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-change-'));
   const env = { ...process.env, CGO_ENABLED: '0' };
 
-  function built(command: string, version: 'old' | 'new'): string {
+  function built(command: string, version: 'old' | 'new', name = 'changed'): string {
     const [tool = '', ...flags] = command.split(' ');
-    const [cwd, file] = [mkdtempSync(join(folder, version)), tool === 'go' ? 'changed.go' : 'changed.c'];
+    const [cwd, file] = [mkdtempSync(join(folder, version)), `${name}.${{ go: 'go', cc: 'c' }[tool] ?? 'cc'}`];
     const both = readFileSync(join(import.meta.dirname, 'testing', file), 'utf8');
     writeFileSync(join(cwd, file), both.replaceAll(/«([^¦]*)¦([^»]*)»/g, version === 'old' ? '$1' : '$2'));
-    execFileSync(tool, [...flags, '-o', 'kv', join(cwd, file)], { cwd, env });
+    execFileSync(tool, [...flags.map((flag) => flag.replace('$PWD', cwd)), '-o', 'kv', join(cwd, file)], { cwd, env });
     return join(cwd, 'kv');
   }
 
@@ -32,7 +32,12 @@ describe('the change between two builds', { tags: ['simulator', 'python3', 'cc',
       coverage.add(runFiles(run.directory));
       change.add(reachedIn(runFiles(run.directory)));
     }
-    return coverage.report(`${now}.lcov`)?.changes?.flatMap((one) => changeLines(one, 9)) ?? [];
+    return (
+      coverage
+        .report(`${now}.lcov`)
+        ?.changes?.flatMap((one) => changeLines(one, 9))
+        .filter((line) => !line.startsWith('  Lines')) ?? []
+    );
   }
 
   const changed = (command: string, runs?: number) => report(built(command, 'old'), built(command, 'new'), runs);
@@ -82,6 +87,43 @@ describe('the change between two builds', { tags: ['simulator', 'python3', 'cc',
     expect([hit?.name, `${basename(hit?.file ?? '')}:${hit?.line}`]).toEqual(expected);
   });
 
+  /** The changed lines whose state is not the one in their comment. */
+  async function inexactLines(command: string): Promise<readonly string[]> {
+    const [old, now] = [built(command, 'old', 'lines'), built(command, 'new', 'lines')];
+    using change = new Change({ source: old, tested: now });
+    await change.baselineOption({ kind: 'program', name: 'kv', path: old, file: old }, new AbortController().signal);
+    const coverage = new Coverage();
+    coverage.change = change;
+    using run = await simulate('whole_runs.py', { args: ['--call', 'serve', now], coverage: coverage.option });
+    coverage.add(runFiles(run.directory));
+    change.add(reachedIn(runFiles(run.directory)));
+    expect(change.passesRemoval(reachedIn(runFiles(run.directory)))).toBe(true);
+    using oldRun = await simulate('whole_runs.py', { args: ['--call', 'serve', old], coverage: change.removalOption });
+    change.addRemovals(reachedIn(runFiles(oldRun.directory)));
+    const lines = coverage.report(`${now}.lcov`)?.changes?.flatMap((one) => ('lines' in one && one.lines) || []) ?? [];
+    const source = readFileSync(join(now, '..', command.startsWith('go') ? 'lines.go' : 'lines.cc'), 'utf8');
+    return source.split('\n').flatMap((text, at) => {
+      const [expected, state] = [/\/\/ (\w+)$/.exec(text)?.[1], lines.find(({ line }) => line === at + 1)?.state];
+      return state === expected ? [] : `${at + 1}: ${state}`;
+    });
+  }
+
+  test('knows the state of each changed line without optimization', async () => {
+    expect(await inexactLines('g++ -g -ffile-prefix-map=$PWD=.')).toEqual([]);
+  });
+
+  test.each(['-O2', '-Os -flto', '-O2 -gsplit-dwarf -ffile-prefix-map=$PWD=/build/kv'])(
+    'is in doubt only about each changed line that %s may move or merge',
+    async (flags) => {
+      const inexact = await inexactLines(`g++ -g ${flags}`);
+      expect(inexact.filter((line) => !/^(?:20|23|31|35|57): unknown$/.test(line))).toEqual([]);
+    },
+  );
+
+  test('knows the state of each changed line in Go, but for a conditional move', { tags: ['go'] }, async () => {
+    expect((await inexactLines('go build')).filter((line) => line !== '17: unknown')).toEqual([]);
+  });
+
   test('does not call a function untested that may have run inlined, and counts every run', async () => {
     expect((await changed('cc -O2', 2)).slice(1)).toEqual([
       '  Untested: fresh (new), same, uncalled.',
@@ -100,7 +142,7 @@ describe('the change between two builds', { tags: ['simulator', 'python3', 'cc',
 
   test('is not known if a build is stripped', async () => {
     expect(await report(built('cc -s', 'old'), built('cc', 'new'))).toEqual([
-      'The changed functions of kv are not known: it has a baseline that is stripped, so its functions have no names.',
+      'The changed lines of kv are not known: it has a baseline that is stripped, so its functions have no names.',
     ]);
   });
 });

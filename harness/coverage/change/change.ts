@@ -1,12 +1,17 @@
 import { closeSync, openSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { errorMessage, fileHash, orElse } from '#foundation';
 import type { NewProgram, ReachedProgram } from '#simulator';
 import type { CoverageOption } from '../../plan/tested-system.ts';
+import { definitionPlace } from '../../run/definition-place.ts';
 import { NotCoverable, type ProgramBlocks } from '../blocks.ts';
+import { cachedBlocks } from '../cached-blocks.ts';
 import { readBuild } from './build.ts';
 import type { ProgramChange } from './change-report.ts';
 import { type CodeDifference, changedFunctions } from './changed-functions.ts';
+import type { ChangedLine } from './changed-lines.ts';
 import type { ChangeHit } from './last-change.ts';
+import { addressesOf, type LineState, lineState } from './line-signs.ts';
 
 /** A changed function that a run has reached. */
 export type ReachedChange = Readonly<{
@@ -22,14 +27,27 @@ export type ReachedChange = Readonly<{
 }>;
 
 /** A program of the baseline. It is kept open, because its path leads nowhere once its process has ended. */
-type OldProgram = { readonly name: string; readonly descriptor: number; isServer: boolean };
+type OldProgram = { readonly id: string; readonly name: string; readonly descriptor: number; isServer: boolean };
 
-/** `runs`: how many have reached each function. `likely`: the functions of which a likely copy has run. */
-type Compared = CodeDifference & Readonly<{ runs: Map<string, number>; likely: Set<string> }>;
+/** `oldId`: the hash of the baseline's program. */
+type Difference = CodeDifference & Readonly<{ oldId: string }>;
 
-const noDifference: CodeDifference = { functions: [], removed: [], lacks: null };
+type Compared = Difference &
+  Readonly<{
+    /** How many runs have reached each function. */
+    runs: Map<string, number>;
+    /** The addresses that any run has reached. */
+    reached: Set<number>;
+    /** Those of each run of the baseline that has watched the removed lines. */
+    oldRuns: (readonly number[])[];
+  }>;
 
-/** The functions that differ from the baseline, and the runs of this hunt that have reached them. */
+/** The folders in which each build may have its sources, if they are not where its programs say. */
+type SourceFolders = Readonly<Record<'now' | 'old', readonly string[]>>;
+
+const noDifference: CodeDifference = { functions: [], lines: [], removed: [], lacks: null };
+
+/** The functions and lines that differ from the baseline, and the runs of this hunt that have reached them. */
 export class Change implements Disposable {
   /** By hash. */
   readonly #old = new Map<string, OldProgram>();
@@ -39,12 +57,18 @@ export class Change implements Disposable {
   readonly hosts: Set<string> = new Set();
   /** The source files of both builds that the comparisons have read. */
   readonly sources: Set<string> = new Set();
+  readonly #folders: SourceFolders;
+
+  /** `definitions`: those of the baseline and of the tested build. */
+  constructor(definitions?: Readonly<{ source: string; tested: string }>) {
+    this.#folders = { old: foldersOf(definitions?.source), now: foldersOf(definitions?.tested) };
+  }
 
   /** Give this to one simulation of the baseline, before any of the tested program. It sets no breakpoint. */
   readonly baselineOption: CoverageOption = async ({ name, path, classPath }) => {
     const hash = classPath === undefined ? await fileHash(path).catch(() => null) : null;
     if (hash !== null && !this.#old.has(hash))
-      orElse(() => this.#old.set(hash, { name, descriptor: openSync(path, 'r'), isServer: false }), null);
+      orElse(() => this.#old.set(hash, { id: hash, name, descriptor: openSync(path, 'r'), isServer: false }), null);
     return { id: hash ?? name, addresses: new Int32Array() };
   };
 
@@ -56,8 +80,10 @@ export class Change implements Disposable {
   /** Compares a tested program with its earlier build. `id` is its hash. */
   async compare(id: string, program: NewProgram, blocks: ProgramBlocks, signal: AbortSignal): Promise<void> {
     try {
-      const found = this.#old.has(id) ? noDifference : await this.#difference(program, blocks, signal);
-      this.#compared.set(id, { ...found, runs: new Map(), likely: new Set() });
+      const found = this.#old.has(id)
+        ? { ...noDifference, oldId: id }
+        : await this.#difference(program, blocks, signal);
+      this.#compared.set(id, { ...found, runs: new Map(), reached: new Set(), oldRuns: [] });
     } catch (error) {
       this.#compared.set(id, error instanceof NotCoverable ? error.message : `cannot be read (${errorMessage(error)})`);
     }
@@ -65,18 +91,58 @@ export class Change implements Disposable {
 
   /** The names of the functions that only one of the builds has. */
   get unshared(): ReadonlySet<string> {
-    const all = [...this.#compared.values()].filter((one) => typeof one === 'object');
     return new Set(
-      all.flatMap(({ functions, removed }) => [...removed, ...functions.flatMap((one) => (one.isNew ? one.name : []))]),
+      this.#all.flatMap(({ functions, removed }) => [
+        ...removed,
+        ...functions.flatMap((one) => (one.isNew ? one.name : [])),
+      ]),
     );
   }
 
   /** The addresses that need a breakpoint in every run. */
   marks(id: string): readonly number[] {
     const compared = this.#compared.get(id);
-    return typeof compared === 'object'
-      ? compared.functions.flatMap((one) => [...one.places.map(({ address }) => address), ...one.likelyMarks])
-      : [];
+    if (typeof compared !== 'object') return [];
+    const ofFunctions = compared.functions.flatMap((one) => [
+      ...one.places.map(({ address }) => address),
+      ...one.likelyMarks,
+    ]);
+    const ofLines = compared.lines.flatMap(({ isRemoved, signs }) => (isRemoved ? [] : addressesOf(signs)));
+    return [...new Set([...ofFunctions, ...ofLines])];
+  }
+
+  /** Whether the program with this hash was compared with its earlier build. */
+  hasCompared(id: string): boolean {
+    return typeof this.#compared.get(id) === 'object';
+  }
+
+  /** Whether a run of the tested build came near removed lines that the baseline has not run yet. */
+  passesRemoval(programs: readonly ReachedProgram[]): boolean {
+    return programs.some(({ id, isServer, addresses }) => {
+      const compared = this.#compared.get(id);
+      if (typeof compared !== 'object' || !isServer) return false;
+      const [reached, old] = [new Set(addresses), new Set(compared.oldRuns.flat())];
+      const entered = compared.functions.filter(({ marks }) => marks.some((address) => reached.has(address)));
+      // Any changed function may have called one that is gone.
+      const near = new Set(entered.length === 0 ? [] : [...entered.map(({ name }) => name), ...compared.removed]);
+      return compared.lines.some(
+        (one) => one.isRemoved && near.has(one.function ?? '') && lineState(one.signs, old) !== 'ran',
+      );
+    });
+  }
+
+  /** Lets a simulation of the baseline note which of the removed lines it runs. */
+  readonly removalOption: CoverageOption = async (program) => {
+    const id = await idOf(program);
+    const lines = this.#all.flatMap((one) => (one.oldId === id ? one.lines : []));
+    const addresses = new Set(lines.flatMap(({ isRemoved, signs }) => (isRemoved ? addressesOf(signs) : [])));
+    return { id, addresses: Int32Array.from(addresses).sort() };
+  };
+
+  /** Takes the programs of such a simulation. */
+  addRemovals(programs: readonly ReachedProgram[]): void {
+    for (const { id, addresses } of programs)
+      for (const { oldId, oldRuns } of this.#all) if (oldId === id) oldRuns.push(addresses);
   }
 
   /** Takes the programs of a run that had those breakpoints. */
@@ -85,9 +151,14 @@ export class Change implements Disposable {
       const compared = this.#compared.get(id);
       if (typeof compared !== 'object' || !isServer) return [];
       const timeAt = new Map(addresses.map((address, hit) => [address, timesNs[hit] ?? 0]));
-      return compared.functions.flatMap(({ name, marks, likelyMarks, hosts, places }) => {
+      for (const address of addresses) compared.reached.add(address);
+      const missed = new Set(
+        compared.lines.flatMap(({ file, line, isRemoved, signs }) =>
+          !isRemoved && lineState(signs, timeAt) === 'untested' ? `${file}:${line}` : [],
+        ),
+      );
+      return compared.functions.flatMap(({ name, marks, hosts, places }) => {
         for (const host of hosts) this.hosts.add(host);
-        if (likelyMarks.some((address) => timeAt.has(address))) compared.likely.add(name);
         const [atNs] = marks.flatMap((address) => timeAt.get(address) ?? []).toSorted((one, other) => one - other);
         if (atNs === undefined) return [];
         compared.runs.set(name, (compared.runs.get(name) ?? 0) + 1);
@@ -95,7 +166,7 @@ export class Change implements Disposable {
         const lines = [...Map.groupBy(changed, ({ file, line }) => `${file}:${line}`).values()].flatMap((all) => {
           const times = all.flatMap(({ address }) => timeAt.get(address) ?? []);
           const { file, line, is } = all[0] ?? {};
-          return file && line && times.length > 0
+          return file && line && times.length > 0 && !missed.has(`${file}:${line}`)
             ? { file, line, isRemoval: is !== 'changed', atNs: Math.min(...times) }
             : [];
         });
@@ -106,8 +177,8 @@ export class Change implements Disposable {
 
   /** Lets a simulation note each time that a node runs changed code, from a time of the history on. */
   watching(node: string, fromNs: number): CoverageOption {
-    return async ({ name, path, classPath }) => {
-      const id = (classPath === undefined ? await fileHash(path).catch(() => null) : null) ?? name;
+    return async (program) => {
+      const id = await idOf(program);
       return { id, addresses: Int32Array.from(this.#places(id).keys()).sort(), repeats: { node, fromNs } };
     };
   }
@@ -131,19 +202,42 @@ export class Change implements Disposable {
     if (typeof blocks === 'string') return { name, obstacle: blocks };
     const compared = this.#compared.get(id) ?? 'was not compared';
     if (typeof compared === 'string') return { name, obstacle: compared };
-    const { removed, lacks, likely } = compared;
+    const { removed, lacks, reached, oldRuns } = compared;
     const functions = compared.functions.map((one) => {
       const runs = compared.runs.get(one.name) ?? 0;
-      const state = runs > 0 ? 'ran' : likely.has(one.name) ? 'unknown' : 'untested';
+      const state = runs > 0 ? 'ran' : one.likelyMarks.some((address) => reached.has(address)) ? 'unknown' : 'untested';
       return { name: one.name, isNew: one.isNew, state, runs } as const;
     });
+    const old = new Set(oldRuns.flat());
+    const stateOf = ({ signs, isRemoved, function: owner }: ChangedLine): LineState => {
+      if (!isRemoved) return lineState(signs, reached);
+      if (oldRuns.length > 0) return lineState(signs, old);
+      return functions.some((one) => one.name === owner && one.state === 'untested') ? 'untested' : 'unknown';
+    };
+    const lines = compared.lines.map((one) => {
+      const { signs: _signs, ...line } = one;
+      return { ...line, state: stateOf(one) };
+    });
     const leftOut = blocks.leftOut.filter((phrase) => /^\d+ shared librar|^its code in C/.test(phrase));
-    return { name, isSameFile: this.#old.has(id), functions, removed, lacks, leftOut };
+    return {
+      name,
+      isSameFile: this.#old.has(id),
+      functions,
+      lines,
+      baselineRuns: oldRuns.length,
+      removed,
+      lacks,
+      leftOut,
+    };
   }
 
   [Symbol.dispose](): void {
     for (const { descriptor } of this.#old.values()) closeSync(descriptor);
     this.#old.clear();
+  }
+
+  get #all(): readonly Compared[] {
+    return [...this.#compared.values()].filter((one) => typeof one === 'object');
   }
 
   /** By address. Inlined code belongs to several functions, and a changed line says most. */
@@ -158,11 +252,8 @@ export class Change implements Disposable {
   }
 
   /** @throws NotCoverable; the reason of `signal` */
-  async #difference(
-    { name, path }: NewProgram,
-    { language }: ProgramBlocks,
-    signal: AbortSignal,
-  ): Promise<CodeDifference> {
+  async #difference({ name, path }: NewProgram, blocks: ProgramBlocks, signal: AbortSignal): Promise<Difference> {
+    const { language } = blocks;
     if (language !== 'c' && language !== 'go') throw new NotCoverable('is not written in C, C++ or Go');
     if (process.arch !== 'x64') throw new NotCoverable('is not built for x86-64');
     const all = [...this.#old.values()];
@@ -174,13 +265,15 @@ export class Change implements Disposable {
     if (old === undefined) throw new NotCoverable('has no program of the same name in the baseline');
     const descriptor = openSync(path, 'r');
     try {
-      const now = await readBuild(pathOf(descriptor), signal);
-      const before = await readBuild(pathOf(old.descriptor), signal).catch((error: unknown) => {
-        throw error instanceof NotCoverable ? new NotCoverable(`has a baseline that ${error.message}`) : error;
-      });
+      const now = await readBuild(pathOf(descriptor), { blocks, folders: this.#folders.now }, signal);
+      const before = await cachedBlocks(pathOf(old.descriptor), old.id, signal)
+        .then((listed) => readBuild(pathOf(old.descriptor), { blocks: listed, folders: this.#folders.old }, signal))
+        .catch((error: unknown) => {
+          throw error instanceof NotCoverable ? new NotCoverable(`has a baseline that ${error.message}`) : error;
+        });
       const found = await changedFunctions(before, now);
       for (const source of [...before.texts.paths, ...now.texts.paths]) this.sources.add(source);
-      return found;
+      return { ...found, oldId: old.id };
     } finally {
       closeSync(descriptor);
     }
@@ -189,4 +282,13 @@ export class Change implements Disposable {
 
 function pathOf(descriptor: number): string {
   return `/proc/${process.pid}/fd/${descriptor}`;
+}
+
+async function idOf({ name, path, classPath }: NewProgram): Promise<string> {
+  return (classPath === undefined ? await fileHash(path).catch(() => null) : null) ?? name;
+}
+
+function foldersOf(source: string | undefined): readonly string[] {
+  const place = source === undefined ? null : definitionPlace(source);
+  return place === null ? [] : [...new Set([dirname(join(place.project, place.definition)), place.project])];
 }

@@ -1,5 +1,5 @@
 import type { Body, Build, Compiled, OwnedInstruction } from './build.ts';
-import { type ChangedPlace, changedLines, changedPlaces } from './changed-lines.ts';
+import { type ChangedLine, type ChangedPlace, changedLines } from './changed-lines.ts';
 import { type Code, changedOwners, type Host, ownersOf } from './changed-owners.ts';
 import { difference, hasEffect, isSameCode, shapes, values } from './code-traits.ts';
 
@@ -20,6 +20,7 @@ export type ChangedFunction = Readonly<{
 /** `lacks`: what would tell inlined functions apart for sure; null: nothing is missing. */
 export type CodeDifference = Readonly<{
   functions: readonly ChangedFunction[];
+  lines: readonly ChangedLine[];
   removed: readonly string[];
   lacks: 'debug information' | 'sources' | null;
 }>;
@@ -27,6 +28,11 @@ export type CodeDifference = Readonly<{
 /** The functions of the source whose machine code differs between two builds. @throws NotCoverable */
 export async function changedFunctions(old: Build, now: Build): Promise<CodeDifference> {
   const hosts = await differingHosts(old, now);
+  const { lines, places } = changedLines(
+    { build: old, bodies: hosts.flatMap(({ oldBodies }) => oldBodies) },
+    { build: now, bodies: hosts.flatMap(({ bodies }) => bodies) },
+  );
+  const placesByOwner = Map.groupBy(places, ({ owner }) => owner);
   const differing = new Set(hosts.map(({ name }) => name));
   const [compiledBefore, compiled] = [byName(old.functions), byName(now.functions)];
   const [hostsBefore, hostsNow] = [byOwner(hosts, 'old'), byOwner(hosts, 'now')];
@@ -41,7 +47,7 @@ export async function changedFunctions(old: Build, now: Build): Promise<CodeDiff
   );
   const isEdited = (name: string): boolean | null => edits.get(name) ?? null;
   const names = new Set([
-    ...[...hostsNow.keys()].filter(isNew),
+    ...[...hostsNow.keys()].filter((name) => isNew(name) || placesByOwner.has(name)),
     ...hosts.flatMap((host) => changedOwners(host, { isSettled, isEdited, differing })),
     // A function that was inlined in only one build has no host in common.
     ...[...hostsNow].flatMap(([name, own]) => {
@@ -62,18 +68,20 @@ export async function changedFunctions(old: Build, now: Build): Promise<CodeDiff
       bodies.some(({ symbol }) => /\.(?:cold|part|constprop)\b/.test(symbol.name)),
     );
     const entries = isSplit ? (compiled.get(name) ?? []).map(({ symbol }) => symbol.address) : [];
-    const lines = isEdited(name) === true ? changedLines(old.texts.linesOf(name), now.texts.linesOf(name)) : [];
-    const places = changedPlaces(name, {
-      bodies: own.flatMap(({ bodies }) => bodies),
-      marks: [...marks, ...entries],
-      lines,
-    });
+    const signs = [...marks, ...entries].map((address) => address - now.entry);
+    const positions = own
+      .flatMap((host) => host.now)
+      .flatMap(({ owners, sources }) => sources[owners.indexOf(name)] ?? []);
+    const { file = null, line = null } = positions.toSorted((one, other) => one.line - other.line)[0] ?? {};
     return {
       name,
       isNew: isNew(name),
-      marks: [...marks, ...entries].map((address) => address - now.entry),
+      marks: signs,
       likelyMarks: likelyCopies(name).map((address) => address - now.entry),
-      places: places.map((place) => ({ ...place, address: place.address - now.entry })),
+      places: [
+        ...(placesByOwner.get(name) ?? []).map(({ owner: _owner, ...place }) => place),
+        ...signs.map((address): ChangedPlace => ({ address, is: 'function', file, line })),
+      ],
       hosts: own.map((host) => host.name),
     };
   });
@@ -83,7 +91,7 @@ export async function changedFunctions(old: Build, now: Build): Promise<CodeDiff
     return host.old.length > 0 && open.length > 1 && open.every((name) => isEdited(name) === null);
   };
   const lacks = blind.length > 0 ? 'debug information' : hosts.some(isUnsure) ? 'sources' : null;
-  return { functions, removed: removed.toSorted(), lacks };
+  return { functions, lines, removed: removed.toSorted(), lacks };
 }
 
 async function differingHosts(old: Build, now: Build): Promise<readonly Host[]> {
@@ -111,7 +119,7 @@ async function differingHosts(old: Build, now: Build): Promise<readonly Host[]> 
   return Array.from(new Set([...before.keys(), ...after.keys()]), (name) => {
     const bodies = after.get(name) ?? [];
     const joined = (some: readonly Body[] = []): Code => some.flatMap(({ code }) => code);
-    return { name, bodies, old: joined(before.get(name)), now: joined(bodies) };
+    return { name, bodies, oldBodies: before.get(name) ?? [], old: joined(before.get(name)), now: joined(bodies) };
   });
 }
 

@@ -4,7 +4,13 @@ import { difference, isSameCode, literals, shapes, type Traits, values } from '.
 export type Code = readonly OwnedInstruction[];
 
 /** The differing code of all compiled functions with one name. */
-export type Host = Readonly<{ name: string; old: Code; now: Code; bodies: readonly Body[] }>;
+export type Host = Readonly<{
+  name: string;
+  old: Code;
+  now: Code;
+  bodies: readonly Body[];
+  oldBodies: readonly Body[];
+}>;
 
 /** `isSettled`: a function is known to be the same. `isEdited`: its source differs; null: that is not known. `differing`: the names of all hosts. */
 export type Clues = Readonly<{

@@ -8,7 +8,7 @@ function textOf(name: string, file: string, source: string, builtMs = Number.POS
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-source-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, file), source);
-  const texts = new SourceTexts(builtMs);
+  const texts = new SourceTexts(builtMs, [join(folder, file)], []);
   texts.note(name, join(folder, file));
   return texts.of(name)?.replaceAll(' ', '');
 }

@@ -1,25 +1,29 @@
 import { readFileSync, statSync } from 'node:fs';
 import { orElse } from '#foundation';
+import { sourceFiles } from './source-files.ts';
 
 const fileBytesMax = 16 * 2 ** 20;
 const commentOrToken = /\/\/.*|\/\*[^]*?\*\/|"(?:\\[^]|[^"\\\n])*"|'(?:\\.|[^'\\\n])+'|`[^`]*`|\w+|\S|\n/g;
 
-/** A line of a function, without comments and spaces. */
-export type SourceLine = Readonly<{ file: string; line: number; text: string }>;
+/** A line without comments, and with one space between its tokens. `shape` has `""` in place of each string. */
+export type SourceLine = Readonly<{ line: number; text: string; shape: string }>;
 
 /** `lines`: that of each token. */
 type Tokens = Readonly<{ texts: readonly string[]; lines: readonly number[] }>;
 
-const noTokens: Tokens = { texts: [], lines: [] };
-
 /** Finds functions in the source files that a program names. They tell which of the functions in one piece of machine code was edited. */
 export class SourceTexts {
+  /** The source files, as the program names them. */
+  readonly names: readonly string[];
+  readonly #paths: ReadonlyMap<string, string>;
   readonly #builtMs: number;
   readonly #files = new Map<string, Set<string>>();
   readonly #tokens = new Map<string, Tokens>();
 
-  /** A file that was written after `builtMs` is not the source of this build. */
-  constructor(builtMs: number) {
+  /** A file that was written after `builtMs` is not the source of this build. `folders`: as for `sourceFiles`. */
+  constructor(builtMs: number, names: readonly string[], folders: readonly string[]) {
+    this.names = names;
+    this.#paths = sourceFiles(names, folders);
     this.#builtMs = builtMs;
   }
 
@@ -28,54 +32,67 @@ export class SourceTexts {
     this.#files.set(name, (this.#files.get(name) ?? new Set<string>()).add(path));
   }
 
-  /** The files that `of` has looked into. */
+  /** The files that `of` and `linesOf` have looked into. */
   get paths(): readonly string[] {
-    return [...this.#tokens].flatMap(([path, tokens]) => (tokens.texts.length > 0 ? path : []));
+    return [...this.#tokens].flatMap(([file, { texts }]) => (texts.length > 0 ? (this.#paths.get(file) ?? []) : []));
   }
 
   /** The text of a function and its overloads, without comments and layout; null: it was not found. */
   of(name: string): string | null {
-    const texts = this.#definitions(name).map(({ texts }) => texts.join(' '));
+    const texts = [...(this.#files.get(name) ?? [])].flatMap((file) => {
+      const tokens = this.#tokensOf(file).texts;
+      return definitions(tokens, name, file.endsWith('.go')).map(([from, to]) => tokens.slice(from, to).join(' '));
+    });
     return texts.length === 0 ? null : texts.toSorted().join('\n');
   }
 
-  /** The same, line by line. None: it was not found. */
-  linesOf(name: string): readonly SourceLine[] {
-    return this.#definitions(name).flatMap(({ file, texts, lines }) =>
-      Array.from(
-        Map.groupBy(texts, (_, at) => lines[at] ?? 0),
-        ([line, tokens]) => ({ file, line, text: tokens.join(' ') }),
-      ),
+  /** None: the file was not found. */
+  linesOf(file: string): readonly SourceLine[] {
+    const { texts, lines } = this.#tokensOf(file);
+    return Array.from(
+      Map.groupBy(texts, (_, at) => lines[at] ?? 0),
+      ([line, tokens]) => ({
+        line,
+        text: tokens.join(' '),
+        shape: tokens.map((token) => (/^["'`]/.test(token) ? '""' : token)).join(' '),
+      }),
     );
   }
 
-  #definitions(name: string): readonly (Tokens & Readonly<{ file: string }>)[] {
-    return [...(this.#files.get(name) ?? [])].flatMap((file) => {
-      const tokens = this.#tokens.get(file) ?? orElse(() => this.#read(file), noTokens);
-      this.#tokens.set(file, tokens);
-      return definitions(tokens.texts, name, file.endsWith('.go')).map(([from, to]) => ({
-        file,
-        texts: tokens.texts.slice(from, to),
-        lines: tokens.lines.slice(from, to),
-      }));
-    });
+  /** Whether both builds still have a file, and its texts differ. */
+  differs(file: string, other: SourceTexts, otherFile: string): boolean {
+    if (this.#paths.get(file) === other.#paths.get(otherFile)) return false;
+    const [own, others] = [this.#read(file), other.#read(otherFile)];
+    return own !== null && others !== null && own !== others;
   }
 
-  #read(path: string): Tokens {
-    const status = statSync(path);
-    if (!path.startsWith('/') || !status.isFile() || status.size > fileBytesMax || status.mtimeMs > this.#builtMs)
-      return noTokens;
-    const [texts, lines]: [string[], number[]] = [[], []];
-    let line = 1;
-    for (const token of readFileSync(path, 'latin1').match(commentOrToken) ?? []) {
-      if (!/^(?:\/[/*]|\n)/.test(token)) {
-        texts.push(token);
-        lines.push(line);
-      }
-      if (token.includes('\n')) line += token.split('\n').length - 1;
-    }
-    return { texts, lines };
+  #tokensOf(file: string): Tokens {
+    const tokens = this.#tokens.get(file) ?? tokensOf(this.#read(file) ?? '');
+    this.#tokens.set(file, tokens);
+    return tokens;
   }
+
+  #read(file: string): string | null {
+    const path = this.#paths.get(file) ?? '';
+    return orElse(() => {
+      const status = statSync(path);
+      const isSource = status.isFile() && status.size <= fileBytesMax && status.mtimeMs <= this.#builtMs;
+      return isSource ? readFileSync(path, 'latin1') : null;
+    }, null);
+  }
+}
+
+function tokensOf(source: string): Tokens {
+  const [texts, lines]: [string[], number[]] = [[], []];
+  let line = 1;
+  for (const token of source.match(commentOrToken) ?? []) {
+    if (!/^(?:\/[/*]|\n)/.test(token)) {
+      texts.push(token);
+      lines.push(line);
+    }
+    if (token.includes('\n')) line += token.split('\n').length - 1;
+  }
+  return { texts, lines };
 }
 
 /** The ranges of their tokens. */
@@ -86,7 +103,7 @@ function definitions(tokens: readonly string[], name: string, isGo: boolean): re
     const head = tokens.slice(Math.max(0, at - 12), at).join(' ');
     const isNamed = isGo
       ? new RegExp(String.raw`\bfunc(?: \([^()]*\b${owner}\b[^()]*\))?$`).test(head)
-      : tokens[at + 1] === '(';
+      : tokens[at + 1] === '(' || last === 'operator';
     const end = isNamed ? bodyEnd(tokens, at) : null;
     if (end !== null) found.push([at, end]);
   }
