@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { SystemDefinition } from '../../../definitions/definition.ts';
 import { testedDefinition } from '../../../definitions/tested-definition.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
-import { leftOutFaults } from './left-out.ts';
+import { leftOutFaults, otherLeftOutFaults } from './left-out.ts';
 
 const server = { process: () => 'exec server', ready: async () => true };
 const stack: SystemDefinition = {
@@ -26,4 +26,13 @@ test('a system with roles is spared crashes in its first start, unless the user 
   expect(leftOut({})).toContain('crashes in the very first start');
   expect(leftOut({ when: 'any', episodes: 'first-start' })).not.toContain('start');
   expect(leftOut({ when: 'log-line=ready' })).not.toContain('start');
+});
+
+test('a gate names each fault that it leaves out, with the reason', () => {
+  const definition = { ...server, workloads: stack.workloads, hunt: { without: ['pause'] } };
+  const system = testedDefinition({ name: 'kv', source: 'kv', definition });
+  const combinations = new Combinations(system, { environment: 'sim' }, null);
+  const [text] = otherLeftOutFaults(system, combinations, combinations.draw(1));
+  expect(text).toMatch(/^pause[^;]*hunt\.without; kill[^;]*no \{data\};.*clock[^;]*hunt\.faults does not list/);
+  expect(text).not.toContain('partition');
 });

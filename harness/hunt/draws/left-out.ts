@@ -1,7 +1,8 @@
-import { firstStartName } from '#nemesis';
+import { firstStartName, namedFaults, survivedFaults } from '#nemesis';
 import { traitsOf } from '../../plan/environment-traits.ts';
+import type { TestedSystem } from '../../plan/tested-system.ts';
 import type { Combination } from '../runs/combination.ts';
-import type { Combinations } from './combinations.ts';
+import { type Combinations, offeredFault } from './combinations.ts';
 
 const howToAddPower = 'To try them, add "hunt: { faults: [power] }"';
 
@@ -20,4 +21,28 @@ export function leftOutFaults(combinations: Combinations, first: Combination): r
     ...(combinations.lacksPower(first) ? [power] : []),
     ...(sparesFirstStart ? ['crashes in the very first start of a node, because they mostly test the database'] : []),
   ];
+}
+
+/** The other faults that a hunt never draws, in the same form. The author of a change may not know the definition, so a gate names them all. */
+export function otherLeftOutFaults(system: TestedSystem, combinations: Combinations, first: Combination): readonly string[] {
+  const { fixed, excluded, actions } = combinations;
+  if (fixed.nemesis !== undefined) return ['all faults that --nemesis does not name'];
+  const { can } = system.plan(fixed, 'register');
+  const { faults = [], onlyWith = {} } = system.hunt ?? {};
+  const drawn = combinations.faults(first).map(({ name }) => name);
+  const usual = survivedFaults(can, []).map(({ name }) => name);
+  const withData = survivedFaults(new Set([...can, 'persistence']), []).map(({ name }) => name);
+  const offered = [...faults.map((entry) => offeredFault(entry).name), ...actions];
+  const reasonOf = (name: string): string | null => {
+    if (drawn.includes(name) || (name === 'power' && combinations.lacksPower(first))) return null;
+    if (excluded.includes(name)) return 'because of hunt.without';
+    if (name in onlyWith) return 'because of hunt.onlyWith';
+    const isPossible = combinations.refusal({ ...first, faults: [{ name }] }) === null;
+    if (usual.includes(name) || offered.includes(name)) return isPossible ? 'because of hunt.without' : 'which cannot run in this set-up';
+    if (withData.includes(name)) return 'because the definition gives the nodes no {data}';
+    return isPossible ? 'which hunt.faults does not list' : null;
+  };
+  const names = new Set([...excluded, ...namedFaults.map(({ word }) => word), ...offered]);
+  const phrases = [...Map.groupBy(names, reasonOf)].flatMap(([reason, all]) => reason === null ? [] : `${all.join(', ')}, ${reason}`);
+  return phrases.length === 0 ? [] : [phrases.join('; ')];
 }

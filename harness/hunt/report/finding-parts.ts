@@ -8,6 +8,7 @@ import { type ShownDifference, watchedMs } from '../../report/builds-compared.ts
 import { explanationLine, explanationParts } from '../../report/explained.ts';
 import { briefFailure, failureWords } from '../../report/failure-words.ts';
 import { isTooLongToPrint } from '../../report/reproduce-line.ts';
+import { wholeChange } from './change-answer.ts';
 import { type HuntedSystem, type ReportedFailure, standingOf, storeCommand } from './hunt-report.ts';
 
 const othersMin = 4;
@@ -18,7 +19,7 @@ export function needsAttention(failure: ReportedFailure): boolean {
 }
 
 /** What has failed, and what the change has to do with it. `label` null: the first line of the screen has its sentence. */
-export function failureParts(failure: ReportedFailure, label: string | null): readonly AnswerPart[] {
+export function failureParts(failure: ReportedFailure, label: string | null, hunted: HuntedSystem): readonly AnswerPart[] {
   const { sentence, difference, violations: [own] = [] } = failure;
   const evidence = own?.evidence?.replace(/^(?=fails )/, 'It ').replace(/^the /, 'The ');
   const items = [
@@ -27,7 +28,7 @@ export function failureParts(failure: ReportedFailure, label: string | null): re
   ];
   return [
     { label: label ?? 'New', items },
-    { label: 'Changed', items: difference === undefined ? [] : changedItems(difference).map(withShortNames) },
+    { label: 'Changed', items: [...(typeof difference?.code === 'object' ? [] : wholeChange(hunted)), ...(difference === undefined ? [] : changedItems(difference))].map(withShortNames) },
   ];
 }
 

@@ -249,7 +249,7 @@ test('all that limits a green answer stays on the screen', () => {
   const screen = screenOf(limited);
   for (const limit of [
     'interrupted: 14 valid, 10 unknown',
-    '45 of 50 changed functions of server never ran: WriteAheadJournalWithRecovery::compact_0',
+    'Never ran:  WriteAheadJournalWithRecovery::compact_0',
     'kill, because of ABC-12.',
     'power failures.',
     '30 assertions never came true',

@@ -1,6 +1,7 @@
 import { type Answer, type AnswerPart, counted, oneLine, oneScreen, toCopy, withShortNames } from '#foundation';
 import { failureWords } from '../../report/failure-words.ts';
 import { remedyPart } from '../../verdict/remedies.ts';
+import { changeAnswer } from './change-answer.ts';
 import { commandParts, failureParts, needsAttention, othersPart, stepsParts } from './finding-parts.ts';
 import { type HuntedSystem, type ReportedFailure, standingOf, storeCommand } from './hunt-report.ts';
 import { killedLines, runsLine } from './hunt-text.ts';
@@ -27,7 +28,7 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
   const head = { items: [`${verdict.toUpperCase()}: ${failureWords(sentence).what}`] };
   const wentOn = runs.invalid > 1 || isInterrupted;
   return [
-    [head, ...failureParts(lead, isInHead ? null : isNew ? 'New' : 'Undecided'), remedyPart(verdict, sentence)],
+    [head, ...failureParts(lead, isInHead ? null : isNew ? 'New' : 'Undecided', hunted), remedyPart(verdict, sentence)],
     stepsParts(lead, others.length > 0),
     [
       othersPart(lead, others),
@@ -53,6 +54,7 @@ function testedAnswer(hunted: ShownHunt): Answer {
       { items: [`${verdict.toUpperCase()}: ${reason}`] },
       differencePart(hunted),
       remedyPart(verdict, sentence),
+      { label: 'Never ran', items: changeAnswer(hunted).neverRan },
       testedPart(hunted),
       notTestedPart(hunted, reason),
       unknownPart(hunted, reason),

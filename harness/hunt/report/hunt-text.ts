@@ -7,12 +7,11 @@ import { differenceLines } from '../../run/run-difference.ts';
 import { memoryLines } from '../memory/memory-report.ts';
 import { propertyLines } from '../runs/hunted-properties.ts';
 import { stopLines, triedLines } from '../runs/tried.ts';
+import { changeAnswer } from './change-answer.ts';
 import type { HuntedSystem, ReportedFailure, WorkerCounts } from './hunt-report.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
 
 const lostShownMax = 10;
-
-export const unknownChange = 'The changed functions are not known: that takes a finished run in the simulator.';
 
 /** The whole report of a hunt, for its summary file. */
 export function huntSummary(hunted: HuntedSystem & Partial<WatchedHunt>): string {
@@ -108,10 +107,19 @@ function comparedLines({ compared, verdict }: HuntedSystem): readonly string[] {
   ];
 }
 
-/** Says which functions differ from the baseline, and which of them ran. Empty: the hunt had no baseline. */
-export function changedLines({ baseline, coverage }: HuntedSystem, namesMax: number): readonly string[] {
+/** Says what differs from the baseline, and what of that ran. Empty: the hunt had no baseline. */
+export function changedLines(hunted: HuntedSystem, namesMax: number): readonly string[] {
+  const { baseline, coverage, changedFiles = [], definitionChange } = hunted;
   if (baseline === undefined) return [];
-  return coverage?.changes?.flatMap((change) => changeLines(change, namesMax)) ?? [unknownChange];
+  const { tested, neverRan, notTested } = changeAnswer(hunted);
+  return [
+    ...tested.map((text) => `Tested: ${text}`),
+    ...(neverRan.length === 0 ? [] : [`Never ran: ${neverRan.join(' ')}`]),
+    ...notTested.map((text) => `Not tested: ${text}`),
+    ...(coverage?.changes ?? []).flatMap((change) => ('obstacle' in change ? [] : changeLines(change, namesMax))),
+    ...(changedFiles.length === 0 ? [] : [`Changed files: ${changedFiles.join(', ')}.`]),
+    ...(definitionChange?.weakened ?? []).map((phrase) => `The change ${phrase}.`),
+  ];
 }
 
 function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly string[] {

@@ -2,19 +2,19 @@
 
 import { type AnswerPart, counted, oneLine, withShortNames } from '#foundation';
 import { type CueKind, cueTexts } from '#nemesis';
-import { changeLines, type ProgramChange, percentText } from '../../coverage/index.ts';
+import { percentText } from '../../coverage/index.ts';
 import { stopSentences } from '../../judge/stop-notes.ts';
 import { briefColumns } from '../../report/answer-parts.ts';
 import { briefFailure } from '../../report/failure-words.ts';
 import type { HuntedSystem } from './hunt-report.ts';
-import { avoidedLines, runsLine, unknownChange } from './hunt-text.ts';
+import { avoidedLines, runsLine } from './hunt-text.ts';
+import { changeAnswer } from './change-answer.ts';
+import { listed } from './listed.ts';
 
-/** A list of names fills about one line. */
-const listColumns = 130;
 const unknownKindsMin = 2;
 
 export function testedPart(hunted: HuntedSystem): AnswerPart {
-  const { tried, workloads = [], coverage, runsWithHolds = 0, baseline } = hunted;
+  const { tried, workloads = [], coverage, runsWithHolds = 0 } = hunted;
   const faults = Object.entries(tried.faults)
     .toSorted(([, one], [, other]) => other - one)
     .map(([name, count]) => `${count} ${name}`);
@@ -22,15 +22,15 @@ export function testedPart(hunted: HuntedSystem): AnswerPart {
   const shares = (coverage?.programs ?? []).flatMap((program) =>
     'obstacle' in program ? [] : `${percentText(program)} of ${program.name}`,
   );
-  const changes = baseline === undefined ? [] : (coverage?.changes ?? []);
+  const { tested } = changeAnswer(hunted);
   const items = [
+    ...tested,
     runsLine(hunted),
     ...(workloads.length === 0 ? [] : [`${clients}. Faults: ${faults.length === 0 ? 'none' : listed(faults)}.`]),
-    ...changes.flatMap((change) => ('obstacle' in change ? [] : changeLines(change, 0).slice(0, 1))),
     ...(runsWithHolds === 0 ? [] : [`Races, with thread delays in ${counted(runsWithHolds, 'run')}.`]),
     ...(shares.length === 0 ? [] : [`Code coverage: ${listed(shares)}.`]),
   ];
-  return { label: 'Tested', items, itemsMin: 2 };
+  return { label: 'Tested', items, itemsMin: 2 + tested.length };
 }
 
 /** `head`: the first line of the screen, whose limits are not repeated. */
@@ -41,7 +41,7 @@ export function notTestedPart(hunted: HuntedSystem, head: string): AnswerPart {
   const unreached = properties?.flatMap(({ name, result }) => (result === 'never reached' ? name : []));
   const neverTrue = (unreached ?? assertions?.neverTrue ?? []).map((message) => `"${message}"`);
   const items = [
-    ...untestedChange(hunted),
+    ...changeAnswer(hunted).notTested,
     ...notTested.flatMap((text) => beyondHead(text, head)),
     ...(missed.length === 0 ? [] : [`faults just after a node ${missed.join(', or ')}. No such event came in time.`]),
     ...(neverTrue.length === 0
@@ -96,32 +96,4 @@ function beyondHead(text: string, head: string): readonly string[] {
   const named = head.split(/[,:;] | \(/);
   const others = subjects.split(', ').filter((subject) => !named.includes(subject));
   return others.length === 0 ? [] : [`also ${others.join(', ')}, for the same reason.`];
-}
-
-function untestedChange({ baseline, coverage }: HuntedSystem): readonly string[] {
-  if (baseline === undefined) return [];
-  return coverage?.changes?.flatMap(untestedFunctions) ?? [unknownChange];
-}
-
-function untestedFunctions(change: ProgramChange): readonly string[] {
-  if ('obstacle' in change) return changeLines(change, 0);
-  const { name, functions, leftOut } = change;
-  const sentence = (wanted: 'untested' | 'unknown', verb: string): readonly string[] => {
-    const names = functions.filter(({ state }) => state === wanted).map((one) => withShortNames(one.name));
-    const share = `${names.length} of ${counted(functions.length, 'changed function')} of ${name}`;
-    return names.length === 0 ? [] : [`${share} ${verb}: ${listed(names)}.`];
-  };
-  return [
-    ...sentence('untested', 'never ran'),
-    ...sentence('unknown', 'may have run inlined, or not at all'),
-    ...(leftOut.length === 0 ? [] : [`changes of ${name} that were not compared: ${listed(leftOut)}.`]),
-  ];
-}
-
-/** The first texts, and the number of the others. */
-function listed(texts: readonly string[]): string {
-  const tooMany = texts.findIndex((_, at) => texts.slice(0, at + 1).join(', ').length > listColumns);
-  const count = tooMany === -1 ? texts.length : Math.max(1, tooMany);
-  const shown = oneLine(texts.slice(0, count).join(', '), listColumns);
-  return count < texts.length ? `${shown}, and ${texts.length - count} more` : shown;
 }

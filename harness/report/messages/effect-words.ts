@@ -1,4 +1,5 @@
 /** Says in a few words what each of two builds does at their first difference. */
+import { printableText } from '#foundation';
 import { clientsSender } from '#nemesis';
 import type { BuildEffect, FirstDifference } from '../../run/build-difference.ts';
 import type { Message } from './messages.ts';
@@ -42,10 +43,11 @@ export function effectWords(
   const [tested = '', baseline = ''] = deeds.map(({ words, atNs }, side) => {
     const [content = null, log = null] = [contents[side], ownLogs[side]];
     const laterMs = atNs / 1e6 - atMs;
-    const when = laterMs >= 1 && Number.isFinite(laterMs) ? `${Math.round(laterMs)} ms later, ` : '';
-    return `${log === null ? '' : `logs "${log}", and `}${when}${words}${content === null ? '' : `: ${content}`}`;
+    const when = laterMs >= 1 && Number.isFinite(laterMs) ? ` ${Math.round(laterMs)} ms later` : '';
+    return `${log === null ? '' : `logs "${log}", and `}${words}${when}${content === null ? '' : `: ${content}`}`;
   });
-  return { tested, baseline, calledNs };
+  const hidesData = tested === baseline && contents[0] === null && !difference.isOnlyTime && / bytes to |^answers /.test(tested);
+  return { tested, baseline: hidesData ? `${baseline}, with other content` : baseline, calledNs };
 }
 
 function deedOf(effect: BuildEffect | null, node: string, view: BuildView): Deed {
@@ -76,8 +78,9 @@ function sentDeed({ kind, to, size }: BuildEffect, { host, atNs }: Moment, { cap
   const sent = whole?.data.includes(packet.data) === true ? whole : { data: packet.data };
   const operation = to === clientsSender ? whole?.operation : null;
   const asked = operation && [operation.f, operation.key].filter((word) => word !== null).join(' ');
-  const words = asked ? `answers "${asked}"` : `sends to ${receiver}`;
-  return { words, content: contentOf(sent), atNs: packet.writtenNs };
+  const content = contentOf(sent);
+  const words = asked ? `answers "${asked}"` : `sends ${content === null ? `${sent.data.length} bytes ` : ''}to ${receiver}`;
+  return { words, content, atNs: packet.writtenNs };
 }
 
 function localDeed({ kind, size }: BuildEffect, { host, atNs }: Moment, { capture }: BuildView): Deed {
@@ -105,10 +108,11 @@ function isAt(oneNs: number, otherNs: number): boolean {
   return Math.abs(oneNs - otherNs) <= 1;
 }
 
-function contentOf({ data, read }: Pick<Message, 'data' | 'read'>): string {
+/** Null: it is binary data of an unknown format, whose numbers say nothing in one line. The page has them. */
+function contentOf({ data, read }: Pick<Message, 'data' | 'read'>): string | null {
   if (read !== undefined) return read.texts.join('; ');
   const { text, fields } = fieldsOf(data) ?? {};
-  return fields?.replaceAll(/\s+/g, ' ') ?? text ?? labelOf(data);
+  return fields?.replaceAll(/\s+/g, ' ') ?? text ?? (printableText(data.subarray(0, shownLength.shared)) === null ? null : labelOf(data));
 }
 
 /** Shortens two texts so that the place at which they differ stays. */

@@ -98,7 +98,7 @@ function limitLines(hunt: WatchedHunt): readonly string[] {
     ...(untried.workloads.length === 0 ? [] : [`Workloads never tried: ${untried.workloads.join(', ')}.`]),
     ...new Set(notTested.map((phrase) => `Not tested: ${phrase.replace(/\.$/, '')}.`)),
     ...(repeats?.twice === 0 ? ['No seed has run twice, so the hunt does not show that the system repeats.'] : []),
-    ...doubtLines(hunt),
+    ...doubtLines({ ...hunt, notTested: [] }),
     ...stopLines(tried),
   ];
 }
