@@ -39,9 +39,10 @@ const compression = { zlib: 1, headerBytes: 24, oldHeaderBytes: 12 } as const;
 
 /**
  * Reads `.debug_line` of DWARF 2 to 5. The output of readelf will not do, because it does not tell the file at the start of a sequence.
+ * With `hasAllRows`, the rows also have the code that begins no statement.
  * @throws NotCoverable; RangeError if a table is damaged
  */
-export function lineTables(sections: Sections): readonly LineTable[] {
+export function lineTables(sections: Sections, { hasAllRows = false } = {}): readonly LineTable[] {
   const bytes = debugSection(sections, 'line');
   if (bytes.length > bytesMax) throw new NotCoverable(`has a line table of more than ${bytesMax / 2 ** 20} MB`);
   const known: Partial<Record<'str' | 'line_str', Buffer>> = {};
@@ -52,7 +53,7 @@ export function lineTables(sections: Sections): readonly LineTable[] {
     const length = all.number(4);
     const offsetBytes = length === 0xffffffff ? 8 : 4;
     const unit = all.part(offsetBytes === 8 ? all.number(8) : length);
-    if (!unit.isAtEnd) tables.push({ at, ...lineTable(unit, offsetBytes, texts) });
+    if (!unit.isAtEnd) tables.push({ at, ...lineTable(unit, offsetBytes, texts, hasAllRows) });
   }
   return tables;
 }
@@ -61,6 +62,7 @@ type Texts = (section: 'str' | 'line_str') => Buffer;
 
 /** How the opcodes of a table are to be read. `operands`: their number, for each standard opcode from 1 on. */
 type Encoding = Readonly<{
+  hasAllRows: boolean;
   step: number;
   isStatement: boolean;
   lineBase: number;
@@ -68,7 +70,7 @@ type Encoding = Readonly<{
   operands: readonly number[];
 }>;
 
-function lineTable(unit: Reader, offsetBytes: number, texts: Texts): Omit<LineTable, 'at'> {
+function lineTable(unit: Reader, offsetBytes: number, texts: Texts, hasAllRows: boolean): Omit<LineTable, 'at'> {
   const version = unit.number(2);
   if (version < 2 || version > 5) throw new NotCoverable(`has lines in DWARF ${version}`);
   if (version === 5) unit.part(2); // the sizes of addresses and segments
@@ -76,6 +78,7 @@ function lineTable(unit: Reader, offsetBytes: number, texts: Texts): Omit<LineTa
   const step = header.number(1);
   if (version >= 4) header.part(1); // the operations of one instruction
   const encoding: Encoding = {
+    hasAllRows,
     step,
     isStatement: header.number(1) !== 0,
     lineBase: (header.number(1) << 24) >> 24,
@@ -131,14 +134,17 @@ function sequences(program: Reader, encoding: Encoding): readonly Sequence[] {
 }
 
 /** Runs the opcodes up to the end of a sequence. */
-function sequence(program: Reader, { step, isStatement: isUsual, lineBase, lineRange, operands }: Encoding): Sequence {
+function sequence(
+  program: Reader,
+  { hasAllRows, step, isStatement: isUsual, lineBase, lineRange, operands }: Encoding,
+): Sequence {
   const firstSpecial = operands.length + 1;
   const rows: number[] = [];
   let [address, file, line, isStatement] = [0, 1, 1, isUsual];
   let start: number | null = null;
   const addRow = (): void => {
     start ??= address;
-    if (isStatement) rows.push(address, file, line);
+    if (isStatement || hasAllRows) rows.push(address, file, line);
   };
   const advanceOf = (code: number): number => step * Math.floor((code - firstSpecial) / lineRange);
   while (!program.isAtEnd) {

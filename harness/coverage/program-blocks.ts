@@ -99,7 +99,7 @@ function wholeFunctions<One extends Readonly<{ name: string }>>(functions: reado
 /** Without lines, a program still has its basic blocks. */
 function readableTables(path: string, leftOut: LeftOut): readonly LineTable[] {
   try {
-    return readSections(path, lineTables);
+    return readSections(path, (sections) => lineTables(sections));
   } catch (error) {
     if (!(error instanceof NotCoverable)) throw error;
     leftOut.addPhrase(`its lines, because it ${error.message}`);

@@ -1,12 +1,11 @@
 import { statSync } from 'node:fs';
-import { normalize } from 'node:path';
 import { functionName, goLibrary, goTable, lastAtMost, type ProgramFunction, type Sections } from '#simulator';
 import { codeBytesMax } from '../basic-blocks.ts';
 import { binutils } from '../binutils.ts';
 import { type Blocks, NotCoverable } from '../blocks.ts';
-import { standardLibrary } from '../dwarf-lines.ts';
 import { debugSection } from '../line-tables.ts';
 import { ownFunctions, readSections } from '../program-blocks.ts';
+import { dwarfOrigins, type Origin, type Position } from './dwarf-origins.ts';
 import { atLine, type Instruction, instructionsOf } from './instructions.ts';
 import { ProgramImage } from './program-image.ts';
 import { SourceTexts } from './source-texts.ts';
@@ -16,8 +15,6 @@ export type Compiled = Readonly<{ symbol: ProgramFunction; name: string; isOwn: 
 
 /** `owners`: the own functions of the source that it belongs to, from the innermost inlined one outwards. `sources`: its line in each, as far as known. */
 export type OwnedInstruction = Instruction & Readonly<{ owners: readonly string[]; sources: readonly Position[] }>;
-
-type Position = Readonly<{ file: string; line: number }>;
 
 /** `knowsInlining`: whether the program tells which functions are inlined in it. */
 export type Body = Compiled & Readonly<{ code: readonly OwnedInstruction[]; knowsInlining: boolean }>;
@@ -36,9 +33,6 @@ export type Build = Readonly<{
   /** Whether its source has a function of this name, which may be inlined everywhere. */
   has(name: string): boolean;
 }>;
-
-/** `inlined`: the own functions at an address, the innermost first. `sources` has their lines as far as they are known, and then that of the host. */
-type Origin = Readonly<{ inlined: readonly string[]; sources: readonly Position[]; line?: number }>;
 
 /** What differs between the languages. `origins` leaves out the addresses about which the program says nothing. */
 type Source = Pick<Build, 'functions' | 'has'> &
@@ -76,7 +70,11 @@ export async function readBuild(
         for (const [depth, { file }] of sources.entries()) texts.note(owners[depth] ?? '', file);
         return { ...(line === undefined ? instruction : atLine(instruction, line)), owners, sources };
       });
-      return { ...one, code, knowsInlining: isPlain || code.some(({ address }) => origins.has(address)) };
+      return {
+        ...one,
+        code,
+        knowsInlining: isPlain || code.some(({ address }) => origins.get(address)?.inlined !== undefined),
+      };
     });
   };
   return {
@@ -187,30 +185,7 @@ function cSource(
       isOwn: own.has(symbol.address),
     })),
     has: (name) => debugNames.includes(`\0${name.replace(/.*::/, '')}\0`),
-    origins: async (addresses) => (debugNames.length === 0 ? new Map() : dwarfOrigins(file, addresses)),
+    origins: async (addresses) =>
+      debugNames.length === 0 && !sections.has('.debug_line') ? new Map() : dwarfOrigins(file, addresses),
   };
-}
-
-async function dwarfOrigins(
-  { path, signal }: Readonly<{ path: string; signal: AbortSignal }>,
-  addresses: readonly number[],
-): Promise<ReadonlyMap<number, Origin>> {
-  const frames: Readonly<{ name: string; file: string; line: number }>[][] = [];
-  const onLine = (text: string): void => {
-    if (text.startsWith('0x')) frames.push([]);
-    const [, name = '', file = '', line] = /^(?:0x\w+:| \(inlined by\)) (.*?) at (.*):(\d+|\?)/.exec(text) ?? [];
-    frames.at(-1)?.push({ name: functionName(name, false), file: normalize(file), line: Number(line) });
-  };
-  const args = ['--addresses', '--functions', '--inlines', '--pretty-print', `--exe=${path}`];
-  const input = addresses.map((address) => `${address.toString(16)}\n`).join('');
-  await binutils('addr2line', { args, input, signal, onLine });
-  const origins = new Map<number, Origin>();
-  for (const [at, address] of addresses.entries()) {
-    const all = frames[at] ?? [];
-    const own = all.filter(({ file }) => !standardLibrary.test(file));
-    const inlined = own.filter((frame) => frame !== all.at(-1)).map(({ name }) => name);
-    if (all.some(({ line }) => line > 0))
-      origins.set(address, { inlined, sources: own, ...(own[0] && { line: own[0].line }) });
-  }
-  return origins;
 }

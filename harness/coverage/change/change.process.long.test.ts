@@ -9,7 +9,10 @@ import { Coverage, reachedIn } from '../coverage.ts';
 import { Change } from './change.ts';
 import { changeLines } from './change-report.ts';
 
-describe('the change between two builds', { tags: ['simulator', 'python3', 'cc', 'x64'], timeout: 300_000 }, () => {
+describe('the change between two builds', {
+  tags: ['simulator', 'python3', 'cc', 'c++', 'x64'],
+  timeout: 300_000,
+}, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-change-'));
   const env = { ...process.env, CGO_ENABLED: '0' };
 
@@ -109,13 +112,13 @@ describe('the change between two builds', { tags: ['simulator', 'python3', 'cc',
   }
 
   test('knows the state of each changed line without optimization', async () => {
-    expect(await inexactLines('g++ -g -ffile-prefix-map=$PWD=.')).toEqual([]);
+    expect(await inexactLines('c++ -g -ffile-prefix-map=$PWD=.')).toEqual([]);
   });
 
   test.each(['-O2', '-Os -flto', '-O2 -gsplit-dwarf -ffile-prefix-map=$PWD=/build/kv'])(
     'is in doubt only about each changed line that %s may move or merge',
     async (flags) => {
-      const inexact = await inexactLines(`g++ -g ${flags}`);
+      const inexact = await inexactLines(`c++ -g ${flags}`);
       expect(inexact.filter((line) => !/^(?:20|23|31|35|57): unknown$/.test(line))).toEqual([]);
     },
   );

@@ -8,7 +8,6 @@ import { type RunFiles, runFiles } from '../../run/run-store.ts';
 import { readSimulationRecord } from '../../run/simulation-record.ts';
 import { readPlan } from '../../run/stored-run.ts';
 import type { BaselineSystem } from '../../triage/baseline.ts';
-import type { HuntedSystem } from '../report/hunt-report.ts';
 import { changedFiles } from './changed-files.ts';
 
 type ChangeWatchParts = Readonly<{
@@ -37,7 +36,7 @@ export class ChangeWatch {
     this.#parts = parts;
   }
 
-  get report(): Pick<HuntedSystem, 'changedFiles'> {
+  get report(): Readonly<{ changedFiles: readonly string[] }> {
     return { changedFiles: this.#files.toSorted() };
   }
 

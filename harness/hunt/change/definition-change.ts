@@ -11,7 +11,8 @@ export type DefinitionChange = Readonly<{
 /** More under these keys means fewer faults, or fewer failures. */
 const excuses = /^hunt\.(?:without|onlyWith)|(?:^|\.)(?:allowed\w+|known|restart)$/;
 /** These say how nodes start, and not what they have to do. */
-const launch = /^(?:roles\.[^.]+\.)?(?:process|command|image|build|settings|environment|files|ports?|once|secrets|folder)\b/;
+const launch =
+  /^(?:roles\.[^.]+\.)?(?:process|command|image|build|settings|environment|files|ports?|once|secrets|folder)\b/;
 
 /** Takes the data of two definitions. Functions are compared by their text. Pure. */
 export function definitionChange(old: unknown, now: unknown): DefinitionChange {

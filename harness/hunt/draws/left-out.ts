@@ -24,7 +24,11 @@ export function leftOutFaults(combinations: Combinations, first: Combination): r
 }
 
 /** The other faults that a hunt never draws, in the same form. The author of a change may not know the definition, so a gate names them all. */
-export function otherLeftOutFaults(system: TestedSystem, combinations: Combinations, first: Combination): readonly string[] {
+export function otherLeftOutFaults(
+  system: TestedSystem,
+  combinations: Combinations,
+  first: Combination,
+): readonly string[] {
   const { fixed, excluded, actions } = combinations;
   if (fixed.nemesis !== undefined) return ['all faults that --nemesis does not name'];
   const { can } = system.plan(fixed, 'register');
@@ -38,11 +42,14 @@ export function otherLeftOutFaults(system: TestedSystem, combinations: Combinati
     if (excluded.includes(name)) return 'because of hunt.without';
     if (name in onlyWith) return 'because of hunt.onlyWith';
     const isPossible = combinations.refusal({ ...first, faults: [{ name }] }) === null;
-    if (usual.includes(name) || offered.includes(name)) return isPossible ? 'because of hunt.without' : 'which cannot run in this set-up';
+    if (usual.includes(name) || offered.includes(name))
+      return isPossible ? 'because of hunt.without' : 'which cannot run in this set-up';
     if (withData.includes(name)) return 'because the definition gives the nodes no {data}';
     return isPossible ? 'which hunt.faults does not list' : null;
   };
   const names = new Set([...excluded, ...namedFaults.map(({ word }) => word), ...offered]);
-  const phrases = [...Map.groupBy(names, reasonOf)].flatMap(([reason, all]) => reason === null ? [] : `${all.join(', ')}, ${reason}`);
+  const phrases = [...Map.groupBy(names, reasonOf)].flatMap(([reason, all]) =>
+    reason === null ? [] : `${all.join(', ')}, ${reason}`,
+  );
   return phrases.length === 0 ? [] : [phrases.join('; ')];
 }

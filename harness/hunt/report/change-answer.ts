@@ -70,23 +70,35 @@ function neverRan(hunted: HuntedSystem): readonly Gap[] {
   const uncalled = functions.filter(({ state }) => state === 'untested').map(({ name }) => withShortNames(name));
   const allFunctions = programsOf(hunted).flatMap((one) => one.functions);
   const advice = (some: readonly ReportedLine[]): string =>
-    some.some(({ mayHandleError, function: owner }) => mayHandleError && allFunctions.some(({ name, runs }) => name === owner && runs > 0)) &&
-    !('error' in hunted.tried.faults)
+    some.some(
+      ({ mayHandleError, function: owner }) =>
+        mayHandleError && allFunctions.some(({ name, runs }) => name === owner && runs > 0),
+    ) && !('error' in hunted.tried.faults)
       ? hunted.untried.faults.includes('error')
         ? 'To reach code after a failed call, hunt until "error" is tried.'
         : 'To reach code after a failed call, add "error" to hunt.faults.'
       : 'To reach that code, add an action, a setting or a fault that leads there, or hunt longer.';
   const oldRuns = Math.max(0, ...programsOf(hunted).map(({ baselineRuns = 0 }) => baselineRuns));
-  const asked = oldRuns > 0 && missed.some(({ isRemoved }) => isRemoved) ? ` Removed lines were watched in ${counted(oldRuns, 'run')} of the baseline.` : '';
+  const asked =
+    oldRuns > 0 && missed.some(({ isRemoved }) => isRemoved)
+      ? ` Removed lines were watched in ${counted(oldRuns, 'run')} of the baseline.`
+      : '';
   const gaps = [
     ...gapOf(missed, `${share(missed, lines)} never ran`, `${places(missed)}.${asked}`),
-    ...gapOf(uncalled, `${uncalled.length} of ${counted(allFunctions.length, 'changed function')} never ran`, `${listed(uncalled)}.`),
+    ...gapOf(
+      uncalled,
+      `${uncalled.length} of ${counted(allFunctions.length, 'changed function')} never ran`,
+      `${listed(uncalled)}.`,
+    ),
     ...gapOf(partly, `${share(partly, lines)} ran only in part`, `a part of ${places(partly)}.`),
   ];
   if (gaps.length === 0) return [];
   const items = [...gaps.flatMap((gap) => gap.items), advice([...missed, ...partly])];
   const isAll = lines.length !== 1 && missed.length === lines.length && uncalled.length === functions.length;
-  const head = isAll && doubts(hunted).every((gap) => gap.head === null) ? 'no changed code ran' : gaps.map((gap) => gap.head).join(', and ');
+  const head =
+    isAll && doubts(hunted).every((gap) => gap.head === null)
+      ? 'no changed code ran'
+      : gaps.map((gap) => gap.head).join(', and ');
   return [{ head, items }];
 }
 
@@ -94,16 +106,26 @@ function neverRan(hunted: HuntedSystem): readonly Gap[] {
 function doubts(hunted: HuntedSystem): readonly Gap[] {
   const { coverage, changedFiles = [], definitionChange, baselineData } = hunted;
   const lines = linesOf(hunted);
-  const { values = [], removed = [], moved = [] } = Object.groupBy(
+  const {
+    values = [],
+    removed = [],
+    moved = [],
+  } = Object.groupBy(
     lines.filter(({ state }) => state === 'unknown'),
     (one) => (one.function === null ? 'values' : one.isRemoved ? 'removed' : 'moved'),
   );
   const unsure = `${share([...values, ...removed, ...moved], lines)} may be untested`;
-  const entered = functionsWithoutLines(hunted).flatMap(({ name, state }) => state === 'untested' ? [] : withShortNames(name));
+  const entered = functionsWithoutLines(hunted).flatMap(({ name, state }) =>
+    state === 'untested' ? [] : withShortNames(name),
+  );
   const keys = definitionChange?.keys ?? [];
   const unseen = 'the hunt cannot see which changed lines ran';
   return [
-    ...gapOf(moved, unsure, `perhaps ${places(moved)}. The compiler has moved or merged that code; a build without optimization shows more.`),
+    ...gapOf(
+      moved,
+      unsure,
+      `perhaps ${places(moved)}. The compiler has moved or merged that code; a build without optimization shows more.`,
+    ),
     ...gapOf(removed, unsure, `perhaps ${places(removed)}. No run has shown whether the baseline runs that code.`),
     ...gapOf(values, unsure, `perhaps ${places(values)}. The hunt cannot see whether a run has used a changed value.`),
     ...gapOf(
@@ -130,7 +152,11 @@ function doubts(hunted: HuntedSystem): readonly Gap[] {
 
 function weakerDefinition({ definitionChange }: HuntedSystem): readonly Gap[] {
   const { weakened = [] } = definitionChange ?? {};
-  return gapOf(weakened, `the change ${weakened[0]}`, `all that the baseline's definition asks for: the change ${listed(weakened)}.`);
+  return gapOf(
+    weakened,
+    `the change ${weakened[0]}`,
+    `all that the baseline's definition asks for: the change ${listed(weakened)}.`,
+  );
 }
 
 /** Old bugs may have spoiled all runs with most kinds of fault. */
@@ -173,6 +199,8 @@ function functionsWithoutLines(hunted: HuntedSystem): Compared['functions'] {
   const outer = (name: string | null): string | undefined => name?.replace(/\.func\d.*/, '');
   return programsOf(hunted).flatMap(({ lines = [], functions }) => {
     const withLines = new Set(lines.map((one) => outer(one.function)));
-    return functions.filter(({ name }) => !withLines.has(outer(name))).toSorted((one, other) => Number(one.isNew) - Number(other.isNew));
+    return functions
+      .filter(({ name }) => !withLines.has(outer(name)))
+      .toSorted((one, other) => Number(one.isNew) - Number(other.isNew));
   });
 }

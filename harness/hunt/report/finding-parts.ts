@@ -19,7 +19,11 @@ export function needsAttention(failure: ReportedFailure): boolean {
 }
 
 /** What has failed, and what the change has to do with it. `label` null: the first line of the screen has its sentence. */
-export function failureParts(failure: ReportedFailure, label: string | null, hunted: HuntedSystem): readonly AnswerPart[] {
+export function failureParts(
+  failure: ReportedFailure,
+  label: string | null,
+  hunted: HuntedSystem,
+): readonly AnswerPart[] {
   const { sentence, difference, violations: [own] = [] } = failure;
   const evidence = own?.evidence?.replace(/^(?=fails )/, 'It ').replace(/^the /, 'The ');
   const items = [
@@ -28,7 +32,13 @@ export function failureParts(failure: ReportedFailure, label: string | null, hun
   ];
   return [
     { label: label ?? 'New', items },
-    { label: 'Changed', items: [...(typeof difference?.code === 'object' ? [] : wholeChange(hunted)), ...(difference === undefined ? [] : changedItems(difference))].map(withShortNames) },
+    {
+      label: 'Changed',
+      items: [
+        ...(typeof difference?.code === 'object' ? [] : wholeChange(hunted)),
+        ...(difference === undefined ? [] : changedItems(difference)),
+      ].map(withShortNames),
+    },
   ];
 }
 

@@ -6,9 +6,9 @@ import { percentText } from '../../coverage/index.ts';
 import { stopSentences } from '../../judge/stop-notes.ts';
 import { briefColumns } from '../../report/answer-parts.ts';
 import { briefFailure } from '../../report/failure-words.ts';
+import { changeAnswer } from './change-answer.ts';
 import type { HuntedSystem } from './hunt-report.ts';
 import { avoidedLines, runsLine } from './hunt-text.ts';
-import { changeAnswer } from './change-answer.ts';
 import { listed } from './listed.ts';
 
 const unknownKindsMin = 2;

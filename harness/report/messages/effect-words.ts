@@ -46,7 +46,8 @@ export function effectWords(
     const when = laterMs >= 1 && Number.isFinite(laterMs) ? ` ${Math.round(laterMs)} ms later` : '';
     return `${log === null ? '' : `logs "${log}", and `}${words}${when}${content === null ? '' : `: ${content}`}`;
   });
-  const hidesData = tested === baseline && contents[0] === null && !difference.isOnlyTime && / bytes to |^answers /.test(tested);
+  const hidesData =
+    tested === baseline && contents[0] === null && !difference.isOnlyTime && / bytes to |^answers /.test(tested);
   return { tested, baseline: hidesData ? `${baseline}, with other content` : baseline, calledNs };
 }
 
@@ -79,7 +80,9 @@ function sentDeed({ kind, to, size }: BuildEffect, { host, atNs }: Moment, { cap
   const operation = to === clientsSender ? whole?.operation : null;
   const asked = operation && [operation.f, operation.key].filter((word) => word !== null).join(' ');
   const content = contentOf(sent);
-  const words = asked ? `answers "${asked}"` : `sends ${content === null ? `${sent.data.length} bytes ` : ''}to ${receiver}`;
+  const words = asked
+    ? `answers "${asked}"`
+    : `sends ${content === null ? `${sent.data.length} bytes ` : ''}to ${receiver}`;
   return { words, content, atNs: packet.writtenNs };
 }
 
@@ -112,7 +115,11 @@ function isAt(oneNs: number, otherNs: number): boolean {
 function contentOf({ data, read }: Pick<Message, 'data' | 'read'>): string | null {
   if (read !== undefined) return read.texts.join('; ');
   const { text, fields } = fieldsOf(data) ?? {};
-  return fields?.replaceAll(/\s+/g, ' ') ?? text ?? (printableText(data.subarray(0, shownLength.shared)) === null ? null : labelOf(data));
+  return (
+    fields?.replaceAll(/\s+/g, ' ') ??
+    text ??
+    (printableText(data.subarray(0, shownLength.shared)) === null ? null : labelOf(data))
+  );
 }
 
 /** Shortens two texts so that the place at which they differ stays. */
