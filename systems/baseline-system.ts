@@ -1,4 +1,4 @@
-import { realpathSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
   type DefinedRunPlan,
@@ -56,6 +56,7 @@ export async function baselineSystem(
   return {
     source,
     tested,
+    ...(isYaml(old) === isYaml(now) && { definitions: { old: await keysOf(old), now: await keysOf(now) } }),
     title: [source, ...given.filter(isShared).map((setting) => storedSetting(setting, now.definition))].join(' --set '),
     openAlone,
     open: async (one) => {
@@ -76,6 +77,17 @@ export async function baselineSystem(
       return paths && { now: paths[0], baseline: paths[1], runsImage: launch.form === 'image' };
     },
   };
+}
+
+function isYaml({ source, adapted }: LoadedDefinition): boolean {
+  return adapted === undefined && /\.(?:ya?ml|json)$/i.test(source);
+}
+
+/** The loader turns many keys of a YAML file into functions, which all read alike. */
+async function keysOf(loaded: LoadedDefinition): Promise<unknown> {
+  if (!isYaml(loaded)) return loaded.definition;
+  const { parse } = await import('yaml');
+  return parse(readFileSync(loaded.source, 'utf8'), { merge: true, logLevel: 'silent' });
 }
 
 /** The controller of a simulation has another working directory. A link to a definition keeps its own folder. */

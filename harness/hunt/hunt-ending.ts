@@ -6,8 +6,10 @@ import { writeIndex } from '../report/store-index.ts';
 import { newDirectory, pointLatest } from '../run/run-store.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { isCancelled, sendsResults } from '../subcommand/command-result.ts';
+import { definitionChange } from './change/definition-change.ts';
 import type { HuntContext } from './hunt-system.ts';
 import { rememberedFingerprints } from './known-triggers.ts';
+import { withChangeInSentence } from './report/change-answer.ts';
 import { needsAttention } from './report/finding-parts.ts';
 import type { HuntRecord } from './report/hunt-record.ts';
 import type { HuntedSystem } from './report/hunt-report.ts';
@@ -182,7 +184,12 @@ export class HuntEnding implements Disposable {
   /** An error in the statistics must not hide a finding. */
   #detailed(report: HuntedSystem): HuntedSystem {
     try {
-      return this.#parts.detailed(report);
+      const { detailed, baseline } = this.#parts;
+      const { definitions: both } = baseline ?? {};
+      return withChangeInSentence({
+        ...detailed(report),
+        ...(both && { definitionChange: definitionChange(both.old, both.now) }),
+      });
     } catch (error) {
       this.#parts.runner.say(visibleText(`the report of the hunt lacks its statistics: ${errorLine(error)}`));
       return report;

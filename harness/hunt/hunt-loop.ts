@@ -4,6 +4,7 @@ import { Laboratory } from '../lab/laboratory.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
+import type { ChangeWatch } from './change/change-watch.ts';
 import { AimedDraws } from './draws/aimed-draws.ts';
 import { FailingSettings } from './draws/failing-settings.ts';
 import { HuntDraws } from './draws/hunt-draws.ts';
@@ -30,6 +31,8 @@ type HuntLoopParts = HuntContext &
     lab: Laboratory;
     findings: HuntFindings;
     learning: HuntLearning;
+    /** Null: there is no baseline, or the nodes are real. */
+    changeWatch: ChangeWatch | null;
     sum: MergedRuns;
     ending: HuntEnding;
     lines: HuntLog;
@@ -185,6 +188,7 @@ export class HuntLoop {
     if (verdict === 'invalid' || kept.length > 0) ending.save();
     lines.ended(ended);
     const statistics = this.#learn(ended);
+    await this.#parts.changeWatch?.add(ended);
     ending.watch.add({ ...learning.reach, run: number, signs: sum.hunted.reached.size, isFinding });
     if (isFinding && directory !== null) pointLatest(store, directory);
     const ifKept = (one: string | null): string | null => (one !== null && kept.includes(one) ? one : null);
@@ -193,7 +197,7 @@ export class HuntLoop {
     await findings.follow(ended, own);
     for (const one of [ended, second, ...(ended.aside ?? [])].flatMap((made) => made?.directory ?? []))
       lab.settle(one, false);
-    await whole?.tellFindings(record.findings, findings.avoidance);
+    await whole?.tellFindings(record.findings, { ...findings.avoidance, ...this.#parts.changeWatch?.report });
   }
 
   #learn(ended: HuntedPlan): WorkerUpdate['statistics'] {

@@ -6,6 +6,7 @@ import { Laboratory } from '../lab/laboratory.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
 import { type BaselineSystem } from '../triage/baseline.ts';
+import { ChangeWatch } from './change/change-watch.ts';
 import { type FixedOptions } from './draws/combinations.ts';
 import { HuntEnding } from './hunt-ending.ts';
 import { HuntFindings } from './hunt-findings.ts';
@@ -92,7 +93,7 @@ export async function huntSystem(
   const record = new HuntRecord(system.name, opened, { continues: passesFindings });
   using lab = new Laboratory({ runner, store, deadline });
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);
-  using change = isSimulated && baseline !== undefined ? new Change() : null;
+  using change = isSimulated && baseline !== undefined ? new Change(baseline) : null;
   const fingerprints = known.map(({ fingerprint }) => fingerprint);
   const save = (): void => ending.save();
   using findings = await HuntFindings.open(
@@ -101,15 +102,21 @@ export async function huntSystem(
   );
   using learning = new HuntLearning(system.name, isSimulated ? context.memory : undefined, say);
   learning.memory.coverage.change = change;
+  const changeWatch = change && baseline ? new ChangeWatch({ change, baseline, lab, timeLimitMs }) : null;
   const sum = new MergedRuns(firstSeed, runsMax);
-  const detailed = (report: HuntedSystem): HuntedSystem => ({ ...report, ...learning.report(), ...findings.avoidance });
+  const detailed = (report: HuntedSystem): HuntedSystem => ({
+    ...report,
+    ...learning.report(),
+    ...changeWatch?.report,
+    ...findings.avoidance,
+  });
   using ending = new HuntEnding({ ...context, name: system.name, title: opened.title, startMs, record, sum, detailed });
   const shared = { system, record, lab, deadline, leftMs, say, lines, findings, learning, sum, ending, startMs };
-  const loop = new HuntLoop({ ...context, ...opened, ...shared, ofEachRun: { ...earlyEnd, ...timing } });
+  const loop = new HuntLoop({ ...context, ...opened, ...shared, changeWatch, ofEachRun: { ...earlyEnd, ...timing } });
   return await ending.after(async () => {
     await loop.run();
     await findings.finish();
-    await whole?.tellFindings(record.findings, findings.avoidance);
+    await whole?.tellFindings(record.findings, { ...findings.avoidance, ...changeWatch?.report });
     return {};
   });
 }

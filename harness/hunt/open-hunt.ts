@@ -6,7 +6,7 @@ import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '../runner/e
 import { prepareTests } from '../runner/plan-tests.ts';
 import { Combinations, choicesOf, type FixedOptions, likelyCombinations, offeredFault } from './draws/combinations.ts';
 import { isDense } from './draws/dense-draws.ts';
-import { leftOutFaults } from './draws/left-out.ts';
+import { leftOutFaults, otherLeftOutFaults } from './draws/left-out.ts';
 import type { HuntContext } from './hunt-system.ts';
 import type { HuntOffer } from './report/hunt-proofs.ts';
 
@@ -47,7 +47,7 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
     workloads: combinations.workloads,
     settings: combinations.settings.flat(),
     races: fixed.races,
-    leftOut,
+    leftOut: [...(context.baseline ? otherLeftOutFaults(system, combinations, { ...first, set }) : []), ...leftOut],
     isSimulated,
     title,
   };

@@ -36,6 +36,8 @@ export type BaselineSystem = Readonly<{
   tested: string;
   /** `source` with its settings. */
   title: string;
+  /** The keys of both definitions, as the user has written them (default: they are not known). */
+  definitions?: Readonly<Record<'old' | 'now', unknown>>;
   /** Gives its nodes the workloads and checks of the tested definition. */
   open: OpenTest;
   /** Gives them those of their own definition. */

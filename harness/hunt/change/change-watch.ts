@@ -1,8 +1,8 @@
 import { type Change, reachedIn } from '../../coverage/index.ts';
-import type { Laboratory, Trial } from '../../lab/laboratory.ts';
+import type { Laboratory } from '../../lab/laboratory.ts';
 import type { Attempt } from '../../lab/search.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
-import type { SimulationOptions } from '../../plan/tested-system.ts';
+import { simulatedWith } from '../../plan/tested-system.ts';
 import { programsOf } from '../../run/kept-programs.ts';
 import { type RunFiles, runFiles } from '../../run/run-store.ts';
 import { readSimulationRecord } from '../../run/simulation-record.ts';
@@ -15,8 +15,6 @@ type ChangeWatchParts = Readonly<{
   baseline: BaselineSystem;
   lab: Laboratory;
   timeLimitMs: number | null;
-  /** Runs a plan on the baseline. Null: the time is over. */
-  trial(plan: RunPlan, options: SimulationOptions): Promise<Trial | null>;
 }>;
 
 /** Of the runs that pass removed lines, the baseline repeats those with these numbers. Runs that follow each other are often alike. */
@@ -54,10 +52,11 @@ export class ChangeWatch {
   }
 
   async #askBaseline(files: RunFiles, tookMs: number): Promise<void> {
-    const { change, lab, timeLimitMs, trial } = this.#parts;
+    const { change, lab, timeLimitMs, baseline } = this.#parts;
     const hasTime = timeLimitMs === null || this.#spentMs + tookMs <= timeLimitMs * removalsShare;
     if (!hasTime || !change.passesRemoval(reachedIn(files)) || !repeated.includes(++this.#passingRuns)) return;
-    const made = await trial(readPlan(files), { coverage: change.removalOption });
+    const open = async (plan: RunPlan) => simulatedWith(await baseline.open(plan), { coverage: change.removalOption });
+    const made = await lab.run(readPlan(files), open, { hasPages: false });
     if (made === null) return;
     this.#spentMs += made.attempt.tookMs;
     if (made.judged !== null) change.addRemovals(reachedIn(made.judged.files));

@@ -19,7 +19,8 @@ export async function changedFiles(
   const found: string[] = [];
   for (const [path, digest] of read) {
     const name = relative(now.project, path);
-    if (name.startsWith('../')) continue;
+    const isOfBaseline = old.project.startsWith(`${now.project}/`) && path.startsWith(`${old.project}/`);
+    if (name.startsWith('../') || isOfBaseline) continue;
     const earlier = await fileHash(join(oldFolder, relative(folder, path))).catch(() => null);
     const isNew = !installed.test(name) && (old.project !== now.project || path.startsWith(`${folder}/`));
     if (earlier === null ? isNew : earlier !== digest) found.push(name);

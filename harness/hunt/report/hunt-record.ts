@@ -44,7 +44,7 @@ export class HuntRecord {
   readonly #compared = { runs: 0, alike: 0 };
   readonly #proofs: HuntProofs;
   readonly #yields = new RuleYields();
-  /** Whether the only run so far is the first dense one. */
+  /** Whether the only valid run so far is the first dense one. */
   #isOneShortRun = false;
   #hasJudgedRun = false;
   /** What the added runs have shown. It stays apart, because the other proofs steer the usual runs. */
@@ -119,7 +119,8 @@ export class HuntRecord {
     this.#unknown.add(withoutOldBugs(ended));
     for (const failure of ended.aside ?? []) this.#aside.add(failure);
     if (one.isAdded !== true) this.#addUsual(ended);
-    this.#isOneShortRun = this.#done.runs === 0 && one.isDense === true && one.sort !== 'services';
+    if (ended.verdict === 'valid')
+      this.#isOneShortRun = this.#done.runs === 0 && one.isDense === true && one.sort !== 'services';
     this.#done.runs += 1;
     this.#hasJudgedRun ||= ended.proved !== undefined;
     if (one.isAdded === true) this.#added = together([this.#added, evidenceOfAdded(ended)]);

@@ -15,6 +15,7 @@ import type { RunDifference } from '../../run/run-difference.ts';
 import { hinderedIn, noEvidence } from '../../verdict/evidence.ts';
 import { type CommandEvidence, countedFinding, verdictOf } from '../../verdict/verdict-of.ts';
 import { untestedPhrases, untestedText } from '../../verdict/verdict-text.ts';
+import type { DefinitionChange } from '../change/definition-change.ts';
 import type { MemoryReport } from '../memory/memory-report.ts';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
 import { huntedProperties } from '../runs/hunted-properties.ts';
@@ -75,6 +76,14 @@ export type HuntedSystem = Readonly<{
   baseline?: string;
   /** The failing runs that the baseline has made too, and those in which both builds did the same until the violation. Absent: none. */
   compared?: Readonly<{ runs: number; alike: number }>;
+  /** Only with a baseline, like the next three. */
+  definitionChange?: DefinitionChange;
+  /** The files that runs have read, and that differ, apart from the programs in `coverage.changes`. */
+  changedFiles?: readonly string[];
+  /** The faults that were aimed at changed code, and have struck. */
+  aimedFaults?: number;
+  /** What the tested build did with data that the baseline wrote. `reason` continues "because". */
+  baselineData?: Readonly<{ state: 'kept' | 'lost' | 'untested'; reason?: string }>;
   firstSeed: number;
   durationMs: number;
   isInterrupted: boolean;

@@ -15,7 +15,7 @@ export type SentenceParts = Readonly<{
   untried: readonly string[];
   /** The subjects of the workloads and settings that no run had. */
   untriedChoices: readonly string[];
-  /** Whether its only run was the first dense one, which is short. */
+  /** Whether its only valid run was the first dense one, which is short. */
   isOneShortRun: boolean;
   hasBaseline: boolean;
   isInterrupted: boolean;
