@@ -105,9 +105,10 @@ test('an episode is news if new code or a rare place was reached during it, and 
       endNs: 10 * at + 10,
       isEffective: true,
     })),
+    sequels: 0,
     changes: [
-      { family: 'a', atNs: 0 },
-      { family: 'c', atNs: 12 },
+      { family: 'a', name: 'a', atNs: 0 },
+      { family: 'c', name: 'c', atNs: 12 },
     ],
   };
   const at = (name: string, atNs: number) => ({
