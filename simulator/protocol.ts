@@ -55,8 +55,10 @@ export type SimulationRequest = Readonly<{
   needsFolderSync?: boolean | undefined;
   /** The time that a node needs to read its clock (default: 100 ns, and more in .NET). */
   clockStepNs?: number | undefined;
-  /** Whether writes to logs and readings of the clock take no time, and the trace has writes and exits (default: false). */
+  /** Whether writes to logs and readings of the clock take no time (default: false). */
   isComparable?: boolean | undefined;
+  /** Whether the trace also has writes and exits. That changes nothing for the nodes (default: false). */
+  tracesEffects?: boolean | undefined;
   /** The number that nodes see. One thread runs at a time in any case (default: 1). */
   processors?: number | undefined;
   holds?: HoldLimits;
@@ -210,7 +212,7 @@ export type SimulationEnd = Readonly<{
   exchanges?: readonly CountedExchange[];
   /** Only with `listsPlaces`. */
   places?: readonly ReachedPlace[];
-  /** Only in a comparable run: the names of the hosts in the trace, without the clients. */
+  /** Only with `tracesEffects`: the names of the hosts in the trace, without the clients. */
   hosts?: readonly string[];
   /** Absent: no JVM has run a class with probes. */
   hasWovenClasses?: true;

@@ -116,7 +116,7 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
     ...(world.chatter.loop !== null && { messageLoop: world.chatter.loop }),
     ...(holds !== null && { holds, holdLog: world.holds.log }),
     ...(world.holds.hasBusyThreads && { hasBusyThreads: true }),
-    ...(world.request.isComparable === true && { hosts: world.request.nodes }),
+    ...(world.request.tracesEffects === true && { hosts: world.request.nodes }),
     ...(offDisk.length > 0 && { offDisk }),
     ...(world.wovenClasses?.isUsed === true && { hasWovenClasses: true }),
     ...(world.unseededPrograms.size > 0 && { unseededPrograms: [...world.unseededPrograms] }),

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted } from '#foundation';
 import { tellingSorts } from '#nemesis';
-import { type Avoided, avoidedRace, isRace, widened } from '../explain/avoidance.ts';
+import { type Avoided, avoidedOf, avoidedRace, isRace, widened } from '../explain/avoidance.ts';
 import { type Confirmation, type ConfirmRequest, confirmFailure } from '../explain/confirm-failure.ts';
 import type { Experiments } from '../explain/experiments.ts';
 import {
@@ -9,8 +9,11 @@ import {
   type ExplainedFailure,
   explainFailure,
   type FailingRun,
+  failedRun,
   openExperiments,
 } from '../explain/explain-failure.ts';
+import { lastEpisodes, liveSteps } from '../explain/fresh-plans.ts';
+import { courseOf, guesses, likelySteps } from '../explain/last-step.ts';
 import { storedScene } from '../explain/scenes/explain-scene.ts';
 import { exactNeeds, fingerprintToList } from '../failure/known-findings.ts';
 import { saysLittle, type Violation } from '../failure/violation.ts';
@@ -22,6 +25,8 @@ import { removeRun } from '../report/remove-run.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { TestRunner } from '../runner/test-runner.ts';
+import { baselinePrefix } from '../triage/baseline.ts';
+import type { OldTime } from '../triage/old-time.ts';
 import { isNew, type Triaged } from '../triage/suspect.ts';
 import type { MemoryFolders } from './hunt-learning.ts';
 import { type HuntLog } from './hunt-log.ts';
@@ -47,7 +52,8 @@ export type ExplainerParts = Readonly<{
   /** Takes a failure that an experiment has met by chance. True: its files have to stay. */
   takeOther: (other: SideFailure) => boolean;
   /** As in `Triage`. */
-  sharesTrigger: (run: FailingRun, violation: Violation, failure: ExplainedFailure | null) => Promise<boolean>;
+  sharesTrigger: (violation: Violation, failure: ExplainedFailure) => Promise<boolean>;
+  oldTime: OldTime;
   hasTimeForRun: () => boolean;
   memory: MemoryFolders | undefined;
   say: (line: string) => void;
@@ -60,6 +66,8 @@ type Circumstances = Readonly<Record<'goesOn' | 'isOwnPage', boolean>>;
 /** Of the time of a hunt that goes on: for all explanations, and for those of findings that already have one. */
 const timeShares = { all: 1 / 2, further: 1 / 4 } as const;
 const explanationsMax = 3;
+/** With the time of fewer runs, experiments hardly find a trigger. */
+const runsOfExplanationMin = 4;
 /** One of so many runs avoids nothing, and so shows whether the known bugs are still there. */
 const checkingEvery = 8;
 /** A finding that comes in so many of so many runs is avoided more widely. */
@@ -71,6 +79,8 @@ export class HuntExplainer implements Disposable {
   readonly #startMs = performance.now();
   /** By the first kind of a finding. */
   readonly #avoided = new Map<string, Readonly<{ sentence: string; avoided: readonly Avoided[] }>>();
+  readonly #guessed: Readonly<{ sentence: string; avoided: Avoided }>[] = [];
+  readonly #ofEarlierBaselines: readonly KnownTrigger[];
   readonly #returnsWithHolds = new Map<Finding, number>();
   readonly #tries = new Map<Finding, number>();
   /** The experiments that were made to confirm a failure, by the directory of its run. */
@@ -83,7 +93,11 @@ export class HuntExplainer implements Disposable {
     const { system, memory, known, baselineName, say } = parts;
     this.#parts = parts;
     const from = memory?.from ?? null;
-    for (const trigger of from === null ? [] : readKnownTriggers(from, system.name)) {
+    const triggers = from === null ? [] : readKnownTriggers(from, system.name);
+    this.#ofEarlierBaselines = triggers.filter(({ fingerprints }) =>
+      fingerprints.some((name) => name.startsWith(baselinePrefix)),
+    );
+    for (const trigger of triggers) {
       if (!trigger.fingerprints.some((fingerprint) => known.includes(fingerprint) || fingerprint === baselineName))
         continue;
       if (trigger.avoided.length === 0) continue;
@@ -96,13 +110,14 @@ export class HuntExplainer implements Disposable {
 
   /** The sentences of the findings whose triggers most runs avoid. */
   get avoidedFindings(): readonly string[] {
-    return [...this.#avoided].flatMap(([kind, { sentence }]) => {
+    const explained = [...this.#avoided].flatMap(([kind, { sentence }]) => {
       // Several races may have one kind.
       const races = this.#parts.record.findings.all.filter(
         ({ violation, explanations }) => violation.kind === kind && explanations.some(({ racing }) => racing),
       );
       return [...new Set([sentence, ...races.map(({ violation }) => violation.sentence)])];
     });
+    return [...explained, ...new Set(this.#guessed.map(({ sentence }) => sentence))];
   }
 
   /** Takes the triggers that the other parts of the hunt have learned. */
@@ -116,7 +131,7 @@ export class HuntExplainer implements Disposable {
 
   /** Call it when the run is drawn, so that it does not depend on when other runs end. */
   avoiding({ avoided: _earlier, ...one }: Combination): Combination {
-    const avoided = [...this.#avoided.values()].flatMap((finding) => finding.avoided);
+    const avoided = [...this.#avoided.values(), ...this.#guessed].flatMap((finding) => finding.avoided);
     return avoided.length === 0 || ++this.#drawn % checkingEvery === 0 ? one : { ...one, avoided };
   }
 
@@ -145,28 +160,31 @@ export class HuntExplainer implements Disposable {
       const violation: Triaged | undefined = run.violations?.find(({ kind }) => finding.kinds.has(kind));
       if (violation === undefined) continue;
       const hasReturned = run.one.avoided !== undefined && this.#avoided.has(finding.violation.kind);
+      const isOld = violation.standing?.is === 'baseline';
+      if (isOld && goesOn) this.#recall(finding);
       const tries = this.#tries.get(finding) ?? 0;
       // The finding that ends the hunt may have the kind of an avoided one, and needs its own explanation.
       const isKnown =
         tries === 0 && !hasReturned && this.#avoided.has(finding.violation.kind) && (goesOn || !isNew(violation));
       const before = this.#avoided.get(finding.violation.kind)?.avoided.length ?? 0;
-      const isOld = violation.standing?.is === 'baseline';
       const isDue = isOld ? this.#isOldOneDue(finding, violation) : finding.first === run;
       const isWanted = (isDue || hasReturned) && !isKnown && tries < explanationsMax;
       const isOwnPage = violation.kind === run.kind && finding.first === run;
       // If one of the two is a race, the return may be a finding of its own, and gets the time of one.
       const mayBeOther =
         saysLittle(violation) && (run.hasHolds === true || finding.explanations.some(({ racing }) => racing));
-      const mayExplain = isWanted && (!goesOn || this.#leftMs(mayBeOther ? 0 : tries) > 0);
+      const isAffordable = !isOld || this.#oldLeftMs > runsOfExplanationMin * run.tookMs;
+      const mayExplain = isWanted && isAffordable && (!goesOn || this.#leftMs(mayBeOther ? 0 : tries) > 0);
       const made =
         violation.failure ?? (mayExplain ? await this.#explain(run, finding, { violation, goesOn, isOwnPage }) : null);
-      const needsLook = isOld && goesOn && (made !== null || (isWanted && this.#isOver));
-      const failure = needsLook ? await this.#shared(run.directory, violation, made) : made;
+      const failure = isOld && goesOn && made !== null ? await this.#shared(violation, made) : made;
       if (failure !== null) this.#learn(finding, failure, { goesOn, isOwnPage, violation, run });
       if (isOld && goesOn) this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
       const hasLearned = this.#avoided.get(finding.violation.kind)?.avoided.length !== before;
       if (hasReturned && (!hasLearned || !isNew(violation))) this.#widen(finding, run);
       if (hasReturned && !hasLearned && run.hasHolds === true) this.#widenRace(finding);
+      if (isOld && finding.runs.length > 1 && !isAffordable && !this.#avoided.has(violation.kind))
+        await this.#avoidLastStep(run.directory, violation, finding);
     }
   }
 
@@ -180,19 +198,39 @@ export class HuntExplainer implements Disposable {
     return standing?.difference?.kind !== 'none' || ((runs.length > 1 || runsMax !== null) && hasTimeForRun());
   }
 
+  /** The baseline needs the rest of that time, for the runs that fail later. */
+  get #oldLeftMs(): number {
+    return this.#parts.oldTime.leftMs / 2;
+  }
+
   get #isOver(): boolean {
     return this.#parts.runner.stop.aborted || this.#parts.deadline.aborted;
   }
 
-  /** The explanation of an old violation. Null: it has none, or the baseline lacks its trigger, so it belongs to another finding. */
-  async #shared(
-    directory: string,
-    violation: Violation,
-    failure: ExplainedFailure | null,
-  ): Promise<ExplainedFailure | null> {
-    if (!(await this.#parts.sharesTrigger(this.#failingRun(directory), violation, failure))) return null;
+  /** The explanation of an old violation. Null: the baseline lacks its trigger, so it belongs to another finding. */
+  async #shared(violation: Violation, failure: ExplainedFailure): Promise<ExplainedFailure | null> {
+    if (!(await this.#parts.sharesTrigger(violation, failure))) return null;
     // The memory must not keep a trigger that the baseline had no time to try.
-    return failure !== null && this.#isOver ? { ...failure, avoided: null } : failure;
+    return this.#isOver ? { ...failure, avoided: null } : failure;
+  }
+
+  /** The main branch moves on, and keeps most of its bugs. So a bug of this baseline needs no experiments if an earlier one had it too. */
+  #recall(finding: Finding): void {
+    const { kind } = finding.violation;
+    const earlier = this.#ofEarlierBaselines.find((trigger) => trigger.kind === kind);
+    if (earlier !== undefined && !this.#avoided.has(kind)) this.#avoid(finding, earlier.avoided, true);
+  }
+
+  /** For an old finding that keeps coming, when there is no time for experiments. The memory does not keep this guess. */
+  async #avoidLastStep(directory: string, violation: Violation, finding: Finding): Promise<void> {
+    const found = await failedRun(this.#failingRun(directory), violation);
+    const enough = liveSteps(lastEpisodes(found.plan, likelySteps(guesses(courseOf(found))[0]), 0));
+    const step = enough.at(-1);
+    if (step !== undefined)
+      this.#guessed.push({
+        sentence: finding.violation.sentence,
+        avoided: avoidedOf({ step, place: null, enough }, found.plan),
+      });
   }
 
   async #explain(
@@ -216,7 +254,9 @@ export class HuntExplainer implements Disposable {
       .filter((old) => old.violation.standing?.is === 'baseline' && old.kinds.has(violation.kind))
       .flatMap(({ explanations }) => explanations[0]?.needs ?? []);
     const startMs = performance.now();
-    const share = goesOn && this.#parts.timeLimitMs !== null ? [AbortSignal.timeout(Math.ceil(this.#leftMs(0)))] : [];
+    const isOld = violation.standing?.is === 'baseline';
+    const shareMs = Math.ceil(isOld ? this.#oldLeftMs : this.#leftMs(0));
+    const share = goesOn && this.#parts.timeLimitMs !== null ? [AbortSignal.timeout(shareMs)] : [];
     const failure = await explainFailure(this.#failingRun(run.directory), {
       violation,
       runner,
@@ -234,6 +274,7 @@ export class HuntExplainer implements Disposable {
       ...(!isNew(finding.violation) && { suspected: violation.after ?? [], endsAtSuspect: true }),
     });
     this.#spentMs += performance.now() - startMs;
+    if (isOld) this.#parts.oldTime.spentSince(startMs);
     discardOthers(failure, this.#parts.takeOther, runner.say);
     return failure;
   }

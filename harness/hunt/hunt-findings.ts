@@ -14,18 +14,22 @@ import { type PlannedTest } from '../plan/tested-system.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { Baseline } from '../triage/baseline.ts';
+import { Comparisons } from '../triage/comparisons.ts';
+import { OldTime } from '../triage/old-time.ts';
 import { isNew } from '../triage/suspect.ts';
 import { Triage, type TriagedRun } from '../triage/triage.ts';
 import { type ExplainerParts, HuntExplainer } from './hunt-explainer.ts';
 import type { HuntLog } from './hunt-log.ts';
 import type { HuntContext } from './hunt-system.ts';
-import type { KnownTrigger } from './known-triggers.ts';
+import { type KnownTrigger, readKnownTriggers } from './known-triggers.ts';
+import { OldTrouble } from './old-trouble.ts';
 import type { OpenedHunt } from './open-hunt.ts';
 import type { Finding } from './report/findings.ts';
 import type { HuntRecord } from './report/hunt-record.ts';
 import type { HuntedSystem } from './report/hunt-report.ts';
 import type { Combination } from './runs/combination.ts';
 import type { HuntedPlan, PlanAttempt } from './runs/hunt-runs.ts';
+import { TimeForRuns } from './time-for-runs.ts';
 
 /** `leftMs`: the time until `deadline`. `save` stores the record. */
 export type HuntFindingsParts = Omit<HuntContext, 'known'> &
@@ -34,12 +38,12 @@ export type HuntFindingsParts = Omit<HuntContext, 'known'> &
   Readonly<{ system: TestedSystem; record: HuntRecord; lab: Laboratory; deadline: AbortSignal; leftMs: () => number }> &
   Readonly<Record<'say' | 'log', (line: string) => void> & { lines: HuntLog; save: () => void }>;
 
-/** If experiments have to decide whether a failure is new, no run begins in this last share of the time. */
-const decidingShare = 1 / 5;
-
 export class HuntFindings implements Disposable {
+  readonly baseline: Baseline | null;
   readonly #parts: HuntFindingsParts;
-  readonly #baseline: Baseline | null;
+  readonly #comparisons: Comparisons | null;
+  readonly #oldTrouble: OldTrouble | null;
+  readonly #time: TimeForRuns;
   /** Null: every violation is new. */
   readonly #triage: Triage | null;
   readonly #explainer: HuntExplainer | null;
@@ -56,13 +60,13 @@ export class HuntFindings implements Disposable {
     const { baseline: old, combinations, say } = parts;
     if (old === undefined) return new HuntFindings(parts, null, null);
     say(`findings are compared with the baseline ${old.title}`);
-    const baseline = new Baseline({ ...parts, system: old, canEndEarly: combinations.canEndEarly });
+    const baseline = new Baseline({ ...parts, system: old });
     const name = await baseline.identify(combinations.calmPlan(combinations.draw(0)), change);
     return new HuntFindings(parts, baseline, name);
   }
 
   private constructor(parts: HuntFindingsParts, baseline: Baseline | null, baselineName: string | null) {
-    const { system, memory, known } = parts;
+    const { system, memory, known, combinations, record, timeLimitMs } = parts;
     const explains = parts.isSimulated && parts.explains === true;
     const open = async (plan: RunPlan): Promise<PlannedTest> => system.open(plan);
     const onNew = (run: TriagedRun): void => {
@@ -71,16 +75,24 @@ export class HuntFindings implements Disposable {
       this.hold({ ...ofHunt, ...run });
     };
     this.#parts = parts;
-    this.#baseline = baseline;
-    this.#triage =
-      baseline === null && known.length === 0 ? null : new Triage({ ...parts, open, explains, known, baseline, onNew });
+    this.baseline = baseline;
+    this.#time = new TimeForRuns(timeLimitMs);
+    const oldTime = new OldTime(timeLimitMs);
+    const remembered = (memory?.from ? readKnownTriggers(memory.from, system.name) : [])
+      .filter(({ fingerprints }) => baselineName !== null && fingerprints.includes(baselineName))
+      .map(({ kind }) => kind);
+    this.#comparisons =
+      baseline && new Comparisons({ ...parts, baseline, remembered, oldTime, canEndEarly: combinations.canEndEarly });
+    const triage = new Triage({ ...parts, open, explains, known, baseline: this.#comparisons, onNew });
+    this.#triage = baseline === null && known.length === 0 ? null : triage;
+    this.#oldTrouble = baseline && new OldTrouble({ baseline, triage, proofs: record.proofs });
     const takeOther = (other: SideFailure): boolean => this.setAside(other);
     const ofTriage: Pick<ExplainerParts, 'sharesTrigger' | 'hasTimeForRun'> = {
-      sharesTrigger: async (...given) => (await this.#triage?.sharesTrigger(...given)) ?? true,
+      sharesTrigger: (...given) => triage.sharesTrigger(...given),
       hasTimeForRun: () => this.hasTimeForRun,
     };
     this.#explainer = explains
-      ? new HuntExplainer({ ...parts, ...ofTriage, memory, known, baselineName, takeOther })
+      ? new HuntExplainer({ ...parts, ...ofTriage, memory, known, baselineName, oldTime, takeOther })
       : null;
   }
 
@@ -89,9 +101,9 @@ export class HuntFindings implements Disposable {
   }
 
   get hasTimeForRun(): boolean {
-    const { leftMs, timeLimitMs, known } = this.#parts;
-    const needsExperiments = this.#baseline !== null || known.some(hasTrigger);
-    return !needsExperiments || leftMs() > (timeLimitMs ?? 0) * decidingShare;
+    const { leftMs, record, known } = this.#parts;
+    const needsExperiments = this.baseline !== null || known.some(hasTrigger);
+    return !needsExperiments || leftMs() > this.#time.reserveMs(record.proofs.owesTurn);
   }
 
   get avoidance(): Pick<HuntedSystem, 'avoided' | 'avoidingRuns'> {
@@ -140,9 +152,14 @@ export class HuntFindings implements Disposable {
     return [this.#triage?.addStray(failure), this.#parts.record.setAside(failure)].includes(true);
   }
 
-  /** Confirms a failure by the beginning of its explanation. Null: it needs a second run. */
+  /** Confirms a failure by the beginning of its explanation, or by the same run of the baseline. Null: it needs a second run. */
   async confirm(ended: Attempt, request: ConfirmRequest): Promise<Confirmation | null> {
-    const { continues = false, record } = this.#parts;
+    const { continues = false, record, system } = this.#parts;
+    if (this.#comparisons !== null && !request.mustRepeat && ended.directory !== null) {
+      const files = runFiles(ended.directory);
+      const run = { files, plan: readPlan(files), open: async (plan: RunPlan) => system.open(plan) };
+      return (await this.#comparisons.repeats(run)) ? { twin: null } : null;
+    }
     // If the hunt may go on, it is not known yet which violation gets an explanation.
     if (continues || this.#triage !== null || record.hasDiffered) return null;
     return (await this.#explainer?.confirm(ended, request)) ?? null;
@@ -155,24 +172,12 @@ export class HuntFindings implements Disposable {
   /** The run, in which each violation has its standing. */
   async triaged(ended: HuntedPlan): Promise<HuntedPlan> {
     this.#current = ended;
-    const run = await this.#withoutOldComplaint(ended);
-    const { directory, violations = [] } = run;
-    if (this.#triage === null || directory === null || violations.length === 0) return run;
-    return { ...run, violations: await this.#triage.sort({ directory, violations }) };
-  }
-
-  /** A complaint makes a hunt `unknown`, unless the baseline makes the very same run. The run still shows nothing. */
-  async #withoutOldComplaint(run: HuntedPlan): Promise<HuntedPlan> {
-    const { directory, evidence } = run;
-    const { system, isSimulated } = this.#parts;
-    if (this.#baseline === null || !isSimulated || directory === null || !evidence?.complaint) return run;
-    const files = runFiles(directory);
-    const isOld = await this.#baseline.makesSameRun({
-      files,
-      plan: readPlan(files),
-      open: async (plan) => system.open(plan),
-    });
-    return isOld ? { ...run, evidence: { ...evidence, complaint: null } } : run;
+    this.#time.learn(ended.tookMs);
+    const { directory, violations = [] } = ended;
+    if (this.#triage === null || directory === null) return ended;
+    const run =
+      violations.length === 0 ? ended : { ...ended, violations: await this.#triage.sort({ directory, violations }) };
+    return (await this.#oldTrouble?.sorted(run)) ?? run;
   }
 
   /** Takes the findings of a run that the record has counted. */
@@ -188,14 +193,15 @@ export class HuntFindings implements Disposable {
     // Once the hunt has its answer, the time belongs to the explanation of that.
     else if (this.goesOn || this.#hasFinished) await this.#explainer?.explain(run, findings, true);
     for (const { violation, explanations } of findings)
-      if (violation.standing?.is === 'baseline') this.#baseline?.learn(explanations[0]?.needs ?? []);
+      if (violation.standing?.is === 'baseline') this.#comparisons?.learn(explanations[0]?.needs ?? []);
     // If the program does not repeat, the second run of a plan may have had another bug.
     for (const failure of run.second?.difference ? (run.aside ?? []) : []) this.#triage?.addStray(failure);
     // An experiment is a run of the tested program too, so its other violations count.
     const stray = await this.#triage?.nextStray();
     if (!stray) return record.pending.settle(run.number, this.#current ?? run);
     const { reproduce: _reproduce, ...ofHunt } = run;
-    const other = { ...ofHunt, ...stray, kind: '' };
+    const earlier = record.findings.all.find(({ first }) => first.directory === stray.directory)?.first;
+    const other = { ...(earlier ?? { ...ofHunt, kind: '' }), ...stray };
     const own = record.findings.add(other);
     this.#parts.lab.settle(own.some(({ first }) => first === other) ? other.directory : null, true);
     this.#parts.save();
@@ -204,6 +210,7 @@ export class HuntFindings implements Disposable {
 
   /** Explains the finding that has ended the hunt. The others of its run only get the explanations that were already made. */
   async finish(): Promise<void> {
+    await this.#useTimeLeft();
     if (this.#last === null) return;
     const { run, findings } = this.#last;
     const explained = findings.filter(
@@ -213,5 +220,13 @@ export class HuntFindings implements Disposable {
     this.#hasFinished = true;
     // The hunt may have ended at the known finding that it expected. What it has set aside must not pass for known too.
     if (!findings.some(({ violation }) => isNew(violation))) await this.follow(run, []);
+  }
+
+  /** Asks the baseline about all that would leave the hunt `unknown`. */
+  async #useTimeLeft(): Promise<void> {
+    if (this.#oldTrouble === null || this.#current === null || !this.goesOn) return;
+    await this.#triage?.reconsider();
+    await this.follow(this.#current, []);
+    if (this.goesOn) await this.#oldTrouble.finish();
   }
 }

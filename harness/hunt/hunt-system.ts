@@ -89,7 +89,7 @@ export async function huntSystem(
   const passesFindings = continues || known.length > 0 || baseline !== undefined;
   // A run that ended at an old violation would hide a new one that comes later.
   const earlyEnd = combinations.canEndEarly && !passesFindings && { endsAtViolation: true };
-  const timing = combinations.canCompare && baseline !== undefined && { isComparable: true };
+  const timing = combinations.canCompare && baseline !== undefined && { tracesEffects: true };
   const record = new HuntRecord(system.name, opened, { continues: passesFindings });
   using lab = new Laboratory({ runner, store, deadline });
   const leftMs = (): number => (timeLimitMs ?? Number.POSITIVE_INFINITY) - (performance.now() - startMs);

@@ -24,7 +24,7 @@ export type FirstDifference = Readonly<{
   parted: Readonly<{ atMs: number; node: string }>;
 }>;
 
-/** `none`: the builds do the same until `untilMs`. `unknown`: the runs are not both simulated with `--timing comparable`, the same hosts and the same kind of controller. */
+/** `none`: the builds do the same until `untilMs`. `unknown`: the runs are not both simulated with `--timing traced` or `comparable`, the same hosts and the same kind of controller. */
 export type BuildDifference =
   | FirstDifference
   | Readonly<{ kind: 'none'; untilMs: number }>

@@ -181,6 +181,7 @@ async function simulate(
       restsIdleMonitors: (plan.when ?? plan.races ?? plan.processors) !== undefined,
       processors: plan.processors,
       isComparable: plan.isComparable,
+      tracesEffects: plan.tracesEffects ?? plan.isComparable,
       holds: { ...plan.holds, ...(typeof plan.races === 'object' && { only: plan.races }) },
       weavesClasses: stored === null ? process.env[probesVariable] !== 'off' : stored.hasWovenClasses === true,
       hasRealLoaderCache: stored !== null && (stored.model ?? 1) < 6,

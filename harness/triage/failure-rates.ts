@@ -4,8 +4,8 @@ import { isLater, type Onset } from './onset.ts';
 
 export type Rate = Readonly<{ failed: number; runs: number }>;
 
-/** The runs of one seed. Null: that program did not fail. */
-export type Pair = Readonly<Record<'now' | 'baseline', Onset | null>>;
+/** The runs of one seed. Null: that program did not fail. `isSame`: both have passed in the very same way (default: false). */
+export type Pair = Readonly<Record<'now' | 'baseline', Onset | null> & { isSame?: boolean }>;
 
 /** Equal programs reach these odds with a chance of at most 1 in so many, however long the pairs go on (Ville's inequality). */
 const oddsOfMoreOften = 100;
@@ -23,7 +23,9 @@ const oddsOfAlike = 20;
  */
 export function failsMoreOften(pairs: readonly Pair[]): boolean {
   const { now, baseline, nowFirst, baselineFirst } = countsOf(pairs);
-  const likelihood = (rate: number, failed: number): number => rate ** failed * (1 - rate) ** (pairs.length - failed);
+  // A change that seldom acts may still fail nearly each time that it does.
+  const runs = pairs.filter(({ isSame = false }) => !isSame).length;
+  const likelihood = (rate: number, failed: number): number => rate ** failed * (1 - rate) ** (runs - failed);
   const equalRate = (nearlyAlways.now + nearlyAlways.baseline) / 2;
   const ofRates =
     (likelihood(nearlyAlways.now, now) * likelihood(nearlyAlways.baseline, baseline)) /
@@ -39,7 +41,7 @@ export function failsAlike(pairs: readonly Pair[]): boolean {
   return likelihood(firstShares.ofEqual) >= oddsOfAlike * likelihood(firstShares.ofWorse);
 }
 
-type Counts = Readonly<Record<keyof Pair | 'nowFirst' | 'baselineFirst' | 'baselineKeptUp', number>>;
+type Counts = Readonly<Record<'now' | 'baseline' | 'nowFirst' | 'baselineFirst' | 'baselineKeptUp', number>>;
 
 /** The seeds with which each program failed, failed first or alone, and with which the baseline failed no later than the other. */
 export function countsOf(pairs: readonly Pair[]): Counts {

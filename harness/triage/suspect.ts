@@ -3,7 +3,7 @@ import { type Standing } from '../failure/sent-finding.ts';
 import { type Violation } from '../failure/violation.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
 import type { ReportedDifference } from '../report/builds-compared.ts';
-import type { Observed } from './onset.ts';
+import type { Observed } from './observed.ts';
 
 /** A violation of a run, and the experiments that may be made on the tested program to find its standing. */
 export type Suspect = Readonly<{
@@ -13,9 +13,7 @@ export type Suspect = Readonly<{
   canExplain: boolean;
   /** Only the first call makes experiments. Null: the run does not repeat, or experiments are switched off. */
   explain(
-    question: Partial<
-      Pick<ExplainRequest, 'suspected' | 'endsAtSuspect' | 'knowsDamagedStart' | 'newRound' | 'deadline'>
-    >,
+    question: Partial<Pick<ExplainRequest, 'suspected' | 'endsAtSuspect' | 'deadline'>>,
   ): Promise<ExplainedFailure | null>;
   /** Runs another plan, whose other violations get a standing too. Null: the time is over. */
   attempt(plan: RunPlan): Promise<Observed | null>;

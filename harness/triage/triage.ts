@@ -13,9 +13,9 @@ import { type RunPlan } from '../plan/run-plan.ts';
 import { briefFailure } from '../report/failure-words.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
-import type { Baseline } from './baseline.ts';
+import type { Compared, Comparisons } from './comparisons.ts';
 import { knownStanding } from './known-standing.ts';
-import { observed } from './onset.ts';
+import { observed, type Symptom } from './observed.ts';
 import { isNew, type Suspect, type Triaged } from './suspect.ts';
 
 export type TriageParts = Required<LaboratoryContext> &
@@ -29,7 +29,8 @@ export type TriageParts = Required<LaboratoryContext> &
     namesTriggers?: boolean;
     /** The fingerprints that a suite lists. */
     known: readonly string[];
-    baseline: Baseline | null;
+    /** Null: there is no baseline. */
+    baseline: Comparisons | null;
     /** Whether the hunt goes on after a new finding (default: false). */
     continues?: boolean;
     /** Gets a violation that the baseline lacks, before that is announced. */
@@ -38,6 +39,8 @@ export type TriageParts = Required<LaboratoryContext> &
 
 export type TriagedRun = Readonly<{ directory: string; violations: readonly Triaged[] }>;
 
+type Undecided = Pick<Compared, 'again'> & Readonly<{ violation: Violation; directory: string }>;
+
 export class Triage {
   readonly #parts: TriageParts;
   /** The kinds of violation that the baseline has shown to be new. An excuse holds only for its own run. */
@@ -45,8 +48,9 @@ export class Triage {
   readonly #seenKinds = new Set<string>();
   readonly #strays = new SideFailures();
   readonly #returned: TriagedRun[] = [];
-  /** The runs of triggers that the baseline does not share. They have their standings. */
-  readonly #unshared: TriagedRun[] = [];
+  /** The runs that have got their standings outside of `sort`. */
+  readonly #decided: TriagedRun[] = [];
+  readonly #undecided: Undecided[] = [];
 
   constructor(parts: TriageParts) {
     this.#parts = parts;
@@ -54,7 +58,7 @@ export class Triage {
 
   /** The violations of a run with their standings, in their order. Those that are shown to follow from an excused one are left out. */
   async sort({ directory, violations }: TriagedRun): Promise<readonly Triaged[]> {
-    const { open, known, baseline, namesTriggers = false } = this.#parts;
+    const { open, known, namesTriggers = false } = this.#parts;
     const files = runFiles(directory);
     const run = { files, plan: readPlan(files), open };
     const isListed = (one: Violation): number => Math.sign(entriesFor(one, systemOfPlan(run.plan), known).length);
@@ -63,11 +67,8 @@ export class Triage {
     // The others may follow from a listed one, so that comes first.
     for (const violation of violations.toSorted((one, other) => isListed(other) - isListed(one))) {
       const causes = [...done.values()].filter((cause) => mayFollow(violation, cause));
-      // An old bug cannot be the cause of a violation that the baseline does not show with these steps.
-      const excuses = causes.filter(
-        (cause) =>
-          !isNew(cause) && (cause.standing?.is !== 'baseline' || baseline?.hasShown(violation, directory) === true),
-      );
+      // The baseline excuses only what it has itself, so each violation behind an old one is compared too.
+      const excuses = causes.filter((cause) => !isNew(cause) && cause.standing?.is !== 'baseline');
       // Without its own experiments it would get a fingerprint that the next night does not accept.
       if (causes.some(isNew) && !namesTriggers) done.set(violation, violation);
       else if (!(await followsFromAny(violation, excuses)))
@@ -76,22 +77,51 @@ export class Triage {
     return violations.flatMap((violation) => done.get(violation) ?? []);
   }
 
-  /** Whether the baseline also has the trigger that explains one of its violations. Otherwise the run of that trigger is the next stray. `failure` null: the time has ended. */
-  async sharesTrigger(run: FailingRun, violation: Violation, failure: ExplainedFailure | null): Promise<boolean> {
+  /**
+   * Later runs avoid the trigger of an old violation, and that may be milder than the steps which the baseline has had. So the run of the
+   * trigger gets a standing too. False: it is not old, and will be the next stray.
+   */
+  async sharesTrigger(old: Violation, failure: ExplainedFailure): Promise<boolean> {
+    const { baseline, open } = this.#parts;
+    const files = runFiles(failure.explained.directories.result);
+    const all = await storedViolations(files);
+    // A start that fails on damaged files may have other words there.
+    const violation = all.find((one) => isSameViolation({ ...old, isAnyFailedStart: old.isAtStart === true }, one));
+    if (baseline === null || violation === undefined) return false;
+    const run = { files, plan: readPlan(files), open };
     const suspect = {
       violation,
       run,
-      canExplain: true,
+      canExplain: false,
       explain: async () => failure,
-      ...this.#attempts(violation, [violation]),
+      ...this.#attempts(violation, all),
     };
-    const standing = (await this.#parts.baseline?.standingOfTrigger(suspect, failure)) ?? null;
-    if (standing === null) return true;
-    const directory = failure?.explained.directories.result ?? run.files.directory;
-    this.#learn(violation, standing, directory);
-    const own = (await storedViolations(runFiles(directory))).find((one) => isSameViolation(violation, one));
-    this.#unshared.push({ directory, violations: [{ ...(own ?? violation), standing, ...(failure && { failure }) }] });
+    const { standing } = this.#noted(await baseline.standingOf(suspect, { ofOld: failure }), suspect);
+    if (standing.is === 'baseline') return true;
+    this.#decided.push({ directory: files.directory, violations: [{ ...violation, standing, failure }] });
     return false;
+  }
+
+  /** Whether the baseline has the `trouble` of a run too. */
+  async isOldTrouble(directory: string, trouble: Symptom): Promise<boolean> {
+    const { baseline, open } = this.#parts;
+    const files = runFiles(directory);
+    const suspect = { run: { files, plan: readPlan(files), open }, ...this.#attempts(trouble, []) };
+    return (await baseline?.standingOfTrouble(suspect, trouble))?.is === 'baseline';
+  }
+
+  /** Goes on with the undecided comparisons. The first run of each kind that is decided now comes again, as a stray. */
+  async reconsider(): Promise<void> {
+    for (const same of Map.groupBy(this.#undecided.splice(0), ({ violation }) => violation.kind).values()) {
+      const standings: Standing[] = [];
+      for (const { again } of same) if (standings.at(-1)?.is !== 'new') standings.push(await again());
+      const [first, standing] = [same[0], standings.at(-1)];
+      if (first === undefined || standing === undefined) continue;
+      if (standing.is !== 'new' && standings.some(({ is }) => is === 'undecided')) continue;
+      this.#learn(first.violation, standing, first.directory);
+      this.#decided.push({ directory: first.directory, violations: [{ ...first.violation, standing }] });
+      if (standing.is === 'new' && this.#parts.continues !== true) return;
+    }
   }
 
   /** Takes a failure that an experiment has met by chance. True: it will get a standing, so its files have to stay. */
@@ -101,8 +131,8 @@ export class Triage {
 
   /** The next run of an experiment with a violation that has no standing yet; null: there is none. */
   async nextStray(): Promise<TriagedRun | null> {
-    const unshared = this.#unshared.shift();
-    if (unshared !== undefined) return unshared;
+    const decided = this.#decided.shift();
+    if (decided !== undefined) return decided;
     const returned = this.#returned.shift();
     if (returned !== undefined) return { ...returned, violations: await this.sort(returned) };
     const { kind = '', directory = null } = this.#strays.all.find((one) => !this.#seenKinds.has(one.kind ?? '')) ?? {};
@@ -131,10 +161,12 @@ export class Triage {
       ...this.#attempts(violation, all),
     };
     let standing = await knownStanding(suspect, entriesFor(violation, systemOfPlan(run.plan), known));
+    let newRound: Triaged['newRound'];
     if (standing.is !== 'known' && baseline !== null) {
       const isBrief = !continues && this.#newKinds.size > 0;
-      standing = this.#newKinds.get(violation.kind) ?? (await baseline.standingOf(suspect, isBrief));
-      this.#learn(violation, standing, run.files.directory);
+      const earlier = this.#newKinds.get(violation.kind);
+      if (earlier !== undefined) standing = earlier;
+      else ({ standing, newRound } = this.#noted(await baseline.standingOf(suspect, { isBrief }), suspect));
     }
     const { store, deadline } = this.#parts;
     const shown =
@@ -146,7 +178,6 @@ export class Triage {
     const { after = [] } = violation;
     if (saysLittle(violation) && after.length > 0 && (namesTriggers || mayBeCause))
       await suspect.explain({ suspected: after, endsAtSuspect: true });
-    const newRound = baseline?.newRound(violation, run.files.directory);
     return {
       ...violation,
       standing,
@@ -154,6 +185,13 @@ export class Triage {
       ...(shown && { shown }),
       ...(newRound && { newRound }),
     };
+  }
+
+  #noted(compared: Compared, { violation, run }: Suspect): Compared {
+    const { directory } = run.files;
+    if (compared.standing.is === 'undecided') this.#undecided.push({ again: compared.again, violation, directory });
+    this.#learn(violation, compared.standing, directory);
+    return compared;
   }
 
   /** A new finding is told at once, because its explanation may take the rest of the time. */

@@ -1,6 +1,6 @@
 /**
- * The evidence of one run, or the sum of many. It is plain data, so workers send it and nights store it. It knows nothing about `known`
- * or a baseline, so an excuse cannot change it.
+ * The evidence of one run, or the sum of many. It is plain data, so workers send it and nights store it. No excuse adds to what it
+ * shows.
  */
 
 /** A subject that runs have to show. subjects.ts makes their names, such as `fault:kill@db` and `check:eventually`. */
@@ -27,6 +27,8 @@ export type Evidence = Readonly<{
   complaint: string | null;
   /** Why the first inconclusive run was so; null: there is none. */
   doubt: string | null;
+  /** The number of inconclusive runs whose trouble the baseline has too (default: 0). */
+  oldInconclusive?: number;
 }>;
 
 export const noEvidence: Evidence = {
@@ -43,7 +45,9 @@ export function together(all: readonly Evidence[]): Evidence {
   const shown = new Map<string, number>();
   for (const [subject, runs] of all.flatMap((one) => Object.entries(one.shown)))
     shown.set(subject, (shown.get(subject) ?? 0) + runs);
+  const oldInconclusive = all.reduce((sum, one) => sum + (one.oldInconclusive ?? 0), 0);
   return {
+    ...(oldInconclusive > 0 && { oldInconclusive }),
     runs: { passed: total('passed'), failed: total('failed'), inconclusive: total('inconclusive') },
     shown: Object.fromEntries(shown),
     wanted: mergedProofs(all.flatMap(({ wanted }) => wanted)),

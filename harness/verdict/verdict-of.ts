@@ -39,7 +39,7 @@ export type CommandVerdict = Readonly<{
  * proof. So no excuse can meet a demand or remove one. Pure.
  */
 export function verdictOf({ wanted, evidence, findings, doubts = [] }: VerdictSources): CommandVerdict {
-  const { runs, complaint } = evidence;
+  const { runs, complaint, oldInconclusive = 0 } = evidence;
   const hindered = hinderedIn(evidence);
   const missing = mergedProofs([...wanted, ...evidence.wanted])
     .map((proof) => (hindered.includes(kindOf(proof.subject)) ? { ...proof, isHindered: true } : proof))
@@ -56,7 +56,8 @@ export function verdictOf({ wanted, evidence, findings, doubts = [] }: VerdictSo
   if (complaint !== null) return ended('unknown', { kind: 'complaint', sentence: complaint });
   if (doubts[0] !== undefined) return ended('unknown', { kind: 'doubt', sentence: doubts[0] });
   // Something that we do not understand is going on then, and it may hide a bug.
-  if (runs.inconclusive > runs.passed) return ended('unknown', { kind: 'inconclusive' });
+  if (runs.inconclusive - (runs.passed > 0 ? oldInconclusive : 0) > runs.passed)
+    return ended('unknown', { kind: 'inconclusive' });
   if (runs.passed === 0) return ended('unknown', { kind: 'no-pass' });
   const proof = missing.find(({ isRequired }) => isRequired);
   return proof === undefined ? ended('valid', { kind: 'shown' }) : ended('unknown', { kind: 'missing', proof });

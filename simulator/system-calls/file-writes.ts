@@ -79,7 +79,7 @@ export function writeFile(
   const mayBeShort = !isDirect && !thread.process.isController;
   const { error, room, isShort } = admitWrite(disk, file, { from, length, mayBeShort });
   if (error !== 0) return thread.answer(-error);
-  const isData = thread.world.request.isComparable === true && !isLogText(thread);
+  const isData = thread.world.request.tracesEffects === true && !isLogText(thread);
   const run = (): number =>
     isShort ? writePart(thread, file, { from, room, moves: offset === null }) : thread.execute();
   const written = disk.unsynced(file).write({ from, to: from + length }, run);

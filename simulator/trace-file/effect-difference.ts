@@ -25,7 +25,7 @@ export type EffectDifference = Readonly<{
 /** One more system call shifts everything after it by a microsecond. An effect is late only if it is later than this. */
 const toleranceNs = 1e6;
 
-/** Compares what the hosts of two comparable runs have done before `untilNs`. @throws if a file cannot be read */
+/** Compares what the hosts of two runs with `tracesEffects` have done before `untilNs`. @throws if a file cannot be read */
 export function effectDifference(
   paths: readonly [string, string],
   untilNs: (beganNs: number | null) => number,

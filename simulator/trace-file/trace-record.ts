@@ -1,6 +1,6 @@
 /**
  * The trace is a gzip file of records. Each is a system call of a node or a packet, without addresses and other arguments, which may
- * differ between equal runs. A comparable run also has `localEffects`, and lacks the writes to logs.
+ * differ between equal runs. A run with `tracesEffects` also has `localEffects`, and a comparable one lacks the writes to logs.
  */
 export const record = {
   /** A double. */

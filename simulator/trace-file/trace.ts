@@ -39,10 +39,10 @@ export class Trace {
     this.#add(from, to.index, packetKinds.indexOf(kind), data.length, data.length === 0 ? 0 : crc32(data));
   }
 
-  /** Only a comparable run has these, and only until its end. */
+  /** Only a run with `tracesEffects` has these, and only until its end. */
   addEffect(host: Host, kind: LocalEffect, size = 0, data?: () => Buffer | string): void {
     const { request, end } = host.world;
-    if (request.isComparable === true && end === null && (host.isNode || kind === 'history'))
+    if (request.tracesEffects === true && end === null && (host.isNode || kind === 'history'))
       this.#add(host, onOwnHost, localEffects.indexOf(kind), size, data === undefined ? 0 : crc32(data()));
   }
 

@@ -28,9 +28,9 @@ describe('a simulation', { tags: ['simulator', 'python3'] }, () => {
   });
 
   test('that is comparable stays the same with more log lines, and differs in the data that is written', async () => {
-    using silent = await call(['save', '0', 'word'], { isComparable: true });
-    using chatty = await call(['save', '9', 'word'], { isComparable: true });
-    using changed = await call(['save', '9', 'work'], { isComparable: true });
+    using silent = await call(['save', '0', 'word'], { isComparable: true, tracesEffects: true });
+    using chatty = await call(['save', '9', 'word'], { isComparable: true, tracesEffects: true });
+    using changed = await call(['save', '9', 'work'], { isComparable: true, tracesEffects: true });
     expect(chatty.logs[0]).toContain('hello');
     expect(chatty.end.hash).toBe(silent.end.hash);
     const { first } = effectDifference([silent.trace, changed.trace], () => Number.POSITIVE_INFINITY);

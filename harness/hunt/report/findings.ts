@@ -105,11 +105,13 @@ export class Findings {
     const violations = violationsOf(ended);
     const notNew = violations.filter((one) => !isNew(one)).map((one) => this.#addNotNew(ended, one));
     const findings = [...new Set([...this.#addNew(ended, violations.filter(isNew)), ...notNew])];
-    // A new finding at the same place replaces one that was left open. An excuse holds only for its own run.
-    const decided = violations.filter((one) => !saysLittle(one) && isNew(one));
+    // A new finding at the same place replaces one that was left open. Any other standing holds only for its own run.
+    const decides = (one: Triaged, { first, violation }: Finding): boolean =>
+      isSameViolation(violation, one) &&
+      ((!saysLittle(one) && isNew(one)) ||
+        (one.standing?.is !== 'undecided' && ended.directory !== null && first.directory === ended.directory));
     this.#notNew = this.#notNew.filter(
-      ({ violation }) =>
-        violation.standing?.is !== 'undecided' || !decided.some((one) => isSameViolation(violation, one)),
+      (open) => open.violation.standing?.is !== 'undecided' || !violations.some((one) => decides(one, open)),
     );
     for (const { runs, later: kept, first: firstRun } of findings) {
       if (runs.at(-1) === ended.number) continue; // an experiment about that run

@@ -1,5 +1,6 @@
 import { isDeclared, kindOfWord, type SingleSpec } from '#nemesis';
 import { faultSubject } from '../../judge/proofs.ts';
+import type { Triaged } from '../../triage/suspect.ts';
 import { proofOfAnyFault, proofsOfAsked } from '../../verdict/asked-faults.ts';
 import { type Evidence, noEvidence, together, type WantedProof } from '../../verdict/evidence.ts';
 import { evidenceOfVerdict } from '../../verdict/evidence-of-run.ts';
@@ -45,6 +46,10 @@ export class HuntProofs {
   readonly #unknownRuns = new Map<string, number>();
   /** The number of runs that were allowed each fault, and avoided nothing. */
   readonly #wholeRuns = new Map<string, number>();
+  /** The faults of runs that a bug or other trouble of the baseline has spoiled, and those that a passing run has injected. */
+  readonly #inSpoiledRuns = new Set<string>();
+  readonly #inPassedRuns = new Set<string>();
+  readonly #idleOnBaseline = new Set<string>();
 
   constructor(offer: HuntOffer) {
     this.#offer = offer;
@@ -59,7 +64,35 @@ export class HuntProofs {
       if (proved.includes(faultSubject(name))) this.#unknownRuns.set(name, (this.#unknownRuns.get(name) ?? 0) + 1);
     for (const name of run.one.avoided === undefined ? new Set(run.one.faults.map((fault) => fault.name)) : [])
       this.#wholeRuns.set(name, (this.#wholeRuns.get(name) ?? 0) + 1);
+    for (const name of evidence.runs.passed > 0 ? injected : []) this.#inPassedRuns.add(name);
+    for (const { name } of isSpoiledByBaseline(run) ? run.one.faults : []) this.#inSpoiledRuns.add(name);
     this.#evidence = together([this.#evidence, evidence, this.#ofChoices(run, evidence)]);
+  }
+
+  /** Takes a fault that has missed on the baseline too, in the runs in which it has missed here. */
+  addIdleOnBaseline(name: string): void {
+    this.#idleOnBaseline.add(name);
+  }
+
+  /** Whether the complaint or the doubt of a further run would make the hunt `unknown` if it ended now. */
+  isHeldUpBy({ complaint, wanted }: Evidence): boolean {
+    const { runs, oldInconclusive = 0 } = this.#evidence;
+    if (this.#evidence.complaint !== null) return false;
+    const isOwed = ({ subject, isRequired }: WantedProof): boolean =>
+      subject.startsWith(effectSubject('')) &&
+      (isRequired || this.#named.map(effectSubject).includes(subject)) &&
+      !this.#has(subject);
+    return complaint !== null || runs.inconclusive - oldInconclusive >= runs.passed || wanted.some(isOwed);
+  }
+
+  /** Whether the hunt would be `unknown` for a fault that has not had its turn. */
+  get owesTurn(): boolean {
+    return this.#due.some((name) => !this.#has(turnSubject(name)));
+  }
+
+  /** The faults that have to take effect, and have had their turn in vain. */
+  get failing(): readonly string[] {
+    return this.#mustStrike.filter((name) => !this.#has(effectSubject(name)));
   }
 
   /** The subjects of the workloads and settings that no run had. */
@@ -94,24 +127,16 @@ export class HuntProofs {
   /** `hasAllRuns`: the user has given the number of runs, and all have ended. `waitedForLeader`: a fault was to come after a change of it. */
   shown(ending: Readonly<Record<'hasAllRuns' | 'hasBusyThreads' | 'waitedForLeader', boolean>>): CommandEvidence {
     const { hasAllRuns, hasBusyThreads, waitedForLeader } = ending;
-    const { kinds, slow = [], listed, asked, races } = this.#offer;
+    const { kinds, asked, races } = this.#offer;
     const untried = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
     const required = (subject: string, why: string): WantedProof => ({ subject, isRequired: true, why });
     const isForRaces = races !== undefined && races !== 'none';
-    // A definition offers faults to hunts in general, so they only have to work. If a known bug is in their way, the answer says so.
-    const named = this.#named;
-    const mustStrike = [
-      ...named.filter((name) => this.#has(turnSubject(name))),
-      ...listed.filter((name) => named.includes(name) && this.#injected.has(name)),
-    ];
-    // The second run has all quick kinds. A hunt that had no time for them has hardly begun.
-    const due = kinds.filter((name) => named.includes(name) || !slow.includes(name));
     const wanted = [
       ...proofsOfAsked(asked, untried),
       ...kinds.map((name) => ({ subject: faultSubject(name), isRequired: false, why: untried })),
       ...this.untriedChoices.map((subject) => ({ subject, isRequired: false, why: untried })),
-      ...due.map((name) => required(turnSubject(name), untried)),
-      ...mustStrike.map((name) => required(effectSubject(name), this.#whyIdle(name))),
+      ...this.#due.map((name) => required(turnSubject(name), untried)),
+      ...this.#mustStrike.map((name) => required(effectSubject(name), this.#whyIdle(name))),
       ...(kinds.length + asked.length > 0 || isForRaces ? [proofOfAnyFault] : []),
       ...(isForRaces || (hasBusyThreads && races === undefined)
         ? [{ subject: heldThreads, isRequired: isForRaces, why: 'no run that passed has delayed a thread' }]
@@ -121,9 +146,27 @@ export class HuntProofs {
         : []),
     ];
     // With a given number of runs, the user accepts that the hunt leaves out kinds of its own choice.
-    const skipped = hasAllRuns ? kinds.filter((name) => !named.includes(name)).map(turnSubject) : [];
+    const skipped = hasAllRuns ? kinds.filter((name) => !this.#named.includes(name)).map(turnSubject) : [];
     const turns = { ...noEvidence, shown: Object.fromEntries(skipped.map((subject) => [subject, 1])) };
     return { wanted, evidence: together([this.#evidence, turns]) };
+  }
+
+  /** A definition offers faults to hunts in general, so they only have to work. If an old bug is in their way, the answer says so. */
+  get #mustStrike(): readonly string[] {
+    const hadTurn = (name: string): boolean =>
+      this.#has(turnSubject(name)) || (this.#offer.listed.includes(name) && this.#injected.has(name));
+    return this.#named.filter((name) => hadTurn(name) && !this.#isSpoiled(name));
+  }
+
+  /** The second run has all quick kinds. A hunt that had no time for them has hardly begun. */
+  get #due(): readonly string[] {
+    const { kinds, slow = [] } = this.#offer;
+    return kinds.filter((name) => (this.#named.includes(name) || !slow.includes(name)) && !this.#isSpoiled(name));
+  }
+
+  /** A fault that misses in a passing run may have been broken by the change, unless it misses on the baseline too. */
+  #isSpoiled(name: string): boolean {
+    return this.#idleOnBaseline.has(name) || (this.#inSpoiledRuns.has(name) && !this.#inPassedRuns.has(name));
   }
 
   /** A workload or a setting with which every run fails is not tested either. Any run can show that the leader changes. */
@@ -157,4 +200,10 @@ export class HuntProofs {
   #has(subject: string): boolean {
     return Object.hasOwn(this.#evidence.shown, subject);
   }
+}
+
+function isSpoiledByBaseline(run: HuntedPlan): boolean {
+  const { runs, oldInconclusive = 0 } = run.evidence ?? noEvidence;
+  const violations: readonly Triaged[] = run.violations ?? [];
+  return oldInconclusive > 0 || (runs.failed > 0 && violations.some(({ standing }) => standing?.is === 'baseline'));
 }

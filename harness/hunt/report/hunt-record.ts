@@ -81,6 +81,10 @@ export class HuntRecord {
     return this.#proofs.owed;
   }
 
+  get proofs(): HuntProofs {
+    return this.#proofs;
+  }
+
   /** False: no run has got as far as its verdict. */
   get hasJudgedRun(): boolean {
     return this.#hasJudgedRun;

@@ -25,8 +25,8 @@ export type Combination = Readonly<{
   timeLimitMs?: number;
   /** Whether the run ends soon after its first violation (default: false). */
   endsAtViolation?: boolean;
-  /** As `--timing comparable` (default: false). */
-  isComparable?: boolean;
+  /** As `--timing traced` (default: false). */
+  tracesEffects?: boolean;
   /** As `--sabotage none` (default: false). */
   sparesCheck?: boolean;
   /** As `--races all` (default: false). */
@@ -65,7 +65,7 @@ export function optionsOf(one: Combination): RunRequest & Readonly<{ nodes?: str
     races: one.holdsThreads === true ? 'all' : undefined,
     processors: one.processors,
     endAt: one.endsAtViolation === true ? 'violation' : undefined,
-    timing: one.isComparable === true ? 'comparable' : undefined,
+    timing: one.tracesEffects === true ? 'traced' : undefined,
     sabotage: one.sparesCheck === true ? 'none' : undefined,
     seed: one.seed,
   };

@@ -40,6 +40,7 @@ export type Options = Readonly<{
   coverage?: CoverageOption | undefined;
   restsIdleMonitors?: boolean;
   isComparable?: boolean;
+  tracesEffects?: boolean;
   /** Default: true. */
   weavesClasses?: boolean;
   namedFunctions?: readonly string[];

@@ -1,0 +1,87 @@
+import { type Op, readHistory } from '#checker';
+import type { NamedPlaces, Place } from '#interfaces';
+import { faultName, placeRuleOf } from '#nemesis';
+import { begunSteps } from '../explain/begun-steps.ts';
+import { fingerprintOfSentence } from '../failure/fingerprint.ts';
+import type { Violation } from '../failure/violation.ts';
+import type { Trial } from '../lab/laboratory.ts';
+import type { Attempt } from '../lab/search.ts';
+import { evidenceOfTrial } from '../lab/served-attempt.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { RunFiles } from '../run/run-store.ts';
+import { readSimulationRecord } from '../run/simulation-record.ts';
+import { type Evidence, evidenceOfRun } from '../verdict/index.ts';
+import type { Onset } from './onset.ts';
+
+export type Symptom = Violation &
+  Readonly<{
+    onset: Onset;
+    /** The name of the last fault that took effect before it; null: none did. */
+    fault: string | null;
+    /** Whether it is no violation, but the reason why its run is `unknown`. */
+    isTrouble: boolean;
+  }>;
+
+/** `struck`: the places at which its faults have waited, and taken effect. */
+export type Course = Readonly<{ symptoms: readonly Symptom[]; struck: readonly (Place | NamedPlaces)[] }>;
+
+/** What a comparison needs of a run. Its files may be gone. */
+export type Observed = Attempt &
+  Course &
+  Readonly<{
+    /** The hash of its trace. Null: it was not simulated. */
+    trace: string | null;
+    /** Whether a violation has ended it before its last step. */
+    hasEndedEarly: boolean;
+    /** As in `RunFacts`. */
+    lacksHolds: boolean;
+  }>;
+
+/** The kind of trouble of a run that proves too little, although the system has not complained. */
+export const inconclusive = 'inconclusive';
+
+/** Null: the run was interrupted. */
+export async function observed(trial: Trial | null, plan: RunPlan): Promise<Observed | null> {
+  if (trial === null) return null;
+  const { attempt, judged } = trial;
+  const { violations = [] } = attempt;
+  const ops = judged === null ? [] : (await readHistory(judged.files.history)).ops;
+  const evidence = judged === null ? evidenceOfTrial(trial) : evidenceOfRun({ ...judged, violations, ops });
+  const { symptoms, struck } = courseIn(ops, plan, violations);
+  const trouble = troubleIn(evidence);
+  return {
+    ...attempt,
+    symptoms: trouble === null ? symptoms : [...symptoms, trouble],
+    struck,
+    trace: (judged && readSimulationRecord(judged.files)?.hash) ?? null,
+    hasEndedEarly: plan.endsAtViolation === true && violations.length > 0,
+    lacksHolds: judged?.judgement.facts.lacksHolds === true,
+  };
+}
+
+export async function storedCourse(files: RunFiles, plan: RunPlan, violations: readonly Violation[]): Promise<Course> {
+  return courseIn((await readHistory(files.history)).ops, plan, violations);
+}
+
+/** The complaint of a run, or else that it was inconclusive. Null: it has neither. Pure. */
+export function troubleIn({ complaint, doubt }: Pick<Evidence, 'complaint' | 'doubt'>): Symptom | null {
+  const sentence = complaint ?? doubt;
+  if (sentence === null) return null;
+  const kind = complaint === null ? inconclusive : `complaint ${fingerprintOfSentence(complaint)}`;
+  const onset = { step: 0, operations: 0 };
+  return { kind, sentence, family: 'stuck', check: '', place: kind, atMs: null, onset, fault: null, isTrouble: true };
+}
+
+function courseIn(ops: readonly Op[], plan: RunPlan, violations: readonly Violation[]): Course {
+  const steps = begunSteps(ops, plan).filter(({ isIdle }) => !isIdle);
+  const symptoms = violations.map((violation) => {
+    const untilMs = violation.atMs ?? Number.POSITIVE_INFINITY;
+    const last = steps.findLast(({ effectMs }) => effectMs <= untilMs);
+    const sent = ops.filter(
+      ({ type, process, timeNs }) => type === 'invoke' && process !== 'nemesis' && timeNs / 1e6 <= untilMs,
+    );
+    const onset = { step: (last?.index ?? -1) + 1, operations: sent.length };
+    return { ...violation, onset, fault: last === undefined ? null : faultName(last.fault), isTrouble: false };
+  });
+  return { symptoms, struck: steps.flatMap(({ fault }) => placeRuleOf(fault)?.place ?? []) };
+}

@@ -1,0 +1,66 @@
+/**
+ * A fault may wait at a place that only the tested build has. The baseline would pass untouched, although the change may only have moved or
+ * renamed the place of an old bug. So the baseline gets that fault at its most similar places. Pure.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { NamedPlaces, Place } from '#interfaces';
+import { type FaultStep, isNamed, printPlace } from '#nemesis';
+import type { RunPlan } from '../plan/run-plan.ts';
+
+export type AnyPlace = Place | NamedPlaces;
+
+export type PlacesOfBuilds = Readonly<{
+  /** Those that the failing run has reached, and those that any run of the baseline has. */
+  now: readonly Place[];
+  baseline: readonly Place[];
+  /** The functions that only one of the builds has, and those with changed code. */
+  unshared: ReadonlySet<string>;
+  changed: ReadonlySet<string>;
+}>;
+
+export function isLacking(place: AnyPlace, { baseline, unshared }: PlacesOfBuilds): boolean {
+  if ('name' in place) return unshared.values().some((whole) => isNamed(whole, place.name));
+  if (place.kind === 'text' || place.kind === 'new-change') return false;
+  return !baseline.map(printPlace).includes(printPlace(place));
+}
+
+/** The plan with stand-ins for the `lacking` places. `turn` chooses among those that fit equally well. */
+export function withStandIns(
+  plan: RunPlan,
+  lacking: readonly AnyPlace[],
+  places: PlacesOfBuilds,
+  turn: number,
+): RunPlan {
+  if (lacking.length === 0) return plan;
+  const replaced = (key: string, value: unknown): unknown => {
+    const place = key === 'place' ? lacking.find((one) => isDeepStrictEqual(one, value)) : undefined;
+    const choices = place === undefined ? [] : standInsFor(place, places);
+    return choices[turn % choices.length] ?? value;
+  };
+  const schedule = JSON.parse(JSON.stringify(plan.schedule), replaced) as readonly FaultStep[];
+  return { ...plan, schedule, isEdited: true };
+}
+
+function standInsFor(wanted: AnyPlace, { now, baseline, unshared, changed }: PlacesOfBuilds): readonly Place[] {
+  const kept = new Set(now.map(printPlace));
+  const isGone = (place: Place): boolean => !kept.has(printPlace(place));
+  const sharedIn = (one: readonly string[], other: readonly string[]): number =>
+    one.filter((word) => other.includes(word)).length / Math.max(1, one.length);
+  const readsOnly = (place: AnyPlace): boolean => 'call' in place && (place.call === 'open' || place.call === 'read');
+  // Each likeness outweighs all that follow it.
+  const likeness = (place: Place): number => {
+    if (place.kind === 'line' && wanted.kind === 'line' && isGone(place))
+      return 16 * sharedIn(wanted.words.split(' '), place.words.split(' '));
+    if (place.kind !== 'call' || readsOnly(place) !== readsOnly(wanted)) return -1;
+    const isSameCall = 'call' in wanted && wanted.call === place.call;
+    return [
+      isSameCall,
+      'files' in wanted && wanted.files === place.files,
+      place.stack.some((name) => unshared.has(name) || changed.has(name)),
+      isGone(place),
+      'stack' in wanted ? sharedIn(wanted.stack, place.stack) : 0,
+    ].reduce<number>((sum, one) => 2 * sum + Number(one), 0);
+  };
+  const best = Math.max(0, ...baseline.map(likeness));
+  return baseline.filter((place) => likeness(place) === best);
+}

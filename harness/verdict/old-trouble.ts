@@ -1,0 +1,18 @@
+import type { Evidence } from './evidence.ts';
+import { effectSubject, partSubject } from './subjects.ts';
+
+/** The evidence of a run whose complaint or doubt the baseline has too. It shows no more than before, and the answer names its trouble. Pure. */
+export function asOldTrouble(evidence: Evidence): Evidence {
+  const { runs, wanted, complaint, doubt } = evidence;
+  const named = {
+    subject: partSubject('what trouble of the baseline may hide'),
+    isRequired: false,
+    why: complaint ?? doubt ?? '',
+  };
+  return {
+    ...evidence,
+    wanted: [...wanted.filter(({ subject }) => !subject.startsWith(effectSubject(''))), named],
+    complaint: null,
+    oldInconclusive: runs.inconclusive,
+  };
+}
