@@ -71,7 +71,7 @@ export class Comparisons {
     const comparison = this.#comparison(suspect, own, {
       matched,
       isOfOldFailure: ofOld !== undefined,
-      plans: ofOld ? [explainedPlan(violation, ofOld)] : await this.#firstPlans(suspect),
+      plans: ofOld ? [explainedPlan(suspect, ofOld)] : await this.#firstPlans(suspect),
       explain: canExplain && !ofOld ? () => this.#explained(suspect) : null,
     });
     const startMs = performance.now() - own.tookMs / own.twin.matched.length;
@@ -140,11 +140,12 @@ export class Comparisons {
     return [wholePlan(run.plan, run.plan.when === undefined)];
   }
 
-  async #explained({ violation, explain }: Suspect): Promise<PairPlan | null> {
+  async #explained(suspect: Suspect): Promise<PairPlan | null> {
+    const { violation, explain } = suspect;
     // The counts decide the status of the hunt, so the explanation must leave time for them.
     const deadline = AbortSignal.timeout(Math.ceil(Math.min(Math.max(0, this.#parts.leftMs() / 2), 2 ** 31 - 1)));
     const failure = await explain({ suspected: saysLittle(violation) ? [...this.#oldSorts] : [], deadline });
-    return failure && explainedPlan(violation, failure);
+    return failure && explainedPlan(suspect, failure);
   }
 
   #comparison(

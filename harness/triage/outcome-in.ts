@@ -32,7 +32,7 @@ export function isSameButForNames(now: Violation, old: Violation, unshared: Read
   const [one, other] = [now, old].map(({ kind, place }) => {
     if (!place || !kind.endsWith(` in ${place}`)) return null;
     const all = place.split(' < ');
-    const shared = all.filter((name) => !unshared.values().some((whole) => isNamed(whole, name)));
+    const shared = all.filter((name) => ![...unshared].some((whole) => isNamed(whole, name)));
     return { words: kind.slice(0, -place.length), shared, hasOthers: shared.length < all.length };
   });
   if (!one || !other || one.words !== other.words || !(one.hasOthers || other.hasOthers)) return false;

@@ -7,13 +7,14 @@ import { freshPlan, type Round, withUsualLoad } from '../explain/fresh-plans.ts'
 import { courseOf, guesses, likelySteps } from '../explain/last-step.ts';
 import { withWaits } from '../explain/questions.ts';
 import { asHappened } from '../explain/without-cues.ts';
-import { isDamagedStart, type Violation } from '../failure/violation.ts';
+import { isDamagedStart } from '../failure/violation.ts';
 import { endingWith, withMuted, withoutRaces } from '../lab/edit-plan.ts';
 import { withPortableHolds } from '../plan/held-functions.ts';
 import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import type { Series } from './inquiry.ts';
+import type { Suspect } from './suspect.ts';
 
 /** How the runs of a series are made. */
 export type PairPlan = Pick<Series, 'sort' | 'mayExcuse' | 'cost'> &
@@ -67,8 +68,10 @@ export function wholePlan(plan: RunPlan, mayExcuse: boolean): PairPlan {
 }
 
 /** The steps that an explanation has left. */
-export function explainedPlan(violation: Violation, { explained }: ExplainedFailure): PairPlan {
-  const plan = withoutEarlyEnd(withPortableHolds(readPlan(runFiles(explained.directories.result))));
+export function explainedPlan({ violation, run }: Suspect, { explained }: ExplainedFailure): PairPlan {
+  const plan = withoutEarlyEnd(
+    withPortableHolds(readPlan(runFiles(explained.directories.result ?? run.files.directory))),
+  );
   const isReduced = explained.enough !== null || explained.needsNoFault || plan.when === undefined;
   return { ...wholePlan(plan, isReduced), sort: 'explained', takesKin: isDamagedStart(violation, explained) };
 }

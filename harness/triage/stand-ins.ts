@@ -19,7 +19,7 @@ export type PlacesOfBuilds = Readonly<{
 }>;
 
 export function isLacking(place: AnyPlace, { baseline, unshared }: PlacesOfBuilds): boolean {
-  if ('name' in place) return unshared.values().some((whole) => isNamed(whole, place.name));
+  if ('name' in place) return [...unshared].some((whole) => isNamed(whole, place.name));
   if (place.kind === 'text' || place.kind === 'new-change') return false;
   return !baseline.map(printPlace).includes(printPlace(place));
 }

@@ -83,7 +83,9 @@ export class Triage {
    */
   async sharesTrigger(old: Violation, failure: ExplainedFailure): Promise<boolean> {
     const { baseline, open } = this.#parts;
-    const files = runFiles(failure.explained.directories.result);
+    const { result } = failure.explained.directories;
+    if (result === null) return true;
+    const files = runFiles(result);
     const all = await storedViolations(files);
     // A start that fails on damaged files may have other words there.
     const violation = all.find((one) => isSameViolation({ ...old, isAnyFailedStart: old.isAtStart === true }, one));

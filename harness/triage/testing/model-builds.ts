@@ -69,7 +69,8 @@ export function modelRun({ bugs, shifts, shiftChance }: ModelBuild, { episodes, 
       if (trigger.some((one, at) => episodes[step - trigger.length + 1 + at] !== one)) continue;
       const luck = fractionOf([seed, step, number, Number(partedAt !== null)]) / chance;
       const symptom = symptoms[Math.floor(luck * symptoms.length)];
-      if (symptom !== undefined) return { failure: { bug, symptom, step }, partedAt: partedAt ?? (isNew ? step : null) };
+      if (symptom !== undefined)
+        return { failure: { bug, symptom, step }, partedAt: partedAt ?? (isNew ? step : null) };
     }
   }
   return { failure: null, partedAt };
