@@ -102,7 +102,10 @@ export async function huntSystem(
   );
   using learning = new HuntLearning(system.name, isSimulated ? context.memory : undefined, say);
   learning.memory.coverage.change = change;
-  const changeWatch = change && baseline ? new ChangeWatch({ change, baseline, lab, timeLimitMs }) : null;
+  const changeWatch =
+    change && baseline && findings.baseline
+      ? new ChangeWatch({ change, baseline, earlier: findings.baseline, timeLimitMs })
+      : null;
   const sum = new MergedRuns(firstSeed, runsMax);
   const detailed = (report: HuntedSystem): HuntedSystem => ({
     ...report,

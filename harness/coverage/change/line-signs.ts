@@ -88,7 +88,7 @@ function proofsOf(statement: Statement, code: FileCode): readonly Proof[] {
   if (own.length > 0 && !code.isOptimized) return own;
   const { parent, shape, children } = statement;
   const { earlier, later } = neighborsOf(statement);
-  const isOptional = /^(?:\}|else\b|catch\b)/.test(shape);
+  const isOptional = /^(?:\}|else\b|catch\b|case\b)/.test(shape);
   const inner = until(children, entrance);
   const witnesses = [...(isOptional ? [] : later), ...inner].flatMap((one) => ownProofs(one, code));
   const straight = isOptional ? [] : until(earlier, control);

@@ -1,19 +1,17 @@
 import { type Change, reachedIn } from '../../coverage/index.ts';
-import type { Laboratory } from '../../lab/laboratory.ts';
 import type { Attempt } from '../../lab/search.ts';
-import type { RunPlan } from '../../plan/run-plan.ts';
-import { simulatedWith } from '../../plan/tested-system.ts';
 import { programsOf } from '../../run/kept-programs.ts';
 import { type RunFiles, runFiles } from '../../run/run-store.ts';
 import { readSimulationRecord } from '../../run/simulation-record.ts';
 import { readPlan } from '../../run/stored-run.ts';
-import type { BaselineSystem } from '../../triage/baseline.ts';
+import type { Baseline, BaselineSystem } from '../../triage/baseline.ts';
 import { changedFiles } from './changed-files.ts';
 
 type ChangeWatchParts = Readonly<{
   change: Change;
   baseline: BaselineSystem;
-  lab: Laboratory;
+  /** It makes the runs of the baseline. */
+  earlier: Pick<Baseline, 'trial' | 'discard'>;
   timeLimitMs: number | null;
 }>;
 
@@ -52,14 +50,13 @@ export class ChangeWatch {
   }
 
   async #askBaseline(files: RunFiles, tookMs: number): Promise<void> {
-    const { change, lab, timeLimitMs, baseline } = this.#parts;
+    const { change, earlier, timeLimitMs } = this.#parts;
     const hasTime = timeLimitMs === null || this.#spentMs + tookMs <= timeLimitMs * removalsShare;
     if (!hasTime || !change.passesRemoval(reachedIn(files)) || !repeated.includes(++this.#passingRuns)) return;
-    const open = async (plan: RunPlan) => simulatedWith(await baseline.open(plan), { coverage: change.removalOption });
-    const made = await lab.run(readPlan(files), open, { hasPages: false });
+    const made = await earlier.trial(readPlan(files), { coverage: change.removalOption });
     if (made === null) return;
     this.#spentMs += made.attempt.tookMs;
     if (made.judged !== null) change.addRemovals(reachedIn(made.judged.files));
-    lab.settle(made.attempt.directory, false);
+    earlier.discard(made);
   }
 }

@@ -1,9 +1,10 @@
-import { firstStartName, namedFaults, survivedFaults } from '#nemesis';
+import { faultTraits, firstStartName, kindOfWord, namedFaults, survivedFaults } from '#nemesis';
 import { traitsOf } from '../../plan/environment-traits.ts';
 import type { TestedSystem } from '../../plan/tested-system.ts';
 import type { Combination } from '../runs/combination.ts';
 import { type Combinations, offeredFault } from './combinations.ts';
 
+const unlisted = 'which hunt.faults does not list';
 const howToAddPower = 'To try them, add "hunt: { faults: [power] }"';
 
 /** The faults that a user may expect of a hunt, and that it never draws. Each text continues `Not tested:`, and has no full stop. */
@@ -39,13 +40,14 @@ export function otherLeftOutFaults(
   const offered = [...faults.map((entry) => offeredFault(entry).name), ...actions];
   const reasonOf = (name: string): string | null => {
     if (drawn.includes(name) || (name === 'power' && combinations.lacksPower(first))) return null;
-    if (excluded.includes(name)) return 'because of hunt.without';
+    const { excludedWith = name } = faultTraits(kindOfWord(name) ?? 'own');
+    if (excluded.includes(name) || excluded.includes(excludedWith)) return 'because of hunt.without';
     if (name in onlyWith) return 'because of hunt.onlyWith';
     const isPossible = combinations.refusal({ ...first, faults: [{ name }] }) === null;
     if (usual.includes(name) || offered.includes(name))
-      return isPossible ? 'because of hunt.without' : 'which cannot run in this set-up';
+      return isPossible ? unlisted : 'which cannot run in this set-up';
     if (withData.includes(name)) return 'because the definition gives the nodes no {data}';
-    return isPossible ? 'which hunt.faults does not list' : null;
+    return isPossible ? unlisted : null;
   };
   const names = new Set([...excluded, ...namedFaults.map(({ word }) => word), ...offered]);
   const phrases = [...Map.groupBy(names, reasonOf)].flatMap(([reason, all]) =>

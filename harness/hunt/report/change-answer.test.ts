@@ -53,7 +53,7 @@ test('a change that ran leaves the first line alone, and a finding names it', ()
   const hunted = hunt({ ...lines, aimedFaults: 3, baselineData: { state: 'kept' } });
   expect(withChangeInSentence(hunted).sentence).toBe('fine; more.');
   expect(changeAnswer(hunted).tested.join()).toMatch(/^2 of 2 changed lines ran .*3 faults.*baseline's data/);
-  expect(wholeChange(hunted)).toEqual(['kv.c:1 in put, kv.c:2 removed from put']);
+  expect(wholeChange(hunted)).toEqual(['kv.c:1 in put', 'kv.c:2 removed from put']);
 });
 
 test('edited code comes before new helpers, with a way to reach it', () => {

@@ -35,14 +35,13 @@ export function changeAnswer(hunted: HuntedSystem): ChangeAnswer {
   };
 }
 
-/** All of the change that may have run, for a finding that no first difference leads to one line. */
+/** The lines, functions and files of the change that may have run. */
 export function wholeChange(hunted: HuntedSystem): readonly string[] {
-  const names = [
+  return [
     ...lineRanges(linesOf(hunted).filter(({ state }) => state !== 'untested')),
     ...functionsWithoutLines(hunted).flatMap(({ name, state }) => (state === 'untested' ? [] : name)),
     ...(hunted.changedFiles ?? []),
-  ];
-  return names.length === 0 ? [] : [listed(names.map(withShortNames), 2 * headColumns)];
+  ].map(withShortNames);
 }
 
 function tested(hunted: HuntedSystem): readonly string[] {
@@ -55,7 +54,7 @@ function tested(hunted: HuntedSystem): readonly string[] {
     ...(lines.length > 0
       ? [`${ran.length} of ${counted(lines.length, 'changed line')} ran${onBaseline}.`]
       : programsOf(hunted).flatMap((change) => changeLines(change, 0).slice(0, 1))),
-    ...(aimedFaults === undefined || (aimedFaults === 0 && ran.length === 0)
+    ...(aimedFaults === undefined || wholeChange(hunted).length === (hunted.changedFiles ?? []).length
       ? []
       : [`The hunt aimed ${counted(aimedFaults, 'fault')} at the change.`]),
     ...(baselineData?.state === 'kept' ? ["The change starts on the baseline's data."] : []),

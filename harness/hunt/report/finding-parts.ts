@@ -10,6 +10,7 @@ import { briefFailure, failureWords } from '../../report/failure-words.ts';
 import { isTooLongToPrint } from '../../report/reproduce-line.ts';
 import { wholeChange } from './change-answer.ts';
 import { type HuntedSystem, type ReportedFailure, standingOf, storeCommand } from './hunt-report.ts';
+import { listed } from './listed.ts';
 
 const othersMin = 4;
 
@@ -32,13 +33,7 @@ export function failureParts(
   ];
   return [
     { label: label ?? 'New', items },
-    {
-      label: 'Changed',
-      items: [
-        ...(typeof difference?.code === 'object' ? [] : wholeChange(hunted)),
-        ...(difference === undefined ? [] : changedItems(difference)),
-      ].map(withShortNames),
-    },
+    { label: 'Changed', items: changedItems(difference, wholeChange(hunted)).map(withShortNames) },
   ];
 }
 
@@ -77,7 +72,18 @@ export function commandParts(failure: ReportedFailure, { repeats, store }: Hunte
   ];
 }
 
-function changedItems({ code, shifted, node, tested, baseline }: ShownDifference): readonly string[] {
+/** `whole`: as `wholeChange`. It is listed unless the first difference leads to one function. */
+function changedItems(difference: ShownDifference | undefined, whole: readonly string[]): readonly string[] {
+  const all = whole.length === 0 ? [] : [listed(whole, briefColumns)];
+  if (difference === undefined) return all;
+  const items = differenceItems(difference);
+  if (typeof difference.code !== 'object') return [...all, ...items];
+  // A new log line is enough to shift the timing.
+  if (difference.shifted === null || whole.length < 2) return items;
+  return [...items, `The timing shifts first, so the cause may be any of ${all.join()}.`];
+}
+
+function differenceItems({ code, shifted, node, tested, baseline }: ShownDifference): readonly string[] {
   const inBaseline = `On the baseline, it ${baseline}.`;
   if (code === 'unknown') return [`With your change, ${node} ${tested}.`, inBaseline];
   if (code === 'none')
