@@ -3,14 +3,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
+import type { ExplainedFailure } from '../explain/explain-failure.ts';
+import type { Standing } from '../failure/sent-finding.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { runFiles, writeJson } from '../run/run-store.ts';
-import { Triage, type TriageParts } from './triage.ts';
+import type { Comparisons } from './comparisons.ts';
+import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
 
-test('wrong data behind a new finding gets its own standing if it needs a fingerprint, or is from a custom check', async () => {
+function storedRun(): string {
   const directory = mkdtempSync(join(tmpdir(), 'ballotproof-triage-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   writeJson(runFiles(directory).plan, preparePaxosRun('register', { seed: '7', nodes: '3' }));
+  return directory;
+}
+
+test('wrong data behind a new finding gets its own standing if it needs a fingerprint, or is from a custom check', async () => {
+  const directory = storedRun();
   const violations = [
     violationOfKind('lost'),
     violationOfKind('garbage'),
@@ -22,4 +30,42 @@ test('wrong data behind a new finding gets its own standing if it needs a finger
   };
   expect(await standings(false)).toEqual(['new', undefined, 'new']);
   expect(await standings(true)).toEqual(['new', 'new', 'new']);
+});
+
+/** A triage whose baseline gives the `standings` in turn, and a stored run with a lost write. */
+function withBaseline(...standings: Standing['is'][]): Readonly<{ triage: Triage; run: TriagedRun }> {
+  const run = { directory: storedRun(), violations: [violationOfKind('lost')] };
+  writeJson(runFiles(run.directory).results, {
+    version: 1,
+    verdict: 'invalid',
+    findings: [],
+    symptoms: run.violations,
+  });
+  const again = async (): Promise<Standing> => ({ is: standings.shift() ?? expect.fail('one comparison too many') });
+  const baseline: Partial<Comparisons> = { standingOf: async () => ({ standing: await again(), again }) };
+  const parts = { known: [], baseline, explains: false, runner: { say: () => undefined } };
+  return { triage: new Triage(parts as unknown as TriageParts), run };
+}
+
+test.each([
+  ['baseline', true, undefined],
+  ['undecided', false, 'undecided'],
+  ['new', false, 'new'],
+] as const)('the trigger of an old violation is a finding unless it is old too: %s', async (is, isShared, found) => {
+  const { triage, run } = withBaseline(is);
+  const failure = { explained: { directories: { result: run.directory } } } as ExplainedFailure;
+  expect(await triage.sharesTrigger(violationOfKind('lost'), failure)).toBe(isShared);
+  expect((await triage.nextStray())?.violations[0]?.standing?.is).toBe(found);
+});
+
+test.each([
+  ['baseline', 'baseline', 'baseline'],
+  ['undecided', 'baseline', undefined],
+  ['undecided', 'new', 'new'],
+] as const)('two open failures of a kind that turn out %s and %s are %s', async (first, second, found) => {
+  const { triage, run } = withBaseline('undecided', 'undecided', first, second);
+  await triage.sort(run);
+  await triage.sort(run);
+  await triage.reconsider();
+  expect((await triage.nextStray())?.violations[0]?.standing?.is).toBe(found);
 });

@@ -133,3 +133,9 @@ test('a failure that nobody has listed is red', () => {
   const evidence = together(evidenceOf([{ struck: ['kill'] }, { violations: [violationOfKind('lost')] }]));
   expect(verdictOf({ wanted: [], evidence, findings: [] }).verdict).toBe('invalid');
 });
+
+test('a doubt about the command, such as a lost worker, is never green', () => {
+  const passed = { wanted: [], evidence: together(evidenceOf([{ struck: ['kill'] }])), findings: [] };
+  const verdicts = [[], ['a worker was lost']].map((doubts) => verdictOf({ ...passed, doubts }).verdict);
+  expect(verdicts).toEqual(['valid', 'unknown']);
+});

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
+import type { BuildDifference, FirstDifference } from '../run/build-difference.ts';
+import type { Observed, Symptom } from './observed.ts';
+import { outcomeIn } from './outcome-in.ts';
+import { counterpart, factsOfTwin } from './twin.ts';
+
+function crashIn(place: string, more: Partial<Symptom> = {}): Symptom {
+  const course = { atMs: 100, node: 'n1', onset: { step: 1, operations: 0 }, fault: 'kill', isTrouble: false };
+  return { ...violationOfKind(`crash SIGABRT in ${place}`, 'report'), place, ...course, ...more };
+}
+
+const none: BuildDifference = { kind: 'none', untilMs: 102 };
+const unknown: BuildDifference = { kind: 'unknown' };
+
+test.each<[string, Symptom, BuildDifference, readonly string[], boolean]>([
+  ['a renamed caller', crashIn('check < load < start'), unknown, ['load', 'replay'], true],
+  ['a caller that was split off', crashIn('check < start < main'), unknown, ['replay'], true],
+  ['another caller', crashIn('check < load < start'), unknown, [], false],
+  ['another function beneath a renamed caller', crashIn('parse < load < start'), unknown, ['load', 'replay'], false],
+  ['other names at that moment of the same run', crashIn('other'), none, [], true],
+  ['other names at a later moment', crashIn('other', { atMs: 200 }), none, [], false],
+  ['other names on another node', crashIn('other', { node: 'n2' }), none, [], false],
+])('a crash of the twin with %s', (_name, old, difference, unshared, isSame) => {
+  const now = crashIn('check < replay < start');
+  const found = counterpart({ now, difference }, { tested: [now], twin: [old], unshared: new Set(unshared) });
+  expect(found).toBe(isSame ? old : null);
+});
+
+test('an old report at the same moment does not stand for a further one', () => {
+  const [now, old] = [crashIn('new'), crashIn('old')];
+  expect(counterpart({ now, difference: none }, { tested: [old, now], twin: [old], unshared: new Set() })).toBeNull();
+});
+
+test('the twin keeps its own step and operations', () => {
+  const onset = { step: 9, operations: 0 };
+  const [now, old] = [crashIn('put', { operations: [1] }), crashIn('put', { operations: [2], onset })];
+  expect(factsOfTwin({ now, old, difference: unknown }).twin).toEqual({
+    onset,
+    isSameRun: false,
+    hasSameOperations: false,
+  });
+});
+
+test('the builds part at a crash only if nothing has differed before it', () => {
+  const tested = { kind: 'exit', atMs: 100, to: null, size: 6 } as const;
+  const atExit = { kind: 'exit', atMs: 100, node: 'n1', tested, baseline: null, isOnlyTime: false } as const;
+  const parts = (atMs: number, more: Partial<FirstDifference> = {}): boolean =>
+    factsOfTwin({ now: crashIn('put'), old: null, difference: { ...atExit, parted: { atMs, node: 'n1' }, ...more } })
+      .partsAtCrash;
+  expect([parts(99.9), parts(50), parts(99.9, { baseline: tested })]).toEqual([true, false, false]);
+});
+
+test('wrong data that only the baseline has may hide other wrong data, but no crash', () => {
+  const run: Partial<Observed> = { verdict: 'invalid', symptoms: [], violations: [violationOfKind('garbage')] };
+  const outcomes = [violationOfKind('lost'), crashIn('put')].map(
+    (violation) =>
+      outcomeIn(run as Observed, { violation, isSame: () => false, takesKin: false, isOnlyOld: () => true }).is,
+  );
+  expect(outcomes).toEqual(['void', 'passes']);
+});
