@@ -42,7 +42,10 @@ const compression = { zlib: 1, headerBytes: 24, oldHeaderBytes: 12 } as const;
  * With `hasAllRows`, the rows also have the code that begins no statement.
  * @throws NotCoverable; RangeError if a table is damaged
  */
-export function lineTables(sections: Sections, { hasAllRows = false } = {}): readonly LineTable[] {
+export function lineTables(
+  sections: Sections,
+  { hasAllRows = false }: Readonly<{ hasAllRows?: boolean }> = {},
+): readonly LineTable[] {
   const bytes = debugSection(sections, 'line');
   if (bytes.length > bytesMax) throw new NotCoverable(`has a line table of more than ${bytesMax / 2 ** 20} MB`);
   const known: Partial<Record<'str' | 'line_str', Buffer>> = {};
