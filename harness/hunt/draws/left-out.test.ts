@@ -33,6 +33,6 @@ test('a gate names each fault that it leaves out, with the reason', () => {
   const system = testedDefinition({ name: 'kv', source: 'kv', definition });
   const combinations = new Combinations(system, { environment: 'sim' }, null);
   const [text] = otherLeftOutFaults(system, combinations, combinations.draw(1));
-  expect(text).toMatch(/^pause[^;]*hunt\.without; kill[^;]*no \{data\};.*error[^;]*hunt\.faults does not list/);
+  expect(text).toMatch(/^pause[^;]*hunt\.without; kill[^;]*no \{data\};.*clock[^;]*hunt\.faults does not list/);
   expect(text).not.toContain('partition');
 });

@@ -30,7 +30,9 @@ export function otherLeftOutFaults(
   combinations: Combinations,
   first: Combination,
 ): readonly string[] {
-  const { fixed, excluded, actions } = combinations;
+  const { fixed, actions } = combinations;
+  // Each definition gets this entry, which its author has not written.
+  const excluded = combinations.excluded.filter((name) => name !== 'clock');
   if (fixed.nemesis !== undefined) return ['all faults that --nemesis does not name'];
   const { can } = system.plan(fixed, 'register');
   const { faults = [], onlyWith = {} } = system.hunt ?? {};
