@@ -59,7 +59,7 @@ export type RunPlan = Readonly<
     lacked?: readonly string[];
     /** The functions in which no thread is held, and the number of the last hold (default: no limits). */
     holds?: Omit<HoldLimits, 'only'>;
-    /** Where the simulator and the clients change to another seed (default: nowhere). */
+    /** Where the simulator and the clients change to another seed. Only stored runs of earlier releases have it (default: nowhere). */
     branch?: Branch;
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
     isEdited?: boolean;

@@ -6,7 +6,7 @@ import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-ru
 import type { ExplainedFailure } from '../explain/explain-failure.ts';
 import type { Standing } from '../failure/sent-finding.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
-import { runFiles, writeJson } from '../run/run-store.ts';
+import { readJson, runFiles, writeJson } from '../run/run-store.ts';
 import type { Comparisons } from './comparisons.ts';
 import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
 
@@ -37,6 +37,7 @@ function withBaseline(...standings: Standing['is'][]): Readonly<{ triage: Triage
   const run = { directory: storedRun(), violations: [violationOfKind('lost')] };
   writeJson(runFiles(run.directory).results, {
     version: 1,
+    plan: readJson(runFiles(run.directory).plan),
     verdict: 'invalid',
     findings: [],
     symptoms: run.violations,
