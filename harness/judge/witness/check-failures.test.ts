@@ -28,3 +28,11 @@ test('a write that the system rejected but still executed is left to the checker
 test('a failed write whose value is never read is not reported', () => {
   expect(checkFailures(failedWrite('timed out'), 'my-kv')).toEqual([]);
 });
+
+test('after a fault, the value of a write that got no connection may be a torn one, and is left to the checker', () => {
+  const power: Op = { index: 2, timeNs: 0, process: 'nemesis', type: 'info', f: 'power', value: null };
+  const later = [power, ...read.map((op) => ({ ...op, index: op.index + 1 }))];
+  expect(checkFailures([...failedWrite('connection refused'), ...later], 'my-kv')).toEqual([]);
+  expect(checkFailures([...failedWrite('connection refused'), ...read], 'my-kv')).toHaveLength(1);
+  expect(checkFailures([...failedWrite('timed out'), ...later], 'my-kv')).toHaveLength(1);
+});

@@ -3,6 +3,8 @@ import { readBy, writtenBy } from './accessed-keys.ts';
 
 /** Connection errors. An operation that ends with one is `fail` only if none of it was sent. */
 const ofConnection = /timeout|timed out|not connected|connection|client-closed|interrupted/i;
+/** These leave no doubt that nothing was sent. */
+const withoutConnection = /not connected|refused/i;
 
 /**
  * Finds operations that were recorded as never sent, although a client read what they wrote. This excludes operations that
@@ -20,13 +22,17 @@ export function checkFailures(ops: readonly Op[], definedSystem: string | null):
       .flatMap(writtenBy)
       .map((written) => JSON.stringify(written)),
   );
-  const read = new Set(
-    ops
-      .filter(({ type }) => type === 'ok')
-      .flatMap(readBy)
-      .map((seen) => JSON.stringify(seen)),
-  );
-  const shown = unsent.filter(({ name }) => read.has(name) && !others.has(name));
+  const reads = ops
+    .filter(({ type }) => type === 'ok')
+    .flatMap((op) => readBy(op).map((seen) => [JSON.stringify(seen), op.index] as const));
+  const firstReads = new Map(reads.toReversed());
+  const firstFault = ops.find(({ process }) => process === 'nemesis')?.index ?? Number.POSITIVE_INFINITY;
+  const shown = unsent.filter(({ op, name }) => {
+    const readAt = firstReads.get(name);
+    if (readAt === undefined || others.has(name)) return false;
+    // A fault may leave a torn value, such as 12 of 123, which equals that of a refused write by chance.
+    return readAt < firstFault || !withoutConnection.test(op.error ?? '');
+  });
   const [first] = shown;
   if (first === undefined) return [];
   const { index, f, error } = first.op;
