@@ -52,7 +52,18 @@ test.each([
     baseline: build(words),
   };
   expect(runsTestedFiles(builds, { now: [], baseline: [], runsImage: false })).toBe(answer);
-  expect(runsTestedFiles(builds, null)).toBe(false);
+});
+
+test.each([
+  ['copy/kv.yaml old/kv new/recover.so', true],
+  ['copy/kv.yaml old/kv copy/recover.so', false],
+  ['copy/kv.yaml new/kv', false],
+  ['old/kv.yaml old/kv new/recover.so', false],
+  ['new/old.yaml new/kv', false],
+])('the baseline %s starts in another way, and takes a changed file from the tested build: %s', (words, answer) => {
+  const build = inNewFolder();
+  const builds = { now: build('new/kv.yaml new/kv new/recover.so'), baseline: build(words) };
+  expect(runsTestedFiles(builds, null)).toBe(answer);
 });
 
 test('on real nodes, the commands have to name a file of the tested project, or one image', () => {

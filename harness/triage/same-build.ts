@@ -1,5 +1,5 @@
 /** Tells from files, and not from behaviour, whether a baseline is the tested build itself, or an equal copy of it. */
-import { realpathSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { fileHash, fileTextOrNull, orElse } from '#foundation';
@@ -32,9 +32,10 @@ export function inputsOf(run: RunFiles, only?: readonly string[]): Inputs | null
 
 /**
  * Whether the baseline runs the very files of the tested build: nothing differs in how its nodes start or in what they read, and they have
- * no file of their own, or take one from the project of the tested definition.
+ * no file of their own, or take one from the project of the tested definition. One changed file of the tested build is enough too.
  */
 export function runsTestedFiles({ now, baseline }: Builds, launch: SharedLaunch | null): boolean {
+  if (borrowsChangedFile({ now, baseline })) return true;
   if (launch === null || !hasNothingElse(baseline.inputs, now.inputs)) return false;
   const pathsOf = ({ inputs }: Build, named: readonly string[]): readonly string[] =>
     inputs === null ? named : [...inputs.files.keys(), ...(launch.runsImage ? named : [])];
@@ -49,6 +50,18 @@ export function runsTestedFiles({ now, baseline }: Builds, launch: SharedLaunch 
   // A command such as `python3 -m server` names none of its files.
   const namesAll = baseline.inputs !== null || launch.runsImage || realPath(now.source) === realPath(baseline.source);
   return shared.length === own.length && (namesAll || ofProject.length > 0);
+}
+
+/** Whether the baseline reads a file of the tested project in place of its own, different copy, as after `pip install -e`. */
+function borrowsChangedFile({ now, baseline }: Builds): boolean {
+  const [tested, own] = [definitionPlace(now.source)?.project, definitionPlace(baseline.source)?.project];
+  if (tested === undefined || own === undefined) return false;
+  // Two builds in one project have a folder each.
+  const [from, to] = tested === own ? [folderOf(now), folderOf(baseline)] : [tested, own];
+  const isOfBaseline = (path: string): boolean => isInside(path, to) && !isInside(from, to);
+  return [...(baseline.inputs?.files.keys() ?? [])]
+    .filter((path) => isOwnFile(path, from) && !isOfBaseline(path))
+    .some((path) => orElse(() => !readFileSync(path).equals(readFileSync(join(to, relative(from, path)))), false));
 }
 
 /** Whether the definitions are equal, and each file that the tested run has read has an equal one at the same place beside the baseline. */
