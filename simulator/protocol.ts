@@ -32,6 +32,8 @@ export type SimulationRequest = Readonly<{
   branch?: Branch | undefined;
   /** The wall time at the start, since 1970. */
   epochSeconds: number;
+  /** Those of the run that is repeated. Absent: build tools see the real order of the project's files. */
+  fileTimes?: SimulationEnd['fileTimes'];
   /** The nodes, and after them the side services. */
   nodes: readonly string[];
   networks?: HostNetworks;
@@ -223,6 +225,8 @@ export type SimulationEnd = Readonly<{
   gaps: readonly Gap[];
   /** Absent: none. */
   offDisk?: readonly OffDiskFile[];
+  /** As `shown` of `BuildTimes`. Absent: none. */
+  fileTimes?: Readonly<Record<string, number>>;
   /** Only after `Control.wantCrashStacks`. */
   crashes?: readonly CrashStack[];
   /** Only after `Control.readThreadStacks`. */

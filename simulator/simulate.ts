@@ -118,6 +118,7 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
     ...(world.holds.hasBusyThreads && { hasBusyThreads: true }),
     ...(world.request.tracesEffects === true && { hosts: world.request.nodes }),
     ...(offDisk.length > 0 && { offDisk }),
+    ...(world.buildTimes.shown.size > 0 && { fileTimes: Object.fromEntries(world.buildTimes.shown) }),
     ...(world.wovenClasses?.isUsed === true && { hasWovenClasses: true }),
     ...(world.unseededPrograms.size > 0 && { unseededPrograms: [...world.unseededPrograms] }),
     machine: { processor: processor.seen(), lowLimits },

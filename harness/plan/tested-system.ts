@@ -60,7 +60,7 @@ export type SimulationOptions = Readonly<{
   earlierFiles?: Readonly<Record<string, string>>;
   /** Called at the end of a simulation, also if it has failed. */
   onPaths?(paths: AskedPaths & Readonly<{ readByNodes?: readonly string[] }>): void;
-  /** Whether the images are made from today's sources, and not taken from that stored run (default: false). */
+  /** Whether the images and the times of files come from today's sources, and not from that stored run (default: false). */
   hasNewImages?: boolean;
   /** The name of the file in which a simulated run leaves its packets; absent: it keeps none. */
   capture?: string;

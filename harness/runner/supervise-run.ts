@@ -176,6 +176,7 @@ async function simulate(
         repeats: hasNewImages || isForeign ? undefined : repeats,
         signal: AbortSignal.any([stop, abandon]),
       })),
+      fileTimes: stored === null || hasNewImages ? undefined : (stored.fileTimes ?? {}),
       logBytes: system.logBytes,
       leaderLog: profile.oracles?.leaderLog,
       restsIdleMonitors: (plan.when ?? plan.races ?? plan.processors) !== undefined,

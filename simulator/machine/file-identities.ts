@@ -13,7 +13,7 @@ const firstFile = 1000;
 const firstStream = 2 ** 30;
 
 /** `isCheckedOut`: its time of modification is that of a checkout or a build. */
-type Identity = Readonly<{ inode: number; isCheckedOut: boolean }>;
+type Identity = Readonly<{ inode: number; path: string; isCheckedOut: boolean }>;
 
 /** Numbers the files of one host in the order in which its programs look at them. */
 export class FileIdentities {
@@ -23,7 +23,7 @@ export class FileIdentities {
   /** Rewrites the result of the call at which the thread stands. `isOld`: the file has not changed during the run. */
   disguise(thread: Thread, status: Buffer, isOld: boolean): void {
     const type = stat.st_mode.get(status) & constants.S_IFMT;
-    const { inode, isCheckedOut } = this.#identityOf(thread, status, type);
+    const { inode, path, isCheckedOut } = this.#identityOf(thread, status, type);
     stat.st_dev.set(status, device);
     stat.st_ino.set(status, inode);
     stat.st_blksize.set(status, blockBytes);
@@ -37,10 +37,16 @@ export class FileIdentities {
     if (isCheckedOut) stat.st_mode.set(status, stat.st_mode.get(status) & ~0o022); // the umask of the user
     // Installed files keep their time, which Python and Java compare with their caches.
     const keepsTime = type === constants.S_IFREG && !isCheckedOut;
-    const seconds = keepsTime ? timespec.tv_sec.get(status, stat.st_mtim.offset) : thread.host.clock.epochSeconds;
+    const { world, clock } = thread.host;
+    const realSeconds = timespec.tv_sec.get(status, stat.st_mtim.offset);
+    const realMs = realSeconds * 1000 + timespec.tv_nsec.get(status, stat.st_mtim.offset) / 1e6;
+    const [afterStart, nanoseconds] = isCheckedOut
+      ? world.buildTimes.timeOf(thread.process.name, { path, realMs }, world.request.fileTimes)
+      : [0, 0];
+    const seconds = keepsTime ? realSeconds : clock.epochSeconds + afterStart;
     for (const { offset } of [stat.st_atim, stat.st_mtim, stat.st_ctim]) {
       timespec.tv_sec.set(status, seconds, offset);
-      timespec.tv_nsec.set(status, 0, offset);
+      timespec.tv_nsec.set(status, nanoseconds, offset);
     }
   }
 
@@ -53,7 +59,7 @@ export class FileIdentities {
       const { descriptor, folder = descriptor ?? AT_FDCWD, nameAt = 0 } = args;
       const path = type === constants.S_IFREG ? pathAt(tid, folder, nameAt) : '';
       const isOfUser = root.isContainer ? root.input(path) !== null : path.startsWith(`${places.project}/`);
-      identity = { inode: first + known.size, isCheckedOut: isOfUser && !path.includes('/site-packages/') };
+      identity = { inode: first + known.size, path, isCheckedOut: isOfUser && !path.includes('/site-packages/') };
       known.set(key, identity);
     }
     return identity;

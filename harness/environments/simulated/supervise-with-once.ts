@@ -41,6 +41,9 @@ export async function superviseWithOnce(
     files: [...new Set([...ends, end].flatMap(({ files }) => files))].toSorted(),
     seen: [...new Set([...ends, end].flatMap(({ seen = [] }) => seen))],
     nodeFiles: [...new Set([...ends, end].flatMap(({ nodeFiles = [] }) => nodeFiles))],
+    ...(ends.some(({ fileTimes }) => fileTimes !== undefined) && {
+      fileTimes: Object.fromEntries([...ends, end].flatMap(({ fileTimes = {} }) => Object.entries(fileTimes))),
+    }),
   });
   for (const [key, nodes] of Map.groupBy(run.system.nodes, (node) => onceKey(run.system, node))) {
     const [first] = nodes;
@@ -79,6 +82,7 @@ function stepRequest(request: SimulationRequest, node: string, system: System): 
       args: controller.args.map((word) => word.replace(/^(--random-seed)=.*/, '$1=1')),
       env: { ...Object.fromEntries(variables), [onceVariable]: node },
     },
+    fileTimes: request.fileTimes,
     packsData: true,
     listsSeen: true,
     untilNs: null,
