@@ -28,6 +28,7 @@ export { type MaelstromOptions, maelstromRun } from './maelstrom/maelstrom-run.t
 export { isMaelstromSource } from './maelstrom/node-program.ts';
 export { networkLogName } from './maelstrom/traffic.ts';
 export { definedSystem } from './nodes/defined-system.ts';
+export { firstBuildObstacle } from './nodes/first-build.ts';
 export { foundSecrets } from './nodes/found-secrets.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
 export { projectSources } from './nodes/secrets-of-run.ts';

@@ -66,7 +66,11 @@ export type DefinitionOptions = Readonly<{
 /** `nodes`: the names of nodes that are defined elsewhere. `found`: what is known about them. */
 export type DefinitionToRun = LoadedDefinition &
   KnownSecrets &
-  Readonly<{ nodes?: readonly string[] | null; found?: readonly FoundNode[] }>;
+  Readonly<{ nodes?: readonly string[] | null; found?: readonly FoundNode[] }> &
+  Readonly<{
+    /** The definition that `firstBuild` of its plans names (default: they have none). */
+    first?: SystemDefinition;
+  }>;
 
 /** `composed`: what its Compose project may hold secrets in. `secrets`: all of them, in the controller of a simulation, which searches no files. */
 export type KnownSecrets = Readonly<{ composed?: SecretSources | undefined; secrets?: Secrets | undefined }>;
@@ -125,6 +129,14 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
         warnOnce(name, '"needsFolderSync" has no effect on real nodes; use --environment sim.');
       const unpackedVersion =
         isVirtual && form === 'program' && settings['version'] !== '' ? settings['version'] : undefined;
+      const { first } = loaded;
+      if (given.firstBuild !== undefined && first === undefined)
+        throw new UsageError('this run begins with the nodes of a baseline; repeat it with "replay".');
+      const firstBuild = given.firstBuild &&
+        first && {
+          definition: first,
+          settings: settingsWithSecrets({ ...defaultSettings(first), ...given.firstBuild.set }),
+        };
       // Only a run with an upgrade fetches its version.
       const hasUpgrade =
         !('upgrade' in customFaultsOf(definition)) && /\bupgrade\b/.test(JSON.stringify(plan.schedule));
@@ -139,19 +151,23 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           roles,
           workload,
           image: system.image,
-          runsImage: isVirtual && form === 'image',
+          runsImage: (isVirtual || firstBuild !== undefined) && form === 'image',
+          firstBuild,
           portOf: (node, word) => cutPort({ definition, nodes, roles, form, isVirtual }, node, word),
           unpackedVersion,
           rules: system,
           quorums: declaredQuorums(system),
           everyNode: given.everyNode,
           changeTo: quorumsOfRun(system)[1],
-          upgrade: hasUpgrade ? definedUpgrade(definition, settings, { form, isVirtual }) : null,
+          upgrade:
+            hasUpgrade && firstBuild === undefined ? definedUpgrade(definition, settings, { form, isVirtual }) : null,
         }),
         profile: {
           ...definedProfile(plan, async () => custom, loaded.controller),
           ...(loaded.isBundled === true && { isBundled: true }),
-          ...(definition.sendsOnlyRequests === true && { sendsOnlyRequests: true }),
+          ...([definition, firstBuild?.definition ?? definition].every((one) => one.sendsOnlyRequests === true) && {
+            sendsOnlyRequests: true,
+          }),
           version: () =>
             systemVersion(loaded, {
               settings,

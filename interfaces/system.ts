@@ -218,6 +218,8 @@ export type Upgrade = Readonly<{
   version?: VersionSource;
   /** The nodes of the roles that it does not change (default: none). */
   unchanged?: readonly string[];
+  /** Whether all nodes stop before the first one starts, so that none can get its data from another (default: false). */
+  isAtOnce?: boolean;
   /** The nodes that get the upgrade at their next start, or have it. */
   nodes: Set<string>;
 }>;

@@ -2,17 +2,19 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
   type DefinedRunPlan,
+  firstBuildObstacle,
   type LoadedDefinition,
   launchOf,
   sharedLaunch,
   storedSetting,
+  systemOf,
   withChecksOf,
 } from '#definitions';
 import { UsageError } from '#foundation';
 import type { RunPlan, TestedSystem } from '#harness/plan';
 import type { BaselineSystem } from '#harness/triage';
 import { loadDefinition } from './load-definition.ts';
-import { loadSystem, systemNamed } from './load-system.ts';
+import { systemNamed } from './load-system.ts';
 
 /**
  * The system that `--baseline` names, for the plans of the `tested` one. `given`: the values of `--set`. A setting may choose the build, so
@@ -28,7 +30,8 @@ export async function baselineSystem(
     throw new UsageError('--baseline needs a definition, and the built-in node has none; give the file of one.');
   const old = await loadDefinition(source);
   const now = await loadDefinition(tested, old);
-  const alone = await loadSystem(old);
+  const alone = await systemOf({ ...old, first: old.definition });
+  const successor = await systemOf({ ...(await loadDefinition(tested)), first: old.definition });
   const isShared = (setting: string): boolean => {
     const [key = ''] = setting.split('=');
     return old.definition.settings?.[key] === now.definition.settings?.[key];
@@ -38,7 +41,7 @@ export async function baselineSystem(
   const checkedWith = async (set: Readonly<Record<string, string>>): Promise<TestedSystem> => {
     const key = JSON.stringify(set);
     const definition = withChecksOf(old.definition, now.definition, set);
-    const system = checked.get(key) ?? (await loadSystem({ ...old, definition }));
+    const system = checked.get(key) ?? (await systemOf({ ...old, definition, first: old.definition }));
     checked.set(key, system);
     return system;
   };
@@ -53,6 +56,10 @@ export async function baselineSystem(
   };
   const openAlone = (plan: RunPlan): ReturnType<TestedSystem['open']> =>
     alone.open(planOf(alone, plan as DefinedRunPlan));
+  const launchesOf = ({ environment, system }: DefinedRunPlan) => {
+    const set = Object.fromEntries(Object.entries(system.set).filter(([key]) => isShared(key)));
+    return { set, own: launchOf(now, environment, system), first: launchOf(old, environment, { set, image: null }) };
+  };
   return {
     source,
     tested,
@@ -70,12 +77,18 @@ export async function baselineSystem(
       return system.open(withChecks);
     },
     sharedLaunch: (one) => {
-      const plan = one as DefinedRunPlan;
-      const set = Object.fromEntries(Object.entries(plan.system.set).filter(([key]) => isShared(key)));
-      const launch = launchOf(now, plan.environment, plan.system);
-      const paths = sharedLaunch(launch, launchOf(old, plan.environment, { set, image: null }));
-      return paths && { now: paths[0], baseline: paths[1], runsImage: launch.form === 'image' };
+      const { own, first } = launchesOf(one as DefinedRunPlan);
+      // A run that begins as the baseline reads its files by design.
+      const paths = one.firstBuild === undefined ? sharedLaunch(own, first) : null;
+      return paths && { now: paths[0], baseline: paths[1], runsImage: own.form === 'image' };
     },
+    asFirstBuild: (plan) => {
+      if ((old.adapted ?? now.adapted) !== undefined) return { obstacle: 'an adapter starts the nodes' };
+      const { set, ...launches } = launchesOf(plan as DefinedRunPlan);
+      const obstacle = firstBuildObstacle(launches);
+      return obstacle === null ? { source: fromAnywhere(old), set } : { obstacle };
+    },
+    openSuccessor: (plan) => successor.open(plan),
   };
 }
 

@@ -40,10 +40,23 @@ export async function plannedSystem(
 ): Promise<ReturnType<typeof testedDefinition>> {
   const { isSetUp = false, checksOf } = plan.system;
   if (isSetUp) return plannedSetUp(plan, source, { controller, secrets });
-  const loaded = { ...(await loadDefinition(source)), secrets };
+  const loaded = { ...(await loadDefinition(source)), secrets, ...(await firstBuildOf(plan)) };
   if (checksOf === undefined) return testedDefinition(loaded);
   const { definition: tested } = await loadDefinition(checksOf.source, loaded);
   return testedDefinition({ ...loaded, definition: withChecksOf(loaded.definition, tested, checksOf.set) });
+}
+
+/** @throws UsageError */
+async function firstBuildOf({
+  firstBuild,
+}: DefinedRunPlan): Promise<Readonly<{ first?: LoadedDefinition['definition'] }>> {
+  if (firstBuild === undefined) return {};
+  const { source } = firstBuild;
+  if (!Object.hasOwn(knownSystems, source) && !existsSync(source))
+    throw new UsageError(
+      `this run begins with the baseline ${source}, which is missing. Check it out and build it there.`,
+    );
+  return { first: (await loadDefinition(source)).definition };
 }
 
 /** The source that loads the definition of a stored run here, whose `--system` was `source`. @throws UsageError */

@@ -21,7 +21,8 @@ export function repeatableDefinedRun(
   let source = given;
   const open = async (one: RunPlan) => {
     source ??= storedSource(run.files, run.plan.system.source);
-    system ??= isSetUp === true ? plannedSystem(run.plan, source) : loadSystem(source);
+    system ??=
+      isSetUp === true || run.plan.firstBuild !== undefined ? plannedSystem(run.plan, source) : loadSystem(source);
     const plan: DefinedRunPlan = { ...one, system: { ...(one as DefinedRunPlan).system, source } };
     return simulatedWith((await system).open(plan), { repeats: run.files.directory });
   };

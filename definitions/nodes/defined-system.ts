@@ -25,6 +25,7 @@ import { customWorkloadsOf, finalCheckOf } from '../workload-definition.ts';
 import { amongMembers } from './among-members.ts';
 import { type DefinedUpgrade, upgradeOfNodes } from './defined-upgrade.ts';
 import { failedStart } from './failed-start.ts';
+import { withFirstBuild } from './first-build.ts';
 import { DefinedFirstSteps } from './first-steps.ts';
 import { inContainer } from './named-ports.ts';
 import { NodeDirectory } from './node-directory.ts';
@@ -60,6 +61,8 @@ export type DefinedSystemParts = NodesInRoles &
     secrets?: Secrets;
     /** Default: none. */
     upgrade?: DefinedUpgrade | null;
+    /** The build with which the nodes begin (default: that of `definition`). */
+    firstBuild?: Readonly<{ definition: SystemDefinition; settings: Settings }> | undefined;
   }>;
 
 const readyTimeoutMs = 3_000;
@@ -68,7 +71,7 @@ const logMegabytesDefault = 256;
 
 /** A system as the harness runs it, from its definition and the settings of a run. @throws UsageError when a secret is not set */
 export function definedSystem(given: DefinedSystemParts): System {
-  const { quorums = null, upgrade = null, everyNode, changeTo } = given;
+  const { quorums = null, upgrade = null, everyNode, changeTo, firstBuild } = given;
   const parts = { ...given, ...everyNode, settings: { ...given.settings, ...quorumSettings(quorums) } };
   const { name, definition, nodes, roles } = parts;
   const roleOf = (node: string): SystemDefinition => declaredRoleOf(parts, node).definition;
@@ -195,8 +198,21 @@ export function definedSystem(given: DefinedSystemParts): System {
     const isPending = firstSteps.arePending && role.servesClients;
     return (isPending ? definition.firstSteps?.listens : undefined) ?? role.definition.ready;
   };
-  const hasImage = canRunInContainers(definition) || imageSource(definition, parts.settings, null) !== null;
-  const container = hasImage ? containerSetup(parts, secrets, { chosenOf, membersOf }) : null;
+  const setupsOf = (build: DefinedSystemParts, settingsOf: typeof chosenOf): Pick<System, 'container' | 'process'> => {
+    const next = { chosenOf: settingsOf, membersOf };
+    const hasImage =
+      canRunInContainers(build.definition) || imageSource(build.definition, build.settings, null) !== null;
+    const container = hasImage ? containerSetup(build, secrets, next) : null;
+    const runsProgram = hasPrograms(build.definition) && given.runsImage !== true;
+    return {
+      ...(container !== null && { container }),
+      ...(runsProgram && { process: processSetup(build, secrets, next, (at) => started.set(at.name, at)) }),
+    };
+  };
+  const own = setupsOf(parts, chosenOf);
+  const earlier =
+    firstBuild &&
+    setupsOf({ ...parts, ...firstBuild, image: null }, () => ({ ...firstBuild.settings, ...quorumSettings(quorums) }));
   return {
     name,
     nodes,
@@ -297,11 +313,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,
     ...(changeMethodOf(definition) !== 'unknown' && { assignQuorums }),
-    ...(container !== null && { container }),
-    ...(hasPrograms(definition) &&
-      given.runsImage !== true && {
-        process: processSetup(parts, secrets, { chosenOf, membersOf }, (at) => started.set(at.name, at)),
-      }),
+    ...(earlier === undefined ? own : withFirstBuild({ first: earlier, own }, upgraded)),
   };
 }
 

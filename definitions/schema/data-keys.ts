@@ -144,7 +144,7 @@ export const dataKeys: is.Shape = {
       without: optional(
         list(text),
         'Workloads and faults that a hunt leaves out.',
-        "`kill` also removes `stop` and `crash`, `pause` removes `stall`, and `link` removes `connection`. It also takes variants, actions, and `first-start` for the crashes in a node's first start.",
+        "`kill` also removes `stop` and `crash`, `pause` removes `stall`, and `link` removes `connection`. It also takes variants, actions, `first-start` (crashes in a first start) and `baseline-data` (starting on a baseline's data).",
       ),
       nodes: optional(
         list(wholeNumber(1, 31), 1),

@@ -99,7 +99,8 @@ export type DefinitionData = Readonly<{
     onlyWith?: Readonly<Record<string, readonly string[]>>;
     /**
      * Workloads and faults that a hunt leaves out. `kill` also removes `stop` and `crash`, `pause` removes `stall`, and `link` removes
-     * `connection`. It also takes variants, actions, and `first-start` for the crashes in a node's first start.
+     * `connection`. It also takes variants, actions, `first-start` (crashes in a first start) and `baseline-data` (starting on a
+     * baseline's data).
      */
     without?: readonly string[];
     /**

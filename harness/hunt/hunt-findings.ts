@@ -24,6 +24,7 @@ import type { HuntContext } from './hunt-system.ts';
 import { type KnownTrigger, readKnownTriggers } from './known-triggers.ts';
 import { OldTrouble } from './old-trouble.ts';
 import type { OpenedHunt } from './open-hunt.ts';
+import { openingCalmPlan } from './opening/opening-plans.ts';
 import type { Finding } from './report/findings.ts';
 import type { HuntRecord } from './report/hunt-record.ts';
 import type { HuntedSystem } from './report/hunt-report.ts';
@@ -61,7 +62,7 @@ export class HuntFindings implements Disposable {
     if (old === undefined) return new HuntFindings(parts, null, null);
     say(`findings are compared with the baseline ${old.title}`);
     const baseline = new Baseline({ ...parts, system: old });
-    const name = await baseline.identify(combinations.calmPlan(combinations.draw(0)), change);
+    const name = await baseline.identify(openingCalmPlan(combinations), change);
     return new HuntFindings(parts, baseline, name);
   }
 

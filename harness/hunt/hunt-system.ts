@@ -15,6 +15,7 @@ import { HuntLog } from './hunt-log.ts';
 import { HuntLoop } from './hunt-loop.ts';
 import type { KnownTrigger } from './known-triggers.ts';
 import { openHunt } from './open-hunt.ts';
+import { type OpeningParts, opening } from './opening/opening.ts';
 import type { Findings } from './report/findings.ts';
 import { HuntRecord } from './report/hunt-record.ts';
 import type { HuntedSystem } from './report/hunt-report.ts';
@@ -71,11 +72,15 @@ export type WholeHunt = Readonly<{
 
 /** Runs combinations of workloads, settings and faults on a system until one fails. Valid runs are removed. @throws UsageError */
 export async function huntSystem(
-  system: TestedSystem,
+  tested: TestedSystem,
   fixed: FixedOptions,
   context: HuntContext,
 ): Promise<WatchedHunt> {
   const { runner, store, firstSeed, runsMax, timeLimitMs, continues = false, known = [], baseline, whole } = context;
+  const system: TestedSystem = {
+    ...tested,
+    open: (plan) => (plan.firstBuild && baseline ? baseline.openSuccessor(plan) : tested.open(plan)),
+  };
   const say = (line: string): void => runner.say(visibleText(line));
   const log = (line: string): void => (runner.log ?? runner.say)(visibleText(line));
   const lines = new HuntLog({ say, log });
@@ -107,16 +112,24 @@ export async function huntSystem(
       ? new ChangeWatch({ change, baseline, earlier: findings.baseline, timeLimitMs })
       : null;
   const sum = new MergedRuns(firstSeed, runsMax);
+  let ofOpening: Pick<HuntedSystem, 'baselineData'> = {};
   const detailed = (report: HuntedSystem): HuntedSystem => ({
     ...report,
     ...learning.report(),
     ...changeWatch?.report,
     ...findings.avoidance,
+    ...ofOpening,
   });
   using ending = new HuntEnding({ ...context, name: system.name, title: opened.title, startMs, record, sum, detailed });
   const shared = { system, record, lab, deadline, leftMs, say, lines, findings, learning, sum, ending, startMs };
   const loop = new HuntLoop({ ...context, ...opened, ...shared, changeWatch, ofEachRun: { ...earlyEnd, ...timing } });
   return await ending.after(async () => {
+    // The owner of a hunt in parts accepts only runs that it can plan itself.
+    if (baseline !== undefined && findings.baseline !== null && whole === undefined) {
+      const builds = { earlier: baseline, baseline: findings.baseline, combinations };
+      const count: OpeningParts['count'] = (one, ended) => loop.add(one, ended).then(() => findings.goesOn);
+      ofOpening = { baselineData: await opening({ ...shared, ...builds, timeLimitMs, log, count }) };
+    }
     await loop.run();
     await findings.finish();
     await whole?.tellFindings(record.findings, { ...findings.avoidance, ...changeWatch?.report });

@@ -34,7 +34,9 @@ export class UpgradeFault implements PreparedFault {
     const { nodes, upgrade, clock, readyTimeoutMs, patienceMs } = this.#parts;
     this.#waiting = nodes.filter(({ node }) => !upgrade.nodes.has(node) && upgrade.unchanged?.includes(node) !== true);
     let isOver = false;
-    this.#work = this.#roll(signal).finally(() => (isOver = true));
+    this.#work = (upgrade.isAtOnce === true ? this.#replaceAll(signal) : this.#roll(signal)).finally(
+      () => (isOver = true),
+    );
     this.#work.catch(() => undefined); // healing reports it
     if (readyTimeoutMs === doNotWait) return;
     // The first restart is the proof. It needs no other node, but a busy machine may be slow to replace a container.
@@ -87,6 +89,16 @@ export class UpgradeFault implements PreparedFault {
     }
   }
 
+  async #replaceAll(signal: AbortSignal): Promise<void> {
+    const lives = await Promise.all(this.#waiting.map((node) => node.life()));
+    const running = this.#waiting.filter((node, at) => lives[at] !== null || node.comesBack === true);
+    const waves = startWaves(running);
+    for (const wave of waves.toReversed())
+      await Promise.all(wave.map((node) => this.#stop(node, { isUpgraded: true }, signal)));
+    for (const wave of waves)
+      await Promise.all(wave.map((node) => this.#start(node, 'an upgrade', signal, () => this.#upgraded.push(node))));
+  }
+
   async #stop(node: FaultyNode, { isUpgraded }: Readonly<{ isUpgraded: boolean }>, signal: AbortSignal): Promise<void> {
     const { upgrade, graceMs } = this.#parts;
     signal.throwIfAborted();
@@ -103,4 +115,11 @@ export class UpgradeFault implements PreparedFault {
     onStart?.();
     await node.ready(this.#parts.patienceMs, signal);
   }
+}
+
+/** The groups of nodes that start together, in the order that `after` of their roles asks for. */
+function startWaves(nodes: readonly FaultyNode[]): readonly (readonly FaultyNode[])[] {
+  const later = nodes.filter(({ role }) => nodes.some((other) => role?.after?.includes(other.role?.name ?? '')));
+  if (later.length === 0 || later.length === nodes.length) return [nodes];
+  return [nodes.filter((node) => !later.includes(node)), ...startWaves(later)];
 }

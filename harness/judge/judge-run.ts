@@ -10,6 +10,7 @@ import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readLoss, readObservations } from '../run/stored-run.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
+import { type CalmRun, disturbances } from './disturbances.ts';
 import { evidenceOf } from './evidence.ts';
 import { exitStatus } from './exit-status.ts';
 import { finalVerdict } from './final-verdict.ts';
@@ -107,7 +108,17 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     omittedReads: omittedReads({ plan, profile, ops, observations }),
     ...supported,
   });
-  const facts = withCrashes(gathered, ofNodes, simulation?.crashes ?? []);
+  const { calm, roles, schedule } = plan;
+  const rulesOf: CalmRun['rulesOf'] = ({ process, f }) => workload.partOf(Number(process)).operations[f];
+  const isCalm = calm !== undefined && schedule.length === 0 && observations?.isInterrupted === false;
+  const facts: RunFacts = {
+    ...withCrashes(gathered, ofNodes, simulation?.crashes ?? []),
+    ...(isCalm && {
+      disturbances: disturbances({ ops, roles, observations, rulesOf, logs: ofNodes }).filter(
+        ({ subject }) => !calm.excused.includes(subject),
+      ),
+    }),
+  };
   // All other findings may follow from the loss.
   const found: readonly RuleResult[] =
     loss === null

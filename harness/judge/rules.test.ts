@@ -13,6 +13,8 @@ const released: Readonly<Partial<Record<RuleId, string>>> = {
   silentNode: 'silent node after all faults',
   noWriteDuringFaults: 'no write during faults',
   messageLoop: 'endless messages',
+  calmExit: 'exit without a fault',
+  calmError: 'error without a fault',
   lostNode: 'a lost node',
   wrongRecord: 'the record of the run is wrong',
   filesDiffer: 'the files of the nodes differ from the record',

@@ -36,6 +36,8 @@ const rules = {
   unreadyRole: { row: 'a role is not ready after all faults', family: 'stuck' },
   noWriteDuringFaults: { row: 'no write during faults', family: 'stuck' },
   messageLoop: { row: 'endless messages', family: 'stuck' },
+  calmExit: { row: 'exit without a fault', family: 'report' },
+  calmError: { row: 'error without a fault', family: 'report' },
   lostNode: { row: 'a lost node', isOfHarness: true },
   wrongRecord: { row: 'the record of the run is wrong', isOfHarness: true },
   filesDiffer: { row: 'the files of the nodes differ from the record', isOfHarness: true },

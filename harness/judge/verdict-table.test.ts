@@ -110,6 +110,20 @@ const cases: readonly Case[] = [
     2,
     'mail did not stay up at the end of the run. It ended by itself and was restarted 3 times, and last exited with status 1: Error: no queue',
   ],
+  [
+    'exit without a fault',
+    { disturbances: [{ rule: 'calmExit', subject: '', sentence: 'n1 ended' }] },
+    'invalid',
+    1,
+    'n1 ended',
+  ],
+  [
+    'error without a fault',
+    { disturbances: [{ rule: 'calmError', subject: '', sentence: '2 failed' }] },
+    'invalid',
+    1,
+    '2 failed',
+  ],
   ['endless messages', { messageLoop }, 'invalid', 1, loopSentence],
   [
     'endless messages, which may be no violation',

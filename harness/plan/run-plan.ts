@@ -61,6 +61,10 @@ export type RunPlan = Readonly<
     holds?: Omit<HoldLimits, 'only'>;
     /** Where the simulator and the clients change to another seed. Only stored runs of earlier releases have it (default: nowhere). */
     branch?: Branch;
+    /** Present: while the run has no fault, each `Disturbance` is a violation, unless its subject is `excused`. */
+    calm?: Readonly<{ excused: readonly string[] }>;
+    /** The definition with which the nodes begin, and its settings. `upgrade` then gives all of them that of the run (default: they begin with that). */
+    firstBuild?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
     isEdited?: boolean;
   }

@@ -70,7 +70,12 @@ export async function huntOnWorkers(
   const hasEnded = (): boolean => isTimeOver() || found.signal.aborted || merged.hasAllRuns;
   const hasNewFinding = (): boolean => record.findings.all.some(({ violation }) => isNew(violation));
   const alone = inTurns(1);
-  const detailed = (report: HuntedSystem): HuntedSystem => reports.addTo({ ...report, ...learning.report() });
+  const baselineData = {
+    state: 'untested',
+    reason: 'workers leave out that run and the comparison without faults',
+  } as const;
+  const detailed = (report: HuntedSystem): HuntedSystem =>
+    reports.addTo({ ...report, ...learning.report(), ...(baseline && { baselineData }) });
   using ending = new HuntEnding({
     ...context,
     name: system.name,

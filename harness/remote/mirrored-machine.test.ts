@@ -34,7 +34,16 @@ const old: TestedSystem = testedDefinition({ name: 'kv', source: 'old', definiti
 const onBaseline = (tested: RunPlan): RunPlan =>
   asSent({ ...tested, system: { ...Reflect.get(tested, 'system'), source: 'old' } });
 const open: BaselineSystem['open'] = (tested) => old.open(onBaseline(tested));
-const baseline = { source: 'old', tested: 'kv', title: 'old', open, openAlone: open, sharedLaunch: () => null };
+const baseline = {
+  source: 'old',
+  tested: 'kv',
+  title: 'old',
+  open,
+  openAlone: open,
+  sharedLaunch: () => null,
+  asFirstBuild: () => ({ obstacle: '' }),
+  openSuccessor: () => expect.fail(),
+};
 
 function asSent(value: object): RunPlan {
   return JSON.parse(JSON.stringify(value)) as RunPlan;

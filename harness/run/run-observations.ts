@@ -28,6 +28,8 @@ export type RunObservations = Readonly<{
   endedEarlyMs?: number;
   /** Whether the cluster failed its start or its first requests, which ended the run. Absent: no. */
   isRefused?: boolean;
+  /** Why its first requests have failed, although all nodes were ready. Absent: they have not. */
+  refusal?: string;
   /** The outcome of each step of the played scenario; null if there was none. */
   steps: readonly StepOutcome[] | null;
   /** The planned number of final reads and the time they took; null if the run ended before. */

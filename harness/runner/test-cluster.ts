@@ -91,12 +91,17 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
   }
 }
 
-function observationsUntil({ seen }: RefusedCluster, run: StoredRun, reports: NodeReports | null): RunObservations {
+function observationsUntil(
+  { seen, message }: RefusedCluster,
+  run: StoredRun,
+  reports: NodeReports | null,
+): RunObservations {
   const { unexpectedExits, assertions, collected } = seen;
   return {
     version: 1,
     isInterrupted: false,
     isRefused: true,
+    ...(collected !== undefined && { refusal: message }),
     steps: null,
     final: null,
     notReady: null,

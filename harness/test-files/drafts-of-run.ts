@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { readHistory } from '#checker';
-import { orElse } from '#foundation';
+import { orElse, UsageError } from '#foundation';
 import { calmPlan, hasOtherFaults } from '../explain/needed-holds.ts';
 import { faultWindows } from '../judge/fault-windows.ts';
 import { withHarshestFaults, withoutRaces } from '../lab/edit-plan.ts';
@@ -34,8 +34,12 @@ const essentialOptions: readonly string[] = ['nodes', 'quorums', 'rate', 'nemesi
 /** Without a short plan, the steps of the run are repeated until they are about this many. */
 const stepsOfRun = 16;
 
-/** The test files that may show the failure of a run, the simplest first. */
+export const needsBaseline = 'it shows only beside the baseline, and a test file has none.';
+
+/** The test files that may show the failure of a run, the simplest first. @throws UsageError */
 export async function draftsOfRun(run: Run, parts: Parts): Promise<readonly Draft[]> {
+  if ((run.plan.calm ?? run.plan.firstBuild) !== undefined)
+    throw new UsageError(`this failure cannot become a test file: ${needsBaseline}`);
   const { scene, calm, harshest, both, whole } = await draftsByKind(run, parts);
   const all = [...scene, ...calm, ...harshest, ...both, ...whole];
   return [...new Map(all.map((draft) => [JSON.stringify(draft), draft])).values()];

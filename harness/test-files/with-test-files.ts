@@ -11,7 +11,7 @@ import type { PlannedTest, TestedSystem } from '../plan/tested-system.ts';
 import type { Explained } from '../report/explained.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
-import { type Draft, explainedDraft } from './drafts-of-run.ts';
+import { type Draft, explainedDraft, needsBaseline } from './drafts-of-run.ts';
 import { failedChecks } from './failed-checks.ts';
 import { ownRate, rateIfAsOften } from './file-rate.ts';
 import { type FileRun, fileRun } from './file-run.ts';
@@ -70,6 +70,7 @@ async function testOf(
   const source = explained?.directories.result ?? explained?.directories.failingTwin ?? directory;
   const files = runFiles(source);
   const run = { files, plan: readPlan(files), open: async (plan: RunPlan): Promise<PlannedTest> => system.open(plan) };
+  if ((run.plan.calm ?? run.plan.firstBuild) !== undefined) return { whyNoTest: needsBaseline };
   // One run may have two findings.
   const home = runFiles(existsSync(runFiles(directory).test) ? source : directory);
   const path = home.test;

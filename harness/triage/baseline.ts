@@ -8,7 +8,7 @@ import { printPlace } from '#nemesis';
 import { type Change, reachedIn } from '../coverage/index.ts';
 import { Laboratory, type OpenTest, type Trial } from '../lab/laboratory.ts';
 import { type RunPlan } from '../plan/run-plan.ts';
-import { type SimulationOptions, simulatedWith } from '../plan/tested-system.ts';
+import { type PlannedTest, type SimulationOptions, simulatedWith } from '../plan/tested-system.ts';
 import { type BuildRun, type ShowingContext, showDifference } from '../replay/show-difference.ts';
 import type { ReportedDifference } from '../report/builds-compared.ts';
 import { programsOf } from '../run/kept-programs.ts';
@@ -36,6 +36,10 @@ export type BaselineSystem = Readonly<{
   openAlone: OpenTest;
   /** Null: the two definitions start their nodes in different ways. */
   sharedLaunch(plan: RunPlan): SharedLaunch | null;
+  /** The `firstBuild` with which the nodes of a plan begin as this build, or else why they cannot, as a clause. */
+  asFirstBuild(plan: RunPlan): NonNullable<RunPlan['firstBuild']> | Readonly<{ obstacle: string }>;
+  /** Opens such a plan with the tested definition. */
+  openSuccessor(plan: RunPlan): PlannedTest;
 }>;
 
 export type BaselineParts = Readonly<{ system: BaselineSystem; lab: Laboratory; say: (line: string) => void }>;

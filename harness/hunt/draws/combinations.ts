@@ -47,6 +47,9 @@ type Turn = Readonly<{
 /** Plain `error` leaves it out, so a hunt adds it. */
 const failingReads = 'error:read-eio';
 
+/** The entry of `hunt.without` for a system that need not start on the data of its baseline. */
+export const baselineDataName = 'baseline-data';
+
 const { windows } = policy;
 
 /** The combinations of workloads, settings, faults and timing that a system has to survive in an environment. Starts nothing. */
@@ -56,6 +59,8 @@ export class Combinations {
   readonly settings: readonly (readonly string[])[];
   /** Whether the system declares its quorums. */
   readonly hasQuorums: boolean;
+  /** Whether the definition gives the nodes a folder for their data. */
+  readonly keepsData: boolean;
   /** As in `HuntOffer`. */
   readonly keepsLoad: boolean;
   /** Whether a run can end at its first violation. The commands of a set-up decide themselves when they end. */
@@ -116,6 +121,7 @@ export class Combinations {
     this.canEndEarly = can.has('supervision') && !this.keepsLoad;
     this.canCompare = can.has('supervision');
     this.strikesFirstStart = can.has('supervision') && !without.includes(firstStartName) && !this.isStack;
+    this.keepsData = can.has('data') && can.has('persistence');
     this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined && !this.keepsLoad;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
@@ -218,12 +224,12 @@ export class Combinations {
     return one.avoided === undefined ? plan : avoiding(plan, one.avoided);
   }
 
-  /** A short run of the same clients, without faults. @throws UsageError */
-  calmPlan(one: Combination): RunPlan {
+  /** A short run of the same clients, without faults unless `options` has some. @throws UsageError */
+  calmPlan(one: Combination, options: RunRequest = {}): RunPlan {
     const { when: _when, episodes: _episodes, omit: _omit, races: _races, ...request }: RunRequest = this.#request(one);
     const { timeLimitMs, rate } = policy.clients.trial;
     const calm = { nemesis: 'none', timeLimit: `${timeLimitMs}ms`, rate: String(rate), seed: String(one.seed) };
-    return prepareRun(undefined, { ...request, ...calm }, this.#system);
+    return prepareRun(undefined, { ...request, ...calm, ...options }, this.#system);
   }
 
   /** Adds a fault of `kind`, if it can be planned with the others. */
@@ -319,7 +325,7 @@ function refuseUnknownNames(
   const lists = [
     ['faults', faults, [...bundled, ...custom, ...actions]],
     ['onlyWith', Object.keys(onlyWith), [...namedFaults.map(({ word }) => word), ...custom, ...actions]],
-    ['without', without, [...workloads, ...bundled, ...actions, firstStartName]],
+    ['without', without, [...workloads, ...bundled, ...actions, firstStartName, baselineDataName]],
   ] as const;
   for (const [key, names, known] of lists) {
     const unknown = names.find((name) => !known.includes(name));

@@ -205,7 +205,7 @@ export class HuntRuns {
 }
 
 /** Adds what a hunt learns from a run. */
-async function planAttempt(attempt: Attempt, { judgement, results, files }: ReportedRun): Promise<PlanAttempt> {
+export async function planAttempt(attempt: Attempt, { judgement, results, files }: ReportedRun): Promise<PlanAttempt> {
   const { plan, facts, findings, proved } = judgement;
   const verdict = verdictAmongMany(findings);
   const { ops } = await readHistory(files.history);

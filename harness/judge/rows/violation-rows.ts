@@ -70,4 +70,13 @@ export const violationRows: readonly VerdictRow[] = [
     verdict: 'invalid',
     find: (facts) => messageLoopIn(facts, 'invalid'),
   },
+  ...(['calmExit', 'calmError'] as const).map(
+    (rule): VerdictRow => ({
+      rule,
+      verdict: 'invalid',
+      // Errors follow from a crash, and from the first disturbance.
+      find: ({ disturbances: [first] = [], unexpectedExits }) =>
+        first?.rule === rule && unexpectedExits.length === 0 ? [first.sentence] : [],
+    }),
+  ),
 ];

@@ -145,10 +145,12 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
       kind: place === null ? `${kind}${words}` : kind,
       ...(earlierKinds.size > 0 && { earlierKinds: Array.from(earlierKinds, (one) => `${one}${words}`) }),
       family,
-      sentence: sentenceOf(
-        family === 'stuck' && place !== null ? { ...trouble, detail: `a deadlock in ${place}` } : trouble,
-        judgement,
-      ),
+      sentence:
+        (whole.plan.firstBuild !== undefined && earlier.length > 0 ? "On the baseline's data: " : '') +
+        sentenceOf(
+          family === 'stuck' && place !== null ? { ...trouble, detail: `a deadlock in ${place}` } : trouble,
+          judgement,
+        ),
       check: failedCheck(judgement),
       place,
       atMs,

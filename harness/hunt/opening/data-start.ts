@@ -1,0 +1,57 @@
+/** Starts the tested build on the data that the baseline has written. */
+
+import type { Trial } from '../../lab/laboratory.ts';
+import type { RunPlan } from '../../plan/run-plan.ts';
+import { readSimulationRecord } from '../../run/simulation-record.ts';
+import { type BothBuilds, violationsIn } from './both-builds.ts';
+
+/** `reason` continues "not tested, because". `failure`: a run that only the tested build seems to fail. */
+export type DataStart = Readonly<{ state: 'kept' | 'lost' | 'untested'; reason?: string; failure?: Trial }>;
+
+export const tooLate: DataStart = untested('the time was too short');
+
+/** `restart` ends all nodes at once, and starts them again. `upgrade` does the same with nodes that begin as the baseline. */
+export async function dataStart(
+  { upgrade, restart }: Readonly<Record<'upgrade' | 'restart', RunPlan>>,
+  builds: BothBuilds,
+): Promise<DataStart> {
+  const trial = await builds.tested(upgrade);
+  if (trial === null) return tooLate;
+  const { verdict, sentence } = trial.attempt;
+  if (verdict === 'valid' && hasStruck(trial)) return { state: 'kept' };
+  if (verdict !== 'invalid') return untested(`its run showed too little: ${sentence.replace(/\.$/, '')}`);
+  if (violationsIn(trial).some(({ after }) => after?.length === 0))
+    return untested('its run failed while the baseline was still running');
+  // On the baseline, this plan is its own restart.
+  const old = await builds.baseline(upgrade);
+  if (old === null) return { ...tooLate, failure: trial };
+  if (old.attempt.verdict !== 'valid') return untested('the baseline does not pass a restart of all its nodes');
+  const elsewhere = old.judged && readSimulationRecord(old.judged.files)?.offDisk?.find(({ isState }) => isState);
+  if (elsewhere) return untested(`the baseline keeps ${elsewhere.path} outside its data folder`);
+  const own = await builds.tested(restart);
+  return own?.attempt.verdict === 'invalid'
+    ? { ...untested('this build fails after its own restart too'), failure: own }
+    : { state: 'lost', failure: trial };
+}
+
+/**
+ * Other runs kill no node that has no data folder. If the baseline survives a `kill` of all nodes, it keeps its data elsewhere, and the
+ * tested build has to do so too.
+ */
+export async function startWithoutFolder(kill: RunPlan, builds: BothBuilds): Promise<DataStart> {
+  const old = await builds.baseline(kill);
+  if (old?.attempt.verdict !== 'valid' || !hasStruck(old)) return untested('the nodes have no data folder');
+  const own = await builds.tested(kill);
+  return {
+    ...untested('the nodes keep their data outside {data}'),
+    ...(own?.attempt.verdict === 'invalid' && { failure: own }),
+  };
+}
+
+export function untested(reason: string): DataStart {
+  return { state: 'untested', reason };
+}
+
+function hasStruck({ judged }: Trial): boolean {
+  return judged?.judgement.facts.windows.some(({ outcome }) => outcome === 'effective') === true;
+}
