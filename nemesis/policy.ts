@@ -148,6 +148,8 @@ export const policy = {
       withoutWrites: [0.5, 5],
       betweenCuedFaults: [0.125, 2],
       afterWriteMax: 0.125,
+      /** A `rest` outlasts the timeouts that the episode before has started. */
+      rest: [1, 1.5],
     },
     /** A pair that begins with the last heal of the episode before makes another pair at no cost. */
     hasty: { share: 0.5, gap: [0, 0.02] },
@@ -232,6 +234,8 @@ export const policy = {
     },
     /** Stores that are set up for tests compact their log after some dozens of writes. */
     catchUp: { writes: [16, 64], longest: 5 },
+    /** After a short time in office the successor has the shorter log, and after a long one the longer. */
+    diverge: { writes: [4, 12], inOffice: [0.05, 1] },
     /** The answers of the old leader are stale only after its successor has changed several keys. */
     deposed: { writes: [4, 12], longest: 6, clockGap: [0.02, 1], clockExtraWrites: 2 },
     /** A recovery that has left a file damaged shows only at the next one. A crash within a write is the most likely to cause that. */
@@ -419,11 +423,11 @@ export const policy = {
     owingShare: 0.3,
     /** The start and the checks of a run cost as much as a few episodes, so fewer would save little. Slow ones end the run at `length`. */
     episodes: 6,
-    length: 30,
+    length: 40,
     /** The episodes that look for the change mostly have one step, so a run has more of them. */
     scouted: 8,
     /** The kinds of run, in turn. `aimed-episodes.ts` says what each is. One that is not possible yet becomes a scouting or a mixed run. */
-    order: ['scouting', 'calls', 'around', 'mixed', 'scouting', 'calls', 'mixed', 'around', 'calls', 'mixed', 'around'],
+    order: ['scouting', 'calls', 'mixed', 'around', 'mixed', 'scouting', 'mixed', 'calls', 'around', 'mixed', 'calls'],
     /** With few operations, no later write hides a loss. With many, logs differ in length, and are compacted. */
     opsPerInterval: [12, 3, 24, 6],
     clientsPerNode: 4,
@@ -438,6 +442,10 @@ export const policy = {
     lead: { power: 3, doubtTries: 1 },
     /** The entry of a function says less than one of its changed lines. */
     entryWeight: 0.25,
+    /** A call gets each of its outcomes so often, because some wait in vain. After that, the time goes to the other kinds of run. */
+    callRounds: 2,
+    /** Changed code meets a fault that is already in force more surely than one that follows it. */
+    faultFirstFactor: 3,
     /** A fault after a function comes at once, or when its messages and writes have had their effect. It is a quick restart, or else a removal. */
     sequel: { patience: 5, delay: [0.005, 0.5], restartShare: 0.5, down: [0.05, 0.5] },
   },

@@ -17,6 +17,9 @@ export const anyScripted = 'scripted';
 /** The last entry of a list whose episodes come only once. Without it they repeat until the time limit. */
 export const endName = 'end';
 
+/** An entry that leaves the cluster alone for a while, so that the next fault does not repair what the last one has left. */
+export const restName = 'rest';
+
 /**
  * An entry of `--episodes`. `name`: of a scripted episode, a pair such as `pause>transfer`, or `single:pause`. With an `aim` it comes once for each
  * outcome, and meanwhile that fault waits at the place. The text is `NAME@OUTCOME+OUTCOME@PLACE`.
@@ -72,7 +75,7 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null)
       if (index > 0 && index === all.length - 1 && outcomes === undefined) return { name };
       throw new FaultPlanError(`"${endName}" comes last, after the fault sequences, as in chase,${endName}.`);
     }
-    if (firstChangeOf(name) !== null) {
+    if (name === restName || firstChangeOf(name) !== null) {
       if (outcomes !== undefined) throw new FaultPlanError(`"${name}" takes no injection point.`);
       return { name };
     }

@@ -20,10 +20,10 @@ export type Move = Omit<FaultStep, 'atMs' | 'cue' | 'plan'> &
 type Episode = (draws: FaultDraws, anchor: string) => readonly Move[] | null;
 
 /** An episode without a weight comes only if a list names it. */
-type ScriptedName = keyof typeof policy.mix.weights | 'catch-up';
+type ScriptedName = keyof typeof policy.mix.weights | 'catch-up' | 'diverge';
 
 const { steps } = policy;
-const { chase, witness, relay, catchUp, deposed, outages, burst, action, killAtWriteShare } = policy.episodes;
+const { chase, witness, relay, catchUp, diverge, deposed, outages, burst, action, killAtWriteShare } = policy.episodes;
 
 const scripted: Readonly<Record<ScriptedName, Episode>> = {
   /** Each new leader is removed as soon as it leads or has acknowledged a write, and the one before comes back. */
@@ -102,6 +102,26 @@ const scripted: Readonly<Record<ScriptedName, Episode>> = {
     if (!draws.canRemove) return null;
     const plan = draws.fault('removal', [draws.rng.pick(draws.nodes.slice(1))]);
     return [{ plan, aim: 'leader', healAfterMs: draws.ms(catchUp.longest), untilWrites: draws.count(catchUp.writes) }];
+  },
+
+  /** The leader takes writes that reach nobody. It comes back when its successor leaves, so the others need a node whose log contradicts theirs. */
+  diverge: (draws, anchor) => {
+    const cue = draws.cue(['leader-change']) ?? draws.cue(['write']);
+    if (!draws.has('cut') || cue === null) return null;
+    return [
+      {
+        plan: draws.fault('cut', [anchor]),
+        aim: 'leader',
+        burst: { writes: draws.count(diverge.writes) },
+        ...untilStep(draws, 1),
+      },
+      {
+        plan: draws.fault('removal', [anchor]),
+        aim: 'leader',
+        cue: { ...cue, afterMs: draws.ms(diverge.inOffice) },
+        ...untilServed(draws),
+      },
+    ];
   },
 
   /** The leader is away while its successor changes some keys, and may not know it. Its clock may be wrong until it is back. */

@@ -12,6 +12,7 @@ import {
   placeOutcomes,
   policy,
   printFault,
+  restName,
   sortOfFamily,
 } from '#nemesis';
 import type { ChangeTable } from '../memory/change-table.ts';
@@ -89,7 +90,10 @@ export class AimedDraws {
         ? [...this.#episodes.around(spot, run), rng.pick(exposing)]
         : this.#episodes.mixed(spot, run);
     };
-    const episodes = [...choose(), { name: endName }];
+    const episodes = [
+      ...choose().flatMap((entry, at) => (at === 0 ? entry : [{ name: restName }, entry])),
+      { name: endName },
+    ];
     const rateOf = (ops: number): number => Number(((ops * 1000) / intervalMs).toPrecision(2));
     const rate = rateOf(change.opsPerInterval[turn % change.opsPerInterval.length] ?? 1);
     return {

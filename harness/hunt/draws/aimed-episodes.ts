@@ -24,10 +24,10 @@ export type AimedRun = Pick<NextRun, 'names' | 'entries' | 'isAlone' | 'rng'>;
 
 type Aim = NonNullable<EpisodeEntry['aim']>;
 
-const { episodes: count } = policy.change;
+const { episodes: count, faultFirstFactor, callRounds } = policy.change;
 
 /** In these episodes, the cluster has to elect and to serve with nodes that were just away. */
-const demanding: readonly string[] = ['relay', 'chase', 'witness'];
+const demanding: readonly string[] = ['diverge', 'relay', 'chase', 'witness'];
 
 /** Chooses the episodes of the runs that aim at the change. Each kind of run prefers what it has tried least. Pure. */
 export class AimedEpisodes {
@@ -47,7 +47,7 @@ export class AimedEpisodes {
       ...(isAlone ? [] : ['catch-up']),
       ...[...actions, ...names.filter((name) => name === 'stop' || name === 'error')].map(singleName),
       'outages',
-      ...(isAlone ? [] : ['deposed', 'relay']),
+      ...(isAlone ? [] : ['diverge', 'relay']),
       ...(isAlone || removal === undefined ? [] : actions.map((name) => pairName(removal, familyOf(name)))),
       ...names.filter((name) => name === 'connection' || isAlone).map(singleName),
     ];
@@ -60,21 +60,12 @@ export class AimedEpisodes {
 
   /** The episodes that reach a line, each alone or together with another family of faults. */
   mixed(line: Spot, run: AimedRun): readonly EpisodeEntry[] {
-    const { names, isAlone, rng } = run;
     return Array.from({ length: count }, (_, at) => {
       const lead = this.#leadTo(line, run);
-      const single = faultOfSingle(lead);
-      const own = single === null ? familiesOfPair(lead)?.at(-1) : familyOf(single);
-      if (own === undefined) return { name: lead };
-      if (!isAlone && sortOfFamily(own) === 'removing' && at % 2 === 0) return { name: rng.pick(demanding) };
-      const pairs = [...new Set(names.map(familyOf))].flatMap((other) =>
-        [pairName(other, own), pairName(own, other)].map(
-          (pair) => [pair, weightOfPair(own, other) / (1 + this.#timesOf(pair))] as const,
-        ),
-      );
-      const name = weightedPick(pairs, rng) ?? lead;
-      this.#note(name);
-      return { name };
+      const own = familyOfLead(lead);
+      const isOfRemoval = own === undefined || sortOfFamily(own) === 'removing';
+      if (isOfRemoval && !run.isAlone && at % 3 !== 2) return { name: this.#leastDrawn(demanding, '', run.rng) };
+      return { name: own === undefined ? lead : (this.#pairWith(own, run) ?? lead) };
     });
   }
 
@@ -87,7 +78,7 @@ export class AimedEpisodes {
     });
   }
 
-  /** The call that is most in need of a fault. Undefined: the run allows none at any call. */
+  /** The call that is most in need of a fault. Undefined: each call has had those that the run allows. */
   nextCall(run: AimedRun): Spot | undefined {
     const debtOf = ({ places, weight }: Spot): number => {
       const decides = places.some(
@@ -95,8 +86,8 @@ export class AimedEpisodes {
       );
       return (this.#timesOf(places.map(printPlace).join()) + (decides ? 1 : 2)) / weight;
     };
-    const calls = [...this.#table.calls.values()].filter(({ places }) =>
-      places.some((place) => outcomesAt(place, run).length > 0),
+    const calls = [...this.#table.calls.values()].filter(({ places, weight }) =>
+      places.some((place) => this.#timesOf(printPlace(place)) < callRounds * weight * outcomesAt(place, run).length),
     );
     return run.rng.shuffled(calls).toSorted((one, other) => debtOf(one) - debtOf(other))[0];
   }
@@ -113,13 +104,30 @@ export class AimedEpisodes {
     });
   }
 
+  #pairWith(own: string, { names, rng }: AimedRun): string | undefined {
+    const pairs = [...new Set(names.map(familyOf))].flatMap((other) =>
+      [pairName(other, own), pairName(own, other)].map((pair, at) => {
+        const weight = weightOfPair(own, other) * (at === 0 ? faultFirstFactor : 1);
+        return [pair, weight / (1 + this.#timesOf(pair))] as const;
+      }),
+    );
+    const name = weightedPick(pairs, rng);
+    if (name !== undefined) this.#note(name);
+    return name;
+  }
+
   #aim(place: Place, outcomes: Aim['outcomes'], rng: Rng): Aim {
-    const keyOf = (outcome: string): string => `${outcome}@${printPlace(place)}`;
-    const least = Math.min(...outcomes.map((one) => this.#timesOf(keyOf(one))));
-    const outcome = rng.pick(outcomes.filter((one) => this.#timesOf(keyOf(one)) === least));
-    this.#note(keyOf(outcome));
     this.#note(printPlace(place));
-    return { place, outcomes: [outcome] };
+    return { place, outcomes: [this.#leastDrawn(outcomes, printPlace(place), rng)] };
+  }
+
+  /** Each `context` has its own counts. */
+  #leastDrawn<Word extends string>(words: readonly Word[], context: string, rng: Rng): Word {
+    const timesOf = (word: Word): number => this.#timesOf(`${word}@${context}`);
+    const least = Math.min(...words.map(timesOf));
+    const chosen = rng.pick(words.filter((word) => timesOf(word) === least));
+    this.#note(`${chosen}@${context}`);
+    return chosen;
   }
 
   #leadTo(spot: Spot, { names, rng }: AimedRun): string {
@@ -139,6 +147,13 @@ export class AimedEpisodes {
   #note(key: string): void {
     this.#drawn.set(key, this.#timesOf(key) + 1);
   }
+}
+
+/** The family that has probably led to the code: an action rather than a removal. Undefined: the episode is scripted. */
+function familyOfLead(episode: string): string | undefined {
+  const single = faultOfSingle(episode);
+  const families = single === null ? (familiesOfPair(episode) ?? []) : [familyOf(single)];
+  return families.findLast((family) => hasActions([family])) ?? families.at(-1);
 }
 
 /** Those that the run allows. */

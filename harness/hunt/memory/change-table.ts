@@ -1,5 +1,5 @@
 import type { Place, ReachedPlace, Rng } from '#interfaces';
-import { firstStartName, isDeep, policy, printPlace, serviceAimOf, singleName } from '#nemesis';
+import { faultOfSingle, firstStartName, isDeep, policy, printPlace, serviceAimOf, singleName } from '#nemesis';
 import type { ChangeHit, ReachedChange } from '../../coverage/index.ts';
 import type { Combination } from '../runs/combination.ts';
 import type { PerformedFaults } from '../runs/performed-faults.ts';
@@ -20,6 +20,8 @@ export type Spot = {
   readonly places: readonly Place[];
   /** How much it says about the change, from 0 to 1. */
   readonly weight: number;
+  /** How often it has come soon after each kind of step, perhaps by chance. */
+  readonly near: Map<string, number>;
   /** How often each episode has led there. */
   readonly leads: Map<string, number>;
   /** The number of runs that have reached it, and the last of them. */
@@ -27,7 +29,10 @@ export type Spot = {
   latest: Combination;
 };
 
-type Period = Readonly<{ name: string; startNs: number; endNs: number }>;
+/** An injection or a heal. It counts as a try of the episode with its fault alone, whose `name` it has. Its effects come before `endNs`. */
+type Step = Readonly<{ name: string; startNs: number; endNs: number; episode: Readonly<{ name: string }> | undefined }>;
+
+type Times = readonly Readonly<{ atNs: number }>[];
 
 const { effectWithin, handedOver, lead, entryWeight } = policy.change;
 
@@ -42,20 +47,14 @@ export class ChangeTable {
   #runs = 0;
 
   learn({ one, performed, functions, hits, places }: ChangeReach): void {
-    const periods = performed === undefined ? [] : periodsOf(performed, effectWithin * one.intervalMs * 1e6);
+    const steps = performed === undefined ? [] : stepsOf(performed, effectWithin * one.intervalMs * 1e6);
     this.#runs += 1;
-    for (const { name } of periods) this.#tries.set(name, this.triesOf(name) + 1);
-    const reached = (
-      known: Spot | undefined,
-      own: Pick<Spot, 'places' | 'weight'>,
-      times: readonly Readonly<{ atNs: number }>[],
-    ): Spot => {
-      const spot = known ?? { ...own, leads: new Map<string, number>(), runs: 0, latest: one };
+    countIn(this.#tries, withEpisodes(steps));
+    const reached = (known: Spot | undefined, own: Pick<Spot, 'places' | 'weight'>, times: Times): Spot => {
+      const spot: Spot = known ?? { ...own, near: new Map(), leads: new Map(), runs: 0, latest: one };
       spot.runs += 1;
       spot.latest = one;
-      for (const { name, startNs, endNs } of periods)
-        if (times.some(({ atNs }) => atNs >= startNs && atNs < endNs))
-          spot.leads.set(name, (spot.leads.get(name) ?? 0) + 1);
+      this.#credit(spot, steps, times);
       return spot;
     };
     const hostsOf = new Map(functions.map(({ name, hosts }) => [name, hosts]));
@@ -78,8 +77,17 @@ export class ChangeTable {
     if (one.isAdded === true) this.strikes += performed?.sequels ?? 0;
   }
 
-  triesOf(episode: string): number {
-    return this.#tries.get(episode) ?? 0;
+  /** Several steps come shortly before each hit. The one that the spot follows most surely gets the credit, or else the last. */
+  #credit({ near, leads }: Spot, steps: readonly Step[], times: Times): void {
+    const candidates = times.map(({ atNs }) => steps.filter(({ startNs, endNs }) => atNs >= startNs && atNs < endNs));
+    countIn(near, candidates.flat());
+    const shareOf = ({ name }: Step): number => this.#shareOf(name, near);
+    const causes = candidates.flatMap((some) => some.toSorted((one, other) => shareOf(one) - shareOf(other)).slice(-1));
+    countIn(leads, withEpisodes(causes));
+  }
+
+  #shareOf(episode: string, counts: ReadonlyMap<string, number>): number {
+    return (counts.get(episode) ?? 0) / ((this.#tries.get(episode) ?? 0) + lead.doubtTries);
   }
 
   /** A changed line, most likely one that few episodes reach. Undefined: none has run. */
@@ -94,9 +102,9 @@ export class ChangeTable {
 
   /** An episode that is likely to reach the spot. Undefined: no possible one has. */
   chooseLead({ leads }: Spot, isPossible: (episode: string) => boolean, rng: Rng): string | undefined {
-    const weights = [...leads]
-      .filter(([name]) => isPossible(name))
-      .map(([name, count]) => [name, (count / (this.triesOf(name) + lead.doubtTries)) ** lead.power] as const);
+    const weights = [...leads.keys()]
+      .filter(isPossible)
+      .map((name) => [name, this.#shareOf(name, leads) ** lead.power] as const);
     return weightedPick(weights, rng);
   }
 
@@ -107,14 +115,25 @@ export class ChangeTable {
   }
 }
 
-/** The episodes of a run. Each step also counts as a try of its fault alone. */
-function periodsOf({ episodes, changes }: NonNullable<ChangeReach['performed']>, withinNs: number): readonly Period[] {
-  return [
-    ...episodes
-      .filter(({ name }) => serviceAimOf(name) === null && !name.startsWith(firstStartName))
-      .map(({ name, startNs, endNs }) => ({ name, startNs, endNs: endNs + withinNs })),
-    ...changes.map(({ name, atNs }) => ({ name: singleName(name), startNs: atNs, endNs: atNs + withinNs })),
-  ];
+function stepsOf({ episodes, changes }: NonNullable<ChangeReach['performed']>, withinNs: number): readonly Step[] {
+  const repeatable = episodes.filter(
+    ({ name }) => (serviceAimOf(name) ?? faultOfSingle(name)) === null && !name.startsWith(firstStartName),
+  );
+  return changes.map(({ name, atNs }) => ({
+    name: singleName(name),
+    startNs: atNs,
+    endNs: atNs + withinNs,
+    episode: repeatable.findLast(({ startNs, endNs }) => atNs >= startNs && atNs <= endNs),
+  }));
+}
+
+function withEpisodes(steps: readonly Step[]): readonly Readonly<{ name: string }>[] {
+  return [...steps, ...steps.flatMap(({ episode }) => episode ?? [])];
+}
+
+/** Counts each object once, under its name. */
+function countIn(counts: Map<string, number>, all: readonly Readonly<{ name: string }>[]): void {
+  for (const { name } of new Set(all)) counts.set(name, (counts.get(name) ?? 0) + 1);
 }
 
 function isChanged({ is, hasLines }: ChangeHit): boolean {
