@@ -30,6 +30,10 @@ function hunt(facts: Facts): HuntedSystem {
 
 test.each<[string, Facts]>([
   ['the only changed line, kv.c:1, never ran', withLines({})],
+  [
+    '2 of 3 runs met an old bug',
+    { runs: { valid: 1, invalid: 2, unknown: 0 }, shown: { wanted: [], evidence: noEvidence } },
+  ],
   ['no changed code ran', withLines({}, {})],
   ['1 of 2 changed lines never ran, and 1 of 2 changed lines may be untested', withLines({}, { state: 'unknown' })],
   ['1 of 2 changed lines ran only in part', withLines({ state: 'ran' }, { state: 'partly' })],

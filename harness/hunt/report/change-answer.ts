@@ -19,7 +19,7 @@ const headColumns = 45;
 /** Adds what the runs have not shown of the change to the sentence of a valid hunt. */
 export function withChangeInSentence(hunted: HuntedSystem): HuntedSystem {
   if (hunted.baseline === undefined || hunted.verdict !== 'valid') return hunted;
-  const gaps = [...weakerDefinition(hunted), ...neverRan(hunted), ...fewFaults(hunted), ...doubts(hunted)];
+  const gaps = [...weakerDefinition(hunted), ...neverRan(hunted), ...spoiledRuns(hunted), ...doubts(hunted)];
   const heads = [...new Set(gaps.flatMap(({ head }) => head ?? []))];
   if (heads.length === 0) return hunted;
   return { ...hunted, sentence: hunted.sentence.replace(/(?=; |\.$)/, () => `, but ${heads.join(', and ')}`) };
@@ -158,13 +158,17 @@ function weakerDefinition({ definitionChange }: HuntedSystem): readonly Gap[] {
   );
 }
 
-/** Old bugs may have spoiled all runs with most kinds of fault. */
-function fewFaults({ tried, shown, runs }: HuntedSystem): readonly Gap[] {
+/** Old bugs may have spoiled most runs, or all runs with most kinds of fault. */
+function spoiledRuns({ tried, shown, runs }: HuntedSystem): readonly Gap[] {
   if (shown === undefined || runs.invalid + runs.unknown === 0) return [];
   const { passed = [], spoiled = [] } = Object.groupBy(Object.keys(tried.faults), (name) =>
     faultSubject(name) in shown.evidence.shown ? 'passed' : 'spoiled',
   );
-  if (passed.length === 0 || spoiled.length < passed.length) return [];
+  const all = runs.valid + runs.unknown + runs.invalid;
+  if (passed.length === 0 || spoiled.length < passed.length)
+    return 2 * runs.invalid > all
+      ? [{ head: `${runs.invalid} of ${counted(all, 'run')} met an old bug`, items: [] }]
+      : [];
   return [{ head: `no fault but ${listed(passed, headColumns)} was in a run that passed`, items: [] }];
 }
 

@@ -44,8 +44,8 @@ export class HuntRecord {
   readonly #compared = { runs: 0, alike: 0 };
   readonly #proofs: HuntProofs;
   readonly #yields = new RuleYields();
-  /** Whether the only valid run so far is the first dense one. */
-  #isOneShortRun = false;
+  /** Whether each valid run so far is the first dense one, or an added one. */
+  #hasOnlyShortRuns = true;
   #hasJudgedRun = false;
   /** What the added runs have shown. It stays apart, because the other proofs steer the usual runs. */
   #added: Evidence = noEvidence;
@@ -124,7 +124,8 @@ export class HuntRecord {
     for (const failure of ended.aside ?? []) this.#aside.add(failure);
     if (one.isAdded !== true) this.#addUsual(ended);
     if (ended.verdict === 'valid')
-      this.#isOneShortRun = this.#done.runs === 0 && one.isDense === true && one.sort !== 'services';
+      this.#hasOnlyShortRuns &&=
+        one.isAdded === true || (this.#done.usualRuns === 1 && one.isDense === true && one.sort !== 'services');
     this.#done.runs += 1;
     this.#hasJudgedRun ||= ended.proved !== undefined;
     if (one.isAdded === true) this.#added = together([this.#added, evidenceOfAdded(ended)]);
@@ -185,7 +186,7 @@ export class HuntRecord {
       leftOut: this.#offer.leftOut ?? [],
       workloads: [...this.#done.workloads],
       untriedChoices: this.#proofs.untriedChoices,
-      isOneShortRun: this.#isOneShortRun,
+      hasOnlyShortRuns: this.#hasOnlyShortRuns && counts.valid > 0,
       unknown: this.#unknown.all,
       ...(otherFailures.length > 0 && { otherFailures }),
       ...(this.#compared.runs > 0 && { compared: { ...this.#compared } }),

@@ -170,7 +170,7 @@ type Circumstances = Pick<
     untriedChoices: readonly string[];
     /** As `leftOutFaults`. */
     leftOut: readonly string[];
-    isOneShortRun: boolean;
+    hasOnlyShortRuns: boolean;
     failures: readonly Finding[];
     /** The findings of killed hunts (default: none). */
     inherited?: readonly ReportedFailure[];
@@ -184,7 +184,7 @@ type Circumstances = Pick<
 
 export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Circumstances): HuntedSystem {
   const { failures, inherited = [], unknown, repeats, store, name: system, ...ofVerdict } = circumstances;
-  const { known = [], remembered = [], kinds, untriedChoices, leftOut, isOneShortRun, ...rest } = ofVerdict;
+  const { known = [], remembered = [], kinds, untriedChoices, leftOut, hasOnlyShortRuns, ...rest } = ofVerdict;
   const findings = [
     ...failures.map((finding) => countedFinding(finding.violation.standing, known, hinderedBy(finding))),
     ...inherited.map((failure) => ({ standing: standingOf(failure) })),
@@ -262,7 +262,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       kinds,
       untried: rest.untried.faults,
       untriedChoices,
-      isOneShortRun,
+      hasOnlyShortRuns,
       hasBaseline: rest.baseline !== undefined,
       isInterrupted: rest.isInterrupted,
     }),

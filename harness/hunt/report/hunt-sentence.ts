@@ -15,8 +15,8 @@ export type SentenceParts = Readonly<{
   untried: readonly string[];
   /** The subjects of the workloads and settings that no run had. */
   untriedChoices: readonly string[];
-  /** Whether its only valid run was the first dense one, which is short. */
-  isOneShortRun: boolean;
+  /** Whether each valid run was the first dense one or an added one, which are short. */
+  hasOnlyShortRuns: boolean;
   hasBaseline: boolean;
   isInterrupted: boolean;
 }>;
@@ -24,7 +24,7 @@ export type SentenceParts = Readonly<{
 /** The first line of the report of a hunt, after its verdict. */
 export function huntSentence(decided: CommandVerdict, parts: SentenceParts): string {
   const { reason, missing } = decided;
-  const { evidence, findings, kinds, untried, untriedChoices, isOneShortRun, hasBaseline, isInterrupted } = parts;
+  const { evidence, findings, kinds, untried, untriedChoices, hasOnlyShortRuns, hasBaseline, isInterrupted } = parts;
   const { passed, failed, inconclusive } = evidence.runs;
   if (reason.kind === 'new') {
     const first = findings[0]?.sentence;
@@ -37,7 +37,7 @@ export function huntSentence(decided: CommandVerdict, parts: SentenceParts): str
   const doubt = doubtText(decided, evidence);
   const nothing = findings.length > 0 ? 'no new finding' : 'no violation';
   const alarmed = passed - parts.validRuns;
-  const validRun = isOneShortRun ? 'short run' : 'valid run';
+  const validRun = hasOnlyShortRuns ? 'short run' : 'valid run';
   const runs =
     alarmed > 0
       ? `${counted(passed, 'run')}, of which ${alarmed} had only an old alarm or assertion`

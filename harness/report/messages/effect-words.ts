@@ -46,9 +46,9 @@ export function effectWords(
     const when = laterMs >= 1 && Number.isFinite(laterMs) ? ` ${Math.round(laterMs)} ms later` : '';
     return `${log === null ? '' : `logs "${log}", and `}${words}${when}${content === null ? '' : `: ${content}`}`;
   });
-  const hidesData =
-    tested === baseline && contents[0] === null && !difference.isOnlyTime && / bytes to |^answers /.test(tested);
-  return { tested, baseline: hidesData ? `${baseline}, with other content` : baseline, calledNs };
+  if (tested !== baseline) return { tested, baseline, calledNs };
+  const how = difference.isOnlyTime ? 'at another time' : 'with other bytes, or in another order';
+  return { tested, baseline: `does that too, but ${how}`, calledNs };
 }
 
 function deedOf(effect: BuildEffect | null, node: string, view: BuildView): Deed {
