@@ -12,15 +12,16 @@ import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
 
 /** The node runs `script` after 5 s. The clients keep the data. The reads of the set lack its first element for a while. */
-function system({ script = 'true', keptWrites = 1e6, takenWrites = 1e6 }) {
+function system({ script = 'true', keptWrites = 1e6, takenWrites = 1e6, answers = 1e6 }) {
   const store = mkdtempSync(join(tmpdir(), 'violation-watch-'));
   onTestFinished(() => rmSync(store, { recursive: true, force: true }));
   const file = join(store, 'store.mjs');
   writeFileSync(
     file,
     `const values = new Map(), elements = [];
-     let writes = 0, gaps = 0;
+     let writes = 0, gaps = 0, requests = 0;
      const register = async (f, value, key) => {
+       if (++requests > ${answers}) throw new Error('it is down');
        if (writes >= ${takenWrites} && f !== 'read') throw new Error('it is stuck');
        return f === 'write' ? void (++writes > ${keptWrites} || values.set(key, value)) : (values.get(key) ?? null);
      };
@@ -53,6 +54,20 @@ function system({ script = 'true', keptWrites = 1e6, takenWrites = 1e6 }) {
   const run = (options: string) => call(`run ${common} --time-limit 40 --end-at violation ${options}`);
   return { call, run, common, store, file };
 }
+
+describe('a run that goes on after a crash', { tags: ['simulator'] }, () => {
+  test('sends few final reads to the dead node, unless an earlier release has planned it', async () => {
+    const { call, file } = system({ script: 'exit 3', answers: 100 });
+    const run = await call(
+      `run --system ${file} --environment sim --workload register --nemesis none --rate 20 --time-limit 6 --seed 1`,
+    );
+    const { ops } = await readHistory(runFiles(run.directory).history);
+    expect(ops.filter(({ final, type }) => final === true && type === 'invoke').length).toBeLessThan(150);
+
+    writeFileSync(runFiles(run.directory).plan, JSON.stringify({ ...run.plan, sparesDeadNodes: undefined }));
+    expect((await call(`replay ${run.directory}`)).stdout).toContain('not a repetition');
+  });
+});
 
 describe('a run that ends at its first violation', { tags: ['simulator'] }, () => {
   test.for([
