@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"log"
-	"maps"
 	"os"
 	"path/filepath"
 )
@@ -77,8 +76,8 @@ func (r *replica) snapshotLoop() {
 
 		r.mu.Lock()
 		r.base = snapshot.Applied
-		maps.DeleteFunc(r.votes, func(instance int, _ vote) bool { return instance <= r.base })
-		maps.DeleteFunc(r.chosen, func(instance int, _ command) bool { return instance <= r.base-snapshotEvery/4 })
+		deleteIf(r.votes, func(instance int, _ vote) bool { return instance <= r.base })
+		deleteIf(r.chosen, func(instance int, _ command) bool { return instance <= r.base-snapshotEvery/4 })
 		r.journalStale = true
 		r.mu.Unlock()
 		wake(r.flushWanted)

@@ -1,3 +1,3 @@
 module paxos-kv
 
-go 1.21
+go 1.19

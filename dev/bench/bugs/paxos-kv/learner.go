@@ -2,7 +2,6 @@ package main
 
 import (
 	"log"
-	"maps"
 	"net/http"
 )
 
@@ -18,7 +17,7 @@ type state struct {
 }
 
 func (s *state) clone() *state {
-	return &state{s.Applied, maps.Clone(s.Values)}
+	return &state{s.Applied, cloneMap(s.Values)}
 }
 
 // apply executes the chosen command of the next instance.

@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"math/rand"
 	"net"
 	"net/http"
 	"os"
 	"strconv"
 	"strings"
+	"time"
 )
 
 func main() {
@@ -20,6 +22,7 @@ func main() {
 	}
 	id, err := strconv.Atoi(os.Args[1])
 	check(err)
+	rand.Seed(time.Now().UnixNano() + int64(id))
 	r := newReplica(id, os.Args[4], strings.Split(os.Args[5], ","))
 	r.restore()
 	go r.flushLoop()
