@@ -41,11 +41,13 @@ export const benchUsage = `Usage: npm run bench [-- start]
        npm run bench -- supervisor [--seconds NUMBER] [--seed NUMBER]
                         simulated seconds per CPU second of three etcd members, and the supervisor's memory after each minute;
                         --seconds is simulated time (default: 60; for the memory: 10m); exit status 1: under 3
-       npm run bench -- bugs [BUG…] [--time-limit SECONDS | --cpu-limit SECONDS] [--seed NUMBER,…] [--explain]
+       npm run bench -- bugs [CASE…] [--time-limit SECONDS | --cpu-limit SECONDS] [--seed NUMBER,…] [--explain]
                              [--system FILE]… [--set NAME=VALUE]… [--workload NAME] [--checkout DIR]… [--workers NUMBER]
                         hunts for each bug that is planted in a Multi-Paxos store (default: all, 3m each), or in each --system;
                         prints the CPU time by phase and by process, for each --checkout by turns (default: this one);
-                        BUG is a number, or none for the correct store; exit status 1: a false alarm
+                        CASE is a number, none for the correct store, services or pull-requests; exit status 1: a false alarm
+       npm run bench -- bugs [CASE…] --score | --renew
+                        compares the verdicts and the runs with the committed score, or renews it; exit status 1: they are worse
        npm run bench -- rules [NAME…] [--seed NUMBER,…] [--witnesses | --keep-witnesses]
                         certifies example stores that each break a rule of Paxos; exit status 1: under nine in ten get DO NOT;
                         NAME is a broken store, an example, a rule, or a batch such as batch-1 (default: all);

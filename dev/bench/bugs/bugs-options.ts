@@ -1,11 +1,15 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { BenchUsageError, count, parsed, positive } from '../options.ts';
+import { type BugCase, bugCases } from './bug-cases.ts';
 import { commandOf, type HuntLimit } from './measure-hunt.ts';
-import { bugNames, noBug } from './planted-store.ts';
+import { bugNames } from './planted-store.ts';
+import { readScore } from './score-file.ts';
 
 export type BugsOptions = Readonly<{
-  bugs: readonly string[];
+  cases: readonly BugCase[];
+  /** The use of the committed score. With one, a number of runs replaces `limit`. */
+  scoring: 'compare' | 'renew' | null;
   /** Paths of definitions, or names of bundled systems. */
   systems: readonly string[];
   checkouts: readonly string[];
@@ -17,10 +21,13 @@ export type BugsOptions = Readonly<{
 
 /** @throws BenchUsageError */
 export function parseBugsOptions(args: readonly string[]): BugsOptions {
-  const { values, positionals } = parsed({
+  const { values, positionals, tokens } = parsed({
     args: [...args],
     allowPositionals: true,
+    tokens: true,
     options: {
+      score: { type: 'boolean', default: false },
+      renew: { type: 'boolean', default: false },
       system: { type: 'string', multiple: true, default: [] },
       set: { type: 'string', multiple: true, default: [] },
       checkout: { type: 'string', multiple: true, default: [join(import.meta.dirname, '../../..')] },
@@ -32,14 +39,16 @@ export function parseBugsOptions(args: readonly string[]): BugsOptions {
       explain: { type: 'boolean', default: false },
     },
   });
-  const names = bugNames();
-  const unknown = positionals.find((name) => name !== noBug && !names.includes(name));
-  if (unknown !== undefined)
-    throw new BenchUsageError(`bugs: there is no bug "${unknown}"; choose from ${names.join(', ')} and ${noBug}.`);
+  const scoring = values.renew ? 'renew' : values.score ? 'compare' : null;
+  if (scoring !== null && tokens.filter(({ kind }) => kind === 'option').length > 1)
+    throw new BenchUsageError(`--${values.renew ? 'renew' : 'score'} cannot be combined with other options.`);
+  const scored = scoring === null ? null : Object.keys(readScore());
+  const words = positionals.length + values.system.length > 0 ? positionals : (scored ?? bugNames());
   const missing = values.checkout.find((checkout) => !existsSync(commandOf(checkout)));
   if (missing !== undefined) throw new BenchUsageError(`--checkout ${missing} is not a checkout of Ballotproof.`);
   return {
-    bugs: positionals.length + values.system.length > 0 ? positionals : names,
+    cases: casesNamed(words, scored),
+    scoring,
     systems: values.system,
     checkouts: values.checkout.map((checkout) => resolve(checkout)),
     limit: limitOf(values['time-limit'], values['cpu-limit']),
@@ -51,6 +60,18 @@ export function parseBugsOptions(args: readonly string[]): BugsOptions {
       ...(values.explain ? [] : ['--no-explain']),
     ],
   };
+}
+
+/** With `scored`, the name of a group selects only those of its cases. @throws BenchUsageError */
+function casesNamed(words: readonly string[], scored: readonly string[] | null): readonly BugCase[] {
+  const all = bugCases();
+  const names = [...all.map(({ name }) => name), ...new Set(all.map(({ group }) => group))];
+  const unknown = words.find((word) => !names.includes(word));
+  if (unknown !== undefined)
+    throw new BenchUsageError(`bugs: there is no case "${unknown}"; choose from ${names.join(', ')}.`);
+  return all.filter(
+    ({ name, group }) => words.includes(name) || (words.includes(group) && (scored?.includes(name) ?? true)),
+  );
 }
 
 function limitOf(wall: string | undefined, cpu: string | undefined): HuntLimit {

@@ -3,7 +3,7 @@ import { type BugHunt, huntLines, sumLines } from './bugs-report.ts';
 
 const hunt: BugHunt = {
   name: '1',
-  isGiven: false,
+  hasBug: true,
   checkout: 'old',
   seed: 1,
   verdict: 'invalid',
@@ -30,7 +30,7 @@ test.each([
   ['none', 'invalid', 'none FALSE ALARM 12.3 20.0 6 INVALID: Why.'],
   ['none', 'unknown', 'none unknown 12.3 20.0 6 UNKNOWN: Why.'],
 ] as const)('the row of bug %s with the verdict %s', (name, verdict, row) => {
-  expect(linesOf({ name, verdict })[0]).toBe(row);
+  expect(linesOf({ name, verdict, hasBug: name !== 'none' })[0]).toBe(row);
 });
 
 test('the rate of faults leaves out the time of an unfinished run', () => {

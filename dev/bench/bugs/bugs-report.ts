@@ -1,14 +1,13 @@
 import { counted, textTableRow } from '#foundation';
 import { type Explained, explainedLines } from '#harness/report';
 import { type MeasuredHunt, sumOf } from './measure-hunt.ts';
-import { noBug } from './planted-store.ts';
 
-/** `name`: of a planted bug, or of a given system. */
-export type BugHunt = MeasuredHunt & Readonly<{ name: string; isGiven: boolean; checkout: string; seed: number }>;
+/** `name`: of a case, or of a given system. `hasBug` is null for the latter. */
+export type BugHunt = MeasuredHunt & Readonly<{ name: string; hasBug: boolean | null; checkout: string; seed: number }>;
 
 const widths = [14, 11, 6, 6, 5];
 
-export const bugsHeading: string = `${textTableRow(widths, ['bug or system', 'result', 'CPU s', 'wall s', 'runs'])}  first line of the report`;
+export const bugsHeading: string = `${textTableRow(widths, ['case or system', 'result', 'CPU s', 'wall s', 'runs'])}  first line of the report`;
 
 /** The row of a hunt, and its details. */
 export function huntLines(hunt: BugHunt): readonly string[] {
@@ -54,7 +53,7 @@ export function isFalseAlarm(hunt: BugHunt): boolean {
 
 function resultOf(hunt: BugHunt): string {
   if (isInvalid(hunt)) return isFalseAlarm(hunt) ? 'FALSE ALARM' : 'found';
-  return hunt.isGiven || isCorrectStore(hunt) ? hunt.verdict : 'missed';
+  return hunt.hasBug === true ? 'missed' : hunt.verdict;
 }
 
 /** The report has no faults of an unfinished run, so the time of that run does not count either. */
@@ -77,8 +76,8 @@ function seconds(ms: number): string {
   return (ms / 1000).toFixed(1);
 }
 
-function isCorrectStore({ name, isGiven }: BugHunt): boolean {
-  return !isGiven && name === noBug;
+function isCorrectStore({ hasBug }: BugHunt): boolean {
+  return hasBug === false;
 }
 
 function isInvalid({ verdict }: BugHunt): boolean {

@@ -10,10 +10,17 @@ import { CpuMeter, type Program } from './cpu-meter.ts';
 import { type HuntPhases, huntPhases, type TimedLine } from './hunt-phases.ts';
 import { type Yields, yieldsSchema } from './yield-table.ts';
 
-export type HuntLimit = Readonly<{ clock: 'wall' | 'cpu'; seconds: number }>;
+/** A limit in runs gives the same hunt on a machine of any speed. */
+export type HuntLimit = Readonly<{ clock: 'wall' | 'cpu'; seconds: number } | { clock: 'runs'; runs: number }>;
 
-/** `args`: the options of `hunt` that choose the system, the seed and the workers. */
-export type HuntOrder = Readonly<{ checkout: string; cwd: string; args: readonly string[]; limit: HuntLimit }>;
+/** `args`: the options of `hunt` that choose the system, the seed and the workers. `env`: its changed variables. */
+export type HuntOrder = Readonly<{
+  checkout: string;
+  cwd: string;
+  env: Readonly<Record<string, string>>;
+  args: readonly string[];
+  limit: HuntLimit;
+}>;
 
 /** The report of a hunt, and its cost. */
 export type MeasuredHunt = HuntPhases &
@@ -37,6 +44,8 @@ const sampleEveryMs = 50;
 const graceMs = 300_000;
 /** A hunt is stuck if it needs this many seconds for each CPU second. */
 const slownessMax = 20;
+/** A hunt is also stuck if it needs this much time for each run of its limit. */
+const runMsMax = 300_000;
 
 const total = z.record(z.string(), z.number()).transform((counts) => sumOf(Object.values(counts)));
 const huntReport = z.object({
@@ -49,17 +58,21 @@ const huntReport = z.object({
 });
 
 /** Hunts in the simulator with an empty store. Measure one hunt at a time. @throws BenchUsageError if the hunt refuses its options */
-export async function measureHunt({ checkout, cwd, args, limit }: HuntOrder): Promise<MeasuredHunt> {
+export async function measureHunt({ checkout, cwd, env, args, limit }: HuntOrder): Promise<MeasuredHunt> {
   const bin = commandOf(checkout);
   await execa(process.execPath, [bin, '--version'], { timeout: graceMs }); // The hunt must not pay for a rebuild.
   using store = temporaryDirectory();
-  const [limitsCpu, limitMs] = [limit.clock === 'cpu', 1000 * limit.seconds];
+  const [limitsCpu, limitMs] = [
+    limit.clock === 'cpu',
+    limit.clock === 'runs' ? limit.runs * runMsMax : 1000 * limit.seconds,
+  ];
   // A hunt with a number of seeds has no time limit.
-  const end = limitsCpu ? ['--seeds', '1000000'] : ['--time-limit', String(limit.seconds)];
+  const seeds = limit.clock === 'runs' ? limit.runs : 1_000_000;
+  const end = limit.clock === 'wall' ? ['--time-limit', String(limit.seconds)] : ['--seeds', String(seeds)];
   const options = [...args, ...end, '--environment', 'sim', '--store', store.path, '--json'];
   const beforeMs = childrenCpuMs();
   const timeout = Math.ceil((limitsCpu ? slownessMax : 1) * limitMs) + graceMs;
-  const child = execa(process.execPath, [bin, 'hunt', ...options], { cwd, reject: false, timeout });
+  const child = execa(process.execPath, [bin, 'hunt', ...options], { cwd, env, reject: false, timeout });
   if (child.pid === undefined) throw new Error((await child).message);
   const meter = new CpuMeter(child.pid);
   const lines: TimedLine[] = [];

@@ -1,18 +1,20 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryDirectory } from '../temporary-directory.ts';
-import { bugNames, noBug, plantBug } from './planted-store.ts';
+import { bugCases } from './bug-cases.ts';
+import { bugNames, plantStore } from './planted-store.ts';
 
-test('each patch applies, and gives a store of its own', async () => {
+test('the patches of each case apply, and give a store of their own', async () => {
+  const builds = new Map(bugCases().map((one) => [[one.store, ...one.patches].join(), one]));
   const stores = new Set<string>();
-  for (const bug of [noBug, ...bugNames()]) {
+  for (const { store, patches } of builds.values()) {
     using directory = temporaryDirectory();
-    await plantBug(bug, directory.path);
-    const files = readdirSync(directory.path).toSorted();
+    await plantStore(store, patches, directory.path);
+    const files = globSync('**/*.{go,py}', { cwd: directory.path }).toSorted();
     stores.add(files.map((file) => readFileSync(join(directory.path, file), 'utf8')).join(''));
   }
-  expect(stores.size).toBe(bugNames().length + 1);
+  expect(stores.size).toBe(builds.size);
 });
 
 test('the index has one row for each patch', () => {
