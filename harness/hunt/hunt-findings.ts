@@ -53,6 +53,8 @@ export class HuntFindings implements Disposable {
   /** The run that has ended the hunt. It is explained when the others have stopped. */
   #last: Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null = null;
   #hasFinished = false;
+  /** Whether a hunt without a baseline would have made the same usual runs so far, and would go on. */
+  #isLikePlainHunt: boolean;
   /** The run whose turn it is. */
   #current: HuntedPlan | null = null;
 
@@ -95,6 +97,7 @@ export class HuntFindings implements Disposable {
     this.#explainer = explains
       ? new HuntExplainer({ ...parts, ...ofTriage, memory, known, baselineName, oldTime, takeOther })
       : null;
+    this.#isLikePlainHunt = baseline !== null && this.avoidance.avoided === undefined;
   }
 
   get goesOn(): boolean {
@@ -115,6 +118,8 @@ export class HuntFindings implements Disposable {
   /** A run avoids nothing if it would leave out a fault that still has to take effect. */
   avoiding(one: Combination): Combination {
     const { combinations, record } = this.#parts;
+    // What only added runs have met must not take a failure away from the usual ones.
+    if (this.#isLikePlainHunt && one.isAdded !== true) return one;
     const careful = this.#explainer?.avoiding(one) ?? one;
     const { avoided, ...whole } = careful;
     const owed = record.owedFaults;
@@ -173,6 +178,7 @@ export class HuntFindings implements Disposable {
   /** The run, in which each violation has its standing. */
   async triaged(ended: HuntedPlan): Promise<HuntedPlan> {
     this.#current = ended;
+    this.#isLikePlainHunt &&= ended.one.isAdded === true || ended.verdict !== 'invalid';
     this.#time.learn(ended.tookMs);
     const { directory, violations = [] } = ended;
     if (this.#triage === null || directory === null) return ended;

@@ -36,6 +36,8 @@ export class OldTrouble {
     const { directory, evidence, proved, injected = [] } = run;
     const violations: readonly Triaged[] = run.violations ?? [];
     if (directory === null || evidence === undefined || proved === undefined || violations.some(isNew)) return run;
+    // An added run owes no proof.
+    if (run.one.isAdded === true && evidence.complaint === null) return run;
     for (const name of new Set(injected)) {
       const plans = this.#idleIn.get(name) ?? [];
       if (run.verdict === 'valid' && !proved.includes(faultSubject(name)) && plans.length < idleRunsMax)

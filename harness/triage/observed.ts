@@ -83,5 +83,9 @@ function courseIn(ops: readonly Op[], plan: RunPlan, violations: readonly Violat
     const onset = { step: (last?.index ?? -1) + 1, operations: sent.length };
     return { ...violation, onset, fault: last === undefined ? null : faultName(last.fault), isTrouble: false };
   });
-  return { symptoms, struck: steps.flatMap(({ fault }) => placeRuleOf(fault)?.place ?? []) };
+  const entries = steps.flatMap(({ index, window }): readonly NamedPlaces[] => {
+    const { on, text } = plan.schedule[index]?.cue ?? {};
+    return on === 'function' && text !== undefined && window.cue !== undefined ? [{ kind: 'entry', name: text }] : [];
+  });
+  return { symptoms, struck: [...steps.flatMap(({ fault }) => placeRuleOf(fault)?.place ?? []), ...entries] };
 }

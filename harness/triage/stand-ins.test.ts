@@ -11,7 +11,7 @@ const places: PlacesOfBuilds = {
   now: [append],
   baseline: [callIn('read', 'compact'), callIn('sync', 'put'), append, compact],
   unshared: new Set(['compact', 'rewrite']),
-  changed: new Set(),
+  changed: new Set(['rewrite']),
 };
 
 function placeOnBaseline(place: Place): unknown {
@@ -25,8 +25,15 @@ test.each<[string, Place, Place]>([
   ['a call that it has', append, append],
   ['a function that it has', { kind: 'function', name: 'put' }, { kind: 'function', name: 'put' }],
   ['a call beneath a renamed function', callIn('write', 'append', 'rewrite'), compact],
-  ['a renamed function', { kind: 'function', name: 'rewrite' }, compact],
+  ['a renamed function', { kind: 'function', name: 'rewrite' }, { kind: 'function', name: 'compact' }],
   ['a call that only the change makes', callIn('sync', 'shut_down'), callIn('sync', 'put')],
 ])('the baseline gets a fault at %s', (_name, place, expected) => {
   expect(placeOnBaseline(place)).toEqual(expected);
+});
+
+test('a fault that follows a renamed function follows the old one on the baseline', () => {
+  const step: Partial<FaultStep> = { cue: { on: 'function', text: 'rewrite', nth: 1, withinMs: 1, afterMs: 0 } };
+  const plan: Partial<RunPlan> = { schedule: [step as FaultStep] };
+  const { schedule } = withStandIns(plan as RunPlan, [{ kind: 'entry', name: 'rewrite' }], places, 0);
+  expect(schedule[0]?.cue?.text).toBe('compact');
 });

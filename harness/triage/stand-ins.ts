@@ -13,7 +13,7 @@ export type PlacesOfBuilds = Readonly<{
   /** Those that the failing run has reached, and those that any run of the baseline has. */
   now: readonly Place[];
   baseline: readonly Place[];
-  /** The functions that only one of the builds has, and those with changed code. */
+  /** The functions that only one of the builds has, and those of the tested build with changed or new code. */
   unshared: ReadonlySet<string>;
   changed: ReadonlySet<string>;
 }>;
@@ -34,11 +34,25 @@ export function withStandIns(
   if (lacking.length === 0) return plan;
   const replaced = (key: string, value: unknown): unknown => {
     const place = key === 'place' ? lacking.find((one) => isDeepStrictEqual(one, value)) : undefined;
-    const choices = place === undefined ? [] : standInsFor(place, places);
+    if (place === undefined) return value;
+    const entries = 'name' in place ? functionsInstead(places).map((name) => ({ ...place, name })) : [];
+    const choices = [...entries.slice(0, 1), ...standInsFor(place, places), ...entries.slice(1)];
     return choices[turn % choices.length] ?? value;
   };
+  const withCue = (step: FaultStep): FaultStep => {
+    const { cue } = step;
+    const names = functionsInstead(places);
+    const text = names[turn % names.length];
+    const isLost = cue?.on === 'function' && lacking.some((one) => 'name' in one && one.name === cue.text);
+    return isLost && text !== undefined ? { ...step, cue: { ...cue, text } } : step;
+  };
   const schedule = JSON.parse(JSON.stringify(plan.schedule), replaced) as readonly FaultStep[];
-  return { ...plan, schedule, isEdited: true };
+  return { ...plan, schedule: schedule.map(withCue), isEdited: true };
+}
+
+/** The code of a new function was in one that is gone, or else in one that has changed. */
+function functionsInstead({ unshared, changed }: PlacesOfBuilds): readonly string[] {
+  return [...[...unshared].filter((name) => !changed.has(name)), ...[...changed].filter((name) => !unshared.has(name))];
 }
 
 function standInsFor(wanted: AnyPlace, { now, baseline, unshared, changed }: PlacesOfBuilds): readonly Place[] {

@@ -1,11 +1,13 @@
 import type { Evidence } from './evidence.ts';
 import { effectSubject, partSubject } from './subjects.ts';
 
+export const behindOldTrouble: string = partSubject('what trouble of the baseline may hide');
+
 /** The evidence of a run whose complaint or doubt the baseline has too. It shows no more than before, and the answer names its trouble. Pure. */
 export function asOldTrouble(evidence: Evidence): Evidence {
   const { runs, wanted, complaint, doubt } = evidence;
   const named = {
-    subject: partSubject('what trouble of the baseline may hide'),
+    subject: behindOldTrouble,
     isRequired: false,
     why: complaint ?? doubt ?? '',
   };

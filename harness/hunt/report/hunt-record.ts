@@ -5,6 +5,7 @@ import { type SideFailure, SideFailures } from '../../lab/side-failures.ts';
 import { isNew, type Triaged } from '../../triage/suspect.ts';
 import { type Evidence, noEvidence, together } from '../../verdict/evidence.ts';
 import { evidenceOfVerdict } from '../../verdict/evidence-of-run.ts';
+import { behindOldTrouble } from '../../verdict/old-trouble.ts';
 import type { PlanAttempt } from '../runs/hunt-runs.ts';
 import { type HuntedPlan } from '../runs/hunt-runs.ts';
 import type { HuntedCases } from '../runs/merged-runs.ts';
@@ -213,6 +214,7 @@ function withoutOldBugs(ended: HuntedPlan): HuntedPlan {
 
 /** An added run owes no proof, and leaves no doubt if it misses its aim. Its failure or complaint counts like any other. */
 function evidenceOfAdded(ended: HuntedPlan): Evidence {
-  const { runs, shown, complaint } = ended.evidence ?? evidenceOfVerdict(ended);
-  return { ...noEvidence, runs: { ...runs, inconclusive: 0 }, complaint, ...(runs.passed > 0 && { shown }) };
+  const { runs, shown, complaint, wanted: all } = ended.evidence ?? evidenceOfVerdict(ended);
+  const wanted = all.filter(({ subject }) => subject === behindOldTrouble);
+  return { ...noEvidence, runs: { ...runs, inconclusive: 0 }, wanted, complaint, ...(runs.passed > 0 && { shown }) };
 }
