@@ -47,8 +47,9 @@ export class AimedEpisodes {
       ...(isAlone ? [] : ['catch-up']),
       ...[...actions, ...names.filter((name) => name === 'stop' || name === 'error')].map(singleName),
       'outages',
-      ...(isAlone ? [] : ['diverge', 'relay']),
+      ...(isAlone ? [] : ['deposed']),
       ...(isAlone || removal === undefined ? [] : actions.map((name) => pairName(removal, familyOf(name)))),
+      ...(isAlone ? [] : ['relay', 'diverge']),
       ...names.filter((name) => name === 'connection' || isAlone).map(singleName),
     ];
     const chosen = [...new Set(all)]

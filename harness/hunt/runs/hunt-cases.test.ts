@@ -43,3 +43,29 @@ test('with several runs at once, a situation is new to the first of them, whiche
     '3 valid',
   ]);
 });
+
+test.each([1, 3])(
+  'with %i at once, added cases use up no seed, and each draw knows the same runs as without them',
+  async (atOnce) => {
+    const hunt = async (addedPerRun: number) => {
+      const ended: string[] = [];
+      let due = 0;
+      const usualRuns = (): readonly string[] => ended.filter((one) => one !== 'added');
+      await huntCases<string, HuntAttempt>(
+        { draw: (seed) => `${seed} after ${usualRuns().length}`, run: async () => usual },
+        {
+          firstSeed: 1,
+          runsMax: 9,
+          atOnce,
+          added: () => (due > 0 && due-- > 0 ? 'added' : null),
+          onEnd: ({ one }) => {
+            ended.push(one);
+            if (one !== 'added') due += addedPerRun;
+          },
+        },
+      );
+      return { usualRuns: usualRuns(), count: ended.length };
+    };
+    expect(await hunt(2)).toEqual({ usualRuns: (await hunt(0)).usualRuns, count: 27 });
+  },
+);
