@@ -15,6 +15,7 @@ const released: Readonly<Partial<Record<RuleId, string>>> = {
   messageLoop: 'endless messages',
   calmExit: 'exit without a fault',
   calmError: 'error without a fault',
+  failedTakeover: "no service on the baseline's data",
   lostNode: 'a lost node',
   wrongRecord: 'the record of the run is wrong',
   filesDiffer: 'the files of the nodes differ from the record',

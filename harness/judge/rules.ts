@@ -38,6 +38,7 @@ const rules = {
   messageLoop: { row: 'endless messages', family: 'stuck' },
   calmExit: { row: 'exit without a fault', family: 'report' },
   calmError: { row: 'error without a fault', family: 'report' },
+  failedTakeover: { row: "no service on the baseline's data", family: 'report' },
   lostNode: { row: 'a lost node', isOfHarness: true },
   wrongRecord: { row: 'the record of the run is wrong', isOfHarness: true },
   filesDiffer: { row: 'the files of the nodes differ from the record', isOfHarness: true },

@@ -124,6 +124,13 @@ const cases: readonly Case[] = [
     1,
     '2 failed',
   ],
+  [
+    "no service on the baseline's data",
+    { hasFirstBuild: true, unreadyNode: 'n1' },
+    'invalid',
+    1,
+    'n1 did not become ready',
+  ],
   ['endless messages', { messageLoop }, 'invalid', 1, loopSentence],
   [
     'endless messages, which may be no violation',

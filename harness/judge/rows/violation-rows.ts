@@ -1,4 +1,5 @@
-import { exitSentence, isCrash } from '../node-exits.ts';
+import { exitSentence, isCrash, restartSentence } from '../node-exits.ts';
+import type { RunFacts } from '../run-facts.ts';
 import {
   isHeldToRecovery,
   lostKindSentence,
@@ -79,4 +80,16 @@ export const violationRows: readonly VerdictRow[] = [
         first?.rule === rule && unexpectedExits.length === 0 ? [first.sentence] : [],
     }),
   ),
+  { rule: 'failedTakeover', verdict: 'invalid', find: failedTakeoverIn },
 ];
+
+/** A build has to serve the data of its baseline even if its definition promises no recovery. A crash has its own rule. */
+function failedTakeoverIn(facts: RunFacts): readonly string[] {
+  const { hasFirstBuild, isInterrupted, endedEarlyMs, unexpectedExits, restarts = [], unreadyNode, final } = facts;
+  if (hasFirstBuild !== true || isInterrupted || endedEarlyMs !== undefined) return [];
+  if (unexpectedExits.some((exit) => isCrash(exit, facts))) return [];
+  const looping = restarts.find(({ node, isLooping }) => isLooping || node === unreadyNode);
+  if (looping !== undefined) return [restartSentence({ ...looping, isLooping: true })];
+  if (unreadyNode !== undefined) return [`${unreadyNode} did not become ready`];
+  return final !== null && final.ok < final.wanted ? [`only ${final.ok} of ${final.wanted} final reads succeeded`] : [];
+}
