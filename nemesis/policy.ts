@@ -276,6 +276,8 @@ export const policy = {
       connection: ['overtake', 'overtake', 'overtake', 'hold', 'hold', 'hold-one', 'reset'],
       crash: ['before-write', 'before-sync', 'after-sync'],
     },
+    /** A lagging follower has missed these writes when the second step comes, and stays away for longer than an election timeout. */
+    lagging: { writes: [2, 6], before: [0.25, 0.5], away: [2, 3] },
     /** A crash at a call waits only this long, because the pair is about the moment of its other step. */
     crashPatience: 0.5,
     /** Whom the next step hits. Steps that meet at one node matter most. */

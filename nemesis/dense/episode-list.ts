@@ -7,7 +7,7 @@ import type { SingleSpec } from '../fault-spec.ts';
 import { parsePlace, placeText, printPlace } from '../place.ts';
 import { type PlaceOutcome, placeOutcomes } from '../place-fault.ts';
 import { isScripted, scriptedNames } from './episodes.ts';
-import { familyOf } from './families.ts';
+import { familyOf, laggingFamily } from './families.ts';
 import { isSequel, type Sequel } from './sequels.ts';
 import { faultOfFailure, type ServiceFailure, serviceAimOf } from './service-failures.ts';
 
@@ -90,7 +90,9 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null)
         `"${name}" is neither a pair, such as pause>down, nor a fault sequence; ${suggestion(name, scripted)}`,
       );
     if (pair !== null && pair.length !== 2) throw new FaultPlanError(`"${name}": a pair has two steps.`);
-    const missing = pair?.find((family) => specs !== null && !families.includes(family));
+    const missing = pair
+      ?.slice(Number(pair[0] === laggingFamily))
+      .find((family) => specs !== null && !families.includes(family));
     if (missing !== undefined)
       throw new FaultPlanError(`"${name}": --nemesis has no "${missing}"; ${suggestion(missing, families)}`);
     return outcomes === undefined ? { name } : { name, aim: parseAim(outcomes, place, specs) };

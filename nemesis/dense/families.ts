@@ -6,6 +6,9 @@ const { weights, mixedFactor } = policy.pairs;
 
 const sortsOfFamilies = new Map(namedFaults.map(({ word, kind }) => [familyOf(word), faultTraits(kind).sort]));
 
+/** As the first step of a pair, it stands for a follower that is away and has missed some writes. */
+export const laggingFamily = 'lagging';
+
 /** The family of a fault or an action, by its name in `--nemesis`. */
 export function familyOf(name: string): string {
   const kind = kindOfWord(name);

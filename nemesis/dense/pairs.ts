@@ -10,7 +10,7 @@ import { policy, type Span } from '../policy.ts';
 import { peersOf } from '../roles.ts';
 import { isWord, namedNodes } from '../target.ts';
 import { type Move, untilServed } from './episodes.ts';
-import { isRemoving, sortOfFamily } from './families.ts';
+import { isRemoving, laggingFamily, sortOfFamily } from './families.ts';
 import type { FaultDraws } from './fault-draws.ts';
 
 /** `same`: the node of the step before. `follower`: another one. `successor`: the leader that has replaced the one of the step before. */
@@ -26,6 +26,8 @@ type Meeting = Readonly<{ step: Aimed; how: 'during' | 'relieves' }> & Pick<Move
 
 /** An episode of the pair. `anchor` stands for the leader. */
 export function pairEpisode(draws: FaultDraws, anchor: string, pair: readonly string[]): readonly Move[] {
+  const [first, second = ''] = pair;
+  if (first === laggingFamily && !draws.families.includes(first)) return whileLagging(draws, anchor, second);
   const steps: Aimed[] = [];
   for (const [index, family] of [...pair, ...thirdFamily(draws, pair)].entries()) {
     const step = aimed(draws, { anchor, family, before: steps.at(-1), isLast: index === 2 });
@@ -37,6 +39,21 @@ export function pairEpisode(draws: FaultDraws, anchor: string, pair: readonly st
     const end = endOf(draws, { step, anchor, later: meetings.slice(index + 1) });
     return { plan: step.plan, aim, ...start, ...end, crashWithinMs: draws.ms(policy.pairs.crashPatience) };
   });
+}
+
+/** The follower stays away until the timeouts of the step have passed. The step is mostly about that follower. */
+function whileLagging(draws: FaultDraws, anchor: string, family: string): readonly Move[] {
+  if (!draws.canRemove) return pairEpisode(draws, anchor, [family]);
+  const { writes, before, away } = policy.pairs.lagging;
+  const node = draws.rng.pick(without(draws.nodes, [anchor]));
+  const plan = draws.fault('removal', [node]);
+  const removal = { plan, family: 'down', node, isAtSuccessor: false };
+  const step = aimed(draws, { anchor, family, before: removal, isLast: false });
+  const healAfterMs = draws.ms(away);
+  const first: Move = { plan, aim: 'leader', burst: { writes: draws.count(writes) }, healAfterMs };
+  return step === null
+    ? [first]
+    : [first, { plan: step.plan, aim: 'same', gapMs: draws.ms(before), healAfterMs: draws.ms(length.usual) }];
 }
 
 /** A pair without a removal may get one. While a node is away, one more action costs no time. */

@@ -106,3 +106,14 @@ test.each([
 ])('with %j and %s seeds, %i runs are added', (given, runsMax, count) => {
   expect(added(given, runsMax).runs).toHaveLength(count);
 });
+
+test('a step meets a follower that has missed writes, and a rest delays the next episode', () => {
+  const system = testedDefinition({ name: 'kv', source: 'kv', definition });
+  const given = { environment: 'sim', nemesis: 'kill,link', when: 'any', episodes: 'lagging>link,rest,chase,end' };
+  const one = { seed: 1, workload: 'register', set: [], faults: [], intervalMs: 1000, isDense: true };
+  const [away, step, next] = new Combinations(system, given, null).plan(one).schedule;
+  expect([away, step].map((own) => own && namesIn(own.plan))).toEqual([['kill'], ['link']]);
+  expect(away?.burst?.writes).toBeGreaterThan(1);
+  expect(away?.healAfterMs).toBeGreaterThan((step?.atMs ?? 0) + 1000);
+  expect(next?.atMs).toBeGreaterThan((step?.atMs ?? 0) + 1000);
+});

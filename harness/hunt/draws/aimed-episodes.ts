@@ -7,6 +7,7 @@ import {
   familyOf,
   faultOfSingle,
   hasActions,
+  laggingFamily,
   pairName,
   placeOutcomes,
   policy,
@@ -42,13 +43,12 @@ export class AimedEpisodes {
   /** Different episodes, to learn which of them reach the change. Faults that only slow something down rarely run code of their own. */
   scouting({ names, isAlone }: AimedRun): readonly EpisodeEntry[] {
     const actions = names.filter((name) => hasActions([familyOf(name)]));
-    const removal = names.map(familyOf).findLast((family) => sortOfFamily(family) === 'removing');
     const all = [
       ...(isAlone ? [] : ['catch-up']),
       ...[...actions, ...names.filter((name) => name === 'stop' || name === 'error')].map(singleName),
       'outages',
       ...(isAlone ? [] : ['deposed']),
-      ...(isAlone || removal === undefined ? [] : actions.map((name) => pairName(removal, familyOf(name)))),
+      ...(isAlone ? [] : actions.map((name) => pairName(laggingFamily, familyOf(name)))),
       ...(isAlone ? [] : ['relay', 'diverge']),
       ...names.filter((name) => name === 'connection' || isAlone).map(singleName),
     ];
@@ -59,13 +59,14 @@ export class AimedEpisodes {
     return chosen.map((name) => ({ name }));
   }
 
-  /** The episodes that reach a line, each alone or together with another family of faults. */
+  /** The episodes that reach a line, each alone or together with another family of faults. Chance rarely stages the hard cases, so those have fixed turns. */
   mixed(line: Spot, run: AimedRun): readonly EpisodeEntry[] {
     return Array.from({ length: count }, (_, at) => {
       const lead = this.#leadTo(line, run);
       const own = familyOfLead(lead);
       const isOfRemoval = own === undefined || sortOfFamily(own) === 'removing';
       if (isOfRemoval && !run.isAlone && at % 3 !== 2) return { name: this.#leastDrawn(demanding, '', run.rng) };
+      if (!isOfRemoval && !run.isAlone && at % 3 === 0) return { name: pairName(laggingFamily, own) };
       return { name: own === undefined ? lead : (this.#pairWith(own, run) ?? lead) };
     });
   }
@@ -135,7 +136,7 @@ export class AimedEpisodes {
     const isPossible = (episode: string): boolean => {
       const single = faultOfSingle(episode);
       return single === null
-        ? (familiesOfPair(episode) ?? []).every((one) => names.map(familyOf).includes(one))
+        ? (familiesOfPair(episode) ?? []).every((one) => [laggingFamily, ...names.map(familyOf)].includes(one))
         : names.includes(single);
     };
     return this.#table.chooseLead(spot, isPossible, rng) ?? anyScripted;
