@@ -422,7 +422,7 @@ export const policy = {
     /** A user who gives the number of runs expects a short hunt. */
     withSeeds: { perRun: 2, most: 6 },
     /** After this share of its time, a hunt adds no run while it still owes a kind of fault. */
-    owingShare: 0.3,
+    owingShare: 0.4,
     /** The start and the checks of a run cost as much as a few episodes, so fewer would save little. Slow ones end the run at `length`. */
     episodes: 6,
     length: 40,
