@@ -38,7 +38,7 @@ export type Inquiry = Readonly<{
   /** How the baseline has this symptom with the same plan and seed. Null: it does not. */
   twin: Readonly<{
     onset: Onset;
-    /** Whether the builds have done the very same until then. */
+    /** Whether both runs have taken the same course until then. */
     isSameRun: boolean;
     /** Whether both failures are about the same operations of the clients. */
     hasSameOperations: boolean;

@@ -3,7 +3,7 @@ import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import type { BuildDifference, FirstDifference } from '../run/build-difference.ts';
 import type { Observed, Symptom } from './observed.ts';
 import { outcomeIn } from './outcome-in.ts';
-import { counterpart, factsOfTwin } from './twin.ts';
+import { counterpart, factsOfTwin, isSameRun } from './twin.ts';
 
 function crashIn(place: string, more: Partial<Symptom> = {}): Symptom {
   const course = { atMs: 100, node: 'n1', onset: { step: 1, operations: 0 }, fault: 'kill', isTrouble: false };
@@ -40,6 +40,14 @@ test('the twin keeps its own step and operations', () => {
     isSameRun: false,
     hasSameOperations: false,
   });
+});
+
+test('other bytes leave a run the same if its violation has the same time and words', () => {
+  const parted = { atMs: 1, node: 'n1' };
+  const difference = { kind: 'packet', ...parted, parted, tested: null, baseline: null, isOnlyTime: false } as const;
+  const now = crashIn('', { place: null });
+  const others = [now, { ...now, atMs: 100.1 }, { ...now, sentence: 'another node is stuck' }];
+  expect(others.map((old) => isSameRun({ now, old, difference }))).toEqual([true, false, false]);
 });
 
 test('the builds part at a crash only if nothing has differed before it', () => {

@@ -80,8 +80,19 @@ export function counterpart(
   return twin.find((old) => isSameButForNames(now, old, unshared)) ?? twin.find(isReworded) ?? null;
 }
 
+/**
+ * Whether the twin comes to the same violation in the same way. A new field or uninitialized bytes are a difference, but often leave the
+ * course of a run as it is. Then the violation has the very same time and words. Pure.
+ */
+export function isSameRun({ now, old, difference }: Matched): boolean {
+  if (old === null || difference.kind === 'unknown') return false;
+  const courseOf = ({ atMs, onset, sentence, place }: Symptom): unknown => [atMs, onset, place ? null : sentence];
+  return difference.kind === 'none' || (now.atMs !== null && isDeepStrictEqual(courseOf(now), courseOf(old)));
+}
+
 /** What an inquiry takes from the twin. Pure. */
-export function factsOfTwin({ now, old, difference }: Matched): Pick<Inquiry, 'onset' | 'twin' | 'partsAtCrash'> {
+export function factsOfTwin(matched: Matched): Pick<Inquiry, 'onset' | 'twin' | 'partsAtCrash'> {
+  const { now, old, difference } = matched;
   const { onset, operations = [], family, node, atMs } = now;
   const hasSameOperations = operations.length > 0 && isDeepStrictEqual(operations, old?.operations);
   const partsAtCrash =
@@ -94,7 +105,7 @@ export function factsOfTwin({ now, old, difference }: Matched): Pick<Inquiry, 'o
   return {
     onset,
     partsAtCrash,
-    twin: old && { onset: old.onset, isSameRun: difference.kind === 'none', hasSameOperations },
+    twin: old && { onset: old.onset, isSameRun: isSameRun(matched), hasSameOperations },
   };
 }
 
