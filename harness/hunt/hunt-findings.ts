@@ -44,7 +44,7 @@ export class HuntFindings implements Disposable {
   readonly #parts: HuntFindingsParts;
   readonly #comparisons: Comparisons | null;
   readonly #oldTrouble: OldTrouble | null;
-  readonly #time: TimeForRuns;
+  readonly #time: Readonly<Record<'usual' | 'added', TimeForRuns>>;
   /** Null: every violation is new. */
   readonly #triage: Triage | null;
   readonly #explainer: HuntExplainer | null;
@@ -79,7 +79,7 @@ export class HuntFindings implements Disposable {
     };
     this.#parts = parts;
     this.baseline = baseline;
-    this.#time = new TimeForRuns(timeLimitMs);
+    this.#time = { usual: new TimeForRuns(timeLimitMs), added: new TimeForRuns(timeLimitMs) };
     const oldTime = new OldTime(timeLimitMs);
     const remembered = (memory?.from ? readKnownTriggers(memory.from, system.name) : [])
       .filter(({ fingerprints }) => baselineName !== null && fingerprints.includes(baselineName))
@@ -92,7 +92,7 @@ export class HuntFindings implements Disposable {
     const takeOther = (other: SideFailure): boolean => this.setAside(other);
     const ofTriage: Pick<ExplainerParts, 'sharesTrigger' | 'hasTimeForRun'> = {
       sharesTrigger: (...given) => triage.sharesTrigger(...given),
-      hasTimeForRun: () => this.hasTimeForRun,
+      hasTimeForRun: () => this.hasTimeFor({}),
     };
     this.#explainer = explains
       ? new HuntExplainer({ ...parts, ...ofTriage, memory, known, baselineName, oldTime, takeOther })
@@ -104,10 +104,10 @@ export class HuntFindings implements Disposable {
     return this.#last === null;
   }
 
-  get hasTimeForRun(): boolean {
+  hasTimeFor({ isAdded = false }: Pick<Combination, 'isAdded'>): boolean {
     const { leftMs, record, known } = this.#parts;
     const needsExperiments = this.baseline !== null || known.some(hasTrigger);
-    return !needsExperiments || leftMs() > this.#time.reserveMs(record.proofs.owesTurn);
+    return !needsExperiments || leftMs() > this.#time[isAdded ? 'added' : 'usual'].reserveMs(record.proofs.owesTurn);
   }
 
   get avoidance(): Pick<HuntedSystem, 'avoided' | 'avoidingRuns'> {
@@ -158,13 +158,13 @@ export class HuntFindings implements Disposable {
     return [this.#triage?.addStray(failure), this.#parts.record.setAside(failure)].includes(true);
   }
 
-  /** Confirms a failure by the beginning of its explanation, or by the same run of the baseline. Null: it needs a second run. */
+  /** Confirms a failure by the beginning of its explanation, or leaves that to its comparison with the baseline. Null: it needs a second run. */
   async confirm(ended: Attempt, request: ConfirmRequest): Promise<Confirmation | null> {
     const { continues = false, record, system } = this.#parts;
     if (this.#comparisons !== null && !request.mustRepeat && ended.directory !== null) {
       const files = runFiles(ended.directory);
       const run = { files, plan: readPlan(files), open: async (plan: RunPlan) => system.open(plan) };
-      return (await this.#comparisons.repeats(run)) ? { twin: null } : null;
+      return (await this.#comparisons.mayStandAlone(run)) ? null : { twin: null };
     }
     // If the hunt may go on, it is not known yet which violation gets an explanation.
     if (continues || this.#triage !== null || record.hasDiffered) return null;
@@ -179,7 +179,7 @@ export class HuntFindings implements Disposable {
   async triaged(ended: HuntedPlan): Promise<HuntedPlan> {
     this.#current = ended;
     this.#isLikePlainHunt &&= ended.one.isAdded === true || ended.verdict !== 'invalid';
-    this.#time.learn(ended.tookMs);
+    this.#time[ended.one.isAdded === true ? 'added' : 'usual'].learn(ended.tookMs);
     const { directory, violations = [] } = ended;
     if (this.#triage === null || directory === null) return ended;
     const run =

@@ -96,7 +96,7 @@ export class HuntLoop {
         atOnce: isSimulated ? workers : 1,
         ...(runsMax !== null && { runsMax }),
         onStart: ({ number, one }) => {
-          if (!lab.isOver && findings.hasTimeForRun) lines.started(number, one, performance.now() - startMs);
+          if (!lab.isOver && findings.hasTimeFor(one)) lines.started(number, one, performance.now() - startMs);
         },
         onEnd: (run, fresh) => this.#count(run, fresh),
       },
@@ -106,10 +106,12 @@ export class HuntLoop {
 
   /** Null: none is due. A hunt is not `valid` without the faults that it owes, so those come first when time gets short. */
   #drawAimed(): Combination | null {
-    const { learning, record, slow = [], leftMs, timeLimitMs } = this.#parts;
+    const { learning, record, findings, slow = [], leftMs, timeLimitMs } = this.#parts;
     if ((learning.coverage?.change?.hosts.size ?? 0) === 0) return null;
     const owes = record.owedFaults.length > 0 || record.untried.faults.some((name) => !slow.includes(name));
-    if (owes && leftMs() < (timeLimitMs ?? 0) * (1 - policy.change.owingShare)) return null;
+    // Short runs use the time that is too short for a usual one.
+    if (!findings.hasTimeFor({})) this.#aimed.askForOne();
+    else if (owes && leftMs() < (timeLimitMs ?? 0) * (1 - policy.change.owingShare)) return null;
     const one = this.#aimed.draw(this.#draws.dense.intervalMs);
     return one && this.#completed(one);
   }
@@ -126,7 +128,7 @@ export class HuntLoop {
   /** Null: the hunt is over. */
   async #perform(drawn: Combination, number: number, unwanted: AbortSignal): Promise<PlanAttempt | null> {
     const { combinations, isSimulated, findings, record, ending, lab, lines, firstSeed } = this.#parts;
-    if (!(await this.#mayRun())) return null;
+    if (!(await this.#mayRun(drawn))) return null;
     const mustRepeat =
       drawn.isAdded !== true && policy.order.repeated.some((row) => isTurn(row, drawn.seed - firstSeed + 1));
     const runsTwice = (one: Combination, ended: PlanAttempt): boolean => {
@@ -160,9 +162,9 @@ export class HuntLoop {
   }
 
   /** A part of a hunt asks the whole, and takes what the other parts have learned. */
-  async #mayRun(): Promise<boolean> {
+  async #mayRun(one: Combination): Promise<boolean> {
     const { findings, learning, whole, runner, deadline } = this.#parts;
-    if (!findings.hasTimeForRun) return false;
+    if (!findings.hasTimeFor(one)) return false;
     if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return false;
     const shared = await whole?.memory(AbortSignal.any([runner.stop, deadline]));
     if (shared !== undefined) learning.memory.adopt(shared.tables);

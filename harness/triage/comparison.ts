@@ -72,10 +72,11 @@ export class Comparison {
     const series = this.#series[index];
     invariant(series !== undefined, 'a run is asked for in a series that exists', { index });
     const count = series[build].length;
-    const steps = series.now.slice(0, count).flatMap((one) => (one.is === 'fails' ? one.onset.step : []));
-    // Without a time, the violation says nothing about the steps that it needs.
-    const lastStep = steps.length === 0 || sought.violation.atMs === null ? null : Math.max(...steps);
-    const plan = series.planOf({ seed: laterSeed(failing, index * seedsOfSeries + count), count, lastStep });
+    // Without a time, a violation says nothing about the steps that it needs.
+    const earlier = series.now
+      .slice(0, count)
+      .map((one) => (one.is === 'fails' && sought.violation.atMs !== null ? one.onset.step : null));
+    const plan = series.planOf(laterSeed(failing, index * seedsOfSeries + count), earlier);
     const ended = await run(build, plan);
     if (ended === null) return false;
     const outcome = outcomeIn(ended, { ...sought, takesKin: series.takesKin });

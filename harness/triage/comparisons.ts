@@ -18,7 +18,7 @@ import type { OldTime } from './old-time.ts';
 import { isSameButForNames } from './outcome-in.ts';
 import { calmPlans, explainedPlan, type PairPlan, pairPlans, wholePlan } from './pair-plans.ts';
 import type { Suspect, Triaged } from './suspect.ts';
-import { factsOfTwin, isSameRun, type Matched, type Twin, twinOf } from './twin.ts';
+import { factsOfTwin, type Matched, type Twin, twinOf } from './twin.ts';
 
 export type ComparisonsParts = Readonly<{
   baseline: Baseline;
@@ -106,10 +106,9 @@ export class Comparisons {
     return standing;
   }
 
-  /** Whether the baseline makes the same run, up to each of its violations. It has no breakpoints, so that confirms the failure. */
-  async repeats(run: FailingRun): Promise<boolean> {
-    const { matched } = (await this.#caseOf(run)).twin;
-    return matched.length > 0 && matched.every(isSameRun);
+  /** Whether its standing may rest on this one run of the tested build. Any other is confirmed by runs without breakpoints. */
+  async mayStandAlone(run: FailingRun): Promise<boolean> {
+    return (await this.#caseOf(run)).twin.matched.some((one) => factsOfTwin(one).partsAtCrash);
   }
 
   /** Shows where a run that has got its standing first differs from that of the baseline. Null: that is not known. */

@@ -19,8 +19,8 @@ import type { Suspect } from './suspect.ts';
 /** How the runs of a series are made. */
 export type PairPlan = Pick<Series, 'sort' | 'mayExcuse' | 'cost'> &
   Readonly<{
-    /** `count`: of the earlier seeds. `lastStep`: the latest at which the tested build has failed with those; null: it has not. */
-    planOf(run: Readonly<{ seed: number; count: number; lastStep: number | null }>): RunPlan;
+    /** `earlier`: for each earlier seed, the step at which the tested build has failed, or else null. */
+    planOf(seed: number, earlier: readonly (number | null)[]): RunPlan;
     /** As in `Sought`. */
     takesKin: boolean;
     /** The steps that it repeats. Absent: it has those of a whole run. */
@@ -30,16 +30,18 @@ export type PairPlan = Pick<Series, 'sort' | 'mayExcuse' | 'cost'> &
 /** Starting and judging a run costs about as much as so many steps. */
 const stepsOfStart = 12;
 /** With other luck, a failure may come some steps later. */
-const laterSteps = 8;
+const laterSteps = 4;
 
 /** The last episodes of the failing run, repeated in a fresh cluster, and that run itself with new seeds. Pure. */
 export function pairPlans(found: Failed, { canExplain }: Readonly<{ canExplain: boolean }>): readonly PairPlan[] {
   const { plan } = found;
   const steps = likelySteps(guesses(courseOf(found))[0]);
-  const last = likelySteps(courseOf(found)).at(-1)?.index;
-  const own = endingWith(plan, last === undefined ? 0 : last + laterSteps);
+  const last = likelySteps(courseOf(found))
+    .map(({ index }) => index)
+    .toSorted((one, other) => other - one)[0];
+  if (last === undefined) return [wholePlan(endingWith(plan, 0), true)];
   // A plan with windows has only a few faults.
-  const whole = wholePlan(own, last === undefined || (plan.when === undefined && !canExplain));
+  const whole = untilFailure(plan, last, plan.when === undefined && !canExplain);
   // Only an explanation names the functions of a race. Scenes are reduced in their own way.
   const hasRounds = plan.races === undefined && plan.schedule.every((step) => step.plan.on !== 'quorums');
   if (steps.length === 0 || !hasRounds) return [whole];
@@ -53,17 +55,29 @@ export function pairPlans(found: Failed, { canExplain }: Readonly<{ canExplain: 
 
 /** The plan with new seeds. A passing run costs all its steps, so it gets only about twice as many as a failure has needed. */
 export function wholePlan(plan: RunPlan, mayExcuse: boolean): PairPlan {
-  const cut = plan.schedule.findIndex(({ isCut }) => isCut === true);
+  return freshSeries(mayExcuse, (earlier) => {
+    const steps = earlier.filter((step) => step !== null);
+    return steps.length === 0 ? plan : endingWith(plan, 2 * Math.max(...steps) + laterSteps);
+  });
+}
+
+/** The plan up to the episode of the step `last`. Later ones would cost time and meet old bugs, so they come only after runs that pass. */
+function untilFailure(plan: RunPlan, last: number, mayExcuse: boolean): PairPlan {
+  return freshSeries(mayExcuse, (earlier) => {
+    const passes = earlier.filter((step) => step === null).length;
+    return endingWith(plan, last + passes * laterSteps);
+  });
+}
+
+function freshSeries(mayExcuse: boolean, planAfter: (earlier: readonly (number | null)[]) => RunPlan): PairPlan {
+  const { schedule } = planAfter([]);
+  const cut = schedule.findIndex(({ isCut }) => isCut === true);
   return {
     sort: 'fresh',
     mayExcuse,
     takesKin: true,
-    cost: stepsOfStart + (cut === -1 ? plan.schedule.length : cut),
-    planOf: ({ seed, lastStep }) => ({
-      ...(lastStep === null ? plan : endingWith(plan, 2 * lastStep + laterSteps)),
-      seed,
-      isEdited: true,
-    }),
+    cost: stepsOfStart + (cut === -1 ? schedule.length : cut),
+    planOf: (seed, earlier) => ({ ...planAfter(earlier), seed, isEdited: true }),
   };
 }
 
@@ -84,6 +98,6 @@ export function calmPlans(calm: RunPlan, failing: RunPlan): PairPlan {
     mayExcuse: false,
     takesKin: false,
     cost: 1,
-    planOf: ({ count }) => (count === 0 ? calm : muted),
+    planOf: (_seed, earlier) => (earlier.length === 0 ? calm : muted),
   };
 }

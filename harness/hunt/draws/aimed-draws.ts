@@ -52,6 +52,11 @@ export class AimedDraws {
     else this.#due = Math.max(first - this.#drawn, this.#table.lines.size > 0 ? later : unreached);
   }
 
+  /** Lets one more run come before the next usual one. */
+  askForOne(): void {
+    this.#due = Math.max(1, this.#due);
+  }
+
   /** Null: none is due, or the options of the user allow none. `intervalMs`: the time to replace a leader. */
   draw(intervalMs: number): Combination | null {
     const { when, episodes, nemesisInterval } = this.#combinations.fixed;

@@ -69,6 +69,11 @@ export class HuntProofs {
     this.#evidence = together([this.#evidence, evidence, this.#ofChoices(run, evidence)]);
   }
 
+  /** The workload and the settings that a run has passed with, for one that is not added here. */
+  choicesShownBy(run: HuntedPlan): Evidence {
+    return { ...this.#ofChoices(run, run.evidence ?? evidenceOfVerdict(run)), wanted: [] };
+  }
+
   /** Takes a fault that has missed on the baseline too, in the runs in which it has missed here. */
   addIdleOnBaseline(name: string): void {
     this.#idleOnBaseline.add(name);

@@ -129,7 +129,8 @@ export class HuntRecord {
         one.isAdded === true || (this.#done.usualRuns === 1 && one.isDense === true && one.sort !== 'services');
     this.#done.runs += 1;
     this.#hasJudgedRun ||= ended.proved !== undefined;
-    if (one.isAdded === true) this.#added = together([this.#added, evidenceOfAdded(ended)]);
+    if (one.isAdded === true)
+      this.#added = together([this.#added, evidenceOfAdded(ended), this.#proofs.choicesShownBy(ended)]);
     this.#yields.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
     if (ended.hasHolds === true || ended.hasBusyThreads === true)
@@ -186,7 +187,7 @@ export class HuntRecord {
       kinds: this.#offer.kinds,
       leftOut: this.#offer.leftOut ?? [],
       workloads: [...this.#done.workloads],
-      untriedChoices: this.#proofs.untriedChoices,
+      untriedChoices: this.#proofs.untriedChoices.filter((subject) => !Object.hasOwn(this.#added.shown, subject)),
       hasOnlyShortRuns: this.#hasOnlyShortRuns && counts.valid > 0,
       unknown: this.#unknown.all,
       ...(otherFailures.length > 0 && { otherFailures }),
