@@ -11,7 +11,7 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import type { RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { type Evidence, evidenceOfRun } from '../verdict/index.ts';
-import type { Onset } from './onset.ts';
+import { type Onset, onsetOf } from './onset.ts';
 
 export type Symptom = Violation &
   Readonly<{
@@ -73,14 +73,15 @@ export function troubleIn({ complaint, doubt }: Pick<Evidence, 'complaint' | 'do
 }
 
 function courseIn(ops: readonly Op[], plan: RunPlan, violations: readonly Violation[]): Course {
-  const steps = begunSteps(ops, plan).filter(({ isIdle }) => !isIdle);
+  const begun = begunSteps(ops, plan).map((step) => ({
+    ...step,
+    isLastTry: plan.schedule[step.index]?.isLastTry === true,
+  }));
+  const steps = begun.filter(({ isIdle }) => !isIdle);
   const symptoms = violations.map((violation) => {
     const untilMs = violation.atMs ?? Number.POSITIVE_INFINITY;
     const last = steps.findLast(({ effectMs }) => effectMs <= untilMs);
-    const sent = ops.filter(
-      ({ type, process, timeNs }) => type === 'invoke' && process !== 'nemesis' && timeNs / 1e6 <= untilMs,
-    );
-    const onset = { step: (last?.index ?? -1) + 1, operations: sent.length };
+    const onset = onsetOf(violation, begun, ops);
     return { ...violation, onset, fault: last === undefined ? null : faultName(last.fault), isTrouble: false };
   });
   const entries = steps.flatMap(({ index, window }): readonly NamedPlaces[] => {
