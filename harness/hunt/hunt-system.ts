@@ -126,7 +126,7 @@ export async function huntSystem(
   return await ending.after(async () => {
     // The owner of a hunt in parts accepts only runs that it can plan itself.
     if (baseline !== undefined && findings.baseline !== null && whole === undefined) {
-      const builds = { earlier: baseline, baseline: findings.baseline, combinations };
+      const builds = { earlier: baseline, baseline: findings.baseline, combinations, coverage: learning.coverage };
       const count: OpeningParts['count'] = (one, ended) => loop.add(one, ended).then(() => findings.goesOn);
       ofOpening = { baselineData: await opening({ ...shared, ...builds, timeLimitMs, log, count }) };
     }

@@ -145,8 +145,24 @@ export class Change implements Disposable {
       for (const { oldId, oldRuns } of this.#all) if (oldId === id) oldRuns.push(addresses);
   }
 
-  /** Takes the programs of a run that had those breakpoints. */
+  /** Sets only the `marks`, and so nothing in a program that was not compared before. */
+  readonly marksOption: CoverageOption = async (program) => {
+    const id = await idOf(program);
+    return { id, addresses: Int32Array.from(this.marks(id)).sort() };
+  };
+
+  /** Takes the programs of a run that had breakpoints at the `marks`. */
   add(programs: readonly ReachedProgram[]): readonly ReachedChange[] {
+    for (const { id, isServer } of programs) {
+      const compared = this.#compared.get(id);
+      if (typeof compared === 'object' && isServer)
+        for (const host of compared.functions.flatMap(({ hosts }) => hosts)) this.hosts.add(host);
+    }
+    return this.addToReport(programs);
+  }
+
+  /** Like `add`, for a run that must not steer later ones. */
+  addToReport(programs: readonly ReachedProgram[]): readonly ReachedChange[] {
     return programs.flatMap(({ id, isServer, addresses, timesNs }) => {
       const compared = this.#compared.get(id);
       if (typeof compared !== 'object' || !isServer) return [];
@@ -158,7 +174,6 @@ export class Change implements Disposable {
         ),
       );
       return compared.functions.flatMap(({ name, marks, hosts, places }) => {
-        for (const host of hosts) this.hosts.add(host);
         const [atNs] = marks.flatMap((address) => timeAt.get(address) ?? []).toSorted((one, other) => one - other);
         if (atNs === undefined) return [];
         compared.runs.set(name, (compared.runs.get(name) ?? 0) + 1);

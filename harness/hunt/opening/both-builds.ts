@@ -2,8 +2,8 @@ import type { Violation } from '../../failure/violation.ts';
 import type { Trial } from '../../lab/laboratory.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 
-/** Runs a plan on one of the builds. Null: the hunt is over. */
-export type BothBuilds = Readonly<Record<'tested' | 'baseline', (plan: RunPlan) => Promise<Trial | null>>>;
+/** Runs a plan on one of the builds. `covered`: the tested one, with coverage. Null: the hunt is over. */
+export type BothBuilds = Readonly<Record<'tested' | 'covered' | 'baseline', (plan: RunPlan) => Promise<Trial | null>>>;
 
 export function violationsIn(trial: Trial | null): readonly Violation[] {
   return trial?.attempt.violations ?? [];

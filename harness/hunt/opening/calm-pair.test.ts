@@ -23,7 +23,7 @@ test.each([
   [[0, 1, 2, 3], [2], false],
 ])('errors with the seeds %j, and with %j on the baseline, are a failure: %s', async (now, old, isFailure) => {
   const plan = { seed: 0 } as RunPlan;
-  const builds = { tested: build(now), baseline: build(old) };
+  const builds = { tested: build(now), covered: build(now), baseline: build(old) };
   const { failure } = await calmPair(plan, await builds.baseline(plan), builds);
   expect(failure !== null).toBe(isFailure);
 });

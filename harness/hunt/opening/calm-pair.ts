@@ -15,7 +15,7 @@ const repeats = { needed: 2, seeds: 3 } as const;
 /** `old`: the run that the baseline has made of this plan; null: it excuses nothing. */
 export async function calmPair(given: RunPlan, old: Trial | null, builds: BothBuilds): Promise<CalmPair> {
   const plan = { ...given, calm: { excused: subjectsIn(old) } };
-  const first = await builds.tested(plan);
+  const first = await builds.covered(plan);
   const isNew = (one: Violation): boolean => !violationsIn(old).some((other) => isSameViolation(one, other));
   const usual = violationsIn(first).filter((one) => !isDisturbance(one));
   if (usual.some(isNew)) {

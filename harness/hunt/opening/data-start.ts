@@ -15,7 +15,7 @@ export async function dataStart(
   { upgrade, restart }: Readonly<Record<'upgrade' | 'restart', RunPlan>>,
   builds: BothBuilds,
 ): Promise<DataStart> {
-  const trial = await builds.tested(upgrade);
+  const trial = await builds.covered(upgrade);
   if (trial === null) return tooLate;
   const { verdict, sentence } = trial.attempt;
   if (verdict === 'valid' && hasStruck(trial)) return { state: 'kept' };
@@ -41,7 +41,7 @@ export async function dataStart(
 export async function startWithoutFolder(kill: RunPlan, builds: BothBuilds): Promise<DataStart> {
   const old = await builds.baseline(kill);
   if (old?.attempt.verdict !== 'valid' || !hasStruck(old)) return untested('the nodes have no data folder');
-  const own = await builds.tested(kill);
+  const own = await builds.covered(kill);
   return {
     ...untested('the nodes keep their data outside {data}'),
     ...(own?.attempt.verdict === 'invalid' && { failure: own }),

@@ -1,8 +1,10 @@
 /** The short runs with which a hunt with a baseline begins. Only one that fails counts as a run of the hunt. */
 
 import { errorLine, UsageError } from '#foundation';
+import type { Coverage } from '../../coverage/index.ts';
 import type { Laboratory, Trial } from '../../lab/laboratory.ts';
-import type { TestedSystem } from '../../plan/tested-system.ts';
+import type { RunPlan } from '../../plan/run-plan.ts';
+import { type SimulationOptions, simulatedWith, type TestedSystem } from '../../plan/tested-system.ts';
 import type { Baseline, BaselineSystem } from '../../triage/baseline.ts';
 import { inputsOf, runsTestedFiles } from '../../triage/same-build.ts';
 import { baselineDataName, type Combinations } from '../draws/combinations.ts';
@@ -11,6 +13,7 @@ import type { Combination } from '../runs/combination.ts';
 import { type PlanAttempt, planAttempt } from '../runs/hunt-runs.ts';
 import type { BothBuilds } from './both-builds.ts';
 import { calmPair } from './calm-pair.ts';
+import { coveredRun } from './covered-run.ts';
 import { type DataStart, dataStart, startWithoutFolder, tooLate, untested } from './data-start.ts';
 import { openingCalmPlan, openingChoice, restartPlan, upgradePlan } from './opening-plans.ts';
 
@@ -21,6 +24,8 @@ export type OpeningParts = Readonly<{
   baseline: Pick<Baseline, 'calm' | 'trial'>;
   combinations: Combinations;
   lab: Laboratory;
+  /** Null: the runs go without it. */
+  coverage: Coverage | null;
   timeLimitMs: number | null;
   leftMs: () => number;
   say: (line: string) => void;
@@ -35,8 +40,11 @@ const leftShare = 1 / 2;
 /** Returns what the start on the baseline's data has shown. */
 export async function opening(parts: OpeningParts): Promise<NonNullable<HuntedSystem['baselineData']>> {
   const { system, earlier, baseline, combinations, lab, timeLimitMs, leftMs, say, log, count } = parts;
+  const run = (plan: RunPlan, options: SimulationOptions): Promise<Trial | null> =>
+    lab.run(plan, (one) => simulatedWith(system.open(one), options));
   const builds: BothBuilds = {
-    tested: (plan) => lab.run(plan, (one) => system.open(one)),
+    tested: (plan) => run(plan, {}),
+    covered: (plan) => coveredRun(plan, parts.coverage, (options) => run(plan, options)),
     baseline: (plan) => baseline.trial(plan),
   };
   const goesOnAfter = async (failure: Trial | null = null): Promise<boolean> =>
@@ -44,13 +52,13 @@ export async function opening(parts: OpeningParts): Promise<NonNullable<HuntedSy
   const isLate = (): boolean => lab.isOver || leftMs() < (timeLimitMs ?? 0) * leftShare;
   const plan = openingCalmPlan(combinations);
   const old = baseline.calm;
-  const isSameBuild = (run: Trial['judged']): boolean =>
+  const isSameBuild = (judged: Trial['judged']): boolean =>
     runsTestedFiles(
       {
-        now: { source: earlier.tested, inputs: run && inputsOf(run.files) },
+        now: { source: earlier.tested, inputs: judged && inputsOf(judged.files) },
         baseline: { source: earlier.source, inputs: old?.inputs ?? null },
       },
-      run && earlier.sharedLaunch(plan),
+      judged && earlier.sharedLaunch(plan),
     );
 
   if (isLate()) return tooLate;
