@@ -219,6 +219,7 @@ export const remedyTable: readonly RemedySection[] = [
         ['does not repeat in the simulator'],
         'A program or client uses something that is not simulated, such as the instruction `rdrand` or a file that a client changes.',
       ],
+      [['runs the very files'], 'Let the baseline start its own build, with its own libraries.'],
       [
         ['may be new'],
         'Raise the time limit, so that the experiments can tell. If you know this bug, list it under `known`.',

@@ -165,6 +165,16 @@ test('with a baseline, the new finding and the changed function come first, and 
   expect(screen.match(/record has only/g)).toHaveLength(1);
 });
 
+test.each([
+  ['the baseline runs the very files of the tested build', /^To do: +Let the baseline start/m],
+  ['the failure is too rare to compare the builds', /^To do: +Raise the time limit/m],
+])('the advice fits a finding that is undecided because %s', (evidence, advice) => {
+  const open = finding('Lost write.', 'undecided');
+  const violations = (open.violations ?? []).map((one) => ({ ...one, evidence }));
+  const fields = { verdict: 'unknown', sentence: '1 finding may be new, or also on the baseline.' } as const;
+  expect(screenOf(failed([{ ...open, violations }], fields))).toMatch(advice);
+});
+
 test('of twelve new findings, the first is shown in full, and no failure is told twice', () => {
   const sentences = [crashes.cxx, crashes.cxx, crashes.cxx, crashes.java, crashes.go, wordy];
   const others = Array.from({ length: 6 }, (_, at) => `Stale read of the key ${at}. ${wordy}`);

@@ -26,9 +26,10 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
   const others = failures.filter((one) => one !== lead && standingOf(one) === 'new');
   const isInHead = sentence === lead.sentence;
   const head = { items: [`${verdict.toUpperCase()}: ${failureWords(sentence).what}`] };
+  const remedy = remedyPart(verdict, lead.violations?.[0]?.evidence ?? '', sentence);
   const wentOn = runs.invalid > 1 || isInterrupted;
   return [
-    [head, ...failureParts(lead, isInHead ? null : isNew ? 'New' : 'Undecided', hunted), remedyPart(verdict, sentence)],
+    [head, ...failureParts(lead, isInHead ? null : isNew ? 'New' : 'Undecided', hunted), remedy],
     stepsParts(lead, others.length > 0),
     [
       othersPart(lead, others),
