@@ -1,6 +1,6 @@
 /** Tells whether a run of either build has the symptom that a comparison is about. Pure. */
 import { isNamed } from '#nemesis';
-import { isSameViolation, mayFollow, type Violation } from '../failure/violation.ts';
+import { isSameViolation, mayFollow, saysLittle, type Violation } from '../failure/violation.ts';
 import type { Outcome } from './inquiry.ts';
 import type { Observed } from './observed.ts';
 
@@ -40,9 +40,11 @@ export function isSameButForNames(now: Violation, old: Violation, unshared: Read
   return one.shared.every((name, at) => name === (other.shared[at] ?? name));
 }
 
-/** Which check sees wrong data first is chance, and so are the words of a start that fails on damaged files. */
+/** Which check sees wrong data first is chance. So are the words of a start on damaged files, and the errors of a stuck cluster. */
 function isKin(one: Violation, other: Violation): boolean {
-  return (mayFollow(one, other) && mayFollow(other, one)) || (one.isAtStart === true && other.isAtStart === true);
+  const both = [one, other];
+  if (both.every((own) => own.family === 'stuck' && saysLittle(own))) return true;
+  return (mayFollow(one, other) && mayFollow(other, one)) || both.every(({ isAtStart }) => isAtStart === true);
 }
 
 /** A run goes on after a wrong answer, so a crash would still show. A user's check comes last, and hides only its own messages. */

@@ -87,7 +87,11 @@ export function explainedPlan({ violation, run }: Suspect, { explained }: Explai
     withPortableHolds(readPlan(runFiles(explained.directories.result ?? run.files.directory))),
   );
   const isReduced = explained.enough !== null || explained.needsNoFault || plan.when === undefined;
-  return { ...wholePlan(plan, isReduced), sort: 'explained', takesKin: isDamagedStart(violation, explained) };
+  return {
+    ...wholePlan(plan, isReduced),
+    sort: 'explained',
+    takesKin: violation.family === 'stuck' || isDamagedStart(violation, explained),
+  };
 }
 
 /** First the `calm` run in which the baseline has failed, and then the failing run without its faults. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import type { BuildDifference, FirstDifference } from '../run/build-difference.ts';
-import type { Observed, Symptom } from './observed.ts';
+import { type Observed, type Symptom, troubleIn } from './observed.ts';
 import { outcomeIn } from './outcome-in.ts';
 import { counterpart, factsOfTwin, isSameRun } from './twin.ts';
 
@@ -66,4 +66,14 @@ test('wrong data that only the baseline has may hide other wrong data, but no cr
       outcomeIn(run as Observed, { violation, isSame: () => false, takesKin: false, isOnlyOld: () => true }).is,
   );
   expect(outcomes).toEqual(['void', 'passes']);
+});
+
+test('a stuck cluster counts whatever its errors are, but a mere complaint does not', () => {
+  const stuck = (kind: string): Symptom => crashIn('', { kind, family: 'stuck', place: null });
+  const sought = { violation: stuck('stuck: busy'), isSame: () => false, takesKin: true, isOnlyOld: () => false };
+  const outcomes = [stuck('stuck'), troubleIn({ complaint: 'no answer', doubt: null })].map((symptom) => {
+    const run: Partial<Observed> = { verdict: 'unknown', symptoms: symptom === null ? [] : [symptom] };
+    return outcomeIn(run as Observed, sought).is;
+  });
+  expect(outcomes).toEqual(['fails', 'void']);
 });
