@@ -36,3 +36,15 @@ test('a gate names each fault that it leaves out, with the reason', () => {
   expect(text).toMatch(/^pause[^;]*hunt\.without; kill[^;]*no \{data\};.*clock[^;]*hunt\.faults does not list/);
   expect(text).not.toContain('partition');
 });
+
+test('a stall at a place is a delay, so delays are left out only together with stalls', () => {
+  const textWithout = (without: string[]): string => {
+    const process: SystemDefinition['process'] = ({ data }) => `exec server ${data}`;
+    const definition = { ...server, process, workloads: stack.workloads, hunt: { without } };
+    const system = testedDefinition({ name: 'kv', source: 'kv', definition });
+    const combinations = new Combinations(system, { environment: 'sim' }, null);
+    return otherLeftOutFaults(system, combinations, combinations.draw(1)).join();
+  };
+  expect(textWithout([])).not.toContain('delay');
+  expect(textWithout(['stall'])).toContain('delay');
+});

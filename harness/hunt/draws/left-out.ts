@@ -1,4 +1,4 @@
-import { faultTraits, firstStartName, kindOfWord, namedFaults, survivedFaults } from '#nemesis';
+import { allowsOutcome, faultTraits, firstStartName, kindOfWord, namedFaults, survivedFaults } from '#nemesis';
 import { traitsOf } from '../../plan/environment-traits.ts';
 import type { TestedSystem } from '../../plan/tested-system.ts';
 import type { Combination } from '../runs/combination.ts';
@@ -41,7 +41,7 @@ export function otherLeftOutFaults(
   const withData = survivedFaults(new Set([...can, 'persistence']), []).map(({ name }) => name);
   const offered = [...faults.map((entry) => offeredFault(entry).name), ...actions];
   const reasonOf = (name: string): string | null => {
-    if (drawn.includes(name) || (name === 'power' && combinations.lacksPower(first))) return null;
+    if (allowsOutcome(drawn, name) || (name === 'power' && combinations.lacksPower(first))) return null;
     const { excludedWith = name } = faultTraits(kindOfWord(name) ?? 'own');
     if (excluded.includes(name) || excluded.includes(excludedWith)) return 'because of hunt.without';
     if (name in onlyWith) return 'because of hunt.onlyWith';
