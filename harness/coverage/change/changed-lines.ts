@@ -43,8 +43,8 @@ type Version = Readonly<{
   code: FileCode;
 }>;
 
-/** Brackets, labels and directives do nothing themselves. */
-const idle = /^(?:(?:[^\w"]|\belse\b|\bdo\b|\btry\b)*|\w+ :|#.*)$/;
+/** Brackets, labels and most directives do nothing themselves. */
+const idle = /^(?:(?:[^\w"]|\belse\b|\bdo\b|\btry\b)*|\w+ :|#(?! define ).*)$/;
 const errorTest =
   /\bcatch\b|\bif\b.*(?:err\w* ! = nil|\berrno\b|\( err\w* \)|(?:\)|\b(?:r[cv]|re[st]|err|status|fd)) (?:< 0|! = 0|= = - 1)|(?:write|sync|read|open|rename|truncate|flush)\w* \()/i;
 
@@ -111,8 +111,10 @@ function described({ file, statements, code }: Version, line: number, isRemoved:
   const { shape, parent, isFunction, lines } = statement;
   if (isFunction && shape.endsWith('{')) return [];
   const isData = !isFunction && (parent === null || shape.startsWith('static '));
-  if (isData && lines.flatMap(code.instructions).length === 0)
-    return /^[^#].* = /.test(shape)
+  // The code of a macro has the lines that use it, and those look unchanged.
+  const isMacro = shape.startsWith('# define ');
+  if (isMacro || (isData && lines.flatMap(code.instructions).length === 0))
+    return isMacro || /^[^#].* = /.test(shape)
       ? [{ file, line, function: null, isRemoved, mayHandleError: false, signs: noSigns }]
       : [];
   const owner = ownerOf(statement, code);

@@ -2,7 +2,7 @@
 #include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
-
+#define STEP «1¦2» // unknown
 int limit = «7¦8»; // unknown
 int total;
 
@@ -40,7 +40,7 @@ __attribute__((noinline)) void removes(int n) {
   «puts("removed");¦» // ran
   if (n > 50) {
     «perror("removed too");¦» // untested
-    total += limit;
+    total += limit + STEP;
   }
 }
 
