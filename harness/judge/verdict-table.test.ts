@@ -131,6 +131,13 @@ const cases: readonly Case[] = [
     1,
     'n1 did not become ready',
   ],
+  [
+    "no service on the baseline's data",
+    { hasFirstBuild: true, outages: noWrite, system: { ...factsOfAGoodRun().system, promisesRecovery: false } },
+    'invalid',
+    1,
+    noWriteText,
+  ],
   ['endless messages', { messageLoop }, 'invalid', 1, loopSentence],
   [
     'endless messages, which may be no violation',

@@ -29,9 +29,9 @@ export async function dataStart(
   const elsewhere = old.judged && readSimulationRecord(old.judged.files)?.offDisk?.find(({ isState }) => isState);
   if (elsewhere) return untested(`the baseline keeps ${elsewhere.path} outside its data folder`);
   const own = await builds.tested(restart);
-  return own?.attempt.verdict === 'invalid'
-    ? { ...untested('this build fails after its own restart too'), failure: own }
-    : { state: 'lost', failure: trial };
+  if (own === null || own.attempt.verdict === 'valid') return { state: 'lost', failure: trial };
+  const failure = own.attempt.verdict === 'invalid' ? own : trial;
+  return { ...untested('this build does not pass its own restart either'), failure };
 }
 
 /**

@@ -91,5 +91,8 @@ function failedTakeoverIn(facts: RunFacts): readonly string[] {
   const looping = restarts.find(({ node, isLooping }) => isLooping || node === unreadyNode);
   if (looping !== undefined) return [restartSentence({ ...looping, isLooping: true })];
   if (unreadyNode !== undefined) return [`${unreadyNode} did not become ready`];
+  const promised = { ...facts, system: { ...facts.system, promisesRecovery: true } };
+  const refusals = !facts.system.promisesRecovery && recoveryDoubt(promised) === null ? noWriteIn(facts) : [];
+  if (refusals.length > 0) return refusals;
   return final !== null && final.ok < final.wanted ? [`only ${final.ok} of ${final.wanted} final reads succeeded`] : [];
 }
