@@ -3,6 +3,7 @@
 import type { Op } from '#checker';
 import { counted, orElse } from '#foundation';
 import type { CollectedNode, OperationRules, Role } from '#interfaces';
+import { places } from '#simulator';
 import { LogLines } from '../run/log-lines.ts';
 import type { RunObservations } from '../run/run-observations.ts';
 import { crashOf } from './crash.ts';
@@ -30,7 +31,7 @@ export function disturbances(run: CalmRun): readonly Disturbance[] {
   const { refusal } = run.observations;
   if (refusal === undefined) return [...exitsOf(run), ...errorsOf(run)];
   const [logged] = run.logs.flatMap(({ log }) => loggedError(log, null) ?? []);
-  const sentence = `the first requests failed without any fault: ${logged ?? refusal}`;
+  const sentence = `the first requests failed without any fault: ${logged ?? refusal.replaceAll(`${places.run}/`, '')}`;
   return [{ rule: 'calmError', subject: firstRequests, sentence }];
 }
 

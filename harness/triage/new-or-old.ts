@@ -62,7 +62,8 @@ function byPairs(inquiry: Inquiry): Standing | null {
 function nextRequest(inquiry: Inquiry): Request | null {
   const { time, canExplain } = inquiry;
   const all = pairedSeries(inquiry);
-  const open = all.filter((one) => !isStuck(one) && (mayExcuse(inquiry, one) || !hasOldBug(one)));
+  // Once an old bug has shown, needless steps would only meet it again.
+  const open = all.filter((one) => !isStuck(one) && (mayExcuse(inquiry, one) || !all.some(hasOldBug)));
   // Most plans never fail, so the baseline joins after the first failure. It then runs the passing seeds too, or the counts would be unfair.
   const behind = open.find(
     ({ now, baseline }) => baseline.length < now.length && (now.some(fails) || time === 'spare'),

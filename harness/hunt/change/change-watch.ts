@@ -5,6 +5,7 @@ import { type RunFiles, runFiles } from '../../run/run-store.ts';
 import { readSimulationRecord } from '../../run/simulation-record.ts';
 import { readPlan } from '../../run/stored-run.ts';
 import type { Baseline, BaselineSystem } from '../../triage/baseline.ts';
+import { isNew, type Triaged } from '../../triage/suspect.ts';
 import { changedFiles } from './changed-files.ts';
 
 type ChangeWatchParts = Readonly<{
@@ -37,7 +38,7 @@ export class ChangeWatch {
   }
 
   /** Takes a run of the tested build, while its files are there. */
-  async add({ directory, verdict, tookMs }: Attempt): Promise<void> {
+  async add({ directory, violations = [], tookMs }: Attempt): Promise<void> {
     if (directory === null) return;
     const { change, baseline } = this.#parts;
     const files = runFiles(directory);
@@ -46,7 +47,7 @@ export class ChangeWatch {
     );
     for (const [path] of read) this.#seen.add(path);
     this.#files.push(...(await changedFiles(read, baseline)));
-    if (verdict === 'valid') await this.#askBaseline(files, tookMs);
+    if (!violations.some((one: Triaged) => isNew(one))) await this.#askBaseline(files, tookMs);
   }
 
   async #askBaseline(files: RunFiles, tookMs: number): Promise<void> {

@@ -34,8 +34,8 @@ export type OpeningParts = Readonly<{
   count: (one: Combination, ended: PlanAttempt) => Promise<boolean>;
 }>;
 
-/** Neither part begins unless this share of the time is left. */
-const leftShare = 1 / 2;
+/** Neither part begins unless this share of the time is left. On real nodes, the faults that a hunt owes need most of it. */
+const leftShare = { simulated: 1 / 2, real: 0.85 } as const;
 
 /** Returns what the start on the baseline's data has shown. */
 export async function opening(parts: OpeningParts): Promise<NonNullable<HuntedSystem['baselineData']>> {
@@ -49,7 +49,8 @@ export async function opening(parts: OpeningParts): Promise<NonNullable<HuntedSy
   };
   const goesOnAfter = async (failure: Trial | null = null): Promise<boolean> =>
     !failure?.judged || count(openingChoice(combinations), await planAttempt(failure.attempt, failure.judged));
-  const isLate = (): boolean => lab.isOver || leftMs() < (timeLimitMs ?? 0) * leftShare;
+  const isLate = (): boolean =>
+    lab.isOver || leftMs() < (timeLimitMs ?? 0) * leftShare[combinations.canCompare ? 'simulated' : 'real'];
   const plan = openingCalmPlan(combinations);
   const old = baseline.calm;
   const isSameBuild = (judged: Trial['judged']): boolean =>

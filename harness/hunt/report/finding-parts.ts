@@ -83,7 +83,8 @@ function changedItems(difference: ShownDifference | undefined, whole: readonly s
   return [...items, `The timing shifts first, so the cause may be any of ${all.join()}.`];
 }
 
-function differenceItems({ code, shifted, node, tested, baseline }: ShownDifference): readonly string[] {
+function differenceItems({ kind, code, shifted, node: host, tested, baseline }: ShownDifference): readonly string[] {
+  const node = kind === 'request' ? 'a client' : host;
   const inBaseline = `On the baseline, it ${baseline}.`;
   if (code === 'unknown') return [`With your change, ${node} ${tested}.`, inBaseline];
   if (code === 'none')

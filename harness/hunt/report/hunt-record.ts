@@ -217,5 +217,11 @@ function withoutOldBugs(ended: HuntedPlan): HuntedPlan {
 function evidenceOfAdded(ended: HuntedPlan): Evidence {
   const { runs, shown, complaint, wanted: all } = ended.evidence ?? evidenceOfVerdict(ended);
   const wanted = all.filter(({ subject }) => subject === behindOldTrouble);
-  return { ...noEvidence, runs: { ...runs, inconclusive: 0 }, wanted, complaint, ...(runs.passed > 0 && { shown }) };
+  return {
+    ...noEvidence,
+    runs: { ...runs, inconclusive: 0 },
+    wanted,
+    complaint,
+    ...(runs.inconclusive === 0 && { shown }),
+  };
 }
