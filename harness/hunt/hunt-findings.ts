@@ -115,14 +115,14 @@ export class HuntFindings implements Disposable {
     return avoided.length === 0 ? {} : { avoided, avoidingRuns: this.#avoidingRuns.size };
   }
 
-  /** A run avoids nothing if it would leave out a fault that still has to take effect. */
+  /** A usual run avoids nothing if it would leave out a fault that still has to take effect. */
   avoiding(one: Combination): Combination {
     const { combinations, record } = this.#parts;
     // What only added runs have met must not take a failure away from the usual ones.
     if (this.#isLikePlainHunt && one.isAdded !== true) return one;
     const careful = this.#explainer?.avoiding(one) ?? one;
     const { avoided, ...whole } = careful;
-    const owed = record.owedFaults;
+    const owed = one.isAdded === true ? [] : record.owedFaults;
     if (avoided === undefined || owed.length === 0 || combinations.refusal(careful) !== null) return careful;
     return mutedNames(combinations.plan(careful)).some((name) => owed.includes(name)) ? whole : careful;
   }
