@@ -24,7 +24,9 @@ function hunt() {
   return {
     findings,
     run: (...violations: readonly Violation[]) =>
-      findings.add({ number: ++number, verdict: 'invalid', violations } as HuntedPlan).at(-1) as Finding,
+      findings
+        .add({ number: ++number, directory: `run ${number}`, verdict: 'invalid', violations } as HuntedPlan)
+        .at(-1) as Finding,
     listed: () => findings.all.map(({ violation: { kind }, runs }) => `${kind}: ${runs.length}`),
   };
 }
@@ -135,4 +137,11 @@ test('races in different functions, and a bug that is no race, are different fin
       findings.explain(findings.separate(counted, explained, { violation, run }), explained, [violations]);
   }
   expect(listed()).toEqual(['stale read: 2', 'stale read: 2', 'stale read: 1']);
+});
+
+test('an undecided finding is gone once its own run is found to be old', () => {
+  const { findings, run } = hunt();
+  const as = (is: Standing['is']): Triaged => ({ ...stale, standing: { is } });
+  findings.add({ ...run(as('undecided')).first, violations: [as('baseline')] });
+  expect(findings.all.map(({ violation }) => violation.standing?.is)).toEqual(['baseline']);
 });
