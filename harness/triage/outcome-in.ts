@@ -41,7 +41,7 @@ export function isSameButForNames(now: Violation, old: Violation, unshared: Read
 }
 
 /** Which check sees wrong data first is chance. So are the words of a start on damaged files, and the errors of a stuck cluster. */
-function isKin(one: Violation, other: Violation): boolean {
+export function isKin(one: Violation, other: Violation): boolean {
   const both = [one, other];
   if (both.every((own) => own.family === 'stuck' && saysLittle(own))) return true;
   return (mayFollow(one, other) && mayFollow(other, one)) || both.every(({ isAtStart }) => isAtStart === true);

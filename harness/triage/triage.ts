@@ -16,6 +16,7 @@ import { readPlan } from '../run/stored-run.ts';
 import type { Compared, Comparisons } from './comparisons.ts';
 import { knownStanding } from './known-standing.ts';
 import { observed, type Symptom } from './observed.ts';
+import { isKin } from './outcome-in.ts';
 import { isNew, type Suspect, type Triaged } from './suspect.ts';
 
 export type TriageParts = Required<LaboratoryContext> &
@@ -223,7 +224,10 @@ export class Triage {
     if (!attempt?.directory) return attempt;
     const violations = (attempt.violations ?? []).filter((one) => isWatched && isSameViolation(wanted, one));
     if (violations.length > 0) this.#returned.push({ directory: attempt.directory, violations });
-    lab.settle(attempt.directory, this.#strays.addOthers(attempt, all, '') || violations.length > 0);
+    // A stuck cluster with other errors counts in the comparison that has met it.
+    const isCompared = this.#parts.baseline !== null && wanted.family === 'stuck';
+    const expected = [...all, ...(attempt.violations ?? []).filter((one) => isCompared && isKin(wanted, one))];
+    lab.settle(attempt.directory, this.#strays.addOthers(attempt, expected, '') || violations.length > 0);
     return attempt;
   }
 }

@@ -94,7 +94,9 @@ export function isSameRun({ now, old, difference }: Matched): boolean {
 export function factsOfTwin(matched: Matched): Pick<Inquiry, 'onset' | 'twin' | 'partsAtCrash'> {
   const { now, old, difference } = matched;
   const { onset, operations = [], family, node, atMs } = now;
-  const hasSameOperations = operations.length > 0 && isDeepStrictEqual(operations, old?.operations);
+  // A stuck cluster fails all operations.
+  const hasSameOperations =
+    family === 'stuck' || (operations.length > 0 && isDeepStrictEqual(operations, old?.operations));
   const partsAtCrash =
     family === 'report' &&
     difference.kind === 'exit' &&
