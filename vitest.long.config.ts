@@ -9,7 +9,7 @@ const computing = [
   'cli/{ci-job,disk-bugs,documented-steps,export,logs,maelstrom,node-limits,one-screen,restarted-roles,role-members,stacks}',
   'cli/quorum/simulated-paxos',
   'cli/systems/new',
-  'cli/search/{coverage,debugging,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,operator-runs,other-architecture,places,retest,round-test-file,simulation,stops-and-memory,test-files,watching}',
+  'cli/search/{aimed-runs,coverage,debugging,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,opening,operator-runs,other-architecture,places,retest,round-test-file,simulation,stops-and-memory,test-files,watching}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',

@@ -102,7 +102,7 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     const words = `hunt ${systems} ${load} --nemesis none --seed 1 --seeds 1 --json --store ${store}`;
     const { coverage, page } = JSON.parse((await startBallotproof(...words.split(' ')).ended).stdout);
     expect(coverage.changes[0].functions).toEqual([
-      { name: 'load', isNew: false, state: 'ran', runs: 1 },
+      { name: 'load', isNew: false, state: 'ran', runs: 2 }, // the calm run counts too
       { name: 'never_called', isNew: false, state: 'untested', runs: 0 },
     ]);
     expect(readFileSync(page, 'utf8')).toContain('Untested: never_called.');

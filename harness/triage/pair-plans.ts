@@ -65,7 +65,8 @@ export function wholePlan(plan: RunPlan, mayExcuse: boolean): PairPlan {
 function untilFailure(plan: RunPlan, last: number, mayExcuse: boolean): PairPlan {
   return freshSeries(mayExcuse, (earlier) => {
     const passes = earlier.filter((step) => step === null).length;
-    return endingWith(plan, last + passes * laterSteps);
+    const end = last + passes * laterSteps;
+    return plan.when === undefined ? withMuted(plan, (index) => index > end) : endingWith(plan, end);
   });
 }
 
