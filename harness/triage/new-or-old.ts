@@ -1,6 +1,6 @@
 /**
- * The only place at which a baseline excuses a failure. new-or-old.models.test.ts measures how often it errs in each direction, and a rule
- * belongs here only if it improves that. docs/contributing/search.md has the figures.
+ * The only place at which a baseline excuses a failure. new-or-old.models.test.ts measures how often it errs in each direction, and how
+ * often it stays undecided. Try each new rule there first. docs/contributing/search.md has the figures.
  */
 import type { Standing } from '../failure/sent-finding.ts';
 import { countsOf, failsAlike, failsMoreOften, type Pair, ratesText } from './failure-rates.ts';
