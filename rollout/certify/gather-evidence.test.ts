@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { paxosRules } from '#nemesis';
 import type { QuorumModel } from '#quorums';
@@ -342,12 +343,18 @@ test('if time is short, the later scenes wait for the other evidence', async () 
   expect([verdict, begun.at(-1)]).toEqual(['valid', expect.stringMatching(/^quorum:scenes/)]);
 });
 
-test('a conviction ends the run beside it, which then does not count', async () => {
+test('a conviction ends the later run beside it, which then does not count', async () => {
   let count = 0;
   const candidate = async (_: FaultTest, unwanted: AbortSignal) =>
-    count++ === 0 ? once(unwanted, 'abort').then(() => ({ verdict: 'unknown' }) as const) : convicted;
+    count++ === 0 ? convicted : once(unwanted, 'abort').then(() => ({ verdict: 'unknown' }) as const);
   const { words, runs, evidence } = await certified({ playsScenes: true, lanes: 2, candidate });
   expect([words, runs, evidence.tests[0]?.runs.length]).toEqual(['DO NOT', 2, 1]);
+});
+
+test('of two runs that fail side by side, the first gives the answer although it is slower', async () => {
+  const outcomes = [setImmediate(failedTrial(['data', 'the first'])), failedTrial(['data', 'the second'])];
+  const { reason } = await certified({ playsScenes: true, lanes: 2, candidate: () => outcomes.shift() ?? {} });
+  expect(reason).toMatch(/the first$/);
 });
 
 test('idle scenes are not enough evidence', async () => {

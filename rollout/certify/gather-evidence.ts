@@ -42,7 +42,8 @@ export type Gathering = EvidenceRules &
     record(trial: Trial): void;
   }>;
 
-type Tested = { test: FaultTest; readonly runs: TrialOutcome[] };
+/** `begun`: the end of each run that has begun. */
+type Tested = { test: FaultTest; readonly runs: TrialOutcome[]; readonly begun: Promise<void>[] };
 
 /** Without a time limit from the user, missing evidence is sought in this many rounds. */
 const roundsDefault = 4;
@@ -67,6 +68,7 @@ class Gatherer {
   readonly #beside: Tested = {
     test: { ...scenesTest, what: 'drawn scenes in the simulator', isSpare: true },
     runs: [],
+    begun: [],
   };
   readonly #controls: readonly Readonly<{ neighbour: Neighbour; runs: TrialOutcome[] }>[];
   /** Ends all runs, once the answer is known. */
@@ -75,7 +77,7 @@ class Gatherer {
 
   constructor(gathering: Gathering) {
     this.#gathering = gathering;
-    this.#tests = gathering.tests.map((test) => ({ test, runs: [] }));
+    this.#tests = gathering.tests.map((test) => ({ test, runs: [], begun: [] }));
     this.#scenes = this.#tests.find(({ test }) => test.isScenes === true);
     this.#controls = gathering.neighbours.map((neighbour) => ({ neighbour, runs: [] }));
   }
@@ -195,8 +197,17 @@ class Gatherer {
   }
 
   async #run(one: Tested, windows: number): Promise<void> {
-    const outcome = await this.#gathering.run({ ...one.test, windows }, null, this.#over.signal);
-    if (outcome !== null) this.#take(one, outcome);
+    const earlier = [...one.begun];
+    const { promise, resolve } = Promise.withResolvers<void>();
+    one.begun.push(promise);
+    try {
+      const outcome = await this.#gathering.run({ ...one.test, windows }, null, this.#over.signal);
+      // If two seeds fail side by side, the answer must not depend on which of them is faster.
+      if (outcome?.verdict === 'invalid') await Promise.all(earlier);
+      if (outcome !== null) this.#take(one, outcome);
+    } finally {
+      resolve();
+    }
     // Twice, because one failed start may be an accident.
     if (this.#tests.flatMap(({ runs }) => runs).length > 1 && !someRun(this.#evidence, 'hasServed')) this.#over.abort();
   }
