@@ -84,9 +84,7 @@ export class AimedDraws {
     const call = wanted === 'calls' ? this.#episodes.nextCall(this.#runOf(free, rng)) : undefined;
     const spot = wanted === 'scouting' ? undefined : (call ?? this.#table.chooseLine(rng));
     const model = spot && this.#table.chooseModel(spot, rng);
-    // Unusual settings have most of the old bugs, so code that runs anyway is first tried with the defaults.
-    const hasDefaults = spot !== undefined && turn < change.runs.first;
-    const { workload, set, nodes } = model ?? { ...free, ...(hasDefaults && { set: [] }) };
+    const { workload, set, nodes } = model ?? free;
     const run = this.#runOf({ workload, set }, rng);
     // Damage may show only when the struck node has to serve, or when all nodes read their files again.
     const exposing = [...(run.isAlone ? [] : ['deposed']), 'outages'].map((name) => ({ name }));
