@@ -1,5 +1,6 @@
 import { availableParallelism, loadavg } from 'node:os';
-import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, test } from 'vitest';
+import { waitUntil } from '#foundation';
 import { hostLoadUsual } from '../harness/judge/stuck-cluster.ts';
 import { expectVerdict, moving, onePort, type Row, vanishing } from './testing/news-verdicts.ts';
 
@@ -8,14 +9,11 @@ import { expectVerdict, moving, onePort, type Row, vanishing } from './testing/n
 const calmingMs = 120_000;
 
 // The load is an average over a minute, so it still counts the tests that came before.
-beforeAll(
-  () =>
-    vi.waitFor(() => expect(loadavg()[0]).toBeLessThan((hostLoadUsual - 1) * availableParallelism()), {
-      timeout: calmingMs,
-      interval: 1000,
-    }),
-  2 * calmingMs,
-);
+const isCalm = (): boolean => (loadavg()[0] ?? 0) < (hostLoadUsual - 1) * availableParallelism();
+
+beforeAll(async () => {
+  await waitUntil(isCalm, { timeoutMs: calmingMs, everyMs: 1000 });
+}, 2 * calmingMs);
 
 function testServices(rows: readonly Row[]): void {
   test.concurrent.each(rows)('a Compose file, %s with %s', { tags: ['docker', 'compose'] }, (...row) =>
@@ -30,6 +28,10 @@ describe('a peer that vanishes', () => {
   testServices([vanishing]);
 });
 
-describe('a peer that moves', () => testServices(moving));
+describe('a peer that moves', () => {
+  testServices(moving);
+});
 
-describe('a port that is cut', () => testServices([onePort]));
+describe('a port that is cut', () => {
+  testServices([onePort]);
+});
