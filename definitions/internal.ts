@@ -45,6 +45,8 @@ export { impliedModel, readQuorumSystem, readQuorums, zooCfgNamed } from './quor
 export { declaresMembers } from './roles/declared-roles.ts';
 export { checkedDefinition } from './schema/checked-definition.ts';
 export { takenNames } from './schema/role-rules.ts';
+export { type PortProtocol, portProtocol } from './speaks/port-protocol.ts';
+export { isSpokenSystem, type SpokenSystem, spokenSystems } from './speaks/spoken-systems.ts';
 export { storedOwnWorkload } from './stored-own-workload.ts';
 export { systemOf } from './system-of.ts';
 export {
