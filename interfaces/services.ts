@@ -30,3 +30,23 @@ export interface ServiceHooks {
   /** Replaces the wait for the nodes. Returns the services that `partition:clients` cuts off. @throws UsageError */
   settle(services: readonly RunningService[], signal: AbortSignal): Promise<readonly string[]>;
 }
+
+/** What a service has exchanged with the others. A connection is listed by at least one of its two ends. */
+export type Contacts = Readonly<{ receivedBytes: number; callers: readonly string[]; callees: readonly string[] }>;
+
+/** `end` is as in `RunningService`. `ports`: those on which it listens for other hosts. */
+export type ServiceState = Readonly<{ address: string; ports: readonly number[]; restarts: number; end: Exit | null }>;
+
+/** A service of a Compose file during a look, in any environment. */
+export interface WatchedService {
+  readonly name: string;
+  state(): Promise<ServiceState>;
+  contacts(): Promise<Contacts>;
+  logTail(): Promise<string>;
+}
+
+/** A start without nodes, which only watches some services of a Compose file. */
+export type Look = Readonly<{
+  services: readonly string[];
+  watch(services: readonly WatchedService[], signal: AbortSignal): Promise<void>;
+}>;

@@ -10,7 +10,7 @@ import type { CheckAttempts, FinalCheckRequest } from './final-check.ts';
 import type { LineRouter, RouterContext } from './line-router.ts';
 import type { QuorumControl } from './quorum-control.ts';
 import type { NodesInRoles } from './role.ts';
-import type { ServiceHooks } from './services.ts';
+import type { Look, ServiceHooks } from './services.ts';
 import type { SteeringSupport } from './steering.ts';
 
 export type Address = Readonly<{ host: string; port: number }>;
@@ -118,6 +118,10 @@ export interface System extends NodesInRoles {
   possibleImages?(): readonly ImageSource[];
   /** Only for a simulated Compose file; absent: its services have no clients of their own. */
   readonly services?: ServiceHooks;
+  /** Whether a side service that cannot be simulated is refused, and not left out (default: false). */
+  readonly needsAllServices?: boolean;
+  /** Absent: it is started for a run. */
+  readonly look?: Look;
   /** Time limit for a node to become ready after a start (default: that of the environment). */
   readonly readyTimeoutMs?: number;
   /** The memory that a node may use (default: that of the environment). */
@@ -311,6 +315,8 @@ export type VersionSource = Readonly<{ version: string; conda?: readonly string[
  */
 export type ExternalNodes = Readonly<{
   services?: readonly string[];
+  /** The services of a Compose file whose end the start waits for (default: none). */
+  jobs?: readonly string[];
   ofRoles?: Readonly<{ restarting: readonly string[] }>;
 }> &
   (

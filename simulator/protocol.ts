@@ -8,6 +8,7 @@ import type { Branch, Secrets } from '#foundation';
 import type {
   CallRule,
   Command,
+  Contacts,
   CountedExchange,
   Exit,
   Interference,
@@ -423,6 +424,7 @@ export interface Control {
   fileTable(node: string, pid: number): FileTable | null;
   limitFiles(node: string, pid: number, limit: number): void;
   openPorts(node: string): readonly number[];
+  contacts(node: string): Contacts;
   traffic(node: string): NodeTraffic;
   /** Brings the log up to date. Returns its sizes with the true wall time in milliseconds, since the last call. */
   saveLog(node: string): readonly (readonly [number, number])[];

@@ -109,6 +109,10 @@ function setUpSystem({ roles, ...setUp }: SetUp & Readonly<{ found?: readonly Fo
     usualPreset: 'commands',
     hunt: { ...tested.hunt, keepsLoad: true },
     runsIn: (environment) => traitsOf(environment).isVirtual,
+    open: (plan) => {
+      const test = tested.open(plan);
+      return { ...test, system: { ...test.system, needsAllServices: true } };
+    },
     plan: (given, preset) => {
       refuseRealNodes(given.environment);
       const planned = tested.plan(given, preset);

@@ -29,7 +29,14 @@ export function externalNodes(definition: SystemDefinition): ExternalNodes | nul
   return externals.get(definition) ?? null;
 }
 
-function externalSource({ compose, containers, profiles, services, roles }: SystemDefinition): ExternalNodes | null {
+function externalSource({
+  compose,
+  containers,
+  profiles,
+  jobs,
+  services,
+  roles,
+}: SystemDefinition): ExternalNodes | null {
   const restarting = Object.values(roles ?? {}).flatMap((role) =>
     (role.restart ?? 'never') !== 'never' ? (role.services ?? []) : [],
   );
@@ -42,6 +49,7 @@ function externalSource({ compose, containers, profiles, services, roles }: Syst
       compose: [compose].flat(),
       isList: typeof compose !== 'string',
       ...(profiles !== undefined && { profiles }),
+      ...(jobs !== undefined && { jobs }),
       ...selected,
     };
   return containers === undefined ? null : { containers, ...selected };

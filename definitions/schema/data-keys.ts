@@ -79,6 +79,7 @@ export const dataKeys: is.Shape = {
     'The services that are nodes (default: those with the same image, or all running containers).',
     'The default leaves out one-off jobs that other services wait for. Services that are no nodes run too, but get no faults.',
   ),
+  jobs: optional(list(text), 'The Compose services that have to end with status 0 before a run begins.'),
   nodes: optional(wholeNumber(1, 31), 'The number of nodes (default: 3).', '`--nodes` overrides it.'),
   quorums: optional(
     text,

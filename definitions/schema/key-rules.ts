@@ -58,6 +58,8 @@ function* originRules(keys: Keys): Iterable<BrokenRule> {
     );
   if (keys.profiles !== undefined && keys.compose === undefined)
     yield broken('profiles', '"profiles" belong to "compose"; add it, or remove them.', 'modules');
+  if (keys.jobs !== undefined && keys.compose === undefined)
+    yield broken('jobs', '"jobs" belong to "compose"; add it, or remove them.');
   if (keys.services !== undefined && !isExternal(keys))
     yield broken(
       'services',

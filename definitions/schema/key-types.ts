@@ -47,6 +47,8 @@ export type DefinitionData = Readonly<{
    * that other services wait for. Services that are no nodes run too, but get no faults.
    */
   services?: readonly string[];
+  /** The Compose services that have to end with status 0 before a run begins. */
+  jobs?: readonly string[];
   /** The number of nodes (default: 3). `--nodes` overrides it. */
   nodes?: number;
   /**
@@ -334,6 +336,7 @@ export type YamlDefinition = DefinitionData &
       value?: string;
       term?: string;
     }>;
+    look?: boolean;
     operations?: Readonly<
       Record<
         string,

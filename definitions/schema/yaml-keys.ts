@@ -187,6 +187,11 @@ const topKeys: is.Shape = {
     fields(leaseKeys, unknownKey(leaseKeys)),
     'The HTTP requests of the workload `leases`, which tests keys that expire with their lease.',
   ),
+  look: optional(
+    is.flag,
+    'With `compose` and `roles`: one start without faults settles the clients, the ports and the first operation. Written keys win.',
+    'A job or a side tool loses its role, unless that has other keys than `services` and `restart`.',
+  ),
   operations: optional(
     byName(either(text, fields(operationKeys)), '{ pay: "POST /pay/{unique}" }', /^[A-Za-z][\w-]*$/),
     'The operations of your own workload, with `{unique}`, `{shared}` and `{random:1-9}`. They need `eventually` or `promisesRecovery`.',

@@ -1,4 +1,4 @@
-import type { NodeTraffic } from '#interfaces';
+import type { Contacts, NodeTraffic } from '#interfaces';
 import { MS, SECOND } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { ContainerMount } from '../protocol.ts';
@@ -20,6 +20,8 @@ export class Traffic {
   #lastWorkNs: number | null = null;
   #wasCalled = false;
   #hasTalked = false;
+  #receivedBytes = 0;
+  readonly #callers = new Set<string>();
   readonly #requestsOfClients = new Set<string>();
   #volumes: readonly Readonly<{ id: string; isReadOnly: boolean }>[] = [];
 
@@ -41,6 +43,10 @@ export class Traffic {
       link: calls.some(({ isUnanswered }) => isUnanswered) ? 'waiting' : calls.length > 0 ? 'open' : 'none',
       sharesFiles: this.#volumes.some(({ id, isReadOnly }) => !isReadOnly && others.includes(id)),
     };
+  }
+
+  get contacts(): Contacts {
+    return { receivedBytes: this.#receivedBytes, callers: [...this.#callers], callees: [] };
   }
 
   noteMounts(mounts: readonly ContainerMount[]): void {
@@ -71,6 +77,8 @@ export class Traffic {
   /** `isRequest`: the sender has opened the connection. */
   noteReceived(from: Host, data: Buffer, isRequest: boolean): void {
     if (this.#isOtherNode(from)) {
+      this.#receivedBytes += data.length;
+      if (isRequest) this.#callers.add(from.name);
       this.#wasCalled ||= isRequest;
       this.#hasTalked ||= !this.#isStarting();
     } else if (isRequest && !from.isNode && this.#requestsOfClients.size < requestsMin)

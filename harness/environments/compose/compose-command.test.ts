@@ -102,3 +102,9 @@ test('error messages omit warnings, and fall back to the last lines of output', 
   ).toBe("The Compose file 'a.yml' is invalid because: 'netwroks' does not match any of the regexes: '^x-'");
   expect(complaintIn('WARNING: old\ntime="x" level=warning msg="obsolete"\nfirst\nlast\n')).toBe('first last');
 });
+
+test('each mistake below a heading of Compose 2 is kept', () => {
+  expect(complaintIn('yaml: unmarshal errors:\n  line 4: key "a" is there twice\n  line 9: key "b" too\n')).toBe(
+    'yaml: unmarshal errors: line 4: key "a" is there twice; line 9: key "b" too',
+  );
+});

@@ -125,6 +125,9 @@ export function complaintIn(printed: string): string {
       .slice(syntax)
       .join(' ')
       .replace(/^.*?Error: /, '');
+  // Later versions print a line for each mistake below a heading.
+  const heading = lines.findIndex((line) => /\byaml: .*:$|\bdecoding.*:$/.test(line));
+  if (heading >= 0) return `${lines[heading]} ${lines.slice(heading + 1, heading + 1 + linesMax).join('; ')}`;
   const errors = lines.filter(
     (line, place) =>
       /error|invalid|unsupported|failed|no such|requires|not found|non-zero/i.test(line) ||

@@ -12,7 +12,7 @@ import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts'
 import { type AddressPool, type ComposeFile, type ComposeService, networksOf } from './compose-file.ts';
 import { composeText } from './compose-text.ts';
 import { warnOfIgnored } from './ignored-keys.ts';
-import { type PathKind, writableFolders } from './mounts.ts';
+import { type PathKind, socketObjection, writableFolders } from './mounts.ts';
 import {
   type AssertionMounts,
   assertionsInside,
@@ -22,6 +22,7 @@ import {
 } from './own-project.ts';
 import { projectAddresses } from './project-addresses.ts';
 import { type ProjectSource, projectName, readProject, type UserProject } from './read-project.ts';
+import { withoutSideServices } from './side-services.ts';
 import { unhealthyService } from './unhealthy-service.ts';
 
 /** Images may have to be built and pulled first. */
@@ -32,6 +33,8 @@ export type ProjectStart = Readonly<{
   /** They direct Compose to the engine of `docker`. */
   variables: Readonly<Record<string, string>>;
   source: ProjectSource;
+  /** The services that must not be left out. */
+  tested: readonly string[];
   secrets: Secrets;
   /** The project name. With a suffix, it also names the networks and volumes. */
   name: string;
@@ -47,7 +50,9 @@ export type ProjectStart = Readonly<{
 /** Starts the services of a Compose file as a separate project. Everything that it creates has `labels`. @throws UsageError */
 export async function startProject(start: ProjectStart): Promise<void> {
   const { source, secrets, name, labels, announce, signal, run } = start;
-  const user = await readProject(source, secrets);
+  const whole = await readProject(source, secrets);
+  const objectionTo = (service: string): string | null => socketObjection(whole.file.services[service] ?? {});
+  const user = withoutSideServices(whole, { tested: [...start.tested, ...(source.jobs ?? [])], objectionTo }, announce);
   const { compose, file, path, folder } = user;
   const folders = writableFolders(file, { path, kindOf });
   warnOfIgnored(user, { who: 'the run' }, announce);

@@ -22,6 +22,7 @@ import { containersLabelled, serviceLabel } from './external-containers.ts';
 import { ExternalNode } from './external-node.ts';
 import { moveContainer } from './move-container.ts';
 import { NodeNetwork } from './node-network.ts';
+import { awaitContainerJob, watchedContainer } from './watched-container.ts';
 
 export type ExternalClusterParts = EngineClusterParts &
   Readonly<{ source: ExternalNodes; readyTimeoutMs: number; announce(line: string): void }>;
@@ -51,13 +52,18 @@ export class ExternalCluster implements ClusterDriver {
     const isAttached = 'containers' in source;
     const containers = await this.#containers(signal, assertions);
     signal.throwIfAborted();
-    const networks: readonly NodeNetwork[] = system.nodes.map((node) => {
+    const networkOf = (node: string): NodeNetwork => {
       const id = containers.get(node);
       invariant(id !== undefined, 'each node has a container', { node });
       const labels = { ...this.#parts.labels, ...(isAttached && { [attachedLabel]: id }) };
       const container = docker.getContainer(id);
       return new NodeNetwork({ docker, node, container, name, image, packetFilter, labels, all: () => networks });
-    });
+    };
+    const networks: readonly NodeNetwork[] = system.nodes.map(networkOf);
+    const watched = system.look?.services.map(networkOf) ?? [];
+    const { secrets = {} } = system;
+    for (const job of source.jobs ?? [])
+      if (containers.has(job)) await awaitContainerJob(networkOf(job), secrets, signal);
     const restarting = system.roles.flatMap(({ nodes, restarts }) => (restarts === true ? nodes : []));
     const links = new ExternalLinks(networks, restarting);
     const keyPrefix = isAttached ? `${name.slice(-6)}-` : '';
@@ -69,13 +75,17 @@ export class ExternalCluster implements ClusterDriver {
     );
     // A node's names include those that its peers give it, so all containers are inspected before any is asked.
     await Promise.all(networks.map((network) => network.locate()));
-    for (const { container } of networks) {
+    for (const { container } of [...networks, ...watched]) {
       for (const network of Object.keys((await container.inspect()).NetworkSettings.Networks)) {
         const joined = await joinNetwork(docker, network);
         if (joined !== null) this.#joined.push(joined);
       }
     }
     try {
+      await system.look?.watch(
+        watched.map((network) => watchedContainer(network, watched, secrets)),
+        signal,
+      );
       await allOrFirstFailure(drivers.map((driver) => driver.settle(drivers, readyTimeoutMs, signal)));
     } catch (error) {
       // The route was tried with another subnet. A VPN or a firewall may block only that of the Compose file.
@@ -107,11 +117,12 @@ export class ExternalCluster implements ClusterDriver {
     const { docker, variables } = engine;
     if ('containers' in source) return containersLabelled(docker, source);
     const run = { runId: place.runId, directory: place.directory };
-    const { secrets = {} } = this.#parts.system;
+    const { secrets = {}, nodes, look } = this.#parts.system;
     await startProject({
       docker,
       variables,
       source,
+      tested: look?.services ?? nodes,
       secrets,
       name,
       labels,

@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import type { ComposeFile, MountedVolume } from './compose-file.ts';
+import type { ComposeFile, ComposeService, MountedVolume } from './compose-file.ts';
 
 /** A mounted volume in the long form of the Compose file. */
 export type Mount = Exclude<MountedVolume, string>;
@@ -37,7 +37,7 @@ export function writableFolders(
   for (const [name, { volumes = [] }] of Object.entries(file.services)) {
     for (const { type, source, read_only: isReadOnly } of volumes.map(mountOf)) {
       if (type !== 'bind' || source === undefined) continue;
-      if (engineSockets.some((socket) => socket === source || socket.startsWith(`${source.replace(/\/$/, '')}/`))) {
+      if (hasEngineSocket(source)) {
         throw new UsageError(
           `${path}: the service ${name} could reach other containers through the socket of the engine in ${source}; remove this volume.`,
         );
@@ -47,4 +47,14 @@ export function writableFolders(
     }
   }
   return [...folders];
+}
+
+/** Why a service starts in no environment, and what to do; null: it does not mount the socket of the engine. */
+export function socketObjection({ volumes = [] }: ComposeService): string | null {
+  const found = volumes.map(mountOf).find(({ type, source }) => type === 'bind' && source && hasEngineSocket(source));
+  return found === undefined ? null : `it mounts the socket of the engine in ${found.source}. Remove this volume`;
+}
+
+function hasEngineSocket(source: string): boolean {
+  return engineSockets.some((socket) => socket === source || socket.startsWith(`${source.replace(/\/$/, '')}/`));
 }

@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
 import { OperatingError, UsageError } from '#foundation';
-import type { Address, ClusterNode } from '#interfaces';
+import type { Address, ClusterNode, Contacts } from '#interfaces';
 import { agentLines, agentStream, FilterAgent, filterAgentOptions } from '../docker/filter-agent.ts';
 import type { DialOutcome, PacketFilter } from '../docker/holder/protocol.ts';
 import type { FilteredNetwork } from '../docker/link-filter.ts';
@@ -161,6 +161,12 @@ export class NodeNetwork implements FilteredNetwork {
 
   async connectedPeers(): Promise<readonly string[]> {
     return (await this.#ask((agent) => agent.connectedPeers())) ?? [];
+  }
+
+  /** It has addresses in place of names. */
+  async contacts(): Promise<Contacts> {
+    const text = await this.#ask((agent) => agent.ask({ kind: 'contacts' }));
+    return text === undefined ? { receivedBytes: 0, callers: [], callees: [] } : (JSON.parse(text) as Contacts);
   }
 
   async dial(host: string, port: number, timeoutMs: number, localPort?: number): Promise<DialOutcome> {

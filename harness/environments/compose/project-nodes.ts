@@ -6,7 +6,7 @@ import type { UserProject } from './read-project.ts';
 type Project = Pick<UserProject, 'file' | 'disabled' | 'path' | 'replicas'>;
 
 /** What a definition says about its nodes. */
-type Choice = Readonly<{ services?: readonly string[]; profiles?: readonly string[] }>;
+type Choice = Readonly<{ services?: readonly string[]; jobs?: readonly string[]; profiles?: readonly string[] }>;
 
 /**
  * The services that are the nodes: those that the definition names, else all that share an image or a Dockerfile. In natural order.
@@ -15,10 +15,10 @@ type Choice = Readonly<{ services?: readonly string[]; profiles?: readonly strin
 export function projectNodes(project: Project, choice: Choice): readonly string[] {
   const { file, disabled, path } = project;
   const nodes = choice.services?.flatMap((name) => project.replicas?.get(name) ?? name) ?? likelyNodes(project, choice);
-  const waiting = nodes.filter((name) => name in disabled);
+  const waiting = nodes.filter((name) => Object.hasOwn(disabled, name));
   if (waiting.length > 0) throw new UsageError(`${profileQuestion(waiting, project)}.`);
   for (const name of nodes) {
-    const service = file.services[name];
+    const service = Object.hasOwn(file.services, name) ? file.services[name] : undefined;
     if (service === undefined) {
       const names = inOrder(Object.keys({ ...file.services, ...disabled }));
       throw new UsageError(`${path}: there is no service "${name}"; ${suggestion(name, names)}`);
@@ -27,6 +27,13 @@ export function projectNodes(project: Project, choice: Choice): readonly string[
     if (objection === null) continue;
     const hint = choice.services === undefined ? ' If it is not a node, list the nodes in "services".' : '';
     throw new UsageError(`${path}: the service ${name} cannot be a node: ${objection}.${hint}`);
+  }
+  for (const job of choice.jobs ?? []) {
+    const all = [...Object.keys(file.services), ...(project.replicas?.keys() ?? [])];
+    if (!all.includes(job))
+      throw new UsageError(`${path}: "jobs" names "${job}", which does not start; ${suggestion(job, all)}`);
+    if (nodes.includes(job))
+      throw new UsageError(`${path}: ${job} cannot be both a job and a node; remove it from one of the two keys.`);
   }
   return nodes;
 }
@@ -40,7 +47,7 @@ function likelyNodes(project: Project, { profiles }: Choice): readonly string[] 
   const services = nodes.length > 1 ? disabled : { ...file.services, ...disabled };
   const rivals = largestGroups({ ...file, services }).filter(({ length }) => length > nodes.length);
   if (rivals.length > 0 && (!isChosen || nodes.length === 0)) {
-    const waiting = rivals.flat().filter((name) => name in disabled);
+    const waiting = rivals.flat().filter((name) => Object.hasOwn(disabled, name));
     const other = nodes.length === 0 ? '' : `, or "services: [${groups.flat().join(', ')}]" to test without them`;
     throw new UsageError(`${profileQuestion(waiting, project)}${other}.`);
   }

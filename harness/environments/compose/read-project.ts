@@ -83,14 +83,30 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
     profiles.length === 0 || enabled.some((profile) => profile === '*' || profiles.includes(profile));
   const name = file.name ?? projectName(variables.COMPOSE_PROJECT_NAME || (named?.name ?? basename(folder)));
   const services = Object.fromEntries(Object.entries(file.services).filter(starts));
+  refuseWrongRestarts(services, path);
   return {
     compose,
     path,
     folder,
-    ...roleServices({ file: { ...file, name, services }, path }, source),
+    ...roleServices({ file: { ...file, name, services } }, source),
     disabled: Object.fromEntries(all.filter((service) => !starts(service))),
     variables: await valuesOf(textVariables(file)),
   };
+}
+
+/** Compose leaves this check to the engine, which a simulation never asks. @throws UsageError */
+function refuseWrongRestarts(services: ComposeFile['services'], path: string): void {
+  for (const [name, { restart, deploy }] of Object.entries(services)) {
+    const policy = deploy?.['restart_policy'];
+    const words = ['no', 'always', 'on-failure', 'unless-stopped'];
+    for (const [key, value, known] of [
+      ['restart', restart, words],
+      ['condition', isObject(policy) ? policy['condition'] : undefined, ['none', 'on-failure', 'any']],
+    ] as const) {
+      if (typeof value !== 'string' || ['', 'none', 'any', ...words].includes(value.replace(/:\s*\d+$/, ''))) continue;
+      throw new UsageError(`${path}: the service ${name} has "${key}: ${value}"; ${suggestion(value, known)}`);
+    }
+  }
 }
 
 /** Compose allows lowercase letters, digits, dashes and underscores. */

@@ -20,5 +20,12 @@ test('a file without roles stays as it is', () => {
 
 test('a replica never replaces another service', () => {
   const file = { name: 'shop', services: { ...services, api2: {} } };
-  expect(() => roleServices({ ...project, file }, source)).toThrow('a replica of api would be called api2');
+  expect(roleServices({ file }, source).replicas?.get('api')).toEqual(['api-1', 'api-2']);
+});
+
+test.each(['clients', 'constructor'])('a service called %s gets a number, and keeps its host name', (name) => {
+  const { file } = roleServices({ file: { name: 'shop', services: { [name]: {} } } }, source);
+  expect(file.services).toEqual({
+    [`${name}1`]: { networks: { default: { aliases: expect.arrayContaining([name]) } } },
+  });
 });

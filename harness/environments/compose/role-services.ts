@@ -1,32 +1,28 @@
-import { UsageError } from '#foundation';
 import type { ExternalNodes } from '#interfaces';
+import { clientsSender } from '#nemesis';
 import { type ComposeService, instancesOf, networksOf } from './compose-file.ts';
 import type { UserProject } from './read-project.ts';
 
-type Project = Pick<UserProject, 'file' | 'path'>;
+type Project = Pick<UserProject, 'file'>;
 type Replicas = ReadonlyMap<string, readonly string[]>;
 
 /**
  * The file in which each replica of a role is a service of its own, such as `api1`, so that it can be a node. The name of the service still
- * leads to all of them. `replicas` has their names, by service. @throws UsageError
+ * leads to all of them. `replicas` has their names, by service. A service with a reserved name gets a number too.
  */
 export function roleServices(
-  { file, path }: Project,
+  { file }: Project,
   { services: chosen = [], ofRoles }: Pick<ExternalNodes, 'services' | 'ofRoles'>,
 ): Pick<UserProject, 'file' | 'replicas'> {
   if (ofRoles === undefined) return { file };
-  const replicas: Replicas = new Map(
-    chosen.flatMap((name) => {
-      const length = instancesOf(file.services[name] ?? {});
-      const names = Array.from({ length }, (_, index) => `${name}${/\d$/.test(name) ? '-' : ''}${index + 1}`);
-      const taken = length > 1 && names.find((one) => one in file.services);
-      if (taken)
-        throw new UsageError(
-          `${path}: a replica of ${name} would be called ${taken}, like another service; rename one of them.`,
-        );
-      return length > 1 ? [[name, names] as const] : [];
-    }),
-  );
+  const replicas = new Map<string, readonly string[]>();
+  for (const [name, service] of Object.entries(file.services)) {
+    const length = instancesOf(service);
+    // Many records have the names of nodes as their keys, and each object has a `constructor`.
+    const isReserved = name === clientsSender || name in {};
+    if (isReserved ? length > 0 : length > 1 && chosen.includes(name))
+      replicas.set(name, replicaNames(name, length, [Object.keys(file.services), ...replicas.values()].flat()));
+  }
   const services = Object.entries(file.services).flatMap(([name, given]) => {
     const service = withReplicasOfOthers(ofRoles.restarting.includes(name) ? restarting(given) : given, replicas);
     const hostsOf = (number: number): readonly string[] => [
@@ -41,6 +37,13 @@ export function roleServices(
     );
   });
   return { file: { ...file, services: Object.fromEntries(services) }, replicas };
+}
+
+function replicaNames(service: string, length: number, taken: readonly string[]): readonly string[] {
+  for (let start = /\d$/.test(service) ? `${service}-` : service; ; start += start.endsWith('-') ? 'r' : '-') {
+    const names = Array.from({ length }, (_, index) => `${start}${index + 1}`);
+    if (!names.some((name) => taken.includes(name))) return names;
+  }
 }
 
 /** The policy covers only the start of the project. After that the harness restarts the node. */

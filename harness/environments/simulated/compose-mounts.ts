@@ -152,7 +152,28 @@ export class ProjectMounts {
   }
 
   #refuse(service: string, what: string, remedy = 'Remove it'): never {
-    throw new UsageError(`${this.#project.path}: the service ${service} cannot be simulated with ${what}. ${remedy}.`);
+    const message = `${this.#project.path}: the service ${service} cannot be simulated with ${what}. ${remedy}.`;
+    throw new RefusedMount(message, `it cannot be simulated with ${what}. ${remedy}`);
+  }
+}
+
+/** Why the mounts of a service cannot be simulated, and what to do; null: they can. */
+export function mountObjection(project: UserProject, name: string): string | null {
+  try {
+    new ProjectMounts(project, { nodes: [], dataOf: () => [], hasDiskFaults: false }).of(name, []);
+    return null;
+  } catch (error) {
+    if (error instanceof RefusedMount) return error.objection;
+    throw error;
+  }
+}
+
+class RefusedMount extends UsageError {
+  readonly objection: string;
+
+  constructor(message: string, objection: string) {
+    super(message);
+    this.objection = objection;
   }
 }
 

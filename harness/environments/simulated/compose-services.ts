@@ -1,4 +1,5 @@
 /** The services of a Compose file as containers of a simulation. Compose only reads the file and builds its images. */
+
 import { isAbsolute, resolve } from 'node:path';
 import { fileHash, UsageError } from '#foundation';
 import type { System } from '#interfaces';
@@ -10,6 +11,7 @@ import { warnOfIgnored } from '../compose/ignored-keys.ts';
 import { listedMappings } from '../compose/ports.ts';
 import { projectAddresses } from '../compose/project-addresses.ts';
 import { type ProjectSource, readProject, type UserProject } from '../compose/read-project.ts';
+import { withoutSideServices } from '../compose/side-services.ts';
 import { imageId } from '../docker/build-image.ts';
 import { contextDigest } from '../images/context-digest.ts';
 import { type ExportRequest, exportedImage, madeImage } from '../images/exported-image.ts';
@@ -27,6 +29,7 @@ import {
 } from './compose-settings.ts';
 import type { Prepared, PrepareRequest } from './prepare-services.ts';
 import { nameFiles, type Service } from './service.ts';
+import { simulationObjection } from './simulation-objection.ts';
 
 type Host = Pick<Service, 'name' | 'hostname' | 'address' | 'subnet' | 'aliases'>;
 
@@ -37,7 +40,17 @@ export async function composeServices(
   request: PrepareRequest,
 ): Promise<Prepared> {
   const { nodes, secrets = {}, container } = system;
-  const project = await readProject(source, secrets);
+  const whole = await readProject(source, secrets);
+  // Any service of a set-up may hold its test commands.
+  const tested =
+    system.needsAllServices === true
+      ? Object.keys(whole.file.services)
+      : [...(system.look?.services ?? nodes), ...(source.jobs ?? [])];
+  const project = withoutSideServices(
+    whole,
+    { tested, objectionTo: (name) => simulationObjection(whole, name) },
+    request.announce,
+  );
   const { file, path } = project;
   const others = Object.keys(file.services).filter(
     (name) => !nodes.includes(name) && instancesOf(file.services[name] ?? {}) > 0,

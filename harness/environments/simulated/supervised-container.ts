@@ -1,5 +1,5 @@
 import { OperatingError } from '#foundation';
-import type { Command, Exit, RunningService } from '#interfaces';
+import type { Command, Contacts, Exit, RunningService, ServiceState, WatchedService } from '#interfaces';
 import { ask, nodePlaces, type RunAs } from '#simulator';
 import { exitText } from '../exit.ts';
 import { logTail } from '../log-file.ts';
@@ -17,7 +17,7 @@ export type Additions = Readonly<{
 const restartMs = { first: 100, last: 60_000, calm: 10_000 } as const;
 
 /** One container in a simulation: its root, its starts, and its restarts by policy. */
-export class SupervisedContainer implements RunningService {
+export class SupervisedContainer implements RunningService, WatchedService {
   readonly name: string;
   readonly directory: string;
   readonly service: Service;
@@ -138,6 +138,15 @@ export class SupervisedContainer implements RunningService {
 
   life(): ReturnType<RunningService['life']> {
     return ask('life', this.name);
+  }
+
+  async state(): Promise<ServiceState> {
+    const { address, restarts, end } = this;
+    return { address, restarts, end, ports: ask('openPorts', this.name) };
+  }
+
+  async contacts(): Promise<Contacts> {
+    return ask('contacts', this.name);
   }
 
   pathOf(path: string): string {

@@ -6,6 +6,7 @@ import { linkDelays } from '../../injectors/links/link-delays.ts';
 import { noFaults, supportedFaults } from '../../injectors/supported-faults.ts';
 import { withAssertionVariables } from '../assertion-files.ts';
 import { startCluster } from '../cluster.ts';
+import { awaitJob } from '../compose/await-job.ts';
 import { recordVersions } from '../docker/record-images.ts';
 import type { AssertionFolders, ClusterResources } from '../drivers.ts';
 import { composeUp, settle } from './compose-up.ts';
@@ -154,6 +155,10 @@ async function imageNodes(
   if ('compose' in setup.image) {
     using checks = new HealthChecks(containers);
     await composeUp(containers, checks, signal);
+    const named = (names: readonly string[] = []) => containers.filter(({ name }) => names.includes(name));
+    for (const job of named(setup.image.jobs))
+      await awaitJob({ name: job.name, end: async () => job.end, logTail: () => job.logTail() }, signal);
+    if (system.look !== undefined) await system.look.watch(named(system.look.services), signal);
     if (hooks !== undefined) return { drivers, networks, clients: await hooks.settle(containers, signal) };
     await Promise.all(drivers.map((driver) => settle(driver, { system, all: drivers, readyTimeoutMs }, signal)));
   }

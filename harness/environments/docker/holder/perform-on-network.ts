@@ -16,6 +16,8 @@ export async function performOnNetwork(request: HolderRequest, packetFilter: str
       return listeningPorts();
     case 'peers':
       return connectedPeers();
+    case 'contacts':
+      return contacts();
   }
 }
 
@@ -57,7 +59,22 @@ async function listeningPorts(): Promise<string> {
 /** The IPv4 address at the other end of each TCP connection that has not ended, or whose FIN is not acknowledged. */
 async function connectedPeers(): Promise<string> {
   const open = (await tcpTables()).matchAll(/^\s*\d+: \S+ [0-9A-F]*([0-9A-F]{8}):\w{4} 0[1489B] /gm);
-  return JSON.stringify(Array.from(open, ([, hex = '']) => Buffer.from(hex, 'hex').toReversed().join('.')));
+  return JSON.stringify(Array.from(open, ([, hex = '']) => addressIn(hex)));
+}
+
+/** As `Contacts`, with addresses. The kernel keeps a closed connection for a minute, at the end that has closed it first. */
+async function contacts(): Promise<string> {
+  const devices = (await readFile('/proc/net/dev', 'utf8')).matchAll(/^\s*(?!lo:)\w+:\s*(\d+)/gm);
+  const sockets = [...(await tcpTables()).matchAll(/^\s*\d+: \w+:(\w{4}) \w*(\w{8}):\w{4} (\w\w) /gm)];
+  const listening = sockets.filter(([, , , state]) => state === '0A').map(([, port]) => port);
+  const others = (isCaller: boolean): readonly string[] =>
+    sockets.flatMap(([, port, hex = '']) => (listening.includes(port) === isCaller ? addressIn(hex) : []));
+  const receivedBytes = [...devices].reduce((sum, [, bytes]) => sum + Number(bytes), 0);
+  return JSON.stringify({ receivedBytes, callers: others(true), callees: others(false) });
+}
+
+function addressIn(hex: string): string {
+  return Buffer.from(hex, 'hex').toReversed().join('.');
 }
 
 async function tcpTables(): Promise<string> {

@@ -97,6 +97,7 @@ async function perform(request: PodRequest | HolderRequest): Promise<string> {
     case 'dial':
     case 'ports':
     case 'peers':
+    case 'contacts':
       return performOnNetwork(request, 'nft');
   }
 }

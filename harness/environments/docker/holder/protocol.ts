@@ -13,11 +13,11 @@ export type HolderRequest =
       timeoutMs: number;
       localPort?: number | undefined;
     }>
-  | Readonly<{ id: number; kind: 'ports' | 'peers' }>;
+  | Readonly<{ id: number; kind: 'ports' | 'peers' | 'contacts' }>;
 
 /** `connected` and `refused`: packets passed in both directions; `silent`: there was no response in time. */
 export type DialOutcome = 'connected' | 'refused' | 'silent';
 
 /** The response to a request: a JSON line, in any order. `text`: the counters, the outcome of a dial, or the
- * ports or peers as JSON. */
+ * ports, peers or contacts as JSON. */
 export type HolderAnswer = Readonly<{ id: number; text: string }> | Readonly<{ id: number; error: string }>;

@@ -1,0 +1,62 @@
+import { type Secrets, waitUntil } from '#foundation';
+import type { Exit, WatchedService } from '#interfaces';
+import { exitOf } from '../docker/container-life.ts';
+import { stampedOutput } from '../docker/container-output.ts';
+import { logText } from '../docker/stamped-lines.ts';
+import { awaitJob } from './await-job.ts';
+import type { NodeNetwork } from './node-network.ts';
+
+/** The engine notices an exit within this time. */
+const exitSeenMs = 2000;
+const tailLines = 5;
+
+/** A container during a look. A helper joins its network, because its image may have no tools. */
+export function watchedContainer(network: NodeNetwork, all: readonly NodeNetwork[], secrets: Secrets): WatchedService {
+  let joinedLife = '';
+  const named = (addresses: readonly string[]): readonly string[] =>
+    all
+      .filter((other) => other !== network && other.sources.some((source) => addresses.includes(source)))
+      .map(({ node }) => node);
+  const join = async (life: string): Promise<void> => {
+    joinedLife = life;
+    await network.join().catch(async (error: unknown) => {
+      const hasEnded = async (): Promise<boolean> =>
+        (await network.locate()).StartedAt !== life || network.address === '';
+      if (!(await waitUntil(hasEnded, { timeoutMs: exitSeenMs, everyMs: 100 }))) throw error;
+    });
+  };
+  return {
+    name: network.node,
+    state: async () => {
+      const { Running, Restarting, ExitCode, StartedAt, restartCount: restarts } = await network.locate();
+      if (!Running || Restarting)
+        return { address: '', ports: [], restarts, end: Restarting ? null : exitOf(ExitCode) };
+      if (StartedAt !== joinedLife) await join(StartedAt);
+      const { address } = network;
+      return { address, ports: address === '' ? [] : await network.listeningPorts(), restarts, end: null };
+    },
+    contacts: async () => {
+      const { receivedBytes, callers, callees } = await network.contacts();
+      return { receivedBytes, callers: named(callers), callees: named(callees) };
+    },
+    logTail: () => containerLogTail(network.container, secrets),
+  };
+}
+
+/** Waits for a container of the key `jobs`. @throws UsageError */
+export function awaitContainerJob(
+  { node, container }: NodeNetwork,
+  secrets: Secrets,
+  signal: AbortSignal,
+): Promise<void> {
+  const end = async (): Promise<Exit | null> => {
+    const { Running, Restarting, ExitCode } = (await container.inspect()).State;
+    return Running || Restarting ? null : exitOf(ExitCode);
+  };
+  return awaitJob({ name: node, end, logTail: () => containerLogTail(container, secrets) }, signal);
+}
+
+async function containerLogTail(container: NodeNetwork['container'], secrets: Secrets): Promise<string> {
+  const text = logText(await stampedOutput(container, 0), secrets, []);
+  return text.trimEnd().split('\n').slice(-tailLines).join('\n');
+}
