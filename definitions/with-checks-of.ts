@@ -30,7 +30,7 @@ export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinitio
       for (const node of at.cluster ?? [at]) tested.routes?.nodes.add(node);
       return call(at, { ...s, ...settings }, ...rest);
     };
-  const { finalCheck, digest, localRead, failStatuses } = tested;
+  const { finalCheck, digest, localRead, failStatuses, reachesOutside } = tested;
   const customWorkloads = customWorkloadsOf(tested);
   const clients = Object.entries(tested.workloads)
     .filter(([name]) => name in customWorkloads || !(name in baseline.workloads))
@@ -45,6 +45,7 @@ export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinitio
     ...(failStatuses !== undefined && {
       failStatuses: [...new Set([baseline.failStatuses ?? [], failStatuses].flat())],
     }),
+    ...(reachesOutside === false && { reachesOutside }),
     ...(tested.startsPrograms === true && { startsPrograms: true }),
     sendsOnlyRequests: baseline.sendsOnlyRequests === true && tested.sendsOnlyRequests === true,
     secrets: [...new Set([baseline.secrets ?? [], tested.secrets ?? []].flat())],

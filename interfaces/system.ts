@@ -320,7 +320,7 @@ export type ExternalNodes = Readonly<{
   ofRoles?: Readonly<{ restarting: readonly string[] }>;
 }> &
   (
-    | Readonly<{ compose: readonly string[]; profiles?: readonly string[]; isList?: boolean }>
+    | Readonly<{ compose: readonly string[]; profiles?: readonly string[]; isList?: boolean; reachesOutside?: boolean }>
     | Readonly<{ containers: string }>
   );
 

@@ -142,6 +142,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'compose',
     'containers',
     'profiles',
+    'reachesOutside',
     'services',
     'nodes',
     'zones',

@@ -34,6 +34,7 @@ function externalSource({
   containers,
   profiles,
   jobs,
+  reachesOutside,
   services,
   roles,
 }: SystemDefinition): ExternalNodes | null {
@@ -50,6 +51,7 @@ function externalSource({
       isList: typeof compose !== 'string',
       ...(profiles !== undefined && { profiles }),
       ...(jobs !== undefined && { jobs }),
+      ...(reachesOutside !== undefined && { reachesOutside }),
       ...selected,
     };
   return containers === undefined ? null : { containers, ...selected };

@@ -74,6 +74,11 @@ export const dataKeys: is.Shape = {
     'A node has the name of its service, or that of its container if the service has several. It keeps its restart policy.',
   ),
   profiles: optional(list(text), 'The Compose profiles to enable (default: `COMPOSE_PROFILES`).'),
+  reachesOutside: optional(
+    flag,
+    'Whether the services of `compose` may reach other machines in Docker (default: they may, with a warning).',
+    'Builds always may, and simulated services never do.',
+  ),
   services: optional(
     list(text),
     'The services that are nodes (default: those with the same image, or all running containers).',

@@ -60,6 +60,8 @@ function* originRules(keys: Keys): Iterable<BrokenRule> {
     yield broken('profiles', '"profiles" belong to "compose"; add it, or remove them.', 'modules');
   if (keys.jobs !== undefined && keys.compose === undefined)
     yield broken('jobs', '"jobs" belong to "compose"; add it, or remove them.');
+  if (keys.reachesOutside !== undefined && keys.compose === undefined)
+    yield broken('reachesOutside', '"reachesOutside" works only with "compose"; remove it.');
   if (keys.services !== undefined && !isExternal(keys))
     yield broken(
       'services',

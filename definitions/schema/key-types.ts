@@ -43,6 +43,11 @@ export type DefinitionData = Readonly<{
   /** The Compose profiles to enable (default: `COMPOSE_PROFILES`). */
   profiles?: readonly string[];
   /**
+   * Whether the services of `compose` may reach other machines in Docker (default: they may, with a warning). Builds always may, and
+   * simulated services never do.
+   */
+  reachesOutside?: boolean;
+  /**
    * The services that are nodes (default: those with the same image, or all running containers). The default leaves out one-off jobs
    * that other services wait for. Services that are no nodes run too, but get no faults.
    */

@@ -57,6 +57,10 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
     await cluster.start(signal);
     return cluster;
   } catch (error) {
+    if (error instanceof UsageError && parts.driver.startHint !== undefined) {
+      const hint = await parts.driver.startHint().catch(() => null);
+      if (hint !== null) error.message = `${error.message.replace(/\.?$/, '.')} ${hint}`;
+    }
     await (cluster?.[Symbol.asyncDispose]() ?? parts.driver.remove().finally(() => assertions[Symbol.dispose]()));
     throw error;
   }

@@ -145,6 +145,8 @@ export type AssertionFolders = Readonly<{ folderOf(service: string): string }>;
 export interface ClusterDriver {
   /** `assertions` is for the services that are no nodes. */
   create(signal: AbortSignal, assertions: AssertionFolders): Promise<ClusterResources>;
+  /** A sentence about a possible cause of a refused start; null: there is none. */
+  startHint?(): Promise<string | null>;
   /** Removes everything, also after `create` has failed. @throws OperatingError if something is left for `clean` */
   remove(): Promise<void>;
 }

@@ -1,26 +1,17 @@
 import { statSync } from 'node:fs';
 import type Docker from 'dockerode';
 import { hiddenSecrets, OperatingError, type Secrets, UsageError } from '#foundation';
-import { refusalStatus } from '../docker/engine.ts';
 import { removeContainer } from '../docker/remove-cluster.ts';
-import { createRunNetwork } from '../docker/run-network.ts';
 import { sdkLibraryToMount } from '../docker/sdk-library-mount.ts';
-import { overlaps } from '../docker/subnet.ts';
 import type { AssertionFolders } from '../drivers.ts';
 import { hasProc, OwnedProcesses } from '../left-overs/index.ts';
 import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts';
-import { type AddressPool, type ComposeFile, type ComposeService, networksOf } from './compose-file.ts';
+import type { ComposeFile, ComposeService } from './compose-file.ts';
 import { composeText } from './compose-text.ts';
 import { warnOfIgnored } from './ignored-keys.ts';
 import { type PathKind, socketObjection, writableFolders } from './mounts.ts';
-import {
-  type AssertionMounts,
-  assertionsInside,
-  ownProject,
-  type ProjectNetwork,
-  withOwnImage,
-} from './own-project.ts';
-import { projectAddresses } from './project-addresses.ts';
+import { type AssertionMounts, assertionsInside, ownProject, withOwnImage } from './own-project.ts';
+import { createProjectNetworks } from './project-networks.ts';
 import { type ProjectSource, projectName, readProject, type UserProject } from './read-project.ts';
 import { withoutSideServices } from './side-services.ts';
 import { unhealthyService } from './unhealthy-service.ts';
@@ -56,10 +47,7 @@ export async function startProject(start: ProjectStart): Promise<void> {
   const { compose, file, path, folder } = user;
   const folders = writableFolders(file, { path, kindOf });
   warnOfIgnored(user, { who: 'the run' }, announce);
-  const networks: Record<string, ProjectNetwork> = {};
-  for (const key of new Set(Object.values(file.services).flatMap((service) => Object.keys(networksOf(service))))) {
-    networks[key] = await createNetwork(key, user, start);
-  }
+  const { networks, file: connected } = await createProjectNetworks(user, start);
   const copies = new Map(folders.map((copied, index) => [copied, `${name}-copy-${index + 1}`] as const));
   for (const [copied, volume] of copies) await copyFolder(copied, volume, start);
   const assertions = new Map<string, AssertionMounts>();
@@ -69,7 +57,7 @@ export async function startProject(start: ProjectStart): Promise<void> {
     const library = await sdkLibraryToMount(start.docker, { folder: own, inside: assertionsInside, image, platform });
     assertions.set(key, { folder: own, library });
   }
-  const project = ownProject(file, { networks, copies, kindOf, labels, assertions });
+  const project = ownProject(connected, { networks, copies, kindOf, labels, assertions });
   using owned = hasProc() ? new OwnedProcesses(run.directory, run.runId) : null;
   const perform: Perform = (args, environment = {}) =>
     runCompose(compose, {
@@ -136,28 +124,6 @@ async function buildImages(services: readonly string[], perform: Perform): Promi
   }
 }
 
-async function createNetwork(
-  key: string,
-  { file, path }: UserProject,
-  { docker, name, labels }: ProjectStart,
-): Promise<ProjectNetwork> {
-  const network = file.networks?.[key];
-  const request = { name: `${name}-${key}`, labels, isInternal: network?.internal === true };
-  const given = network?.ipam?.config?.find((range) => range.subnet?.includes('.'));
-  if (given?.subnet !== undefined) {
-    const { fixed, pool } = projectAddresses(file, { key, pool: { ...given, subnet: given.subnet }, path });
-    await createFixedNetwork(docker, { ...request, pool, key, path });
-    return { name: request.name, addresses: fixed };
-  }
-  if (Object.values(file.services).some((service) => networksOf(service)[key]?.ipv4_address !== undefined)) {
-    throw new UsageError(
-      `${path}: services have fixed addresses in the network ${key}, which each run creates anew; define it in the file, with a subnet in "ipam".`,
-    );
-  }
-  const { subnet } = await createRunNetwork(docker, { ...request, reachesOutside: true });
-  return { name: request.name, addresses: projectAddresses(file, { key, pool: { subnet }, path }).fixed };
-}
-
 /** Creates a volume with the files of a folder, so that containers can change them. */
 async function copyFolder(
   folder: string,
@@ -195,46 +161,4 @@ function kindOf(path: string): PathKind {
   if (found === undefined) return 'missing';
   if (found.isDirectory()) return 'folder';
   return found.isFile() ? 'file' : 'other';
-}
-
-type FixedNetworkRequest = Readonly<{
-  name: string;
-  pool: AddressPool;
-  labels: Readonly<Record<string, string>>;
-  isInternal: boolean;
-  /** The name of the network in the Compose file `path`. */
-  key: string;
-  path: string;
-}>;
-
-/** Creates a network with the addresses that a Compose file requires. @throws UsageError when another network has it */
-async function createFixedNetwork(docker: Docker, request: FixedNetworkRequest): Promise<void> {
-  const { name, pool, labels, isInternal, key, path } = request;
-  const { subnet, gateway, ip_range: range, aux_addresses: reserved } = pool;
-  const config = {
-    Subnet: subnet,
-    ...(gateway !== undefined && { Gateway: gateway }),
-    ...(range !== undefined && { IPRange: range }),
-    ...(reserved !== undefined && { AuxiliaryAddresses: reserved }),
-  };
-  try {
-    await docker.createNetwork({
-      Name: name,
-      Driver: 'bridge',
-      CheckDuplicate: true,
-      Labels: { ...labels },
-      Internal: isInternal,
-      IPAM: { Driver: 'default', Config: [config] },
-    });
-  } catch (error) {
-    if (refusalStatus(error) === null || !(error instanceof Error)) throw error;
-    const others = (await docker.listNetworks()).filter((network) =>
-      network.IPAM?.Config?.some((range) => overlaps(range.Subnet ?? '', subnet)),
-    );
-    const why =
-      others[0] === undefined
-        ? error.message
-        : `${others[0].Name} already uses addresses in it; remove that network, or choose another subnet`;
-    throw new UsageError(`${path}: the network ${key} needs the subnet ${subnet}, but ${why}.`);
-  }
 }

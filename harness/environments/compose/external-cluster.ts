@@ -105,6 +105,16 @@ export class ExternalCluster implements ClusterDriver {
     return { drivers, links, networks: { silence, ...(!isAttached && { move }) } };
   }
 
+  async startHint(): Promise<string | null> {
+    const { engine, source, name } = this.#parts;
+    if (!('compose' in source) || source.reachesOutside !== false) return null;
+    // Without a container, a build or the file has failed.
+    const filters = { label: [`${clusterLabel}=${name}`, serviceLabel] };
+    return (await engine.docker.listContainers({ all: true, filters })).length === 0
+      ? null
+      : 'The services cannot reach other machines. If they need to, write "reachesOutside: true" in the definition.';
+  }
+
   remove(): Promise<void> {
     return removeCluster(this.#parts.engine.docker, this.#parts.name, async () => {
       for (const joined of this.#joined.splice(0)) await joined[Symbol.asyncDispose]();

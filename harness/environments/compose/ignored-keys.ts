@@ -33,8 +33,11 @@ export function warnOfIgnored(
   const all = [...Map.groupBy([...keys, ...outsideServices(file)], ({ key }) => key)].map(
     ([key, uses]) => `${key} (${[...new Set(uses.map(({ owner }) => owner))].join(', ')})`,
   );
-  const line = `warning: ${path}: ${who} ignores ${all.join(', ')}.`;
-  if (all.length > 0 && !given.has(line)) announce(line);
+  if (all.length > 0) announceOnce(`warning: ${path}: ${who} ignores ${all.join(', ')}.`, announce);
+}
+
+export function announceOnce(line: string, announce: (line: string) => void): void {
+  if (!given.has(line)) announce(line);
   given.add(line);
 }
 

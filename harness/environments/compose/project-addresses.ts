@@ -8,6 +8,8 @@ export type ProjectAddresses = Readonly<{
   fixed: Readonly<Record<string, string>>;
   /** The pool of the file, with a range for replicas if they need one. */
   pool: AddressPool;
+  /** Only in a closed network. */
+  nameServer?: string;
 }>;
 
 /** The engine gives the addresses before this one to the gateway and to replicas. */
@@ -41,6 +43,24 @@ export function projectAddresses(
   }
   const range = replicas === 0 ? undefined : (pool.ip_range ?? freeBlock(subnet, taken, replicas));
   return { fixed, pool: { ...pool, gateway, ...(range !== undefined && { ip_range: range }) } };
+}
+
+/**
+ * The same for a closed network. This machine needs an address in it for the clients, and the engine blocks no packet to this machine. So
+ * it gets an address that no file names, and the default route of the containers leads to the usual gateway, where nobody answers.
+ * @throws UsageError when the pool is too small
+ */
+export function closedAddresses(file: ComposeFile, place: Parameters<typeof projectAddresses>[1]): ProjectAddresses {
+  const member = { networks: [place.key] };
+  const [ofNames, ofClients] = ['the name server of the run', 'the clients of the run'] as const;
+  const { fixed: all, pool } = projectAddresses(
+    { services: { ...file.services, [ofNames]: member, [ofClients]: member } },
+    place,
+  );
+  const { [ofNames]: nameServer = '', [ofClients]: gateway = '', ...fixed } = all;
+  // The engine gives `gateway` to this machine, and takes the default route from the reserved address with this name.
+  const reserved = { ...pool.aux_addresses, DefaultGatewayIPv4: pool.gateway ?? '' };
+  return { fixed, nameServer, pool: { ...pool, gateway, aux_addresses: reserved } };
 }
 
 /** The addresses that are not taken, in order, but the first `spared` ones of the range come last. */

@@ -7,6 +7,9 @@ import { defaultPool, freeSubnets, gatewayAddress, isPool } from './subnet.ts';
 
 export type RunNetwork = Readonly<{ name: string; subnet: string }>;
 
+/** The addresses of a network, as the engine takes them. */
+export type SubnetConfig = NonNullable<Docker.IPAM['Config']>[number];
+
 /** The environment variable with the range that networks are taken from, for example `10.42.0.0/16`. */
 const poolVariable = 'BALLOTPROOF_SUBNETS';
 
@@ -23,6 +26,7 @@ export async function createRunNetwork(
     labels,
     reachesOutside = false,
     isInternal = false,
+    configOf = (subnet) => ({ Subnet: subnet, Gateway: gatewayAddress(subnet) }),
   }: Readonly<{
     name: string;
     labels: Readonly<Record<string, string>>;
@@ -30,6 +34,7 @@ export async function createRunNetwork(
     reachesOutside?: boolean;
     /** Whether the engine blocks all packets between this network and others. */
     isInternal?: boolean;
+    configOf?: (subnet: string) => SubnetConfig;
   }>,
 ): Promise<RunNetwork> {
   const pool = addressPool();
@@ -41,7 +46,7 @@ export async function createRunNetwork(
         Driver: 'bridge',
         CheckDuplicate: true,
         Labels: { ...labels },
-        IPAM: { Driver: 'default', Config: [{ Subnet: subnet, Gateway: gatewayAddress(subnet) }] },
+        IPAM: { Driver: 'default', Config: [configOf(subnet)] },
         Internal: isInternal,
         Options: { 'com.docker.network.bridge.enable_ip_masquerade': String(reachesOutside) },
       });

@@ -1,0 +1,57 @@
+/**
+ * The engine passes on each name that it does not know, such as that of a killed service. In a closed network nobody would answer, and a
+ * correct program would hang for 20 seconds. Some engines would ask the name server of this machine instead.
+ */
+import type Docker from 'dockerode';
+import { OperatingError, waitUntil } from '#foundation';
+import { containerOutput } from '../docker/container-output.ts';
+import { installedInImage } from '../docker/node-image.ts';
+
+export type NameServerStart = Readonly<{
+  docker: Docker;
+  name: string;
+  labels: Readonly<Record<string, string>>;
+  toolImage: string;
+  signal: AbortSignal;
+}>;
+
+const startTimeoutMs = 30_000;
+
+/** Sends each question back with the flags for "no such name". */
+const program = `const socket = require('dgram').createSocket('udp4');
+socket.on('message', (question, { port, address }) => {
+  if (question.length < 12) return;
+  question.writeUInt16BE(0x8583, 2);
+  socket.send(question, port, address, () => {});
+}).bind(53, () => console.log('listening'))`;
+
+/** Starts a name server that knows no name, at an address in each network. It is removed by its labels. @throws OperatingError */
+export async function startNameServer(
+  places: readonly Readonly<{ network: string; address: string }>[],
+  { docker, name, labels, toolImage, signal }: NameServerStart,
+): Promise<void> {
+  const [first, ...others] = places;
+  if (first === undefined) return;
+  const at = (address: string): Docker.EndpointSettings => ({ IPAMConfig: { IPv4Address: address } });
+  const container = await docker.createContainer({
+    name: `${name}-names`,
+    Image: toolImage,
+    Labels: { ...labels },
+    User: '0:0',
+    Entrypoint: [installedInImage.node, '-e', program],
+    Cmd: [],
+    HostConfig: {
+      NetworkMode: first.network,
+      CapDrop: ['ALL'],
+      CapAdd: ['NET_BIND_SERVICE'],
+      LogConfig: { Type: 'json-file', Config: {} },
+    },
+    NetworkingConfig: { EndpointsConfig: { [first.network]: at(first.address) } },
+  });
+  for (const { network, address } of others)
+    await docker.getNetwork(network).connect({ Container: container.id, EndpointConfig: at(address) });
+  await container.start();
+  const listens = async (): Promise<boolean> => (await containerOutput(container, {})).includes('listening');
+  if (await waitUntil(listens, { timeoutMs: startTimeoutMs, everyMs: 50, signal })) return;
+  throw new OperatingError('CONTAINER_NOT_STARTED', `a container did not start within ${startTimeoutMs / 1000} s.`);
+}

@@ -1,0 +1,93 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { definedSystem } from '#definitions';
+import type { Cluster } from '#interfaces';
+import { equalNodes } from '#nemesis';
+import { loadDefinition } from '#systems';
+import { DockerEnvironment } from '../docker/docker-environment.ts';
+import { engineOrThrow } from '../docker/engine.ts';
+import { ensureNodeImage } from '../docker/node-image.ts';
+import { runInContainer } from '../docker/run-in-container.ts';
+import { objectsOf } from '../docker/testing/engine-objects.ts';
+
+const never = new AbortController().signal;
+const runId = `project-networks-${process.pid}`;
+const label = `ballotproof.test=${runId}`;
+const server = 'require("http").createServer((_, answer) => answer.end()).listen(8080)';
+
+/** Prints whether a port of the default gateway takes a connection. */
+const dialGateway = (port: number): string => `
+const [, gateway] = /\\t0{8}\\t(\\w{8})\\t0003/.exec(fs.readFileSync("/proc/net/route", "utf8")) ?? [];
+const end = (word) => { console.log(word); process.exit(); };
+if (!gateway) end("closed");
+net.connect(${port}, Buffer.from(gateway, "hex").reverse().join("."), () => end("open")).on("error", () => end("closed"));`;
+
+describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () => {
+  test('lead to a server on their gateway if the definition allows it', async () => {
+    await using _cluster = await start(true, { web: {} });
+    expect(await inEachService(dialGateway)).toEqual([{ isInternal: false, said: 'open' }]);
+  });
+
+  test('are closed for each service, also after a move, and unknown names get an answer', async () => {
+    {
+      await using cluster = await start(false, { web: { networks: ['back'] }, tool: { network_mode: 'host' } });
+      await (await cluster.faults.inject({ kind: 'kill', variant: 'move', nodes: ['web'] }, never)).heal(never);
+      const both = (said: string): readonly object[] => [0, 1].map(() => ({ isInternal: true, said }));
+      expect(await inEachService(dialGateway)).toEqual(both('closed'));
+      const lookUp = 'dns.lookup("gone.invalid", ({ code }) => console.log(code))';
+      expect(await inEachService(() => lookUp)).toEqual(both('ENOTFOUND'));
+    }
+    expect(await objectsOf(runId)).toEqual([]);
+  });
+
+  test('are named as a possible cause of a failed start', async () => {
+    await expect(start(false, { web: { entrypoint: ['false'] } })).rejects.toThrow(/status 1.*"reachesOutside: true"/);
+  });
+});
+
+async function start(reachesOutside: boolean, given: Readonly<Record<string, object>>): Promise<Cluster> {
+  const directory = mkdtempSync(join(tmpdir(), 'project-networks-'));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const common = {
+    image: await ensureNodeImage(await engineOrThrow()),
+    entrypoint: ['node', '-e', server],
+    labels: [label],
+  };
+  const services = Object.fromEntries(Object.entries(given).map(([name, own]) => [name, { ...common, ...own }]));
+  writeFileSync(join(directory, 'c.yaml'), JSON.stringify({ services, networks: { back: {} } }));
+  const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };
+  const keys = { compose: 'c.yaml', reachesOutside, services: ['web'], port: 8080, ready: 'GET /', register };
+  writeFileSync(join(directory, 'shop.yaml'), JSON.stringify(keys));
+  const { name, definition } = await loadDefinition(join(directory, 'shop.yaml'));
+  const system = definedSystem({
+    name,
+    definition,
+    settings: {},
+    ...equalNodes(['web']),
+    workload: 'register',
+    image: null,
+  });
+  return new DockerEnvironment().start({ ...system, prepare: async () => {} }, { runId, directory, seed: 1 }, never);
+}
+
+/** Runs a program in each container. It gets the port of a server at the address of this machine in the container's network. */
+async function inEachService(programOf: (port: number) => string): Promise<readonly object[]> {
+  const { docker } = await engineOrThrow();
+  const containers = await docker.listContainers({ filters: { label: [label] } });
+  return Promise.all(
+    containers.map(async ({ Id, NetworkSettings }) => {
+      const { Internal, IPAM } = await docker.getNetwork(Object.keys(NetworkSettings.Networks).join()).inspect();
+      const host = IPAM?.Config?.[0]?.Gateway;
+      expect(host).toBeDefined();
+      await using mock = createServer((socket) => socket.destroy()).listen(0, host);
+      await once(mock, 'listening');
+      const program = programOf((mock.address() as AddressInfo).port);
+      const said = await runInContainer(docker.getContainer(Id), `node -e '${program}'`, {});
+      return { isInternal: Internal, said: said.trim() };
+    }),
+  );
+}

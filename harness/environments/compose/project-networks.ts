@@ -1,0 +1,124 @@
+import type Docker from 'dockerode';
+import { UsageError } from '#foundation';
+import { refusalStatus } from '../docker/engine.ts';
+import { createRunNetwork, type SubnetConfig } from '../docker/run-network.ts';
+import { overlaps } from '../docker/subnet.ts';
+import { closedProject, openServices, withNameServers } from './closed-project.ts';
+import { type AddressPool, type ComposeFile, networksOf } from './compose-file.ts';
+import { announceOnce } from './ignored-keys.ts';
+import { type NameServerStart, startNameServer } from './name-server.ts';
+import type { ProjectNetwork } from './own-project.ts';
+import { closedAddresses, type ProjectAddresses, projectAddresses } from './project-addresses.ts';
+import type { ProjectSource } from './read-project.ts';
+
+type Project = Readonly<{ file: ComposeFile; path: string }>;
+type NetworksStart = NameServerStart & Readonly<{ source: ProjectSource; announce(line: string): void }>;
+
+/**
+ * Creates the networks of a project, by their names in the file, and returns the file that uses them. With `reachesOutside: false` the
+ * networks themselves are closed, so that holds for each container from its first packet on. @throws UsageError
+ */
+export async function createProjectNetworks(
+  { file: given, path }: Project,
+  start: NetworksStart,
+): Promise<Readonly<{ file: ComposeFile; networks: Readonly<Record<string, ProjectNetwork>> }>> {
+  const { reachesOutside } = start.source;
+  const file = reachesOutside === false ? closedProject(given, path) : given;
+  for (const warning of warningsOf(given, reachesOutside)) announceOnce(`warning: ${path}: ${warning}`, start.announce);
+  const networks: Record<string, ProjectNetwork> = {};
+  const servers: Readonly<{ key: string; network: string; address: string }>[] = [];
+  for (const key of new Set(Object.values(file.services).flatMap((service) => Object.keys(networksOf(service))))) {
+    const name = `${start.name}-${key}`;
+    const { fixed, nameServer } = await createNetwork(key, { file, path }, { ...start, name });
+    networks[key] = { name, addresses: fixed };
+    if (nameServer !== undefined) servers.push({ key, network: name, address: nameServer });
+  }
+  await startNameServer(servers, start);
+  return { networks, file: withNameServers(file, new Map(servers.map(({ key, address }) => [key, address]))) };
+}
+
+function warningsOf(file: ComposeFile, reachesOutside: boolean | undefined): readonly string[] {
+  const open = openServices(file);
+  if (reachesOutside === true || open.length === 0) return [];
+  if (reachesOutside === undefined)
+    return [
+      `${open.join(', ')} can reach other machines, such as a real database. Write "reachesOutside: false" in the definition, or "true" to allow it.`,
+    ];
+  return open
+    .filter((name) => file.services[name]?.network_mode === 'host')
+    .map((name) => `the run ignores "network_mode: host" of ${name}, because of "reachesOutside: false".`);
+}
+
+async function createNetwork(
+  key: string,
+  { file, path }: Project,
+  { docker, name, labels, source }: NetworksStart,
+): Promise<ProjectAddresses> {
+  const network = file.networks?.[key];
+  const { reachesOutside = true } = source;
+  const request = { name, labels, isInternal: !reachesOutside || network?.internal === true };
+  const addressesIn = (pool: AddressPool): ProjectAddresses =>
+    (reachesOutside ? projectAddresses : closedAddresses)(file, { key, pool, path });
+  const given = network?.ipam?.config?.find((range) => range.subnet?.includes('.'));
+  if (given?.subnet !== undefined) {
+    const addresses = addressesIn({ ...given, subnet: given.subnet });
+    await createFixedNetwork(docker, { ...request, pool: addresses.pool, key, path });
+    return addresses;
+  }
+  if (Object.values(file.services).some((service) => networksOf(service)[key]?.ipv4_address !== undefined)) {
+    throw new UsageError(
+      `${path}: services have fixed addresses in the network ${key}, which each run creates anew; define it in the file, with a subnet in "ipam".`,
+    );
+  }
+  const configOf = (subnet: string): SubnetConfig => {
+    const { ip_range: _ofReplicas, ...pool } = addressesIn({ subnet }).pool;
+    return engineConfig(pool);
+  };
+  const { subnet } = await createRunNetwork(docker, { ...request, reachesOutside, configOf });
+  return addressesIn({ subnet });
+}
+
+function engineConfig({ subnet, gateway, ip_range: range, aux_addresses: reserved }: AddressPool): SubnetConfig {
+  return {
+    Subnet: subnet,
+    ...(gateway !== undefined && { Gateway: gateway }),
+    ...(range !== undefined && { IPRange: range }),
+    ...(reserved !== undefined && { AuxiliaryAddresses: reserved }),
+  };
+}
+
+type FixedNetworkRequest = Readonly<{
+  name: string;
+  pool: AddressPool;
+  labels: Readonly<Record<string, string>>;
+  isInternal: boolean;
+  /** The name of the network in the Compose file `path`. */
+  key: string;
+  path: string;
+}>;
+
+/** Creates a network with the addresses that a Compose file requires. @throws UsageError when another network has it */
+async function createFixedNetwork(docker: Docker, request: FixedNetworkRequest): Promise<void> {
+  const { name, pool, labels, isInternal, key, path } = request;
+  const { subnet } = pool;
+  try {
+    await docker.createNetwork({
+      Name: name,
+      Driver: 'bridge',
+      CheckDuplicate: true,
+      Labels: { ...labels },
+      Internal: isInternal,
+      IPAM: { Driver: 'default', Config: [engineConfig(pool)] },
+    });
+  } catch (error) {
+    if (refusalStatus(error) === null || !(error instanceof Error)) throw error;
+    const others = (await docker.listNetworks()).filter((network) =>
+      network.IPAM?.Config?.some((range) => overlaps(range.Subnet ?? '', subnet)),
+    );
+    const why =
+      others[0] === undefined
+        ? error.message
+        : `${others[0].Name} already uses addresses in it; remove that network, or choose another subnet`;
+    throw new UsageError(`${path}: the network ${key} needs the subnet ${subnet}, but ${why}.`);
+  }
+}
