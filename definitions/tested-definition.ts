@@ -194,14 +194,20 @@ export function launchOf(
 function huntOffer(definition: SystemDefinition): HuntOffer {
   const { without = [], settings = {} } = definition.hunt ?? {};
   // A custom fault may have the name of a later bundled one. A stop may end with a kill.
-  const hidden = ['stop', 'remove-member', 'replace-member', 'upgrade'].filter(
+  const hidden = ['stop', 'remove-member', 'replace-member', 'upgrade', 'recreate'].filter(
     (name) => name in customFaultsOf(definition),
   );
   return {
     ...definition.hunt,
     settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),
     // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
-    without: [...without, 'clock', ...hidden, ...(without.includes('kill') ? ['stop'] : [])],
+    without: [
+      ...without,
+      'clock',
+      ...hidden,
+      ...(without.includes('kill') ? ['stop'] : []),
+      ...(without.includes('stop') ? ['recreate'] : []),
+    ],
   };
 }
 
@@ -258,6 +264,7 @@ export function capabilitiesOf(
     'half-open': isVirtual || (hasContainers && !isRemote),
     // Docker has the names of a definition's own containers in /etc/hosts, where they cannot change. A role may still keep its address.
     'new-address': form === 'image' && (isVirtual || (definition.compose !== undefined && !isRemote)),
+    'new-container': form === 'image' && definition.compose !== undefined && !isRemote,
     // Quorum faults also work without these two, so the plan has to know whether this machine has them.
     gate: !hasContainers || (isOwn && !isRemote && missingTunnels() === null),
     power: hasData && (isVirtual || (isOwn && !isRemote && missingDisks() === null)),

@@ -25,6 +25,7 @@ export type Capability =
   | 'bad-links'
   | 'half-open'
   | 'new-address'
+  | 'new-container'
   | 'gate'
   | 'power'
   | 'supervision'

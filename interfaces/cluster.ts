@@ -92,11 +92,12 @@ export type NodeActivity = Readonly<{
 
 /**
  * What a report should say about a clean stop. `killed`: the node still ran after `graceMs`. `children`: it is a process, so the signal has also
- * reached a program that another one has started.
+ * reached a program that another one has started. `unused-volume`: its container was replaced, and had written nothing there.
  */
 export type StopNote = Readonly<
   | { kind: 'killed'; node: string; signal: string; graceMs: number; isContainer: boolean }
   | { kind: 'children'; node: string; parent: string; child: string }
+  | { kind: 'unused-volume'; node: string; paths: readonly string[] }
 >;
 
 /** Paths of a node's files after `collect`; null: there is no such file. */

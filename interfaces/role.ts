@@ -31,6 +31,8 @@ export type Role = Readonly<{
   isPortless?: boolean;
   /** Whether its nodes keep nothing on a disk, so that faults of disks cannot hit them (default: false). */
   isDataless?: boolean;
+  /** Whether its Compose file gives it a volume, and so promises that a new container loses no data (default: false). */
+  isRecreatable?: boolean;
   /** Why its containers cannot get another address, as a clause. Absent: nothing in the role forbids that. */
   fixedAddress?: string;
   /** Whether the changes of members in its cluster are only for other roles (default: false). */

@@ -1,5 +1,5 @@
 import type { Fault, NodesInRoles } from '#interfaces';
-import { exposedNodes, type Hazard, protectionOf } from './exposed-nodes.ts';
+import { exposedNodes, type Hazard, protectionOf, usualVictims } from './exposed-nodes.ts';
 import { faultSource, type LeaderPlan } from './fault-kinds.ts';
 import type { FaultPlan, SinglePlan } from './fault-plan.ts';
 import { FaultPlanError } from './fault-plan-error.ts';
@@ -65,4 +65,8 @@ export function refuseForbidden(spec: SingleSpec, cluster: NodesInRoles): void {
   const hitsEach = faultSource(kind).hits === 'cluster' || (named !== null && target?.kind !== 'link');
   if (reasons.length > 0 && (hitsEach || reasons.length === roles.length))
     throw new FaultPlanError(`"${text}": ${reasons.join(', and ')}.`);
+  if (kind === 'recreate' && named === null && usualVictims(cluster, spec).length === 0)
+    throw new FaultPlanError(
+      `"${text}" spares each service without a volume or with "post_start", and none is left; name one, as in recreate@${cluster.nodes[0]}.`,
+    );
 }

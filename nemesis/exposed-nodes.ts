@@ -2,6 +2,7 @@
 
 import type { NodesInRoles, Role } from '#interfaces';
 import { changesMembers, membersMin } from './faults/changes-members.ts';
+import { movesNodes } from './faults/moves-nodes.ts';
 
 /** A fault, an entry of `--nemesis` or a plan, as far as it decides which roles it may hit. */
 export type Hazard = Readonly<{
@@ -20,7 +21,10 @@ export function exposedNodes(cluster: NodesInRoles, hazard: Hazard): readonly st
 
 /** The nodes among which the fault is drawn, unless its target names a role or a node. */
 export function usualVictims(cluster: NodesInRoles, hazard: Hazard): readonly string[] {
-  const roles = cluster.roles.filter((role) => (role.getsActions ?? role.servesClients) || hazard.kind !== 'action');
+  const roles = cluster.roles.filter((role) => {
+    if (hazard.kind === 'recreate') return role.isRecreatable === true;
+    return hazard.kind !== 'action' || (role.getsActions ?? role.servesClients);
+  });
   return exposedNodes({ nodes: cluster.nodes, roles }, hazard);
 }
 
@@ -32,7 +36,7 @@ export function protectionOf(role: Role, hazard: Hazard): string | null {
   if (isDataless === true && needsDisk(hazard)) return `the role ${name} keeps no data`;
   if (hasFixedMembers === true && changesMembers(hazard))
     return `the role ${name} needs "members" and ${membersMin} nodes for that`;
-  if (fixedAddress !== undefined && hazard.kind === 'kill' && hazard.variant === 'move')
+  if (fixedAddress !== undefined && movesNodes(hazard))
     return `the role ${name} has to keep its address, because ${fixedAddress}`;
   const cutsClients = hazard.kind === 'partition' && hazard.variant === 'clients';
   return cutsClients && !servesClients ? `the role ${name} serves no clients` : null;

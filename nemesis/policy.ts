@@ -324,6 +324,7 @@ export const policy = {
       'callee:restart': { fault: 'kill', hits: 'callee', lengthMs: [1000, 12_000], weight: 4 },
       'callee:move': { fault: 'kill:move', hits: 'callee', lengthMs: [1000, 4000], weight: 3 },
       'callee:vanish': { fault: 'kill:vanish', hits: 'callee', lengthMs: [1000, 12_000], weight: 3 },
+      'callee:vanish-move': { fault: 'kill:vanish-move', hits: 'callee', lengthMs: [1000, 4000], weight: 4 },
     },
     /** These runs come between those of `order`, and more often while a failure is untried. The first run of a hunt shows the traffic. */
     turns: {

@@ -12,7 +12,7 @@ const ladder: readonly string[] = ['network', 'link', 'restart', 'vanish', 'powe
 /** The sort of the holds of threads. A fingerprint adds the function if that is known, as in `race.put`. */
 export const raceSort = 'race';
 
-/** The sorts of a fault. A power failure is a restart too, and so is each variant of a kill. */
+/** The sorts of a fault. A power failure is a restart too, and so are a new container and each variant of a kill. */
 export function triggerSorts(fault: WindowFault | FaultPlan): readonly string[] {
   if ('on' in fault) {
     if (fault.on === 'nodes') return triggerSorts(fault.fault);
@@ -20,7 +20,8 @@ export function triggerSorts(fault: WindowFault | FaultPlan): readonly string[] 
     if (fault.on === 'quorums') return ['quorum'];
   } else if (fault.kind === 'overlap') return fault.faults.flatMap(triggerSorts);
   const own = faultTraits(fault.kind).trigger ?? faultName(fault);
-  if (fault.kind === 'kill' && 'variant' in fault) return [own, fault.variant];
+  if (fault.kind === 'kill' && 'variant' in fault) return [own, ...fault.variant.split('-')];
+  if (fault.kind === 'recreate') return [own, fault.kind];
   const ending = 'ending' in fault ? fault.ending : null;
   const losesPower = fault.kind === 'power' || ending === 'power';
   return [...new Set([own, ...(losesPower ? ['power'] : []), ...(losesPower || ending !== null ? ['restart'] : [])])];

@@ -414,6 +414,10 @@ export interface Control {
   endSilence(node: string): void;
   /** Gives a container that is down another address, also in the /etc/hosts of all. */
   move(node: string, address: string): void;
+  /** Adds the host name of a new container to the /etc/hosts of all. */
+  rename(node: string, hostname: string): void;
+  /** Whether any node has written a file in this folder of the node. */
+  hasNewFile(node: string, folder: string): boolean;
   /** Those of all hosts. */
   addresses(): readonly string[];
   /** All that the nodes get when they look a name up. */

@@ -73,9 +73,11 @@ function declaredRow(word: string, kind: SingleSpec['kind'], name: string): Row 
 /** The faults that a simulated hunt chooses by itself, for nodes that keep their state in these folders. */
 async function huntedFaults(data: NonNullable<SystemDefinition['data']>): Promise<readonly string[]> {
   const { data: _data, ...keys } = optionalKeys;
-  const system = await systemOf({ nodes: nodeForms.image }, { ...keys, ...(data.length > 0 && { data }) });
-  return new Combinations(system, { environment: 'sim' }, null, () => undefined)
-    .faults({ workload: 'register', set: [] })
+  const added = { ...keys, ...(data.length > 0 && { data }) };
+  const systems = await Promise.all([nodeForms.image, nodeForms.compose].map((nodes) => systemOf({ nodes }, added)));
+  return systems
+    .map((system) => new Combinations(system, { environment: 'sim' }, null, () => undefined))
+    .flatMap((combinations) => combinations.faults({ workload: 'register', set: [] }))
     .flatMap(({ whole, variants }) => [...(whole === null ? [] : [whole]), ...variants].map(printFault));
 }
 

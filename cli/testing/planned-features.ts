@@ -64,7 +64,9 @@ export async function systemOf(
   if (nodes === null) return loadSystem();
   const definition = { ready: nothing, workloads: { register: client }, ...nodes, ...added };
   const names = nodes.nodes === undefined ? ['a', 'b', 'c', 'd', 'e'] : null; // as Docker would report them
-  return testedDefinition({ name: 'store', source: 'store.mjs', definition, nodes: names });
+  const service = { origin: '', hasVolumes: false, isContacted: true, isRecreatable: 'data' in added };
+  const found = (names ?? []).map((node) => ({ ...service, node, service: node }));
+  return testedDefinition({ name: 'store', source: 'store.mjs', definition, nodes: names, found });
 }
 
 /** Whether `run` takes the option in `example`, such as `--nemesis kill`, on a machine that lacks nothing. */

@@ -44,7 +44,12 @@ export function planRoles(definition: SystemDefinition, context: RoleContext): N
       `a node cannot be called "${clientsSender}", which is reserved for the clients; rename it, or leave it out with "services".`,
     );
   }
-  return roles[0]?.name === equalRole ? equalNodes(nodes) : { nodes, roles };
+  const shaped = roles[0]?.name === equalRole ? equalNodes(nodes).roles : roles;
+  const isRecreatable = (node: string): boolean => context.found.some((one) => one.node === node && one.isRecreatable);
+  return {
+    nodes,
+    roles: shaped.map((role) => (role.nodes.every(isRecreatable) ? { ...role, isRecreatable: true } : role)),
+  };
 }
 
 /** Whether a Compose file gives each node of a role a volume for its state. Without `roles`, all nodes of the file need one. */

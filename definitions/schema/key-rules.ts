@@ -195,7 +195,8 @@ function* actionRules({ actions = {} }: Keys): Iterable<BrokenRule> {
   for (const name of Object.keys(actions)) {
     if (!/^[a-z][\w-]*$/i.test(name))
       yield broken('actions', `an action name may contain only letters, digits and "-", not "${name}".`);
-    if (name === 'none' || kindOfWord(name) !== null)
+    // Older definitions may have an action with the name of this fault.
+    if (name === 'none' || (kindOfWord(name) !== null && name !== 'recreate'))
       yield broken('actions', `"${name}" is already a fault; give the action another name.`);
   }
 }

@@ -45,6 +45,7 @@ export interface NodeDriver
     | 'hasFirstImage'
     | 'reconfigure'
     | 'erase'
+    | 'recreate'
   > {
   /** While the cluster sets it, each start has the command of the first one (default: false). */
   repeatsFirstStart?: boolean;
@@ -103,6 +104,8 @@ export interface NodeDriver
   readonly logStamps?: readonly LogMark[] | undefined;
   /** The paths that the node has written in the layer of its container. Absent: it has none. */
   changedFiles?(): Promise<readonly string[]>;
+  /** The paths of the volumes that its Compose file gives it, if it has written to none of them. */
+  unusedVolumes?(): Promise<readonly string[]>;
   /** The content of a file of the node, which may be stopped. */
   readFile(file: NodeFile): Promise<Buffer>;
   /** Whether the Antithesis SDKs of the node find a library that is not ours (default: false). */

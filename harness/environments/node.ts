@@ -12,7 +12,7 @@ import type {
 } from '#interfaces';
 import { roleOfNode } from '#nemesis';
 import type { StatedNode } from '../injectors/clock/index.ts';
-import { doNotWait, type FaultyNode, type Recovery } from '../injectors/faulty-node.ts';
+import { doNotWait, type FaultyNode, type Recovery, type Recreation } from '../injectors/faulty-node.ts';
 import { Upkeep } from '../injectors/upkeep.ts';
 import { cleanStop } from './clean-stop.ts';
 import { DrivenNode, type DrivenParts } from './driven-node.ts';
@@ -41,6 +41,7 @@ const replaceTimeoutMs = 10_000;
 /** The life cycle of a node, for every driver: starts, kills and stops. */
 export class Node extends DrivenNode implements FaultyNode, StatedNode {
   readonly replaceImage?: NonNullable<FaultyNode['replaceImage']>;
+  readonly recreate?: NonNullable<FaultyNode['recreate']>;
   readonly upkeep: Upkeep = new Upkeep({
     isRunning: () => this.isRunning,
     kill: () => this.#killAtOnce(),
@@ -99,6 +100,8 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
     this.#readiness = new NodeReadiness(this, { ...shared, isOver: () => this.#isOver() });
     this.#exits = new ExitWatch(this, { ...shared, ends: this.#ends, restarts: this.#restarts });
     driver.watchCrashes?.((exit) => void this.#ends.noteCrash(this.#current, exit));
+    const recreate = driver.recreate?.bind(driver);
+    if (recreate !== undefined) this.recreate = () => this.#inSequence(() => this.#recreate(recreate));
     const prepareImage = driver.prepareImage?.bind(driver);
     if (prepareImage !== undefined) this.replaceImage = async (name) => this.#whileStopped(await prepareImage(name));
   }
@@ -265,7 +268,16 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
     return (!this.isRunning && !this.upkeep.isExpectedBack) || this.#isClosed;
   }
 
-  #inSequence(act: () => Promise<void>): Promise<void> {
+  async #recreate(replace: () => Promise<Recreation>): Promise<Recreation> {
+    if (this.#isClosed)
+      throw new OperatingError('CLUSTER_CLOSED', `${this.node} gets no new container: its cluster is closed.`);
+    const paths = (await this.driver.unusedVolumes?.()) ?? [];
+    if (paths.length > 0) this.stopNotes.push({ kind: 'unused-volume', node: this.node, paths });
+    await this.#log.reading;
+    return replace();
+  }
+
+  #inSequence<Result>(act: () => Promise<Result>): Promise<Result> {
     const done = this.#starting.then(act);
     this.#starting = done.catch(() => null);
     return done;

@@ -9,6 +9,17 @@ import type { Conclusion, EnoughHolds, EnoughRound, Gap, HoldTrigger, Spared, St
 import type { Difference, Twin } from './milder-twins.ts';
 import { roundWords, triggerWords } from './step-words.ts';
 
+/** What some faults add to a kill, and what a kill does without that. */
+const killWords: Readonly<Record<string, Readonly<{ added: string; without: string }>>> = {
+  vanish: { added: 'the half-open connections', without: 'closes the connections' },
+  move: { added: 'the new address', without: 'keeps the address' },
+  'vanish-move': {
+    added: 'the half-open connections and the new address',
+    without: 'closes the connections and keeps the address',
+  },
+  recreate: { added: 'the new container', without: 'keeps the container' },
+};
+
 /** `lines`: each question that was asked, with its answer. `remedy`: what to do if the experiments were cut short. */
 type Asking = Readonly<{ lines: readonly string[]; remedy: string }>;
 
@@ -58,7 +69,7 @@ export function differenceWords(difference: Difference): string {
     case 'kill':
       return 'With a kill in place of the power failure';
     case 'plain-kill':
-      return `With a plain kill, which ${difference.variant === 'move' ? 'keeps the address' : 'closes the connections'}`;
+      return `With ${difference.isPartial ? 'a kill that' : 'a plain kill, which'} ${killWords[difference.variant]?.without}`;
     case 'one-role':
       return `With only ${difference.role} hit`;
     case 'two-roles': {
@@ -152,7 +163,7 @@ function sparedWords(spared: Spared): string {
     case 'one-part':
       return 'the fault that overlapped it';
     case 'plain-kill':
-      return spared.variant === 'move' ? 'the new address' : 'the half-open connections';
+      return killWords[spared.variant]?.added ?? spared.variant;
     case 'one-role':
       return 'the same fault on the other roles';
     case 'two-roles':

@@ -27,7 +27,8 @@ export type Milder =
   | Readonly<{ kind: 'one-part'; fault: string }>
   | Readonly<{ kind: 'one-role'; role: string }>
   | Readonly<{ kind: 'two-roles'; ends: readonly string[] }>
-  | Readonly<{ kind: 'plain-kill'; variant: string }>
+  // `variant` is left out. If `isPartial`, the kill still has another one.
+  | Readonly<{ kind: 'plain-kill'; variant: string; isPartial?: true }>
   | Readonly<{ kind: 'one-node' | 'error-once' }>;
 
 export type Twin<Run = Passed | Failed> = Readonly<{ difference: Difference; run: Run }>;
@@ -120,13 +121,21 @@ function plainKill(plan: FaultPlan): readonly Candidate[] {
         plan: { ...plan, parts: plan.parts.with(at, one.plan as typeof part) },
       })),
     );
-  const { kind, variant, nodes = [] } = troubleOf(plan) ?? {};
-  if (kind !== 'kill' || variant === undefined || plan.on === 'quorums') return [];
-  const plain: FaultPlan =
+  const { kind, variant: own, nodes = [] } = troubleOf(plan) ?? {};
+  const variant = kind === 'recreate' ? kind : kind === 'kill' ? own : undefined;
+  if (variant === undefined || plan.on === 'quorums') return [];
+  const kill = (kept: Readonly<{ variant?: 'vanish' | 'move' }>): FaultPlan =>
     plan.on === 'nodes'
-      ? { ...plan, fault: { kind, nodes } }
-      : { on: 'leader', kind, ...(plan.role !== undefined && { role: plan.role }) };
-  return [{ plan: plain, difference: { kind: 'plain-kill', variant } }];
+      ? { ...plan, fault: { kind: 'kill', ...kept, nodes } }
+      : { on: 'leader', kind: 'kill', ...kept, ...(plan.role !== undefined && { role: plan.role }) };
+  const halves: readonly Candidate[] = [
+    { plan: kill({ variant: 'vanish' }), difference: { kind: 'plain-kill', variant: 'move', isPartial: true } },
+    { plan: kill({ variant: 'move' }), difference: { kind: 'plain-kill', variant: 'vanish', isPartial: true } },
+  ];
+  return [
+    { plan: kill({}), difference: { kind: 'plain-kill', variant } },
+    ...(variant === 'vanish-move' ? halves : []),
+  ];
 }
 
 export function losesData({ plan, isMuted }: Pick<FaultStep, 'plan' | 'isMuted'>): boolean {

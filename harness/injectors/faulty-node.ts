@@ -16,6 +16,12 @@ export type NodeLife = Readonly<{
 /** The start of a node after `fault`. `from` completes "n1 cannot start after", for example `a torn write`. */
 export type Recovery = Readonly<{ fault: Fault; from: string; timeoutMs: number }>;
 
+/** `id` stands for the container's own files. `volumes` says where the files of each volume lie, by its path in the container. */
+export type ContainerFiles = Readonly<{ id: string; volumes: Readonly<Record<string, string>> }>;
+
+/** What the environment has shown before and after it has replaced a container. */
+export type Recreation = Readonly<Record<'before' | 'after', ContainerFiles>>;
+
 /** A node that faults can hit, in any environment. */
 export interface FaultyNode {
   readonly node: string;
@@ -63,6 +69,8 @@ export interface FaultyNode {
   reconfigure?(): Promise<void>;
   /** Like `reconfigure`, but the node loses all its data. */
   erase?(): Promise<void>;
+  /** Gives the stopped node a new container with the same volumes. Absent: it is no service of a Compose file. */
+  recreate?(): Promise<Recreation>;
   hasFirstImage?(): Promise<boolean>;
   /** While `isExpected`, the node may end with an error, because `fault` takes away something that it needs. It may never crash. */
   expectEnd?(fault: Fault, isExpected: boolean): void;

@@ -2,6 +2,7 @@ import type { ActiveFault, Fault, ProbeResult } from '#interfaces';
 import type { FaultyNode } from './faulty-node.ts';
 import { KillFault, type KillParts } from './kill-fault.ts';
 import type { Move, NodeNetworks } from './node-networks.ts';
+import type { VanishFault } from './vanish-fault.ts';
 
 type SeenMove = Readonly<{ isThere: boolean; text: string }>;
 
@@ -9,16 +10,20 @@ type SeenMove = Readonly<{ isThere: boolean; text: string }>;
 export class MoveFault implements ActiveFault {
   readonly fault: Fault;
   readonly #nodes: readonly FaultyNode[];
-  readonly #kill: KillFault;
+  readonly #kill: KillFault | VanishFault;
   readonly #move: NonNullable<NodeNetworks['move']>;
   readonly #moves = new Map<string, Move>();
   /** A later fault may move a node again. */
   #atHeal: readonly SeenMove[] | null = null;
 
-  constructor(parts: KillParts, move: NonNullable<NodeNetworks['move']>) {
+  constructor(
+    parts: KillParts,
+    move: NonNullable<NodeNetworks['move']>,
+    kill: KillFault | VanishFault = new KillFault(parts),
+  ) {
     this.fault = parts.fault;
     this.#nodes = parts.nodes;
-    this.#kill = new KillFault(parts);
+    this.#kill = kill;
     this.#move = move;
   }
 

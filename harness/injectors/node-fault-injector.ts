@@ -36,6 +36,7 @@ import { PlaceFault } from './place-fault.ts';
 import { PowerFault } from './power-fault.ts';
 import { QuorumChangeFault } from './quorum-change-fault.ts';
 import { QuorumChanger } from './quorum-changer.ts';
+import { RecreateFault } from './recreate-fault.ts';
 import { ResizeFault } from './resize-fault.ts';
 import { RestartFault } from './restart-fault.ts';
 import { RollingChangeFault, type RollingNode } from './rolling-change-fault.ts';
@@ -139,10 +140,13 @@ function injectors(
       if (fault.variant === undefined) return new KillFault(on(fault));
       if (fault.variant === 'vanish' && silence !== undefined) return new VanishFault(on(fault), silence);
       if (fault.variant === 'move' && move !== undefined) return new MoveFault(on(fault), move);
+      if (fault.variant === 'vanish-move' && silence !== undefined && move !== undefined)
+        return new MoveFault(on(fault), move, new VanishFault(on(fault), silence));
       // A stored plan may come from another environment.
       throw new UsageError(`these nodes cannot get "kill:${fault.variant}"; use --environment sim.`);
     },
     stop: (fault) => new KillFault({ ...on(fault), graceMs: stopGraceMs }),
+    recreate: (fault) => new RecreateFault({ ...on(fault), graceMs: stopGraceMs }),
     pause: (fault) => new PauseFault(on(fault)),
     restart: (fault) => new RestartFault(on(fault)),
     power: (fault) => new PowerFault(on(fault)),

@@ -46,6 +46,10 @@ export class VanishFault implements ActiveFault {
     };
   }
 
+  hasKilled(node: FaultyNode): boolean {
+    return this.#kill.hasKilled(node);
+  }
+
   async heal(signal: AbortSignal): Promise<void> {
     await Promise.all(Array.from(this.#silences.values(), (silence) => silence.end()));
     this.#silences.clear();

@@ -17,6 +17,8 @@ export function stopSentences(notes: readonly StopNote[]): readonly string[] {
 
 function sentenceOf(note: StopNote, nodes: readonly string[]): string {
   const names = nodes.join(', ');
+  if (note.kind === 'unused-volume')
+    return `${names} wrote nothing to the volume at ${note.paths.join(' or ')}. Check that the data goes there, because a new container loses the files that are in no volume`;
   if (note.kind === 'children')
     return `on ${names}, SIGTERM went to ${note.parent} and also to its child ${note.child}. In a container only the main process gets it, so test your image to see if ${note.parent} passes it on`;
   const { signal, graceMs, isContainer } = note;

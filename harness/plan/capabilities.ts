@@ -76,6 +76,10 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'has no node here that can get another address',
     'Use "compose" in its definition, or an image with --environment sim',
   ],
+  'new-container': [
+    'has no node here that can get a new container',
+    'Use "compose" in its definition, with --environment sim or docker',
+  ],
   gate: [
     'has no links here whose messages a scene can hold',
     'Scenes need a definition (--system) in the simulator, as processes, or in Docker with /dev/net/tun and without "compose" and "containers"',

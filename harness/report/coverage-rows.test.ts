@@ -34,7 +34,7 @@ test('the table shows the outcomes for each fault and target, and which never oc
   expect(neverHappened(coverage)).toEqual([
     'Never happened: partition bridge',
     'Targets never hit: kill on minority, majority',
-    'Not requested: stop, pause, restart, power, disk, starve, delay, crash, error, stall, link, connection, remove-member, replace-member, upgrade, clock',
+    'Not requested: stop, pause, restart, power, disk, starve, delay, crash, error, stall, link, connection, remove-member, replace-member, upgrade, recreate, clock',
   ]);
 });
 

@@ -10,6 +10,7 @@ const verbs: readonly (readonly [noun: RegExp, verb: string])[] = [
   [/^a power failure of /, 'cut the power of '],
   [new RegExp(`^a clean stop of ${withEvent}`), 'cleanly stop '],
   [new RegExp(`^a clean stop of ${nodes}`), 'stop $1 cleanly'],
+  [/^a new container for /, 'recreate the container of '],
   [/^a pause of /, 'pause '],
   [new RegExp(`^quick restarts of ${withEvent}`), 'quickly and repeatedly restart '],
   [new RegExp(`^quick restarts of ${nodes}`), 'restart $1 several times in quick succession'],

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import type { SystemProfile } from '#interfaces';
-import { clientNodes, type NemesisEvent } from '#nemesis';
+import { clientNodes, movesNodes, type NemesisEvent } from '#nemesis';
 import type { Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { extended, type FailureStreak, longOutage, type Outage, oldAddressMs } from './failure-streak.ts';
@@ -130,12 +130,7 @@ export class Outages {
 }
 
 function isMove(event: NemesisEvent | null): boolean {
-  return (
-    event?.phase === 'probe' &&
-    event.when === 'injected' &&
-    event.fault.kind === 'kill' &&
-    event.fault.variant === 'move'
-  );
+  return event?.phase === 'probe' && event.when === 'injected' && movesNodes(event.fault);
 }
 
 /** Whether failed writes of a workload show an outage. A lock may be held for ever, and custom operations are only judged kind by kind. */

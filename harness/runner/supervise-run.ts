@@ -24,6 +24,7 @@ import {
   superviseWithOnce,
   upgradeVariable,
 } from '../environments/simulated/index.ts';
+import type { PrepareRequest } from '../environments/simulated/prepare-services.ts';
 import type { Service } from '../environments/simulated/service.ts';
 import type { UnpackedVersion } from '../environments/simulated/unpacked-version.ts';
 import { virtualMachineVariable } from '../injectors/controller-variable.ts';
@@ -173,6 +174,7 @@ async function simulate(
       ...(await simulatedHosts(system, {
         files,
         hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
+        hasNewContainers: plannedNeeds(plan.schedule).has('new-container'),
         repeats: hasNewImages || isForeign ? undefined : repeats,
         signal: AbortSignal.any([stop, abandon]),
       })),
@@ -364,9 +366,8 @@ async function simulatedHosts(
   {
     files,
     repeats,
-    hasDiskFaults,
-    signal,
-  }: Readonly<{ files: RunFiles; hasDiskFaults: boolean; repeats: string | undefined; signal: AbortSignal }>,
+    ...request
+  }: Readonly<{ files: RunFiles; repeats: string | undefined }> & Omit<PrepareRequest, 'store' | 'pinned' | 'announce'>,
 ): Promise<HostParts> {
   const limitsOf = (hosts: readonly Pick<Service, 'name' | 'memoryBytes'>[]): Record<string, number> =>
     Object.fromEntries(
@@ -385,8 +386,7 @@ async function simulatedHosts(
     store: dirname(dirname(files.directory)),
     pinned: (stored ?? {}) as Readonly<Record<string, string>>,
     announce: (line) => void process.stderr.write(`${line}\n`),
-    hasDiskFaults,
-    signal,
+    ...request,
   });
   const { services } = prepared;
   const ids = Object.fromEntries(services.map(({ name, image }) => [name, image.id]));

@@ -33,6 +33,7 @@ export type FaultList = Readonly<{
   'remove-member': MemberFaultType<'remove-member'>;
   'replace-member': MemberFaultType<'replace-member'>;
   upgrade: NodeFaultType<'upgrade', 'keep' | 'rollback'>;
+  recreate: NodeFaultType<'recreate'>;
   clock: typeof clock;
   quorums: typeof quorumChange;
 }>;
@@ -137,6 +138,15 @@ export const faultList: FaultList = {
     traits: { isDense: true, endsNodes: true, noun: 'an upgrade' },
     risk: (variant) => (variant === 'keep' ? 'memory' : 'damage'), // few programs read the data of a later release
     effect: 'unsteady',
+  }),
+  recreate: nodeFault('recreate', {
+    meaning: 'As `stop`, but the node gets a new container, and loses the files that are in no volume.',
+    // Compose replaces them all too. Otherwise a replica would give the lost data back.
+    targets: () => ['all'],
+    needs: ['new-container'],
+    effect: 'down',
+    state: 'removed',
+    traits: { ...downTraits, excludedWith: 'kill' },
   }),
   clock,
   quorums: quorumChange,

@@ -45,6 +45,8 @@ export class Host {
   ip: number;
   /** The addresses that it has left. Nothing answers there. */
   readonly formerIps: Set<number> = new Set();
+  /** The host name of its new container; null: it has its first one. */
+  laterHostname: string | null = null;
   readonly hasOwnLoopback: boolean;
   readonly sockets: UnixSockets = new UnixSockets();
   readonly clock: HostClock;

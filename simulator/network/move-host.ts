@@ -11,6 +11,12 @@ export function moveHost(host: Host, ip: number): void {
   for (const node of host.world.nodes) updateHostsFile(node, moves);
 }
 
+/** Lets all containers find a new one by its host name. */
+export function renameHost(host: Host, hostname: string): void {
+  host.laterHostname = hostname;
+  for (const node of host.world.nodes) updateHostsFile(node, new Map());
+}
+
 /** Replaces addresses in the /etc/hosts of a container. */
 export function updateHostsFile(host: Host, moves: ReadonlyMap<number, number>): void {
   if (!host.root.isContainer) return;
@@ -20,8 +26,11 @@ export function updateHostsFile(host: Host, moves: ReadonlyMap<number, number>):
     const ip = moves.get(ipOf(address));
     return ip === undefined ? address : ipText(ip);
   });
-  if (text === before) return;
-  writeFileSync(path, text);
+  const added = host.world.nodes.flatMap(({ ip, laterHostname: name }) =>
+    name === null || text.includes(` ${name}\n`) ? [] : `${ipText(ip)} ${name}\n`,
+  );
+  if (text === before && added.length === 0) return;
+  writeFileSync(path, text + added.join(''));
   // The resolvers of Go and others read the file again only if its time has changed.
   const { dev, ino } = statSync(path);
   host.touch(dev, ino);

@@ -43,7 +43,7 @@ export class Network {
   readonly #powerRng: Rng;
   /** The nodes that answer no other node: until they start after a power failure, and until `endSilence`. */
   readonly #dark = new Set<Host>();
-  readonly #silent = new Set<Host>();
+  readonly #silent = new Map<Host, number>(); // with the address that each had then
   #ends = 0;
 
   constructor({ hosts, rng }: World) {
@@ -149,7 +149,7 @@ export class Network {
 
   /** As in `Control`. Clients see the end, as in `unplug`. */
   silence(node: Host): void {
-    this.#silent.add(node);
+    this.#silent.set(node, node.ip);
     this.#darken(node);
   }
 
@@ -163,10 +163,15 @@ export class Network {
   }
 
   endSilence(node: Host): void {
+    // Nobody is left at an old address to send a reset.
+    const hasMoved = (this.#silent.get(node) ?? node.ip) !== node.ip;
     this.#silent.delete(node);
     // An end that is closed may still have a reset on its way. One that has not got its SYN does not exist yet.
     const ends = [...this.#open.keys()].flatMap((end) => (end.peer.isClosed ? [end, end.peer] : end));
-    for (const end of ends) if (end.host === node && end.peer.host.isNode) end.forget();
+    for (const end of ends.filter(({ host, peer }) => host === node && peer.host.isNode)) {
+      if (hasMoved) end.vanish();
+      else end.forget();
+    }
     this.#darken(node);
   }
 

@@ -39,7 +39,7 @@ export type ProjectStart = Readonly<{
 }>;
 
 /** Starts the services of a Compose file as a separate project. Everything that it creates has `labels`. @throws UsageError */
-export async function startProject(start: ProjectStart): Promise<void> {
+export async function startProject(start: ProjectStart): Promise<UserProject> {
   const { source, secrets, name, labels, announce, signal, run } = start;
   const whole = await readProject(source, secrets);
   const objectionTo = (service: string): string | null => socketObjection(whole.file.services[service] ?? {});
@@ -82,6 +82,7 @@ export async function startProject(start: ProjectStart): Promise<void> {
       `${path}: ${hiddenSecrets(text, secrets).replaceAll(/\s+/g, ' ').replace(/: $/, '.').slice(0, 500)}`,
     );
   });
+  return user;
 }
 
 /** Builds the image `ownImage(build)`, and starts nothing. @throws UsageError */

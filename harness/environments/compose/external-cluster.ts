@@ -22,6 +22,7 @@ import { containersLabelled, serviceLabel } from './external-containers.ts';
 import { ExternalNode } from './external-node.ts';
 import { moveContainer } from './move-container.ts';
 import { NodeNetwork } from './node-network.ts';
+import type { UserProject } from './read-project.ts';
 import { awaitContainerJob, watchedContainer } from './watched-container.ts';
 
 export type ExternalClusterParts = EngineClusterParts &
@@ -31,6 +32,7 @@ export type ExternalClusterParts = EngineClusterParts &
 export class ExternalCluster implements ClusterDriver {
   readonly #parts: ExternalClusterParts;
   readonly #joined: Membership[] = [];
+  #project: UserProject | null = null;
 
   constructor(parts: ExternalClusterParts) {
     this.#parts = parts;
@@ -71,7 +73,13 @@ export class ExternalCluster implements ClusterDriver {
     const shared = { clockAgent, system, isAttached, keyPrefix, runBeganAtSeconds, renewRules: () => links.open() };
     const drivers = networks.map(
       (network) =>
-        new ExternalNode({ ...shared, network, files: new NodeFiles(join(place.directory, 'nodes', network.node)) }),
+        new ExternalNode({
+          ...shared,
+          docker,
+          project: this.#project,
+          network,
+          files: new NodeFiles(join(place.directory, 'nodes', network.node)),
+        }),
     );
     // A node's names include those that its peers give it, so all containers are inspected before any is asked.
     await Promise.all(networks.map((network) => network.locate()));
@@ -128,7 +136,7 @@ export class ExternalCluster implements ClusterDriver {
     if ('containers' in source) return containersLabelled(docker, source);
     const run = { runId: place.runId, directory: place.directory };
     const { secrets = {}, nodes, look } = this.#parts.system;
-    await startProject({
+    this.#project = await startProject({
       docker,
       variables,
       source,

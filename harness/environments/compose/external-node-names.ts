@@ -5,7 +5,7 @@ import { hasFixedAddress } from './compose-file.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
 import { imageOrigin, isContacted, namedServices, projectNodes } from './project-nodes.ts';
 import { readProject } from './read-project.ts';
-import { stateVolumes } from './state-volumes.ts';
+import { promisedVolumes, stateVolumes } from './state-volumes.ts';
 
 /** What is known about a node before it starts. `hasVolumes`: a Compose file gives it a volume for its state. `origin` stands for its image. */
 export type FoundNode = Readonly<{
@@ -18,6 +18,8 @@ export type FoundNode = Readonly<{
   uses?: readonly string[];
   /** Whether its Compose file gives it an address, or a network without names (default: false). */
   hasFixedAddress?: boolean;
+  /** As in `Role`. */
+  isRecreatable?: boolean;
 }>;
 
 /**
@@ -39,6 +41,8 @@ export async function externalNodeNames(
       service: [...replicas].find(([, names]) => names.includes(node))?.[0] ?? node,
       origin: imageOrigin(file.services[node] ?? {}, file),
       hasVolumes: stateVolumes(file, node).length > 0,
+      // Compose would run these hooks in a new container, and we do not.
+      isRecreatable: promisedVolumes(file, node).length > 0 && file.services[node]?.['post_start'] === undefined,
       isContacted: isContacted(node, file),
       uses: namedServices(node, file),
       hasFixedAddress: hasFixedAddress(file.services[node] ?? {}),

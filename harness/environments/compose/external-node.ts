@@ -1,9 +1,10 @@
 import { mkdir, writeFile } from 'node:fs/promises';
+import type Docker from 'dockerode';
 import { OperatingError, waitUntil } from '#foundation';
 import type { Endpoint, NodeAddress, NodeFile, Role, StartOccasion, System } from '#interfaces';
 import { roleOfNode } from '#nemesis';
 import { type ClockAgent, NodeClocks, PatchedClocks } from '../../injectors/clock/index.ts';
-import type { NodeLife } from '../../injectors/faulty-node.ts';
+import type { NodeLife, Recreation } from '../../injectors/faulty-node.ts';
 import { containerFile } from '../docker/container-file.ts';
 import { containerExit, containerLife, containerStopRule, exitOf, signalContainer } from '../docker/container-life.ts';
 import { stampedOutput } from '../docker/container-output.ts';
@@ -11,16 +12,23 @@ import { containerProcess } from '../docker/container-process.ts';
 import { unlessRefused } from '../docker/engine.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
 import { hasOtherSdkLibrary } from '../docker/sdk-library-mount.ts';
-import { logText } from '../docker/stamped-lines.ts';
+import { logText, type StampedLines } from '../docker/stamped-lines.ts';
 import type { NodeDriver, Started, StopRule } from '../drivers.ts';
 import { exitText } from '../exit.ts';
 import { FollowingEndpoint } from '../following-endpoint.ts';
 import type { LogMark } from '../log-times.ts';
 import type { NodeFiles } from '../node-files.ts';
 import { savedLogTail } from '../node-log.ts';
+import { containerFiles, hasNewFile, newContainer } from './new-container.ts';
 import type { NodeNetwork } from './node-network.ts';
+import type { UserProject } from './read-project.ts';
+import { promisedVolumes } from './state-volumes.ts';
+import { storedFiles } from './stored-files.ts';
 
 export type ExternalNodeParts = Readonly<{
+  docker: Docker;
+  /** Null: the container ran before. */
+  project: UserProject | null;
   network: NodeNetwork;
   system: System;
   files: NodeFiles;
@@ -49,6 +57,7 @@ export class ExternalNode implements NodeDriver {
   readonly files: NodeFiles;
   readonly clocks: NodeClocks;
   readonly processes?: NonNullable<NodeDriver['processes']>;
+  readonly recreate?: NonNullable<NodeDriver['recreate']>;
   readonly serverClocks: PatchedClocks | null;
   logStamps: readonly LogMark[] = [];
   readonly #role: Role | undefined;
@@ -56,6 +65,8 @@ export class ExternalNode implements NodeDriver {
   readonly #parts: ExternalNodeParts;
   /** Its addresses in the rules of the others. */
   #ruledSources: string | null = null;
+  /** The output of the containers that it had before. */
+  #earlierOutput: readonly StampedLines[] = [];
 
   constructor(parts: ExternalNodeParts) {
     this.#parts = parts;
@@ -65,6 +76,8 @@ export class ExternalNode implements NodeDriver {
     this.isAttached = parts.isAttached;
     this.files = parts.files;
     if (!parts.isAttached) this.processes = () => containerProcess(this.#network.container, this.node);
+    const { project } = parts;
+    if (project !== null) this.recreate = () => this.#recreate(project);
     this.clocks = new NodeClocks({ node: this.node, interposition: null, directory: parts.files.directory });
     this.serverClocks = parts.clockAgent ? new PatchedClocks(this.node, parts.clockAgent) : null;
   }
@@ -194,9 +207,32 @@ export class ExternalNode implements NodeDriver {
   /** Writes the container's output since the run began to the node's log. */
   async saveLog(): Promise<void> {
     await mkdir(this.files.directory, { recursive: true });
-    const printed = await stampedOutput(this.#network.container, this.#parts.runBeganAtSeconds);
+    const printed = await this.#output();
     const marks: LogMark[] = [];
     await writeFile(this.files.log, logText(printed, this.#parts.system.secrets ?? {}, marks));
     this.logStamps = marks;
+  }
+
+  /** A volume that cannot be read in time gets no warning. */
+  async unusedVolumes(): Promise<readonly string[]> {
+    const { project, runBeganAtSeconds } = this.#parts;
+    const paths = project === null ? [] : promisedVolumes(project.file, this.node);
+    for (const path of paths)
+      if (await hasNewFile(this.#network.container, path, runBeganAtSeconds).catch(() => true)) return [];
+    return paths;
+  }
+
+  async #recreate({ file }: UserProject): Promise<Recreation> {
+    const old = this.#network.container;
+    const [before, output] = [await containerFiles(old), await this.#output()];
+    const copied = storedFiles(file, this.node).flatMap(([path, stored]) => (stored.file === undefined ? path : []));
+    this.#network.container = await newContainer(this.#parts.docker, old, copied);
+    this.#earlierOutput = output;
+    await old.remove({ force: true });
+    return { before, after: await containerFiles(this.#network.container) };
+  }
+
+  async #output(): Promise<readonly StampedLines[]> {
+    return [...this.#earlierOutput, ...(await stampedOutput(this.#network.container, this.#parts.runBeganAtSeconds))];
   }
 }

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { UsageError } from '#foundation';
 import type { ComposeFile, ComposeService, MountedVolume } from './compose-file.ts';
 
@@ -16,6 +17,11 @@ export function mountOf(volume: MountedVolume): Mount {
     ...(mode.split(',').includes('ro') && { read_only: true }),
     ...(mode.split(',').includes('nocopy') && { volume: { nocopy: true } }),
   };
+}
+
+/** Whether a path is this folder, or lies in it. */
+export function isWithin(path: string, folder: string): boolean {
+  return posix.relative(folder, path).split('/')[0] !== '..';
 }
 
 const engineSockets = ['/var/run/docker.sock', '/run/docker.sock', '/run/podman/podman.sock'];

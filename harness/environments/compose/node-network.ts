@@ -33,7 +33,8 @@ export type NodeNames = Required<Pick<ClusterNode, 'ports' | 'aliases' | 'publis
  */
 export class NodeNetwork implements FilteredNetwork {
   readonly node: string;
-  readonly container: Docker.Container;
+  /** A fault may replace it while it is stopped. */
+  container: Docker.Container;
   readonly #parts: NodeNetworkParts;
   #address = '';
   #sources: readonly string[] = [];

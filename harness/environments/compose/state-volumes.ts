@@ -31,6 +31,12 @@ export function stateVolumes(
   });
 }
 
+/** The paths at which the file promises to keep the data of a service. Others may write there too. */
+export function promisedVolumes({ services }: ComposeFile, name: string): readonly string[] {
+  const mounts = (services[name]?.volumes ?? []).map(mountOf);
+  return mounts.filter((mount) => mount.read_only !== true && beginsEmpty(mount)).map(({ target }) => target);
+}
+
 /** The name of a volume, or the path of a host folder without links; null: it is anonymous. */
 export function volumeId({ type, source }: Mount): string | null {
   return type === 'bind' && source !== undefined ? orElse(() => realpathSync(source), source) : (source ?? null);

@@ -9,6 +9,8 @@ export const runLabel = 'ballotproof.run';
 
 /** The name of the cluster. It is unique even if runs in different stores have the same id. */
 export const clusterLabel = 'ballotproof.cluster';
+/** Lists the anonymous volumes that a container has taken over. They have no labels, and the engine does not remove them with it. */
+export const inheritedLabel = 'ballotproof.inherited';
 
 /** The directory of the run on the controller's host. */
 export const directoryLabel = 'ballotproof.directory';

@@ -2,7 +2,7 @@ import type Docker from 'dockerode';
 import { OperatingError } from '#foundation';
 import { releaseAttached } from './attached-containers.ts';
 import { unlessRefused } from './engine.ts';
-import { clusterLabel } from './labels.ts';
+import { clusterLabel, inheritedLabel } from './labels.ts';
 import { removeNetwork } from './run-network.ts';
 
 /** Already removed, or being removed by another process. */
@@ -37,6 +37,8 @@ export async function removeLabelled(docker: Docker, label: string): Promise<voi
   await releaseAttached(docker, label);
   const containers = await docker.listContainers({ all: true, filters });
   await Promise.all(containers.map(({ Id }) => removeContainer(docker, Id)));
+  const inherited = containers.flatMap(({ Labels }) => Labels[inheritedLabel]?.match(/\b[\da-f]{64}\b/g) ?? []);
+  await Promise.all(inherited.map((name) => unlessRefused(alreadyRemoved, () => docker.getVolume(name).remove())));
   const networks = await docker.listNetworks({ filters });
   await Promise.all(networks.map(({ Id }) => removeNetwork(docker, Id)));
   const { Volumes } = await docker.listVolumes({ filters: JSON.stringify(filters) });

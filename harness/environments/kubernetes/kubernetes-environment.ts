@@ -44,6 +44,7 @@ export class KubernetesEnvironment implements Environment {
       disks: 'they need loop devices, which only a privileged pod has: use --environment docker or sim',
       calls: 'system calls are not traced in pods: use --environment docker or sim',
       supervision: unsupervised,
+      'new-container': 'they need a Compose file: use --environment docker or sim',
     };
     const refuses = {
       partition: refused['NET_ADMIN'] ?? null,

@@ -45,6 +45,7 @@ export class ProcessEnvironment implements Environment {
         lacks: {
           clock: hidesClocks ? missingClockPatch() : noLibrary,
           disks: missingDisks(),
+          'new-container': 'they need a Compose file: use --environment docker or sim',
           calls: missingTracing('processes'),
           supervision: unsupervised,
         },

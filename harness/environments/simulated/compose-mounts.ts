@@ -2,15 +2,11 @@ import { statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { UsageError } from '#foundation';
 import type { ContainerMount } from '#simulator';
-import { type Mount, mountOf } from '../compose/mounts.ts';
+import { isWithin, type Mount, mountOf } from '../compose/mounts.ts';
 import type { UserProject } from '../compose/read-project.ts';
-import { isOfMachine, stateVolumes, volumeId } from '../compose/state-volumes.ts';
-
-/** An entry of `configs` or `secrets`, at the top of the file. */
-type Stored = Readonly<{ file?: string; content?: string; environment?: string }> & Use;
-
-/** How a service uses one. Compose prints an octal `mode` as a text, and a decimal one as a number. */
-type Use = Readonly<{ mode?: string | number }>;
+import { isOfMachine, promisedVolumes, stateVolumes, volumeId } from '../compose/state-volumes.ts';
+import { type StoredFile, storedFiles } from '../compose/stored-files.ts';
+import type { Service } from './service.ts';
 
 /**
  * `dataOf`: the folders on the disk of a node. Without any, its state volumes are, and the volumes of its image. Shared ones are only with
@@ -78,6 +74,25 @@ export class ProjectMounts {
     return [...disks, ...others.map((mount, place) => this.#mount(mount, name, place))];
   }
 
+  /** Like `of`, in a run with new containers. Each `VOLUME` of the image then needs a mount, so that it outlives the root. */
+  withRenewal(name: string, ofImage: readonly string[]): Pick<Service, 'mounts' | 'renewal'> {
+    const { file } = this.#project;
+    const { volumes = [], hostname } = file.services[name] ?? {};
+    const usual = this.of(name, ofImage);
+    const added = ofImage
+      .filter((path) => !usual.some(({ target }) => isSame(target, path)))
+      .map((target, place): ContainerMount => {
+        const isOnDisk = usual.some((outer) => outer.kind === 'disk' && isWithin(target, outer.target));
+        return { kind: isOnDisk ? 'disk' : 'volume', name: `image-${name}-${place}`, target };
+      });
+    const kept = [...ofImage, ...volumes.map((volume) => mountOf(volume).target)];
+    const lost = usual.flatMap(({ kind, target }) =>
+      kind === 'disk' && !kept.some((path) => isWithin(target, path)) ? target : [],
+    );
+    const renewal = { lost, promised: promisedVolumes(file, name), keepsHostname: hostname !== undefined };
+    return { mounts: [...usual, ...added], renewal };
+  }
+
   /** The configs and secrets that are no files. */
   textsOf(name: string): Readonly<Record<string, string>> {
     const texts = this.#stored(name).filter(([, { file }]) => file === undefined);
@@ -136,19 +151,13 @@ export class ProjectMounts {
   }
 
   /** The configs and secrets of a service, by their path in the container. */
-  #stored(name: string): readonly (readonly [string, Stored])[] {
-    const { file } = this.#project;
-    return Object.entries({ configs: '/', secrets: '/run/secrets' }).flatMap(([kind, folder]) =>
-      (
-        (file.services[name]?.[kind] ?? []) as readonly (string | Readonly<{ source: string; target?: string } & Use>)[]
-      ).map((entry) => {
-        const { source, target = source, ...use } = typeof entry === 'string' ? { source: entry } : entry;
-        const stored = (file[kind] as Readonly<Record<string, Stored>> | undefined)?.[source] ?? {};
-        if ((stored.file ?? stored.content ?? stored.environment) === undefined)
-          this.#refuse(name, `"${source}", which is external`, 'Give it a "file"');
-        return [posix.resolve(folder, target), { ...stored, ...use }] as const;
-      }),
-    );
+  #stored(name: string): readonly StoredFile[] {
+    const all = storedFiles(this.#project.file, name);
+    for (const [, { source, file, content, environment }] of all) {
+      if ((file ?? content ?? environment) === undefined)
+        this.#refuse(name, `"${source}", which is external`, 'Give it a "file"');
+    }
+    return all;
   }
 
   #refuse(service: string, what: string, remedy = 'Remove it'): never {

@@ -86,7 +86,9 @@ export async function composeServices(
     services.push({
       ...host,
       image: { ...image, settings: serviceSettings(service, image.settings) },
-      mounts: mounts.of(name, image.settings.volumes),
+      ...(request.hasNewContainers === true
+        ? mounts.withRenewal(name, image.settings.volumes)
+        : { mounts: mounts.of(name, image.settings.volumes) }),
       files: { ...nameFiles(host, hosts, givenNames(service, hosts)), ...mounts.textsOf(name) },
       modes: mounts.modesOf(name),
       needs: neededServices(

@@ -13,7 +13,7 @@ import type {
 import { roleOfNode } from '#nemesis';
 import { ask } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
-import type { Started, StopRule } from '../drivers.ts';
+import type { NodeDriver, Started, StopRule } from '../drivers.ts';
 import { FollowingEndpoint } from '../following-endpoint.ts';
 import { stopSignalOf } from '../images/image-settings.ts';
 import { progressIn } from '../revival.ts';
@@ -35,6 +35,7 @@ export class ImageDriver extends SupervisedDriver {
   readonly kind: 'container' | 'external';
   readonly container: SupervisedContainer;
   readonly restartTimeoutMs?: number;
+  readonly recreate?: NonNullable<NodeDriver['recreate']>;
   readonly #parts: ImageDriverParts;
   readonly #place: ClusterNode;
   #runsOwnCommand = true;
@@ -48,6 +49,7 @@ export class ImageDriver extends SupervisedDriver {
     this.kind = 'compose' in setup.image ? 'external' : 'container';
     this.#place = { name, index: system.nodes.indexOf(name), address, all: system.nodes, hasShell: image.hasShell };
     if (restart !== null) this.restartTimeoutMs = 15_000;
+    if (this.kind === 'external') this.recreate = async () => container.recreate();
     container.install(this.#additions());
   }
 
@@ -118,6 +120,11 @@ export class ImageDriver extends SupervisedDriver {
   override async erase(next?: 'first' | 'kept'): Promise<void> {
     await super.erase(next);
     this.container.install(this.#additions(), { isNew: true });
+  }
+
+  async unusedVolumes(): Promise<readonly string[]> {
+    const paths = this.container.service.renewal?.promised ?? [];
+    return paths.some((path) => ask('hasNewFile', this.node, path)) ? [] : paths;
   }
 
   async hasFirstImage(): Promise<boolean> {

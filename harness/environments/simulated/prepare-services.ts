@@ -13,7 +13,7 @@ export type Prepared = PreparedServices & Readonly<{ sources: Readonly<Record<st
 
 /** `pinned`: the ids of the images of a stored run, by container. */
 export type PrepareRequest = Omit<ExportRequest, 'system' | 'pinned'> &
-  Readonly<{ pinned: Readonly<Record<string, string>>; hasDiskFaults: boolean }>;
+  Readonly<{ pinned: Readonly<Record<string, string>>; hasDiskFaults: boolean; hasNewContainers?: boolean }>;
 
 /** The name under which a run records the image of an upgraded node. Earlier releases have one for all, without a node. */
 export function upgradeName(node = ''): string {

@@ -23,6 +23,11 @@ export type Service = Readonly<{
   /** Its other host names. */
   aliases: readonly string[];
   mounts: readonly ContainerMount[];
+  /**
+   * Only in a run with new containers. `lost`: the targets of the mounts that are on its disk, but in no volume. `promised`: as
+   * `promisedVolumes`.
+   */
+  renewal?: Readonly<{ lost: readonly string[]; promised: readonly string[]; keepsHostname: boolean }>;
   /** Texts by path, such as /etc/hosts. */
   files: Readonly<Record<string, string>>;
   /** The permissions of some of `files`. */

@@ -1,6 +1,8 @@
-import { OperatingError } from '#foundation';
+import { hash } from 'node:crypto';
+import { invariant, OperatingError } from '#foundation';
 import type { Command, Contacts, Exit, RunningService, ServiceState, WatchedService } from '#interfaces';
 import { ask, nodePlaces, type RunAs } from '#simulator';
+import type { ContainerFiles, Recreation } from '../../injectors/faulty-node.ts';
 import { exitText } from '../exit.ts';
 import { logTail } from '../log-file.ts';
 import type { ControllerEvents } from './controller-events.ts';
@@ -20,7 +22,8 @@ const restartMs = { first: 100, last: 60_000, calm: 10_000 } as const;
 export class SupervisedContainer implements RunningService, WatchedService {
   readonly name: string;
   readonly directory: string;
-  readonly service: Service;
+  /** A new container may have another host name and other mounts. */
+  service: Service;
   /** That of `service`, until it moves. */
   address: string;
   /** The end of its latest start; null: it has never started. */
@@ -71,6 +74,26 @@ export class SupervisedContainer implements RunningService, WatchedService {
     };
     if (isNew || JSON.stringify(container) !== this.#installed) ask('install', name, container);
     [this.#additions, this.#installed] = [additions, JSON.stringify(container)];
+  }
+
+  /** Replaces the stopped container, as Compose does. Unless its file has `hostname`, the new id is its host name. */
+  recreate(): Recreation {
+    const { name, hostname: old, mounts, files, renewal } = this.service;
+    invariant(renewal !== undefined, 'a run with new containers has prepared them', { name });
+    const before = this.#files(renewal.lost);
+    const id = hash('sha256', before.id).slice(0, 12);
+    const hostname = renewal.keepsHostname ? old : id;
+    this.service = {
+      ...this.service,
+      hostname,
+      files: { ...files, '/etc/hostname': `${hostname}\n` },
+      mounts: mounts.map((mount, place) =>
+        renewal.lost.includes(mount.target) ? { ...mount, name: `${id}-${place}` } : mount,
+      ),
+    };
+    this.install(this.#additions, { isNew: true });
+    if (hostname !== old) ask('rename', name, hostname);
+    return { before, after: this.#files(renewal.lost) };
   }
 
   /** `words` null: the command of the image. */
@@ -156,6 +179,16 @@ export class SupervisedContainer implements RunningService, WatchedService {
   logTail(): Promise<string> {
     ask('saveLog', this.name);
     return logTail(nodePlaces(this.name).log, 5).catch(() => '');
+  }
+
+  #files(lost: readonly string[]): ContainerFiles {
+    const kept = this.service.mounts.filter(
+      (mount) => mount.kind !== 'memory' && mount.isReadOnly !== true && !lost.includes(mount.target),
+    );
+    return {
+      id: this.pathOf('/'),
+      volumes: Object.fromEntries(kept.map(({ target }) => [target, this.pathOf(target)])),
+    };
   }
 
   #restartsAfter(exit: Exit): boolean {

@@ -61,6 +61,8 @@ export class Combinations {
   readonly hasQuorums: boolean;
   /** Whether the definition gives the nodes a folder for their data. */
   readonly keepsData: boolean;
+  /** Whether a node can get a new container. */
+  readonly hasNewContainers: boolean;
   /** As in `HuntOffer`. */
   readonly keepsLoad: boolean;
   /** Whether a run can end at its first violation. The commands of a set-up decide themselves when they end. */
@@ -122,6 +124,7 @@ export class Combinations {
     this.canCompare = can.has('supervision');
     this.strikesFirstStart = can.has('supervision') && !without.includes(firstStartName) && !this.isStack;
     this.keepsData = can.has('data') && can.has('persistence');
+    this.hasNewContainers = can.has('new-container');
     this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined && !this.keepsLoad;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;

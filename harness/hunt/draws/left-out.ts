@@ -20,7 +20,17 @@ export function leftOutFaults(combinations: Combinations, first: Combination): r
   const sparesFirstStart = isVirtual && isStack && fixed.nemesis === undefined && !asksForFirstStart;
   return [
     ...(combinations.lacksPower(first) ? [power] : []),
+    ...keptContainers(combinations),
     ...(sparesFirstStart ? ['crashes in the very first start of a node, because they mostly test the database'] : []),
+  ];
+}
+
+/** A service without a volume promises no data, so it would be unfair to take its files away. */
+function keptContainers({ roles, fixed, hasNewContainers }: Combinations): readonly string[] {
+  const nodes = roles.flatMap((role) => (role.isRecreatable !== true ? role.nodes : []));
+  if (!hasNewContainers || fixed.nemesis !== undefined || nodes.length === 0) return [];
+  return [
+    `new containers for ${nodes.join(', ')}, because only services with a volume and without "post_start" get them`,
   ];
 }
 
@@ -42,6 +52,7 @@ export function otherLeftOutFaults(
   const offered = [...faults.map((entry) => offeredFault(entry).name), ...actions];
   const reasonOf = (name: string): string | null => {
     if (allowsOutcome(drawn, name) || (name === 'power' && combinations.lacksPower(first))) return null;
+    if (name === 'recreate' && !combinations.roles.some(({ isRecreatable }) => isRecreatable)) return null;
     const { excludedWith = name } = faultTraits(kindOfWord(name) ?? 'own');
     if (excluded.includes(name) || excluded.includes(excludedWith)) return 'because of hunt.without';
     if (name in onlyWith) return 'because of hunt.onlyWith';

@@ -110,7 +110,9 @@ export class ServiceDraws {
       return givenFaults.some(
         (spec) => faultName(spec) === name && spec.target === null && (spec.variants?.includes(variant ?? '') ?? true),
       );
-    const isExcluded = this.#combinations.excluded.includes(failures[failure].fault);
+    // A system that need not survive a part of a kill need not survive the whole.
+    const parts = name === 'kill' ? (variant?.split('-') ?? []).map((part) => `${name}:${part}`) : [];
+    const isExcluded = [failures[failure].fault, ...parts].some((one) => this.#combinations.excluded.includes(one));
     return !isExcluded && this.#combinations.faults(base).some((kind) => kind.name === name);
   }
 

@@ -7,6 +7,7 @@ export type NodeWords = (nodes: readonly string[]) => string;
 const killWords = {
   vanish: 'that leaves connections half-open',
   move: 'with a restart at another address',
+  'vanish-move': 'that leaves connections half-open, with a restart at another address',
 } as const;
 
 /** A fault as a noun, such as `a power failure of n1`. `hasRoles`: the nodes differ, so both ends of its links matter. */
@@ -43,6 +44,7 @@ export function faultPhrase(fault: WindowFault, who: NodeWords, hasRoles = false
   if (fault.kind === 'partition') return partitionPhrase(fault, who);
   if (fault.kind === 'kill' && fault.variant !== undefined)
     return `a kill of ${who(fault.nodes)} ${killWords[fault.variant]}`;
+  if (fault.kind === 'recreate') return `a new container for ${who(fault.nodes)}`;
   const { noun } = faultTraits(fault.kind);
   return noun === undefined || !('nodes' in fault) ? describeFault(fault).text : `${noun} of ${who(fault.nodes)}`;
 }
