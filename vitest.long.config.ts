@@ -17,7 +17,7 @@ const computing = [
   'dev/bench/bugs/bugs-benchmark',
   'harness/coverage/go-lines',
   'harness/environments/compose/read-project',
-  'harness/environments/simulated/{crashes-and-limits,native-comparison,supervise-with-once,system-calls}',
+  'harness/environments/simulated/{container-life,crashes-and-limits,native-comparison,supervise-with-once,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',
   'harness/{report,hunt/report}/page/*',
   'harness/run/data-bugs',

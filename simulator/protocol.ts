@@ -25,6 +25,7 @@ import type {
 } from '#interfaces';
 import type { Link, LinkCounts } from '#nemesis';
 import type { Hold, HoldLimits, HoldSummary, SitesQuestion } from './holds/site-list.ts';
+import type { Sysctls } from './network/sysctls.ts';
 import type { UserFolders } from './user-folders.ts';
 
 /** The first line of a run in the supervisor's standard input. A later line `stop` ends the workload; the end of the input ends everything. */
@@ -54,6 +55,8 @@ export type SimulationRequest = Readonly<{
   failsReads?: boolean;
   /** Whether pages stay dirty after a failed sync, as in runs before the model 7 (default: false). */
   keepsFailedPages?: boolean;
+  /** Whether containers have no process ids of their own, and keep /dev and /etc/hosts over a restart, as in runs before the model 9 (default: false). */
+  sharesProcessIds?: boolean | undefined;
   /** Whether a new name survives a power failure only after a sync of its folder (default: false). */
   needsFolderSync?: boolean | undefined;
   /** The time that a node needs to read its clock (default: 100 ns, and more in .NET). */
@@ -178,7 +181,15 @@ export type Core = Readonly<{
  * ports, by those of `gatewayAddress`.
  */
 export type HostNetworks = Readonly<
-  Record<string, Readonly<{ address?: string; ownLoopback: boolean; published?: Readonly<Record<number, number>> }>>
+  Record<
+    string,
+    Readonly<{
+      address?: string;
+      ownLoopback: boolean;
+      published?: Readonly<Record<number, number>>;
+      sysctls?: Sysctls;
+    }>
+  >
 >;
 
 /** A line of the supervisor's standard output. `message` comes from the controller, and `ended` is the last of a run. With `idle` the supervisor offers to take another one. */

@@ -52,7 +52,7 @@ type Inputs = Readonly<{
 export const onPath = '$PATH/';
 
 /** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
-export const simulationModel = 8;
+export const simulationModel = 9;
 
 export async function simulationRecord(
   {

@@ -165,6 +165,7 @@ async function simulate(
     for (const event of message.events) observe(event);
   };
   const isOfModel6 = stored !== null && modelOf(stored) < 7;
+  const isOfModel8 = stored !== null && modelOf(stored) < 9;
   const clockStepNs = longerStepNs ?? stored?.clockStepNs;
   const end = await superviseWithOnce(
     {
@@ -173,6 +174,7 @@ async function simulate(
       epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
       ...(await simulatedHosts(system, {
         files,
+        hasSysctls: !isOfModel8,
         hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
         hasNewContainers: plannedNeeds(plan.schedule).has('new-container'),
         repeats: hasNewImages || isForeign ? undefined : repeats,
@@ -189,6 +191,7 @@ async function simulate(
       weavesClasses: stored === null ? process.env[probesVariable] !== 'off' : stored.hasWovenClasses === true,
       hasRealLoaderCache: stored !== null && (stored.model ?? 1) < 6,
       keepsFailedPages: isOfModel6,
+      sharesProcessIds: isOfModel8,
       needsFolderSync: system.needsFolderSync,
       clockStepNs: clockStepNs ?? (isOfModel6 ? 100 : undefined),
       failsReads: hitsReads(plan.schedule),
@@ -276,7 +279,7 @@ async function simulate(
     ...secretDigests(system.secrets),
     clockStepNs,
     ...(isInner && { hasInnerController: true }),
-    ...(isOfModel6 && { model: 6 }),
+    ...(isOfModel8 && { model: isOfModel6 ? 6 : 8 }),
   });
   if (end.holdLog !== undefined) writeFileSync(files.holds, JSON.stringify(end.holdLog));
   if (end.places !== undefined) writeFileSync(files.places, JSON.stringify(end.places));
@@ -366,8 +369,10 @@ async function simulatedHosts(
   {
     files,
     repeats,
+    hasSysctls,
     ...request
-  }: Readonly<{ files: RunFiles; repeats: string | undefined }> & Omit<PrepareRequest, 'store' | 'pinned' | 'announce'>,
+  }: Readonly<{ files: RunFiles; repeats: string | undefined; hasSysctls: boolean }> &
+    Omit<PrepareRequest, 'store' | 'pinned' | 'announce'>,
 ): Promise<HostParts> {
   const limitsOf = (hosts: readonly Pick<Service, 'name' | 'memoryBytes'>[]): Record<string, number> =>
     Object.fromEntries(
@@ -395,7 +400,10 @@ async function simulatedHosts(
   return {
     nodes: services.map(({ name }) => name),
     networks: Object.fromEntries(
-      services.map(({ name, address, published }) => [name, { address, ownLoopback: true, published }]),
+      services.map(({ name, address, published, sysctls = {} }) => [
+        name,
+        { address, ownLoopback: true, published, ...(hasSysctls && { sysctls }) },
+      ]),
     ),
     memoryBytes: limitsOf(services),
     sources,

@@ -123,15 +123,15 @@ function pageStates(pagemap: number, address: number, count: number): Uint8Array
 }
 
 /** `struct elf_prstatus`, and the registers of floating point. */
-function threadNotes({ tid }: Thread, signal: number): readonly Buffer[] {
-  const status = elf_prstatus.encode({ pr_cursig: signal, pr_pid: tid, pr_reg: new Registers(tid).load().general });
+function threadNotes({ tid, innerId }: Thread, signal: number): readonly Buffer[] {
+  const status = elf_prstatus.encode({ pr_cursig: signal, pr_pid: innerId, pr_reg: new Registers(tid).load().general });
   elf_siginfo.si_signo.set(status, signal, elf_prstatus.pr_info.offset);
   return [note(NT_PRSTATUS, status), note(NT_PRFPREG, vectorRegisters(tid, NT_PRFPREG))];
 }
 
 /** `struct elf_prpsinfo`. */
 function processInfo({ process }: Thread, proc: string): Buffer {
-  const info = elf_prpsinfo.encode({ pr_pid: process.pid });
+  const info = elf_prpsinfo.encode({ pr_pid: process.innerId });
   const commandLine = readFileSync(`${proc}/cmdline`, 'utf8').replaceAll('\0', ' ').trim();
   // Both texts end with a zero.
   elf_prpsinfo.pr_fname.slice(info).subarray(0, -1).write(process.name);

@@ -56,7 +56,7 @@ function knownOf(jvm: Jvm): Known {
 
 /** A thread that leaves Java for native code notes its last frame in an anchor. 0: it is no thread of Java. */
 function anchorOf(vm: VmMemory, thread: Thread): number {
-  const isIt = (javaThread: number): boolean => tidOf(vm, javaThread) === thread.tid;
+  const isIt = (javaThread: number): boolean => tidOf(vm, javaThread) === thread.innerId;
   const known = javaThreads.get(thread);
   const found = known !== undefined && isIt(known) ? known : threadsOf(vm).find(isIt);
   if (found === undefined) return 0;

@@ -15,7 +15,7 @@ const real = new NativeBuffer(rlimit.sizeof);
 export function giveFileLimit(thread: Thread, args: Arguments<'getrlimit setrlimit prlimit64'>): void {
   const { pid = 0, valueAt = 0, oldAt = 0 } = args;
   const { memory, host } = thread;
-  const process = pid === 0 ? thread.process : host.processes.get(pid);
+  const process = pid === 0 ? thread.process : [...host.processes.values()].find(({ innerId }) => innerId === pid);
   if (process === undefined) return thread.answer(-ERRNO.ESRCH);
   const old = process.fileLimits;
   if (valueAt !== 0) {

@@ -9,11 +9,13 @@ import type { WovenMethod } from '../jvm/weave-class.ts';
 import { SECOND } from '../linux.ts';
 import { ipOf } from '../network/addresses.ts';
 import { hostAddress } from '../network/host-address.ts';
+import type { Sysctls } from '../network/sysctls.ts';
 import { Traffic } from '../network/traffic.ts';
 import { UnixSockets } from '../network/unix-sockets.ts';
 import { nodePlaces } from '../places.ts';
 import { Crashes } from '../processes/crashes.ts';
 import { KnownStreams } from '../processes/known-streams.ts';
+import type { PidNamespace } from '../processes/pid-namespace.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
 import { MachineRoot } from '../roots/machine-root.ts';
@@ -48,6 +50,7 @@ export class Host {
   /** The host name of its new container; null: it has its first one. */
   laterHostname: string | null = null;
   readonly hasOwnLoopback: boolean;
+  readonly sysctls: Sysctls | undefined;
   readonly sockets: UnixSockets = new UnixSockets();
   readonly clock: HostClock;
   readonly log: HostLog;
@@ -72,6 +75,8 @@ export class Host {
   readonly onLoad: Set<(process: Process, methods: readonly WovenMethod[], source: string) => void> = new Set();
   /** The process that the supervisor started last. */
   main: Process | null = null;
+  /** Null: it is no container, or is down. */
+  pidNamespace: PidNamespace | null = null;
   /** Whether it has crashed at a system call, and waits to be killed. */
   isHalted = false;
   /** Whether the run is over, and only waits for its programs to end. */
@@ -99,6 +104,7 @@ export class Host {
     this.firstIp = ipOf(hostAddress(name, index, world.request.networks));
     this.ip = this.firstIp;
     this.hasOwnLoopback = world.request.networks?.[name]?.ownLoopback === true;
+    this.sysctls = world.request.networks?.[name]?.sysctls;
     this.rng = world.rng.fork(`threads of ${name}`);
     const bootNs = (index + 1) * 1000 * SECOND;
     // Log lines read the clock too.
@@ -164,6 +170,16 @@ export class Host {
 
   *threads(): Generator<Thread> {
     for (const process of this.processes.values()) yield* process.threads;
+  }
+
+  /** The thread that its programs mean by an id. The id of a process is that of its main thread. */
+  threadWithId(id: number): Thread | undefined {
+    return [...this.threads()].find(({ innerId }) => innerId === id);
+  }
+
+  /** The supervisor's path of the /proc that has the ids of its programs. */
+  get procFolder(): string {
+    return this.pidNamespace?.procFolder ?? '/proc';
   }
 
   /** Call it when a descriptor may have become ready. */

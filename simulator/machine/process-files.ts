@@ -7,9 +7,11 @@ import { crc32 } from 'node:zlib';
 import { fileTextOrNull, makeFolder } from '#foundation';
 import { SECOND } from '../linux.ts';
 import { socketTable } from '../network/socket-table.ts';
+import { sysctlText } from '../network/sysctls.ts';
 import { places } from '../places.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
+import type { Host } from './host.ts';
 import { inKilobytes, table } from './kernel-files.ts';
 import { limitsText } from './limits.ts';
 
@@ -17,6 +19,7 @@ import { limitsText } from './limits.ts';
 type Asked = Readonly<{ asker: Thread; id: number; subject: Thread | null; process: Process }>;
 type Mount = Readonly<{ at: string; source: string; type: string; device: string }>;
 
+const ofInit: readonly string[] = ['', '/cmdline', '/comm', '/stat', '/status'];
 const virtualBytes = 2 ** 26;
 const residentPages = 4096;
 
@@ -52,8 +55,8 @@ const texts: Readonly<Record<string, (asked: Asked) => string>> = {
       )
       .join(''),
   // The numbers of devices and inodes are those of the real machine, and the kernel's own pages differ between versions.
-  '/proc/self/maps': ({ id }) =>
-    (fileTextOrNull(`/proc/${id}/maps`) ?? '')
+  '/proc/self/maps': ({ asker, id }) =>
+    (fileTextOrNull(`${asker.host.procFolder}/${id}/maps`) ?? '')
       .replaceAll(/^.*\[(?:vvar\w*|vsyscall)\]\n/gm, '')
       .replaceAll(
         /^(\S+ \S+ \S+) \S+ [1-9]\d* +(.*)/gm,
@@ -63,7 +66,9 @@ const texts: Readonly<Record<string, (asked: Asked) => string>> = {
   '/proc/self/stat': (asked) => {
     const { name, state, family } = describe(asked);
     const threads = asked.process.threads.size;
-    return `${asked.id} (${name}) ${state[0]} ${family.join(' ')} 0 -1${' 0'.repeat(9)} 20 0 ${threads} 0 0 ${virtualBytes} ${residentPages}${' 0'.repeat(28)}\n`;
+    // A careful reader of a pid file tells by this time that another process has the id now.
+    const startTicks = asked.asker.host.pidNamespace === null ? 0 : Math.floor((100 * asked.process.forkedNs) / SECOND);
+    return `${asked.id} (${name}) ${state[0]} ${family.join(' ')} 0 -1${' 0'.repeat(9)} 20 0 ${threads} 0 ${startTicks} ${virtualBytes} ${residentPages}${' 0'.repeat(28)}\n`;
   },
   '/proc/self/status': (asked) => {
     const { id, process, subject } = asked;
@@ -75,7 +80,7 @@ const texts: Readonly<Record<string, (asked: Asked) => string>> = {
     const identity = {
       Name: name,
       State: state,
-      Tgid: subject?.process.pid ?? id,
+      Tgid: subject?.innerId === id ? process.innerId : id,
       Pid: id,
       PPid: family[0],
       TracerPid: 0,
@@ -97,24 +102,43 @@ export function pathFor(asker: Thread, path: string): string | null {
   if (!/^\/(?:proc\/|sys\/|etc\/mtab$)/.test(path)) return host.root.replacement(path);
   const alias = path.replace(/^\/(?:proc\/mounts|etc\/mtab)$/, '/proc/self/mounts');
   const [, named = 'self', task, rest] = /^\/proc\/(\d+|self|thread-self)(?:\/task\/(\d+))?(\/.*|)$/.exec(alias) ?? [];
-  // The main process stands for the first one, as in a container.
-  const own = { self: asker.process.pid, 'thread-self': asker.tid, 1: host.main?.pid }[named] ?? Number(named);
-  const id = task === undefined || task === '1' ? own : Number(task);
-  const subject = [...host.threads()].find(({ tid }) => tid === id) ?? null;
-  if (subject === null && !isZombie(id)) return null;
+  // If the main process is not the first one, it stands for that. An init has only its name and its ids.
+  const own =
+    { self: asker.process.innerId, 'thread-self': asker.innerId, 1: host.main?.innerId }[named] ?? Number(named);
+  const wanted = task === undefined || task === '1' ? own : Number(task);
+  const subject = host.threadWithId(wanted) ?? null;
+  const isInit = named === '1' && host.pidNamespace?.hasInit === true && ofInit.includes(rest ?? '');
+  const id = isInit ? 1 : wanted;
+  if (isInit && rest === '/cmdline')
+    return staged(`${places.staged}/hosts/${host.name}/init`, `/sbin/docker-init\0--\0${host.main?.commandLine}`);
+  if (subject === null && !isZombie(host, id)) return null;
   const general = rest === undefined ? alias : `/proc/self${rest}`.replace('/self/net/', '/net/');
   const text =
-    texts[general]?.({ asker, id, subject, process: subject?.process ?? asker.process }) ?? host.memory.files[general];
+    texts[general]?.({ asker, id, subject, process: subject?.process ?? asker.process }) ??
+    sysctlText(host.sysctls, general) ??
+    host.memory.files[general];
   if (text !== undefined) return staged(`${places.staged}/hosts/${host.name}${general}`, text);
   const found = host.root.replacement(general);
   if (found === null && existsSync(general)) host.world.gaps.noteHidden(asker, path);
   if (found !== general) return found;
-  return named === '1' ? `/proc/${id}${rest}` : path;
+  return named === '1' && own !== 1 ? `/proc/${id}${rest}` : path;
 }
 
 /** Whether a process has ended, and a program has yet to wait for it. */
-export function isZombie(pid: number): boolean {
-  return /\) Z (?!1 )[^)]*$/.test(fileTextOrNull(`/proc/${pid}/stat`) ?? '');
+export function isZombie(host: Host, id: number): boolean {
+  const [, state, parent] = realStatus(host, id);
+  return state === 'Z' && (parent !== '1' || host.pidNamespace !== null);
+}
+
+/** The id of its process group, as programs see it. */
+export function groupOf({ host, innerId }: Process): number {
+  return Number(realStatus(host, innerId)[3]);
+}
+
+/** The name, the state, the parent, the group and the session that the kernel has for an inner id. */
+function realStatus({ procFolder }: Host, id: number): readonly string[] {
+  const [, name = '', after = ''] = /\((.*)\) (.*)/s.exec(fileTextOrNull(`${procFolder}/${id}/stat`) ?? '') ?? [];
+  return [name, ...after.split(' ', 4)];
 }
 
 /** A new file, so that an open one keeps its text. */
@@ -127,8 +151,7 @@ function staged(path: string, text: string): string {
 
 /** `family`: the parent, the group and the session. */
 function describe({ asker, id, subject }: Asked): Readonly<{ name: string; state: string; family: readonly string[] }> {
-  const [, name = '', after = ''] = /\((.*)\) (.*)/s.exec(fileTextOrNull(`/proc/${id}/stat`) ?? '') ?? [];
-  const [parent = '1', ...others] = after.split(' ').slice(1, 4);
+  const [name = '', , parent = '1', ...others] = realStatus(asker.host, id);
   const living = subject?.process.isPaused ? 'T (stopped)' : subject === asker ? 'R (running)' : 'S (sleeping)';
   return { name, state: subject === null ? 'Z (zombie)' : living, family: [parent, ...others] };
 }

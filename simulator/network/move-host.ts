@@ -17,8 +17,11 @@ export function renameHost(host: Host, hostname: string): void {
   for (const node of host.world.nodes) updateHostsFile(node, new Map());
 }
 
-/** Replaces addresses in the /etc/hosts of a container. */
-export function updateHostsFile(host: Host, moves: ReadonlyMap<number, number>): void {
+/** Replaces addresses in the /etc/hosts of a container. By default, it has those of the start of the run. */
+export function updateHostsFile(
+  host: Host,
+  moves: ReadonlyMap<number, number> = new Map(host.world.nodes.map(({ firstIp, ip }) => [firstIp, ip])),
+): void {
   if (!host.root.isContainer) return;
   const path = host.root.outside('/etc/hosts', true);
   const before = fileTextOrNull(path) ?? '';

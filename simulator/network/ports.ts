@@ -11,6 +11,7 @@ import { type Address, addressText, IPV6, isAny, isGroup, isIpv6, isLoopback } f
 import type { ConnectionEnd } from './connection-end.ts';
 import type { Socket } from './socket.ts';
 import { OPTION, SocketOptions } from './socket-options.ts';
+import { sysctlNumber } from './sysctls.ts';
 import { bindAs, connectTo, listenOn } from './unix-sockets.ts';
 
 /** The range of Linux. All hosts share it, as processes on one machine do, so a port that the kernel chose names its host too. */
@@ -20,7 +21,6 @@ const ephemeral = { from: 32_768, count: 28_232 } as const;
 type Binding = Readonly<{ socket: Socket; ip: number; name: string }>;
 
 /** The value of `somaxconn`. */
-const backlogMax = 4096;
 
 /**
  * Who has which port of TCP, or of UDP. Definitions with `process` are written for one machine, so a port on 127.0.0.1 leads to the host that
@@ -88,7 +88,7 @@ export class Ports {
   /** Returns 0 or a negated error number. */
   listen(socket: Socket, copy: number, backlog: number): number {
     if (socket.end !== null) return -ERRNO.EINVAL;
-    socket.backlog = Math.min(backlog >>> 0, backlogMax);
+    socket.backlog = Math.min(backlog >>> 0, sysctlNumber(socket.host.sysctls, 'net.core.somaxconn'));
     const bound = socket.isBound ? 0 : this.bind(socket, copy, socket.address);
     if (bound !== 0 || socket.queue !== null) return bound;
     const { ip, port } = socket.address;
@@ -128,7 +128,7 @@ export class Ports {
       .toSorted((one, other) => distance(one, ip) - distance(other, ip))
       .find(({ socket, name }) => !isFull(socket) && connectTo(half, name) === 0);
     if (chosen === undefined) return false;
-    end.options = new SocketOptions(chosen.socket.options);
+    end.options = new SocketOptions(chosen.socket.host.sysctls, chosen.socket.options);
     chosen.socket.queue?.push(end);
     return true;
   }

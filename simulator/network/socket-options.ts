@@ -1,5 +1,6 @@
 import { constants } from 'node:os';
 import { linger, timeval, ucred } from '#simulator/tracer/structures';
+import { type SimulatedSysctl, type Sysctls, sysctlNumber } from './sysctls.ts';
 
 const { EINVAL } = constants.errno;
 
@@ -58,8 +59,12 @@ export const OPTION = {
   IPV6_RECVTCLASS: '41/66',
 } as const;
 
-/** `initial`: the default of Linux. `range`: the values that it takes; absent: all. `kept`: what it makes of a value. */
-type Rule = Readonly<{ initial: number; range?: readonly [number, number]; kept?: (value: number) => number }>;
+/** `initial`: the default of Linux, or the setting that has it. `range`: the values that it takes; absent: all. `kept`: what it makes of a value. */
+type Rule = Readonly<{
+  initial: number | SimulatedSysctl;
+  range?: readonly [number, number];
+  kept?: (value: number) => number;
+}>;
 
 const flag: Rule = { initial: 0, kept: (value) => (value === 0 ? 0 : 1) };
 const buffer: Rule = { initial: 212_992, kept: (value) => 2 * Math.min(Math.max(value >>> 0, 2304), 4 * 2 ** 20) };
@@ -69,17 +74,17 @@ const rules: Readonly<Record<string, Rule>> = {
   [OPTION.SO_KEEPALIVE]: flag,
   [OPTION.TCP_NODELAY]: flag,
   [OPTION.TCP_CORK]: flag,
-  [OPTION.IPV6_V6ONLY]: flag,
+  [OPTION.IPV6_V6ONLY]: { ...flag, initial: 'net.ipv6.bindv6only' },
   [OPTION.SO_SNDBUF]: buffer,
   [OPTION.SO_RCVBUF]: buffer,
   [OPTION.IP_TTL]: { initial: 64 },
   [OPTION.IPV6_UNICAST_HOPS]: { initial: 64 },
   [OPTION.IP_MTU]: { initial: 1500 },
   [OPTION.TCP_MAXSEG]: { initial: 1448 },
-  [OPTION.TCP_KEEPIDLE]: { initial: 7200, range: [1, 32_767] },
-  [OPTION.TCP_KEEPINTVL]: { initial: 75, range: [1, 32_767] },
-  [OPTION.TCP_KEEPCNT]: { initial: 9, range: [1, 127] },
-  [OPTION.TCP_SYNCNT]: { initial: 6, range: [1, 127] },
+  [OPTION.TCP_KEEPIDLE]: { initial: 'net.ipv4.tcp_keepalive_time', range: [1, 32_767] },
+  [OPTION.TCP_KEEPINTVL]: { initial: 'net.ipv4.tcp_keepalive_intvl', range: [1, 32_767] },
+  [OPTION.TCP_KEEPCNT]: { initial: 'net.ipv4.tcp_keepalive_probes', range: [1, 127] },
+  [OPTION.TCP_SYNCNT]: { initial: 'net.ipv4.tcp_syn_retries', range: [1, 127] },
   [OPTION.TCP_USER_TIMEOUT]: { initial: 0, range: [0, 2 ** 31 - 1] },
 };
 /** The options whose value is a structure, with its size. */
@@ -98,10 +103,13 @@ const defaults: Readonly<Record<string, Buffer>> = {
 
 /** The options of a socket. Those that the simulation does not know are only stored. */
 export class SocketOptions {
+  /** Those of its host. */
+  readonly sysctls: Sysctls | undefined;
   readonly #values: Map<string, Buffer>;
 
   /** An accepted socket begins with the options of its listener. */
-  constructor(inherited?: SocketOptions) {
+  constructor(sysctls?: Sysctls, inherited?: SocketOptions) {
+    this.sysctls = sysctls;
     this.#values = new Map(inherited === undefined ? [] : inherited.#values);
   }
 
@@ -120,13 +128,14 @@ export class SocketOptions {
   bytes(option: string): Buffer | null {
     const rule = rules[option];
     const size = structures[option];
-    const initial = rule === undefined ? (size === undefined ? null : Buffer.alloc(size)) : intBytes(rule.initial);
+    const initial =
+      rule === undefined ? (size === undefined ? null : Buffer.alloc(size)) : intBytes(this.#initial(option));
     return this.#values.get(option) ?? initial ?? defaults[option] ?? null;
   }
 
   number(option: string): number {
     const value = this.#values.get(option);
-    if (value === undefined) return rules[option]?.initial ?? 0;
+    if (value === undefined) return this.#initial(option);
     return value.length < 4 ? (value[0] ?? 0) : value.readInt32LE(); // the options of IPv4 may have one byte
   }
 
@@ -138,6 +147,11 @@ export class SocketOptions {
   get resetsAtClose(): boolean {
     const value = this.#values.get(OPTION.SO_LINGER);
     return value !== undefined && linger.l_onoff.get(value) !== 0 && linger.l_linger.get(value) === 0;
+  }
+
+  #initial(option: string): number {
+    const initial = rules[option]?.initial ?? 0;
+    return typeof initial === 'number' ? initial : sysctlNumber(this.sysctls, initial);
   }
 }
 

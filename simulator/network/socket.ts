@@ -15,7 +15,7 @@ export class Socket {
   address: Address;
   /** The address that it has from `bind`, from `listen`, or for its first datagram; null: none. */
   boundIp: number | null = null;
-  options: SocketOptions = new SocketOptions();
+  options: SocketOptions;
   /** UDP: the address that `connect` has named. */
   peer: Address | null = null;
   /** TCP: null if it is not connected. */
@@ -30,6 +30,7 @@ export class Socket {
 
   constructor(host: Host, family: number, inbox: Inbox | null) {
     this.host = host;
+    this.options = new SocketOptions(host.sysctls);
     this.family = family;
     this.inbox = inbox;
     this.address = { ip: family === AF_INET6 ? IPV6.ANY : 0, port: 0 };

@@ -5,15 +5,16 @@ import { Timeouts } from './timeouts.ts';
 
 type Story = Readonly<{
   options: Readonly<Record<string, number>>;
+  sysctls?: Readonly<Record<string, string>>;
   begins: 'connecting' | 'sending' | 'idle';
   /** The second from which the peer answers again (default: never). */
   healsAt?: number;
 }>;
 
 /** The second at which the connection times out; null: not within a day. */
-function endOf({ options: values, begins, healsAt = Number.POSITIVE_INFINITY }: Story): number | null {
+function endOf({ options: values, sysctls, begins, healsAt = Number.POSITIVE_INFINITY }: Story): number | null {
   const agenda = new Agenda();
-  const options = new SocketOptions();
+  const options = new SocketOptions(sysctls);
   for (const [option, value] of Object.entries(values)) options.set(option, intBytes(value));
   const answers = (): boolean => agenda.nowNs >= healsAt * 1e9;
   let end: number | null = null;
@@ -40,6 +41,14 @@ const probing = {
   [OPTION.TCP_KEEPCNT]: 3,
 };
 
+const sysctls = {
+  'net.ipv4.tcp_keepalive_time': '4',
+  'net.ipv4.tcp_keepalive_intvl': '2',
+  'net.ipv4.tcp_keepalive_probes': '3',
+  'net.ipv4.tcp_retries2': '4',
+  'net.ipv4.tcp_syn_retries': '2',
+};
+
 test.each<readonly [string, Story, number | null]>([
   ['a connect', { begins: 'connecting', options: {} }, 127],
   ['a connect with TCP_SYNCNT', { begins: 'connecting', options: { [OPTION.TCP_SYNCNT]: 1 } }, 3],
@@ -61,6 +70,15 @@ test.each<readonly [string, Story, number | null]>([
     40,
   ],
   ['keepalives whose last probe is answered', { begins: 'idle', options: probing, healsAt: 20 }, null],
+  ['a connect with tcp_syn_retries', { begins: 'connecting', options: {}, sysctls }, 7],
+  ['data with tcp_retries2', { begins: 'sending', options: {}, sysctls }, 6.2],
+  ['keepalives with their sysctls', { begins: 'idle', options: { [OPTION.SO_KEEPALIVE]: 1 }, sysctls }, 10],
+  ['keepalives whose options replace the sysctls', { begins: 'idle', options: probing, sysctls }, 25],
+  [
+    'an idle connection with sysctls, which do not switch keepalives on',
+    { begins: 'idle', options: {}, sysctls },
+    null,
+  ],
 ])('the timeout of %s', (_, story, seconds) => {
   expect(endOf(story)).toBe(seconds);
 });

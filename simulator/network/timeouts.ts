@@ -1,5 +1,6 @@
 import { type Agenda, Timer } from '../clock/agenda.ts';
 import { OPTION, type SocketOptions } from './socket-options.ts';
+import { type Sysctls, sysctlNumber } from './sysctls.ts';
 
 /** What the timeouts need from their end of a connection. */
 export interface TimedConnection {
@@ -16,10 +17,8 @@ const MS = 1e6;
 const SECOND = 1e9;
 /** The least and the longest pause before Linux sends a packet again. */
 const retryNs = { min: 200 * MS, max: 120 * SECOND } as const;
-/** The default of `tcp_retries2` gives this. */
-const kernelLimitNs = 924_600 * MS;
-/** Linux sends the last packets of a closed socket again after 0.2, 0.6, 1.4, … seconds. With the default of `tcp_orphan_retries`, this is the last time. */
-export const orphanLimitNs: number = 51 * SECOND;
+/** Linux takes this for a `tcp_orphan_retries` of 0. */
+const usualOrphanRetries = 8;
 /** A connect fails when three ARP requests have got no answer. */
 export const arpLimitNs: number = 3 * SECOND;
 
@@ -85,11 +84,9 @@ export class Timeouts {
   #patienceNs(): number {
     const { options, isEstablished } = this.#connection;
     const userNs = options.number(OPTION.TCP_USER_TIMEOUT) * MS;
-    // It counts from the first repetition.
-    if (isEstablished) return userNs === 0 ? kernelLimitNs : retryNs.min + userNs;
-    let synNs = 0;
-    for (let tries = 0; tries <= options.number(OPTION.TCP_SYNCNT); tries += 1)
-      synNs += Math.min(2 ** tries * SECOND, retryNs.max);
+    if (isEstablished && userNs > 0) return retryNs.min + userNs; // it counts from the first repetition
+    if (isEstablished) return pausesNs(retryNs.min, sysctlNumber(options.sysctls, 'net.ipv4.tcp_retries2') + 1);
+    const synNs = pausesNs(SECOND, options.number(OPTION.TCP_SYNCNT) + 1);
     return userNs === 0 ? synNs : Math.min(synNs, Math.max(SECOND, userNs));
   }
 
@@ -119,4 +116,16 @@ export class Timeouts {
   #lookAt(atNs: number): void {
     if (!this.#hasEnded) this.#agenda.set(this.#timer, Math.max(atNs, this.#agenda.nowNs));
   }
+}
+
+/** When Linux sends the last packets of a closed socket for the last time. */
+export function orphanLimitNs(sysctls: Sysctls | undefined): number {
+  return pausesNs(retryNs.min, sysctlNumber(sysctls, 'net.ipv4.tcp_orphan_retries') || usualOrphanRetries);
+}
+
+/** The sum of the pauses after so many tries to send a packet. Each is twice as long as the one before. */
+function pausesNs(firstNs: number, tries: number): number {
+  let sumNs = 0;
+  for (let earlier = 0; earlier < tries; earlier += 1) sumNs += Math.min(2 ** earlier * firstNs, retryNs.max);
+  return sumNs;
 }

@@ -4,6 +4,7 @@ import { constants } from 'node:os';
 import type { Command, Exit } from '#interfaces';
 import {
   check,
+  type Injector,
   installFilter,
   launch,
   NoProgram,
@@ -19,10 +20,12 @@ import { SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { userIn } from '../machine/users.ts';
 import type { RunAs } from '../protocol.ts';
+import { ImageRoot } from '../roots/image-root.ts';
 import { wakeRobustFutexes } from '../system-calls/futex.ts';
 import { callFilter, clientFilter } from '../system-calls/untraced.ts';
 import { prepareProgram } from './new-program.ts';
 import { noteOutsideKill } from './outside-signals.ts';
+import { innerIdOf, PidNamespace } from './pid-namespace.ts';
 import { Process } from './process.ts';
 import { noticeSignal, signalBit, signalState } from './signal-state.ts';
 import { Thread } from './thread.ts';
@@ -38,6 +41,7 @@ export function startProgram(host: Host, command: Command, stdio: readonly numbe
   host.beginLife();
   host.root.beginLife(command);
   host.main = start(host, command, [input, output, log], (exit) => host.world.control.exited(host, exit));
+  if (host.main === null) endNamespace(host);
 }
 
 /** Starts a further process on a host. Null: it has ended already. */
@@ -47,6 +51,11 @@ export function startBeside(
   output: number,
   onExit: (exit: Exit) => void,
 ): Process | null {
+  if (isolatedRoot(host) !== null && host.pidNamespace === null) {
+    writeSync(output, `the container ${host.name} is not running\n`);
+    onExit({ code: 1 });
+    return null;
+  }
   const process = start(host, command, [noInput, output, output], onExit);
   if (process !== null) process.isBeside = true;
   return process;
@@ -64,9 +73,10 @@ function start(
   const env = { ...(user.home !== null && { HOME: user.home }), ...command.env };
   host.sockets.enter();
   world.ids.prepare(host);
+  const fork = (placeholder: Injector): Injector => enterNamespace(host, placeholder);
   let pid: number;
   try {
-    pid = launch({ command: [command.file, ...command.args], env, stdio, outside }, (injector, placeholder) => {
+    pid = launch({ command: [command.file, ...command.args], env, stdio, outside, fork }, (injector, placeholder) => {
       root.enter(injector, placeholder, command.folder);
       check(injector.call(SYS.personality, ADDR_NO_RANDOMIZE), 'switching address randomisation off');
       processor.prepareProcess?.((...values) => injector.call(...values));
@@ -86,8 +96,26 @@ function start(
   return process;
 }
 
+/** The root of a host that has process ids of its own; null: it has none. */
+function isolatedRoot({ root, world }: Host): ImageRoot | null {
+  return root instanceof ImageRoot && world.request.sharesProcessIds !== true ? root : null;
+}
+
+function enterNamespace(host: Host, placeholder: Injector): Injector {
+  const root = isolatedRoot(host);
+  if (root === null) return placeholder;
+  if (host.pidNamespace !== null) return host.pidNamespace.join(placeholder);
+  host.pidNamespace = new PidNamespace(placeholder, root);
+  return host.pidNamespace.main;
+}
+
+function endNamespace(host: Host): void {
+  host.pidNamespace?.end();
+  host.pidNamespace = null;
+}
+
 export function addThread(tid: number, process: Process): Thread {
-  const thread = new Thread(tid, process);
+  const thread = new Thread(tid, process, tid === process.pid ? process.innerId : innerIdOf(process.host, tid));
   process.threads.add(thread);
   thread.wake();
   return thread;
@@ -121,8 +149,9 @@ export function signalProcess(process: Process, signal: number): void {
     if (state === null || ((state.caught | state.blocked) & signalBit(signal)) === 0n) return;
   }
   syscall(SYS.kill, process.pid, signal);
-  if (signal === SIGNAL.SIGKILL) endProcess(process, null);
-  else noticeSignal(process);
+  if (signal === SIGNAL.SIGKILL) return endProcess(process, null);
+  if (process.host.pidNamespace !== null) process.sentSignals.add(signal);
+  noticeSignal(process);
 }
 
 function setPaused(process: Process, isPaused: boolean): void {
@@ -162,6 +191,7 @@ export function endProcess(process: Process, known: Ended | null, tellsOthers = 
   const { host, parent } = process;
   if (process.hasEnded) return; // it has gone with the main process of its container
   let ended = known;
+  if (process === host.main) endNamespace(host);
   // The kernel reports the main thread only after all others.
   for (const thread of [...process.threads].toReversed()) {
     thread.end();
@@ -181,6 +211,7 @@ export function endProcess(process: Process, known: Ended | null, tellsOthers = 
   if (!tellsOthers) return;
   wakeRobustFutexes(host);
   tellChildren(process);
+  if (host.pidNamespace !== null) tellReapers(process);
   if (parent === null || parent.hasEnded) return;
   process.wakeParent();
   noticeSignal(parent);
@@ -196,6 +227,17 @@ function tellChildren(parent: Process): void {
       !existsSync(`/proc/${first.tid}`) || (signalState(first).pending & signalBit(SIGNAL.SIGKILL)) !== 0n;
     if (isKilled) endProcess(child, null);
     else noticeSignal(child);
+  }
+}
+
+/** An orphan goes to an ancestor that has asked for it, or else to process 1. So do the children that have ended before their parent. */
+function tellReapers({ host, parent }: Process): void {
+  const reapers = new Set([host.main]);
+  for (let ancestor = parent; ancestor !== null; ancestor = ancestor.parent) reapers.add(ancestor);
+  for (const reaper of reapers) {
+    if (reaper === null || reaper === parent || reaper.hasEnded) continue;
+    reaper.lookForChildren();
+    noticeSignal(reaper);
   }
 }
 

@@ -9,12 +9,14 @@ import type { Thread } from './thread.ts';
 const endingSignals = ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP'] as const;
 
 /** Takes a signal that was sent from outside of the simulation. */
-export function noteOutsideSignal({ world }: Thread, signal: number): void {
+export function noteOutsideSignal({ world, process }: Thread, signal: number): void {
+  if (process.sentSignals.has(signal)) return;
   world.outsideSignal ??= endingSignals.find((name) => SIGNAL[name] === signal) ?? null;
 }
 
 /** Call it for a process that the supervisor has not killed. One that waits can die unnoticed. */
 export function noteOutsideKill({ threads: [first], parent, host }: Process): void {
+  if (host.root.isContainer && host.main?.hasEnded === true) return; // the kernel has killed all others
   // A process may have asked for SIGKILL at the end of its parent.
   if (first === undefined || parent?.hasEnded === true || isStopped(first.tid)) return;
   const status = orElse(() => fileTextOrNull(`/proc/${first.tid}/status`), null);

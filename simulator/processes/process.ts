@@ -7,6 +7,7 @@ import type { Jvm } from '../jvm/jvm.ts';
 import { filesMax } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
 import type { User } from '../machine/users.ts';
+import { innerIdOf } from './pid-namespace.ts';
 import type { Thread } from './thread.ts';
 
 /** What belongs to the memory of a process. After `vfork`, parent and child share it. */
@@ -33,6 +34,12 @@ export type FutexWaiter = {
 /** A process of a simulated host. Its id is real, and repeats because the simulation has a namespace of process ids. */
 export class Process {
   readonly pid: number;
+  /** The id that programs see. It differs from `pid` in a container. */
+  readonly innerId: number;
+  /** The monotonic clock of its host when it was forked. */
+  readonly forkedNs: number;
+  /** The signals that the supervisor has sent to it. In a container they look like those from outside the simulation. */
+  readonly sentSignals: Set<number> = new Set();
   readonly pidfd: number;
   readonly host: Host;
   /** Null: the supervisor started it. */
@@ -69,6 +76,8 @@ export class Process {
 
   constructor(pid: number, host: Host, parent: Process | null) {
     this.pid = pid;
+    this.innerId = innerIdOf(host, pid);
+    this.forkedNs = host.clock.monotonicNs;
     this.pidfd = check(syscall(SYS.pidfd_open, pid, 0), 'pidfd_open');
     this.host = host;
     this.parent = parent;
@@ -105,7 +114,11 @@ export class Process {
 
   /** Lets the threads of its parent that wait for a child look again. */
   announceChange(): void {
-    for (const thread of this.parent?.waitingForChild ?? []) thread.wake();
-    this.parent?.waitingForChild.clear();
+    this.parent?.lookForChildren();
+  }
+
+  lookForChildren(): void {
+    for (const thread of this.waitingForChild) thread.wake();
+    this.waitingForChild.clear();
   }
 }

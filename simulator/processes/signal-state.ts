@@ -34,10 +34,17 @@ export function signalState({ tid, process }: Thread): SignalState {
   };
 }
 
-/** Whether the supervisor has to drop a signal that the thread is about to take, because the kernel does not know it as a process 1. */
+/** Whether the supervisor has to drop a signal that the thread is about to take, as Linux does for a process 1. */
 export function isDropped(thread: Thread, signal: number): boolean {
   const bit = signalBit(signal) & harmlessToFirst & ~harmless;
   return bit !== 0n && isFirst(thread.process) && (signalState(thread).caught & bit) === 0n;
+}
+
+/** Whether the signal that the thread is about to take has to end a process 1. The kernel never ends a traced one, not even after a crash. */
+export function endsFirstProcess(thread: Thread): boolean {
+  if (thread.signal === 0 || thread.process.innerId !== 1) return false;
+  const { ignored, caught } = signalState(thread);
+  return ((ignored | caught) & signalBit(thread.signal)) === 0n;
 }
 
 /** The last stop of a run does not wait for a process that has no handler. */

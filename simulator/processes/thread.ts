@@ -44,6 +44,8 @@ export type Wait = Readonly<{
 /** A thread of a simulated program. Unless it has the turn, it stands at a ptrace stop, mostly at the entry of a system call. */
 export class Thread {
   readonly tid: number;
+  /** The id that programs see. It differs from `tid` in a container. */
+  readonly innerId: number;
   readonly process: Process;
   readonly host: Host;
   readonly world: World;
@@ -82,8 +84,9 @@ export class Thread {
   /** A copy that it held longer than the call would hide the program's `close`. */
   #copies: Copy[] = [];
 
-  constructor(tid: number, process: Process) {
+  constructor(tid: number, process: Process, innerId: number = tid) {
     this.tid = tid;
+    this.innerId = innerId;
     this.process = process;
     this.host = process.host;
     this.world = process.host.world;

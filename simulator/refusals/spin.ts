@@ -19,7 +19,7 @@ export class Spin extends Refusal {
     const advice = isBesideHold ? '. It may wait for a stalled thread; leave out the fault "stall" and --races' : '';
     // The node chose the names, and they end up in a terminal.
     super(
-      `${process.title} spins: its thread ${tid} (${name}, in ${placeOf(thread)}) ${deed}${advice}`.replaceAll(
+      `${process.title} spins: its thread ${thread.innerId} (${name}, in ${placeOf(thread)}) ${deed}${advice}`.replaceAll(
         /\p{Cc}/gu,
         '?',
       ),

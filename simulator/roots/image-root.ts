@@ -15,6 +15,7 @@ import type { Host } from '../machine/host.ts';
 import { sdkLibrary, sdkLibraryPath } from '../machine/sdk-library.ts';
 import { newPipe } from '../machine/standard-pipes.ts';
 import { userIn } from '../machine/users.ts';
+import { updateHostsFile } from '../network/move-host.ts';
 import { nodePlaces } from '../places.ts';
 import type { Container, ContainerMount } from '../protocol.ts';
 import { Refusal } from '../refusals/refusal.ts';
@@ -29,6 +30,7 @@ export class ImageRoot extends NodeRoot {
   readonly standardStreams: readonly number[];
   /** The real files and folders that it shows, by their path inside. */
   readonly #real = new Map<string, string>();
+  readonly #hostsText: string | undefined;
   readonly #volumes: string[] = [];
 
   /** A folder that is on the disk already keeps its files. @throws Refusal */
@@ -42,6 +44,7 @@ export class ImageRoot extends NodeRoot {
     this.hasFirstProcess = hasInit !== true;
     // Nobody writes to the pipe, or closes it.
     this.standardStreams = keepsInput === true ? [newPipe().read] : [];
+    this.#hostsText = files['/etc/hosts'];
     this.hostname = hostname;
     this.workingFolder = folder;
     tree.show(this.#source(image), '/');
@@ -77,8 +80,14 @@ export class ImageRoot extends NodeRoot {
     return at !== undefined && this.#volumes.includes(at) ? at : null;
   }
 
+  /** As in Docker, each start has a new /dev and a new /etc/hosts. */
   beginLife(): void {
+    const { host, tree } = this;
     this.loseMemory();
+    if (host.world.request.sharesProcessIds === true) return;
+    this.resetDevices();
+    if (this.#hostsText !== undefined) writeFileSync(tree.outside('/etc/hosts', true), this.#hostsText);
+    updateHostsFile(host);
   }
 
   #mount(mount: ContainerMount): void {

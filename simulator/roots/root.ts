@@ -37,7 +37,7 @@ export interface Root {
 }
 
 /** Where a node can open a descriptor of the supervisor. */
-export const supervisorDescriptors = '/proc/1/supervisor';
+export const supervisorDescriptors = '/sys/supervisor';
 
 /** Files there are no inputs of the run. */
 const ownFiles = /^\/(?:proc|sys|dev|run\/ballotproof(?!\/(?:home|node_modules|3)\/))\//;

@@ -87,7 +87,8 @@ export class ThreadStacks {
   #readRuntime(thread: Thread): void {
     const { host, process } = thread;
     const { jvm } = process.space;
-    for (const [tid, owner] of jvm === undefined ? [] : monitorOwners(thread, jvm)) this.#monitorOwners.set(tid, owner);
+    for (const [id, owner] of jvm === undefined ? [] : monitorOwners(thread, jvm))
+      this.#monitorOwners.set(tidOf(host, id), owner && tidOf(host, owner));
     for (const { top, count } of orElse(() => restingGoroutines(thread), []))
       this.#goroutines.push({ node: host.name, program: process.name, count, stack: this.#reader.read(thread, top) });
   }
@@ -104,7 +105,7 @@ export class ThreadStacks {
       }));
     const owner = call === 'futex' && wait?.deadline === null ? memory.readInt((args.wordAt ?? 0) + ownerAt) : null;
     const stack = jvm === null ? this.#reader.read(thread, stackTop(registers)) : [];
-    return { node: host.name, program: process.name, call, tid, owner, stack, methods };
+    return { node: host.name, program: process.name, call, tid, owner: owner && tidOf(host, owner), stack, methods };
   }
 }
 
@@ -115,6 +116,11 @@ function blockedGoroutines({ stack, ...seen }: SeenGoroutines): readonly ThreadS
   if (names[0] !== 'runtime.gopark' || waitsFor === undefined) return [];
   const frames = ownFrames(stack).filter(({ name }) => name?.startsWith('sync.') !== true);
   return [{ ...seen, call: null, lock: 'waits', waitsFor, isGoroutine: true, frames }];
+}
+
+/** Locks name their owners by inner ids, which several containers may have. 0: the thread has ended. */
+function tidOf(host: Host, innerId: number): number {
+  return host.threadWithId(innerId)?.tid ?? 0;
 }
 
 function waitsForItself(tid: number, owners: ReadonlyMap<number, number | null>): boolean {

@@ -140,6 +140,8 @@ function openOnDisk(thread: Thread, disk: Disk, path: string, flags: number): vo
 
 /** Whether the path names a descriptor of the thread that leads to its log. */
 function isLog(thread: Thread, path: string): boolean {
+  // Jobs whose own output goes elsewhere write to the log of their container in this way.
+  if (thread.host.pidNamespace !== null && /^\/proc\/1\/fd\/[12]$/.test(path)) return true;
   const name = /^\/(?:dev|dev\/fd|proc\/(?:self|1)\/fd)\/(stdout|stderr|\d+)$/.exec(path)?.[1];
   const file = name === undefined ? null : thread.inspect({ stdout: 1, stderr: 2 }[name] ?? Number(name));
   return file !== null && thread.host.log.isOutput(file);

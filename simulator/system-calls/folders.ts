@@ -98,12 +98,16 @@ function listFolder(thread: Thread, { descriptor, bufferAt, size }: Arguments<'g
 }
 
 /** /proc lists only the processes of the host. */
-function entriesFor({ disk, processes }: Host, folder: Descriptor): readonly Entry[] | number {
+function entriesFor({ disk, processes, pidNamespace }: Host, folder: Descriptor): readonly Entry[] | number {
   const entries = entriesOf(folder, folder.device === disk?.device);
-  if (typeof entries === 'number' || folder.device !== proc.dev || folder.inode !== proc.ino) return entries;
-  return entries.filter(
-    ({ name }) => /^(?:\.\.?|self)$/.test(name.toString()) || processes.has(Number(name.toString())),
-  );
+  if (
+    typeof entries === 'number' ||
+    folder.device !== (pidNamespace?.procDevice ?? proc.dev) ||
+    folder.inode !== proc.ino
+  )
+    return entries;
+  const isOwn = (id: number): boolean => (pidNamespace === null ? processes.has(id) : id > 0);
+  return entries.filter(({ name }) => /^(?:\.\.?|self)$/.test(name.toString()) || isOwn(Number(name.toString())));
 }
 
 /** In their order; or a negated error number. Outside the disk, the inode numbers are not those of `stat`, as on an overlay. */

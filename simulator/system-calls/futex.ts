@@ -105,7 +105,7 @@ function wait(thread: Thread, args: Futex, isAbsolute: boolean): void {
 
 /** A lock with priority inheritance. The word has the id of its owner. There are no priorities here, so a waiter just tries again. */
 function lock(thread: Thread, args: Futex, operation: number): void {
-  const { memory, tid } = thread;
+  const { memory, innerId: tid } = thread;
   const { wordAt, timeoutAt } = args;
   const value = memory.readInt(wordAt) | FUTEX_WAITERS;
   const owner = value & FUTEX_TID_MASK;
@@ -139,7 +139,7 @@ function lock(thread: Thread, args: Futex, operation: number): void {
 }
 
 function unlock(thread: Thread, args: Futex): void {
-  if ((thread.memory.readInt(args.wordAt) & FUTEX_TID_MASK) !== thread.tid) return thread.answer(-ERRNO.EPERM);
+  if ((thread.memory.readInt(args.wordAt) & FUTEX_TID_MASK) !== thread.innerId) return thread.answer(-ERRNO.EPERM);
   thread.memory.writeInt(args.wordAt, 0);
   wake(thread, keyOf(thread, args), 1);
   thread.answer(0);

@@ -45,7 +45,7 @@ export const machineCalls: Handlers = handlers({
   sched_rr_get_interval: (thread, { resultAt }) => give(thread, resultAt, timespec.encode({})),
   // Programs test their own addresses in this way.
   'process_vm_readv process_vm_writev': (thread, { pid }) => {
-    if (pid !== thread.process.pid) answerMissing(thread, 'access to the memory of another process', 'EPERM');
+    if (pid !== thread.process.innerId) answerMissing(thread, 'access to the memory of another process', 'EPERM');
   },
   membarrier: (thread, { command }) => {
     const known = command === MEMBARRIER_CMD_QUERY ? thread.execute() : -1;

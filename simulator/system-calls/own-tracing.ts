@@ -13,7 +13,7 @@ const { readRequest, vectorSet } = architecture.ptrace;
 export const tracingCalls: Handlers = handlers({
   ptrace: (thread, { command, tid, value, resultAt }) => {
     const { host, process, memory } = thread;
-    const target = [...host.threads()].find((one) => one.tid === tid);
+    const target = host.threadWithId(tid);
     const isKnown = [readRequest, PTRACE_ATTACH, PTRACE_DETACH, PTRACE_GETREGSET].includes(command);
     if (isKnown && target === undefined) return thread.answer(-ERRNO.ESRCH);
     if (!isKnown || target?.process.space !== process.space || target.process === process)
@@ -23,10 +23,10 @@ export const tracingCalls: Handlers = handlers({
       process.cleanUps.add(() => detach(target));
     } else if (target.tracer !== process) return thread.answer(-ERRNO.ESRCH);
     else if (command === PTRACE_DETACH) detach(target);
-    else if (command === readRequest) memory.write(resultAt, new Registers(tid).load().general);
+    else if (command === readRequest) memory.write(resultAt, new Registers(target.tid).load().general);
     else if (![NT_PRSTATUS, vectorSet].includes(value)) return thread.answer(-ERRNO.EINVAL);
     else {
-      const all = value === NT_PRSTATUS ? new Registers(tid).load().general : vectorRegisters(tid);
+      const all = value === NT_PRSTATUS ? new Registers(target.tid).load().general : vectorRegisters(target.tid);
       const bytes = all.subarray(0, memory.get(iovec.iov_len, resultAt));
       memory.write(memory.get(iovec.iov_base, resultAt), bytes);
       memory.set(iovec.iov_len, resultAt, bytes.length);
@@ -37,8 +37,7 @@ export const tracingCalls: Handlers = handlers({
 
 /** Answers a `wait4` for a thread that the caller has attached to. False: it waits for something else. */
 export function giveTracedStop(thread: Thread, tid: number, statusAt: number): boolean {
-  if (tid <= 0 || ![...thread.host.threads()].some((one) => one.tid === tid && one.tracer === thread.process))
-    return false;
+  if (tid <= 0 || thread.host.threadWithId(tid)?.tracer !== thread.process) return false;
   if (statusAt !== 0) thread.memory.writeInt(statusAt, (SIGNAL.SIGSTOP << 8) | 0x7f);
   thread.answer(tid);
   return true;

@@ -1,5 +1,5 @@
 /** Starting, ending and waiting for processes and threads. `processes/lifecycle.ts` handles the events that follow. */
-import { pathAt, placeOf, syscall } from '#simulator/tracer';
+import { pathAt, placeOf } from '#simulator/tracer';
 import {
   AT_FDCWD,
   CLD_CONTINUED,
@@ -15,6 +15,7 @@ import {
 import { rusage, siginfo_t } from '#simulator/tracer/structures';
 import { page } from '../clock/clock-code.ts';
 import { SIGNAL } from '../linux.ts';
+import { groupOf } from '../machine/process-files.ts';
 import { canTakeSignal } from '../processes/signal-state.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
@@ -54,6 +55,7 @@ export const processCalls: Handlers = handlers({
   // The kernel would not report the end of the main thread before that of the others, so it ends last.
   exit: (thread) => {
     const { tid, process } = thread;
+    if (thread.innerId === 1) thread.mayEndOthers = true;
     if (tid === process.pid) thread.waitUntil({ isReady: () => process.threads.size === 1 });
   },
   wait4: (thread, { pid: wanted, exitStatusAt, options, usageAt }) => {
@@ -94,11 +96,10 @@ export const processCalls: Handlers = handlers({
 
 /** The supervisor pauses processes itself, so the kernel cannot report that. `wanted` is as in `wait4`. */
 function takeChange({ host, process }: Thread, wanted: number, options: number): Change | null {
-  const groupOf = (pid: number): number => syscall(SYS.getpgid, pid);
   for (const child of host.processes.values()) {
-    const { parent, pid, change } = child;
+    const { parent, innerId: pid, change } = child;
     if (parent !== process || change === null || (options & changes[change].option) === 0) continue;
-    if (wanted > 0 ? wanted !== pid : wanted !== -1 && groupOf(pid) !== (-wanted || groupOf(process.pid))) continue;
+    if (wanted > 0 ? wanted !== pid : wanted !== -1 && groupOf(child) !== (-wanted || groupOf(process))) continue;
     if ((options & WNOWAIT) === 0) child.change = null;
     return { pid, ...changes[change] };
   }

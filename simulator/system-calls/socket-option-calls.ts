@@ -1,5 +1,5 @@
 /** `setsockopt` and `getsockopt`. */
-import type { Arguments } from '#simulator/tracer';
+import { type Arguments, NativeBuffer, syscall } from '#simulator/tracer';
 import {
   AF_INET6,
   AF_NETLINK,
@@ -12,6 +12,7 @@ import {
   SOCK_STREAM,
   SOL_IP,
   SOL_IPV6,
+  SYS,
 } from '#simulator/tracer/constants';
 import { ucred } from '#simulator/tracer/structures';
 import { multicastRefusal } from '../network/datagrams.ts';
@@ -24,6 +25,8 @@ import { answerMissing } from './handlers.ts';
 import { takeError } from './socket-errors.ts';
 
 const optionBytesMax = 256;
+/** A `ucred` and its size. */
+const peer = new NativeBuffer(ucred.sizeof + 4);
 
 /** Storing these would promise something that never happens. Programs do without them, as on an older kernel. */
 const missing: ReadonlyMap<string, string> = new Map(
@@ -73,14 +76,20 @@ export function getOption(thread: Thread, args: Arguments<'getsockopt'>, socket:
 }
 
 /** For SO_PEERCRED of a unix socket. The kernel knows the process at the other end, but only the supervisor knows its user. */
-export function givePeerUser(thread: Thread, { level, option, valueAt, sizeAt }: Arguments<'getsockopt'>): void {
+export function givePeerUser(
+  thread: Thread,
+  { descriptor, level, option, valueAt, sizeAt }: Arguments<'getsockopt'>,
+): void {
   const { memory, world, process } = thread;
   if (`${level}/${option}` !== OPTION.SO_PEERCRED || thread.execute() < 0 || memory.readInt(sizeAt) < ucred.sizeof)
     return;
-  const pid = memory.get(ucred.pid, valueAt);
+  // The program gets the id 0 for a process of another container, so the supervisor asks again.
+  peer.bytes.writeInt32LE(ucred.sizeof, ucred.sizeof);
+  syscall(SYS.getsockopt, thread.copyOf(descriptor), level, option, peer.address, peer.address + ucred.sizeof);
+  const pid = ucred.pid.get(peer.bytes);
   if (pid === 0) return; // it is not connected
   const { user, group } = (world.hosts.map(({ processes }) => processes.get(pid)).find(Boolean) ?? process).user;
-  memory.write(valueAt, ucred.encode({ pid, uid: user[1], gid: group[1] }));
+  memory.write(valueAt, ucred.encode({ pid: memory.get(ucred.pid, valueAt), uid: user[1], gid: group[1] }));
 }
 
 /** Null: the socket has no such option, and the call has its answer. */

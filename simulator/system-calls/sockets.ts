@@ -59,7 +59,7 @@ export const socketCalls: Handlers = handlers({
     if (isInternet) thread.host.crashes.noteSocket(thread.process);
     const number = thread.execute({ family: AF_UNIX, type: typeAndFlags - type + SOCK_STREAM, protocol: 0 });
     const socket = adopt(thread, number, { family, isDatagram });
-    if (socket?.family === AF_NETLINK) socket.address = { ip: 0, port: thread.process.pid };
+    if (socket?.family === AF_NETLINK) socket.address = { ip: 0, port: thread.process.innerId };
   },
   bind: (thread, args) => {
     const { network } = thread.world;

@@ -138,7 +138,7 @@ function createTimer(thread: Thread, { clock, eventAt, resultAt }: Arguments<'ti
   const signal = sigevent.sigev_signo.get(event);
   const how = sigevent.sigev_notify.get(event);
   const tid = sigevent.sigev_notify_thread_id.get(event);
-  const target = how === SIGEV_THREAD_ID ? [...process.threads].find((one) => one.tid === tid) : null;
+  const target = how === SIGEV_THREAD_ID ? [...process.threads].find((one) => one.innerId === tid) : null;
   if (target === undefined || (how !== SIGEV_NONE && (signal < 1 || signal > signalMax)))
     return thread.answer(-ERRNO.EINVAL);
   // Timers of processor time never expire.
@@ -163,7 +163,7 @@ function createTimer(thread: Thread, { clock, eventAt, resultAt }: Arguments<'ti
     );
     if (signal === SIGNAL.SIGKILL || signal === SIGNAL.SIGSTOP) return signalProcess(process, signal);
     if (target === null) syscall(SYS.rt_sigqueueinfo, process.pid, signal, info.address);
-    else syscall(SYS.rt_tgsigqueueinfo, process.pid, tid, signal, info.address);
+    else syscall(SYS.rt_tgsigqueueinfo, process.pid, target.tid, signal, info.address);
     noticeSignal(process, target ?? undefined);
   });
   const timer: SignalTimer = { interval, isWall: isWallClock(clock), space: process.space, overruns: 0 };

@@ -7,7 +7,7 @@ import { callTable, type Words } from './call-numbers.ts';
 const ownCalls = `
   read write openat close fstat fcntl ioctl lseek ftruncate mmap pipe2 dup3 eventfd2 ppoll chroot epoll_create1 open_tree setns unshare epoll_ctl epoll_pwait
   socket bind listen connect accept4 sendto recvfrom shutdown setsockopt getsockopt
-  clone execve exit wait4 kill tkill getpgid pidfd_open pidfd_getfd ptrace process_vm_readv process_vm_writev seccomp personality prctl
+  clone execve exit wait4 kill tkill getpgid setpgid setsid pidfd_open pidfd_getfd ptrace process_vm_readv process_vm_writev seccomp personality prctl
   chdir mount umount2 sethostname prlimit64 setitimer getrusage sched_setaffinity sched_getaffinity getcpu
   rt_sigaction rt_sigtimedwait rt_sigqueueinfo rt_tgsigqueueinfo semtimedop munmap preadv pwritev2 fsync fdatasync readv newfstatat
 `;
@@ -81,10 +81,12 @@ export const CLOCK_TAI = 11;
 
 export const CLONE_VM = 0x100;
 export const CLONE_VFORK = 0x4000;
+export const CLONE_PARENT = 0x8000;
 export const CLONE_THREAD = 0x10000;
 export const CLONE_UNTRACED = 0x800000;
 export const CLONE_NEWNS = 0x20000;
 export const CLONE_NEWIPC = 0x8000000;
+export const CLONE_NEWPID = 0x20000000;
 export const CLONE_NEWNET = 0x40000000;
 
 export const DT_NULL = 0;
@@ -244,6 +246,8 @@ export const NT_PRFPREG = 2;
 export const NT_PRPSINFO = 3;
 export const NT_AUXV = 6;
 
+export const O_RDONLY = 0;
+export const O_WRONLY = 1;
 export const O_ACCMODE = 3;
 export const O_APPEND = 0x400;
 export const O_NONBLOCK = 0x800;
@@ -269,6 +273,7 @@ export const POSIX_SPAWN_SETSIGDEF = 4;
 export const POSIX_SPAWN_SETSIGMASK = 8;
 
 export const PR_TSC_SIGSEGV = 2;
+export const PR_SET_NAME = 15;
 export const PR_GET_TSC = 25;
 export const PR_SET_TSC = 26;
 export const PR_SET_NO_NEW_PRIVS = 38;

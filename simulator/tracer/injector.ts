@@ -1,8 +1,8 @@
 import { architecture, REGISTER } from './architecture/index.ts';
-import { MAP_ANONYMOUS, MAP_PRIVATE, PROT_READ, PROT_WRITE, SIGNAL, SYS } from './constants.ts';
+import { AT_FDCWD, MAP_ANONYMOUS, MAP_PRIVATE, PROT_READ, PROT_WRITE, SIGNAL, SYS } from './constants.ts';
 import { RemoteMemory } from './memory.ts';
 import { check, syscall } from './native.ts';
-import { EVENT, isSentFromOutside, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
+import { EVENT, isSentFromOutside, newThreadOf, Registers, stepOneInstruction, waitFor } from './ptrace.ts';
 import { readVdso, type Vdso } from './vdso.ts';
 
 const SYSCALL_INSTRUCTION = Buffer.from(architecture.instructions.systemCall, 'hex');
@@ -15,15 +15,16 @@ export class Injector {
   readonly vdso: Vdso;
   /** The signals that arrived meanwhile from another namespace. After `restore`, they no longer show their sender. */
   readonly outsideSignals: number[] = [];
-  readonly #tid: number;
+  readonly tid: number;
   readonly #memory: RemoteMemory;
   readonly #original: Registers;
   readonly #scratch: Registers;
   readonly #instruction: number;
   readonly #heldSignals: number[] = [];
+  #child = 0;
 
   constructor(tid: number) {
-    this.#tid = tid;
+    this.tid = tid;
     this.#memory = new RemoteMemory(tid);
     this.#original = new Registers(tid).load();
     this.#scratch = new Registers(tid);
@@ -39,15 +40,30 @@ export class Injector {
     registers.setArguments(values);
     registers.issue(call, this.#instruction);
     for (;;) {
-      stepOneInstruction(this.#tid);
-      const report = waitFor(this.#tid);
-      if (report?.kind !== 'stopped') throw new Error(`process ${this.#tid} ended while it was being prepared`);
+      stepOneInstruction(this.tid);
+      const report = waitFor(this.tid);
+      if (report?.kind !== 'stopped') throw new Error(`process ${this.tid} ended while it was being prepared`);
       if (report.event === EVENT.EXEC) return 0;
+      if (report.event === EVENT.FORK) this.#child = newThreadOf(this.tid);
       if (report.event !== EVENT.NONE) continue;
       if (report.signal === SIGNAL.TRAP) return registers.load().word(REGISTER.result);
       this.#heldSignals.push(report.signal);
-      if (isSentFromOutside(this.#tid)) this.outsideSignals.push(report.signal);
+      if (isSentFromOutside(this.tid)) this.outsideSignals.push(report.signal);
     }
+  }
+
+  /** Makes a stopped copy of the process. `flags` are those of `clone`. */
+  fork(flags: number): Injector {
+    check(this.call(SYS.clone, flags), 'clone');
+    waitFor(this.#child);
+    return new Injector(this.#child);
+  }
+
+  /** Opens a file in the tracee for one call, which has to succeed. */
+  withFile(path: string, flags: number, call: (descriptor: number) => number): void {
+    const descriptor = check(this.call(SYS.openat, AT_FDCWD, this.placeText(path), flags), `opening ${path}`);
+    check(call(descriptor), `using ${path}`);
+    this.call(SYS.close, descriptor);
   }
 
   /** Copies bytes to new memory in the tracee, and returns their address there. */
@@ -58,6 +74,11 @@ export class Injector {
     );
     this.#memory.write(address, bytes);
     return address;
+  }
+
+  /** Places a C string. */
+  placeText(text: string): number {
+    return this.place(Buffer.from(`${text}\0`));
   }
 
   /** Places an array of 64-bit words. */
@@ -79,6 +100,6 @@ export class Injector {
   /** Puts the thread back where it was, and sends again the signals that arrived meanwhile. */
   restore(): void {
     this.#original.store();
-    for (const signal of this.#heldSignals) syscall(SYS.tkill, this.#tid, signal);
+    for (const signal of this.#heldSignals) syscall(SYS.tkill, this.tid, signal);
   }
 }

@@ -8,6 +8,8 @@ test.each<[ComposeService, string]>([
   [{ key_of_the_future: { a: 1 } }, 'the simulator has no "key_of_the_future". Remove it'],
   [{ network_mode: 'host' }, 'the simulator has no "network_mode: host". Remove it, and let'],
   [{ ipc: 'service:other' }, 'the simulator has no "ipc: service:other"'],
+  [{ sysctls: { 'net.ipv4.tcp_keepalive_time': '5s' } }, 'tcp_keepalive_time is "5s". Give it a whole number from 1'],
+  [{ sysctls: ['net.ipv4.tcp_syn_retries=0'] }, 'from 1 to 127'],
   [{ volumes_from: ['other'] }, 'List the volumes by name'],
   [{ deploy: { replicas: 2 } }, 'it has replicas. Write one service for each'],
 ])('%j is refused', (service, objection) => {
@@ -27,7 +29,8 @@ test.each<[ComposeService, readonly string[]]>([
     ['deploy.resources.limits.cpus'],
   ],
   [{ healthcheck: { test: ['NONE'], part_of_the_future: 1, 'x-note': 1 } }, ['healthcheck.part_of_the_future']],
-  [{ network_mode: 'none', ipc: 'host', sysctls: { a: 1 } }, ['network_mode', 'ipc', 'sysctls']],
+  [{ network_mode: 'none', ipc: 'host', sysctls: { a: 1 } }, ['network_mode', 'ipc', 'sysctls.a']],
+  [{ sysctls: ['net/core/somaxconn=8', 'net.ipv4.tcp_retries2=3', 'kernel.msgmax=9'] }, ['sysctls.kernel.msgmax']],
   [{ tmpfs: '/a:size=1m', volumes: ['/dev/shm:/dev/shm'] }, ['tmpfs.size', 'the mount /dev/shm']],
 ])('%j runs, with a warning about %j', (service, keys) => {
   expect([objectionTo('db', service), ignoredKeys(service)]).toEqual([null, keys]);

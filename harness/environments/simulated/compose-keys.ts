@@ -1,10 +1,12 @@
 /** What becomes of each key of a Compose service in a simulation: it is honoured, harmless, ignored with a warning, or refused. */
 import { imageArchitecture, kernelArchitecture } from '#foundation';
 import { clientsSender } from '#nemesis';
+import { isSimulatedSysctl, simulatedSysctls } from '#simulator';
 import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
 import { otherKeys, quietKeys } from '../compose/ignored-keys.ts';
 import { mountOf } from '../compose/mounts.ts';
 import { isOfMachine } from '../compose/state-volumes.ts';
+import { sysctlsOf } from './compose-settings.ts';
 
 const honoured = `image build command entrypoint environment env_file extends user working_dir hostname domainname container_name links
   extra_hosts ports expose tmpfs restart init stop_signal stop_grace_period profiles scale stdin_open tty mem_limit network_mode=bridge
@@ -13,7 +15,7 @@ const honoured = `image build command entrypoint environment env_file extends us
   configs.source configs.target configs.mode secrets.source secrets.target secrets.mode
   healthcheck.test healthcheck.disable healthcheck.interval healthcheck.timeout healthcheck.retries healthcheck.start_period
   healthcheck.start_interval post_start.command post_start.environment post_start.user post_start.working_dir
-  deploy.replicas deploy.restart_policy deploy.resources.limits.memory`;
+  deploy.replicas deploy.restart_policy deploy.resources.limits.memory sysctls`;
 
 /** These cannot matter. */
 const harmless = [
@@ -34,7 +36,7 @@ const harmless = [
 /** Programs may notice that these have no effect. So they get a warning, like each part of a key that is not listed above. */
 const noticeable = `blkio_config cap_drop cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset
   dns dns_opt dns_search external_links mac_address mem_reservation mem_swappiness memswap_limit pids_limit pre_stop read_only shm_size
-  storage_opt sysctls ulimits uts`;
+  storage_opt ulimits uts`;
 
 /** For the keys that are refused. Any other one has to be removed. */
 const remedies: Readonly<Record<string, string>> = {
@@ -56,6 +58,12 @@ export function objectionTo(name: string, service: ComposeService): string | nul
   if (mode !== 'bridge' && mode !== 'none') return lacks('network_mode', `network_mode: ${mode}`);
   if (typeof ipc === 'string' && ipc.includes(':')) return lacks('ipc', `ipc: ${ipc}`);
   if (instancesOf(service) > 1) return 'it has replicas. Write one service for each';
+  for (const [setting, value] of Object.entries(sysctlsOf(service))) {
+    if (!isSimulatedSysctl(setting)) continue;
+    const { min, max } = simulatedSysctls[setting];
+    if (!/^\d+$/.test(value) || Number(value) < min || Number(value) > max)
+      return `its sysctl ${setting} is ${JSON.stringify(value)}. Give it a whole number from ${min} to ${max}`;
+  }
   const fixed = Object.values(networksOf(service)).filter((network) => network?.ipv4_address !== undefined);
   return fixed.length > 1
     ? 'it has several fixed addresses, and the simulator has one network. Keep one of them'
@@ -68,6 +76,7 @@ export function ignoredKeys(service: ComposeService): readonly string[] {
   const ofKernel = volumes.map(mountOf).filter((mount) => isOfMachine(mount) && !mount.target.startsWith('/etc/'));
   return [
     ...otherKeys(service, quiet).map((key) => key.replace('.*', '')),
+    ...Object.keys(sysctlsOf(service)).flatMap((name) => (isSimulatedSysctl(name) ? [] : `sysctls.${name}`)),
     ...(JSON.stringify(tmpfs ?? '').includes('size=') ? ['tmpfs.size'] : []),
     ...ofKernel.map(({ target }) => `the mount ${target}`),
   ];

@@ -26,6 +26,7 @@ import {
   serviceSettings,
   startHooks,
   stopGraceMs,
+  sysctlsOf,
 } from './compose-settings.ts';
 import type { Prepared, PrepareRequest } from './prepare-services.ts';
 import { nameFiles, type Service } from './service.ts';
@@ -98,6 +99,7 @@ export async function composeServices(
       optional: optionalServices(service),
       restart: restartRule(service),
       memoryBytes: memoryLimit(service),
+      sysctls: sysctlsOf(service),
       keepsInput: service['stdin_open'] === true || service['tty'] === true,
       hasInit: service['init'] === true,
       stopGraceMs: stopGraceMs(service),

@@ -1,5 +1,6 @@
 /** What the keys of a Compose service mean in a simulation. */
 import { isObject } from '#foundation';
+import type { Sysctls } from '#simulator';
 import type { ComposeService } from '../compose/compose-file.ts';
 import { listedPorts } from '../compose/ports.ts';
 import { type HealthSettings, type ImageSettings } from '../images/image-settings.ts';
@@ -51,6 +52,16 @@ function withEnvironment(variables: ImageSettings['variables'], environment: unk
   };
   return Object.fromEntries(
     Object.entries(all).flatMap(([name, value]) => (value === null ? [] : [[name, String(value)]])),
+  );
+}
+
+/** They are written like variables, as a list or as a map. A name may have slashes in place of dots. */
+export function sysctlsOf({ sysctls }: ComposeService): Sysctls {
+  return Object.fromEntries(
+    Object.entries(withEnvironment({}, sysctls)).map(([name, value]) => [
+      name.trim().replaceAll('/', '.'),
+      value.trim(),
+    ]),
   );
 }
 

@@ -1,4 +1,4 @@
-import type { ContainerMount, RunAs } from '#simulator';
+import type { ContainerMount, RunAs, Sysctls } from '#simulator';
 import type { ImageSettings } from '../images/image-settings.ts';
 
 /** An image as the controller knows it. `id` is also its key among the sources of the simulation. */
@@ -40,6 +40,8 @@ export type Service = Readonly<{
   restart: Readonly<{ after: 'failure' | 'any'; times: number | null }> | null;
   /** Absent: the usual limit. */
   memoryBytes?: number | undefined;
+  /** Absent: it has the defaults. */
+  sysctls?: Sysctls;
   /** Whether its standard input stays open. */
   keepsInput: boolean;
   /** Whether it has `init: true` (default: false). */

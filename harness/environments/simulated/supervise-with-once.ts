@@ -83,6 +83,7 @@ function stepRequest(request: SimulationRequest, node: string, system: System): 
       env: { ...Object.fromEntries(variables), [onceVariable]: node },
     },
     fileTimes: request.fileTimes,
+    sharesProcessIds: request.sharesProcessIds,
     packsData: true,
     listsSeen: true,
     untilNs: null,

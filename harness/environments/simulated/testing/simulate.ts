@@ -39,6 +39,7 @@ export type Options = Readonly<{
   listsPlaces?: NonNullable<SimulationRequest['listsPlaces']>;
   coverage?: CoverageOption | undefined;
   restsIdleMonitors?: boolean;
+  sharesProcessIds?: boolean;
   isComparable?: boolean;
   tracesEffects?: boolean;
   /** Default: true. */
