@@ -73,6 +73,7 @@ export { sdkAssertions } from './oracles/sdk-assertions.ts';
 export { digestProblems, type NodeDigest } from './oracles/state-digests.ts';
 export { checkEcho } from './plain/check-echo.ts';
 export { checkFinalSums } from './plain/check-final-sums.ts';
+export { checkSet } from './plain/check-set.ts';
 export { plantLostAppend, plantStaleListRead, plantSwappedAppends } from './self-test/plant-list-violation.ts';
 export { logPlantings } from './self-test/plant-log-violation.ts';
 export {

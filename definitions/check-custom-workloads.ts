@@ -1,7 +1,7 @@
 import { isModelFile, knownModel } from '#checker';
 import { errorMessage, UsageError } from '#foundation';
 import { warnOnce } from '#harness/yaml';
-import { guardedWorkload } from '#workloads';
+import { guardedWorkload, marksName } from '#workloads';
 import type { SystemDefinition } from './definition.ts';
 import { customWorkloadsOf, ownWorkloadOf } from './workload-definition.ts';
 
@@ -12,6 +12,7 @@ import { customWorkloadsOf, ownWorkloadOf } from './workload-definition.ts';
 export function checkCustomWorkloads(system: string, definition: SystemDefinition, used = ''): void {
   for (const [name, workload] of Object.entries(customWorkloadsOf(definition))) {
     if (!used.split(',').includes(name) || workload === ownWorkloadOf(definition)) continue;
+    if (name === marksName && definition.pasted !== undefined) continue;
     const { check, plant } = guardedWorkload(name, workload);
     // Such a run can still find a violation, so it is not refused.
     if (typeof check === 'function' && plant === undefined)

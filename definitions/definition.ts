@@ -66,6 +66,12 @@ export type SystemDefinition = DefinitionData &
       withinMs: number;
       workload: string | null;
     }>;
+    /** @internal The key `marks`. `request`: its write in a few words. `logins`: the credentials in its lines. `prove` comes before its clients. */
+    pasted?: Readonly<{
+      request: string;
+      logins: readonly (readonly [name: string, value: string])[];
+      prove: (at: ClusterNode, signal?: AbortSignal) => Promise<void>;
+    }>;
     /** @internal Whether its probes may start programs, and so need `removed` of their nodes. */
     startsPrograms?: boolean;
     /** @internal Whether it is a YAML definition whose clients, probes and actions are all plain HTTP requests. */

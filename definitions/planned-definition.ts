@@ -42,6 +42,8 @@ export type PlannedDefinition = Readonly<{
   hasFinalCheck?: boolean;
   /** The rules of the key `operations`; absent: the definition has none. */
   ownOperations?: WorkloadDefinition['operations'];
+  /** The write of the key `marks`, such as `POST /notes`. */
+  markedWrite?: string;
   /** As in the definition. */
   leaderLog?: string;
   allowedAssertions?: readonly string[];

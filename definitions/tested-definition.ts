@@ -18,7 +18,7 @@ import {
 import { warnOnce } from '#harness/yaml';
 import type { Capability, HuntOffer } from '#interfaces';
 import { systemJson } from '#quorums';
-import { bundledWorkloads, usualAliases } from '#workloads';
+import { bundledWorkloads, marksName, usualAliases } from '#workloads';
 import { logPatternText } from './audit/log-pattern.ts';
 import { checkCustomWorkloads } from './check-custom-workloads.ts';
 import { plannedClaims } from './claims/defined-claims.ts';
@@ -113,6 +113,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       options: { workload },
     })),
     ...(ownWorkloadOf(definition) !== undefined && { usualPreset: ownWorkloadName }),
+    ...(definition.pasted !== undefined && { usualPreset: marksName }),
     hunt: huntOffer(definition),
     known: (definition.known ?? []).map(knownBugOf),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
@@ -339,6 +340,7 @@ function planned(
     ...(definition.localRead !== undefined && { hasLocalRead: true }),
     ...(finalCheckOf(definition, given.workload) !== null && { hasFinalCheck: true }),
     ...(ownWorkloadOf(definition) !== undefined && { ownOperations: ownWorkloadOf(definition)?.operations }),
+    ...(definition.pasted !== undefined && { markedWrite: definition.pasted.request }),
     ...(definition.leaderLog !== undefined && { leaderLog: definition.leaderLog }),
     ...(definition.allowedAssertions !== undefined && { allowedAssertions: [definition.allowedAssertions].flat() }),
     promisesRecovery: definition.promisesRecovery === true,

@@ -49,6 +49,7 @@ export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinitio
     ...(tested.startsPrograms === true && { startsPrograms: true }),
     sendsOnlyRequests: baseline.sendsOnlyRequests === true && tested.sendsOnlyRequests === true,
     secrets: [...new Set([baseline.secrets ?? [], tested.secrets ?? []].flat())],
+    ...(tested.pasted !== undefined && { pasted: tested.pasted }),
     customWorkloads,
     workloads: { ...baseline.workloads, ...Object.fromEntries(clients) },
   };

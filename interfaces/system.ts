@@ -152,7 +152,7 @@ export interface System extends NodesInRoles {
   /** The same for single roles, by their names. The roles that start after one wait for its steps (default: none). */
   readonly roleSteps?: ReadonlyMap<string, FirstSteps>;
   /** Called once with the first node, when all nodes are ready for the first time. */
-  prepare?(at: NodeAddress): Promise<void>;
+  prepare?(at: NodeAddress, signal?: AbortSignal): Promise<void>;
   /** The error for a node whose first start failed (default: NODE_NOT_READY, a failure of the harness). */
   failedStart?(failure: FailedStart): Error;
   /** Opens a client of a node. It connects on its first attempt. */

@@ -14,6 +14,7 @@ import type { JudgedRun } from '#harness/judge';
 import type { RepeatableRun } from '#harness/lab';
 import { type RunFiles, readPlan, runFiles } from '#harness/run';
 import type { QuorumSystem } from '#quorums';
+import { marksDefinition, marksName } from '#workloads';
 import { controller, loadDefinition, storedSource } from './load-definition.ts';
 
 /** A stored run, with the tools that its system has for it. */
@@ -52,10 +53,13 @@ export function repeatableRun(
 }
 
 function definedRun(files: RunFiles, plan: DefinedRunPlan): RunWithTools {
-  const { ownOperations } = plan.system;
+  const { ownOperations, markedWrite } = plan.system;
   const custom = async () =>
-    ownOperations !== undefined
-      ? storedOwnWorkload(ownOperations)
+    (ownOperations ?? markedWrite) !== undefined
+      ? {
+          ...(ownOperations && storedOwnWorkload(ownOperations)),
+          ...(markedWrite !== undefined && { [marksName]: marksDefinition(markedWrite) }),
+        }
       : customWorkloadsOf((await loadDefinition(storedSource(files, plan.system.source))).definition);
   const profile = definedProfile(plan, custom, controller);
   const run = { files, plan, profile: isMaelstromSource(profile.source) ? maelstromProfile(plan, profile) : profile };

@@ -5,6 +5,7 @@ import { bundledWorkloads } from './bundled-workloads.ts';
 import { numbered } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
 import { guardedWorkload } from './guarded-workload.ts';
+import { marksName, marksParts } from './marks.ts';
 import { cas, read, txn, update, write } from './operation-rules.ts';
 import { neverWorked, ownVerdict } from './own-check.ts';
 import type { HistoryLimits, Workload } from './workload.ts';
@@ -46,6 +47,7 @@ export function customWorkload(name: string, definition: WorkloadDefinition): Wo
       plant === undefined
         ? (ofModel?.plantings ?? { violation: () => ({ kind: 'no-place', reason: 'the definition has no "plant"' }) })
         : { 'violation of your own': (ops, choose) => planted(plant, ops, choose) },
+    ...(check === marksName && marksParts(definition)),
     ...(check === checkByCommand && {
       operations: operations ?? {},
       needsFinalCheck: true,

@@ -29,6 +29,7 @@ export { until } from './generator/until.ts';
 export { untilOk } from './generator/until-ok.ts';
 export { CheckMistake, guardedWorkload } from './guarded-workload.ts';
 export type { HeldKeys, LeaseAnswer, LeaseGrant, LeaseRequest } from './leases/lease-call.ts';
+export { type MarkState, marksDefinition, marksName } from './marks.ts';
 export { accessOf, readNames } from './operation-rules.ts';
 export type { KeyRange, RangeAnswer, RangeEntry, RangeRequest } from './ranges/range-call.ts';
 export type { RegisterOptions } from './register.ts';

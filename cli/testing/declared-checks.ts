@@ -187,6 +187,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
   ],
   'allows faults that the harness performs and proves': ['hunt', 'upgrade', 'changeQuorums', 'quorumModel'],
   'excuses findings of hunts, which search/excuses.long.test.ts crosses with each command': ['known'],
+  'has its own broken applications, in definitions/marks': ['marks'],
   'is an earlier name of a key with rows': ['ownFaults', 'ownWorkloads'],
 };
 

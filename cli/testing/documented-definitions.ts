@@ -42,7 +42,7 @@ export function documentedDefinitions(page: string, content: string): readonly D
 }
 
 const nodeKeys = ['packages', 'image', 'dockerfile', 'process', 'compose', 'containers', 'roles'];
-const clientKeys = ['register', 'client', 'leases', 'operations'];
+const clientKeys = ['register', 'client', 'leases', 'operations', 'marks'];
 
 /** `language`: that of a code block, or the extension of a file. Returns null if the text is no definition. */
 export function definitionKind(

@@ -4,7 +4,7 @@ import { localReadWorkload } from '#harness/run';
 import type { ClusterNode, LocalNode, NodeAddress, NodesInRoles, Receipt, StateDigest, System } from '#interfaces';
 import { leaderNodes, peersOf } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
-import { usualAliases } from '#workloads';
+import { marksName, usualAliases } from '#workloads';
 import { definedClaims } from '../claims/defined-claims.ts';
 import { LeaseHandles } from '../clients/lease-handles.ts';
 import { SessionEndpoint, textOf, within } from '../clients/session-endpoint.ts';
@@ -230,8 +230,10 @@ export function definedSystem(given: DefinedSystemParts): System {
     hidesClocks: true,
     possibleImages: () => possibleImages(definition, parts.settings, parts.image),
     ...definedClaims(definition, parts, secrets),
-    prepare: async (first) => {
+    prepare: async (first, signal) => {
       await prepareAt(at(first), parts, secrets);
+      if (parts.workload.split(',').includes(marksName))
+        await definition.pasted?.prove(at({ ...first, ...first.cluster?.find(servesClients) }), signal);
       const failed = (key: string): string => `${name}: "${key}" failed at ${first.node}`;
       if (digest !== undefined) await tryRequest(failed('digest'), () => askDigest(first), secrets);
       if (localRead !== undefined)

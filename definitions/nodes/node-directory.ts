@@ -1,6 +1,6 @@
 import type { ClusterNode } from '#interfaces';
 
-const thisMachine = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::1?\]|host\.docker\.internal)$/;
+export const thisMachine: RegExp = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::1?\]|host\.docker\.internal)$/;
 
 /** The latest known addresses of the nodes of a cluster. */
 export class NodeDirectory {

@@ -42,6 +42,7 @@ export function secretsOfRun(
       ...(text === '' ? [] : namedVariables(text, dirname(source))),
       ...[isBundled ? {} : defaults, set].flatMap((settings) => plainSettings(settings, definition)),
       ...own.variables,
+      ...(definition.pasted?.logins ?? []),
     ],
     texts: [...(composed?.texts ?? []), ...own.texts, text],
     names: [name, ...nodes, ...(composed?.names ?? []), ...roles.map((role) => role.definition.image ?? '')],

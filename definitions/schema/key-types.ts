@@ -357,6 +357,7 @@ export type YamlDefinition = DefinitionData &
           }>
       >
     >;
+    marks?: Readonly<{ write: string; read?: string }>;
     eventually?: string | Readonly<{ command: string; within?: number }>;
     ready?: YamlProbe;
     leader?: YamlProbe;

@@ -197,6 +197,19 @@ const topKeys: is.Shape = {
     'The operations of your own workload, with `{unique}`, `{shared}` and `{random:1-9}`. They need `eventually` or `promisesRecovery`.',
     'Without `eventually`, no data is checked. Either all of them are requests, or none is.',
   ),
+  marks: optional(
+    fields({
+      write: required(
+        text,
+        'A `curl` line that adds something. `{mark}` chooses the place of the mark, and `$NAME` is one of `secrets`.',
+      ),
+      read: optional(
+        text,
+        'A `curl` line that shows it, perhaps with `{mark}` or `{id}` (default: it is searched for).',
+      ),
+    }),
+    'Puts a unique mark into each write, and checks that all come back. Hunts then try `power` too.',
+  ),
   eventually: optional(
     either(text, fields(eventuallyKeys)),
     'A command that checks the system after all faults. Status 0 passes. With status 1, each line of its output is a violation.',

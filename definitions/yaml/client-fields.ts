@@ -16,7 +16,8 @@ export function clientFields(source: YamlSource): ClientFields {
   const clients = { http: httpClient(source), program: programOpener(source) };
   const { http, program } = clients;
   const hasBundled =
-    keys.operations === undefined || (keys.register ?? keys.log ?? keys.leases ?? keys.workloads) !== undefined;
+    (keys.operations ?? keys.marks) === undefined ||
+    (keys.register ?? keys.log ?? keys.leases ?? keys.workloads) !== undefined;
   const bundled = hasBundled
     ? program === null
       ? registerClient(source, http)

@@ -1,6 +1,8 @@
 import { basename, dirname, resolve } from 'node:path';
 import { textIn, warnOnce, YamlValue } from '#harness/yaml';
 import type { SystemDefinition } from '../definition.ts';
+import { loadKeptSecrets } from '../marks/kept-secrets.ts';
+import { withMarks } from '../marks/marks-field.ts';
 import { withSecretsBack } from '../nodes/stored-settings.ts';
 import { yamlSchema } from '../schema/definition-schema.ts';
 import { isExternal } from '../schema/is-external.ts';
@@ -38,6 +40,7 @@ export function loadYamlDefinition(path: string, routes: HttpRoutes = new HttpRo
   }
   checkKeysInUse(file, keys);
   const source = { file, keys: withKeysOfRoles(keys), folder: resolve(dirname(path)), routes };
+  loadKeptSecrets(source.folder, keys.secrets ?? []);
   const definition = {
     ...resolvedData(source.keys, source.folder, file.at('quorums').place),
     ...nodeFields(source),
@@ -47,7 +50,7 @@ export function loadYamlDefinition(path: string, routes: HttpRoutes = new HttpRo
     sendsOnlyRequests: sendsOnlyRequests(keys),
     ...roleFields(source, clientFields),
   };
-  return { ...definition, folder: source.folder, ...prepareField(source, definition.ready) };
+  return withMarks({ ...definition, folder: source.folder, ...prepareField(source, definition.ready) }, source);
 }
 
 /** Reports keys that have no effect beside the others, and a missing port. @throws UsageError if the nodes or clients would lack something */

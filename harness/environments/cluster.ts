@@ -156,7 +156,7 @@ class NodeCluster implements Cluster {
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
     await allOrFirstFailure(this.#first.map(async ({ serverClocks }) => serverClocks?.check?.()));
     const [prepared] = this.#members;
-    await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address), { system, signal });
+    await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address, signal), { system, signal });
     // A node that restarts may have needed all the others, and the steps above.
     for (const node of this.#first.filter(isOnTrial)) await this.#firstReady(node, stayUp(node, signal), signal);
   }

@@ -18,7 +18,7 @@ import {
   type SurvivedFault,
   survivedFaults,
 } from '#nemesis';
-import { bundledWorkload } from '#workloads';
+import { bundledWorkload, marksName } from '#workloads';
 import { avoiding } from '../../explain/avoidance.ts';
 import { withoutSceneSorts } from '../../lab/edit-plan.ts';
 import { traitsOf, usualEnvironment } from '../../plan/environment-traits.ts';
@@ -309,7 +309,7 @@ export function offeredFault(entry: string): FaultChoice {
 
 /** Nothing is known about a custom workload, so it counts as one that reads. */
 function weightOfWorkload(name: string): number {
-  const { checksEveryWrite = false, hasReads = true } = bundledWorkload(name) ?? {};
+  const { checksEveryWrite = name === marksName, hasReads = true } = bundledWorkload(name) ?? {};
   return policy.workloads.weights[checksEveryWrite ? 'checksEveryWrite' : hasReads ? 'reads' : 'other'];
 }
 

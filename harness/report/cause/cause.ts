@@ -15,6 +15,7 @@ import type { PageLogs } from '../page/page-logs.ts';
 import { type FailedScene, failedScene, timedScenes } from '../scene/failed-scene.ts';
 import { crashList } from './crash-list.ts';
 import { faultContext, mayHaveHit } from './fault-context.ts';
+import { afterLostMarks } from './lost-marks.ts';
 import { momentAt, violationMoment } from './moment.ts';
 import {
   type Course,
@@ -203,7 +204,7 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
   const [rule] = seen;
   const has = (...ids: readonly RuleId[]): boolean => ids.some((id) => seen.includes(id));
   const asItIs = {
-    what: verdictSentence(judgement).replace(/\.$/, ''),
+    what: verdictSentence(judgement).replace(/\.$/, '') + afterLostMarks(facts, course.windows),
     moment: violationMoment(facts, course.ops, logs),
   };
   if (rule === 'checker' || rule === 'alarm') return asItIs;

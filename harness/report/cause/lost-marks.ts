@@ -1,0 +1,23 @@
+import { faultTraits } from '#nemesis';
+import { marksName } from '#workloads';
+import { type FaultWindow, partsOfWindow } from '../../judge/fault-windows.ts';
+import type { RunFacts } from '../../judge/run-facts.ts';
+import { faultPhrase } from './fault-phrase.ts';
+
+const namedMax = 2;
+
+/** The faults between the last lost mark and the next one that was kept, as in ` after a kill of db`. Empty for other violations. */
+export function afterLostMarks({ verdicts }: Pick<RunFacts, 'verdicts'>, windows: readonly FaultWindow[]): string {
+  const { checker, verdict } = verdicts.find((one) => one.verdict.kind === 'invalid') ?? {};
+  if (checker !== marksName || verdict?.spanMs === undefined) return '';
+  const [fromMs, toMs] = verdict.spanMs;
+  const faults = windows
+    .filter(({ injectedNs, healedNs }) => injectedNs / 1e6 <= toMs && (healedNs ?? Infinity) / 1e6 >= fromMs)
+    .flatMap(partsOfWindow);
+  const endings = faults.filter(({ kind }) => faultTraits(kind).endsNodes === true);
+  const phrases = new Set(
+    (endings.length > 0 ? endings : faults).map((fault) => faultPhrase(fault, (nodes) => nodes.join(', '), true)),
+  );
+  if (phrases.size === 0) return '';
+  return ` after ${phrases.size > namedMax ? `${faults.length} faults` : [...phrases].join(' and ')}`;
+}
