@@ -2,6 +2,8 @@ import type { Action, ClusterNode, CustomFault, LocalNode, Members, StartAs, Sta
 import type { ClaimsDefinition } from './claims/defined-claims.ts';
 import type { DefinedSteps } from './nodes/first-steps.ts';
 import type { DefinitionData, RoleData } from './schema/key-types.ts';
+import type { Speaks } from './speaks/speaks-field.ts';
+import type { Spoken } from './speaks/spoken-cluster.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
 import type { HttpRoutes } from './yaml/http-routes.ts';
 
@@ -78,6 +80,10 @@ export type SystemDefinition = DefinitionData &
     sendsOnlyRequests?: boolean;
     /** @internal What the HTTP clients of a YAML definition share: the nodes to which they may go on, and idle connections. */
     routes?: HttpRoutes;
+    /** @internal The key `speaks` of a YAML definition. */
+    speaks?: Speaks;
+    /** @internal What its Compose file says about those nodes, once they have their client. */
+    spoken?: Spoken;
     /** @internal The key `prepare` of a YAML definition. */
     firstSteps?: DefinedSteps;
     /** @internal The files that a YAML definition gives a local process: path in its `filesFolder` → text. */

@@ -9,6 +9,7 @@ export { type ContestedPicks, contestedText, noContestedPicks, pickKinds } from 
 export { firstViolation, instanceAtFault, instanceVotes } from './claims/instance-votes.ts';
 export { tightEvidence } from './claims/tight-evidence.ts';
 export { loadDriver } from './clients/driver.ts';
+export { within } from './clients/session-endpoint.ts';
 export { elementsIn, type Micro, sqlTransactions } from './clients/sql-transactions.ts';
 export { type Answer, TcpConnection } from './clients/tcp-connection.ts';
 export { type WatchEvent, watchSession } from './clients/watch-session.ts';
@@ -50,8 +51,13 @@ export { impliedModel, readQuorumSystem, readQuorums, zooCfgNamed } from './quor
 export { declaresMembers } from './roles/declared-roles.ts';
 export { checkedDefinition } from './schema/checked-definition.ts';
 export { takenNames } from './schema/role-rules.ts';
+export { atPrimary, findPrimary, haveOnePrimary } from './speaks/at-primary.ts';
+export type { BundledClient, Login, NodeWithLogin, Promises, Server } from './speaks/bundled-client.ts';
 export { type PortProtocol, portProtocol } from './speaks/port-protocol.ts';
+export { ServerSettings } from './speaks/server-settings.ts';
+export { type Spoken, spokenCluster } from './speaks/spoken-cluster.ts';
 export { isSpokenSystem, type SpokenSystem, spokenSystems } from './speaks/spoken-systems.ts';
+export { withBundledClient } from './speaks/with-bundled-client.ts';
 export { storedOwnWorkload } from './stored-own-workload.ts';
 export { systemOf } from './system-of.ts';
 export {

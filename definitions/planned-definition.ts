@@ -1,5 +1,6 @@
 import type { GivenOption, WorkloadDefinition } from '#interfaces';
 import type { SystemDefinition } from './definition.ts';
+import type { SpokenCluster } from './speaks/spoken-cluster.ts';
 
 /** A defined system in the plan of a run: the data needed to repeat and judge the run without the definition. */
 export type PlannedDefinition = Readonly<{
@@ -16,6 +17,8 @@ export type PlannedDefinition = Readonly<{
   image: string | null;
   /** Whether its nodes are defined elsewhere; absent: no. */
   isForeign?: boolean;
+  /** For the key `speaks`; absent: the definition has none. */
+  spoken?: SpokenCluster;
   /** Whether it is an Antithesis set-up, and `source` its Compose file; absent: no. */
   isSetUp?: boolean;
   needs: SystemDefinition['needs'] | null;

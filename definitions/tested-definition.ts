@@ -102,12 +102,13 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
 export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
   if (loaded.adapted !== undefined) return loaded.adapted(loaded);
   const { name, definition } = loaded;
+  const { spoken } = definition;
   const custom = customWorkloadsOf(definition);
   const certificatesOf = certificateFinder(loaded.source);
   return {
     name,
     options: definitionOptions,
-    presets: Object.keys(custom).map((workload) => ({
+    presets: Object.keys(spoken === undefined ? custom : definition.workloads).map((workload) => ({
       name: workload,
       description: '',
       options: { workload },
@@ -115,6 +116,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     ...(ownWorkloadOf(definition) !== undefined && { usualPreset: ownWorkloadName }),
     ...(definition.pasted !== undefined && { usualPreset: marksName }),
     hunt: huntOffer(definition),
+    ...(spoken !== undefined && { usualPreset: Object.keys(definition.workloads)[0] ?? '' }),
     known: (definition.known ?? []).map(knownBugOf),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),
@@ -123,7 +125,10 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       const set = settingsWithSecrets(system.set);
       const settings = { ...settingsWithSecrets(defaultSettings(definition)), ...set };
       const secrets = loaded.secrets ?? secretsOfRun(loaded, { set, nodes, composed: loaded.composed });
-      const plan = withoutSecretWords(given, secrets);
+      const plan = withoutSecretWords(
+        spoken === undefined ? given : { ...given, system: { ...system, spoken: spoken.cluster } },
+        secrets,
+      );
       const { isVirtual } = traitsOf(plan.environment);
       const form = nodeForm(definition, plan.environment, system.image);
       if (definition.needsFolderSync === true && !isVirtual)
@@ -200,6 +205,8 @@ function huntOffer(definition: SystemDefinition): HuntOffer {
   );
   return {
     ...definition.hunt,
+    byDefault: definition.spoken?.cluster.faults ?? [],
+    untested: definition.spoken?.cluster.untested ?? [],
     settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),
     // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
     without: [
@@ -254,7 +261,7 @@ export function capabilitiesOf(
     deduplication: definition.deduplicates === true,
     data: hasData,
     // A node that forgets its votes breaks any quorums. Other roles may keep no data by design.
-    persistence: roles.every((role) => !role.votes || withData.includes(role)),
+    persistence: definition.spoken !== undefined || roles.every((role) => !role.votes || withData.includes(role)),
     'old-data': hasMachines && !isRemote,
     disks: hasMachines,
     calls: definition.containers === undefined || isVirtual,

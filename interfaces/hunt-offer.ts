@@ -4,6 +4,10 @@ export type HuntOffer = Readonly<{
   settings?: Readonly<Record<string, readonly string[]>>;
   /** Further faults that the system has to survive, as in `--nemesis`: for example `power`, `disk:slow` or a custom fault. */
   faults?: readonly string[];
+  /** Those of `faults` that the user has not asked for. A hunt does not need one that cannot run here. */
+  byDefault?: readonly string[];
+  /** What the system does not promise. Each text continues `Not tested:`, and has no full stop. */
+  untested?: readonly string[];
   /** For the name of a fault, the settings as `key=value` without which the system need not survive it. */
   onlyWith?: Readonly<Record<string, readonly string[]>>;
   /** Workloads and faults that are not drawn: for example `lock`, `kill` or `partition:bridge`. */

@@ -130,6 +130,8 @@ export interface System extends NodesInRoles {
   readonly logBytes?: number;
   /** Whether a simulated disk saves a new name only with a sync of its folder (default: false). */
   readonly needsFolderSync?: boolean;
+  /** Whether simulated disks save all files after `prepare`, as Linux has long done in a cluster that is in use (default: false). */
+  readonly startsSynced?: boolean;
   /** Values to hide in all that is stored or printed (default: none). */
   readonly secrets?: Secrets;
   /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */

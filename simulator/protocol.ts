@@ -482,6 +482,8 @@ export interface Control {
   losePower(node: string, keepsNames: boolean): boolean;
   /** Whether a program of the node has changed anything on its disk. */
   isDiskUsed(node: string): boolean;
+  /** Saves all that the node has written, and takes no time. */
+  syncDisk(node: string): void;
   /** Removes all data and all other files of a node that is down. It then gets its first data, or the copy of `keepData`. */
   erase(node: string, next?: 'first' | 'kept'): void;
   keepData(node: string): void;

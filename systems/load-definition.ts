@@ -7,29 +7,36 @@ import {
   type LoadedDefinition,
   loadMaelstrom,
   plannedSetUp,
+  type Spoken,
   testedDefinition,
   withChecksOf,
 } from '#definitions';
 import { moduleUrl, nearestWord, type Secrets, UsageError } from '#foundation';
 import { findDefinition, type RunFiles } from '#harness/run';
 import { knownSystems } from './known-systems.ts';
+import { spokenDefinition } from './spoken-definition.ts';
 
 /** The program that runs a definition in the simulator. It loads the definition again. */
 export const controller: URL = moduleUrl('systems/simulated-controller.ts');
 
 /**
  * The definition that `--system` names: a bundled system (`etcd`, also `systems/etcd`), or a file. Its HTTP clients share the connections
- * of the definition `beside` it.
+ * of the definition `beside` it. `spoken`: as in `spokenDefinition`.
  * @throws UsageError with a description of the problem
  */
-export async function loadDefinition(source: string, beside?: LoadedDefinition): Promise<LoadedDefinition> {
+export async function loadDefinition(
+  source: string,
+  beside?: LoadedDefinition,
+  spoken?: Spoken,
+): Promise<LoadedDefinition> {
   if (isMaelstromSource(source)) return { ...loadMaelstrom(source), controller };
   const known = source.replace(/^(\.\/)?systems\//, '').replace(/\/$/, '');
   const load = Object.hasOwn(knownSystems, known) ? knownSystems[known] : undefined;
   if (load !== undefined) return { name: known, source: known, definition: await load(), isBundled: true, controller };
   if (!existsSync(source)) throw new UsageError(unknownSystem(source));
   const name = basename(source, extname(source));
-  return { name, source, definition: await definitionIn(source, beside?.definition.routes), controller };
+  const definition = await spokenDefinition(name, await definitionIn(source, beside?.definition.routes), spoken);
+  return { name, source, definition, controller };
 }
 
 /** The system of a plan, whose definition or set-up is now at `source`. `secrets`: as in `KnownSecrets`. @throws UsageError */
@@ -40,23 +47,29 @@ export async function plannedSystem(
 ): Promise<ReturnType<typeof testedDefinition>> {
   const { isSetUp = false, checksOf } = plan.system;
   if (isSetUp) return plannedSetUp(plan, source, { controller, secrets });
-  const loaded = { ...(await loadDefinition(source)), secrets, ...(await firstBuildOf(plan)) };
+  const spoken = secrets && plan.system.spoken && { cluster: plan.system.spoken, secrets };
+  const loaded = {
+    ...(await loadDefinition(source, undefined, spoken)),
+    secrets,
+    ...(await firstBuildOf(plan, spoken)),
+  };
   if (checksOf === undefined) return testedDefinition(loaded);
-  const { definition: tested } = await loadDefinition(checksOf.source, loaded);
+  const { definition: tested } = await loadDefinition(checksOf.source, loaded, spoken);
   return testedDefinition({ ...loaded, definition: withChecksOf(loaded.definition, tested, checksOf.set) });
 }
 
 /** @throws UsageError */
-async function firstBuildOf({
-  firstBuild,
-}: DefinedRunPlan): Promise<Readonly<{ first?: LoadedDefinition['definition'] }>> {
+async function firstBuildOf(
+  { firstBuild }: DefinedRunPlan,
+  spoken?: Spoken,
+): Promise<Readonly<{ first?: LoadedDefinition['definition'] }>> {
   if (firstBuild === undefined) return {};
   const { source } = firstBuild;
   if (!Object.hasOwn(knownSystems, source) && !existsSync(source))
     throw new UsageError(
       `this run begins with the baseline ${source}, which is missing. Check it out and build it there.`,
     );
-  return { first: (await loadDefinition(source)).definition };
+  return { first: (await loadDefinition(source, undefined, spoken)).definition };
 }
 
 /** The source that loads the definition of a stored run here, whose `--system` was `source`. @throws UsageError */

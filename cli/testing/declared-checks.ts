@@ -184,6 +184,7 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'load',
     'without',
     'yaml workloads',
+    'speaks',
   ],
   'allows faults that the harness performs and proves': ['hunt', 'upgrade', 'changeQuorums', 'quorumModel'],
   'excuses findings of hunts, which search/excuses.long.test.ts crosses with each command': ['known'],

@@ -224,6 +224,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(ofRoles.size > 0 && { roleSteps: ofRoles }),
     ...(definition.memoryMegabytes !== undefined && { memoryBytes: definition.memoryMegabytes * 2 ** 20 }),
     needsFolderSync: definition.needsFolderSync === true,
+    startsSynced: definition.spoken !== undefined,
     allowedExits: definition.allowedExits ?? [],
     logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,

@@ -29,6 +29,12 @@ export function externalNodes(definition: SystemDefinition): ExternalNodes | nul
   return externals.get(definition) ?? null;
 }
 
+/** Returns `changed`, which has the nodes of `definition`. So Compose is not asked about them again. */
+export function withNodesOf(definition: SystemDefinition, changed: SystemDefinition): SystemDefinition {
+  externals.set(changed, externalNodes(definition));
+  return changed;
+}
+
 function externalSource({
   compose,
   containers,

@@ -50,7 +50,7 @@ export function secretsOfRun(
     taken: readSecrets(name, definition),
   });
   keepForStandIns(text, secrets);
-  return secrets;
+  return { ...definition.spoken?.secrets, ...secrets };
 }
 
 /** What the Compose project of a definition may hold secrets in. Undefined: it has none. @throws UsageError */
@@ -115,7 +115,7 @@ function sourcesIn(data: unknown): Required<Pick<SecretSources, 'variables' | 't
 }
 
 /** Empty if there is no such file. */
-function smallText(path: string): string {
+export function smallText(path: string): string {
   return orElse(() => {
     const status = statSync(path);
     return status.isFile() && status.size <= fileBytesMax ? (fileTextOrNull(path) ?? '') : '';

@@ -316,6 +316,23 @@ export type YamlDefinition = DefinitionData &
           choice?: readonly string[];
           election?: readonly string[];
         }>;
+    speaks?:
+      | 'etcd'
+      | 'mongodb'
+      | 'mysql'
+      | 'nats'
+      | 'nats-core'
+      | 'postgres'
+      | 'rabbitmq'
+      | 'redis'
+      | 'zookeeper'
+      | Readonly<{
+          system: 'etcd' | 'mongodb' | 'mysql' | 'nats' | 'nats-core' | 'postgres' | 'rabbitmq' | 'redis' | 'zookeeper';
+          ports?: readonly number[];
+          user?: string;
+          password?: string;
+          database?: string;
+        }>;
     register?: Readonly<{
       read: YamlRequest;
       write: YamlRequest;
@@ -414,6 +431,32 @@ export type YamlDefinition = DefinitionData &
             | string
             | Readonly<{ request?: string; command?: string; at?: 'leader' | 'all' | 'others' }>
           )[];
+          speaks?:
+            | 'etcd'
+            | 'mongodb'
+            | 'mysql'
+            | 'nats'
+            | 'nats-core'
+            | 'postgres'
+            | 'rabbitmq'
+            | 'redis'
+            | 'zookeeper'
+            | Readonly<{
+                system:
+                  | 'etcd'
+                  | 'mongodb'
+                  | 'mysql'
+                  | 'nats'
+                  | 'nats-core'
+                  | 'postgres'
+                  | 'rabbitmq'
+                  | 'redis'
+                  | 'zookeeper';
+                ports?: readonly number[];
+                user?: string;
+                password?: string;
+                database?: string;
+              }>;
           ready?: YamlProbe;
           leader?: YamlProbe;
           term?: YamlProbe;

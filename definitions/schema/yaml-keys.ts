@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { is } from '#harness/yaml';
 import { bundledWorkloads, usualAliases } from '#workloads';
+import { spokenSystems } from '../speaks/spoken-systems.ts';
 import { claimsFile, memberData, port, proposerData, proposersMeaning } from './data-keys.ts';
 import { headers, leaseKeys, logKeys, registerKeys, request } from './request-keys.ts';
 import { rolesKey, yamlRoleRules } from './role-keys.ts';
@@ -119,6 +120,14 @@ const proposerKeys = {
   process: optional(text, 'Runs a proposer as a local process or in the simulator (default: as the acceptors).'),
 };
 
+const speaksKeys = {
+  system: required(word(...spokenSystems), 'The system.'),
+  ports: optional(list(port, 1), 'Each node takes the first of these ports that speaks the system.'),
+  user: optional(text, 'The user of the clients (default: from the Compose file).'),
+  password: optional(text, 'Their password. `{NAME}` stands for one of the `secrets`.'),
+  database: optional(text, 'Their database, or their virtual host.'),
+};
+
 const topKeys: is.Shape = {
   port: optional(
     port,
@@ -174,6 +183,11 @@ const topKeys: is.Shape = {
   claims: optional(
     either(word('log'), fields(claimKeys, unknownKey(claimKeys))),
     'Where the nodes of a Paxos system report their promises, votes and chosen values, so that every run can check them. `log` means as JSON in their logs.',
+  ),
+  speaks: optional(
+    either(word(...spokenSystems), fields(speaksKeys, unknownKey(speaksKeys))),
+    'Gives the services of a Compose file the client of a bundled system, with the workloads and faults that this system promises to pass.',
+    'It sets `ready`, `leader`, `needs`, `data`, `hunt` and `promisesRecovery`, unless you do. `nats-core` is NATS without JetStream.',
   ),
   register: optional(
     fields(registerKeys),
@@ -292,7 +306,7 @@ export const yamlKeys: is.Shape = {
   ...topKeys,
   roles: rolesKey(
     topKeys,
-    ['command', 'process', 'environment', 'files', 'once', 'prepare', 'ready', 'leader', 'term', 'members'],
+    ['command', 'process', 'environment', 'files', 'once', 'prepare', 'ready', 'leader', 'term', 'members', 'speaks'],
     ...yamlRoleRules,
   ),
 };

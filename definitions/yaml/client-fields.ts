@@ -1,4 +1,5 @@
 import type { SystemDefinition } from '../definition.ts';
+import { hasSpeaks } from '../speaks/speaks-field.ts';
 import { clientPort } from './client-port.ts';
 import { connected, proxyHoldMs } from './connected.ts';
 import { httpClient } from './http-client.ts';
@@ -16,7 +17,7 @@ export function clientFields(source: YamlSource): ClientFields {
   const clients = { http: httpClient(source), program: programOpener(source) };
   const { http, program } = clients;
   const hasBundled =
-    (keys.operations ?? keys.marks) === undefined ||
+    ((keys.operations ?? keys.marks) === undefined && !hasSpeaks(keys)) ||
     (keys.register ?? keys.log ?? keys.leases ?? keys.workloads) !== undefined;
   const bundled = hasBundled
     ? program === null
@@ -31,7 +32,7 @@ export function clientFields(source: YamlSource): ClientFields {
     ...own,
     ...probes,
     ...eventuallyField(source),
-    ...((program === null || keys.fail !== undefined) && { failStatuses: keys.fail ?? [] }),
+    ...(((program === null && !hasSpeaks(keys)) || keys.fail !== undefined) && { failStatuses: keys.fail ?? [] }),
     workloads: { ...own?.workloads, ...bundled?.workloads },
     routes: http.cluster.routes,
     ready: (at, s) => {

@@ -10,6 +10,7 @@ import { brokenRules, origins } from '../schema/key-rules.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { resolvedData, withKeysOfRoles } from '../schema/resolved-data.ts';
 import { keysOfProgram, keysOfRequests } from '../schema/yaml-keys.ts';
+import { speaksField } from '../speaks/speaks-field.ts';
 import { actionFields } from './action-fields.ts';
 import { clientFields } from './client-fields.ts';
 import { HttpRoutes } from './http-routes.ts';
@@ -43,6 +44,7 @@ export function loadYamlDefinition(path: string, routes: HttpRoutes = new HttpRo
   loadKeptSecrets(source.folder, keys.secrets ?? []);
   const definition = {
     ...resolvedData(source.keys, source.folder, file.at('quorums').place),
+    ...speaksField(source),
     ...nodeFields(source),
     ...actionFields(source),
     ...clientFields(source),

@@ -157,6 +157,7 @@ class NodeCluster implements Cluster {
     await allOrFirstFailure(this.#first.map(async ({ serverClocks }) => serverClocks?.check?.()));
     const [prepared] = this.#members;
     await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address, signal), { system, signal });
+    if (system.startsSynced === true) for (const { driver } of this.#first) driver.syncDisk?.();
     // A node that restarts may have needed all the others, and the steps above.
     for (const node of this.#first.filter(isOnTrial)) await this.#firstReady(node, stayUp(node, signal), signal);
   }

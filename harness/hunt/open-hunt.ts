@@ -30,13 +30,21 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
   const title = `${system.name} on ${environment}`;
   say(`hunting ${title} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`);
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (entries.join(', ') || 'none')}`);
-  const leftOut = leftOutFaults(combinations, first);
+  const { byDefault = [], untested = [] } = (fixed.nemesis === undefined && system.hunt) || {};
+  const impossible = byDefault.filter((name) => !kinds.some((kind) => kind.name === name));
+  const leftOut = [
+    ...untested,
+    ...impossible
+      .filter((name) => !combinations.excluded.includes(name))
+      .map((name) => `faults of the kind ${name}, which cannot run in this set-up`),
+    ...leftOutFaults(combinations, first),
+  ];
   for (const faults of leftOut) say(`no ${faults}`);
   if (combinations.settings.length > 0) say(`settings: ${[...new Set(combinations.settings.flat())].join(', ')}`);
   // The simulator sees every look at a clock. A server that never looks at its wall clock survives a wrong one, as the definition says.
   const offered = (system.hunt?.faults ?? [])
     .map((entry) => offeredFault(entry).name)
-    .filter((name) => !(isSimulated && name === 'clock'));
+    .filter((name) => !(isSimulated && name === 'clock') && !impossible.includes(name));
   return {
     combinations,
     kinds: [...new Set(kinds.map(({ name }) => name))],

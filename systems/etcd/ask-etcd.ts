@@ -1,4 +1,4 @@
-import { HttpConnection } from '#definitions';
+import { HttpConnection, type NodeWithLogin } from '#definitions';
 import { isObject, itemsOf } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 
@@ -9,22 +9,33 @@ const usualPort = 2379;
 
 /** The connections without an open request, by address. */
 const idle = new Map<string, HttpConnection[]>();
+/** The tokens of logins, by address and password. */
+const tokens = new Map<string, string>();
 
 /**
  * Sends a request to a node.
  * @throws NotConnected if no connection was made, else an error that means an unknown outcome
  */
-export async function askEtcd(at: ClusterNode, path: string, body: object, timeoutMs = 2000): Promise<Answer> {
+export async function askEtcd(at: NodeWithLogin, path: string, body: object, timeoutMs = 2000): Promise<Answer> {
   const { address: host, port = usualPort } = at;
+  const headers = at.login?.password === undefined ? {} : { Authorization: await tokenOf(at) };
   const connections = idle.get(`${host}:${port}`) ?? [];
   idle.set(`${host}:${port}`, connections);
   const connection = connections.pop() ?? new HttpConnection(null);
-  const request = { host, port, method: 'POST', target: `/v3/${path}`, headers: {}, body: JSON.stringify(body) };
+  const request = { host, port, method: 'POST', target: `/v3/${path}`, headers, body: JSON.stringify(body) };
   const answer = await connection.send(request, { isSent: false, from: null, status: null }, timeoutMs);
   connections.push(connection);
   const said = JSON.parse(answer.body) as Answer;
-  if (answer.status !== 200) throw new EtcdError(said);
-  return said;
+  if (answer.status === 200) return said;
+  tokens.delete(`${host}:${at.login?.password}`); // a restart may have ended it
+  throw new EtcdError(said);
+}
+
+async function tokenOf({ login: { user: name = 'root', password } = {}, ...at }: NodeWithLogin): Promise<string> {
+  const key = `${at.address}:${password}`;
+  const token = tokens.get(key) ?? String((await askEtcd(at, 'auth/authenticate', { name, password }))['token']);
+  tokens.set(key, token);
+  return token;
 }
 
 /** The codes of gRPC for a request that etcd has not applied: a lease is unknown, or a revision is not kept. */

@@ -7,7 +7,7 @@ import {
   type SystemDefinition,
 } from '#definitions';
 import { scriptQuoted } from '#foundation';
-import type { LocalNode } from '#interfaces';
+import type { ClusterNode, LocalNode } from '#interfaces';
 import { askEtcd, encoded } from './ask-etcd.ts';
 import { etcdActions } from './etcd-actions.ts';
 import { etcdMembers } from './etcd-members.ts';
@@ -88,10 +88,7 @@ export const etcd: SystemDefinition = defineSystem({
   ports: { peer: 2380 },
   data: ['/var/lib/etcd'],
   ready: (at) => askEtcd(at, 'kv/range', { key: encoded('ready') }),
-  leader: async (at) => {
-    const { leader, header } = (await askEtcd(at, 'maintenance/status', {}, 500)) as Status;
-    return leader === header.member_id;
-  },
+  leader: leads,
   // The status has the term of the last applied entry, which a new leader shares with the old one.
   leaderLog: 'became leader at term',
   digest: stateHash,
@@ -108,6 +105,11 @@ export const etcd: SystemDefinition = defineSystem({
     leases: leaseSession,
   },
 });
+
+export async function leads(at: ClusterNode): Promise<boolean> {
+  const { leader, header } = (await askEtcd(at, 'maintenance/status', {}, 500)) as Status;
+  return leader === header.member_id;
+}
 
 /** The shell command that runs a member as a local process. */
 function etcdProcess(at: LocalNode, { 'snapshot-count': snapshots, 'cluster-state': state }: Settings): string {

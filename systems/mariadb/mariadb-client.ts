@@ -1,10 +1,11 @@
 import type { Connection } from 'mariadb';
-import { loadDriver, type Session, sqlTransactions } from '#definitions';
+import { loadDriver, type NodeWithLogin, type Session, sqlTransactions } from '#definitions';
 import type { ClusterNode } from '#interfaces';
 
 const { createConnection } = await loadDriver<typeof import('mariadb')>('mariadb');
 
 const connectTimeoutMs = 2000;
+const usualPort = 3306;
 
 /** Creates the clients' user and database. The server reads one statement per line. */
 export const initialStatements = `create database if not exists test;
@@ -21,11 +22,18 @@ export function isUndone(error: unknown): boolean {
 }
 
 /** Connects a client. If an idle connection breaks, its next statement fails. */
-export async function connect({ address: host }: ClusterNode): Promise<Connection> {
+export async function connect({ address: host, port = usualPort, login }: NodeWithLogin): Promise<Connection> {
   const connection = await createConnection({
     host,
-    user: 'ballotproof',
-    database: 'test',
+    ...(login === undefined
+      ? { user: 'ballotproof', database: 'test' }
+      : {
+          port,
+          user: login.user ?? 'root',
+          password: login.password ?? '',
+          allowPublicKeyRetrieval: true,
+          initSql: 'set autocommit = 1',
+        }),
     connectTimeout: connectTimeoutMs,
   });
   connection.on('error', () => undefined);

@@ -44,7 +44,7 @@ function concerns(settings: Settings, readSetting: string): MongoClientOptions {
 }
 
 /** A register is a document. */
-function registerSession(client: MongoClient): Session {
+export function registerSession(client: MongoClient): Session {
   const registers = client.db(databaseName).collection<{ _id: string; value: unknown }>('registers');
   return {
     close: () => client.close(),
@@ -63,7 +63,7 @@ function registerSession(client: MongoClient): Session {
 }
 
 /** Each element of the set is a document. */
-function setSession(client: MongoClient): Session {
+export function setSession(client: MongoClient): Session {
   const elements = client.db(databaseName).collection<{ _id: number }>('elements');
   return {
     close: () => client.close(),

@@ -11,7 +11,7 @@ const searchMs = 3_000;
 const searchAgainAfterMs = 250;
 /** How long the stream remembers the id of a message: longer than any run. */
 const idsKeptNs = 30 * 86_400e9;
-const errors = { noStream: 10_059 } as const;
+const errors = { noStream: 10_059, notForAccount: 10_039 } as const;
 
 type ApiError = Readonly<{ err_code: number; description: string }>;
 type Peer = Readonly<{ offline?: boolean }>;
@@ -47,12 +47,14 @@ export class JetStream {
 
   /**
    * Whether the stream has a leader and all its nodes. Without a stream: whether the cluster has a leader, since only the
-   * leader responds.
+   * leader responds. A single server may name no leader. @throws Error if the account of the client has no JetStream
    */
   async isReady(): Promise<boolean> {
     const { error, cluster } = await this.#ask('STREAM.INFO');
+    if (error?.err_code === errors.notForAccount) throw new Error(error.description);
     if (error !== undefined) return error.err_code === errors.noStream;
-    return cluster?.leader !== undefined && (cluster.replicas ?? []).every(({ offline }) => offline !== true);
+    if (cluster === undefined) return true;
+    return cluster.leader !== undefined && (cluster.replicas ?? []).every(({ offline }) => offline !== true);
   }
 
   /** The name of the node that orders the messages. */
@@ -110,7 +112,8 @@ export class JetStream {
       };
       const consumer = accepted(await this.#ask('CONSUMER.CREATE', { stream_name: name, config }));
       if (consumer.num_pending === undefined) throw new Error('JetStream does not say how many messages it has');
-      if (consumer.cluster?.leader === leader) return this.#client.receive(inbox, name, consumer.num_pending);
+      if (consumer.cluster === undefined || consumer.cluster.leader === leader)
+        return this.#client.receive(inbox, name, consumer.num_pending);
     }
     throw new Error(`none of ${consumersMax} consumers is on ${leader}, which leads the stream`);
   }

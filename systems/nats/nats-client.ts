@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { DefiniteFailure, TcpConnection } from '#definitions';
+import { DefiniteFailure, type Login, TcpConnection } from '#definitions';
 import { messageIn, newline, withoutHeaders } from './message.ts';
 
 const clientPort = 4222;
@@ -14,17 +14,25 @@ export class NatsClient {
   /** For each subject that `receive` waits for, the messages so far and their expected number. */
   readonly #deliveries: Deliveries;
   #asked = 0;
+  /** The name by which the other servers know this one. */
+  serverName = '';
 
   private constructor(connection: TcpConnection<string>, deliveries: Deliveries) {
     this.#connection = connection;
     this.#deliveries = deliveries;
   }
 
-  /** @throws DefiniteFailure when there is no connection */
-  static async connect(address: string, port: number = clientPort): Promise<NatsClient> {
+  /** A password without a user is a token. @throws DefiniteFailure when there is no connection */
+  static async connect(
+    address: string,
+    port: number = clientPort,
+    { user, password }: Login = {},
+  ): Promise<NatsClient> {
+    let greeting = '';
     const deliveries: Deliveries = new Map();
     const connection: TcpConnection<string> = await TcpConnection.open(address, port, (received) => {
       const found = messageIn(received);
+      if (found?.id === 'INFO') greeting = found.answer;
       if (found?.id === 'PING') connection.tell(`PONG${newline}`);
       const delivery = found === null ? undefined : deliveries.get(found.id);
       if (found === null || delivery === undefined) return found;
@@ -32,9 +40,16 @@ export class NatsClient {
       return delivery.texts.push(withoutHeaders(found.answer)) < delivery.count ? { ...found, id: 'more' } : found;
     });
     const client = new NatsClient(connection, deliveries);
-    const options = JSON.stringify({ verbose: false, pedantic: false, headers: true, no_responders: true });
+    const login = user === undefined ? { auth_token: password } : { user, pass: password };
+    const options = JSON.stringify({ verbose: false, pedantic: false, headers: true, no_responders: true, ...login });
     await connection.ask('PONG', [`CONNECT ${options}`, `SUB ${client.#inbox}.* 1`, 'PING', ''].join(newline));
+    client.serverName = /"server_name":"([^"]*)"/.exec(greeting)?.[1] ?? '';
     return client;
+  }
+
+  /** Sends a message that has no answer. */
+  publish(subject: string, text: string): void {
+    this.#connection.tell([`PUB ${subject} ${Buffer.byteLength(text)}`, text, ''].join(newline));
   }
 
   /** Sends a message and returns the text of its answer. @throws DefiniteFailure when `subject` has no subscriber */

@@ -3,7 +3,9 @@ import {
   advertisedAddress,
   defineSystem,
   listeningPort,
+  type NodeWithLogin,
   requireProgram,
+  type Session,
   type Settings,
   type SystemDefinition,
   writeLines,
@@ -74,20 +76,7 @@ export const nats: SystemDefinition = defineSystem({
   // The first fault starts immediately, and needs messages that it can lose.
   load: { concurrency: '4n', rate: '2000' },
   workloads: {
-    set: async (at, { deletes, ids }) => {
-      const client = await NatsClient.connect(at.address, at.port);
-      const stream = new JetStream(client);
-      const hasIds = ids === 'yes';
-      return {
-        close: () => client.close(),
-        perform: async (f, value) => {
-          if (f === 'read') return (await stream.elements(hasIds)).map(Number);
-          if (deletes === 'yes' && Number(value) % addsPerDelete === 0) await stream.leaveGap();
-          await stream.publish(String(value), hasIds);
-          return value;
-        },
-      };
-    },
+    set: setSession,
     log: async (at, { deletes }) => {
       const client = await NatsClient.connect(at.address, at.port);
       const logs = new StreamLogs(client);
@@ -108,17 +97,32 @@ export const nats: SystemDefinition = defineSystem({
   },
 });
 
+export async function setSession(at: NodeWithLogin, { deletes, ids }: Settings): Promise<Session> {
+  const client = await NatsClient.connect(at.address, at.port, at.login);
+  const stream = new JetStream(client);
+  const hasIds = ids === 'yes';
+  return {
+    close: () => client.close(),
+    perform: async (f, value) => {
+      if (f === 'read') return (await stream.elements(hasIds)).map(Number);
+      if (deletes === 'yes' && Number(value) % addsPerDelete === 0) await stream.leaveGap();
+      await stream.publish(String(value), hasIds);
+      return value;
+    },
+  };
+}
+
 /** A new connection costs more than the question, so a run that shares connections keeps one that has answered. */
-async function leads({ name, address, port, sharesConnections = false }: ClusterNode): Promise<boolean> {
+export async function leads({ address, port, login, sharesConnections = false }: NodeWithLogin): Promise<boolean> {
   const place = `${address}:${port}`;
   const kept = idleClients.get(place);
   idleClients.delete(place);
-  const client = kept?.isOpen === true ? kept : await NatsClient.connect(address, port);
+  const client = kept?.isOpen === true ? kept : await NatsClient.connect(address, port, login);
   try {
     const leader = await new JetStream(client).leader();
     if (sharesConnections && !idleClients.has(place)) idleClients.set(place, client);
     else client.close();
-    return leader === name;
+    return leader === client.serverName;
   } catch (error) {
     client.close();
     throw error;

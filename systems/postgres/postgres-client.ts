@@ -1,5 +1,5 @@
 import type { Client } from 'pg';
-import { elementsIn, loadDriver, type Micro, type Session, sqlTransactions } from '#definitions';
+import { elementsIn, loadDriver, type Micro, type NodeWithLogin, type Session, sqlTransactions } from '#definitions';
 import type { ClusterNode } from '#interfaces';
 
 const pg = await loadDriver<typeof import('pg')>('pg');
@@ -12,12 +12,14 @@ const usualPort = 5432;
 const undone: readonly unknown[] = ['40001', '40P01'];
 
 /** Connects a client. If an idle connection breaks, its next statement fails. */
-export async function connect({ address: host, port = usualPort }: ClusterNode): Promise<Client> {
+export async function connect({ address: host, port = usualPort, login }: NodeWithLogin): Promise<Client> {
   const client = new pg.Client({
     host,
     port,
-    user: 'postgres',
-    database: 'postgres',
+    user: login?.user ?? 'postgres',
+    database: login?.database ?? 'postgres',
+    // With a function, the driver never sends a password from the environment of this machine.
+    ...(login !== undefined && { password: () => login.password ?? '' }),
     connectionTimeoutMillis: connectTimeoutMs,
   });
   client.on('error', () => undefined);

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChannelModel, ConfirmChannel } from 'amqplib';
-import { DefiniteFailure, loadDriver, type Session } from '#definitions';
+import { DefiniteFailure, loadDriver, type NodeWithLogin, type Session } from '#definitions';
 import { errorMessage } from '#foundation';
 import { queueName } from './management.ts';
 
 const { connect } = await loadDriver<typeof import('amqplib')>('amqplib');
 
+const usualPort = 5672;
 const connectTimeoutMs = 2_000;
 /** Less than the timeout of an operation, so that a drain that takes too long has certainly taken nothing. */
 const drainTimeoutMs = 4_000;
@@ -17,21 +18,24 @@ const messagesPerConsumer = 1_500;
 type Client = Readonly<{ connection: ChannelModel; channel: ConfirmChannel }>;
 
 /** Creates a durable queue of this type. */
-export async function createQueue(address: string, type: string): Promise<void> {
-  const client = await openClient(address);
-  try {
-    await client.channel.assertQueue(queueName, { durable: true, arguments: { 'x-queue-type': type } });
-  } finally {
-    close(client);
-  }
+export async function createQueue(at: NodeWithLogin, type: string): Promise<void> {
+  await withChannel(at, (channel) =>
+    channel.assertQueue(queueName, { durable: true, arguments: { 'x-queue-type': type } }),
+  );
+}
+
+/** Runs `use` with a new connection. */
+export async function withChannel<T>(at: NodeWithLogin, use: (channel: ConfirmChannel) => Promise<T>): Promise<T> {
+  const client = await openClient(at);
+  return use(client.channel).finally(() => close(client));
 }
 
 /**
  * A client of the queue. It acknowledges a message only after receiving it. The server redelivers all others, so no message
  * is lost because a client breaks.
  */
-export async function queueSession(address: string): Promise<Session> {
-  const client = await openClient(address);
+export async function queueSession(at: NodeWithLogin): Promise<Session> {
+  const client = await openClient(at);
   const { channel } = client;
   let isClosed = false;
   return {
@@ -41,7 +45,7 @@ export async function queueSession(address: string): Promise<Session> {
     },
     perform: async (f, value) => {
       if (f === 'enqueue') return enqueue(channel, value);
-      if (f === 'drain') return drain(address);
+      if (f === 'drain') return drain(at);
       const message = await channel.get(queueName);
       if (message === false) throw new DefiniteFailure('empty');
       if (isClosed) throw new Error('the message came too late'); // the operation has already ended
@@ -65,11 +69,11 @@ async function enqueue(channel: ConfirmChannel, element: unknown): Promise<unkno
 }
 
 /** All elements of the queue. They are acknowledged together at the end, so a drain that fails leaves the queue as it was. */
-async function drain(address: string): Promise<readonly unknown[]> {
+async function drain(at: NodeWithLogin): Promise<readonly unknown[]> {
   const untilMs = performance.now() + drainTimeoutMs;
   let client: Client | null = null;
   try {
-    client = await openClient(address);
+    client = await openClient(at);
     const { channel } = client;
     const elements: unknown[] = [];
     let isCancelled = false;
@@ -99,8 +103,12 @@ function elementOf({ content }: Readonly<{ content: Buffer }>): unknown {
   return JSON.parse(content.toString());
 }
 
-async function openClient(hostname: string): Promise<Client> {
-  const connection = await connect({ hostname }, { timeout: connectTimeoutMs, noDelay: true });
+async function openClient({ address: hostname, port, login = {} }: NodeWithLogin): Promise<Client> {
+  const { user: username = 'guest', password = 'guest', database: vhost = '/' } = login;
+  const connection = await connect(
+    { hostname, port: port ?? usualPort, username, password, vhost },
+    { timeout: connectTimeoutMs, noDelay: true },
+  );
   connection.on('error', () => undefined); // pending operations report the error
   const channel = await connection.createConfirmChannel();
   channel.on('error', () => undefined);

@@ -39,12 +39,12 @@ export const rabbitmq: SystemDefinition = defineSystem({
   data: ['/var/lib/rabbitmq'],
   startSeconds: 120,
   ready: ({ address, all }) => seesWholeCluster(address, all.length),
-  prepare: async ({ address }, { queue = '' }) => {
-    if (queue === 'classic') await mirrorQueues(address);
-    await createQueue(address, queue);
+  prepare: async (at, { queue = '' }) => {
+    if (queue === 'classic') await mirrorQueues(at.address);
+    await createQueue(at, queue);
   },
   leader: async ({ address, name }) => (await queueLeader(address)) === `rabbit@${name}`,
   // Keeps many messages in the queue, so that a fault has some to lose.
   load: { concurrency: '4n', rate: '500' },
-  workloads: { queue: ({ address }) => queueSession(address) },
+  workloads: { queue: queueSession },
 });

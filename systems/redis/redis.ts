@@ -141,7 +141,7 @@ function serverScript(program: string, file: string, ...options: readonly string
 }
 
 /** @throws Error when too few replicas acknowledge this connection's writes, which may or may not survive */
-async function acknowledged(primary: RedisClient, replicas: number): Promise<void> {
+export async function acknowledged(primary: RedisClient, replicas: number): Promise<void> {
   if (replicas === 0) return;
   const count = Number(await primary.ask('WAIT', replicas, acknowledgeTimeoutMs));
   if (count < replicas) throw new Error(`acknowledged by ${count} of ${replicas} replicas`);
@@ -181,7 +181,7 @@ async function askOnce(at: ClusterNode, portName: keyof typeof ports, ...command
   }
 }
 
-function asList(reply: Reply): readonly Reply[] {
+export function asList(reply: Reply): readonly Reply[] {
   if (Array.isArray(reply)) return reply as readonly Reply[];
   throw new Error('this is not a list');
 }

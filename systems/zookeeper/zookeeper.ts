@@ -1,5 +1,6 @@
 import { defineSystem, type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
+import type { ClusterNode } from '#interfaces';
 import { commonLines, mainClass, snapshotLines, syncLines } from './configuration.ts';
 import { ensemble } from './ensemble.ts';
 import { idSession } from './id-session.ts';
@@ -71,11 +72,7 @@ export const zookeeper: SystemDefinition = defineSystem({
   ports: { quorum: 2888, election: 3888 },
   data: [directory],
   ready: async ({ address, port }) => /^Mode: /m.test(await askServer(address, port)),
-  leader: async ({ address, port }) => {
-    const [, zxid] = /^Zxid: (0x\w+)\nMode: leader/m.exec(await askServer(address, port)) ?? [];
-    // The upper half of a transaction id is the epoch of its leader.
-    return zxid !== undefined && { term: BigInt(zxid) >> 32n };
-  },
+  leader: leads,
   needs: 'majority',
   quorumModel: { rounds: 'elected', settable: 'weights' },
   changeQuorums: 'rolling-restart',
@@ -90,3 +87,9 @@ export const zookeeper: SystemDefinition = defineSystem({
     'unique-ids': idSession,
   },
 });
+
+export async function leads({ address, port }: ClusterNode): Promise<false | Readonly<{ term: bigint }>> {
+  const [, zxid] = /^Zxid: (0x\w+)\nMode: leader/m.exec(await askServer(address, port)) ?? [];
+  // The upper half of a transaction id is the epoch of its leader.
+  return zxid !== undefined && { term: BigInt(zxid) >> 32n };
+}

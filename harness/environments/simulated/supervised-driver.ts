@@ -81,6 +81,10 @@ export abstract class SupervisedDriver implements NodeDriver {
     ask('beginEnd', this.node);
   }
 
+  syncDisk(): void {
+    ask('syncDisk', this.node);
+  }
+
   unplug(): void {
     ask('unplug', this.node);
   }
