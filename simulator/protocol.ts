@@ -235,6 +235,8 @@ export type SimulationEnd = Readonly<{
   /** What programs got from the real machine: its processor, unless that is `simulated`, and limits such as `nofile=256`. */
   machine: Readonly<{ processor: string; lowLimits: readonly string[] }>;
   gaps: readonly Gap[];
+  /** By node. */
+  needs: Readonly<Record<string, readonly Need[]>>;
   /** Absent: none. */
   offDisk?: readonly OffDiskFile[];
   /** As `shown` of `BuildTimes`. Absent: none. */
@@ -299,6 +301,12 @@ export type OffDiskFile = Readonly<{ node: string; path: string; volume: string 
  * the report names it. The others are only named when the run cannot begin.
  */
 export type Gap = Readonly<{ host: string; sentence: string; isNotable: boolean }>;
+
+/**
+ * What a program has done that a setting of its container may change: it has made a privileged call, looked up a name that no host has,
+ * or created a file outside its mounts.
+ */
+export type Need = 'privilege' | 'unknown-name' | 'writable-image';
 
 /** `refused`: a program did something that is not simulated, which `sentence` names. `abandoned`: the standard input ended. */
 export type EndReason =

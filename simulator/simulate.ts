@@ -122,6 +122,7 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
     ...(world.wovenClasses?.isUsed === true && { hasWovenClasses: true }),
     ...(world.unseededPrograms.size > 0 && { unseededPrograms: [...world.unseededPrograms] }),
     machine: { processor: processor.seen(), lowLimits },
+    needs: Object.fromEntries(world.nodes.map(({ name, needs }) => [name, [...needs]])),
     gaps: world.gaps.list((port) => world.network.tcp.isKnown(port) || world.network.udp.isKnown(port)),
   };
 }

@@ -23,6 +23,7 @@ export const suiteSecondsMax: number = 125 * 60;
 const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, subject: string])[] = [
   ['antithesis', 'computing', 80, 'a set-up that was written for Antithesis'],
   ['arm64', 'computing', 910, 'simulations on an emulated arm64 machine'],
+  ['container-life', 'waiting', 20, 'a restart in Docker keeps and loses what a simulated one does'],
   ['as-in-docker', 'waiting', 120, 'containers behave alike in Docker and in the simulator'],
   ['bug-score', 'computing', 400, 'hunts find the planted bugs in about as many runs as the committed score'],
   ['built-in-node-docker', 'waiting', 200, 'the built-in node in containers'],

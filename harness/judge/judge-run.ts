@@ -9,10 +9,12 @@ import type { RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readLoss, readObservations } from '../run/stored-run.ts';
 import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
+import { discountIgnored } from './discount-ignored.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
 import { type CalmRun, disturbances } from './disturbances.ts';
 import { evidenceOf } from './evidence.ts';
 import { exitStatus } from './exit-status.ts';
+import { faultWindows } from './fault-windows.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
 import { judgeFinalCheck } from './judge-final-check.ts';
@@ -111,7 +113,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
   const { calm, roles, schedule } = plan;
   const rulesOf: CalmRun['rulesOf'] = ({ process, f }) => workload.partOf(Number(process)).operations[f];
   const isCalm = calm !== undefined && schedule.length === 0 && observations?.isInterrupted === false;
-  const facts: RunFacts = {
+  const seen: RunFacts = {
     ...withCrashes(gathered, ofNodes, simulation?.crashes ?? []),
     ...(isCalm && {
       disturbances: disturbances({ ops, roles, observations, rulesOf, logs: ofNodes }).filter(
@@ -120,10 +122,12 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     }),
   };
   // All other findings may follow from the loss.
-  const found: readonly RuleResult[] =
+  const ofRules: readonly RuleResult[] =
     loss === null
-      ? findings(facts)
+      ? findings(seen)
       : [{ row: rowOf('lostNode'), verdict: 'unknown', exitStatus: exitStatus.unknown, sentence: loss }];
+  const ignored = simulation?.ignoredSettings ?? [];
+  const { facts, found } = discountIgnored({ facts: seen, found: ofRules }, ignored, faultWindows(ops));
   const verdict = finalVerdict(facts, found);
   return {
     verdict,

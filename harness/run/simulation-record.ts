@@ -3,13 +3,14 @@ import { release } from 'node:os';
 import { join } from 'node:path';
 import { fileHash, type Secrets } from '#foundation';
 import { outsidePath, places, type SimulationEnd, type UserFolders } from '#simulator';
+import type { IgnoredSetting } from '../environments/simulated/ignored-settings.ts';
 import { type RunFiles, readJson } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
 
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
 export type SimulationRecord = Omit<
   SimulationEnd,
-  'kind' | 'reason' | 'files' | 'gaps' | 'machine' | 'inspected' | 'seen' | 'nodeFiles' | 'holdLog'
+  'kind' | 'reason' | 'files' | 'gaps' | 'needs' | 'machine' | 'inspected' | 'seen' | 'nodeFiles' | 'holdLog'
 > &
   Readonly<{
     version: 1;
@@ -23,6 +24,8 @@ export type SimulationRecord = Omit<
     architecture?: string;
     /** What programs asked for and did not get, if it may have changed the run. Absent: nothing. */
     gaps?: readonly string[];
+    /** The settings that had no effect, and could explain a finding of this run. Absent: none. */
+    ignoredSettings?: readonly IgnoredSetting[];
     /** The SHA-256 of each program, library and other file that the nodes and the client programs read. */
     files: Readonly<Record<string, string>>;
     /** The SHA-256 of each variable that the nodes got from the user. One that the definition names may be secret, so it has only three digits. */
@@ -62,6 +65,7 @@ export async function simulationRecord(
     seen: _seen,
     nodeFiles: _nodeFiles,
     places: _places,
+    needs: _needs,
     holdLog: _holdLog,
     files: paths,
     gaps,

@@ -24,7 +24,7 @@ import {
   superviseWithOnce,
   upgradeVariable,
 } from '../environments/simulated/index.ts';
-import type { PrepareRequest } from '../environments/simulated/prepare-services.ts';
+import type { Prepared, PrepareRequest } from '../environments/simulated/prepare-services.ts';
 import type { Service } from '../environments/simulated/service.ts';
 import type { UnpackedVersion } from '../environments/simulated/unpacked-version.ts';
 import { virtualMachineVariable } from '../injectors/controller-variable.ts';
@@ -167,19 +167,20 @@ async function simulate(
   const isOfModel6 = stored !== null && modelOf(stored) < 7;
   const isOfModel8 = stored !== null && modelOf(stored) < 9;
   const clockStepNs = longerStepNs ?? stored?.clockStepNs;
+  const { ignored = [], ...hosts } = await simulatedHosts(system, {
+    files,
+    hasSysctls: !isOfModel8,
+    hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
+    hasNewContainers: plannedNeeds(plan.schedule).has('new-container'),
+    repeats: hasNewImages || isForeign ? undefined : repeats,
+    signal: AbortSignal.any([stop, abandon]),
+  });
   const end = await superviseWithOnce(
     {
       seed: plan.seed,
       branch: plan.branch,
       epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
-      ...(await simulatedHosts(system, {
-        files,
-        hasSysctls: !isOfModel8,
-        hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
-        hasNewContainers: plannedNeeds(plan.schedule).has('new-container'),
-        repeats: hasNewImages || isForeign ? undefined : repeats,
-        signal: AbortSignal.any([stop, abandon]),
-      })),
+      ...hosts,
       fileTimes: stored === null || hasNewImages ? undefined : (stored.fileTimes ?? {}),
       logBytes: system.logBytes,
       leaderLog: profile.oracles?.leaderLog,
@@ -274,8 +275,10 @@ async function simulate(
   }
   if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
+  const ignoredSettings = ignored.filter(({ node, need }) => need === undefined || end.needs[node]?.includes(need));
   writeJson(files.simulation, {
     ...record,
+    ...(ignoredSettings.length > 0 && !isOfModel8 && { ignoredSettings }),
     ...secretDigests(system.secrets),
     clockStepNs,
     ...(isInner && { hasInnerController: true }),
@@ -357,7 +360,8 @@ function withGaps(sentence: string, gaps: readonly Gap[], nodes: readonly string
   return `${sentence.replace(/\.?$/, '.')} The simulator may be the cause: ${list}. Try --environment process or docker.`;
 }
 
-type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'prepared' | 'memoryBytes'>;
+type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'prepared' | 'memoryBytes'> &
+  Pick<Prepared, 'ignored'>;
 
 /**
  * The hosts of a simulation. For nodes that run images it exports those, and records their ids in the run. `repeats`: the directory of the
@@ -387,7 +391,11 @@ async function simulatedHosts(
   }
   const { prepareServices, upgradeName } = await import('../environments/simulated/prepare-services.ts'); // it loads the engine's client
   const stored = repeats === undefined ? undefined : readJson(runFiles(repeats).images);
-  const { sources, ...prepared } = await prepareServices(system, {
+  const {
+    sources,
+    ignored = [],
+    ...prepared
+  } = await prepareServices(system, {
     store: dirname(dirname(files.directory)),
     pinned: (stored ?? {}) as Readonly<Record<string, string>>,
     announce: (line) => void process.stderr.write(`${line}\n`),
@@ -407,6 +415,7 @@ async function simulatedHosts(
     ),
     memoryBytes: limitsOf(services),
     sources,
+    ignored,
     prepared,
   };
 }

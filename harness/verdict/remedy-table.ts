@@ -175,6 +175,10 @@ export const remedyTable: readonly RemedySection[] = [
   {
     heading: 'The machine or the record is in doubt',
     rows: [
+      [
+        ['which the simulator ignores, could explain this finding'],
+        'Run it with `--environment docker`. That ignores `pre_stop` and `driver_opts` too, so try those with Compose itself.',
+      ],
       [['completions were recorded … ms late'], 'Lower `--rate`, or use a quieter machine or the simulator.'],
       [
         ["the host's wall clock moved", "whether the host's clock moved"],

@@ -18,6 +18,7 @@ import { KnownStreams } from '../processes/known-streams.ts';
 import type { PidNamespace } from '../processes/pid-namespace.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
+import type { Need } from '../protocol.ts';
 import { MachineRoot } from '../roots/machine-root.ts';
 import { type Root, supervisorRoot } from '../roots/root.ts';
 import type { Stall } from '../stalls/stall.ts';
@@ -56,6 +57,7 @@ export class Host {
   readonly log: HostLog;
   readonly memory: HostMemory;
   readonly disk: Disk | null;
+  readonly needs: Set<Need> = new Set();
   readonly crashes: Crashes = new Crashes();
   readonly rules: CallRules = new CallRules(this);
   readonly reads: ReadWatch = new ReadWatch(this);

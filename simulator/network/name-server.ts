@@ -25,7 +25,9 @@ export function nameAnswer(host: Host, query: Buffer): Buffer | null {
   const end = at + 5; // the last label is empty; the type and the class follow
   if (query.length < end || (query.readUInt16BE(flagsAt) & DNS.ANSWER) !== 0) return null;
   const addresses = addressesOfName(host, labels.join('.'));
-  const given = query.readUInt16BE(at + 1) === TYPE_A ? addresses : [];
+  const wantsAddress = query.readUInt16BE(at + 1) === TYPE_A;
+  if (wantsAddress && addresses.length === 0) host.needs.add('unknown-name');
+  const given = wantsAddress ? addresses : [];
   const records = given.flatMap((address) => [recordStart, Buffer.from(address.split('.').map(Number))]);
   const answer = Buffer.concat([query.subarray(0, end), ...records]).fill(0, answerCountAt, headerBytes);
   const kept = query.readUInt16BE(flagsAt) & DNS.WANTS_RECURSION;

@@ -16,7 +16,7 @@ import { sdkLibrary, sdkLibraryPath } from '../machine/sdk-library.ts';
 import { newPipe } from '../machine/standard-pipes.ts';
 import { userIn } from '../machine/users.ts';
 import { updateHostsFile } from '../network/move-host.ts';
-import { nodePlaces } from '../places.ts';
+import { nodePlaces, places } from '../places.ts';
 import type { Container, ContainerMount } from '../protocol.ts';
 import { Refusal } from '../refusals/refusal.ts';
 import { isInside } from './file-tree.ts';
@@ -78,6 +78,13 @@ export class ImageRoot extends NodeRoot {
       .toSorted((one, other) => other.length - one.length)
       .find((folder) => isInside(path, folder));
     return at !== undefined && this.#volumes.includes(at) ? at : null;
+  }
+
+  isOfImage(path: string): boolean {
+    const { top } = this.tree;
+    return (
+      isInside(path, top) && ![...this.inMemory, '/dev', '/proc', places.root].some((at) => isInside(path, top + at))
+    );
   }
 
   /** As in Docker, each start has a new /dev and a new /etc/hosts. */

@@ -28,6 +28,8 @@ export interface Root {
   input(path: string): string | null;
   /** The mount point of the volume that has `path`; null: none has it. */
   volumeOf(path: string): string | null;
+  /** Whether a path of the supervisor lies in the container, and in none of its mounts. Absent: it is no container. */
+  isOfImage?(path: string): boolean;
   /** Call it before each start of the host's main process. */
   beginLife(command: Command): void;
   /** Moves a new process into it. */

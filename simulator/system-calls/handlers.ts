@@ -22,5 +22,6 @@ export function answering(result: number): Handler<unknown> {
 /** Answers with an error because `what` is not simulated. It is named later if the program fails. */
 export function answerMissing(thread: Thread, what: string, error: keyof typeof ERRNO): void {
   thread.world.gaps.noteMissing(thread, what, error);
+  if (error === 'EPERM') thread.host.needs.add('privilege');
   thread.answer(-ERRNO[error]);
 }

@@ -27,7 +27,11 @@ export const nameCalls: Handlers = handlers({
 /** Sets the time of the last change. `path` is that of the supervisor. */
 export function touchPath(host: Host, path: string): void {
   const file = isKernelPath(path) ? undefined : statusAt(path);
-  if (file !== undefined) host.touch(file.dev, file.ino);
+  if (file === undefined) return;
+  host.touch(file.dev, file.ino);
+  // Python does without its cache.
+  if (file.isFile() && !path.includes('/__pycache__/') && host.root.isOfImage?.(path) === true)
+    host.needs.add('writable-image');
 }
 
 /** `makesFile`: the name leads to a new inode. */

@@ -28,6 +28,7 @@ import {
   stopGraceMs,
   sysctlsOf,
 } from './compose-settings.ts';
+import { ignoredSettings } from './ignored-settings.ts';
 import type { Prepared, PrepareRequest } from './prepare-services.ts';
 import { nameFiles, type Service } from './service.ts';
 import { simulationObjection } from './simulation-objection.ts';
@@ -107,7 +108,8 @@ export async function composeServices(
       published: Object.fromEntries(listedMappings(service).map((mapping) => mapping.split(':').map(Number))),
     });
   }
-  return { services, sources: { ...roots, ...mounts.sources } };
+  const ignored = services.flatMap(({ name, image }) => ignoredSettings(file, name, image.settings.health.test));
+  return { services, ignored, sources: { ...roots, ...mounts.sources } };
 }
 
 /** All services share one network, in which each has one address. */

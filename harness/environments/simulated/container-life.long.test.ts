@@ -33,6 +33,7 @@ describe('a simulated container', { tags: ['simulator', 'python3'] }, () => {
     for (const node of ['n2', 'n3']) expect(exitsOf(run, node)).toEqual([127, 'SIGSEGV', 'SIGKILL', 4]);
     expect(run.logs[1]).toContain('\n1 7\nparent 0\n1 7\nparent 0\n');
     expect(run.logs[2]).toContain('\n7 8\nparent 0\n7 8\nparent 0\n');
+    expect(run.end.needs).toEqual({ n1: [], n2: ['privilege', 'unknown-name', 'writable-image'], n3: [] });
     expect(run.end.outsideSignal).toBeUndefined();
   });
 

@@ -6,10 +6,12 @@ import { eachImage } from '../images/each-image.ts';
 import { type ExportRequest, exportedImage } from '../images/exported-image.ts';
 import type { UnpackedImage } from '../images/image-cache.ts';
 import { composeServices } from './compose-services.ts';
+import type { IgnoredSetting } from './ignored-settings.ts';
 import { nameFiles, type PreparedServices, type Service, type ServiceImage } from './service.ts';
 
 /** `sources`: as in `SimulationRequest`. */
-export type Prepared = PreparedServices & Readonly<{ sources: Readonly<Record<string, string>> }>;
+export type Prepared = PreparedServices &
+  Readonly<{ sources: Readonly<Record<string, string>>; ignored?: readonly IgnoredSetting[] }>;
 
 /** `pinned`: the ids of the images of a stored run, by container. */
 export type PrepareRequest = Omit<ExportRequest, 'system' | 'pinned'> &

@@ -90,7 +90,7 @@ def settings():
 
 
 def install(node, has_init):
-    container = {'image': 'image', 'hostname': 'box', 'user': '', 'folder': '/', 'files': {'/etc/hosts': ''}, 'hasInit': has_init}
+    container = {'image': 'image', 'hostname': 'box', 'user': '', 'folder': '/', 'files': {'/etc/hosts': '', '/etc/resolv.conf': '', '/etc/nsswitch.conf': 'hosts: files dns\n'}, 'hasInit': has_init}
     mounts = [{'kind': 'memory', 'target': '/mnt'}, {'kind': 'volume', 'target': os.path.dirname(__file__), 'name': 'programs', 'source': 'programs'}]
     ask('install', node, {**container, 'mounts': mounts})
 
@@ -105,6 +105,11 @@ def two_lives():
 
 
 def crash():
+    """Process 1 first does all that a setting of its container could change."""
+    if os.getpid() == 1:
+        libc.sethostname(b'other', 5)
+        error_of(socket.gethostbyname, 'absent.invalid')
+    open('/opt/made' if os.getpid() == 1 else '/mnt/made', 'w')
     fork(signal.pause)
     thread(ctypes.string_at, 0).join()
 
