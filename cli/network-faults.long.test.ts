@@ -1,5 +1,5 @@
 import { describe, test } from 'vitest';
-import { expectVerdict, moving, onePort, type Row, valid, vanishing } from './testing/news-verdicts.ts';
+import { expectVerdict, moving, onePort, type Row, stuck, valid, vanishing } from './testing/news-verdicts.ts';
 
 describe('programs', { tags: ['python3'] }, () => {
   test.each<Row>([
@@ -16,7 +16,9 @@ describe('programs', { tags: ['python3'] }, () => {
 });
 
 describe('a Compose file', { tags: ['docker', 'compose'] }, () => {
-  test.each(moving)('simulated, %s with %s', { tags: ['simulator'] }, (...row) =>
-    expectVerdict('services', 'sim', row),
+  test.each<Row>([...moving, ['talkative', 'kill:vanish-move@hub', stuck], ['none', 'recreate@hub', valid]])(
+    'simulated, %s with %s',
+    { tags: ['simulator'] },
+    (...row) => expectVerdict('services', 'sim', row),
   );
 });

@@ -1,0 +1,135 @@
+/** Docker is the judge of the simulator: a service gets the same verdict from both, with each fault. news.py describes the bugs. */
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, test, vi } from 'vitest';
+import { faultSource, namedFaults } from '#nemesis';
+import { canPlan, nodeForms, systemOf } from '../../cli/testing/planned-features.ts';
+import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
+import { baseImage } from '../../harness/environments/docker/system-image.ts';
+
+/** The faults hit `target`. Each one in `convictedBy` gets a run, whose answer has to match `finding`. All others share a valid run. */
+type Service = Readonly<{ target: 'api' | 'hub'; bug?: string; api?: object; hasEachVariant?: true }> &
+  Readonly<{ convictedBy?: never; finding?: never } | { convictedBy: readonly [string, ...string[]]; finding: RegExp }>;
+
+const environments = ['sim', 'docker'];
+const windowSeconds = 4;
+
+const kills = ['kill', 'kill:vanish', 'kill:move', 'kill:vanish-move', 'restart', 'crash', 'error'] as const;
+const stuck = /^INVALID: .*after all faults/;
+const lost = /^INVALID: .*(?:lost|read)/;
+const sysctls = {
+  'net.ipv4.tcp_keepalive_time': 1,
+  'net.ipv4.tcp_keepalive_intvl': 1,
+  'net.ipv4.tcp_keepalive_probes': 2,
+};
+const storingIn = (FOLDERS: string): object => ({ environment: { FOLDERS } });
+
+const services: Readonly<Record<string, Service>> = {
+  correct: { target: 'api', hasEachVariant: true },
+  'correct caller': { target: 'hub' },
+  'keepalive by sysctls': { target: 'hub', bug: 'patient', api: { sysctls } },
+  'data in each kind of volume': {
+    target: 'api',
+    api: { ...storingIn('/of-image /anonymous /folder /named/HOST'), hostname: 'fixed' },
+  },
+  'pid file': { target: 'api', bug: 'pid', convictedBy: kills, finding: /^INVALID: .*another server/ },
+  'no keepalive': { target: 'hub', bug: 'deaf', convictedBy: ['kill:vanish', 'kill:vanish-move'], finding: stuck },
+  'keepalive alone': { target: 'hub', bug: 'talkative', convictedBy: ['kill:vanish-move'], finding: stuck },
+  'cached address': { target: 'hub', bug: 'cached', convictedBy: ['kill:move', 'kill:vanish-move'], finding: stuck },
+  'one connection': { target: 'hub', bug: 'loyal', convictedBy: [...kills, 'stop', 'recreate'], finding: stuck },
+  'data beside the volume': { target: 'api', api: storingIn('/beside'), convictedBy: ['recreate'], finding: lost },
+  'data under the host name': {
+    target: 'api',
+    api: storingIn('/named/HOST'),
+    convictedBy: ['recreate'],
+    finding: lost,
+  },
+};
+
+// A kind draws one of its variants, except those that need a capability of their own.
+const kinds = await inBoth(
+  namedFaults.flatMap(({ word, kind }) => [
+    word,
+    ...Object.keys(faultSource(kind).variantNeeds ?? {}).map((one) => `${word}:${one}`),
+  ]),
+);
+const variants = await inBoth(
+  namedFaults.flatMap(({ word, kind }) => {
+    const { variants: usual, namedVariants = [] } = faultSource(kind);
+    return [...(usual.length === 0 ? [word] : []), ...[...usual, ...namedVariants].map((one) => `${word}:${one}`)];
+  }),
+);
+
+// An outage on a busy machine is no proof.
+vi.setConfig({ maxConcurrency: 3 });
+
+describe.concurrent('Docker and the simulator', { tags: ['simulator', 'docker', 'compose'] }, () => {
+  for (const [name, service] of Object.entries(services)) {
+    const { convictedBy = [], finding = /^INVALID/, hasEachVariant } = service;
+    const others = (hasEachVariant ? variants : kinds).filter((fault) => !convictedBy.some((one) => one === fault));
+    const cells = [
+      { title: `passes ${others.length} faults`, faults: others, answer: /^VALID/ },
+      ...convictedBy.map((fault) => ({ title: `fails with ${fault}`, faults: [fault], answer: finding })),
+    ];
+    for (const { title, faults, answer } of cells) {
+      test(`${name}: ${title}`, async ({ expect }) => {
+        for (const environment of environments)
+          expect.soft(await answerOf(service, faults, environment), environment).toMatch(answer);
+      });
+    }
+  }
+});
+
+/** The faults that the planner aims at a service of a Compose file in both environments. */
+async function inBoth(faults: readonly string[]): Promise<readonly string[]> {
+  const nodes = nodeForms.compose;
+  const system = await systemOf({ nodes }, { data: ['/data'] });
+  const possible: string[] = [];
+  for (const fault of faults) {
+    const plans = environments.map((environment) => canPlan(system, { environment, nodes }, `--nemesis ${fault}@a`));
+    if ((await Promise.all(plans)).every(Boolean)) possible.push(fault);
+  }
+  return possible;
+}
+
+async function answerOf(
+  { target, bug = 'none', api }: Service,
+  faults: readonly string[],
+  environment: string,
+): Promise<string> {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-same-verdicts-'));
+  const context = join(import.meta.dirname, '../../cli/testing/news');
+  const common = { build: { context, args: { BASE: await baseImage(await engineOrThrow()) } }, ...storingIn('/named') };
+  const compose = {
+    services: {
+      hub: { ...common, command: 'python3 -S news.py hub 7000 7001', expose: [7000], volumes: ['hub:/named'] },
+      api: {
+        ...common,
+        command: `python3 -S news.py api 8000 hub:7000 hub:7001 ${bug}`,
+        volumes: ['api:/named', '/anonymous', './folder:/folder'],
+        ...api,
+      },
+    },
+    volumes: { hub: {}, api: {} },
+  };
+  const definition = {
+    compose: 'compose.yaml',
+    roles: { hub: {}, api: { clients: true, port: 8000 } },
+    promisesRecovery: true,
+    startSeconds: 10,
+    fail: [500],
+    register: { read: 'GET /kv/{key}', write: 'PUT /kv/{key}/{value}' },
+  };
+  writeFileSync(join(folder.path, 'compose.yaml'), JSON.stringify(compose));
+  writeFileSync(join(folder.path, 'news.yaml'), JSON.stringify(definition));
+  const options = [
+    ['--system', join(folder.path, 'news.yaml'), '--store', join(folder.path, 'store')],
+    ['--environment', environment, '--seed', '1', '--rate', '5'],
+    ['--nemesis', faults.map((fault) => `${fault}@${target}`).join()],
+    ['--nemesis-interval', String(windowSeconds), '--time-limit', String(windowSeconds * faults.length)],
+  ];
+  const { stdout, stderr } = await startBallotproof('run', 'register', ...options.flat()).ended;
+  return stdout || stderr;
+}
