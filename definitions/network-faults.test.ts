@@ -106,6 +106,9 @@ describe('the variants of a kill', () => {
   test.each([
     [services, 'kill:move@db', 'sim', 'has to keep its address, because the Compose file gives db "ipv4_address"'],
     [images, 'kill:move@worker', 'sim', 'because the definition gives it {address}'],
+    [services, 'kill:vanish-move@db', 'sim', 'has to keep its address'],
+    [services, 'recreate', 'docker', 'spares each service without a volume'],
+    [images, 'recreate@db', 'sim', 'has no node here that can get a new container'],
     [programs, 'kill:move', 'sim', 'has no node here that can get another address'],
     [programs, 'kill:vanish', 'process', 'cannot stay half-open'],
     [programs, 'crash+kill:vanish', 'sim', 'ends with a plain kill'],

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
+import { describeFault } from '#nemesis';
 import type { SystemDefinition } from '../../../definitions/definition.ts';
 import { testedDefinition } from '../../../definitions/tested-definition.ts';
 import { HuntMemory } from '../memory/hunt-memory.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
 import { HuntDraws } from './hunt-draws.ts';
+import { leftOutFaults } from './left-out.ts';
 
 const server = { process: () => 'exec server', ready: async () => true };
 const definition: SystemDefinition = {
@@ -79,4 +81,49 @@ test.each<[FixedOptions, readonly string[], readonly string[]]>([
 ])('with %j and without %j, the failures are %j', (given, without, expected) => {
   const names = episodesOf(servicePlans(given, { hunt: { without } })).flat();
   expect(new Set(names.map((name) => name.split(':', 2).join(':')))).toEqual(new Set(expected));
+});
+
+/** A hunt of a Compose file in which only db has a volume, with the faults of its first run for services. */
+function composeHunt(environment: string, seed: number, without: readonly string[] = []) {
+  const nodes = ['api', 'db'];
+  const found = nodes.map((node) => ({
+    node,
+    service: node,
+    origin: '',
+    isContacted: true,
+    hasVolumes: node === 'db',
+    isRecreatable: node === 'db',
+  }));
+  const roles = { api: { clients: true, services: ['api'] }, db: { services: ['db'] } };
+  const stack = { ...definition, compose: 'compose.yaml', roles, hunt: { without } };
+  const system = testedDefinition({ name: 'shop', source: 'shop', definition: stack, nodes, found });
+  const combinations = new Combinations(system, { environment }, null);
+  const draws = new HuntDraws(combinations, {
+    memory: new HuntMemory(),
+    sizes: [],
+    untriedFaults: () => ['recreate'],
+    say: () => {},
+  });
+  const first = [draws.draw(seed), draws.draw(seed + 1)].filter(({ sort }) => sort === 'services').slice(0, 1);
+  const steps = first.flatMap((one) => combinations.plan(one).schedule);
+  return {
+    combinations,
+    faults: steps.flatMap(({ plan }) => (plan.on === 'nodes' ? describeFault(plan.fault).text : [])),
+  };
+}
+
+test.each(['sim', 'docker'])(
+  'in %s, each seed soon recreates the role with a volume, and lets it vanish and move',
+  (environment) => {
+    for (const seed of [1, 20, 300]) {
+      const { faults } = composeHunt(environment, seed);
+      expect([faults[0], faults.at(-1)]).toEqual(['recreate db', 'kill vanish-move db']);
+    }
+  },
+);
+
+test('a hunt names the services that keep their containers, and leaves out the faults with an excluded part', () => {
+  const { combinations, faults } = composeHunt('sim', 1, ['stop', 'kill:move']);
+  expect(leftOutFaults(combinations, combinations.draw(1)).join()).toContain('new containers for api, because');
+  expect(faults.filter((text) => /recreate|move|vanish/.test(text))).toEqual(['kill vanish db']);
 });
