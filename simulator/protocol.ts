@@ -371,6 +371,8 @@ export type ContainerMount = Readonly<{ target: string }> &
         name: string;
         node?: string;
         source?: string;
+        /** The folder in it that is mounted (default: all of it). */
+        part?: string;
         isEmpty?: boolean;
         isReadOnly?: boolean;
       }>

@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
@@ -42,7 +42,10 @@ function run(environment: string, others: object, nemesis = 'none'): Promise<End
     register: { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}' },
   };
   writeFileSync(join(folder, 'kv.yaml'), JSON.stringify(definition));
-  writeFileSync(join(folder, 'services.yaml'), JSON.stringify({ services: { store, ...others } }));
+  writeFileSync(
+    join(folder, 'services.yaml'),
+    JSON.stringify({ services: { store, ...others }, networks: { second: {} } }),
+  );
   vi.stubEnv('XDG_CACHE_HOME', join(folder, 'cache'));
   const words = `run register --environment ${environment} --nemesis ${nemesis} --time-limit 2 --nemesis-interval 1 --rate 10 --seed 1 --json`;
   const files = ['--system', join(folder, 'kv.yaml'), '--store', join(folder, 'store')];
@@ -81,6 +84,41 @@ describe.each(['sim', 'docker'])(
       // A real machine may be late, also with the first note of the time.
       const [first = 0, second = 0, third = 0] = logOf('slow').match(/\d+/g)?.map(Number) ?? [];
       expect([first > 1000, second - first > 2500, third - second > 1500], logOf('slow')).toEqual([true, true, true]);
+    });
+
+    test('shares nested host folders, leaves them unchanged, and keeps only volumes in a new container', async () => {
+      const host = join(folder, environment);
+      for (const name of ['used/pages', 'other']) mkdirSync(join(host, name), { recursive: true });
+      writeFileSync(join(host, 'used/pages/old'), 'old\n');
+      const before = readdirSync(host, { recursive: true });
+      const reader = (source: string, file: string): object =>
+        shell(`until [ -s /in/${file} ]; do sleep 0.3; done; head -n 1 /in/${file}; exec sleep 999`, {
+          init: true,
+          volumes: [`${host}/${source}:/in:ro`],
+        });
+      const files = '/pages/sub/new /fresh/new /anonymous/new /new';
+      const script = `mkdir -p /pages/sub; echo new | tee -a ${files} >/dev/null; echo $(cat /pages/old; grep -ch new ${files})`;
+      const readers = {
+        same: reader('used/pages', 'sub/new'),
+        inner: reader('used/pages/sub', 'new'),
+        outer: reader('used', 'pages/sub/new'),
+        around: reader('other', 'fresh/new'),
+      };
+      const writer = shell(`${script}; getent hosts $(uname -n) >/dev/null && exec sleep 999`, {
+        init: true,
+        volumes: [`${host}/used/pages:/pages`, `${host}/other/fresh:/fresh`, '/anonymous'],
+        networks: ['default', 'second'],
+      });
+      const idle = shell('exec sleep 999', { init: true, volumes: ['/unused'] });
+      const ready = shell('exec sleep 999', { init: true, healthcheck: { test: 'true', interval: '2s' } });
+      const { stdout, stderr } = await run(environment, { slow: ready, writer, idle, ...readers }, 'recreate');
+      expect(stdout, stderr).toContain('idle wrote nothing to the volume at /unused');
+      expect(stdout).not.toContain('writer wrote nothing');
+      expect(logOf('writer')).toBe('old 1 1 1 1\nold 2 2 2 1\nold 3 3 3 1\n');
+      expect(Object.keys(readers).map(logOf)).toEqual(['new\n', 'new\n', 'new\n', 'new\n']);
+      expect(readdirSync(host, { recursive: true })).toEqual(before);
+      const stored = readdirSync(join(folder, 'store/latest/nodes'), { recursive: true, encoding: 'utf8' });
+      expect(stored.filter((path) => path.endsWith('/old'))).toEqual([]);
     });
 
     test('is refused if a service that another needs is unhealthy', async () => {

@@ -170,6 +170,7 @@ async function simulate(
   const { ignored = [], ...hosts } = await simulatedHosts(system, {
     files,
     hasSysctls: !isOfModel8,
+    hasOldMounts: isOfModel8,
     hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
     hasNewContainers: plannedNeeds(plan.schedule).has('new-container'),
     repeats: hasNewImages || isForeign ? undefined : repeats,

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { helperProgram, type Rng } from '#foundation';
+import { mkdirSync, readdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { helperProgram, orElse, type Rng } from '#foundation';
 import { ERRNO } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
 import { MS, SECOND, US } from '../linux.ts';
@@ -37,6 +37,8 @@ export class Disk {
   readonly reserved: ReservedSpace = new ReservedSpace();
   /** The node's wall time at the last change of each inode. */
   readonly writtenAtNs: Map<number, number> = new Map();
+  /** The files that it has from a folder of the user, with their real times. They may be private, so only changed ones are saved. */
+  readonly hostFiles: Map<string, number> = new Map();
   powerFailures = 0;
   readonly #host: Host;
   readonly #rng: Rng;
@@ -186,6 +188,11 @@ export class Disk {
   save(): void {
     const { data, directory } = nodePlaces(this.#host.name);
     if (this.#host.world.request.packsData === true) return packData(data, directory);
+    for (const [path, mtimeMs] of this.hostFiles) {
+      // A node may have put a link there, which could lead to a real file.
+      const isSame = orElse(() => realpathSync(path) === path && statSync(path).mtimeMs === mtimeMs, false);
+      if (isSame) rmSync(path);
+    }
     unmount(data);
     execFileSync(helperProgram('cp'), ['-R', '--sparse=always', `${this.#own}/data/.`, data], { stdio: 'pipe' });
   }

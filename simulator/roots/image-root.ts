@@ -10,6 +10,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { posix } from 'node:path';
 import { invariant, makeFolder, orElse, pathInRoot } from '#foundation';
 import type { Host } from '../machine/host.ts';
 import { sdkLibrary, sdkLibraryPath } from '../machine/sdk-library.ts';
@@ -106,7 +107,7 @@ export class ImageRoot extends NodeRoot {
       return tree.memory(at, '1777');
     }
     const source = mount.source === undefined ? null : this.#source(mount.source);
-    if (source !== null) this.#real.set(at, source);
+    if (source !== null) this.#real.set(at, posix.join(source, mount.part ?? ''));
     const { volumes } = host.world;
     const { data } = nodePlaces(mount.node ?? host.name);
     const path = mount.kind === 'disk' ? data + pathInRoot(data, mount.name) : volumes.outside(mount.name);
@@ -116,11 +117,16 @@ export class ImageRoot extends NodeRoot {
       const from = source === null ? image + pathInRoot(image, at) : orElse(() => realpathSync(source), null);
       if (from === null || mount.isEmpty === true) makeFolder(path);
       else if (mount.kind === 'volume' && source !== null) volumes.show(from, mount.name);
-      else copyFiles(from, path);
+      else
+        copyFiles(from, path, source === null ? undefined : host.world.named(mount.node ?? host.name).disk?.hostFiles);
     }
-    tree.bind(path, at, { isReadOnly: mount.isReadOnly === true });
+    const shown = mount.part === undefined ? path : path + pathInRoot(path, mount.part);
+    if (mount.part !== undefined) makeFolder(shown);
+    // The mount around it may be read-only, and lack this folder.
+    if (source !== null && !existsSync(source)) orElse(() => makeFolder(this.outside(at, true)), undefined);
+    tree.bind(shown, at, { isReadOnly: mount.isReadOnly === true });
     this.#volumes.push(at);
-    this.elsewhere = [[at, path], ...this.elsewhere];
+    this.elsewhere = [[at, shown], ...this.elsewhere];
   }
 
   #source(key: string): string {
@@ -130,16 +136,20 @@ export class ImageRoot extends NodeRoot {
   }
 }
 
-/** Copies a folder in the order of the names, so that the copy is the same on every machine. A missing one becomes an empty one. */
-function copyFiles(from: string, to: string): void {
+/**
+ * Copies a folder in the order of the names, so that the copy is the same on every machine. A missing one becomes an empty one.
+ * `times` gets the time of each new file.
+ */
+function copyFiles(from: string, to: string, times?: Map<string, number>): void {
   const status = lstatSync(from, { throwIfNoEntry: false });
   if (status === undefined) return makeFolder(to);
   if (status.isDirectory()) {
     makeFolder(to);
     chmodSync(to, status.mode);
-    for (const name of readdirSync(from).toSorted()) copyFiles(`${from}/${name}`, `${to}/${name}`);
+    for (const name of readdirSync(from).toSorted()) copyFiles(`${from}/${name}`, `${to}/${name}`, times);
   } else if (status.isSymbolicLink()) symlinkSync(readlinkSync(from), to);
   else if (status.isFile()) copyFileSync(from, to);
   else return;
   lutimesSync(to, status.mtime, status.mtime);
+  if (status.isFile()) times?.set(to, lstatSync(to).mtimeMs);
 }

@@ -1,15 +1,14 @@
-import { statSync } from 'node:fs';
 import type Docker from 'dockerode';
-import { hiddenSecrets, OperatingError, type Secrets, UsageError } from '#foundation';
-import { removeContainer } from '../docker/remove-cluster.ts';
+import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import { sdkLibraryToMount } from '../docker/sdk-library-mount.ts';
 import type { AssertionFolders } from '../drivers.ts';
 import { hasProc, OwnedProcesses } from '../left-overs/index.ts';
 import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts';
 import type { ComposeFile, ComposeService } from './compose-file.ts';
 import { composeText } from './compose-text.ts';
+import { createCopies, folderCopies, kindOf } from './folder-copies.ts';
 import { warnOfIgnored } from './ignored-keys.ts';
-import { type PathKind, socketObjection, writableFolders } from './mounts.ts';
+import { socketObjection } from './mounts.ts';
 import { type AssertionMounts, assertionsInside, ownProject, withOwnImage } from './own-project.ts';
 import { createProjectNetworks } from './project-networks.ts';
 import { type ProjectSource, projectName, readProject, type UserProject } from './read-project.ts';
@@ -31,7 +30,7 @@ export type ProjectStart = Readonly<{
   name: string;
   labels: Readonly<Record<string, string>>;
   assertions: AssertionFolders;
-  /** An image with `cp`. */
+  /** An image with a shell. */
   toolImage: string;
   run: Readonly<{ runId: string; directory: string }>;
   announce(line: string): void;
@@ -45,11 +44,10 @@ export async function startProject(start: ProjectStart): Promise<UserProject> {
   const objectionTo = (service: string): string | null => socketObjection(whole.file.services[service] ?? {});
   const user = withoutSideServices(whole, { tested: [...start.tested, ...(source.jobs ?? [])], objectionTo }, announce);
   const { compose, file, path, folder } = user;
-  const folders = writableFolders(file, { path, kindOf });
+  const folders = folderCopies(file, path);
   warnOfIgnored(user, { who: 'the run' }, announce);
   const { networks, file: connected } = await createProjectNetworks(user, start);
-  const copies = new Map(folders.map((copied, index) => [copied, `${name}-copy-${index + 1}`] as const));
-  for (const [copied, volume] of copies) await copyFolder(copied, volume, start);
+  const copies = await createCopies(folders, start);
   const assertions = new Map<string, AssertionMounts>();
   for (const [key, service] of Object.entries(file.services)) {
     const own = start.assertions.folderOf(key);
@@ -123,43 +121,4 @@ async function buildImages(services: readonly string[], perform: Perform): Promi
     if (!(error instanceof ComposeFailure && /buildx|buildkit not supported/i.test(error.message))) throw error;
     await perform(args, { DOCKER_BUILDKIT: '0' });
   }
-}
-
-/** Creates a volume with the files of a folder, so that containers can change them. */
-async function copyFolder(
-  folder: string,
-  volume: string,
-  { docker, labels, toolImage, name }: ProjectStart,
-): Promise<void> {
-  await docker.createVolume({ Name: volume, Labels: { ...labels } });
-  if (kindOf(folder) === 'missing') return;
-  const container = await docker.createContainer({
-    name: `${name}-copies`,
-    Image: toolImage,
-    Labels: { ...labels },
-    User: '0:0',
-    Entrypoint: ['cp', '-a', '/from/.', '/to/'],
-    Cmd: [],
-    HostConfig: {
-      NetworkMode: 'none',
-      Mounts: [
-        { Type: 'bind', Source: folder, Target: '/from', ReadOnly: true },
-        { Type: 'volume', Source: volume, Target: '/to' },
-      ],
-    },
-  });
-  try {
-    await container.start();
-    const { StatusCode } = (await container.wait()) as Readonly<{ StatusCode: number }>;
-    if (StatusCode !== 0) throw new OperatingError('FOLDER_NOT_COPIED', `${folder} could not be copied into a volume.`);
-  } finally {
-    await removeContainer(docker, container.id);
-  }
-}
-
-function kindOf(path: string): PathKind {
-  const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) return 'missing';
-  if (found.isDirectory()) return 'folder';
-  return found.isFile() ? 'file' : 'other';
 }

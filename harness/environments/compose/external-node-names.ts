@@ -40,9 +40,9 @@ export async function externalNodeNames(
       node,
       service: [...replicas].find(([, names]) => names.includes(node))?.[0] ?? node,
       origin: imageOrigin(file.services[node] ?? {}, file),
-      hasVolumes: stateVolumes(file, node).length > 0,
+      hasVolumes: stateVolumes(project, node).length > 0,
       // Compose would run these hooks in a new container, and we do not.
-      isRecreatable: promisedVolumes(file, node).length > 0 && file.services[node]?.['post_start'] === undefined,
+      isRecreatable: promisedVolumes(project, node).length > 0 && file.services[node]?.['post_start'] === undefined,
       isContacted: isContacted(node, file),
       uses: namedServices(node, file),
       hasFixedAddress: hasFixedAddress(file.services[node] ?? {}),

@@ -57,6 +57,7 @@ export class ExternalNode implements NodeDriver {
   readonly files: NodeFiles;
   readonly clocks: NodeClocks;
   readonly processes?: NonNullable<NodeDriver['processes']>;
+  readonly pid?: NonNullable<NodeDriver['pid']>;
   readonly recreate?: NonNullable<NodeDriver['recreate']>;
   readonly serverClocks: PatchedClocks | null;
   logStamps: readonly LogMark[] = [];
@@ -76,6 +77,7 @@ export class ExternalNode implements NodeDriver {
     this.isAttached = parts.isAttached;
     this.files = parts.files;
     if (!parts.isAttached) this.processes = () => containerProcess(this.#network.container, this.node);
+    if (!parts.isAttached) this.pid = async () => (await this.processes?.())?.[0] ?? null;
     const { project } = parts;
     if (project !== null) this.recreate = () => this.#recreate(project);
     this.clocks = new NodeClocks({ node: this.node, interposition: null, directory: parts.files.directory });
@@ -216,7 +218,7 @@ export class ExternalNode implements NodeDriver {
   /** A volume that cannot be read in time gets no warning. */
   async unusedVolumes(): Promise<readonly string[]> {
     const { project, runBeganAtSeconds } = this.#parts;
-    const paths = project === null ? [] : promisedVolumes(project.file, this.node);
+    const paths = project === null ? [] : promisedVolumes(project, this.node);
     for (const path of paths)
       if (await hasNewFile(this.#network.container, path, runBeganAtSeconds).catch(() => true)) return [];
     return paths;

@@ -1,5 +1,6 @@
+import { realpathSync } from 'node:fs';
 import { posix } from 'node:path';
-import { UsageError } from '#foundation';
+import { orElse, UsageError } from '#foundation';
 import type { ComposeFile, ComposeService, MountedVolume } from './compose-file.ts';
 
 /** A mounted volume in the long form of the Compose file. */
@@ -22,6 +23,25 @@ export function mountOf(volume: MountedVolume): Mount {
 /** Whether a path is this folder, or lies in it. */
 export function isWithin(path: string, folder: string): boolean {
   return posix.relative(folder, path).split('/')[0] !== '..';
+}
+
+/** An absolute path of this machine without links. Its last parts may be missing. */
+export function realFolder(path: string): string {
+  return orElse(() => realpathSync(path), null) ?? posix.join(realFolder(posix.dirname(path)), posix.basename(path));
+}
+
+/**
+ * Where a container sees the host folder `inner` through its mount of another folder. Null: it is not below that, or one of the container's
+ * other mounts hides it.
+ */
+export function innerTarget(
+  inner: string,
+  { source, target }: Readonly<{ source: string; target: string }>,
+  mounts: readonly Readonly<{ target: string }>[],
+): string | null {
+  if (inner === source || !isWithin(inner, source)) return null;
+  const path = posix.join(target, posix.relative(source, inner));
+  return mounts.some((other) => isWithin(path, other.target) && !isWithin(target, other.target)) ? null : path;
 }
 
 const engineSockets = ['/var/run/docker.sock', '/run/docker.sock', '/run/podman/podman.sock'];
@@ -49,7 +69,8 @@ export function writableFolders(
         );
       }
       const isFolder = ['folder', 'missing'].includes(kindOf(source)) && !kernelFolders.test(source);
-      if (isReadOnly !== true && isFolder) folders.add(source);
+      // The engine would create a missing one.
+      if (isFolder && (isReadOnly !== true || kindOf(source) === 'missing')) folders.add(source);
     }
   }
   return [...folders];

@@ -46,13 +46,13 @@ test('ports are listed for the clients, but not published', () => {
   });
 });
 
-test('writable folders are mounted as copies, and files as read-only', () => {
+test('writable folders are mounted as copies, also by their readers, and files as read-only', () => {
   const { volumes } = inRun({
     volumes: ['/repo/disk:/data:rw', '/repo/disk:/seed:ro', '/repo/a.conf:/etc/a.conf', 'data:/db'],
   });
   expect(volumes).toEqual([
     { type: 'volume', source: 'run-copy-1', target: '/data', volume: { nocopy: true } },
-    { type: 'bind', source: '/repo/disk', target: '/seed', read_only: true },
+    { type: 'volume', source: 'run-copy-1', target: '/seed', volume: { nocopy: true }, read_only: true },
     { type: 'bind', source: '/repo/a.conf', target: '/etc/a.conf', read_only: true },
     { type: 'volume', source: 'data', target: '/db' },
   ]);

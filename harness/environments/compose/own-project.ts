@@ -8,7 +8,7 @@ import {
   type NetworkOfService,
   networksOf,
 } from './compose-file.ts';
-import { type Mount, mountOf, type PathKind } from './mounts.ts';
+import { innerTarget, type Mount, mountOf, type PathKind } from './mounts.ts';
 import { listedMappings, listedPorts, portsLabel, publishedLabel } from './ports.ts';
 
 /** A network that was created for a run, with the address of each service. */
@@ -20,7 +20,7 @@ export type AssertionMounts = Readonly<{ folder: string; library: string | null 
 export type OwnProjectParts = Readonly<{
   /** Keyed by their names in the file. */
   networks: Readonly<Record<string, ProjectNetwork>>;
-  /** Maps each host folder that a container may write to, to the volume with its copy. */
+  /** Maps each host folder that has a copy to its volume. */
   copies: ReadonlyMap<string, string>;
   kindOf(path: string): PathKind;
   /** By service (default: none). */
@@ -74,7 +74,9 @@ function ownService(service: ComposeService, parts: ServiceParts): ComposeServic
     ...others,
     ...(started.length > 0 && { depends_on: Object.fromEntries(started) }),
     ...(networks.length > 0 && { networks: Object.fromEntries(networks) }),
-    ...(volumes !== undefined && { volumes: volumes.map((volume) => ownMount(mountOf(volume), parts)) }),
+    ...(volumes !== undefined && {
+      volumes: withInnerCopies(volumes.map(mountOf), parts).map((mount) => ownMount(mount, parts)),
+    }),
     labels: {
       ...labelsIn(service.labels),
       ...parts.labels,
@@ -120,12 +122,30 @@ function ownNetwork(service: ComposeService, key: string, { file, name, networks
   return { ...given, ...(address !== undefined && { ipv4_address: address }), aliases: [...new Set(aliases)] };
 }
 
+/** The reader of a folder that has no copy still has to see the copies of the folders in it. */
+function withInnerCopies(mounts: readonly Mount[], { copies }: ServiceParts): readonly Mount[] {
+  const added = mounts.flatMap(({ type, source, target }) => {
+    if (type !== 'bind' || source === undefined || copies.has(source)) return [];
+    return [...copies.keys()].flatMap((inner) => {
+      const path = innerTarget(inner, { source, target }, mounts);
+      return path === null ? [] : { type, source: inner, target: path, read_only: true };
+    });
+  });
+  return [...mounts, ...added];
+}
+
 function ownMount(mount: Mount, { copies, kindOf }: ServiceParts): MountedVolume {
   const { type, source, target, read_only: isReadOnly } = mount;
   if (type !== 'bind' || source === undefined) return mount;
   const copy = copies.get(source);
-  if (copy !== undefined && isReadOnly !== true)
-    return { type: 'volume', source: copy, target, volume: { nocopy: true } };
+  if (copy !== undefined)
+    return {
+      type: 'volume',
+      source: copy,
+      target,
+      volume: { nocopy: true },
+      ...(isReadOnly === true && { read_only: true }),
+    };
   return kindOf(source) === 'file' ? { ...mount, read_only: true } : mount;
 }
 

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -18,10 +18,27 @@ test('a volume holds the state of a node unless another running service writes t
     job: { volumes: ['made:/data', '/own'] },
     sidecar: { volumes: ['read:/read:ro', 'both:/both', `${folder}/link:/linked`] },
   };
-  expect(stateVolumes({ services }, 'db').map(({ target, isShared }) => [target, isShared])).toEqual([
+  expect(
+    stateVolumes({ file: { name: 'shop', services }, folder }, 'db').map(({ target, isShared }) => [target, isShared]),
+  ).toEqual([
     ['/own', false],
     ['/made', true],
     ['/read', true],
     ['/new', false],
   ]);
+});
+
+test('a used host folder holds state too, unless it has sources or is too large', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-volumes-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const name of ['used', 'built', 'large']) {
+    mkdirSync(join(folder, name));
+    writeFileSync(join(folder, name, 'file'), 'old');
+  }
+  truncateSync(join(folder, 'large/file'), 2 ** 30);
+  const volumes = ['used', 'built', 'large', 'used/file'].map((name) => `${folder}/${name}:/${name}`);
+  const file = { name: 'shop', services: { db: { build: `${folder}/built`, volumes } } };
+  expect(stateVolumes({ file, folder }, 'db').map(({ target }) => target)).toEqual(['/used']);
+  expect(stateVolumes({ file, folder: `${folder}/used` }, 'db')).toEqual([]);
+  expect(stateVolumes({ file, folder, takesOnlyEmptyFolders: true }, 'db')).toEqual([]);
 });

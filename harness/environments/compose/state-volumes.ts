@@ -1,19 +1,27 @@
-import { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { accessSync, constants, existsSync, lstatSync, readdirSync, realpathSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { orElse } from '#foundation';
-import type { ComposeFile } from './compose-file.ts';
-import { type Mount, mountOf } from './mounts.ts';
+import { isWithin, type Mount, mountOf, realFolder } from './mounts.ts';
+import type { UserProject } from './read-project.ts';
+
+/** `takesOnlyEmptyFolders`: a run of an earlier release is repeated, in which a used host folder held no state. */
+export type StateProject = Pick<UserProject, 'file' | 'folder'> & Readonly<{ takesOnlyEmptyFolders?: boolean }>;
+
+/** A simulated disk is in memory. This is enough for a new database with its logs. */
+const usedFolderMax = { entries: 10_000, bytes: 2 ** 29 } as const;
 
 /** These differ between machines, and a simulation has its own. */
 const machinePaths = /^\/(?:proc|sys|dev)(?:\/|$)|^\/etc\/(?:localtime|timezone|machine-id)$/;
 
 /**
- * The volumes in which a service keeps its state: it can write to them, and they begin without files of this machine. If `isShared`, other
+ * The volumes in which a service may keep its state. If `isShared`, other
  * services have them too, but only read them or are jobs that end.
  */
 export function stateVolumes(
-  { services }: ComposeFile,
+  project: StateProject,
   name: string,
 ): readonly (Mount & Readonly<{ isShared: boolean }>)[] {
+  const { services } = project.file;
   const isJob = (service: string): boolean =>
     Object.values(services).some((one) => one.depends_on?.[service]?.condition === 'service_completed_successfully');
   const others = Object.entries(services).flatMap(([other, { volumes = [] }]) =>
@@ -26,15 +34,15 @@ export function stateVolumes(
   return (services[name]?.volumes ?? []).map(mountOf).flatMap((mount) => {
     const own = volumeId(mount);
     const sharing = others.filter(({ id }) => id !== null && id === own);
-    const isState = mount.read_only !== true && beginsEmpty(mount) && !sharing.some(({ writes }) => writes);
+    const isState = mayHoldState(mount, project) && !sharing.some(({ writes }) => writes);
     return isState ? [{ ...mount, isShared: sharing.length > 0 }] : [];
   });
 }
 
 /** The paths at which the file promises to keep the data of a service. Others may write there too. */
-export function promisedVolumes({ services }: ComposeFile, name: string): readonly string[] {
-  const mounts = (services[name]?.volumes ?? []).map(mountOf);
-  return mounts.filter((mount) => mount.read_only !== true && beginsEmpty(mount)).map(({ target }) => target);
+export function promisedVolumes(project: StateProject, name: string): readonly string[] {
+  const mounts = (project.file.services[name]?.volumes ?? []).map(mountOf);
+  return mounts.filter((mount) => mayHoldState(mount, project)).map(({ target }) => target);
 }
 
 /** The name of a volume, or the path of a host folder without links; null: it is anonymous. */
@@ -46,11 +54,34 @@ export function isOfMachine(mount: Mount): boolean {
   return mount.type === 'bind' && [mount.source, volumeId(mount)].some((path) => machinePaths.test(path ?? ''));
 }
 
-function beginsEmpty(mount: Mount): boolean {
+/** A used host folder counts, unless it has the sources of the project, or cannot be copied for each run. */
+function mayHoldState(mount: Mount, { file, folder, takesOnlyEmptyFolders = false }: StateProject): boolean {
   const { type, source } = mount;
+  if (mount.read_only === true || isOfMachine(mount)) return false;
   if (type !== 'bind' || source === undefined) return type === 'volume';
-  return (
-    !isOfMachine(mount) &&
-    (!existsSync(source) || orElse(() => readdirSync(source).every((entry) => entry.startsWith('.')), false))
+  if (!existsSync(source) || orElse(() => readdirSync(source).every((entry) => entry.startsWith('.')), false))
+    return true;
+  const contexts = Object.values(file.services).flatMap(({ build }) =>
+    typeof build === 'string' ? build : (build?.context ?? []),
   );
+  const hasSources = [folder, ...contexts].some((path) =>
+    isWithin(realFolder(resolve(folder, path)), realFolder(source)),
+  );
+  return !takesOnlyEmptyFolders && !hasSources && orElse(() => isSmall(source), false);
+}
+
+/** @throws Error if it is no folder, or a part of it cannot be read */
+function isSmall(top: string): boolean {
+  const folders = [top];
+  let [entries, bytes] = [0, 0];
+  for (const folder of folders) {
+    for (const path of readdirSync(folder).map((name) => join(folder, name))) {
+      const status = lstatSync(path);
+      if (status.isDirectory()) folders.push(path);
+      if (status.isFile()) accessSync(path, constants.R_OK);
+      [entries, bytes] = [entries + 1, bytes + status.size];
+      if (entries > usedFolderMax.entries || bytes > usedFolderMax.bytes) return false;
+    }
+  }
+  return true;
 }

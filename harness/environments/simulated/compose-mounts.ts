@@ -4,7 +4,7 @@ import { UsageError } from '#foundation';
 import type { ContainerMount } from '#simulator';
 import { isWithin, type Mount, mountOf } from '../compose/mounts.ts';
 import type { UserProject } from '../compose/read-project.ts';
-import { isOfMachine, promisedVolumes, stateVolumes, volumeId } from '../compose/state-volumes.ts';
+import { isOfMachine, promisedVolumes, type StateProject, stateVolumes, volumeId } from '../compose/state-volumes.ts';
 import { type StoredFile, storedFiles } from '../compose/stored-files.ts';
 import type { Service } from './service.ts';
 
@@ -23,17 +23,17 @@ export class ProjectMounts {
   /** The real paths, by the keys that the mounts have for them. */
   readonly sources: Record<string, string> = {};
   readonly #keys = new Map<string, string>();
-  readonly #project: UserProject;
+  readonly #project: UserProject & StateProject;
   readonly #nodes: readonly string[];
   readonly #dataOf: MountRules['dataOf'];
   /** The folders on the disks of nodes that other services have too, by `volumeId`. */
   readonly #shared = new Map<string | null, Readonly<{ node: string; name: string }>>();
 
-  constructor(project: UserProject, { nodes, dataOf, hasDiskFaults }: MountRules) {
+  constructor(project: UserProject & StateProject, { nodes, dataOf, hasDiskFaults }: MountRules) {
     [this.#project, this.#nodes, this.#dataOf] = [project, nodes, dataOf];
     for (const node of hasDiskFaults ? nodes : []) {
       const data = dataOf(node);
-      for (const mount of stateVolumes(project.file, node)) {
+      for (const mount of stateVolumes(project, node)) {
         if (
           mount.isShared &&
           (data.length === 0 || data.some((path) => isSame(path, mount.target))) &&
@@ -58,7 +58,7 @@ export class ProjectMounts {
     const isFree = (path: string): boolean => !given.some(({ target }) => isSame(target, path));
     const givenAt = (path: string): Mount =>
       given.find(({ target }) => isSame(target, path)) ?? { type: 'volume', target: path };
-    const own = stateVolumes(file, name).flatMap(({ target, isShared }) => (isShared ? [] : target));
+    const own = stateVolumes(this.#project, name).flatMap(({ target, isShared }) => (isShared ? [] : target));
     const data = this.#nodes.includes(name) ? this.#dataOf(name) : [];
     const wanted = data.length > 0 ? data : [...own, ...ofImage.filter(isFree)];
     const onDisk = this.#nodes.includes(name)
@@ -89,7 +89,7 @@ export class ProjectMounts {
     const lost = usual.flatMap(({ kind, target }) =>
       kind === 'disk' && !kept.some((path) => isWithin(target, path)) ? target : [],
     );
-    const renewal = { lost, promised: promisedVolumes(file, name), keepsHostname: hostname !== undefined };
+    const renewal = { lost, promised: promisedVolumes(this.#project, name), keepsHostname: hostname !== undefined };
     return { mounts: [...usual, ...added], renewal };
   }
 

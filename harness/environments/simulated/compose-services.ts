@@ -29,6 +29,7 @@ import {
   sysctlsOf,
 } from './compose-settings.ts';
 import { ignoredSettings } from './ignored-settings.ts';
+import { withNestedFolders } from './nested-folders.ts';
 import type { Prepared, PrepareRequest } from './prepare-services.ts';
 import { nameFiles, type Service } from './service.ts';
 import { simulationObjection } from './simulation-objection.ts';
@@ -69,12 +70,16 @@ export async function composeServices(
     .toSorted(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
     .flatMap(([owner, service]) => ignoredKeys(service).map((key) => ({ owner, key })));
   warnOfIgnored(project, { who: 'the simulator', keys }, request.announce);
+  const { hasOldMounts = false } = request;
   const hosts = hostsOf(project, all);
-  const mounts = new ProjectMounts(project, {
-    nodes,
-    dataOf: (node) => container?.data?.(node) ?? [],
-    hasDiskFaults: request.hasDiskFaults,
-  });
+  const mounts = new ProjectMounts(
+    { ...project, takesOnlyEmptyFolders: hasOldMounts },
+    {
+      nodes,
+      dataOf: (node) => container?.data?.(node) ?? [],
+      hasDiskFaults: request.hasDiskFaults,
+    },
+  );
   const [services, roots]: [Service[], Record<string, string>] = [[], {}];
   for (const [index, [name, service]] of all.entries()) {
     const { root, ...image } = await imageOf(service, project, {
@@ -109,7 +114,11 @@ export async function composeServices(
     });
   }
   const ignored = services.flatMap(({ name, image }) => ignoredSettings(file, name, image.settings.health.test));
-  return { services, ignored, sources: { ...roots, ...mounts.sources } };
+  return {
+    services: hasOldMounts ? services : withNestedFolders(services, mounts.sources),
+    ignored,
+    sources: { ...roots, ...mounts.sources },
+  };
 }
 
 /** All services share one network, in which each has one address. */

@@ -13,9 +13,14 @@ import { nameFiles, type PreparedServices, type Service, type ServiceImage } fro
 export type Prepared = PreparedServices &
   Readonly<{ sources: Readonly<Record<string, string>>; ignored?: readonly IgnoredSetting[] }>;
 
-/** `pinned`: the ids of the images of a stored run, by container. */
+/** `pinned`: the ids of the images of a stored run, by container. `hasOldMounts`: its release knew no used or nested host folders. */
 export type PrepareRequest = Omit<ExportRequest, 'system' | 'pinned'> &
-  Readonly<{ pinned: Readonly<Record<string, string>>; hasDiskFaults: boolean; hasNewContainers?: boolean }>;
+  Readonly<{
+    pinned: Readonly<Record<string, string>>;
+    hasDiskFaults: boolean;
+    hasNewContainers?: boolean;
+    hasOldMounts?: boolean;
+  }>;
 
 /** The name under which a run records the image of an upgraded node. Earlier releases have one for all, without a node. */
 export function upgradeName(node = ''): string {
