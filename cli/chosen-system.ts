@@ -1,21 +1,24 @@
 import { type Command, Option } from 'commander';
-import { loadSetUp, type SetUpOptions, setUpOptions } from '#definitions';
+import { loadSetUp, type Settled, type SetUpOptions, setUpOptions } from '#definitions';
 import { UsageError } from '#foundation';
 import { environmentNames, type TestedSystem, traitsOf } from '#harness/plan';
-import { controller, loadSystem } from '#systems';
+import { controller, loadSystem, settledKeys } from '#systems';
 import { collected } from './help-texts.ts';
+import { lookPlace } from './look-place.ts';
 import { say } from './print.ts';
 
 /** The options with which `run` and `hunt` choose their system. */
 export type SystemChoice = Partial<SetUpOptions> & Readonly<{ system?: string }>;
 
-/** The system that `--system` or `--antithesis` names. @throws UsageError */
-export function chosenSystem(
+/** The system that `--system` or `--antithesis` names. Without `settled`, an open definition gets a look. @throws UsageError */
+export async function chosenSystem(
   options: SystemChoice & Readonly<{ environment?: string; store: string }>,
+  settled?: Settled,
 ): Promise<TestedSystem> {
   const { system, antithesis, services, allow, environment = '', store } = options;
   if (antithesis !== undefined) return loadSetUp({ ...options, antithesis }, { controller, environment, store, say });
-  if (services === undefined && allow === undefined) return loadSystem(system);
+  if (services === undefined && allow === undefined)
+    return loadSystem(system, settled ?? (await settledKeys(system, lookPlace(options))));
   const [flag, key] = services === undefined ? ['allow', 'allowedAssertions'] : ['services', 'services'];
   throw new UsageError(`--${flag} needs --antithesis. A definition has the key "${key}" instead.`);
 }

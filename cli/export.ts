@@ -2,6 +2,7 @@ import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { homedir, hostname, tmpdir, userInfo } from 'node:os';
 import { basename, delimiter, dirname } from 'node:path';
 import type { Command } from 'commander';
+import type { DefinedRunPlan } from '#definitions';
 import { askedWorkers, durationMs, orElse, refuseWithoutFolder, UsageError } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/environments';
 import { exportedText, exportRun } from '#harness/export';
@@ -84,7 +85,8 @@ async function exportTestCommand(run: RepeatableRun, path: string, options: Expo
   const workers = askedWorkers(options.workers);
   await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: the finished runs give the rate', isQuiet: true });
-  const exported = await exportTest(run, { path, load: loadSystem, runner, store, deadline, halfTime, workers });
+  const load = (source: string) => loadSystem(source, (run.plan as DefinedRunPlan).system.settled);
+  const exported = await exportTest(run, { path, load, runner, store, deadline, halfTime, workers });
   printResult(options, exported, () => exportedTestText(exported));
   return exported.file === null ? exitStatus.unknown : exitStatus.valid;
 }

@@ -8,8 +8,9 @@ import { asksForVirtualTime, type PlannedTest, type RunPlan, traitsOf } from '#h
 import { huntTrials, type Trial } from '#harness/remote';
 import { environmentNamed, faultsOfPlan } from '#harness/runner';
 import { commandWords } from '#harness/subcommand';
-import { loadSystem, openTestFiles, systemNamed } from '#systems';
+import { loadSystem, needsLook, openTestFiles, systemNamed } from '#systems';
 import { choosesBuiltIn, sayFirst } from './built-in-notice.ts';
+import { lookPlace } from './look-place.ts';
 import { commandLine, usageLine } from './main.ts';
 import { errorStatus } from './print-error.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
@@ -64,7 +65,7 @@ async function plan(command: Command, runsHere: boolean): Promise<void> {
   if (command.name() === 'retest') {
     askedRetest(command.opts<RetestOptions>());
     if (!runsHere) return;
-    await openTestFiles(command.args, command.opts<RetestOptions>());
+    await openTestFiles(command.args, command.opts<RetestOptions>(), lookPlace(command.opts<RetestOptions>()));
     return moveEarlyToSimulate();
   }
   if (command.name() === 'hunt') {
@@ -80,6 +81,8 @@ async function plan(command: Command, runsHere: boolean): Promise<void> {
   const options = command.opts<RunCommandOptions>();
   const { system, antithesis, environment } = options;
   if (!runsHere && (antithesis !== undefined || systemNamed(system).needsThisMachine)) return;
+  // A stack that does not start fails only its own tests.
+  if (await needsLook(system)) return asksForVirtualTime(options) ? moveEarlyToSimulate() : undefined;
   const [first] = await planRuns(argument, { ...options, seed: '1' });
   if (first === undefined || environment === undefined) return;
   // A simulator has the same faults on every machine. A container engine that is down fails only its own tests.

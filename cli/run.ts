@@ -99,7 +99,7 @@ function endEarly(outcomes: readonly RunOutcome[], doubt: string, { json }: Outp
   return exitStatus[verdict];
 }
 
-/** The runs of a command line. Starts nothing but the survey of a set-up. @throws UsageError */
+/** The runs of a command line. Starts nothing but a look, or the survey of a set-up. @throws UsageError */
 export async function planRuns(
   preset: string | undefined,
   options: RunCommandOptions,

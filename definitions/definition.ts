@@ -1,7 +1,7 @@
 import type { Action, ClusterNode, CustomFault, LocalNode, Members, StartAs, StartOccasion } from '#interfaces';
 import type { ClaimsDefinition } from './claims/defined-claims.ts';
 import type { DefinedSteps } from './nodes/first-steps.ts';
-import type { DefinitionData, RoleData } from './schema/key-types.ts';
+import type { DefinitionData, RoleData, YamlDefinition } from './schema/key-types.ts';
 import type { Speaks } from './speaks/speaks-field.ts';
 import type { Spoken } from './speaks/spoken-cluster.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
@@ -186,6 +186,8 @@ export type DefinitionFunctions = Readonly<{
   customWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** @deprecated The earlier name of `customWorkloads`. */
   ownWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
+  /** @internal The written keys of a YAML file with `look`, until a look has settled the others. */
+  openKeys?: YamlDefinition;
   /** For each workload name, a function that opens a client session at a node. */
   workloads: Readonly<Record<string, (at: ClusterNode, s: Settings) => Promise<Session> | Session>>;
 }>;

@@ -23,6 +23,11 @@ export {
   type SystemDefinition,
 } from './definition.ts';
 export { definitionIn, type LoadedDefinition, loadYamlReader } from './definition-file.ts';
+export { healthRequest } from './look/health-request.ts';
+export { type LookPlace, lookAt } from './look/look-at.ts';
+export type { Settled } from './look/settled.ts';
+export { type StackService, stackService } from './look/stack-service.ts';
+export { watchCluster } from './look/watch-cluster.ts';
 export { loadMaelstrom } from './maelstrom/load-maelstrom.ts';
 export { maelstromProfile } from './maelstrom/maelstrom-profile.ts';
 export { type MaelstromOptions, maelstromRun } from './maelstrom/maelstrom-run.ts';

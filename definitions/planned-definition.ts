@@ -1,5 +1,6 @@
 import type { GivenOption, WorkloadDefinition } from '#interfaces';
 import type { SystemDefinition } from './definition.ts';
+import type { Settled } from './look/settled.ts';
 import type { SpokenCluster } from './speaks/spoken-cluster.ts';
 
 /** A defined system in the plan of a run: the data needed to repeat and judge the run without the definition. */
@@ -9,6 +10,8 @@ export type PlannedDefinition = Readonly<{
   source: string;
   /** The settings given with `--set`. */
   set: Readonly<Record<string, string>>;
+  /** What a look has added to the definition; absent: there was none. */
+  settled?: Settled;
   /** Only in the run of a baseline: the definition whose workloads and checks it has, and the settings of that one. */
   checksOf?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
   /** The flags of `maelstrom test`; absent: another command made the plan. */

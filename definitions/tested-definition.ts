@@ -117,6 +117,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     ...(definition.pasted !== undefined && { usualPreset: marksName }),
     hunt: huntOffer(definition),
     ...(spoken !== undefined && { usualPreset: Object.keys(definition.workloads)[0] ?? '' }),
+    ...(loaded.settled !== undefined && { sideServices: loaded.settled.aside }),
     known: (definition.known ?? []).map(knownBugOf),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),
@@ -296,7 +297,7 @@ function nodeForm(definition: SystemDefinition, environment: string, image: stri
 
 function planned(
   given: Given,
-  { name, source, definition, isBundled = false, nodes: external = null, found = [] }: DefinitionToRun,
+  { name, source, definition, settled, isBundled = false, nodes: external = null, found = [] }: DefinitionToRun,
   certificatesOf: CertificateFinder,
 ): SystemPlan<DefinedFields> {
   const { needs, alarms = [], workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
@@ -331,6 +332,7 @@ function planned(
     name,
     source,
     set,
+    ...(settled !== undefined && { settled }),
     image: given.image === undefined ? null : imageIn('.', given.image),
     ...(external !== null && { isForeign: true }),
     needs: needs ?? null,

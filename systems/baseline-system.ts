@@ -5,6 +5,7 @@ import {
   firstBuildObstacle,
   type LoadedDefinition,
   launchOf,
+  type Settled,
   sharedLaunch,
   storedSetting,
   systemOf,
@@ -18,20 +19,21 @@ import { systemNamed } from './load-system.ts';
 
 /**
  * The system that `--baseline` names, for the plans of the `tested` one. `given`: the values of `--set`. A setting may choose the build, so
- * the nodes of the baseline get only those for which both definitions have the same default.
+ * the nodes of the baseline get only those for which both definitions have the same default. Both share one look, because they share their plans.
  * @throws UsageError
  */
 export async function baselineSystem(
   source: string,
   tested: string,
   given: readonly string[],
+  settled?: Settled,
 ): Promise<BaselineSystem> {
   if (systemNamed(source).huntsScenarios)
     throw new UsageError('--baseline needs a definition, and the built-in node has none; give the file of one.');
-  const old = await loadDefinition(source);
-  const now = await loadDefinition(tested, old);
+  const old = await loadDefinition(source, { settled });
+  const now = await loadDefinition(tested, { beside: old, settled });
   const alone = await systemOf({ ...old, first: old.definition });
-  const successor = await systemOf({ ...(await loadDefinition(tested)), first: old.definition });
+  const successor = await systemOf({ ...(await loadDefinition(tested, { settled })), first: old.definition });
   const isShared = (setting: string): boolean => {
     const [key = ''] = setting.split('=');
     return old.definition.settings?.[key] === now.definition.settings?.[key];

@@ -17,4 +17,5 @@ export type { PublishedBug } from './published-bug.ts';
 export { readRun, repeatableRun } from './read-run.ts';
 export { type FindingReport, isDetection } from './reproduce-finding.ts';
 export { retestedSystems, type SystemChange } from './retested-systems.ts';
+export { needsLook, settledKeys } from './settled-keys.ts';
 export { FindingUnavailable, findingImages, tryFinding } from './try-finding.ts';

@@ -7,6 +7,7 @@ import {
   type LoadedDefinition,
   loadMaelstrom,
   plannedSetUp,
+  type Settled,
   type Spoken,
   testedDefinition,
   withChecksOf,
@@ -21,13 +22,16 @@ export const controller: URL = moduleUrl('systems/simulated-controller.ts');
 
 /**
  * The definition that `--system` names: a bundled system (`etcd`, also `systems/etcd`), or a file. Its HTTP clients share the connections
- * of the definition `beside` it. `spoken`: as in `spokenDefinition`.
+ * of the definition `beside` it. `spoken`: as in `spokenDefinition`. `settled` completes a definition with `look`.
  * @throws UsageError with a description of the problem
  */
 export async function loadDefinition(
   source: string,
-  beside?: LoadedDefinition,
-  spoken?: Spoken,
+  {
+    beside,
+    spoken,
+    settled,
+  }: Readonly<{ beside?: LoadedDefinition; spoken?: Spoken | undefined; settled?: Settled | undefined }> = {},
 ): Promise<LoadedDefinition> {
   if (isMaelstromSource(source)) return { ...loadMaelstrom(source), controller };
   const known = source.replace(/^(\.\/)?systems\//, '').replace(/\/$/, '');
@@ -35,8 +39,12 @@ export async function loadDefinition(
   if (load !== undefined) return { name: known, source: known, definition: await load(), isBundled: true, controller };
   if (!existsSync(source)) throw new UsageError(unknownSystem(source));
   const name = basename(source, extname(source));
-  const definition = await spokenDefinition(name, await definitionIn(source, beside?.definition.routes), spoken);
-  return { name, source, definition, controller };
+  const definition = await spokenDefinition(
+    name,
+    await definitionIn(source, beside?.definition.routes, settled),
+    spoken,
+  );
+  return { name, source, definition, settled, controller };
 }
 
 /** The system of a plan, whose definition or set-up is now at `source`. `secrets`: as in `KnownSecrets`. @throws UsageError */
@@ -45,16 +53,16 @@ export async function plannedSystem(
   source: string,
   secrets?: Secrets,
 ): Promise<ReturnType<typeof testedDefinition>> {
-  const { isSetUp = false, checksOf } = plan.system;
+  const { isSetUp = false, checksOf, settled } = plan.system;
   if (isSetUp) return plannedSetUp(plan, source, { controller, secrets });
   const spoken = secrets && plan.system.spoken && { cluster: plan.system.spoken, secrets };
   const loaded = {
-    ...(await loadDefinition(source, undefined, spoken)),
+    ...(await loadDefinition(source, { spoken, settled })),
     secrets,
     ...(await firstBuildOf(plan, spoken)),
   };
   if (checksOf === undefined) return testedDefinition(loaded);
-  const { definition: tested } = await loadDefinition(checksOf.source, loaded, spoken);
+  const { definition: tested } = await loadDefinition(checksOf.source, { beside: loaded, spoken, settled });
   return testedDefinition({ ...loaded, definition: withChecksOf(loaded.definition, tested, checksOf.set) });
 }
 
@@ -69,7 +77,7 @@ async function firstBuildOf(
     throw new UsageError(
       `this run begins with the baseline ${source}, which is missing. Check it out and build it there.`,
     );
-  return { first: (await loadDefinition(source, undefined, spoken)).definition };
+  return { first: (await loadDefinition(source, { spoken })).definition };
 }
 
 /** The source that loads the definition of a stored run here, whose `--system` was `source`. @throws UsageError */

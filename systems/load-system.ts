@@ -1,5 +1,5 @@
 import { builtInTools, paxos } from '#cluster-node/system';
-import { definitionOptions, type LoadedDefinition, quorumModelOf, systemOf } from '#definitions';
+import { definitionOptions, type LoadedDefinition, quorumModelOf, type Settled, systemOf } from '#definitions';
 import type { OptionHelp, TestedSystem } from '#harness/plan';
 import type { QuorumModel } from '#quorums';
 import { definitionTests, planMeasurement, type RolloutTools } from '#rollout';
@@ -12,7 +12,7 @@ export const systemOptions: Readonly<Record<string, OptionHelp>> = { ...definiti
 export type NamedSystem = RolloutTools &
   Readonly<{
     /** Starts nothing. @throws UsageError */
-    load(): Promise<TestedSystem>;
+    load(settled?: Settled): Promise<TestedSystem>;
     /** Whether loading may need files, secrets or containers that only this machine has. */
     needsThisMachine: boolean;
     /** Whether `hunt` draws scenarios for a simulator of its own, instead of plans for `run`. */
@@ -32,7 +32,7 @@ export function systemNamed(source: string = paxos.name): NamedSystem {
       huntsScenarios: true,
     };
   return {
-    load: async () => systemOf(await loadDefinition(source)),
+    load: async (settled) => systemOf(await loadDefinition(source, { settled })),
     quorumModel: async () => quorumModelOf((await loadDefinition(source)).definition),
     needsThisMachine: true,
     huntsScenarios: false,
@@ -43,6 +43,6 @@ export function systemNamed(source: string = paxos.name): NamedSystem {
 }
 
 /** The system that `--system` names, or that a definition describes. Starts nothing. @throws UsageError */
-export function loadSystem(source?: string | LoadedDefinition): Promise<TestedSystem> {
-  return typeof source === 'object' ? systemOf({ ...source, controller }) : systemNamed(source).load();
+export function loadSystem(source?: string | LoadedDefinition, settled?: Settled): Promise<TestedSystem> {
+  return typeof source === 'object' ? systemOf({ ...source, controller }) : systemNamed(source).load(settled);
 }

@@ -1,19 +1,27 @@
+import type { LookPlace } from '#definitions';
 import { UsageError } from '#foundation';
 import type { TestedSystem } from '#harness/plan';
 import type { OpenTestFile } from '#harness/test-files';
 import { systemNamed } from './load-system.ts';
 import type { SystemChange } from './retested-systems.ts';
+import { settledKeys } from './settled-keys.ts';
 
-/** Test files with their systems. Starts nothing. @throws UsageError for the first wrong file */
-export async function openTestFiles(paths: readonly string[], change: SystemChange): Promise<readonly OpenTestFile[]> {
+/** Test files with their systems. Starts nothing but a look at `place`. @throws UsageError for the first wrong file */
+export async function openTestFiles(
+  paths: readonly string[],
+  change: SystemChange,
+  place?: LookPlace,
+): Promise<readonly OpenTestFile[]> {
   const { openTestFile } = await import('#harness/test-files'); // few commands need it
   const files: OpenTestFile[] = [];
+  const looks = new Map<string, ReturnType<typeof settledKeys>>();
+  const load = async (source: string): Promise<TestedSystem> => {
+    const named = systemNamed(source);
+    if (named.huntsScenarios) throw new UsageError('a test file needs a definition, and the built-in node has none.');
+    if (place !== undefined && !looks.has(source))
+      looks.set(source, settledKeys(source, { ...place, environment: 'sim' }));
+    return named.load(await looks.get(source));
+  };
   for (const path of paths) files.push(await openTestFile(path, { ...change, load }));
   return files;
-}
-
-async function load(source: string): Promise<TestedSystem> {
-  const named = systemNamed(source);
-  if (named.huntsScenarios) throw new UsageError('a test file needs a definition, and the built-in node has none.');
-  return named.load();
 }

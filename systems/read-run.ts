@@ -53,14 +53,14 @@ export function repeatableRun(
 }
 
 function definedRun(files: RunFiles, plan: DefinedRunPlan): RunWithTools {
-  const { ownOperations, markedWrite } = plan.system;
+  const { ownOperations, markedWrite, settled } = plan.system;
   const custom = async () =>
     (ownOperations ?? markedWrite) !== undefined
       ? {
           ...(ownOperations && storedOwnWorkload(ownOperations)),
           ...(markedWrite !== undefined && { [marksName]: marksDefinition(markedWrite) }),
         }
-      : customWorkloadsOf((await loadDefinition(storedSource(files, plan.system.source))).definition);
+      : customWorkloadsOf((await loadDefinition(storedSource(files, plan.system.source), { settled })).definition);
   const profile = definedProfile(plan, custom, controller);
   const run = { files, plan, profile: isMaelstromSource(profile.source) ? maelstromProfile(plan, profile) : profile };
   return {

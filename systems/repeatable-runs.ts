@@ -16,13 +16,15 @@ export function repeatableDefinedRun(
   run: JudgedRun & Readonly<{ plan: DefinedRunPlan }>,
   given?: string,
 ): RepeatableRun {
-  const { quorums, isForeign, isSetUp } = run.plan.system;
+  const { quorums, isForeign, isSetUp, settled } = run.plan.system;
   let system: Promise<TestedSystem> | undefined;
   let source = given;
   const open = async (one: RunPlan) => {
     source ??= storedSource(run.files, run.plan.system.source);
     system ??=
-      isSetUp === true || run.plan.firstBuild !== undefined ? plannedSystem(run.plan, source) : loadSystem(source);
+      isSetUp === true || run.plan.firstBuild !== undefined
+        ? plannedSystem(run.plan, source)
+        : loadSystem(source, settled);
     const plan: DefinedRunPlan = { ...one, system: { ...(one as DefinedRunPlan).system, source } };
     return simulatedWith((await system).open(plan), { repeats: run.files.directory });
   };

@@ -4,7 +4,7 @@
  */
 
 import { setFlagsFromString } from 'node:v8';
-import { type DefinedRunPlan, loadYamlReader, workOfSetUp } from '#definitions';
+import { type DefinedRunPlan, loadYamlReader, watchCluster, workOfSetUp } from '#definitions';
 import { orElse } from '#foundation';
 import { controlSimulation, linkToSupervisor, type SupervisorLink } from '#harness/runner';
 import { observeCluster } from '#rollout';
@@ -37,6 +37,7 @@ function control([source = '', folder = '.']: readonly string[]): Promise<void> 
     (stored) => {
       const plan = stored as DefinedRunPlan;
       if (plan.system.isSetUp === true) return workOfSetUp(plan);
+      if ('look' in plan) return watchCluster;
       return 'observation' in plan ? observeCluster : null;
     },
   );

@@ -4,7 +4,7 @@ import { asksForVirtualTime, type RunRequest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { RunEvent } from '#harness/run';
 import { prepareTests, runAndReport } from '#harness/runner';
-import { loadSystem } from '#systems';
+import { loadSystem, settledKeys } from '#systems';
 
 /** The options of `ballotproof run`, in camel case: `timeLimit: '2m'` or `timeLimit: 120`. Those of a system, such as `reads`, work too. */
 export type TestOptions = Readonly<
@@ -39,8 +39,12 @@ export async function runTest(options: TestOptions = {}): Promise<RunResults> {
       'the environment "sim" loads the definition in another process, so it cannot be an object; export it from a file, and pass the path as "system".',
     );
   }
+  const never = new AbortController().signal;
+  const interrupts = () => ({ stop: signal ?? never, [Symbol.dispose]: () => undefined });
+  const place = { environment: options.environment?.toString(), store, say: () => undefined, interrupts };
   const tested = await loadSystem(
     typeof system === 'object' ? { name, source: name, definition: checkedDefinition(system, name, '.') } : system,
+    typeof system === 'object' ? undefined : await settledKeys(system, place),
   );
   const given = Object.entries(others).filter(([, value]) => value !== undefined && value !== false);
   const [nested] = given.find(([, value]) => value?.constructor === Object) ?? [];
@@ -53,7 +57,6 @@ export async function runTest(options: TestOptions = {}): Promise<RunResults> {
   const [test, ...more] = await prepareTests(tested, request, { store, say: () => undefined });
   if (test === undefined || more.length > 0)
     throw new UsageError('runTest runs one test; call it again instead of "testCount".');
-  const never = new AbortController().signal;
   const observing = onEvent === undefined ? {} : { observe: onEvent };
   return (await runAndReport(test, { store, stop: signal ?? never, abandon: never, ...observing })).results;
 }

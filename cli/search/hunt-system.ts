@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { definitionOptions, setUpOptions } from '#definitions';
+import { definitionOptions, type Settled, setUpOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, visibleText, wholeNumber } from '#foundation';
 import { expectedFinding, knownBugs, withEntry } from '#harness/failure';
 import {
@@ -18,9 +18,10 @@ import { readJson, runFiles } from '#harness/run';
 import { isWorker, memoryFolder, memoryStart, recordFindings, sendResult } from '#harness/subcommand';
 import { withTestFiles } from '#harness/test-files';
 import type { BaselineSystem } from '#harness/triage';
-import { baselineSystem, knownSystems, systemNamed } from '#systems';
+import { baselineSystem, knownSystems, needsLook, settledKeys, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';
+import { lookPlace } from '../look-place.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { workersCluster } from '../workers-cluster.ts';
@@ -133,8 +134,10 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   if (cluster !== null && options.antithesis !== undefined)
     throw new UsageError('workers cannot run an Antithesis set-up; leave out --on.');
   const limits = limitsOf(options);
-  const baseline = await baselineOf(options);
-  const system = await chosenSystem(options);
+  const looking = lookPlace(options);
+  const settled = (await settledKeys(options.system, looking)) ?? (await settledKeys(options.baseline, looking));
+  const baseline = await baselineOf(options, settled);
+  const system = await chosenSystem(options, settled);
   using runner = terminalRunner(store, { stopping: 'stopping: the report covers the runs so far', isQuiet: true });
   const fixed = fixedOf(options);
   // In a night, a worker runs whole hunts.
@@ -188,20 +191,18 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
 export async function planSystemHunt(options: SystemHuntOptions): Promise<void> {
   limitsOf(options);
   await baselineOf(options);
-  likelyCombinations(await chosenSystem(options), fixedOf(options));
+  if (!(await needsLook(options.system))) likelyCombinations(await chosenSystem(options), fixedOf(options));
 }
 
 /** Undefined: the hunt has none. @throws UsageError */
-export async function baselineOf({
-  baseline,
-  antithesis,
-  system = '',
-  set = [],
-}: SystemHuntOptions): Promise<BaselineSystem | undefined> {
+export async function baselineOf(
+  { baseline, antithesis, system = '', set = [] }: SystemHuntOptions,
+  settled?: Settled,
+): Promise<BaselineSystem | undefined> {
   if (baseline === undefined) return undefined;
   if (antithesis !== undefined)
     throw new UsageError('--baseline and --antithesis cannot be combined; leave one of them out.');
-  return baselineSystem(baseline, system, set);
+  return baselineSystem(baseline, system, set, settled);
 }
 
 function limitsOf(options: SystemHuntOptions): Omit<HuntContext, 'runner' | 'store'> {

@@ -12,6 +12,7 @@ import {
   testedFilesText,
 } from '#harness/test-files';
 import { openTestFiles, type SystemChange } from '#systems';
+import { lookPlace } from '../look-place.ts';
 import { printResult } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 
@@ -28,7 +29,7 @@ export async function retestFiles(
   request: RetestFilesRequest,
 ): Promise<number> {
   const { store } = options;
-  const opened = await openTestFiles(paths, options);
+  const opened = await openTestFiles(paths, options, lookPlace(options));
   await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: unfinished tests end unknown', isQuiet: true });
   const isOtherBuild = (options.system ?? options.set ?? options.image) !== undefined;
@@ -43,7 +44,7 @@ export async function retestFiles(
       deadline: AbortSignal.timeout(Math.ceil(share * request.timeLimitMs)),
     });
     const context = within(1);
-    const own = isOtherBuild && failed !== null && file.reached === null ? await asWritten(path) : null;
+    const own = isOtherBuild && failed !== null && file.reached === null ? await asWritten(path, store) : null;
     const reached = own === null ? file.reached : await measureReach(own, within(measuringShare));
     const tested = await runTestFile(
       { ...file, reached },
@@ -84,9 +85,9 @@ function untested(file: string, sentence: string): TestedFile {
 }
 
 /** The file with its own system. Null: that is gone. */
-async function asWritten(path: string): Promise<OpenTestFile | null> {
+async function asWritten(path: string, store: string): Promise<OpenTestFile | null> {
   try {
-    return (await openTestFiles([path], {}))[0] ?? null;
+    return (await openTestFiles([path], {}, lookPlace({ store })))[0] ?? null;
   } catch (error) {
     if (error instanceof OperatingError) return null;
     throw error;

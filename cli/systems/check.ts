@@ -17,11 +17,11 @@ import { clusterOptions } from '#harness/environments';
 import { exitStatus } from '#harness/judge';
 import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
 import { maskData, newDirectory, workloadOfRun } from '#harness/run';
-import { environmentNamed, timeStamp } from '#harness/runner';
-import { loadDefinition } from '#systems';
+import { environmentNamed, planTests, timeStamp } from '#harness/runner';
+import { loadDefinition, loadSystem, settledKeys } from '#systems';
 import { CommandGuard } from '../guard/command-guard.ts';
 import { storeDefault } from '../help-texts.ts';
-import { planRuns } from '../run.ts';
+import { lookPlace } from '../look-place.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { CheckReport } from './check-report.ts';
 
@@ -40,13 +40,15 @@ export async function checkSystemCommand(
   source: string,
   { environment: asked, workload: named, set, store, ...quorumOptions }: CheckSystemOptions,
 ): Promise<number> {
-  const loaded = await loadDefinition(source);
+  const created = [resolve(store, 'checks'), resolve(store)].filter((folder) => !existsSync(folder));
+  const settled = await settledKeys(source, { ...lookPlace({ environment: asked, store }), showsKeys: true });
+  const loaded = await loadDefinition(source, { settled });
   const name = asked ?? usualEnvironment(testedDefinition(loaded));
   const workload = named ?? Object.keys(loaded.definition.workloads)[0] ?? 'register';
   const rate = checkRate(loaded.definition.load?.rate);
   const planned = async (options: RunRequest): Promise<PlannedTest> => {
-    const given = { system: source, workload, rate, seed: '1', ...(set !== undefined && { set }), ...quorumOptions };
-    const [first] = await planRuns(undefined, { ...given, ...options, environment: name, store, testCount: '1' });
+    const given = { workload, rate, seed: '1', ...(set !== undefined && { set }), ...quorumOptions };
+    const [first] = planTests(await loadSystem(source, settled), { ...given, ...options, environment: name });
     if (first === undefined) throw new UsageError(`${source} cannot be planned.`);
     return first;
   };
@@ -59,9 +61,7 @@ export async function checkSystemCommand(
   const environment = await environmentNamed(plan.environment, ['kill'], isVirtual ? profile : {});
   using runner = terminalRunner(store, { stopping: 'stopping: removing the nodes', isQuiet: true });
   await environment.reach?.(test.system, runner.stop);
-  const checks = resolve(store, 'checks');
-  const created = [checks, resolve(store)].filter((folder) => !existsSync(folder));
-  const directory = checkDirectory(checks);
+  const directory = checkDirectory(resolve(store, 'checks'));
   using report = new CheckReport(`${profile.title}, workload ${plan.workload}`);
   const tell = (finding: CheckFinding): void => report.add(finding);
   const runs = new TrialRuns(directory, tell, runner);

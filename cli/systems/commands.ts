@@ -17,12 +17,12 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
   withHelp(systems.command('new'), newHelp)
     .description('write a definition for your Compose file, or else a working example that you can adapt')
     .argument('[name]', 'name of the system; NAME.yaml is created here (default: that of the Compose project)')
-    .argument('[file]', 'a Compose file, which may also stand alone (default: the one in this folder)')
+    .argument('[files...]', 'Compose files in their order, also without a name (default: the one in this folder)')
     .option('--example', 'write the example store, even if this folder has a Compose file')
     .option('--client <kind>', 'the example with clients of this kind: http (default), program or module')
     .option('--roles', 'an example of several different programs, with a workload and a check of their own')
-    .action(async (name: string | undefined, file: string | undefined, options: NewOptions) => {
-      const words = [name, file].filter((word) => word !== undefined);
+    .action(async (name: string | undefined, files: readonly string[], options: NewOptions) => {
+      const words = [name, ...files].filter((word) => word !== undefined);
       end(await (await import('./new.ts')).newSystem(words, options, process.cwd()));
     });
   withHelp(systems.command('check'), checkHelp)

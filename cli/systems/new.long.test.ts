@@ -11,7 +11,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => void vi.unstubAllEnvs());
 cpSync(join(import.meta.dirname, '../../examples/systems/visits'), folder, { recursive: true });
 
-/** It gets the clients, and sends them all away. */
+/** It sends all clients away. */
 const gate = `
 from http.server import BaseHTTPRequestHandler, HTTPServer
 class Gate(BaseHTTPRequestHandler):
@@ -39,13 +39,17 @@ describe('the first hunt of a Compose file', { tags: ['docker', 'compose', 'simu
     ]);
   });
 
-  test('also finds it behind a service that only redirects, which passes when the bug is gone', async () => {
+  test('also finds it beside a slow job, a gate and a tool that cannot be simulated, and passes when the bug is gone', async () => {
     const build = { context: '.', args: ['BASE'] };
-    const services = { gate: { build, command: ['python3', '-c', gate], ports: ['80:80'], depends_on: ['web'] } };
+    const services = {
+      gate: { build, command: ['python3', '-c', gate], ports: ['80:80'], depends_on: ['web'] },
+      fill: { build, command: 'sleep 70' },
+      meter: { build, pid: 'host' },
+    };
     writeFileSync(join(folder, 'compose.override.yaml'), JSON.stringify({ services }));
     expect(await hunt('hidden', 'keeps-connection')).toEqual([
       1,
-      expect.stringContaining('web did not pass its check'),
+      expect.stringContaining('web did not serve GET /health'),
     ]);
     expect(await hunt('correct', 'none')).toEqual([0, expect.stringContaining('no data was checked')]);
   });

@@ -17,13 +17,10 @@ const stack = 'services:\n  web: { image: shop, ports: ["80:80"] }\n';
 
 test('the Compose file of the folder is read with its override file and .env', { tags: ['compose'] }, async () => {
   write('docker-compose.yml', stack);
-  write(
-    'docker-compose.override.yml',
-    'services:\n  web:\n    environment: { PORT: "${PORT}" }\n    healthcheck: { test: "curl localhost:$$PORT/up?x=${CHECK_TOKEN}" }\n',
-  );
-  write('.env', 'PORT=8123\nCHECK_TOKEN=s3cr3t-value');
+  write('docker-compose.override.yml', 'services:\n  web: { restart: "${POLICY}" }\n');
+  write('.env', 'A=1\rPOLICY=always\r');
   expect(await newSystem([], {}, folder)).toBe(0);
-  expect(read('shop.yaml')).toMatch(/^compose: .\/docker-compose.yml$[^]*port: 8123[^]*GET \/up,/m);
+  expect(read('shop.yaml')).toMatch(/^compose: .\/docker-compose.yml$[^]*restart: always/m);
   write('shop.yaml', 'mine');
   await expect(newSystem([], {}, folder)).rejects.toThrow('shop.yaml already exists');
   await expect(newSystem(['compose'], {}, folder)).rejects.toThrow('Compose would take compose.yaml');
@@ -37,6 +34,15 @@ test('a Compose file can be named, alone or after a name', { tags: ['compose'] }
   await newSystem(['other', 'deploy/stack.yml'], {}, folder);
   for (const file of ['deploy.yaml', 'other.yaml']) expect(read(file)).toContain('compose: ./deploy/stack.yml');
   await expect(newSystem(['deploy/none.yml'], {}, folder)).rejects.toThrow('there is no Compose file');
+});
+
+test('several Compose files are merged, and a misspelt policy is refused', { tags: ['compose'] }, async () => {
+  write('a.yml', stack);
+  write('b.yml', 'services:\n  web: { restart: allways }\n');
+  await expect(newSystem(['a.yml', 'b.yml'], {}, folder)).rejects.toThrow(/web has "restart: allways".*"always"/);
+  write('b.yml', 'services:\n  web: { restart: always }\n');
+  await newSystem(['both', 'a.yml', 'b.yml'], {}, folder);
+  expect(read('both.yaml')).toMatch(/^compose: \[.\/a.yml, .\/b.yml]$[^]*restart: always/m);
 });
 
 test('a folder without a Compose file gets the example, and so does one of its flags', async () => {

@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileTextOrNull, UsageError } from '#foundation';
 import { composeNames, newFromCompose } from './compose/new-from-compose.ts';
@@ -8,18 +8,26 @@ export type NewOptions = Readonly<{ example?: boolean; client?: string; roles?: 
 
 /**
  * Writes a definition into `folder`: for the Compose file that `words` name or that the folder has, or else for an example. `words`: a name,
- * a Compose file, both or none. Replaces no file. @throws UsageError
+ * Compose files, both or none. Replaces no file. @throws UsageError
  */
 export async function newSystem(words: readonly string[], options: NewOptions, folder: string): Promise<number> {
   const { example = false, client, roles = false } = options;
-  const file = words.find((word) => isComposeFile(word, folder)) ?? words[1];
-  const name = words.find((word) => word !== file);
+  const name = words.find(
+    (word, at) =>
+      !isComposeFile(word, folder) && (at === 0 || !/\.ya?ml$/i.test(word) || !existsSync(join(folder, word))),
+  );
+  const files = words.filter((word) => word !== name);
   const flag = example ? '--example' : roles ? '--roles' : client === undefined ? null : '--client';
-  if (flag !== null && file !== undefined)
+  if (flag !== null && files.length > 0)
     throw new UsageError(`${flag} writes an example, and reads no Compose file; leave out one of the two.`);
   const isFile = (path: string): boolean => statSync(join(folder, path), { throwIfNoEntry: false })?.isFile() === true;
-  const found = flag === null ? (file ?? composeNames.find(isFile)) : undefined;
-  if (found !== undefined) return newFromCompose(resolve(folder, found), name, folder);
+  const found = files.length > 0 || flag !== null ? files : composeNames.filter(isFile).slice(0, 1);
+  if (found.length > 0)
+    return newFromCompose(
+      found.map((file) => resolve(folder, file)),
+      name,
+      folder,
+    );
   return newExample(name ?? (roles ? 'my-shop' : 'my-kv'), folder, client, roles);
 }
 

@@ -90,7 +90,7 @@ export async function projectSources(source: ProjectSource, taken: Settings = {}
 
 /** The variables of `.env` in a folder, and those that a text takes from the environment, with their defaults in `${NAME:-default}`. */
 function namedVariables(text: string, folder: string): readonly Variable[] {
-  const ofFile = Object.entries(parseEnv(smallText(join(folder, '.env'))));
+  const ofFile = Object.entries(parseEnv(smallText(join(folder, '.env')).replaceAll(/\r\n?/g, '\n')));
   const named = [...text.matchAll(/(?:\$\{?|\benv(?:\.|\[["']))([A-Za-z_]\w*)(?::?-([^}]*)\})?/g)];
   return [
     ...named.map(([, name = '']) => [name, process.env[name]]),

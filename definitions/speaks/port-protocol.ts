@@ -3,7 +3,7 @@ import { isObject, jsonOrNull } from '#foundation';
 import type { SpokenSystem } from './spoken-systems.ts';
 
 /** A system is named only for its client port. `closed`: the port takes no connection. */
-export type PortProtocol = SpokenSystem | 'redis-sentinel' | 'http' | 'tls' | 'unknown' | 'closed';
+export type PortProtocol = SpokenSystem | 'redis-sentinel' | 'http' | 'smtp' | 'tls' | 'unknown' | 'closed';
 
 /** A request that changes nothing, and the answer that proves a protocol. Each character is one byte. */
 type Handshake = Readonly<{ protocol: PortProtocol; request: string; answer: RegExp }>;
@@ -17,7 +17,7 @@ const answerBytesMax = 16_384;
 const firstRequest = 'GET /version HTTP/1.0\r\n\r\n';
 /** The first packet has the protocol version 10, or an error for a client from this address. */
 const mysqlGreeting = new RegExp(`^.${bytes('000000')}(?:\n\\d+\\.\\d|${bytes('ff')})`, 's');
-const firstEnd = new RegExp(`^(?:INFO |-).*\r\n|^AMQP|^HTTP/.*\r\n\r\n.|${mysqlGreeting.source}`, 's');
+const firstEnd = new RegExp(`^(?:INFO |-|220[ -]).*\r\n|^AMQP|^HTTP/.*\r\n\r\n.|${mysqlGreeting.source}`, 's');
 
 /** The port for peers also tells the version, but has no such path. */
 const etcd: Handshake = {
@@ -60,6 +60,7 @@ export async function portProtocol(host: string, port: number, answerMs = 3_000)
   if (first === null) return 'closed';
   if (first.startsWith('INFO {')) return natsProtocol(first);
   if (first.startsWith('AMQP')) return first.startsWith(`AMQP${bytes('00000901')}`) ? 'rabbitmq' : amqpProtocol(ask);
+  if (/^220[ -].*SMTP/i.test(first)) return 'smtp';
   if (mysqlGreeting.test(first)) return 'mysql';
   if (first.startsWith('-')) {
     const answer = (await ask(sentinel.request, /\r\n.*\r\n/)) ?? '';

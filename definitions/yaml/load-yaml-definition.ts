@@ -1,6 +1,7 @@
 import { basename, dirname, resolve } from 'node:path';
 import { textIn, warnOnce, YamlValue } from '#harness/yaml';
 import type { SystemDefinition } from '../definition.ts';
+import { type Settled, withSettled } from '../look/settled.ts';
 import { loadKeptSecrets } from '../marks/kept-secrets.ts';
 import { withMarks } from '../marks/marks-field.ts';
 import { withSecretsBack } from '../nodes/stored-settings.ts';
@@ -28,13 +29,21 @@ const requestKeys = ['register', 'log', 'leases'] as const;
  * The definition in a YAML file, for systems that speak HTTP, or with a client program in any language. docs/reference/keys.md lists its keys.
  * @throws UsageError with the file, the line and the expected value
  */
-export function loadYamlDefinition(path: string, routes: HttpRoutes = new HttpRoutes()): SystemDefinition {
+export function loadYamlDefinition(
+  path: string,
+  routes: HttpRoutes = new HttpRoutes(),
+  settled?: Settled,
+): SystemDefinition {
   const file = YamlValue.read(path, withSecretsBack(textIn(path), path));
   if (file.hasMap('services') && !requestKeys.some((key) => file.hasMap(key)))
     throw file.error(
       `this is a Compose file. Write a definition beside it, with "compose: ./${basename(path)}" and the requests of the clients.`,
     );
-  const keys = file.parsed(yamlSchema) as YamlDefinition;
+  const written = file.parsed(yamlSchema) as YamlDefinition;
+  const { look = false } = written;
+  if (look && (written.compose === undefined || written.roles === undefined))
+    throw file.at('look').error('"look" needs "compose" and "roles"; add them, or remove it.');
+  const keys = look ? withSettled(written, settled) : written;
   for (const { path: steps, message, acceptedIn } of brokenRules(keys)) {
     if (acceptedIn !== 'both') throw file.at(...steps).error(message);
     warnOnce(file.at(...steps).place, message);
@@ -49,6 +58,7 @@ export function loadYamlDefinition(path: string, routes: HttpRoutes = new HttpRo
     ...actionFields(source),
     ...clientFields(source),
     startsPrograms: true,
+    ...(look && settled === undefined && { openKeys: written }),
     sendsOnlyRequests: sendsOnlyRequests(keys),
     ...roleFields(source, clientFields),
   };

@@ -34,6 +34,7 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
   const impossible = byDefault.filter((name) => !kinds.some((kind) => kind.name === name));
   const leftOut = [
     ...untested,
+    ...(system.sideServices?.length ? [`faults in the side services: ${system.sideServices.join(', ')}`] : []),
     ...impossible
       .filter((name) => !combinations.excluded.includes(name))
       .map((name) => `faults of the kind ${name}, which cannot run in this set-up`),

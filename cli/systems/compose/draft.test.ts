@@ -13,20 +13,25 @@ const folder = mkdtempSync(join(tmpdir(), 'ballotproof-draft-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const draft = (services: Services, disabled: Services = {}): Draft =>
-  draftOf({ file: { name: 'shop', services }, disabled, path: 'compose.yaml' }, ['s3cr3t-known']);
-const textOf = (one: Draft): string => definitionText(one, { compose: 'compose.yaml', schema: 'schema.json' });
+  draftOf({
+    file: { name: 'shop', services },
+    disabled,
+    path: 'compose.yaml',
+    folder,
+    variables: {},
+    compose: { file: 'docker', args: [], version: '2' },
+  });
+const textOf = (one: Draft): string =>
+  definitionText(one, { compose: ['compose.yaml'], schema: 'schema.json', pasted: null });
 const groups = (services: Services): readonly string[] =>
   draft(services).roles.map(({ name, services: own }) => `${name}: ${own.join(' ')}`);
-const target = ({ operation }: Draft): string | null =>
-  operation && `${operation.service.name}:${operation.port}${operation.path}`;
-const checked = (url: string): ComposeService => ({ healthcheck: { test: ['CMD', 'curl', '-f', url] } });
 
 function saved(name: string, text: string): string {
   writeFileSync(join(folder, name), text);
   return join(folder, name);
 }
 
-const web = { image: 'shop', ports: ['80:8000'] };
+const web = { image: 'shop', ports: ['80:8000'], depends_on: { db: {} } };
 const db = { image: 'postgres:16', ports: ['5432:5432'] };
 
 test('copies of a program are one role, and other programs of the image are not', () => {
@@ -61,94 +66,56 @@ test('a role has the replicas and the restart policy of its service', () => {
     mailer: { image: 'mailer', restart: 'on-failure' },
   });
   expect(roles.map(({ nodeCount, restart }) => [nodeCount, restart])).toEqual([
-    [3, 'always'],
     [1, null],
     [1, 'on-failure'],
+    [3, 'always'],
   ]);
 });
 
-test('jobs and tools get no role, and neither they nor databases get the clients', () => {
-  const found = draft({
-    adminer: { image: 'adminer', ports: ['8080:8080'] },
+const socket = { volumes: ['/var/run/docker.sock:/var/run/docker.sock'] };
+
+test('a side service that cannot start gets no role, and is named', () => {
+  const { roles, notes, notSimulated } = draft({
     db,
-    queue: { image: 'rabbitmq:3-management', ports: ['15672:15672'] },
-    schema: { image: 'shop', command: 'prepare' },
-    fill: { image: 'shop', command: 'rake db:seed' },
-    worker: { image: 'shop', command: ['sh', '-c', 'rake db:migrate && sidekiq'] },
-    web: {
-      ...web,
-      ports: ['9229:9229', '80:8000'],
-      depends_on: { schema: { condition: 'service_completed_successfully' } },
-    },
+    web: { ...web, labels: { 'edge.enable': 'true' }, depends_on: { db: {}, edge: {} } },
+    edge: { ...socket, ports: ['443:443'] },
+    meter: { pid: 'host', ports: ['91:91'], depends_on: { db: {} } },
   });
-  expect(found.roles.map(({ name }) => name)).toEqual(['web', 'db', 'queue', 'worker']);
-  expect(target(found)).toBe('web:8000/');
-  expect(found.notes.join()).toContain('schema runs once');
-  expect(found.guesses.join()).toMatch(/adminer is a tool.*fill runs once.*web speaks HTTP on port 8000/);
+  expect([roles.map(({ name }) => name), notSimulated]).toEqual([['db', 'web'], []]);
+  expect(notes.join()).toMatch(/edge is left out, because it mounts.*meter is left out of simulated runs.*"pid"/);
 });
 
-test.each([
-  ['location / { proxy_pass http://api; }', 'edge:80/up'],
-  ['location / { root /www; } location /v1/ { proxy_pass http://api/; }', 'edge:80/v1/up'],
-  ['location / { root /www; } # proxy_pass http://api;', 'api:9000/up'],
-])('beside an nginx with "%s" the clients ask %s', (config, asked) => {
-  const volumes = [`${saved('site.conf', config)}:/etc/nginx/conf.d/default.conf`];
-  const found = draft({
-    edge: { image: 'nginx', ports: ['80:80'], volumes, ...checked('localhost/alive') },
-    api: { image: 'shop', ...checked('http://localhost:9000/up') },
-  });
-  expect(target(found)).toBe(asked);
-  expect(found.roles.find(({ name }) => name === 'api')?.ready).toMatchObject({ port: 9000, path: '/up' });
+test('a service that the system needs is never left out', () => {
+  expect(draft({ web, db: { ...db, pid: 'host' } }).notSimulated.join()).toContain('db cannot be simulated');
+  expect(draft({ db, web: { ...web, pid: 'host' } }).notSimulated.join()).toContain('web cannot be simulated');
+  expect(() => draft({ db, web: { ...web, ...socket } })).toThrow('the system needs web, but it mounts the socket');
+  expect(() => draft({ db, web: { ...web, network_mode: 'host' } })).toThrow('"network_mode: host"');
 });
 
-test('the stage of the Dockerfile that is built may have the port and the health check', () => {
-  saved(
-    'Dockerfile',
-    'FROM node AS base\nENV PORT=3000\nFROM base AS run\nHEALTHCHECK --interval=5s \\\n CMD curl localhost:$PORT/up\nFROM nginx\nEXPOSE 80',
-  );
-  expect(target(draft({ api: { build: { context: folder, target: 'run' } } }))).toBe('api:3000/up');
-  expect(target(draft({ api: { build: { context: folder } } }))).toBe('api:80/');
-});
-
-test('a profile is only enabled if the other services give the clients nothing to ask', () => {
+test('a profile is only enabled if the other services have no application', () => {
   const disabled = { debug: { image: 'adminer', profiles: ['aid'] }, api: { ...web, profiles: ['app'] } };
   expect(draft({ db }, disabled).profiles).toEqual(['app']);
   expect(draft({ db, web }, disabled)).toMatchObject({ profiles: [], roles: { length: 2 } });
   expect(draft({ web: { ...web, profiles: ['on', 'aid'] } }, disabled).profiles).toEqual(['on']);
 });
 
-test.each([
-  ['http://me:s3cr3t@localhost/up', '/up'],
-  ['http://localhost/up?api_key=s3cr3t', '/up'],
-  ['http://localhost/up?x=s3cr3t-known', '/up'],
-  ['http://localhost/up/s3cr3t-known', '/'],
-])('the secret in %s is not written', (url, path) => {
-  const found = draft({ web: { ...web, ...checked(url) } });
-  expect(target(found)).toBe(`web:80${path}`);
-  expect(textOf(found)).not.toContain('s3cr3t');
-});
-
 test('the definition loads, whatever the services are called', async () => {
-  const names = ['node', 'my.api', '3', 'true', 'kv', 'kv-2'];
+  const names = ['node', 'my.api', '3', 'true', 'kv', 'kv-2', 'clients', 'constructor'];
   const services = Object.fromEntries(names.map((name) => [name, { image: name.replace('-2', '') }]));
-  const text = textOf(draft({ ...services, data: { ...web, ...checked('localhost:8000/up?a=1,2') } }));
+  const text = textOf(draft({ ...services, data: web }));
   const { definition } = await loadDefinition(saved('shop.yaml', text));
   expect(Object.entries(definition.roles ?? {}).map(([name, role]) => `${name}: ${role.services?.join(' ')}`)).toEqual([
-    'data-service: data',
     'service-3: 3',
+    'clients-service: clients',
+    'constructor-service: constructor',
+    'data-service: data',
     'kv-group: kv kv-2',
     'my-api: my.api',
     'node-service: node',
     'true: true',
   ]);
-  expect(definition.promisesRecovery).toBe(true);
-  const filledIn = text.replaceAll(/# (?=order:|eventually:)/g, '');
-  expect((await loadDefinition(saved('filled.yaml', filledIn))).definition.finalCheck).toBeDefined();
 });
 
-test('without HTTP the definition says what to add, and without a service there is none', () => {
-  const found = draft({ db, worker: { image: 'shop' }, adminer: { image: 'adminer', ports: ['80:80'] } });
-  expect(target(found)).toBeNull();
-  expect(textOf(found)).toContain('CHANGE: No service seems to speak HTTP');
-  expect(() => draft({ migrate: { image: 'shop' } })).toThrow('no service that can be tested. migrate runs once');
+test('without a service there is no definition', () => {
+  expect(() => draft({ web: { scale: 0 } })).toThrow('no service that can be tested. web has no replicas');
 });

@@ -1,123 +1,118 @@
-import { takenNames } from '#definitions';
+import { healthRequest, type StackService, stackService, takenNames } from '#definitions';
 import { UsageError } from '#foundation';
-import type { UserProject } from '#harness/environments';
+import { namedServices, type UserProject } from '#harness/environments';
+import { nodeSetNodesMax } from '#quorums';
 import { equalServices, stemOf } from './equal-services.ts';
-import { type FirstOperation, firstOperation, healthProbe, type Probe } from './first-operation.ts';
-import { leftOut } from './service-kinds.ts';
-import { type StackService, stackService } from './stack-service.ts';
+import { unfitServices } from './unfit-services.ts';
 
 export type DraftRole = Readonly<{
   name: string;
   services: readonly string[];
   nodeCount: number;
-  servesClients: boolean;
   restart: 'always' | 'on-failure' | null;
-  /** The request that shows whether it is ready; null: there is none. */
-  ready: Probe | null;
 }>;
 
-/** A definition before it is put into words. `notes` and `guesses` are sentences for the user. */
+/** What a Compose file says for a definition. `notes`, `guesses` and `notSimulated` are sentences for the user. */
 export type Draft = Readonly<{
   profiles: readonly string[];
+  /** It has the services of these profiles. */
+  file: UserProject['file'];
   roles: readonly DraftRole[];
-  operation: FirstOperation | null;
   /** The longest `start_period` of a health check. */
   startSeconds: number;
   notes: readonly string[];
   guesses: readonly string[];
+  notSimulated: readonly string[];
 }>;
-
-export type DraftedProject = Pick<UserProject, 'file' | 'disabled' | 'path'>;
 
 const nameLengthMax = 30;
 
-/** The definition for a project, without its `secrets`. It takes a profile only if the services without one give the clients nothing to ask. @throws UsageError */
-export function draftOf(project: DraftedProject, secrets: readonly string[]): Draft {
-  const { file, disabled, path } = project;
+/** The definition for a project. It takes a profile only if the services without one have no application. @throws UsageError */
+export function draftOf(project: UserProject): Draft {
+  const { disabled, path } = project;
   const off = new Set(Object.values(disabled).flatMap(({ profiles = [] }) => profiles));
   // COMPOSE_PROFILES may not be set when the definition is used.
-  const on = Object.values(file.services).flatMap(({ profiles = [] }) => profiles.filter((one) => !off.has(one)));
-  const usual = draftWith(project, [...new Set(on)], secrets);
-  const others = [...off].toSorted().map((profile): Draft => {
-    const draft = draftWith(project, [...usual.profiles, profile], secrets);
-    return { ...draft, guesses: [`the system needs the profile ${profile}.`, ...draft.guesses] };
-  });
-  const all = [usual, ...others];
-  const draft = all.find(({ operation }) => operation !== null) ?? all.find(({ roles }) => roles.length > 0);
-  if (draft !== undefined) return draft;
-  throw new UsageError(
-    `${path} has no service that can be tested. ${[...usual.notes, ...usual.guesses].join(' ')}`.trim(),
+  const on = Object.values(project.file.services).flatMap(({ profiles = [] }) =>
+    profiles.filter((one) => !off.has(one)),
   );
-}
-
-function draftWith(
-  { file: given, disabled }: DraftedProject,
-  profiles: readonly string[],
-  secrets: readonly string[],
-): Draft {
-  const added = Object.entries(disabled).filter(([, own]) => own.profiles?.some((one) => profiles.includes(one)));
-  const file = { ...given, services: { ...given.services, ...Object.fromEntries(added) } };
+  const added = neededProfile(project, [...off].toSorted());
+  const file = withProfile(project, added);
   const names = Object.keys(file.services).toSorted((one, other) => one.localeCompare(other, 'en', { numeric: true }));
   const all = names.map((name) => stackService(name, file));
-  const reasons = all.map((service) => ({ service, reason: leftOut(service, all) }));
-  const tested = reasons.flatMap(({ service, reason }) => (reason === null ? service : []));
-  const groups = equalServices(tested);
-  const operation = firstOperation(
-    groups.flatMap((group) => group.slice(0, 1)),
-    secrets,
+  const { aside, notSimulated } = unfitServices(
+    { ...project, file },
+    all.filter(({ count }) => count > 0),
   );
+  const reasonOf = ({ name, count }: StackService): string | undefined => {
+    if (count === 0) return 'has no replicas';
+    const isAwaited = all.some(({ given }) => given.depends_on?.[name]?.condition === 'service_completed_successfully');
+    return aside.get(name) ?? (isAwaited ? 'runs once, so it gets no faults' : undefined);
+  };
+  const tested = all.filter((service) => reasonOf(service) === undefined);
+  const groups = equalServices(tested);
   const roles: DraftRole[] = [];
   for (const group of groups) {
     const others = [
       ...names.filter((name) => group.length > 1 || name !== group[0]?.name),
       ...roles.map(({ name }) => name),
     ];
-    roles.push(roleOf(group, roleName(group, others), operation, secrets));
+    roles.push(roleOf(group, roleName(group, others)));
   }
-  const without = (isGuess: boolean): readonly string[] =>
-    reasons.flatMap(({ service, reason }) =>
-      reason?.isGuess === isGuess ? `${service.name} ${reason.why}, so it has no role and gets no faults.` : [],
-    );
   const waiting = Object.keys(disabled).filter((name) => !names.includes(name));
+  const notes = [
+    ...all.flatMap((service) => (tested.includes(service) ? [] : `${service.name} ${reasonOf(service)}.`)),
+    ...waiting.map((name) => `${name} does not start without "profiles: [${disabled[name]?.profiles?.[0]}]".`),
+    ...tested.flatMap(({ name, restart }) =>
+      restart?.times ? `${name} is restarted after each failure, and not only ${restart.times} times.` : [],
+    ),
+  ];
+  if (roles.length === 0) throw new UsageError(`${path} has no service that can be tested. ${notes.join(' ')}`.trim());
+  const nodeCount = roles.reduce((sum, role) => sum + role.nodeCount, 0);
+  if (nodeCount > nodeSetNodesMax)
+    notes.unshift(
+      `The roles have ${nodeCount} containers, and a run takes ${nodeSetNodesMax}. Remove some roles first.`,
+    );
   return {
-    profiles,
-    roles: roles.toSorted((one, other) => Number(other.servesClients) - Number(one.servesClients)),
-    operation,
+    profiles: [...new Set([on, added ?? []].flat())],
+    file,
+    roles,
     startSeconds: Math.max(0, ...tested.map(({ startSeconds }) => startSeconds)),
-    notes: [
-      ...(operation === null ? [] : [`The first operation is GET ${operation.path}, from ${operation.source}.`]),
-      ...without(false),
-      ...waiting.map((name) => `${name} does not start without "profiles: [${disabled[name]?.profiles?.[0]}]".`),
-      ...tested.flatMap(({ name, restart }) =>
-        restart?.times ? `${name} is restarted after each failure, and not only ${restart.times} times.` : [],
-      ),
-    ],
+    notes,
     guesses: [
+      ...(added === undefined ? [] : [`the system needs the profile ${added}.`]),
       ...groups.flatMap((group) => (group.length > 1 ? `${listed(group)} run the same program.` : [])),
-      ...without(true),
-      ...(operation?.guesses ?? []),
-      ...roles.flatMap(({ servesClients, ready }) => (servesClients ? [] : (ready?.guesses ?? []))),
     ],
+    notSimulated,
   };
 }
 
-function roleOf(
-  group: readonly StackService[],
-  name: string,
-  operation: FirstOperation | null,
-  secrets: readonly string[],
-): DraftRole {
-  const servesClients = group.some((service) => service === operation?.service);
-  const [own = null, ...others] = group.map((service) => healthProbe(service, secrets));
-  const isShared = others.every((probe) => probe?.port === own?.port && probe?.path === own?.path);
+/** An application is built from source, has a health check for HTTP, or at least uses another service. */
+function neededProfile(project: UserProject, profiles: readonly string[]): string | undefined {
+  const signsWith = (profile?: string): number => {
+    const file = withProfile(project, profile);
+    const signs = Object.keys(file.services).map((name) => {
+      const service = stackService(name, file);
+      const all = [service.isBuilt, healthRequest(service) !== null, namedServices(name, file).length > 0];
+      return all.filter(Boolean).length;
+    });
+    return Math.max(-1, ...signs);
+  };
+  const [best] = profiles.toSorted((one, other) => signsWith(other) - signsWith(one));
+  return signsWith() <= 0 && signsWith(best) > signsWith() ? best : undefined;
+}
+
+function withProfile({ file, disabled }: UserProject, profile = ''): UserProject['file'] {
+  const added = Object.entries(disabled).filter(([, { profiles }]) => profiles?.includes(profile));
+  return { ...file, services: { ...file.services, ...Object.fromEntries(added) } };
+}
+
+function roleOf(group: readonly StackService[], name: string): DraftRole {
   const after = group[0]?.restart?.after;
   return {
     name,
     services: group.map((service) => service.name),
     nodeCount: group.reduce((sum, { count }) => sum + count, 0),
-    servesClients,
     restart: after === undefined ? null : after === 'any' ? 'always' : 'on-failure',
-    ready: servesClients ? operation : isShared ? own : null,
   };
 }
 
@@ -133,7 +128,7 @@ function roleName(group: readonly StackService[], others: readonly string[]): st
   for (let number = 0; ; number++) {
     const name =
       number === 0 ? legal : `${legal}-${more.length === 0 ? 'service' : 'group'}${number > 1 ? number : ''}`;
-    if (![...takenNames, ...others].includes(name)) return name;
+    if (![...takenNames, ...others].includes(name) && !(name in {})) return name;
   }
 }
 

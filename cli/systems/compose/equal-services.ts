@@ -1,4 +1,4 @@
-import type { StackService } from './stack-service.ts';
+import type { StackService } from '#definitions';
 
 /** The parts of a name that tell the copies of one program apart. */
 const copyMark =

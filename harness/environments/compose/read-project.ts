@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { parseEnv } from 'node:util';
 import { fileTextOrNull, isObject, type Secrets, suggestion, UsageError } from '#foundation';
 import type { ExternalNodes } from '#interfaces';
 import { type ComposeCommand, complainAbout, composeOrThrow, runCompose } from './compose-command.ts';
@@ -45,8 +46,9 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
   const [first = ''] = source.compose;
   const folder = dirname(first);
   const compose = await composeOrThrow();
+  const environment = variablesAfterCr(folder);
   const run = (args: readonly string[], input = ''): Promise<string> =>
-    runCompose(compose, { args, input, folder, secrets, timeoutMs: readTimeoutMs });
+    runCompose(compose, { args, input, folder, secrets, environment, timeoutMs: readTimeoutMs });
   const valuesOf = <Name extends string>(names: readonly Name[]): Promise<Readonly<Record<Name, string>>> =>
     variablesIn(folder, names, run).catch(complainAbout(join(folder, '.env')));
   const variables = await valuesOf(composeVariableNames);
@@ -107,6 +109,14 @@ function refuseWrongRestarts(services: ComposeFile['services'], path: string): v
       throw new UsageError(`${path}: the service ${name} has "${key}: ${value}"; ${suggestion(value, known)}`);
     }
   }
+}
+
+/** Compose 2 takes a `.env` whose lines end in CR alone for one line. So it gets those variables that are not set anyway. */
+function variablesAfterCr(folder: string): Readonly<Record<string, string>> {
+  const text = fileTextOrNull(join(folder, '.env'))?.trimEnd() ?? '';
+  if (text.includes('\n') || !text.includes('\r')) return {};
+  const all = Object.entries(parseEnv(text.replaceAll('\r', '\n')));
+  return Object.fromEntries(all.map(([name, value = '']) => [name, process.env[name] ?? value]));
 }
 
 /** Compose allows lowercase letters, digits, dashes and underscores. */

@@ -7,15 +7,12 @@ const configName = /\.(?:conf|template|cfg)$|(?:^|\/)(?:Caddyfile|conf)$/;
 const passes = /\b(?:proxy_pass|fastcgi_pass|uwsgi_pass|reverse_proxy|php_fastcgi|ProxyPass)\b/;
 const depthMax = 2;
 
-/** The path below which a web server passes requests on to other services. Null: it only serves files. */
-export function passedPath({ image, paths }: StackService): string | null {
-  if (!/nginx|openresty|caddy|httpd/.test(image)) return '/';
+/** The paths below which the files of a web server pass requests on to other services. */
+export function passedPaths({ paths }: StackService): readonly string[] {
   const texts = paths.flatMap((path) => configFiles(path, 0)).map((path) => fileTextOrNull(path) ?? '');
   const config = texts.join('\n').replaceAll(/#.*/g, '');
-  if (!passes.test(config)) return null;
-  const blocks = config.split(/\blocation\s+/).filter((block) => passes.test(block));
-  const prefixes = blocks.map((block) => /^(?:\^~\s*)?(\/[^\s{]*)/.exec(block)?.[1] ?? '/');
-  return prefixes.includes('/') ? '/' : (prefixes[0] ?? '/');
+  const blocks = config.split(/\b(?:location|handle|handle_path|route)\s+|\b(?=ProxyPass\s|reverse_proxy\s+\/)/);
+  return blocks.flatMap((block) => (passes.test(block) && /^(?:\^~\s*|\w+\s+)?"?(\/[^\s{*"]*)/.exec(block)?.[1]) || []);
 }
 
 function configFiles(path: string, depth: number): readonly string[] {

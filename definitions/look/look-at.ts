@@ -1,0 +1,91 @@
+import { rmdirSync, rmSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { invariant, OperatingError, orElse, UsageError } from '#foundation';
+import { externalNodeNames, readProject } from '#harness/environments';
+import { type PlannedTest } from '#harness/plan';
+import { createRun, readJson } from '#harness/run';
+import { environmentNamed, isSupervised, prepareTests, superviseRun, timeStamp } from '#harness/runner';
+import type { LoadedDefinition } from '../definition-file.ts';
+import { foundSecrets } from '../nodes/found-secrets.ts';
+import { externalNodes } from '../nodes/node-origins.ts';
+import { projectSources } from '../nodes/secrets-of-run.ts';
+import type { YamlDefinition } from '../schema/key-types.ts';
+import { systemOf } from '../system-of.ts';
+import { declaredServices } from './declared-service.ts';
+import { settle } from './settle.ts';
+import type { Settled } from './settled.ts';
+import { type LookPlan, watchCluster, watchedSystem } from './watch-cluster.ts';
+import type { LookRequest, SeenService } from './watch-services.ts';
+
+/** Where a look starts the services. `showsKeys`: it also says how to write its result down (default: false). */
+export type LookPlace = Readonly<{
+  environment?: string | undefined;
+  store: string;
+  showsKeys?: boolean;
+  say: (line: string) => void;
+  /** Called only if there is a look. `stop` ends it. */
+  interrupts: () => Readonly<{ stop: AbortSignal }> & Disposable;
+}>;
+
+/** Starts the services of a definition once, without faults, and settles what its `written` keys leave open. @throws UsageError */
+export async function lookAt(loaded: LoadedDefinition, written: YamlDefinition, place: LookPlace): Promise<Settled> {
+  const { environment, store, say } = place;
+  const { source, definition } = loaded;
+  const calm = { ...(environment !== undefined && { environment }), nemesis: 'none', seed: '0' };
+  const [test] = await prepareTests(await systemOf(loaded), calm, { store, say: () => undefined });
+  const compose = externalNodes(definition);
+  invariant(test !== undefined && compose !== null && 'compose' in compose, 'a look has a Compose file');
+  const secrets = Object.values(foundSecrets(await projectSources(compose))).flatMap(({ kind, value }) =>
+    kind === 'public' ? [] : value,
+  );
+  const { found } = await externalNodeNames(compose);
+  const request: LookRequest = {
+    services: declaredServices(await readProject(compose, {}), found, written, secrets),
+    startMs: test.system.readyTimeoutMs ?? 0,
+    isVirtual: isSupervised(test),
+    host: written.headers?.['Host'] ?? 'localhost',
+  };
+  const { seen, directory } = await startOnce(test, request, place);
+  const { lookLines, writtenLines } = await import('./look-lines.ts'); // other commands start without the YAML library
+  try {
+    const settlement = settle(written, seen);
+    const more =
+      place.showsKeys === true
+        ? writtenLines(settlement)
+        : ['"systems check" shows how to write this into the definition.'];
+    for (const line of [...lookLines(settlement), ...more]) say(`  ${line}`);
+    rmSync(directory, { recursive: true, force: true });
+    orElse(() => rmdirSync(dirname(directory)), undefined);
+    return settlement.settled;
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`${source}: ${error.message} (${directory})`) : error;
+  }
+}
+
+async function startOnce(
+  test: PlannedTest,
+  look: LookRequest,
+  { store, say, interrupts }: LookPlace,
+): Promise<Readonly<{ seen: readonly SeenService[]; directory: string }>> {
+  const plan: LookPlan = { ...test.plan, look };
+  const environment = await environmentNamed(plan.environment, [], test.profile);
+  using signals = interrupts();
+  const { stop } = signals;
+  await environment.reach?.(test.system, stop);
+  say(`starting the services once, to settle what ${test.profile.source} leaves open ...`);
+  const run = createRun({ storeDirectory: store, plan }, 'looks', timeStamp(new Date()));
+  const { directory, observations } = run.files;
+  const execution = { ...test, plan, environment, stop, abandon: stop, observe: () => undefined };
+  try {
+    if (look.isVirtual) await superviseRun(run, { ...execution, system: watchedSystem(test.system, look, run) });
+    else await watchCluster(run, execution);
+    stop.throwIfAborted();
+  } catch (error) {
+    if (!stop.aborted) throw error;
+    throw new OperatingError('RUN_FAILED', `the first start was interrupted; its files are kept in ${directory}.`);
+  }
+  const seen = readJson(observations);
+  if (!Array.isArray(seen))
+    throw new OperatingError('RUN_FAILED', `the first start did not finish; its files are kept in ${directory}.`);
+  return { seen, directory };
+}

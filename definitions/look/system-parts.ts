@@ -1,0 +1,29 @@
+import { isMailServer } from './choose-entry.ts';
+import { isStore, type SeenService } from './watch-services.ts';
+
+/** The containers that belong to the same system as `first`. The others are side tools, whose crashes are no bugs of that system. Pure. */
+export function systemParts(first: readonly SeenService[], all: readonly SeenService[]): readonly SeenService[] {
+  const parts = new Set(first);
+  for (const part of parts)
+    for (const other of all) {
+      const belongs = other.role === part.role || isNeeded(other, part, all) || worksOn(other, part);
+      if (belongs && !isMailServer(other)) parts.add(other);
+    }
+  return [...parts];
+}
+
+/** A service that is only named may wait for requests that a look does not send. */
+function isNeeded(other: SeenService, { calls, names, requests }: SeenService, all: readonly SeenService[]): boolean {
+  if ([...calls, ...requests.flatMap(({ reaches }) => reaches)].includes(other.name)) return true;
+  const mayMatter = isStore(other) || other.hasVolumes || other.isBuilt || other.names.length > 0;
+  return names.includes(other.name) && (mayMatter || !all.some(isStore));
+}
+
+/** Whether `other` is a worker, a replica or a second application. A tool has web pages, and comes from somebody else's image. */
+function worksOn(other: SeenService, { name }: SeenService): boolean {
+  const hasCalled = other.calls.includes(name);
+  const isAsked = other.requests.some(({ reaches }) => reaches.includes(name));
+  if (other.isBuilt || isStore(other)) return hasCalled || isAsked || other.names.includes(name);
+  if (other.requests.length === 0) return hasCalled;
+  return other.health !== null && (hasCalled || isAsked);
+}
