@@ -71,6 +71,8 @@ export type SystemDefinition = DefinitionData &
     /** @internal The key `marks`. `request`: its write in a few words. `logins`: the credentials in its lines. `prove` comes before its clients. */
     pasted?: Readonly<{
       request: string;
+      /** Whether `power` is in `hunt.faults` only by default. */
+      addsPower: boolean;
       logins: readonly (readonly [name: string, value: string])[];
       prove: (at: ClusterNode, signal?: AbortSignal) => Promise<void>;
     }>;

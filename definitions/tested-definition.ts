@@ -208,6 +208,10 @@ function huntOffer(definition: SystemDefinition): HuntOffer {
     ...definition.hunt,
     byDefault: definition.spoken?.cluster.faults ?? [],
     untested: definition.spoken?.cluster.untested ?? [],
+    ...(definition.pasted?.addsPower === true && {
+      byDefault: ['power'],
+      untested: ['power failures that tear a write. To try them, add "hunt: { faults: [power] }"'],
+    }),
     settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),
     // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
     without: [

@@ -132,6 +132,8 @@ export interface System extends NodesInRoles {
   readonly needsFolderSync?: boolean;
   /** Whether simulated disks save all files after `prepare`, as Linux has long done in a cluster that is in use (default: false). */
   readonly startsSynced?: boolean;
+  /** Whether a simulated power failure always loses all unsynced writes, and never keeps a part of them (default: false). */
+  readonly tearsNoWrites?: boolean;
   /** Values to hide in all that is stored or printed (default: none). */
   readonly secrets?: Secrets;
   /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */

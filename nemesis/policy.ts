@@ -321,6 +321,7 @@ export const policy = {
       'answer:lose': { fault: 'connection:lose', hits: 'answer', lengthMs: [80, 150], weight: 4 },
       'callee:cut': { fault: 'partition:isolate', hits: 'links', lengthMs: [4000, 12_000], weight: 1 },
       'callee:hang': { fault: 'pause', hits: 'callee', lengthMs: [11_000, 35_000], weight: 2 },
+      'callee:power': { fault: 'power', hits: 'callee', lengthMs: [500, 2000], weight: 4 },
       'callee:restart': { fault: 'kill', hits: 'callee', lengthMs: [1000, 12_000], weight: 4 },
       'callee:move': { fault: 'kill:move', hits: 'callee', lengthMs: [1000, 4000], weight: 3 },
       'callee:vanish': { fault: 'kill:vanish', hits: 'callee', lengthMs: [1000, 12_000], weight: 3 },

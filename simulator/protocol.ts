@@ -59,6 +59,8 @@ export type SimulationRequest = Readonly<{
   sharesProcessIds?: boolean | undefined;
   /** Whether a new name survives a power failure only after a sync of its folder (default: false). */
   needsFolderSync?: boolean | undefined;
+  /** As in `System`. */
+  tearsNoWrites?: boolean | undefined;
   /** The time that a node needs to read its clock (default: 100 ns, and more in .NET). */
   clockStepNs?: number | undefined;
   /** Whether writes to logs and readings of the clock take no time (default: false). */

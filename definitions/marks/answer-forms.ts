@@ -5,6 +5,7 @@ import { jsonWithDigits } from '../yaml/json-with-digits.ts';
 import { marksIn } from './markings.ts';
 
 const depthMax = 4;
+const ofOutcome = /(?:status|state|code|ok|success|result|err\w*|message|msg)$/i;
 
 /** The traits of the answer to a write. It acknowledges the write if it has all that the answers of the proof have in common. */
 export function writeTraits(answer: HttpAnswer, serial: number): readonly string[] {
@@ -15,17 +16,26 @@ export function writeTraits(answer: HttpAnswer, serial: number): readonly string
     `status ${status}`,
     ...(isEchoed ? ['mark'] : []),
     ...fields.map(([path, value]) => (/^(?:true|false|null)$/.test(value) ? `${path} is ${value}` : path)),
-    // Other values may be equal in the proof by chance, as a time or the name of a server is.
+    // Other values may be equal in the proof by chance, as a duration or the name of a server is.
+    ...fields.flatMap(([path, value]) => (ofOutcome.test(path) && /^-?\d{1,3}$/.test(value) ? `${path}=${value}` : [])),
     ...fields.flatMap(([path, value]) =>
-      /^(?:[a-z ]*|0|1|20\d)$/i.test(value) && !/\..*\./.test(path) ? `${path}=${value}` : [],
+      ofOutcome.test(path) || (!isEchoed && /^\D*$/.test(value)) ? `${path}~${masked(value)}` : [],
     ),
     ...(status >= 300 ? [`to ${masked(locationOf(answer))}`] : []),
     ...(fields.length === 0 && !isPage(answer) ? [`body ${masked(body)}`] : []),
   ];
 }
 
-/** A page or a redirect may be the same after an error, so it promises nothing until its mark has been read. */
-export function isPage({ status, body }: HttpAnswer): boolean {
+/**
+ * Whether an error might have the `traits` of this answer too, as a page, a redirect to a list or an arbitrary word might. Such an answer
+ * promises nothing until its mark has been read. `leaf`: the place of its id.
+ */
+export function isVague(answer: HttpAnswer, traits: readonly string[], leaf: string | undefined): boolean {
+  if (!isPage(answer)) return traits.join() === 'status 200';
+  return leaf !== 'location' || !traits.some((trait) => trait.startsWith('to '));
+}
+
+function isPage({ status, body }: HttpAnswer): boolean {
   return status >= 300 || (status === 200 && /^\s*</.test(body));
 }
 

@@ -73,7 +73,7 @@ export function withMarks(definition: SystemDefinition, source: YamlSource): Sys
   const namesPower = [...faults, ...without].some((name) => name.startsWith('power')) || without.includes('kill');
   return {
     ...definition,
-    pasted: { request, logins, prove },
+    pasted: { request, logins, prove, addsPower: !namesPower },
     load: { rate: '10', ...definition.load },
     hunt: { ...definition.hunt, faults: namesPower ? faults : [...faults, 'power'] },
     customWorkloads: { ...definition.customWorkloads, [marksName]: marksDefinition(request) },

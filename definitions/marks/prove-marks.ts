@@ -1,6 +1,6 @@
 import { errorMessage, UsageError } from '#foundation';
 import type { HttpAnswer } from '../yaml/answer-part.ts';
-import { formOf, isPage, leavesOf, marksOf, writeTraits } from './answer-forms.ts';
+import { formOf, isVague, leavesOf, marksOf, writeTraits } from './answer-forms.ts';
 import { type PastedRequest, pathOf } from './curl-line.ts';
 import type { Application } from './line-sender.ts';
 import { type Marking, marked, markings } from './markings.ts';
@@ -119,13 +119,12 @@ class Prover {
     const traits = samples
       .map(({ answer, serial }) => writeTraits(answer, serial))
       .reduce((common, own) => common.filter((trait) => own.includes(trait)));
-    const leadsToItem = found.read.leaf === 'location' && traits.some((trait) => trait.startsWith('to '));
     return {
       ...found,
       marking,
       lagMs,
       traits,
-      isVague: !leadsToItem && samples.some(({ answer }) => isPage(answer)),
+      isVague: samples.some(({ answer }) => isVague(answer, traits, found.read.leaf)),
       written: samples.map((sample) => writtenOf(sample, found.read)),
     };
   }
@@ -145,7 +144,7 @@ class Prover {
       if (new Set(requests).size > 1) {
         const answer = await this.#read(read.requestOf({ serial: unusedSerial, id: unusedId(written[0]?.id ?? '') }));
         // A server that ignores the mark in the request answers with a list.
-        if (marksOf(answer).some((mark) => mark !== unusedSerial)) continue;
+        if (answer.status === 0 || marksOf(answer).some((mark) => mark !== unusedSerial)) continue;
         absence = { form: formOf(answer), echoes: marksOf(answer).length };
       }
       const shown = await this.#shown({ read, absence }, samples);

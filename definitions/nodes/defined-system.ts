@@ -225,6 +225,8 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(definition.memoryMegabytes !== undefined && { memoryBytes: definition.memoryMegabytes * 2 ** 20 }),
     needsFolderSync: definition.needsFolderSync === true,
     startsSynced: definition.spoken !== undefined,
+    // Marks ask whether acknowledged data survives. Some databases promise to start on a torn file only after a repair.
+    ...(definition.pasted?.addsPower === true && { startsSynced: true, tearsNoWrites: true }),
     allowedExits: definition.allowedExits ?? [],
     logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,

@@ -195,6 +195,7 @@ async function simulate(
       keepsFailedPages: isOfModel6,
       sharesProcessIds: isOfModel8,
       needsFolderSync: system.needsFolderSync,
+      tearsNoWrites: system.tearsNoWrites,
       clockStepNs: clockStepNs ?? (isOfModel6 ? 100 : undefined),
       failsReads: hitsReads(plan.schedule),
       directory: files.directory,

@@ -32,6 +32,8 @@ export function serviceEpisode(draws: FaultDraws, aim: ServiceAim, seesAnswers: 
     {
       plan: { ...plan, target: null },
       ...(seesAnswers && { cue: { on: 'answer', text: exchangeText(aim), nth, withinMs: patienceMs, afterMs } }),
+      // A database that syncs late does so within a fraction of a second.
+      ...(fault === 'power' && { cue: { on: 'write', nth: 1, withinMs: patienceMs, afterMs: 0 } }),
       ...(!isOfRequest(aim.failure) && { gapMs: calmMs }),
       healAfterMs: logarithmic(rng, lengthMs[0], lengthMs[1]),
     },

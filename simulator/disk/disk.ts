@@ -203,7 +203,8 @@ export class Disk {
    * looks only for missing syncs.
    */
   #drawLoss(): PowerLoss {
-    if (!this.#host.world.network.gate.isOpen) return totalLoss;
+    const { network, request } = this.#host.world;
+    if (!network.gate.isOpen || request.tearsNoWrites === true) return totalLoss;
     this.#nextLosses ??= this.#host.isHalted ? [] : [totalLoss];
     if (this.#nextLosses.length === 0) this.#nextLosses = this.#rng.shuffled(powerLosses(this.#rng));
     return this.#nextLosses.pop() as PowerLoss;

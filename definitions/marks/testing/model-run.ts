@@ -67,7 +67,7 @@ export async function modelRun(model: Model): Promise<HistoryVerdict> {
   const perform = async (op: Pick<Op, 'f' | 'key' | 'final'>): Promise<unknown> => {
     const line = { ...op, process: ops.length, value: null };
     record({ ...line, type: 'invoke' });
-    await session.perform(op.f, null, op.key).then(
+    await session.perform(op.f, null, op.key?.toString()).then(
       (value) => record({ ...line, type: 'ok', value }),
       (error: unknown) => record({ ...line, type: 'info', error: errorMessage(error) }),
     );

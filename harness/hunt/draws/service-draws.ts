@@ -2,6 +2,7 @@
  * The runs that try `policy.services.failures` on a stack. Each run is about one callee, and has either the failures of that callee or those
  * at its answers. So no fault restarts a caller after its callee has failed, which would repair a dead connection or a stale address.
  */
+
 import { seededRng } from '#foundation';
 import type { Rng } from '#interfaces';
 import {
@@ -17,6 +18,7 @@ import {
   serviceFailures,
   singleName,
 } from '#nemesis';
+import { marksName } from '#workloads';
 import { traitsOf } from '../../plan/environment-traits.ts';
 import type { HuntMemory } from '../memory/hunt-memory.ts';
 import type { Combination } from '../runs/combination.ts';
@@ -105,6 +107,8 @@ export class ServiceDraws {
   /** A fault with a target of the user's choice must not hit other nodes. */
   #isOffered(base: Base, failure: ServiceFailure): boolean {
     const { name, variant } = faultOfFailure(failure);
+    // To a caller, a power failure is a restart. Only a check of each write can tell them apart.
+    if (name === 'power' && base.workload !== marksName) return false;
     const { givenFaults } = this.#combinations;
     if (givenFaults !== null)
       return givenFaults.some(
