@@ -1,4 +1,13 @@
-import type { Action, ClusterNode, CustomFault, LocalNode, Members, StartAs, StartOccasion } from '#interfaces';
+import type {
+  Action,
+  Address,
+  ClusterNode,
+  CustomFault,
+  LocalNode,
+  Members,
+  StartAs,
+  StartOccasion,
+} from '#interfaces';
 import type { ClaimsDefinition } from './claims/defined-claims.ts';
 import type { DefinedSteps } from './nodes/first-steps.ts';
 import type { DefinitionData, RoleData, YamlDefinition } from './schema/key-types.ts';
@@ -70,6 +79,7 @@ export type SystemDefinition = DefinitionData &
     }>;
     /** @internal The key `marks`. `request`: its write in a few words. `logins`: the credentials in its lines. `prove` comes before its clients. */
     pasted?: Readonly<{
+      address: Address;
       request: string;
       /** Whether `power` is in `hunt.faults` only by default. */
       addsPower: boolean;

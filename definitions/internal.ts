@@ -23,6 +23,7 @@ export {
   type SystemDefinition,
 } from './definition.ts';
 export { definitionIn, type LoadedDefinition, loadYamlReader } from './definition-file.ts';
+export { addressedService } from './look/addressed-service.ts';
 export { healthRequest } from './look/health-request.ts';
 export { type LookPlace, lookAt } from './look/look-at.ts';
 export type { Settled } from './look/settled.ts';

@@ -18,6 +18,8 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .description('write a definition for your Compose file, or else a working example that you can adapt')
     .argument('[name]', 'name of the system; NAME.yaml is created here (default: that of the Compose project)')
     .argument('[files...]', 'Compose files in their order, also without a name (default: the one in this folder)')
+    .option('--write <curl line>', 'a write of your application; hunts check that its data comes back')
+    .option('--read <curl line>', 'the read that shows this data (default: it is searched for)')
     .option('--example', 'write the example store, even if this folder has a Compose file')
     .option('--client <kind>', 'the example with clients of this kind: http (default), program or module')
     .option('--roles', 'an example of several different programs, with a workload and a check of their own')

@@ -3,8 +3,9 @@ import { basename, join, resolve } from 'node:path';
 import { fileTextOrNull, UsageError } from '#foundation';
 import { composeNames, newFromCompose } from './compose/new-from-compose.ts';
 import { newExample } from './new-example.ts';
+import type { GivenLines } from './pasted-lines.ts';
 
-export type NewOptions = Readonly<{ example?: boolean; client?: string; roles?: boolean }>;
+export type NewOptions = GivenLines & Readonly<{ example?: boolean; client?: string; roles?: boolean }>;
 
 /**
  * Writes a definition into `folder`: for the Compose file that `words` name or that the folder has, or else for an example. `words`: a name,
@@ -27,6 +28,11 @@ export async function newSystem(words: readonly string[], options: NewOptions, f
       found.map((file) => resolve(folder, file)),
       name,
       folder,
+      options,
+    );
+  if ((options.write ?? options.read) !== undefined)
+    throw new UsageError(
+      `--write and --read need a Compose file; ${flag === null ? 'name one' : `leave out ${flag}`}.`,
     );
   return newExample(name ?? (roles ? 'my-shop' : 'my-kv'), folder, client, roles);
 }

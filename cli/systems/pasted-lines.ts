@@ -2,6 +2,7 @@ import { basename, dirname, join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { stringify } from 'yaml';
 import {
+  addressedService,
   addressOf,
   credentials,
   curlLine,
@@ -94,20 +95,12 @@ export function pastedLines({ write, read }: GivenLines, { file, path, secrets }
 }
 
 function serviceOf(request: PastedRequest, { services }: ComposeFile): Readonly<{ service: string; port: number }> {
-  const { host, port } = addressOf(request);
-  if (Object.hasOwn(services, host)) return { service: host, port };
-  const published = Object.entries(services).flatMap(([service, own]) =>
-    listedMappings(own).map((mapping) => {
-      const [outside = 0, inside = 0] = mapping.split(':').map(Number);
-      return { service, outside, port: inside };
-    }),
-  );
-  const found = published.find(({ outside }) => outside === port);
-  if (found !== undefined) return found;
-  const [only, ...others] = Object.keys(services).filter((name) => listedPorts(services[name] ?? {}).includes(port));
-  if (only !== undefined && others.length === 0) return { service: only, port };
-  const choices = [...published.map(({ service, outside }) => `localhost:${outside} (${service})`), 'SERVICE:PORT'];
-  throw new UsageError(`no service publishes port ${port}; write ${choices.join(' or ')}.`);
+  const all = Object.entries(services).map(([service, own]) => ({
+    service,
+    mappings: listedMappings(own),
+    listed: listedPorts(own),
+  }));
+  return addressedService(addressOf(request), all);
 }
 
 /** The line still works in a shell. The names of its variables stand between NUL characters, which no argument can contain. */

@@ -2,7 +2,7 @@ import { rmdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { invariant, OperatingError, orElse, UsageError } from '#foundation';
 import { externalNodeNames, readProject } from '#harness/environments';
-import { type PlannedTest } from '#harness/plan';
+import type { PlannedTest } from '#harness/plan';
 import { createRun, readJson } from '#harness/run';
 import { environmentNamed, isSupervised, prepareTests, superviseRun, timeStamp } from '#harness/runner';
 import type { LoadedDefinition } from '../definition-file.ts';
@@ -11,9 +11,10 @@ import { externalNodes } from '../nodes/node-origins.ts';
 import { projectSources } from '../nodes/secrets-of-run.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { systemOf } from '../system-of.ts';
+import { addressedService } from './addressed-service.ts';
 import { declaredServices } from './declared-service.ts';
-import { settle } from './settle.ts';
-import type { Settled } from './settled.ts';
+import { type PastedPlace, settle } from './settle.ts';
+import { type Settled, writtenClientRole } from './settled.ts';
 import { type LookPlan, watchCluster, watchedSystem } from './watch-cluster.ts';
 import type { LookRequest, SeenService } from './watch-services.ts';
 
@@ -45,10 +46,11 @@ export async function lookAt(loaded: LoadedDefinition, written: YamlDefinition, 
     isVirtual: isSupervised(test),
     host: written.headers?.['Host'] ?? 'localhost',
   };
+  const pasted = writtenClientRole(written) === undefined ? pastedPlace(loaded, request) : undefined;
   const { seen, directory } = await startOnce(test, request, place);
   const { lookLines, writtenLines } = await import('./look-lines.ts'); // other commands start without the YAML library
   try {
-    const settlement = settle(written, seen);
+    const settlement = settle(written, seen, pasted);
     const more =
       place.showsKeys === true
         ? writtenLines(settlement)
@@ -59,6 +61,17 @@ export async function lookAt(loaded: LoadedDefinition, written: YamlDefinition, 
     return settlement.settled;
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(`${source}: ${error.message} (${directory})`) : error;
+  }
+}
+
+function pastedPlace(
+  { source, definition: { pasted } }: LoadedDefinition,
+  { services }: LookRequest,
+): PastedPlace | undefined {
+  try {
+    return pasted && addressedService(pasted.address, services);
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`${source}: "marks": ${error.message}`) : error;
   }
 }
 

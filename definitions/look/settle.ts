@@ -1,9 +1,10 @@
 import { UsageError } from '#foundation';
 import { exitText } from '#harness/environments';
 import type { YamlDefinition } from '../schema/key-types.ts';
+import { hasSpeaks } from '../speaks/speaks-field.ts';
 import { isSpokenSystem } from '../speaks/spoken-systems.ts';
 import { chooseEntry, isDeep, type StoreEntry, type WebEntry, webEntry } from './choose-entry.ts';
-import { hasSpeaks, hasWorkload, type Settled, writtenClientRole, type YamlRole } from './settled.ts';
+import { hasWorkload, type Settled, writtenClientRole, type YamlRole } from './settled.ts';
 import { systemParts } from './system-parts.ts';
 import { statusBelow } from './try-requests.ts';
 import { isStore, type SeenService } from './watch-services.ts';
@@ -11,11 +12,23 @@ import { isStore, type SeenService } from './watch-services.ts';
 /** `entry` null: the definition has its own clients, and they speak no HTTP. */
 export type Settlement = Readonly<{ settled: Settled; entry: WebEntry | StoreEntry | null }>;
 
+/** Where the line of `marks` goes. */
+export type PastedPlace = Readonly<{ role: string; port: number }>;
+
 const startSecondsDefault = 60;
 const tailLengthMax = 400;
 
 /** The keys that a definition lacks, from what a look has seen. Pure. @throws UsageError if a service has failed, or none can get clients */
-export function settle(written: YamlDefinition, seen: readonly SeenService[]): Settlement {
+export function settle(written: YamlDefinition, seen: readonly SeenService[], pasted?: PastedPlace): Settlement {
+  if (pasted === undefined) return settleOpenKeys(written, seen);
+  const { role, port } = pasted;
+  const keys = { clients: true, port };
+  const roles = { ...written.roles, [role]: { ...keys, ...written.roles?.[role] } };
+  const { settled, entry } = settleOpenKeys({ ...written, roles }, seen);
+  return { entry, settled: { ...settled, roles: { ...settled.roles, [role]: { ...keys, ...settled.roles[role] } } } };
+}
+
+function settleOpenKeys(written: YamlDefinition, seen: readonly SeenService[]): Settlement {
   const own = written.roles ?? {};
   const isFixed = ({ role }: SeenService): boolean =>
     Object.keys(own[role] ?? {}).some((key) => key !== 'services' && key !== 'restart');
@@ -24,7 +37,7 @@ export function settle(written: YamlDefinition, seen: readonly SeenService[]): S
   const entry = entryOf(written, lasting);
   const front = entry === null ? [] : entry.kind === 'web' ? [entry.service] : entry.services;
   const parts = systemParts([...front, ...lasting.filter(isFixed)], lasting);
-  refuseFailures(lasting, parts, entry);
+  refuseFailures(lasting, { parts, entry, isChosen: writtenClientRole(written) !== undefined });
   const clientRole = writtenClientRole(written) ?? front[0]?.role;
   if (clientRole === undefined || (entry === null && !hasWorkload(written))) throw noEntry(lasting);
   // The primary and its replicas may have different commands, but a client needs them in one role.
@@ -95,16 +108,23 @@ function serverKeys(nodes: readonly SeenService[]): YamlRole {
 }
 
 /** The failed service may be the application itself. So it is only passed over if it has no tie to a system that works. */
-function refuseFailures(all: readonly SeenService[], parts: readonly SeenService[], entry: Settlement['entry']): void {
-  const works = entry?.kind === 'web' && isDeep(entry);
+function refuseFailures(
+  all: readonly SeenService[],
+  {
+    parts,
+    entry,
+    isChosen,
+  }: Readonly<{ parts: readonly SeenService[]; entry: Settlement['entry']; isChosen: boolean }>,
+): void {
+  const works = isChosen || (entry?.kind === 'web' && isDeep(entry));
   for (const one of all) {
     const { name, role, end, ports, published, health, requests, names, calls, isBuilt, logTail } = one;
     const hasTies = parts.includes(one) || isBuilt || names.length + calls.length > 0;
     const isMute = ports.length === 0 && (published.length > 0 || health !== null);
     const isBroken = requests.length > 0 && requests.every(({ status }) => (status ?? statusBelow) >= statusBelow);
     const hasCrashed = end !== null && !hasFinished(one);
-    const mayBeEntry = hasTies && entry !== null && (!works || health !== null);
-    if (!(hasCrashed ? hasTies || !works : (isMute || isBroken) && (mayBeEntry || entry === null))) continue;
+    const mayBeEntry = !isChosen && (entry === null || (hasTies && (!works || health !== null)));
+    if (!(hasCrashed ? hasTies || !works : (isMute || isBroken) && mayBeEntry)) continue;
     const what =
       end !== null
         ? exitText(end)

@@ -1,4 +1,5 @@
 import type { YamlDefinition } from '../schema/key-types.ts';
+import { hasSpeaks } from '../speaks/speaks-field.ts';
 
 export type YamlRole = NonNullable<YamlDefinition['roles']>[string];
 
@@ -24,10 +25,6 @@ export function withSettled(written: YamlDefinition, settled: Settled = beforeLo
 /** Whether a definition says what its clients do. */
 export function hasWorkload(keys: YamlDefinition): boolean {
   return ['operations', 'marks', 'register', 'log', 'leases', 'client'].some((key) => key in keys) || hasSpeaks(keys);
-}
-
-export function hasSpeaks(keys: YamlDefinition): boolean {
-  return [keys, ...Object.values(keys.roles ?? {})].some((level) => 'speaks' in level);
 }
 
 /** The role to which a definition sends its clients; undefined: it leaves that open. */

@@ -6,17 +6,15 @@ export function systemParts(first: readonly SeenService[], all: readonly SeenSer
   const parts = new Set(first);
   for (const part of parts)
     for (const other of all) {
-      const belongs = other.role === part.role || isNeeded(other, part, all) || worksOn(other, part);
+      const belongs = other.role === part.role || isNeeded(other, part) || worksOn(other, part);
       if (belongs && !isMailServer(other)) parts.add(other);
     }
   return [...parts];
 }
 
 /** A service that is only named may wait for requests that a look does not send. */
-function isNeeded(other: SeenService, { calls, names, requests }: SeenService, all: readonly SeenService[]): boolean {
-  if ([...calls, ...requests.flatMap(({ reaches }) => reaches)].includes(other.name)) return true;
-  const mayMatter = isStore(other) || other.hasVolumes || other.isBuilt || other.names.length > 0;
-  return names.includes(other.name) && (mayMatter || !all.some(isStore));
+function isNeeded({ name }: SeenService, { calls, names, requests }: SeenService): boolean {
+  return [...calls, ...names, ...requests.flatMap(({ reaches }) => reaches)].includes(name);
 }
 
 /** Whether `other` is a worker, a replica or a second application. A tool has web pages, and comes from somebody else's image. */

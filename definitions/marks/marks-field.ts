@@ -7,7 +7,7 @@ import { excerpt, readSecrets } from '../nodes/secrets.ts';
 import type { YamlSource } from '../yaml/node-fields.ts';
 import { tlsFields } from '../yaml/tls-fields.ts';
 import { credentials } from './credentials.ts';
-import { curlLine, type PastedRequest, pathOf } from './curl-line.ts';
+import { addressOf, curlLine, type PastedRequest, pathOf } from './curl-line.ts';
 import { Ledger } from './ledger.ts';
 import { LineSender } from './line-sender.ts';
 import { MarksClient } from './marks-client.ts';
@@ -73,7 +73,7 @@ export function withMarks(definition: SystemDefinition, source: YamlSource): Sys
   const namesPower = [...faults, ...without].some((name) => name.startsWith('power')) || without.includes('kill');
   return {
     ...definition,
-    pasted: { request, logins, prove, addsPower: !namesPower },
+    pasted: { request, address: addressOf(write), logins, prove, addsPower: !namesPower },
     load: { rate: '10', ...definition.load },
     hunt: { ...definition.hunt, faults: namesPower ? faults : [...faults, 'power'] },
     customWorkloads: { ...definition.customWorkloads, [marksName]: marksDefinition(request) },

@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { projectSources } from '#definitions';
+import { foundSecrets, projectSources } from '#definitions';
 import { type Answer, errorMessage, oneScreen, UsageError } from '#foundation';
 import { composeRemedy, findCompose, readProject } from '#harness/environments';
 import { isTaken, schemaPath, systemName } from '../new-files.ts';
+import { type GivenLines, pastedLines } from '../pasted-lines.ts';
 import { definitionText } from './definition-text.ts';
 import { type Draft, draftOf } from './draft.ts';
 
@@ -20,6 +21,7 @@ export async function newFromCompose(
   paths: readonly string[],
   given: string | undefined,
   folder: string,
+  lines: GivenLines,
 ): Promise<number> {
   const compose = paths.map((path) => relative(folder, path));
   const asked = given === undefined ? undefined : `${systemName(given)}.yaml`;
@@ -31,7 +33,9 @@ export async function newFromCompose(
     );
   const source = { compose: paths, isList: false };
   // This reads the project first, and hides secrets in the errors of Compose.
-  await projectSources(source);
+  const secrets = Object.values(foundSecrets(await projectSources(source))).flatMap(({ kind, value }) =>
+    kind === 'public' ? [] : value,
+  );
   const project = await readProject(source, {});
   const own = `${project.file.name.replace(/^[_-]+/, '') || 'system'}.yaml`;
   const file =
@@ -40,15 +44,21 @@ export async function newFromCompose(
   if (isTaken(folder, file))
     throw new UsageError(`${file} already exists; choose another name, as in "systems new NAME", or remove it.`);
   const draft = draftOf(project);
+  const pasted = pastedLines(lines, { file: draft.file, path: join(folder, file), secrets });
+  if (pasted !== null && !draft.roles.some(({ services }) => services.includes(pasted.service)))
+    throw new UsageError(
+      `--write goes to ${pasted.service}, which gets no role; write the address of the service behind it, as SERVICE:PORT. ${draft.notes.join(' ')}`,
+    );
   try {
-    writeFileSync(join(folder, file), definitionText(draft, { compose, schema: schemaPath(folder), pasted: null }), {
+    pasted?.keepSecrets();
+    writeFileSync(join(folder, file), definitionText(draft, { compose, schema: schemaPath(folder), pasted }), {
       flag: 'wx',
     });
   } catch (error) {
     throw new UsageError(`${file} cannot be written (${errorMessage(error)}); run this in another folder.`);
   }
   const read = project.path.split(', ').map((one) => relative(folder, one));
-  process.stdout.write(oneScreen(summary(draft, read, file)));
+  process.stdout.write(oneScreen(summary(draft, read, file, pasted?.notes)));
   return 0;
 }
 
@@ -56,17 +66,26 @@ function isReadByCompose(file: string): boolean {
   return composeNames.includes(file.toLowerCase());
 }
 
-function summary({ roles, notes, guesses, notSimulated }: Draft, read: readonly string[], file: string): Answer {
+function summary(
+  { roles, notes, guesses, notSimulated }: Draft,
+  read: readonly string[],
+  file: string,
+  ofLines?: readonly string[],
+): Answer {
   const names = roles.map(({ name, nodeCount }) => (nodeCount > 1 ? `${name} (${nodeCount})` : name));
   const environment = notSimulated.length > 0 ? 'docker' : 'sim';
   return [
     [
       { items: [`Found ${read.join(' and ')}. Roles: ${names.join(', ')}. Wrote ${file}.`] },
-      { items: [...notSimulated, ...notes] },
+      { items: [...notSimulated, ...(ofLines ?? []), ...notes] },
       { items: guesses.map((guess) => `Guessed: ${guess}`), itemsMin: 1 },
-      { items: ['Next, hunt. It first starts the services once, to see what the clients can ask:'] },
+      { items: ['Next, hunt. It first starts the services once, to see what they do:'] },
       { items: [`  npx ballotproof hunt --system ${file} --environment ${environment}`], isToCopy: true },
-      { items: [`To check the data of an application too, paste one of its writes at CHANGE in ${file}.`] },
+      {
+        items: ofLines
+          ? []
+          : [`To check the data of an application too, paste one of its writes at CHANGE in ${file}.`],
+      },
     ],
   ];
 }
