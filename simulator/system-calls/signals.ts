@@ -48,6 +48,7 @@ function send(thread: Thread, pid: number, signal: number): void {
   const targets = targetsOf(thread, pid);
   const isForInit = pid === 1 && thread.host.pidNamespace?.hasInit === true;
   const [only] = pid > 0 && !isForInit ? targets : [];
+  if (signal === 0 && only !== undefined && isOfOtherUser(only, thread.process)) return thread.answer(-ERRNO.EPERM);
   for (const target of targets) thread.host.crashes.noteSignal(thread.process, target, signal);
   // The kernel runs the call, so that the signal names its sender.
   if (only !== undefined && signal !== 0 && !forProcess.includes(signal))
@@ -66,6 +67,17 @@ function targetsOf({ host, process: sender }: Thread, pid: number): readonly Pro
   // The id of any thread stands for its process. So an old pid file may seem to name a living process.
   const named = pid === 1 ? host.main : host.threadWithId(pid)?.process;
   return all.filter((process) => process === named);
+}
+
+/** PostgreSQL takes its pid file for stale if another user has that id now. Only containers use their ids again. */
+function isOfOtherUser(target: Process, sender: Process): boolean {
+  const [real, effective] = sender.user.user;
+  const [owner, , saved] = target.user.user;
+  return (
+    target.host.pidNamespace !== null &&
+    effective !== 0 &&
+    ![owner, saved].some((id) => id === real || id === effective)
+  );
 }
 
 /** No process of a container can kill or stop its process 1. */

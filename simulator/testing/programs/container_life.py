@@ -37,6 +37,7 @@ def children():
     fcntl.lockf(file, fcntl.LOCK_EX)
     holder = lambda: struct.unpack('hhqqi4x', fcntl.fcntl(file, fcntl.F_GETLK, struct.pack('hhqqi4x', fcntl.F_WRLCK, 0, 0, 0, 0)))[4]
     yield status_of(fork(lambda: equal([holder(), os.getppid()], [parent, parent])))
+    equal(status_of(fork(lambda: (os.setuid(70), equal(error_of(os.kill, parent, 0), 'EPERM')))), 0)
     child = fork(signal.pause)
     os.setpgid(child, child)
     os.kill(child, signal.SIGSTOP)
