@@ -58,3 +58,27 @@ test('secrets that nobody has declared are in no file, and the run repeats', {
   for (const text of ['"[API_KEY]"', 'redis://ann:*************@back', '$11\r\n***********\r\n', '"value":"[token]"'])
     expect(all).toContain(text);
 });
+
+test('an alarm with a secret in it is found, and found again in the stored run', {
+  tags: ['simulator', 'python3'],
+}, async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-secrets-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const keys = {
+    nodes: 1,
+    environment: { TABLE_SECRET: 'tangerine' },
+    process: 'echo "shard $TABLE_SECRET is lost"; exec python3 -S -m http.server {port}',
+    alarms: ['/shard [a-z]+ is lost/'],
+    promisesRecovery: true,
+    operations: { list: 'GET /' },
+  };
+  const [store, system] = [join(folder, 'store'), join(folder, 'shop.yaml')];
+  writeFileSync(system, JSON.stringify(keys));
+  const options = ['--environment', 'sim', '--time-limit', '1', '--rate', '2', '--seed', '1', '--nemesis', 'none'];
+  const run = await startBallotproof('run', '--system', system, '--store', store, ...options).ended;
+  const check = await startBallotproof('check', join(store, 'latest')).ended;
+  for (const { stdout, stderr } of [run, check])
+    expect(stdout, stderr).toMatch(/^INVALID.*shard \[TABLE_SECRET\] is lost/);
+  const files = globSync(`${store}/**/*`).filter((file) => statSync(file).isFile());
+  expect(files.filter((file) => contentsOf(file).join().includes('tangerine'))).toEqual([]);
+});

@@ -53,7 +53,7 @@ export function definedProfile(
         node,
       ),
     audit: async (files, record) => {
-      const audit = await auditDefined(plan, files, record.ops, record.writesInTurn);
+      const audit = await auditDefined(plan, files, record.ops, record.writesInTurn, record.secrets);
       return { ...audit, alarms: [...record.alarms, ...audit.alarms] };
     },
   };

@@ -43,7 +43,7 @@ export { definedSystem } from './nodes/defined-system.ts';
 export { firstBuildObstacle } from './nodes/first-build.ts';
 export { foundSecrets } from './nodes/found-secrets.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
-export { projectSources } from './nodes/secrets-of-run.ts';
+export { composeSources, projectSources, secretsOfRun } from './nodes/secrets-of-run.ts';
 export { sharedLaunch } from './nodes/shared-launch.ts';
 export { storedSetting } from './nodes/stored-settings.ts';
 export { type ChangeMethod, changeMethodOf } from './quorums/change-method.ts';

@@ -73,7 +73,12 @@ export type DefinitionToRun = LoadedDefinition &
   }>;
 
 /** `composed`: what its Compose project may hold secrets in. `secrets`: all of them, in the controller of a simulation, which searches no files. */
-export type KnownSecrets = Readonly<{ composed?: SecretSources | undefined; secrets?: Secrets | undefined }>;
+export type KnownSecrets = Readonly<{
+  composed?: SecretSources | undefined;
+  secrets?: Secrets | undefined;
+  /** Only for a baseline: those of the tested definition. */
+  testedSecrets?: Secrets;
+}>;
 
 type DefinedFields = Readonly<{ system: PlannedDefinition }>;
 type Given = Partial<AskedRun & DefinitionOptions> & Readonly<{ environment: string }>;
@@ -125,7 +130,15 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       const { system, nodes, roles, workload } = given;
       const set = settingsWithSecrets(system.set);
       const settings = { ...settingsWithSecrets(defaultSettings(definition)), ...set };
-      const secrets = loaded.secrets ?? secretsOfRun(loaded, { set, nodes, composed: loaded.composed });
+      const secrets =
+        loaded.secrets ??
+        secretsOfRun(loaded, {
+          set,
+          nodes,
+          composed: loaded.composed,
+          isEarlier: system.hidesAfterJudging !== true,
+          ofTested: loaded.testedSecrets,
+        });
       const plan = withoutSecretWords(
         spoken === undefined ? given : { ...given, system: { ...system, spoken: spoken.cluster } },
         secrets,
@@ -348,6 +361,7 @@ function planned(
     allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
     ...(declaresMembers(definition) && { asksLeavingMember: true }),
     namesFailedNode: true,
+    hidesAfterJudging: true,
     hasLeader: can.has('leader'),
     ...(definition.digest !== undefined && { hasDigest: true }),
     ...(definition.localRead !== undefined && { hasLocalRead: true }),

@@ -1,5 +1,5 @@
 import { secretForms } from './secret-forms.ts';
-import { type FoundSecret, secretSpans } from './secret-spans.ts';
+import { type FoundSecret, isInAnyText, type SecretSpan, secretSpans } from './secret-spans.ts';
 
 /** Secrets by name. A text is one that a definition declares. */
 export type Secrets = Readonly<Record<string, string | FoundSecret>>;
@@ -7,7 +7,7 @@ export type Secrets = Readonly<Record<string, string | FoundSecret>>;
 /** A part of a declared secret with this many characters is hidden too, because programs cut and wrap their messages. */
 export const secretPartLength = 8;
 
-/** The name of the secret for each text to hide, and the lengths of these texts. `found`: the secrets that are not declared. */
+/** The name of the secret for each text to hide, and the lengths of these texts. `found`: the secrets that count only as a whole. */
 type Parts = Readonly<{ names: ReadonlyMap<string, string>; lengths: readonly number[]; found: Secrets }>;
 
 const known = new WeakMap<Secrets, Parts>();
@@ -17,9 +17,52 @@ const known = new WeakMap<Secrets, Parts>();
  * also replaced, and so is any part of `secretPartLength` characters of a declared one.
  */
 export function hiddenSecrets(text: string, secrets: Secrets): string {
+  return textPieces(text, secrets)
+    .map((piece) => (typeof piece === 'string' ? piece : piece.shown))
+    .join('');
+}
+
+/** `shown` stands for `found`, whose first `overlap` characters belong to the piece before. */
+type HiddenPiece = Readonly<{ shown: string; name: string; found: string; overlap: number }>;
+
+/** The text that stays and the text that is hidden, in their order. */
+export function textPieces(text: string, secrets: Secrets): readonly (string | HiddenPiece)[] {
   const parts = known.get(secrets) ?? partsOf(secrets);
   known.set(secrets, parts);
-  return replacedSecrets(hiddenParts(text, parts), parts.found, (name) => `[${name}]`);
+  const spans = [...partSpans(text, parts), ...secretSpans(text, parts.found)];
+  const pieces: (string | HiddenPiece)[] = [];
+  let end = 0;
+  for (const { name, from, to } of spans.toSorted((one, other) => one.from - other.from)) {
+    if (to <= end) continue;
+    if (from > end) pieces.push(text.slice(end, from));
+    const overlap = Math.max(0, end - from);
+    pieces.push({ shown: overlap === 0 ? `[${name}]` : '', name, found: text.slice(from, to), overlap });
+    end = to;
+  }
+  return [...pieces, text.slice(end)];
+}
+
+/** Returns a function like `hiddenSecrets` for texts that are compared. Those that differ only in their hidden parts get a number. */
+export function distinctHider(secrets: Secrets = {}): (text: string) => string {
+  const byHidden = new Map<string, string[]>();
+  return (text) => {
+    const hidden = hiddenSecrets(text, secrets);
+    if (hidden === text) return text;
+    const texts = byHidden.get(hidden) ?? [];
+    if (!texts.includes(text)) texts.push(text);
+    byHidden.set(hidden, texts);
+    return texts[0] === text ? hidden : `${hidden} (${texts.indexOf(text) + 1})`;
+  };
+}
+
+/** The secrets for a text that may have been cut before they are hidden: the parts of rare ones count too. */
+export function cutSecrets(secrets: Secrets = {}): Secrets {
+  return Object.fromEntries(
+    Object.entries(secrets).map(([name, secret]) => [
+      name,
+      typeof secret !== 'string' && secret.kind === 'rare' ? secret.value : secret,
+    ]),
+  );
 }
 
 /** Replaces what `secretSpans` finds. `by` gets the name of the secret, and the text that has been found. */
@@ -56,28 +99,29 @@ export function foundSecretsOf(secrets: Secrets, ...kinds: readonly FoundSecret[
   return found.length === Object.keys(secrets).length ? secrets : Object.fromEntries(found);
 }
 
-function hiddenParts(text: string, { names, lengths }: Parts): string {
-  if (lengths.length === 0) return text;
-  let hidden = '';
-  let end = 0;
-  for (let at = 0; at < text.length; at += 1) {
-    const length = lengths.find((candidate) => names.has(text.slice(at, at + candidate)));
-    if (length === undefined) continue;
-    if (at >= end) hidden += `${text.slice(end, at)}[${names.get(text.slice(at, at + length))}]`;
-    end = Math.max(end, at + length);
+function partSpans(text: string, { names, lengths }: Parts): readonly SecretSpan[] {
+  const spans: SecretSpan[] = [];
+  for (let from = 0; lengths.length > 0 && from < text.length; from += 1) {
+    const length = lengths.find((candidate) => names.has(text.slice(from, from + candidate)));
+    if (length !== undefined)
+      spans.push({ name: names.get(text.slice(from, from + length)) ?? '', from, to: from + length });
   }
-  return hidden + text.slice(end);
+  return spans;
 }
 
 function partsOf(secrets: Secrets): Parts {
   const names = new Map<string, string>();
+  const found = { ...foundSecretsOf(secrets, 'rare', 'short', 'public') };
   for (const [name, secret] of Object.entries(declaredSecrets(secrets))) {
+    if (isInAnyText(secret)) {
+      found[name] = secret;
+      continue;
+    }
     for (const form of secretForms(secret).flatMap((whole) => whole.split('\n').map((line) => line.trim()))) {
       const length = Math.min(form.length, secretPartLength);
       for (let at = 0; length > 0 && at + length <= form.length; at += 1) names.set(form.slice(at, at + length), name);
     }
   }
   const lengths = new Set(Array.from(names.keys(), (part) => part.length));
-  const found = foundSecretsOf(secrets, 'rare', 'short', 'public');
   return { names, lengths: [...lengths].toSorted((one, other) => other - one), found };
 }

@@ -1,10 +1,11 @@
 import { base64Forms, secretForms } from './secret-forms.ts';
 
 /**
- * A secret that nobody has declared, so hiding it must do no harm. A `rare` one does not occur by chance, and is hidden everywhere. The
+ * A secret that no definition lists, so hiding it must do no harm. A `rare` one does not occur by chance, and is hidden everywhere. The
  * others are hidden only where they stand as a password. A `public` one, such as `postgres`, is also a name or a well-known default.
+ * `isDeclared`: Compose lists it under `secrets`, so it is also hidden wherever it stands as a word.
  */
-export type FoundSecret = Readonly<{ value: string; kind: 'rare' | 'short' | 'public' }>;
+export type FoundSecret = Readonly<{ value: string; kind: 'rare' | 'short' | 'public'; isDeclared?: true }>;
 
 export type SecretSpan = Readonly<{ name: string; from: number; to: number }>;
 
@@ -21,6 +22,10 @@ const headLength = 16;
 /** A shorter line of a secret may be a mere bracket. */
 const lineLengthMin = 8;
 const contextLength = 100;
+/** A regular expression cannot hold a whole file. */
+const patternLengthMax = 256;
+/** A shorter form of a secret is a part of other words by chance. */
+const insideLengthMin = 6;
 
 /** The texts before a password: an assignment, a flag, a line of a configuration, AUTH of Redis, and the message of PostgreSQL. */
 const beforePassword = [
@@ -56,13 +61,22 @@ export function secretSpans(text: string, secrets: Secrets): readonly SecretSpan
   return spans;
 }
 
+/** Whether a secret is one character or two digits. Hiding it in each time and number would only show what it is. */
+export function isInAnyText(secret: string): boolean {
+  return /^(?:.|\d\d)$/.test(secret);
+}
+
 function searchOf(secrets: Secrets): Search {
   const all = Object.entries(secrets).flatMap(([name, secret]) => {
-    const { value, kind } = typeof secret === 'string' ? { value: secret, kind: 'rare' } : secret;
-    return kind === 'rare' ? rareForms(name, value) : passwordForms(name, value);
+    if (typeof secret === 'string') return (isInAnyText(secret) ? passwordForms : rareForms)(name, secret);
+    const { value, kind, isDeclared = false } = secret;
+    if (kind === 'rare') return rareForms(name, value);
+    return [...passwordForms(name, value), ...(isDeclared && !isInAnyText(value) ? wordForms(name, secret) : [])];
   });
   const headOf = ({ text, fits }: Form): string =>
-    fits === undefined && /\d/.test(text.slice(0, headLength)) ? text.slice(0, headLength) : text;
+    fits === undefined && /\d/.test(text.slice(0, headLength))
+      ? text.slice(0, headLength)
+      : text.slice(0, patternLengthMax);
   const forms = Map.groupBy(all, headOf);
   forms.delete('');
   const heads = [...forms.keys()].toSorted((one, other) => other.length - one.length);
@@ -76,6 +90,15 @@ function rareForms(name: string, value: string): readonly Form[] {
   // Binary data is searched as Latin-1.
   const texts = [...secretForms(value), Buffer.from(value).toString('latin1')].flatMap(linesOf);
   return Array.from(new Set(texts), (text) => ({ name, text }));
+}
+
+function wordForms(name: string, { value, kind }: FoundSecret): readonly Form[] {
+  // An escape or a colour code ends with a letter or a digit too.
+  const isWord = (before: string, after: string): boolean =>
+    !/^[a-z\d]/i.test(after) && (!/[a-z\d]$/i.test(before) || /(?:\\[nrt]|%[\dA-F]{2}|\[[\d;]*m)$/.test(before));
+  return rareForms(name, value).map((form) =>
+    form.text.length < insideLengthMin || (kind === 'public' && form.text === value) ? { ...form, fits: isWord } : form,
+  );
 }
 
 function passwordForms(name: string, value: string): readonly Form[] {

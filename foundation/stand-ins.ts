@@ -3,7 +3,7 @@
  * That word is valid in YAML, JavaScript, shells and URLs. It stands for the environment variable between its underscores.
  */
 
-import { foundSecretsOf, replacedSecrets, type Secrets } from './hidden-secrets.ts';
+import { replacedSecrets, type Secrets } from './hidden-secrets.ts';
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -16,7 +16,13 @@ export function withStandIns(
   { of = 'SECRET', taken = {} }: Readonly<{ of?: 'SECRET' | 'SET'; taken?: Variables }> = {},
 ): Readonly<{ text: string; variables: Readonly<Record<string, string>> }> {
   const variables: Record<string, string> = {};
-  const replaced = replacedSecrets(text, foundSecretsOf(secrets, 'rare', 'short'), (name, found) => {
+  // A short secret may also be a key or a port of the definition, so it counts only as a password.
+  const hidden = Object.entries(secrets).flatMap(([name, secret]) =>
+    typeof secret === 'string' || secret.kind === 'public'
+      ? []
+      : [[name, { value: secret.value, kind: secret.kind }] as const],
+  );
+  const replaced = replacedSecrets(text, Object.fromEntries(hidden), (name, found) => {
     const first = ['BALLOTPROOF', of, ...(name.toUpperCase().match(/[A-Z\d]+/g) ?? ['VALUE'])].join('_');
     let variable = first;
     for (let count = 2; (variables[variable] ?? taken[variable] ?? found) !== found; count++)

@@ -8,6 +8,7 @@ import type {
   Verdict,
   VerdictKind,
 } from '#checker';
+import type { Secrets } from '#foundation';
 import type { QuorumFamily } from '#quorums';
 import type { Demand } from './demand.ts';
 
@@ -59,6 +60,8 @@ export type HarnessRecord = Readonly<{
   /** Absent: none. */
   assertions?: readonly SeenAssertion[] | undefined;
   setUp?: SeenSetUp | undefined;
+  /** Only the command that makes the run has them. */
+  secrets?: Secrets | undefined;
   /** As in the `Probes` of the oracles. Absent: not counted. */
   writesInTurn?: number | undefined;
 }>;

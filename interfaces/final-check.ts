@@ -1,4 +1,5 @@
 import type { Op } from '#checker';
+import type { NamedVerdict } from './audit.ts';
 import type { Clock } from './clock.ts';
 import type { Exit } from './cluster.ts';
 
@@ -31,4 +32,11 @@ export type CheckTest = Readonly<{
 }>;
 
 /** What a run stores of that check. `skipped`: why it has no result. Runs of earlier releases lack `test`, and keep their rules. */
-export type SeenFinalCheck = Readonly<{ skipped: string }> | (CheckAttempts & Readonly<{ test?: CheckTest }>);
+export type SeenFinalCheck =
+  | Readonly<{ skipped: string }>
+  | (CheckAttempts &
+      Readonly<{
+        test?: CheckTest;
+        /** Present if the output gives others, now that its secrets are hidden. */
+        verdicts?: readonly NamedVerdict[];
+      }>);

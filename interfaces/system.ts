@@ -136,6 +136,10 @@ export interface System extends NodesInRoles {
   readonly tearsNoWrites?: boolean;
   /** Values to hide in all that is stored or printed (default: none). */
   readonly secrets?: Secrets;
+  /** Whether it has secrets, and the run is judged as if they were not hidden. Plans of earlier releases are not (default: false). */
+  readonly hidesAfterJudging?: boolean;
+  /** The messages of the assertions that may fail (default: none). */
+  readonly allowedAssertions?: readonly string[];
   /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */
   readonly stopCodes?: readonly number[];
   /** The statuses with which a node may end by itself. It is then started again (default: none). */

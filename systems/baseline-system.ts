@@ -1,11 +1,13 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
+  composeSources,
   type DefinedRunPlan,
   firstBuildObstacle,
   type LoadedDefinition,
   launchOf,
   type Settled,
+  secretsOfRun,
   sharedLaunch,
   storedSetting,
   systemOf,
@@ -40,10 +42,13 @@ export async function baselineSystem(
   };
   /** By the settings of the tested system. */
   const checked = new Map<string, TestedSystem>();
-  const checkedWith = async (set: Readonly<Record<string, string>>): Promise<TestedSystem> => {
+  const checkedWith = async ({ system: { set }, nodes }: DefinedRunPlan): Promise<TestedSystem> => {
     const key = JSON.stringify(set);
+    const known = checked.get(key);
+    if (known !== undefined) return known;
+    const testedSecrets = secretsOfRun(now, { set, nodes, composed: await composeSources(now.name, now.definition) });
     const definition = withChecksOf(old.definition, now.definition, set);
-    const system = checked.get(key) ?? (await systemOf({ ...old, definition, first: old.definition }));
+    const system = await systemOf({ ...old, definition, testedSecrets, first: old.definition });
     checked.set(key, system);
     return system;
   };
@@ -72,7 +77,7 @@ export async function baselineSystem(
       // An adapter has workloads and checks of its own.
       if ((old.adapted ?? now.adapted) !== undefined) return openAlone(one);
       const { set } = (one as DefinedRunPlan).system;
-      const system = await checkedWith(set);
+      const system = await checkedWith(one as DefinedRunPlan);
       const plan = planOf(system, one as DefinedRunPlan);
       const checksOf = { source: fromAnywhere(now), set };
       const withChecks: DefinedRunPlan = { ...plan, system: { ...plan.system, checksOf } };

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import {
+  composeSources,
   type DefinedRunPlan,
   definitionIn,
   isMaelstromSource,
@@ -56,11 +57,9 @@ export async function plannedSystem(
   const { isSetUp = false, checksOf, settled } = plan.system;
   if (isSetUp) return plannedSetUp(plan, source, { controller, secrets });
   const spoken = secrets && plan.system.spoken && { cluster: plan.system.spoken, secrets };
-  const loaded = {
-    ...(await loadDefinition(source, { spoken, settled })),
-    secrets,
-    ...(await firstBuildOf(plan, spoken)),
-  };
+  const own = await loadDefinition(source, { spoken, settled });
+  const composed = secrets === undefined ? await composeSources(own.name, own.definition) : undefined;
+  const loaded = { ...own, composed, secrets, ...(await firstBuildOf(plan, spoken)) };
   if (checksOf === undefined) return testedDefinition(loaded);
   const { definition: tested } = await loadDefinition(checksOf.source, { beside: loaded, spoken, settled });
   return testedDefinition({ ...loaded, definition: withChecksOf(loaded.definition, tested, checksOf.set) });

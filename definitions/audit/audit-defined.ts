@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Op } from '#checker';
-import { isCutLog } from '#foundation';
+import { isCutLog, type Secrets } from '#foundation';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import type { CollectedNode, Role, SystemAudit } from '#interfaces';
 import { equalRole, hasSeveralRoles, parseFaultSpecs, plannedWords, tightKinds, votingNodes } from '#nemesis';
@@ -27,11 +27,12 @@ export async function auditDefined(
   files: readonly CollectedNode[],
   ops: readonly Op[],
   writesInTurn = 0,
+  secrets?: Secrets,
 ): Promise<SystemAudit> {
   const { system } = plan;
   const { name, needs, hasLeader } = system;
   const faults = plan.schedule.flatMap((step) => plannedWords(step.plan));
-  const logs = await auditLogs(files, { ...system, roles: (plan.everyNode ?? plan).roles, faults, ops });
+  const logs = await auditLogs(files, { ...system, roles: (plan.everyNode ?? plan).roles, faults, ops, secrets });
   const silentAbout = [
     ...(hasLeader ? [] : ['its leader']),
     ...(system.hasDigest === true ? [] : ['state digests']),

@@ -1,5 +1,5 @@
 import { busError, crashReader, type Op, runtimeError, type SeenLeader } from '#checker';
-import { isCutLog } from '#foundation';
+import { isCutLog, type Secrets } from '#foundation';
 import { mayFailMappedFiles } from '#harness/environments';
 import type { AuditFinding, CollectedNode, NodesInRoles, SystemAudit } from '#interfaces';
 import { processEndAlarm } from '../nodes/named-processes.ts';
@@ -8,11 +8,12 @@ import { forEachLine } from './for-each-line.ts';
 import { logPattern } from './log-pattern.ts';
 import { ReportLines } from './report-lines.ts';
 import { termAfter } from './term-after.ts';
+import { type LineReader, TrueReadings } from './true-readings.ts';
 
 /** `faults`: those of the schedule, such as `disk:full`. `timeoutMs`: for the search of a thousand lines (default: 30 s). */
-export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'leaderLog'> &
+export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'leaderLog' | 'hidesAfterJudging'> &
   Pick<NodesInRoles, 'roles'> &
-  Readonly<{ faults: readonly string[]; ops: readonly Op[]; timeoutMs?: number }>;
+  Readonly<{ faults: readonly string[]; ops: readonly Op[]; timeoutMs?: number; secrets?: Secrets | undefined }>;
 
 type LogAudit = Required<Pick<SystemAudit, 'alarms' | 'findings' | 'leaders'>>;
 
@@ -31,8 +32,9 @@ export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun)
 
 async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<LogAudit> {
   if (log === null) return { alarms: [], findings: [], leaders: [] };
-  const { leaderLog, timeoutMs = 30_000 } = run;
-  const signIn = signReader(run, node);
+  const { secrets, hidesAfterJudging = false, timeoutMs = 30_000 } = run;
+  const read = lineReader(run, node);
+  const readings = hidesAfterJudging ? new TrueReadings(log, secrets, () => lineReader(run, node)) : null;
   const messages = new Set<string>();
   const crashes = new Map<string, Readonly<{ quoted: string; lines: ReportLines }>>();
   const allowedLines = [] as string[];
@@ -40,9 +42,8 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   let number = 0;
   const isSearched = await forEachLine(log, timeoutMs, (line, place) => {
     ({ number } = place);
-    const term = leaderLog === undefined ? null : termAfter(leaderLog, line);
+    const { term, sign } = readings?.of(line, place) ?? read([line], place);
     if (term !== null) leaders.push({ node, ...term, line: number, source: `in line ${number} of its log` });
-    const sign = signIn(line, place.isStart);
     if (sign === null) {
       for (const { lines } of crashes.values()) lines.follow(number, line);
       return;
@@ -65,7 +66,12 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
       lines: lines.finish(),
     }),
   );
-  if (!isSearched) {
+  if (readings?.hasGaps === true) {
+    const sentence = `the run ended before the log of ${node} was searched, and some of its lines lack their secrets; make the run again`;
+    findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence });
+  }
+  if (isSearched) readings?.store();
+  else {
     const sentence = `the search of the log of ${node} took too long at line ${number}; simplify the patterns in "alarms" and "allowedAlarms"`;
     findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence, isComplaint: true });
   }
@@ -97,6 +103,21 @@ export function alarmTest(run: Omit<LoggedRun, 'ops'>, node: string): (line: str
 /** `what`: the line reports a crash of this kind. */
 type Sign = 'alarm' | 'allowed' | Readonly<{ what: string }>;
 
+function lineReader(
+  run: LoggedRun,
+  node: string,
+): LineReader<Readonly<{ sign: Sign | null; term: ReturnType<typeof termAfter> }>> {
+  const { leaderLog } = run;
+  const signIn = signReader(run, node);
+  return (texts, { isStart }) => {
+    const signs = texts.flatMap((text) => signIn(text, isStart) ?? []);
+    return {
+      sign: signs.find((sign) => sign !== 'allowed') ?? signs[0] ?? null,
+      term: leaderLog === undefined || texts[0] === undefined ? null : termAfter(leaderLog, texts[0]),
+    };
+  };
+}
+
 /** Reads the lines of one log in their order. `isStart`: the text is no later part of a long line. */
 function signReader(run: LoggedRun, node: string): (line: string, isStart: boolean) => Sign | null {
   const { allowedAlarms, faults, ops } = run;
@@ -118,7 +139,7 @@ function signReader(run: LoggedRun, node: string): (line: string, isStart: boole
     const isAlarm = alarms.some((matches) => matches(line));
     if (!isAlarm && (report === null || excused.includes(report.what) || isEcho(report.text))) return null;
     if (allowed.some((matches) => matches(line))) return 'allowed';
-    return isAlarm ? 'alarm' : report;
+    return isAlarm ? 'alarm' : report && { what: report.what };
   };
 }
 

@@ -220,7 +220,7 @@ test('when the quorums change, a node may count those of either setting', async 
   expect((await audited(logs, { quorums: sizes(2, 3), later: [sizes(2, 2)] })).text).toMatch(/^valid/);
 });
 
-test('a function sees no secret, and its error makes the verdict unknown', async () => {
+test('the claims of a function are stored without secrets, and its error makes the verdict unknown', async () => {
   const parse = (line: string) => {
     if (line === 'odd') throw new Error('hunter2hunter2');
     return line.startsWith('v ') ? ({ event: 'vote', instance: 0, round: [1, 2], value: line } as const) : null;

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { errorMessage, hiddenSecrets, type Secrets } from '#foundation';
+import { cutSecrets, distinctHider, errorMessage, hiddenSecrets, type Secrets } from '#foundation';
 import type { NodeOutput } from '#interfaces';
 import { type CheckedClaim, type Claim, checkedClaim, MalformedClaim } from './claim.ts';
 import { jsonClaims } from './json-claims.ts';
@@ -42,6 +42,7 @@ export async function collectClaims(
   const { proposers = [] } = reading;
   // A proposer may have the same id as an acceptor, and only acceptors are voters.
   const names = nodesByName(new Map([...found].filter(([node]) => !proposers.includes(node))), reading.ids);
+  const hidden = claimHider(reading.secrets);
   const paths = new Map<string, string>();
   await mkdir(join(directory, 'claims'), { recursive: true });
   for (const [node, claims] of found) {
@@ -52,31 +53,48 @@ export async function collectClaims(
     const path = join(directory, 'claims', `${node}.jsonl`);
     await writeFile(
       path,
-      kept.map(({ claim }) => `${JSON.stringify(withNames(claim, node, names, proposers.includes(node)))}\n`).join(''),
+      kept
+        .map(({ claim }) => `${JSON.stringify(hidden(withNames(claim, node, names, proposers.includes(node))))}\n`)
+        .join(''),
     );
     paths.set(node, path);
   }
   return paths;
 }
 
-function* claimsIn({ lives }: NodeOutput, { parse, secrets }: ClaimReading): Generator<Found> {
+function* claimsIn({ lives }: NodeOutput, { parse }: ClaimReading): Generator<Found> {
   for (const [life, { lines, firstLine, isReplacement }] of lives.entries()) {
     if (life > 0) yield { claim: { event: isReplacement ? 'replacement' : 'restart' }, mayBeTorn: false };
     for (const [place, text] of lines.entries()) {
       const line = firstLine + place;
       const isLast = place === lines.length - 1;
       try {
-        const plain = hiddenSecrets(stripVTControlCharacters(text), secrets).replace(/\r$/, '');
+        const plain = stripVTControlCharacters(text).replace(/\r$/, '');
         const claims = parse === null ? jsonClaims(plain, line) : [parse(plain) ?? []].flat();
         // JSON that is cut is no longer JSON, but a pattern may still match.
         for (const claim of claims) yield { claim: checkedClaim(claim, line), mayBeTorn: isLast && parse !== null };
       } catch (error) {
-        const why = hiddenSecrets(errorMessage(error), secrets);
+        const why = errorMessage(error);
         const problem = error instanceof MalformedClaim ? why : `line ${line}: "parse" failed: ${why}`;
         yield { claim: { event: 'malformed', problem }, mayBeTorn: isLast };
       }
     }
   }
+}
+
+/** Equal texts stay equal and different ones different, so the stored claims give the same verdict. Rounds have an order, and stay. */
+function claimHider(secrets: Secrets): (claim: StoredClaim) => StoredClaim {
+  const [hidden, inProblems] = [distinctHider(secrets), cutSecrets(secrets)];
+  return (claim) => {
+    if (claim.event === 'malformed') return { ...claim, problem: hiddenSecrets(claim.problem, inProblems) };
+    if (!('line' in claim)) return claim;
+    return {
+      ...claim,
+      ...('value' in claim && { value: hidden(claim.value) }),
+      ...(claim.key !== undefined && { key: hidden(claim.key) }),
+      ...(typeof claim.instance === 'string' && { instance: hidden(claim.instance) }),
+    };
+  };
 }
 
 function ballotKey(claim: StoredClaim): string {

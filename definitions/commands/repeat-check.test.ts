@@ -64,10 +64,10 @@ test('it is repeated after a crash that a pipeline hides', async () => {
   expect((await repeated('./missing | cat')).seen).toMatchObject({ attempts: 5 });
 });
 
-test('the pauses grow, the last attempt begins at the deadline, and secrets are hidden', async () => {
+test('the pauses grow, the last attempt begins at the deadline, and its file hides secrets', async () => {
   const { seen, pausesMs, output } = await repeated('echo {port} {TOKEN}; exit 1');
   expect(pausesMs).toEqual([2500, 1000, 2000, 4000, 500]);
-  expect(seen).toMatchObject({ attempts: 5, last: { exit: { code: 1 }, stdout: output } });
+  expect(seen).toMatchObject({ attempts: 5, last: { exit: { code: 1 }, stdout: '7000 a secret of the test\n' } });
   expect(output).toMatch(/^7000 (?!a secret)\S/);
 });
 

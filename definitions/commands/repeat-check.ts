@@ -1,4 +1,5 @@
-import { writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Op, pairOps } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
@@ -8,7 +9,12 @@ import { CommandRuns, outputFolder, type RunnableCommand } from './command-runs.
 import { runScript } from './run-script.ts';
 
 /** `scriptOf` gets the path of the history. */
-export type RepeatedCheck = Readonly<{ scriptOf: (history: string) => string; withinMs: number; secrets: Secrets }>;
+export type RepeatedCheck = Readonly<{
+  scriptOf: (history: string) => string;
+  withinMs: number;
+  secrets: Secrets;
+  hidesAfterJudging?: boolean;
+}>;
 
 /** A job that a fault has interrupted may run again some seconds later. A check that came at once would pass before that harm is done. */
 const settling = { share: 1 / 4, mostMs: 20_000 } as const;
@@ -18,18 +24,16 @@ const attemptMsMin = 30_000;
 
 /**
  * Runs the command of `eventually` until it passes, or until an attempt that began at the deadline has failed. The pauses double. Null: the
- * run was cut short.
+ * run was cut short. Its files lack the secrets, but the result has them.
  */
 export async function repeatCheck(
-  { scriptOf, withinMs, secrets }: RepeatedCheck,
+  check: RepeatedCheck,
   { ops, directory, clock, signal, hasPassed, trial }: FinalCheckRequest,
 ): Promise<CheckAttempts | null> {
+  const { scriptOf, withinMs, secrets } = check;
   const suffix = trial === undefined ? '' : `-${trial}`;
   const runs = new CommandRuns({ directory });
-  const history = join(directory, outputFolder, `history${suffix}.json`);
-  writeFileSync(history, historyText(ops));
-  // The check gets the true answers.
-  using _hidden = { [Symbol.dispose]: () => hideAnswers(history, ops, secrets) };
+  using history = trueHistory(join(directory, outputFolder, `history${suffix}.json`), ops, check);
   const nowMs = (): number => clock.nowNs() / 1e6;
   const startMs = nowMs();
   const leftMs = (): number => startMs + withinMs - nowMs();
@@ -38,7 +42,7 @@ export async function repeatCheck(
   let isLast = withinMs === 0 || trial !== undefined;
   if (!isLast) await clock.sleep(Math.min(settling.mostMs, withinMs * settling.share), signal).catch(() => undefined);
   for (let attempts = 1; !signal.aborted; attempts += 1) {
-    const last = await attempt(runs, scriptOf(history), {
+    const last = await attempt(runs, scriptOf(history.path), {
       name: `eventually${suffix}`,
       secrets,
       limitMs,
@@ -55,9 +59,24 @@ export async function repeatCheck(
   return null;
 }
 
-function hideAnswers(history: string, ops: readonly Op[], secrets: Secrets): void {
+/** The file with the true answers for the check. If they have a secret, it lies outside the store, and `stored` gets the hidden ones. */
+function trueHistory(
+  stored: string,
+  ops: readonly Op[],
+  { secrets, hidesAfterJudging = false }: RepeatedCheck,
+): Disposable & Readonly<{ path: string }> {
   const hidden = ops.map(opHider(secrets));
-  if (hidden.some((op, at) => op !== ops[at])) writeFileSync(history, historyText(hidden));
+  const hasSecret = hidden.some((op, at) => op !== ops[at]);
+  const folder = hasSecret && hidesAfterJudging ? mkdtempSync(join(tmpdir(), 'ballotproof-history-')) : null;
+  const path = folder === null ? stored : join(folder, 'history.json');
+  writeFileSync(path, historyText(ops));
+  return {
+    path,
+    [Symbol.dispose]: () => {
+      if (folder !== null) rmSync(folder, { recursive: true, force: true });
+      if (hasSecret) writeFileSync(stored, historyText(hidden));
+    },
+  };
 }
 
 type AttemptParts = Pick<FinalCheckRequest, 'clock' | 'signal'> &
@@ -74,7 +93,7 @@ async function attempt(
   const execute: RunnableCommand['service']['execute'] = async (_words, _variables, stop) => {
     const { exit, ...printed } = await runScript(script, secrets, AbortSignal.any([stop, over.signal]));
     const [stdout, stderr] = [hiddenSecrets(printed.stdout, secrets), hiddenSecrets(printed.stderr, secrets)];
-    if (!stop.aborted) end = { exit, stdout, stderr };
+    if (!stop.aborted) end = { exit, ...printed };
     return { exit: stop.aborted ? null : exit, output: `${stdout}${stderr}` };
   };
   try {

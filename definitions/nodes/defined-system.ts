@@ -56,7 +56,7 @@ export type DefinedSystemParts = NodesInRoles &
     changeTo?: QuorumSystem | undefined;
     portOf?: NonNullable<System['portOf']>;
     /** Default: those of earlier releases. */
-    rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode'>;
+    rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode' | 'hidesAfterJudging'>;
     /** Those that the definition does not declare (default: none). */
     secrets?: Secrets;
     /** Default: none. */
@@ -77,8 +77,8 @@ export function definedSystem(given: DefinedSystemParts): System {
   const roleOf = (node: string): SystemDefinition => declaredRoleOf(parts, node).definition;
   const [firstWorkload = ''] = parts.workload.split(',');
   const variables = readSecrets(name, definition);
-  refuseHiddenAlarms(parts, variables);
   const secrets = { ...parts.secrets, ...variables };
+  const hidesAfterJudging = parts.rules?.hidesAfterJudging === true && Object.keys(secrets).length > 0;
   const settings = { ...parts.settings, ...variables };
   // A rolling restart gives nodes other quorums.
   const assigned = new Map<string, Settings>();
@@ -230,6 +230,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     allowedExits: definition.allowedExits ?? [],
     logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,
+    ...(hidesAfterJudging && { hidesAfterJudging, allowedAssertions: definition.allowedAssertions ?? [] }),
     hidesClocks: true,
     possibleImages: () => possibleImages(definition, parts.settings, parts.image),
     ...definedClaims(definition, parts, secrets),
@@ -295,7 +296,12 @@ export function definedSystem(given: DefinedSystemParts): System {
         withinMs: finalCheck.withinMs,
         run: (address, request) =>
           repeatCheck(
-            { ...finalCheck, secrets, scriptOf: (history) => finalCheck.script(at(address), settings, history) },
+            {
+              ...finalCheck,
+              secrets,
+              hidesAfterJudging,
+              scriptOf: (history) => finalCheck.script(at(address), settings, history),
+            },
             request,
           ),
       },
@@ -320,15 +326,6 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(changeMethodOf(definition) !== 'unknown' && { assignQuorums }),
     ...(earlier === undefined ? own : withFirstBuild({ first: earlier, own }, upgraded)),
   };
-}
-
-/** Alarms are searched in logs whose secrets are hidden. @throws UsageError for one that could not be found there */
-function refuseHiddenAlarms({ name, definition: { alarms = [] } }: DefinedSystemParts, secrets: Secrets): void {
-  const hidden = alarms.map(String).find((alarm) => hiddenSecrets(alarm, secrets) !== alarm);
-  if (hidden === undefined) return;
-  throw new UsageError(
-    `${name}: the alarm "${hiddenSecrets(hidden, secrets)}" contains a part of a secret, which is hidden in the logs; choose another secret.`,
-  );
 }
 
 async function openSession(

@@ -26,10 +26,38 @@ test.each([
   ['KEYCLOAK_URL', 'http://keycloak:8080', undefined],
   ['ALLOW_EMPTY_PASSWORD', 'yes', undefined],
   ['ROUTING_KEY', 'orders.created', undefined],
+  ['REDISCLI_AUTH', 'open-sesame', 'rare'],
+  ['SMTP_CREDENTIALS', 'ann:open-sesame', 'rare'],
+  ['NEO4J_AUTH', 'none', undefined],
+  ['HOST_AUTH', 'scram-sha-256', undefined],
   ['BYPASS', 'everything', undefined],
 ])('%s=%s is %s', (name, value, kind) => {
   const found = among({ [name]: value }, { names: ['warehouse-1'], rules: ['log is corrupted'] });
   expect(found[name]?.kind).toBe(kind);
+});
+
+test.each([
+  ['plain words\n', 'got plain words.', 'got [login].'],
+  ['ann\r\nopen-sesame\r\n', 'ann has open-sesame, says anna', '[login_2] has [login], says anna'],
+  ['demo', `demo, a demon, \\ndemo, ${btoa('demo')}`, '[login], a demon, \\n[login], [login]'],
+  ['postgres', 'postgresql got postgres', 'postgresql got [login]'],
+  ['corrupted', 'it is corrupted', 'it is [login]'],
+  ['1', 'try 1 with password=1', 'try 1 with password=[login]'],
+  ['\n', 'text', 'text'],
+])('what Compose declares is hidden, whatever it looks like: %j', (value, text, expected) => {
+  expect(hiddenSecrets(text, among({}, { declared: [['login', value]], rules: ['is corrupted'] }))).toBe(expected);
+});
+
+test('a secret may be one very long line', () => {
+  const value = 'Abc'.repeat(50_000);
+  expect(hiddenSecrets(`<${value}>`, among({}, { declared: [['bundle', value]] }))).toBe('<[bundle]>');
+});
+
+test('a run of an earlier release repeats with the secrets that it had', () => {
+  const sources = { declared: [['login', 'first-one']], texts: ['redis-cli -h db -a second-one ping'] } as const;
+  const values = (isEarlier: boolean): readonly string[] =>
+    Object.values(among({ NEO4J_AUTH: 'ann/third-one' }, { ...sources, isEarlier })).map(({ value }) => value);
+  expect([values(false), values(true)]).toEqual([['first-one', 'ann/third-one', 'third-one', 'second-one'], []]);
 });
 
 test('passwords are found in URLs and commands', () => {

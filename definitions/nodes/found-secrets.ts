@@ -1,14 +1,17 @@
 /** Tells secrets from other values, by their names and their looks. Pure. */
-import type { FoundSecret } from '#foundation';
+import { type FoundSecret, secretPartLength } from '#foundation';
 
 export type Variable = readonly [name: string, value: string];
 
 /**
  * `texts`: commands, URLs and files. `names`: those of nodes, services and images. `rules`: texts that are searched in the output, such as
- * alarms. `taken`: the declared secrets.
+ * alarms. `taken`: the secrets that the definition declares. `declared`: those that Compose declares, which count whatever they look like.
+ * `isEarlier`: only those that earlier releases found.
  */
 export type SecretSources = Readonly<{
   variables: readonly Variable[];
+  declared?: readonly Variable[];
+  isEarlier?: boolean;
   texts?: readonly string[];
   names?: readonly string[];
   rules?: readonly string[];
@@ -17,6 +20,10 @@ export type SecretSources = Readonly<{
 
 const passwordWord = /(?:password|passwd|passphrase|pwd|secret)s?$|^(?:require|db|pg|ssh|admin|root|user)?pass$/;
 const tokenWord = /tokens?$|^(?:api|access|secret|private|master|auth|app)?keys?$/;
+/** Such a name often chooses a method instead. */
+const authWord = /^(?:master)?auth$|^(?:authorization|credentials?|creds|pw)$/;
+const authMethod =
+  /^(?:basic|bearer|digest|plain|login|simple|trust|md5|scram[\w-]*|sasl\w*|ldap|jwt|o(?:auth2?|idc)|kerberos|anonymous|internal|external|m?tls)$|^\w+:\/\//i;
 /** A name with such a word after "password" or "key" only says something about a secret. */
 const aboutSecret =
   /^(?:file|path|dir|folder|url|uri|endpoint|host|port|name|id|header|field|column|prefix|suffix|pattern|format|type|mode|method|policy|alg|algorithm|encryption|encoding|class|(?:de)?serializer|converter|count|size|length|bits|min|max|limit|ttl|timeout|expiry|expires|expiration|lifetime|interval|issuer|audience|enabled|required)s?$/;
@@ -46,7 +53,8 @@ const namedInText = [
 
 /** The secrets among the variables and in the texts, by name. A name that two values have gets a number. */
 export function foundSecrets(sources: SecretSources): Readonly<Record<string, FoundSecret>> {
-  const { variables, texts = [], rules = [], taken = {} } = sources;
+  const { variables, texts = [], rules = [], taken = {}, isEarlier = false } = sources;
+  const declared = isEarlier ? [] : (sources.declared ?? []).flatMap(withShortLines);
   const named = variables.flatMap(([name, value]) => (nameOfName.test(name) ? value : []));
   const inUrls = [...variables, ...texts.map((text): Variable => ['URL', text])].flatMap(passwordsInUrls);
   const names = [...(sources.names ?? []), ...named, ...inUrls.map(({ user }) => user)];
@@ -55,17 +63,22 @@ export function foundSecrets(sources: SecretSources): Readonly<Record<string, Fo
     ...variables.filter(isSecret).flatMap(withListed),
     ...inUrls.flatMap(({ variables: own }) => own),
     ...inTexts.filter(isSecret),
+    ...declared,
+    ...(isEarlier ? [] : [...variables, ...inTexts, ...texts.flatMap(passwordsOfTools)].flatMap(credentialsIn)),
   ];
   const found: Record<string, FoundSecret> = {};
   const values = new Set(Object.values(taken));
   for (const [given, value] of candidates) {
-    // A rule that has the value could no longer match.
-    if (values.has(value) || rules.some((rule) => rule.includes(value))) continue;
+    const isDeclared = declared.some(([, one]) => one === value);
+    // A value that stands in a rule is a word of the program.
+    if (values.has(value) || (!isDeclared && rules.some((rule) => rule.includes(value)))) continue;
     values.add(value);
     const first = given.replaceAll(/[^\w.-]/g, '_');
     let name = first;
     for (let count = 2; name in found || name in taken; count++) name = `${first}_${count}`;
-    found[name] = { value, kind: kindOf(given, value, names) };
+    found[name] = isDeclared
+      ? { value, kind: kindOf('', value, sources.names ?? []), isDeclared }
+      : { value, kind: kindOf(given, value, names) };
   }
   return found;
 }
@@ -77,6 +90,31 @@ function isSecret([name, value]: Variable): boolean {
   if (at < 0 || words.slice(at + 1).some((word) => aboutSecret.test(word))) return false;
   if (beforeOther.test(words[at - 1] ?? '') && !looksRandom(value)) return false;
   return !quantity.test(value) || passwordWord.test(words.at(-1) ?? '');
+}
+
+/** A secret, and those of its lines that are too short to be hidden with it. A mere bracket is none. */
+function withShortLines([name, text]: Variable): readonly Variable[] {
+  const lines = text.split(/[\r\n]+/).map((line) => line.trim());
+  const short = lines.filter((line) => line.length < secretPartLength && /[\p{L}\d]/u.test(line));
+  // A shorter text is hidden by its lines alone.
+  const whole = text.trim().length >= secretPartLength || short.length === 0 ? [text.trim()] : [];
+  return [...whole, ...short].flatMap((value): Variable[] => (value === '' ? [] : [[name, value]]));
+}
+
+/** The value of a variable such as REDISCLI_AUTH, and its password if it has the form `user:password`, `user/password` or `Basic TEXT`. */
+function credentialsIn([name, value]: Variable): readonly Variable[] {
+  const words = wordsOf(name);
+  const isAuth = authWord.test(words.at(-1) ?? '') && !beforeOther.test(words.at(-2) ?? '');
+  if (!isAuth || authMethod.test(value) || !isSecret(['password', value]) || /\{.*\}/.test(value)) return [];
+  const parts = [value, value.replace(/^[\w.@-]+[:/ ]/, '')];
+  return parts.flatMap((part): Variable[] => (isSecret(['password', part]) ? [[name, part]] : []));
+}
+
+/** Health checks give passwords to these clients in flags of one letter. */
+function passwordsOfTools(text: string): readonly Variable[] {
+  const flag =
+    /\b(?:(?:redis|valkey|keydb)-cli\b[^\n;&|]*? -a +|(?:mysql|mariadb)(?:-?admin)?(?= )[^\n;&|]*? -p)["']?([^\s"'`;&|$]+)/g;
+  return Array.from(text.matchAll(flag), ([, value = '']): Variable => ['CLIENT_AUTH', value]);
 }
 
 function kindOf(name: string, value: string, names: readonly string[]): FoundSecret['kind'] {

@@ -28,7 +28,7 @@ export function digestOf(answer: unknown, secrets: Secrets): StateDigest {
   if (typeof hash === 'number' && Math.abs(hash) > Number.MAX_SAFE_INTEGER)
     throw new Error(`"hash" is ${hash}, which has lost digits; give it as a text`);
   const text = hiddenSecrets(String(hash), secrets);
-  if (text.length > hashLengthMax) throw new Error(`"hash" has more than ${hashLengthMax} characters`);
+  if (String(hash).length > hashLengthMax) throw new Error(`"hash" has more than ${hashLengthMax} characters`);
   return { applied: Number(applied), ...(typeof applied === 'string' && { exactApplied: applied }), digest: text };
 }
 

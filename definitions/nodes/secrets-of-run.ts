@@ -17,13 +17,22 @@ import { defaultSettings } from './versions.ts';
 /** A larger file is no secret, and no text with variables. */
 const fileBytesMax = 2 ** 18;
 
+/** `isEarlier`: as in `SecretSources`. `ofTested`: for a baseline, the secrets of the tested definition. */
+type RunSources = Readonly<{
+  set: Settings;
+  nodes: readonly string[];
+  composed?: SecretSources | undefined;
+  isEarlier?: boolean;
+  ofTested?: Secrets | undefined;
+}>;
+
 /**
  * The secrets of a run that its definition does not declare. `set`: the values of `--set`. `composed`: the result of `composeSources`.
  * @throws UsageError when a declared one is not set
  */
 export function secretsOfRun(
   { name, source, definition, isBundled = false }: LoadedDefinition,
-  { set, nodes, composed }: Readonly<{ set: Settings; nodes: readonly string[]; composed?: SecretSources | undefined }>,
+  { set, nodes, composed, isEarlier = false, ofTested = {} }: RunSources,
 ): Secrets {
   const { alarms = [], allowedAlarms = [], allowedAssertions = [], leaderLog = '', choices = {} } = definition;
   const defaults = defaultSettings(definition);
@@ -36,7 +45,7 @@ export function secretsOfRun(
     ),
   );
   const own = sourcesIn(launches);
-  const secrets = foundSecrets({
+  const found = foundSecrets({
     variables: [
       ...(composed?.variables ?? []),
       ...(text === '' ? [] : namedVariables(text, dirname(source))),
@@ -44,11 +53,15 @@ export function secretsOfRun(
       ...own.variables,
       ...(definition.pasted?.logins ?? []),
     ],
+    declared: composed?.declared ?? [],
+    isEarlier,
     texts: [...(composed?.texts ?? []), ...own.texts, text],
     names: [name, ...nodes, ...(composed?.names ?? []), ...roles.map((role) => role.definition.image ?? '')],
     rules: [alarms, allowedAlarms, allowedAssertions, leaderLog, ...Object.values(choices)].flat().map(String),
     taken: readSecrets(name, definition),
   });
+  // The first name of a value is shown. With another one than in the tested build, an old alarm would have other words and look new.
+  const secrets = { ...ofTested, ...found };
   keepForStandIns(text, secrets);
   return { ...definition.spoken?.secrets, ...secrets };
 }
@@ -75,9 +88,15 @@ export async function projectSources(source: ProjectSource, taken: Settings = {}
       ? [[key, smallText(resolve(project.folder, secret['file'])).trim()]]
       : [],
   );
+  const ofTexts = Object.entries(isObject(secrets) ? secrets : {}).flatMap(([key, secret]): Variable[] => {
+    const { environment, content } = isObject(secret) ? secret : {};
+    const text = typeof environment === 'string' ? project.variables[environment] : content;
+    return typeof text === 'string' ? [[key, text]] : [];
+  });
   const { variables, texts } = sourcesIn([services, configs, project.variables]);
   return {
     variables: [...variablesOf(project.path.split(', ')), ...variables, ...ofFiles],
+    declared: [...ofFiles, ...ofTexts],
     texts,
     names: [
       own,

@@ -16,7 +16,7 @@ afterEach(() => {
 });
 
 /** A system whose client and readiness check leak the secret in their errors. */
-function leaky(alarms: readonly string[] = []): ReturnType<typeof definedSystem> {
+function leaky(): ReturnType<typeof definedSystem> {
   const leak = (s: Readonly<Record<string, string>>): never => {
     throw new Error(`login with ${s[variable]} failed`);
   };
@@ -24,7 +24,6 @@ function leaky(alarms: readonly string[] = []): ReturnType<typeof definedSystem>
     image: 'x',
     nodes: 1,
     secrets: [variable],
-    alarms,
     command: (_at, s) => `server --password "${s[variable]}"`,
     ready: async (_at, s) => leak(s),
     prepare: async (_at, s) => leak(s),
@@ -55,10 +54,6 @@ test('client, readiness and preparation errors do not leak the secret', async ()
   expect(await system.isReady(address)).toBe(false);
   expect(system.refusal?.('n1')).toBe(hidden);
   await expect(system.prepare?.(address)).rejects.toThrow(hidden);
-});
-
-test('an alarm that would be hidden in the logs is refused', () => {
-  expect(() => leaky(['hunter2 failed'])).toThrow(`the alarm "[${variable}] failed" contains a part of a secret`);
 });
 
 test('an unset secret is reported before anything starts', () => {

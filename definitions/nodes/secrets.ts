@@ -1,4 +1,4 @@
-import { declaredSecrets, hiddenSecrets, type Secrets, secretPartLength, UsageError } from '#foundation';
+import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { replacedInShell } from './shell-words.ts';
 
@@ -30,16 +30,6 @@ export function secretsAmong(names: readonly string[]): (settings: Settings) => 
 /** The beginning of a text from a node or a client, on one line. Secrets are hidden before it is cut. */
 export function excerpt(text: string, secrets: Secrets): string {
   return hiddenSecrets(text, secrets).replaceAll(/\s+/g, ' ').trim().slice(0, excerptLengthMax);
-}
-
-/** A client's answer without declared secrets. Short secrets stay, because a correct value may contain them by chance. */
-export function hiddenInValue(value: unknown, secrets: Secrets): unknown {
-  const long = Object.entries(declaredSecrets(secrets)).filter(([, secret]) => secret.length >= secretPartLength);
-  if (long.length === 0 || value === undefined || typeof value === 'number') return value;
-  const among = long.length === Object.keys(secrets).length ? secrets : Object.fromEntries(long);
-  return JSON.parse(JSON.stringify(value), (_key, part: unknown) =>
-    typeof part === 'string' ? hiddenSecrets(part, among) : part,
-  );
 }
 
 /**

@@ -1,13 +1,15 @@
 import type { Op } from '#checker';
-import { errorMessage, seededRng } from '#foundation';
+import { cutSecrets, errorMessage, hiddenSecrets, seededRng } from '#foundation';
 import type { Cluster, Environment, Generator, Recorder } from '#interfaces';
 import { clientNodes, exposedNodes } from '#nemesis';
 import { checkByCommand, stagger, until } from '#workloads';
+import { hiddenFinalCheck } from '../judge/hidden-final-check.ts';
 import { judgeFinalCheck } from '../judge/judge-final-check.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { Clients } from '../run/clients.ts';
 import { interpret } from '../run/interpret.ts';
 import { judgeHistory, refusalIn } from '../run/judge-history.ts';
+import { valueSecrets } from '../run/op-hider.ts';
 import { together } from '../run/together.ts';
 import { WarmUp } from '../run/warm-up.ts';
 import type { RunWorkload } from '../run/workloads.ts';
@@ -37,11 +39,15 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   const { test, environment, directory, runId } = check;
   await using cluster = await environment.start(test.system, { runId, directory, seed: test.plan.seed }, signal);
   const { lost = new AbortController().signal } = cluster;
-  const tell: SystemCheck['tell'] = (finding) => void (lost.aborted || check.tell(finding));
+  const { secrets } = test.system;
+  // The operations are judged with their true values, which a finding may quote.
+  const quoted = cutSecrets(valueSecrets(secrets));
+  const tell: SystemCheck['tell'] = (finding) =>
+    void (lost.aborted || check.tell({ ...finding, text: hiddenSecrets(finding.text, quoted) }));
   const either = AbortSignal.any([signal, lost]);
   try {
     await checkCluster({ ...check, tell }, cluster, either);
-    for (const failure of await nodeFailures(cluster, { profile: test.profile, directory }, either))
+    for (const failure of await nodeFailures(cluster, { profile: test.profile, directory, secrets }, either))
       tell({ kind: 'violation', text: `${failure} (while the nodes were killed one at a time)` });
     restartFindings(cluster.restarts?.()).forEach(tell);
   } finally {
@@ -107,7 +113,8 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   }
   if (system.finalCheck !== undefined) {
     const seen = await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: true });
-    for (const { checker, verdict: own } of judgeFinalCheck(seen, { ops, nodes: plan.nodes })) {
+    const run = { ops, nodes: plan.nodes };
+    for (const { checker, verdict: own } of judgeFinalCheck(hiddenFinalCheck(seen, run, system.secrets), run)) {
       const kind = ({ valid: 'ok', invalid: 'violation', unknown: 'problem' } as const)[own.kind];
       tell({ kind, text: `${checker}, after the kills: ${(own.kind === 'unknown' ? own.reasons : own.evidence)[0]}` });
     }

@@ -1,4 +1,5 @@
 import { assertionsHold } from '#checker';
+import type { Secrets } from '#foundation';
 import type { Cluster, SystemProfile } from '#interfaces';
 import { assertionRecords } from '../environments/assertion-files.ts';
 import { exitSentence, isCrash } from '../judge/node-exits.ts';
@@ -9,12 +10,16 @@ import { exitSentence, isCrash } from '../judge/node-exits.ts';
  */
 export async function nodeFailures(
   cluster: Cluster,
-  { profile, directory }: Readonly<{ profile: SystemProfile; directory: string }>,
+  {
+    profile,
+    directory,
+    secrets,
+  }: Readonly<{ profile: SystemProfile; directory: string; secrets?: Secrets | undefined }>,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const files = await cluster.collect(signal);
   if ((cluster.deviations?.() ?? []).length > 0) return []; // nodes that were mistreated are not blamed
-  const audit = await profile.audit(files, { directory, ops: [], digests: null, alarms: [] });
+  const audit = await profile.audit(files, { directory, secrets, ops: [], digests: null, alarms: [] });
   const assertions = assertionsHold({
     ...assertionRecords(cluster.assertions?.()),
     nodes: cluster.nodes,

@@ -7,7 +7,14 @@ import type { CollectedAssertions } from '#interfaces';
 import { createSdkFiles, SdkFileFollower, sdkFiles } from './docker/holder/sdk-file-follower.ts';
 
 /** `isSimulated`: the simulator lets the files only grow, so nobody has to follow them. */
-export type AssertionFilesParts = Readonly<{ node: string; folder: string; secrets: Secrets; isSimulated: boolean }>;
+export type AssertionFilesParts = Readonly<{
+  node: string;
+  folder: string;
+  secrets: Secrets;
+  isSimulated: boolean;
+  /** These messages stay as they are, because the plan has them too (default: none). */
+  allowed?: readonly string[] | undefined;
+}>;
 
 const chunkBytes = 1 << 16;
 const recordLengthMax = 1 << 24;
@@ -52,8 +59,8 @@ export class AssertionFiles implements Disposable {
 
   /** The first of each result of each assertion, and the first gap of each kind. `skipped`: the bytes to leave out, by path. */
   read(skipped: ReadonlyMap<string, number> = new Map()): CollectedAssertions {
-    const { node, secrets } = this.#parts;
-    const hidden = (text: string): string => hiddenSecrets(text, secrets);
+    const { node, secrets, allowed = [] } = this.#parts;
+    const hidden = (text: string): string => (allowed.includes(text) ? text : hiddenSecrets(text, secrets));
     const kept = new Map<string, SeenAssertion>();
     const counts = new Map<string, number>();
     const gaps = new Map<AssertionGap['code'], string>();

@@ -27,7 +27,16 @@ export class ClusterAssertions implements Disposable {
     const { system, runDirectory, isSimulated = false } = this.#parts;
     const folder = new NodeFiles(resolve(runDirectory, 'nodes', node)).assertions;
     if (!this.#files.has(node))
-      this.#files.set(node, new AssertionFiles({ node, folder, secrets: system.secrets ?? {}, isSimulated }));
+      this.#files.set(
+        node,
+        new AssertionFiles({
+          node,
+          folder,
+          secrets: system.secrets ?? {},
+          isSimulated,
+          allowed: system.allowedAssertions,
+        }),
+      );
     return folder;
   }
 

@@ -1,9 +1,12 @@
 import { statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { writtenLines } from '#foundation';
 import type { NodeOutput, System } from '#interfaces';
 import type { NodeDriver } from './drivers.ts';
 import { logTail } from './log-file.ts';
 import { OutputByLife } from './output-by-life.ts';
+
+type LoggingSystem = Pick<System, 'claims' | 'secrets' | 'hidesAfterJudging'>;
 
 /** The log of a node, and the output with its claims. A driver may have to fetch them, and two readings must not overlap. */
 export class NodeLog {
@@ -12,17 +15,22 @@ export class NodeLog {
   /** The current or last reading. */
   reading: Promise<unknown> = Promise.resolve();
   readonly #driver: NodeDriver;
-  readonly #system: Pick<System, 'claims'>;
+  readonly #system: LoggingSystem;
   readonly #output = new OutputByLife();
   #startBytes = 0;
 
-  constructor(driver: NodeDriver, system: Pick<System, 'claims'>) {
+  constructor(driver: NodeDriver, system: LoggingSystem) {
     this.#driver = driver;
     this.#system = system;
   }
 
+  /** The lines have their secrets. */
   get lives(): NodeOutput['lives'] {
-    return this.#output.lives;
+    const { claims, secrets, hidesAfterJudging = false } = this.#system;
+    const { lives } = this.#output;
+    const written = hidesAfterJudging && claims?.file === null ? writtenLines(this.#driver.files.log, secrets) : null;
+    if (written === null) return lives;
+    return lives.map((life) => ({ ...life, lines: life.lines.map((line) => written(line)[0] ?? line) }));
   }
 
   /** Call it just before the node starts. */

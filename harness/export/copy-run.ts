@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { jsonOrNull, OperatingError } from '#foundation';
+import { hiddenNotesOf, jsonOrNull, OperatingError } from '#foundation';
 import { readLogTimes } from '../environments/log-times.ts';
 import { readExplained, withDirectories } from '../report/explained.ts';
 import { nodeFiles } from '../run/run-observations.ts';
@@ -12,7 +12,7 @@ import { archived, type Cleaners, isInAny } from './cleaners.ts';
 import { replacedInJson } from './replacer.ts';
 import type { Stage } from './stage.ts';
 
-const data = /^(?:observations|loss|shrink|images|network)\.json$/;
+const data = /^(?:observations|loss|shrink|images|network|history-verdict|nodes\/[^/]+\/node\.log)\.json$/;
 const log = /^nodes\/[^/]+\/[^/]+\.log$|^network\.log$|^commands\/(?:[^/]+\.log|history\.json)$/;
 /** Others write these into the archive, from the cleaned files. */
 const madeAnew =
@@ -55,7 +55,8 @@ export function copyRun(
     if (isData) stage.leaveOut('the data of the nodes', 'a replay makes it again');
     if (isData && !checked.some((one) => isInAny(one, [name]))) return;
     if (status.isDirectory()) for (const child of readdirSync(path).toSorted()) copy(join(name, child));
-    else if (madeAnew.test(name) || ofHunts.test(name) || path === files.test) return;
+    else if (madeAnew.test(name) || ofHunts.test(name) || path === files.test || name.endsWith(hiddenNotesOf('.log')))
+      return;
     else if (/^nodes\/[^/]+\/[^/]+\//.test(name) && !checked.includes(name)) return;
     else if (!status.isFile()) stage.leaveOut(member, 'it is a link, or no regular file');
     else if (status.size > bytesMax) stage.leaveOut(member, `it has more than ${bytesMax / 2 ** 20} MiB`);

@@ -31,6 +31,7 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
     const reason = `the check has no result, because ${seen?.skipped ?? 'the run ended before it'}`;
     return [{ checker: finalChecker, verdict: { kind: 'unknown', reasons: [reason] } }];
   }
+  if (seen.verdicts !== undefined) return seen.verdicts;
   const unknown = (reason: string): readonly NamedVerdict[] => [
     { checker: finalChecker, verdict: { kind: 'unknown', code: checkComplains, reasons: [reason] } },
   ];

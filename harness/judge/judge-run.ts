@@ -1,4 +1,4 @@
-import { type HistoryVerdict, type OperationSummary, readHistory, type VerdictKind } from '#checker';
+import { type HistoryVerdict, type Op, type OperationSummary, readHistory, type VerdictKind } from '#checker';
 import { seededRng } from '#foundation';
 import type { SystemProfile } from '#interfaces';
 import { clientNodes, leaderNodes } from '#nemesis';
@@ -25,6 +25,7 @@ import { withCrashes } from './read-crashes.ts';
 import { rowOf } from './rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
+import { type ClientsJudgement, judgeTrueValues, type TrueValues } from './true-values.ts';
 import { findings, type RuleResult } from './verdict-table.ts';
 import { checkRecord, omittedReads } from './witness/check-record.ts';
 
@@ -41,8 +42,13 @@ export type Judgement = Readonly<{
   summary: OperationSummary;
 }>;
 
-/** A run on disk, with its plan and what is known about its system. */
-export type JudgedRun = Readonly<{ files: RunFiles; plan: RunPlan; profile: SystemProfile }>;
+/** A run on disk, with its plan and what is known about its system. Only the command that has made it has `truth`. */
+export type JudgedRun = Readonly<{
+  files: RunFiles;
+  plan: RunPlan;
+  profile: SystemProfile;
+  truth?: TrueValues | undefined;
+}>;
 
 export type JudgingLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal }>;
 
@@ -50,7 +56,7 @@ export type JudgingLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal 
  * Judges a run from its files; the same files give the same judgement.
  * @throws OperatingError RUN_UNREADABLE, or HistoryError when the history is malformed
  */
-export async function judgeRun({ files, plan, profile }: JudgedRun, limits: JudgingLimits): Promise<Judgement> {
+export async function judgeRun({ files, plan, profile, truth }: JudgedRun, limits: JudgingLimits): Promise<Judgement> {
   const observations = readObservations(files);
   const loss = readLoss(files);
   const { ops } = await readHistory(files.history);
@@ -60,6 +66,7 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     digests: observations?.digests ?? null,
     alarms: observations?.alarms ?? [],
     assertions: observations?.records?.assertions,
+    secrets: truth?.secrets,
     setUp: observations?.setUp,
     writesInTurn: observations?.records?.probes?.writesInTurn,
   };
@@ -67,15 +74,10 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
   const simulation = readSimulationRecord(files);
   const audit = await profile.audit(ofNodes, record);
   const workload = await workloadOfRun(plan, profile);
-  const byModel = withoutCost(await judgeHistory(ops, workload, { explain: true, ...limits }));
-  const seeksLoss = plan.readsBack === true && byModel.kind !== 'invalid';
-  const clientsView =
-    (seeksLoss ? lostState(ops, workload, { mayLag: profile.agreeMs !== undefined }) : null) ?? byModel;
-  // In an invalid history a planted violation proves nothing about the checker.
-  const selfTests =
-    clientsView.kind === 'invalid'
-      ? []
-      : await runSelfTests(ops, { workload, rng: seededRng(plan.seed).fork('self-tests'), limits });
+  const { clientsView, selfTests, note } = await judgeTrueValues(
+    (given) => judgeClients(given, { plan, profile, workload }, limits),
+    { files, ops, model: plan.workload, truth },
+  );
   // Replicas that may lag cannot be blamed if they had no way to catch up.
   const isKeptApart = simulation?.messageLoop?.isCut === true && profile.agreeMs !== undefined;
   const cuts = isKeptApart ? ['the simulator cut the links between the nodes to end a flood of messages'] : [];
@@ -134,11 +136,33 @@ export async function judgeRun({ files, plan, profile }: JudgedRun, limits: Judg
     exitStatus: exitStatus[verdict],
     findings: found,
     proved: provedSubjects(facts, record.assertions),
-    evidence: [...evidenceOf(facts, summary), ...kindsOfWorkloads(plan, workload), ...hostsOf(observations?.hosts)],
+    evidence: [
+      ...evidenceOf(facts, summary),
+      ...kindsOfWorkloads(plan, workload),
+      ...hostsOf(observations?.hosts),
+      ...(note === undefined ? [] : [note]),
+    ],
     plan,
     facts,
     summary,
   };
+}
+
+async function judgeClients(
+  ops: readonly Op[],
+  { plan, profile, workload }: Pick<JudgedRun, 'plan' | 'profile'> & Readonly<{ workload: RunWorkload }>,
+  limits: JudgingLimits,
+): Promise<ClientsJudgement> {
+  const byModel = withoutCost(await judgeHistory(ops, workload, { explain: true, ...limits }));
+  const seeksLoss = plan.readsBack === true && byModel.kind !== 'invalid';
+  const clientsView =
+    (seeksLoss ? lostState(ops, workload, { mayLag: profile.agreeMs !== undefined }) : null) ?? byModel;
+  // In an invalid history a planted violation proves nothing about the checker.
+  const selfTests =
+    clientsView.kind === 'invalid'
+      ? []
+      : await runSelfTests(ops, { workload, rng: seededRng(plan.seed).fork('self-tests'), limits });
+  return { clientsView, selfTests };
 }
 
 /** Says which workload each short name of the plan stood for. */

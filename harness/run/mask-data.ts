@@ -1,6 +1,6 @@
 import { chmodSync, closeSync, type Dirent, lstatSync, openSync, readdirSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { declaredSecrets, foundSecretsOf, maskSecrets, orElse, type Secrets } from '#foundation';
+import { maskSecrets, orElse, type Secrets } from '#foundation';
 
 const chunkBytes = 2 ** 18;
 /** Chunks overlap by this much, so that a secret with its surroundings lies in one of them. */
@@ -13,7 +13,11 @@ const holeBytesMax = 2 ** 30;
  * it when they have ended. A file that this user may not change stays as it is.
  */
 export function maskData(directory: string, all: Secrets = {}): void {
-  const secrets = { ...foundSecretsOf(all, 'rare', 'short'), ...declaredSecrets(all) };
+  const secrets = Object.fromEntries(
+    Object.entries(all).filter(
+      ([, one]) => typeof one === 'string' || one.kind !== 'public' || one.isDeclared === true,
+    ),
+  );
   if (Object.keys(secrets).length === 0) return;
   const chunks = { read: Buffer.alloc(chunkBytes), empty: Buffer.alloc(chunkBytes) };
   const maskFolder = (folder: string): void => {

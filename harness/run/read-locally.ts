@@ -46,16 +46,20 @@ export async function readLocally(
 }
 
 /** The record of the answers for a key. It needs the final reads of the clients. */
-export function localReadOf({ key, values, again }: LocalAnswers, used: UsedKeys): LocalRead {
+export function localReadOf(
+  { key, values, again }: LocalAnswers,
+  used: UsedKeys,
+  hidden: (text: string) => string = String,
+): LocalRead {
   const short = (answers: Answers): Answers =>
-    Object.fromEntries(Object.entries(answers).map(([node, text]) => [node, shown(text)]));
+    Object.fromEntries(Object.entries(answers).map(([node, text]) => [node, shown(hidden(text))]));
   const { read, ...comparison } = used.compare(key, Object.values(again ?? values)[0] ?? 'null');
   return {
     key,
     values: short(values),
     ...(again !== undefined && { again: short(again) }),
     ...comparison,
-    ...(read !== undefined && { read: shown(read) }),
+    ...(read !== undefined && { read: shown(hidden(read)) }),
   };
 }
 

@@ -3,10 +3,12 @@ import { NoRoute, OperatingError, storeFull, UsageError, WorkerLost } from '#fou
 import type { Environment } from '#interfaces';
 import { CheckMistake } from '#workloads';
 import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from '../judge/judge-run.ts';
+import { TrueValues } from '../judge/true-values.ts';
 import { withoutEarlyEnd } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { keepPrograms } from '../run/kept-programs.ts';
 import { maskData } from '../run/mask-data.ts';
+import { opHider } from '../run/op-hider.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { openRun, type RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
@@ -59,12 +61,18 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
   const noRoom = new AbortController();
   const orFull = AbortSignal.any([stop, noRoom.signal]);
   const abandonOrFull = AbortSignal.any([abandon, noRoom.signal]);
-  const execution = { ...test, environment, stop: orFull, abandon: abandonOrFull, observe };
   const source = profile.isBundled === true ? undefined : profile.source;
   const { secrets } = test.system;
   const run = openRun({ storeDirectory: store, plan, source, secrets, startedAt: timeStamp(new Date()) });
   const { files } = run;
   const { directory } = files;
+  const truth = test.system.hidesAfterJudging === true ? new TrueValues(files, secrets) : undefined;
+  const hide = opHider(secrets);
+  const observeHidden: RunObserver = (event) => {
+    if (event.kind === 'op') truth?.take(event.op);
+    observe(event.kind === 'op' ? { ...event, op: hide(event.op) } : event);
+  };
+  const execution = { ...test, environment, stop: orFull, abandon: abandonOrFull, observe: observeHidden };
   observe({ kind: 'opened', directory });
   const lookForRoom = (error?: unknown): void => {
     const full = storeFull(store, error);
@@ -88,7 +96,7 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
     noRoom.signal.throwIfAborted();
     if (refusal === null) observe({ kind: 'phase', phase: 'judge' });
     const limits = { timeLimitMs: timeoutsOf(execution).judgeMs, signal: abandon };
-    const judged = { files, plan, profile };
+    const judged = { files, plan, profile, truth };
     const judgement = await (refusal === null ? judgeRun(judged, limits) : earlyViolation(judged, refusal, limits));
     const record =
       judgement.verdict === 'invalid' && test.simulation?.earlierFiles === undefined

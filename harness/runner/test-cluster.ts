@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { NodeLost } from '#foundation';
+import { distinctHider, NodeLost } from '#foundation';
 import type { Cluster, Environment, Interferences } from '#interfaces';
 import { givesOldData, plannedNeeds, playsScenes } from '#nemesis';
 import { assertionRecords } from '../environments/assertion-files.ts';
@@ -7,7 +7,9 @@ import { RefusedCluster } from '../environments/refused-cluster.ts';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
 import { nemesisEvent } from '../judge/fault-windows.ts';
+import { hiddenFinalCheck } from '../judge/hidden-final-check.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
+import { loggedNodes } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { DigestSamples } from '../run/digest-samples.ts';
 import { readAllKeys } from '../run/final-reads.ts';
@@ -16,6 +18,7 @@ import { type FirstStart, firstStartOf } from '../run/first-start.ts';
 import { HostClockGuard } from '../run/host-clock-guard.ts';
 import { HostLoad } from '../run/host-load.ts';
 import { NodeReports } from '../run/node-reports.ts';
+import { valueSecrets } from '../run/op-hider.ts';
 import { fewKeysMax, localReadOf, readLocally } from '../run/read-locally.ts';
 import type { RunObserver } from '../run/run-event.ts';
 import { type RunLoss, type RunObservations, relativeTo } from '../run/run-observations.ts';
@@ -264,9 +267,10 @@ async function observeCluster(
   const restarts = cluster.restarts?.() ?? [];
   const stopNotes = cluster.stopNotes?.() ?? [];
   const offDisk = cluster.offDisk?.() ?? [];
+  const hidden = distinctHider(valueSecrets(secrets));
   const records = {
     ...reports?.records,
-    ...(used && localAnswers && { localReads: localAnswers.map((answers) => localReadOf(answers, used)) }),
+    ...(used && localAnswers && { localReads: localAnswers.map((answers) => localReadOf(answers, used, hidden)) }),
     ...assertionRecords(cluster.assertions?.()),
   };
   return {
@@ -276,7 +280,9 @@ async function observeCluster(
     ...(hasEndedEarly && { endedEarlyMs }),
     steps,
     final,
-    ...(finalCheck !== undefined && { finalCheck }),
+    ...(finalCheck !== undefined && {
+      finalCheck: hiddenFinalCheck(finalCheck, { ops, nodes: loggedNodes(plan) }, secrets),
+    }),
     notReady,
     ...unready,
     digests: reports === null ? digests : null,

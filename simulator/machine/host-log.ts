@@ -1,5 +1,5 @@
 import { appendFileSync, fstatSync, openSync, readSync, writeFileSync } from 'node:fs';
-import { cutLog, hiddenSecrets, type Secrets, secretPartLength, storeFull } from '#foundation';
+import { cutLog, hiddenLog, hiddenSecrets, type Secrets, secretPartLength, storeFull } from '#foundation';
 import { callNumber, syscall } from '#simulator/tracer';
 import { FALLOC_FL_KEEP_SIZE, FALLOC_FL_PUNCH_HOLE } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
@@ -69,7 +69,7 @@ export class HostLog {
       if (hasSecrets && !(isLast && isComplete))
         bytes = bytes.subarray(0, bytes.lastIndexOf('\n') + 1 || (isLast ? 0 : endOutsideSecrets(bytes, secrets)));
       this.#readBytes += bytes.length;
-      this.#append(hasSecrets ? Buffer.from(hiddenSecrets(bytes.toString(), secrets)) : bytes);
+      this.#append(hasSecrets ? Buffer.from(this.#hidden(bytes.toString(), secrets)) : bytes, bytes);
     }
     if (this.#isCut) this.#readBytes = size;
     if (this.#readBytes - this.#freedBytes < chunkBytes) return;
@@ -77,7 +77,12 @@ export class HostLog {
     this.#freedBytes = this.#readBytes;
   }
 
-  #append(shown: Buffer): void {
+  #hidden(text: string, secrets: Secrets): string {
+    const { name, isNode } = this.#host;
+    return isNode ? hiddenLog(text, secrets, nodePlaces(name).log) : hiddenSecrets(text, secrets);
+  }
+
+  #append(shown: Buffer, written: Buffer): void {
     const { name, isNode, clock, world } = this.#host;
     const { log } = nodePlaces(name);
     const { logBytes: limitBytes = Number.POSITIVE_INFINITY, leaderLog } = world.request;
@@ -87,7 +92,7 @@ export class HostLog {
     appendFileSync(log, shown);
     this.#isCut = this.#logBytes + shown.length > limitBytes;
     this.#logBytes = this.#isCut ? cutLog(log, limitBytes) : this.#logBytes + shown.length;
-    if (leaderLog !== undefined && shown.includes(leaderLog)) this.#host.announce('leader-line');
+    if (leaderLog !== undefined && written.includes(leaderLog)) this.#host.announce('leader-line');
     const lines = world.control.wanted.has('log-line') ? shown.toString().split('\n', announced.lines) : [];
     for (const line of lines.filter((text) => text !== '')) {
       world.control.send({ kind: 'log-line', node: name, line: line.slice(0, announced.length) });

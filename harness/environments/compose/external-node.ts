@@ -211,7 +211,7 @@ export class ExternalNode implements NodeDriver {
     await mkdir(this.files.directory, { recursive: true });
     const printed = await this.#output();
     const marks: LogMark[] = [];
-    await writeFile(this.files.log, logText(printed, this.#parts.system.secrets ?? {}, marks));
+    await writeFile(this.files.log, logText(printed, this.#parts.system.secrets ?? {}, marks, this.files.log));
     this.logStamps = marks;
   }
 

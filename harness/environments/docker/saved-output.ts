@@ -47,7 +47,7 @@ export class SavedOutput {
     try {
       let atBytes = before.at(-1)?.[0] ?? 0;
       for await (const lines of wholeLines(output)) {
-        atBytes += (await file.write(logText(lines, this.#secrets, marks), atBytes)).bytesWritten;
+        atBytes += (await file.write(logText(lines, this.#secrets, marks, this.#path), atBytes)).bytesWritten;
       }
       await file.truncate(atBytes);
       this.#latest = { id: container.id, before, marks };

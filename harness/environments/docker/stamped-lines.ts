@@ -1,4 +1,4 @@
-import { hiddenSecrets, type Secrets } from '#foundation';
+import { hiddenLog, type Secrets } from '#foundation';
 import type { LogMark } from '../log-times.ts';
 
 /** Whole lines of a container's output, and the Unix time at which the engine got them; null: it did not say. */
@@ -14,11 +14,11 @@ export function withoutStamp(part: Buffer): Readonly<{ bytes: Buffer; stamp: str
   return { bytes: part.subarray(stamp.length), stamp, unixMs: Number.isNaN(unixMs) ? null : unixMs };
 }
 
-/** The text of `lines` for a log, without secrets. Adds their times to `marks`, whose last one is the end of the log so far. */
-export function logText(lines: readonly StampedLines[], secrets: Secrets, marks: LogMark[]): string {
+/** The text of `lines` for the log at `path`, without secrets. Adds their times to `marks`, whose last one is the end of the log so far. */
+export function logText(lines: readonly StampedLines[], secrets: Secrets, marks: LogMark[], path: string): string {
   let all = '';
   for (const { text, unixMs } of lines) {
-    const hidden = hiddenSecrets(text, secrets);
+    const hidden = hiddenLog(text, secrets, path);
     const [sizeBytes = 0, lastMs] = marks.at(-1) ?? [];
     if (lastMs === unixMs) marks.pop();
     marks.push([sizeBytes + Buffer.byteLength(hidden), unixMs]);

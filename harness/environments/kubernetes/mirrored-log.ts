@@ -53,7 +53,7 @@ export class MirroredLog {
     const lineEnd = more.lastIndexOf('\n') + 1;
     if (lineEnd > 0) {
       const lines = { text: `${this.#begun}${more.slice(0, lineEnd)}`, unixMs: Date.now() };
-      appendFileSync(this.#path, logText([lines], this.#secrets, this.stamps));
+      appendFileSync(this.#path, logText([lines], this.#secrets, this.stamps, this.#path));
       this.#begun = '';
     }
     this.#begun += more.slice(lineEnd);
