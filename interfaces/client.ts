@@ -49,13 +49,14 @@ export type Receipt = Readonly<{ node: string | null; isPassedOn: boolean; answe
 /**
  * How an attempt ended. `indefinite` with `sent: false`: no byte of the attempt was sent. Only this and a logged rejection
  * turn an operation into `fail`. The clients of defined systems add a receipt. `answeredBy`: the node that gave the last answer, if the
- * client knows that it was another one than its own. `revision`: the one that the answer named. `refusedBy`: as in a line of the history.
+ * client knows that it was another one than its own. `revision`: the one that the answer named. `refusedBy`, `deniedWith`: as in the history.
  */
 export type Completion = Readonly<{
   receipt?: Receipt;
   answeredBy?: string;
   revision?: number | string;
   refusedBy?: 'node' | 'value';
+  deniedWith?: number;
 }> &
   (
     | Readonly<{ kind: 'ok'; value: unknown }>

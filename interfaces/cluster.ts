@@ -77,11 +77,30 @@ export type NodeTraffic = Readonly<{
   sharesFiles: boolean;
 }>;
 
+/** The times of the history at which nodes got requests from other nodes or from `clients`. Those before `sinceMs` may be missing. */
+export type SeenCalls = Readonly<{
+  sinceMs: number;
+  links: readonly Readonly<{ from: string; to: string; timesMs: readonly number[] }>[];
+}>;
+
+/** Whether the operations of a run need a role. */
+export type RoleReach = Readonly<{
+  role: string;
+  /** `reached`: they do, also after its last fault. `dropped`: they did only before that. `unseen`: the run cannot tell. */
+  reach: 'reached' | 'dropped' | 'unreached' | 'unseen';
+  /** Whether a fault took effect on one of its nodes or links. */
+  wasHit: boolean;
+  /** The other roles and services that were seen to send it any request. */
+  callers: readonly string[];
+}>;
+
 /** What a node has done so far. */
 export type NodeActivity = Readonly<{
   node: string;
   /** Of its present life; null: it is down. */
   ageMs: number | null;
+  /** Absent in runs of earlier releases. */
+  firstStartAgoMs?: number;
   /** Whether a life has ended by itself without an error. */
   hasFinished: boolean;
   /** The lives that have ended by themselves with an error. `isMended`: a later life has finished. `followsFinish`: the one before had. */
@@ -169,6 +188,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   stopNotes?(): readonly StopNote[];
   /** Absent: its nodes cannot be watched. */
   activity?(): readonly NodeActivity[];
+  /** `nowMs`: the time of its clock. Absent: it cannot see requests. */
+  readonly calls?: ((nowMs: number) => SeenCalls) | undefined;
   /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */
   deviations?(): readonly string[];
   /** The results of the assertions in the nodes' code, after `collect`. Absent: they cannot write any. */

@@ -13,6 +13,8 @@ export type FinalCheckRequest = Readonly<{
   hasPassed: (end: CommandEnd) => boolean;
   /** Asks for one attempt at once, and names its files. Absent: the check is repeated until it passes. */
   trial?: string;
+  /** Whether that trial is repeated too (default: false). */
+  isPatient?: boolean;
 }>;
 
 /** How a command has ended, and what it has printed. */

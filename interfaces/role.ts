@@ -27,6 +27,8 @@ export type Role = Readonly<{
   faults?: readonly string[];
   /** Whether actions go to its nodes without a target that names them. Absent: they do if it serves clients. */
   getsActions?: boolean;
+  /** Whether a run can pass although it never works, as an admin page in a Compose file (default: false). */
+  mayIdle?: boolean;
   /** Whether its nodes accept no connections (default: false). */
   isPortless?: boolean;
   /** Whether its nodes keep nothing on a disk, so that faults of disks cannot hit them (default: false). */

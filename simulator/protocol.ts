@@ -21,6 +21,7 @@ import type {
   ReachedPlace,
   RoutedMessage,
   RuleHits,
+  SeenCalls,
   Strike,
 } from '#interfaces';
 import type { Link, LinkCounts } from '#nemesis';
@@ -98,6 +99,8 @@ export type SimulationRequest = Readonly<{
   }>;
   /** Whether the end tells which requests the nodes have sent to each other (default: false). */
   listsExchanges?: boolean;
+  /** Whether prepared statements and the inline commands of Redis have names of their own (default: false). */
+  namesStatements?: boolean;
   /** The functions that the user has named, which the programs must have (default: none). */
   namedFunctions?: readonly string[];
   /** What the command has prepared for the controller. */
@@ -453,6 +456,8 @@ export interface Control {
   openPorts(node: string): readonly number[];
   contacts(node: string): Contacts;
   traffic(node: string): NodeTraffic;
+  /** `nowMs`: the present time of the history. */
+  requestTimes(nowMs: number): SeenCalls;
   /** Brings the log up to date. Returns its sizes with the true wall time in milliseconds, since the last call. */
   saveLog(node: string): readonly (readonly [number, number])[];
   /** Each cut of a link needs a restore. */

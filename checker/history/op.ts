@@ -31,6 +31,8 @@ export type Op = Readonly<{
    * out. Absent: `value` for `fail`, and `node` for `info`.
    */
   refusedBy?: 'node' | 'value';
+  /** The HTTP status, from 300 to 499, with which a read of a definition was turned away or sent to a login. */
+  deniedWith?: number;
   /** True on the ops of the final generator, which run after everything was healed. */
   final?: boolean;
 }>;

@@ -40,7 +40,8 @@ function parseOp(text: string, { file, line, expectedIndex }: Position): Op {
   const expected = (what: string): HistoryError => malformed({ file, line, column: 1 }, what, text);
   const parsed = parsedExactly(text, expected);
   if (!isObject(parsed)) throw expected('one JSON object');
-  const { index, process, type, f, key, timeNs, error, node, answeredBy, revision, refusedBy, final } = parsed;
+  const { index, process, type, f, key, timeNs, error, node, answeredBy, revision, refusedBy, deniedWith, final } =
+    parsed;
   if (index !== expectedIndex) throw expected(`"index": ${expectedIndex}, one more than on the line before`);
   if (process !== 'nemesis' && !isCount(process)) throw expected('"process": a whole number from 0, or "nemesis"');
   if (!isOpType(type)) throw expected('"type": "invoke", "ok", "fail" or "info"');
@@ -66,6 +67,7 @@ function parseOp(text: string, { file, line, expectedIndex }: Position): Op {
     ...(answeredBy === undefined ? {} : { answeredBy }),
     ...((typeof revision === 'number' || (typeof revision === 'string' && /^\d+$/.test(revision))) && { revision }),
     ...((refusedBy === 'node' || refusedBy === 'value') && { refusedBy }),
+    ...(typeof deniedWith === 'number' && { deniedWith }),
     ...(final === undefined ? {} : { final }),
   };
 }

@@ -15,6 +15,8 @@ export interface WitnessedSession extends Session {
   readonly hasRevisions?: boolean;
   /** The name or address of the node that it tried last, whether or not that answered. */
   readonly lastTried?: string | undefined;
+  /** As in a line of the history. */
+  readonly deniedWith?: number | undefined;
 }
 
 /** `session`, which was opened with the address `given`. Of a client that takes no notes, only that and its own report are known. */

@@ -16,7 +16,7 @@ const ops: readonly Op[] = [
 const at = { name: 'n1', index: 0, address: '127.0.0.1', port: 7000, all: ['n1'] };
 
 /** Pauses take no time. The time limit of an attempt never ends, unless `isLate`. */
-async function repeated(command: string, { isLate = false, stopsAtPause = false } = {}) {
+async function repeated(command: string, { isLate = false, stopsAtPause = false, asked = {} } = {}) {
   const directory = mkdtempSync(join(tmpdir(), "ballotproof check's-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const { finalCheck } = loadText([
@@ -43,7 +43,7 @@ async function repeated(command: string, { isLate = false, stopsAtPause = false 
       withinMs: finalCheck?.withinMs ?? 0,
       secrets,
     },
-    { ops, directory, clock, signal: stop.signal, hasPassed: hasCheckPassed },
+    { ops, directory, clock, signal: stop.signal, hasPassed: hasCheckPassed, ...asked },
   );
   return { seen, pausesMs, output: seen === null ? '' : readFileSync(join(directory, seen.output), 'utf8') };
 }
@@ -77,4 +77,11 @@ test('a check that hangs is killed', async () => {
 
 test('a failure before the deadline is no result', async () => {
   expect((await repeated('echo lost; exit 1', { stopsAtPause: true })).seen).toBeNull();
+});
+
+test('a trial begins at once, and only a patient one is repeated until the deadline', async () => {
+  expect((await repeated('false', { asked: { trial: 'first' } })).pausesMs).toEqual([]);
+  expect((await repeated('false', { asked: { trial: 'first', isPatient: true } })).pausesMs).toEqual([
+    1000, 2000, 4000, 3000,
+  ]);
 });

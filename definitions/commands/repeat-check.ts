@@ -28,7 +28,7 @@ const attemptMsMin = 30_000;
  */
 export async function repeatCheck(
   check: RepeatedCheck,
-  { ops, directory, clock, signal, hasPassed, trial }: FinalCheckRequest,
+  { ops, directory, clock, signal, hasPassed, trial, isPatient = false }: FinalCheckRequest,
 ): Promise<CheckAttempts | null> {
   const { scriptOf, withinMs, secrets } = check;
   const suffix = trial === undefined ? '' : `-${trial}`;
@@ -39,8 +39,9 @@ export async function repeatCheck(
   const leftMs = (): number => startMs + withinMs - nowMs();
   // A check may wait for work, and before the first operation none will come.
   const limitMs = Math.max(attemptMsMin, ops.length === 0 ? 0 : withinMs);
-  let isLast = withinMs === 0 || trial !== undefined;
-  if (!isLast) await clock.sleep(Math.min(settling.mostMs, withinMs * settling.share), signal).catch(() => undefined);
+  let isLast = withinMs === 0 || (trial !== undefined && !isPatient);
+  if (!isLast && trial === undefined)
+    await clock.sleep(Math.min(settling.mostMs, withinMs * settling.share), signal).catch(() => undefined);
   for (let attempts = 1; !signal.aborted; attempts += 1) {
     const last = await attempt(runs, scriptOf(history.path), {
       name: `eventually${suffix}`,

@@ -249,6 +249,7 @@ export function definedSystem(given: DefinedSystemParts): System {
         secrets,
         receiptOf,
         ...handles,
+        deniedWithOf: ({ deniedWith }: WitnessedSession) => deniedWith,
         ...(parts.rules?.namesFailedNode === true && { lastTriedOf: ({ lastTried }: WitnessedSession) => lastTried }),
         nodeCalled: (said) => directory.called(said)?.name ?? null,
       }),

@@ -27,11 +27,12 @@ export type RoleContext = Readonly<{
 export function planRoles(definition: SystemDefinition, context: RoleContext): NodesInRoles {
   const declared = declaredRoles(definition);
   refuseOptions(declared, context);
+  const hasFinalCheck = definition.finalCheck !== undefined;
   const planned = declared.map((role): Role => {
     const own = nodesOf(role, declared, context);
     const hasFixedMembers =
       declaresMembers(definition) && (role.definition.members === undefined || own.length < membersMin);
-    return { ...plannedRole(role, own, context), ...(hasFixedMembers && { hasFixedMembers }) };
+    return { ...plannedRole(role, own, { ...context, hasFinalCheck }), ...(hasFixedMembers && { hasFixedMembers }) };
   });
   const roles = planned.map((role) => withUses(role, planned, context.found));
   const nodes = roles.flatMap((role) => role.nodes);
@@ -122,7 +123,7 @@ function externalNodesOf(
 function plannedRole(
   role: DeclaredRole,
   nodes: readonly string[],
-  { external, found, form, settings }: RoleContext,
+  { external, found, form, settings, hasFinalCheck }: RoleContext & Readonly<{ hasFinalCheck: boolean }>,
 ): Role {
   const { name, own, definition, servesClients, votes } = role;
   const { needs, after, faults } = own;
@@ -132,6 +133,9 @@ function plannedRole(
   const isDataKnown = !isImplied && (external === null || definition.compose !== undefined);
   const ofRole = found.filter((one) => nodes.includes(one.node));
   const fixed = form === 'image' ? fixedAddress(role, settings, ofRole) : null;
+  const isPortless = own.port === 'none' && !isContacted;
+  // A Compose file also has services for other purposes. But `eventually` may pass because a worker has done nothing.
+  const mayIdle = !isImplied && external !== null && !servesClients && !(isPortless && hasFinalCheck);
   return {
     name,
     nodes,
@@ -145,7 +149,8 @@ function plannedRole(
     ...(own.restart === 'on-failure' && { restartsOnlyOnFailure: true }),
     ...(!isImplied && !servesClients && own.ready !== undefined && { hasReady: true }),
     ...(faults !== undefined && { faults }),
-    ...(own.port === 'none' && !isContacted && { isPortless: true }),
+    ...(isPortless && { isPortless }),
+    ...(mayIdle && { mayIdle }),
     ...(isDataKnown && !keepsData(definition, form, settings) && !hasVolumes(role, found) && { isDataless: true }),
     ...(fixed !== null && { fixedAddress: fixed }),
   };

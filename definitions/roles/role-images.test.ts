@@ -51,8 +51,8 @@ test('the roles of a Compose file get their replicas as nodes, and their data fr
   ];
   expect(opened(needing(2), { nemesis: 'power' }, found).roles).toEqual([
     { name: 'api', nodes: ['api1', 'api2'], servesClients: true, needs: 2, isDataless: true },
-    { name: 'db', nodes: ['db'], servesClients: false },
-    { name: 'mail', nodes: ['mail'], servesClients: false, isPortless: true, isDataless: true },
+    { name: 'db', nodes: ['db'], servesClients: false, mayIdle: true },
+    { name: 'mail', nodes: ['mail'], mayIdle: true, servesClients: false, isPortless: true, isDataless: true },
   ]);
   expect(() => opened(needing(3), {}, found)).toThrow('needs 3 nodes, but has 2');
 });

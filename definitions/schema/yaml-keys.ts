@@ -54,7 +54,7 @@ const operationKeys = {
   statusBelow: optional(
     wholeNumber(300, 500),
     'For a read: each status below this one is a success, also a redirect out of the system. The status is the answer.',
-    'If it stays in a higher class after the faults than before them, such as 404 after 200, the run is `unknown`.',
+    'A run with no status below 300 is `unknown`. A read that got 200 before the faults, and only 401, 403, 404 or a login page after them, has not recovered.',
   ),
   weight: optional(wholeNumber(1, 1000), 'How often it is chosen, relative to the others (default: 1).'),
 };

@@ -27,7 +27,13 @@ export type HttpRules = Readonly<{
 export type RequestKind = 'read' | 'write' | 'ready' | 'own';
 
 /** A request that was tried. `isPassedOn`: it did not go to the client's own node, on purpose. `to`: `host:port`. */
-export type SentRequest = Readonly<{ kind: RequestKind; to: string; isPassedOn: boolean; delivery: Delivery }>;
+export type SentRequest = Readonly<{
+  kind: RequestKind;
+  to: string;
+  path: string;
+  isPassedOn: boolean;
+  delivery: Delivery;
+}>;
 
 type Request = Omit<HttpRequest, 'host' | 'port'>;
 type Destination = Pick<HttpRequest, 'host' | 'port' | 'target'>;
@@ -114,7 +120,7 @@ export class HttpSender {
     for (let redirect = 0; ; redirect += 1) {
       const delivery: Delivery = { isSent: false, from: null, status: null };
       const address = `${place.host}:${place.port}`;
-      this.sent.push({ kind, to: address, isPassedOn: node !== this.#home, delivery });
+      this.sent.push({ kind, to: address, path: pathOf(place), isPassedOn: node !== this.#home, delivery });
       const isOwn = place.host === this.#home.address && place.port === clientPort(port, this.#home);
       const sent = { ...request, ...place };
       const answer = await this.#routes.patience.visit({ address, kind, isOwn: isOwn || kind === 'ready' }, (limitMs) =>

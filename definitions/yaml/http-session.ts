@@ -63,6 +63,9 @@ export type HttpSessionParts = Readonly<{
 const refusals: readonly number[] = [404, 409, 412];
 /** The server has taken the request, and may or may not perform it. */
 const acceptedOnly = 202;
+const notModified = 304;
+/** A login page has status 200 like any other, so only its path tells it. */
+const loginPath = /(?<![a-z])(?:(?:log|sign)[-_]?[io]n|o?auth(?:orize|enticate)?|sso|sessions?\/new)(?![a-z])/i;
 
 /** A client of registers, logs, leases and a user's own operations behind HTTP. */
 export class HttpSession implements WitnessedSession {
@@ -77,6 +80,7 @@ export class HttpSession implements WitnessedSession {
   readonly #sender: HttpSender;
   /** What the last answer to a write has meant besides its status, for the receipt. */
   #meaning: 'false' | 'missing' | 'accepted' | null = null;
+  #isOwnRead = false;
 
   constructor(parts: HttpSessionParts) {
     this.#parts = parts;
@@ -109,6 +113,18 @@ export class HttpSession implements WitnessedSession {
     return from === null ? undefined : `${from.host}:${from.port}`;
   }
 
+  get deniedWith(): number | undefined {
+    const { sent } = this.#sender;
+    const last = sent.at(-1);
+    const status = last?.delivery.status ?? 0;
+    if (!this.#isOwnRead || status < 200 || status >= 500) return undefined;
+    if (status >= 300 && status !== notModified) return status;
+    const redirected = loginPath.test(last?.path ?? '')
+      ? sent.findLast(({ path }) => !loginPath.test(path))
+      : undefined;
+    return redirected?.delivery.status ?? undefined;
+  }
+
   get lastTried(): string | undefined {
     return this.#sender.sent.at(-1)?.to;
   }
@@ -124,6 +140,7 @@ export class HttpSession implements WitnessedSession {
     this.#sender.sent = [];
     this.#meaning = null;
     const own = this.#parts.register.operations?.get(f);
+    this.#isOwnRead = own?.isRead === true;
     if (own !== undefined) return this.#performOwn(own, { requestId, ...givenValues([value].flat()) });
     if (leases !== null) return leases.perform(this.#requests({ key, requestId }), f, value);
     if (f === 'read') return valueOf(await this.#read({ key, requestId }, 'read'), read);

@@ -24,7 +24,7 @@ async function performed(operation: string, answer: (asked: Asked) => Answer) {
     ?.perform('op', value)
     .catch((error: unknown) => (error instanceof DefiniteFailure ? 'fail' : 'info'));
   session?.close?.();
-  return { value, result };
+  return { value, result, session };
 }
 
 test('the value of a request is that of its placeholder, or a list of them', () => {
@@ -65,6 +65,18 @@ test.each<readonly [string, Answer, unknown]>([
   ['{ request: GET /, read: true, statusBelow: 400 }', [404, ''], 'info'],
 ])('%s with the answer %j gives %j', async (operation, answer, result) => {
   expect(await performed(operation, () => answer)).toMatchObject({ result });
+});
+
+test.each<readonly [Answer, number | undefined]>([
+  [[200, ''], undefined],
+  [[403, ''], 403],
+  [[503, ''], undefined],
+  [[302, '', { Location: '/login?next=home' }], 302],
+  [[302, '', { Location: '/authors' }], undefined],
+])('a read with the first answer %j is denied with %s', async (first, deniedWith) => {
+  const answers = [first];
+  const { session } = await performed('{ request: GET /, read: true }', () => answers.pop() ?? [200, '']);
+  expect(session).toHaveProperty('deniedWith', deniedWith);
 });
 
 test('a program gets a key and a value', () => {

@@ -78,6 +78,7 @@ class NodeCluster implements Cluster {
   readonly hosts: Cluster['hosts'];
   readonly lost: Cluster['lost'];
   readonly traps: Cluster['traps'];
+  readonly calls: Cluster['calls'];
   readonly gate: Cluster['gate'];
   readonly #listeners: NodeListeners;
   readonly #parts: NodeClusterParts;
@@ -106,6 +107,7 @@ class NodeCluster implements Cluster {
     this.membership = system.firstMembers && { first: nodes, present: new Set(nodes), writtenNs: 0 };
     this.hosts = resources.hosts;
     this.traps = resources.traps;
+    this.calls = resources.calls;
     this.gate = resources.gate;
     this.lost = resources.lost ?? resources.router?.broken;
     this.#listeners = resources.listeners ?? new NodeListeners();

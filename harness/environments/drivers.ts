@@ -125,7 +125,7 @@ export type ClusterResources = Pick<
   NodeFaultInjectorParts,
   'links' | 'badLinks' | 'packets' | 'networks' | 'interferences' | 'traps'
 > &
-  Pick<Cluster, 'gate'> &
+  Pick<Cluster, 'gate' | 'calls'> &
   Readonly<{
     drivers: readonly NodeDriver[];
     /** The proxies between nodes; null or absent: there are none. */

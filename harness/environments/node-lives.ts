@@ -24,6 +24,7 @@ export class NodeLives {
   readonly #parts: LivesParts;
   /** It began with the present life; null: the node is down. */
   #age: SystemClock | null = null;
+  #sinceFirstStart: SystemClock | null = null;
   #hasEverFinished = false;
   /** Each clock began with the end of that life. */
   readonly #failures: Readonly<{ since: SystemClock; lifeMs: number; followsFinish: boolean }>[] = [];
@@ -39,6 +40,7 @@ export class NodeLives {
     return {
       node: this.#parts.node,
       ageMs: this.#age === null ? null : this.#age.nowNs() / 1e6,
+      firstStartAgoMs: (this.#sinceFirstStart?.nowNs() ?? 0) / 1e6,
       hasFinished: this.#hasEverFinished,
       failures: this.#failures.map(({ since, ...life }, at) => ({
         agoMs: since.nowNs() / 1e6,
@@ -50,6 +52,7 @@ export class NodeLives {
 
   noteStart(): void {
     this.#age = new SystemClock();
+    this.#sinceFirstStart ??= this.#age;
     this.hasFinished = false;
   }
 

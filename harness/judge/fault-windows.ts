@@ -33,17 +33,20 @@ export type FaultWindow = Readonly<{
 export function faultWindows(ops: readonly Op[]): readonly FaultWindow[] {
   const lastNs = ops.at(-1)?.timeNs ?? 0;
   const byWindow = Map.groupBy(nemesisLines(ops), ({ event }) => event.window);
-  const texts = eventTexts(ops);
+  const texts = eventTexts(mayOnlyRead(ops));
   return [...byWindow.values()].flatMap((lines) => windowOf(lines, lastNs, texts) ?? []);
 }
 
 type EventTexts = Readonly<Record<keyof typeof cueTexts, string>>;
 
 /** If a workload only reads, its reads count as the event `write`. So the word "write" needs a request that has a value. */
-function eventTexts(ops: readonly Op[]): EventTexts {
+export function mayOnlyRead(ops: readonly Op[]): boolean {
   const isRequest = ({ process, type }: Op): boolean => process !== 'nemesis' && type === 'invoke';
-  const mayOnlyRead = ops.some(isRequest) && !ops.some((op) => isRequest(op) && op.value !== null);
-  return mayOnlyRead ? { ...cueTexts, write: 'answered a request' } : cueTexts;
+  return ops.some(isRequest) && !ops.some((op) => isRequest(op) && op.value !== null);
+}
+
+export function eventTexts(onlyReads = false): EventTexts {
+  return onlyReads ? { ...cueTexts, write: 'answered a request' } : cueTexts;
 }
 
 /** `isUnready`: nothing of the fault is left, but a node does not get ready. */

@@ -65,7 +65,7 @@ export function roleSubject(role: string): string {
 /** Such as `the check "terms"`. */
 export function subjectText(subject: string): string {
   const at = subject.indexOf(':');
-  return `the ${subject.slice(0, at)} "${subject.slice(at + 1)}"`;
+  return `the ${subject.slice(0, at).replace(/^reach$/, 'role')} "${subject.slice(at + 1)}"`;
 }
 
 /** The checks that have decided, the test commands that ran, the faults that took effect, the roles that worked, and the assertions that had to be reached and were. */
@@ -76,7 +76,8 @@ export function provedSubjects(
     keptState = [],
     properties = [],
     roles = [],
-  }: Pick<RunFacts, 'verdicts' | 'windows' | 'keptState' | 'properties' | 'roles'>,
+    testedRoles = [],
+  }: Pick<RunFacts, 'verdicts' | 'windows' | 'keptState' | 'properties' | 'roles' | 'testedRoles'>,
   assertions: readonly SeenAssertion[] = [],
 ): readonly string[] {
   const subjects = [
@@ -91,7 +92,9 @@ export function provedSubjects(
       unread.length > 0 ? [] : checkSubject(`earlier state of ${workload}`),
     ),
     ...windows.flatMap(({ outcome, names }) => (outcome === 'effective' ? names.map(faultSubject) : [])),
-    ...roles.flatMap(({ role, work }) => (work === 'seen' ? roleSubject(role) : [])),
+    ...roles.flatMap(({ role, work }) =>
+      work === 'seen' && !testedRoles.some((one) => one.role === role && one.isRequired) ? roleSubject(role) : [],
+    ),
     ...assertionGoals(assertions.filter(({ kind }) => kind === 'always')).met.map((message) => `assertion:${message}`),
   ];
   return [...new Set(subjects)];

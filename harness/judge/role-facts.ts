@@ -37,7 +37,7 @@ const unluckyShare = 1 / 10;
 /** A life that fails sooner may have been refused at its start, as while its database recovers. */
 const startedMs = 1000;
 /** A life has lasted if it is longer than twice the longest failed one, plus this. */
-const lastingMs = 2000;
+export const lastingMs = 2000;
 /** So many operations should have given a worker something to do. */
 const successesMin = 5;
 
@@ -100,7 +100,7 @@ function workOf(
   if (all.length === 0 || all.some(({ sharesFiles }) => sharesFiles)) return hasWorked ? 'seen' : 'unseen';
   const mayRest = role.faults?.length === 0 || all.some(({ link }) => link === 'waiting');
   const isSpare = role.isPortless !== true && !role.nodes.some((node) => hit.has(node));
-  if (!hasWorked) return mayRest || isSpare ? 'quiet' : 'never';
+  if (!hasWorked) return mayRest || isSpare || role.mayIdle === true ? 'quiet' : 'never';
 
   const timesOf = (field: 'firstWorkAgoMs' | 'lastWorkAgoMs' | 'sentAgoMs'): readonly number[] =>
     all.flatMap(({ [field]: agoMs }) => (agoMs === null ? [] : atMs - agoMs));

@@ -39,7 +39,9 @@ export function unusedRolesIn(facts: RunFacts): readonly Shortfall[] {
   }));
 }
 
+/** A run with `testedRoles` names these roles as not tested instead. */
 export function quietRolesIn(facts: RunFacts): readonly string[] {
+  if (facts.testedRoles !== undefined) return [];
   return [
     ...rolesWith('quiet', facts).map((role) => `${neverText(role)}, which may be right for a standby`),
     ...(facts.checksNoData === true ? unusedRolesIn(facts).map(({ sentence }) => sentence) : []),

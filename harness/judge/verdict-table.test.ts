@@ -54,6 +54,27 @@ const mail = { role: 'mail', work: 'seen', failing: [], isSettled: true } as con
 
 const cases: readonly Case[] = [
   [
+    'a node fails at each start after all faults',
+    { restarts: [{ ...restarted, isLooping: true }], restartLoops: [{ node: 'mail', starts: 3, forMs: 30_000 }] },
+    'invalid',
+    1,
+    'mail did not come back for 30 s after all faults had ended. It failed at each of 3 starts, and last exited with status 1: Error: no queue',
+  ],
+  [
+    'every request was denied',
+    { deniedWith: [401] },
+    'unknown',
+    2,
+    'every answer had the status 401, which does not show that the system works',
+  ],
+  [
+    'a role that no operation needed',
+    { testedRoles: [{ role: 'db', why: 'no operation needed it', isRequired: true }] },
+    'unknown',
+    2,
+    'the role db was not tested, because no operation needed it',
+  ],
+  [
     'a node that keeps failing',
     { restarts: [{ ...restarted, isLooping: false }], roles: [{ ...mail, failing: ['mail'] }] },
     'unknown',

@@ -85,6 +85,7 @@ export function prepareRun<Asked, Own extends object>(
     readsBack: true,
     triesEachKind: true,
     judgesRefusals: true,
+    judgesReach: true,
     readsEveryKey: true,
     sparesDeadNodes: true,
     ...(system.hasFinalCheck === true && { testsCheck: true }),

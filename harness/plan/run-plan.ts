@@ -42,6 +42,11 @@ export type RunPlan = Readonly<
     testsCheck?: boolean;
     /** Whether each role has to be seen at work, and must not keep failing. The run may wait for that. Absent: it only has to stay up. */
     watchesRoles?: boolean;
+    /**
+     * Whether work has to reach a role after its fault, and neither a denied request nor a restart loop counts as a recovery. `eventually`
+     * then also gets its time before the faults, and prepared statements have names. Absent: a plan of an earlier release.
+     */
+    judgesReach?: boolean;
     /** Whether the final reads and `localRead` cover every key. Absent: of many keys, only a sample is read. */
     readsEveryKey?: boolean;
     /** Whether the final reads back off whenever a node is down or stuck. Absent: only in dense runs and in those that may end early. */

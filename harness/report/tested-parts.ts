@@ -42,7 +42,9 @@ export function checkedPart({ facts: { verdicts, system } }: Judgement): AnswerP
 }
 
 /** The limits of a pass. */
-export function notTestedPart({ facts: { coverage, system, simulation, waives } }: Judgement): AnswerPart {
+export function notTestedPart({
+  facts: { coverage, system, simulation, waives, testedRoles = [] },
+}: Judgement): AnswerPart {
   const { faults, kinds } = coverageGaps(coverage);
   const hasNoRaces = simulation !== undefined && !simulation.holds?.count;
   // Maelstrom has no such flag.
@@ -53,6 +55,9 @@ export function notTestedPart({ facts: { coverage, system, simulation, waives } 
       ...(kinds.length === 0 ? [] : [`Other faults: ${kinds.join(', ')}.`]),
       ...(faults.length === 0 ? [] : [`Faults that this seed did not draw: ${faults.join(', ')}.`]),
       ...(hasNoRaces ? [`Races between threads, because one ran at a time.${remedy}`] : []),
+      ...[...Map.groupBy(testedRoles, ({ why }) => why)].flatMap(([why, same]) =>
+        why === null ? [] : `The role ${same.map(({ role }) => role).join(', the role ')} (${why}).`,
+      ),
       ...system.notJudged,
     ],
   };

@@ -105,6 +105,7 @@ export async function tryFinalWrites(
     clock,
     rng: rng.fork('ops'),
     recordsReasons: plan.judgesRefusals === true,
+    recordsDenials: plan.judgesReach === true,
     processes,
     signal,
   });

@@ -162,3 +162,19 @@ test('a kind is open until it has succeeded after the faults, or has failed for 
   ]);
   expect(openAfter(failing('send'))).toEqual([]);
 });
+
+test.each([
+  [[200], 401, ['order: proved']],
+  [[200], 302, ['order: proved']],
+  [[404, 200], 404, ['order: proved']],
+  [[200, 404], 404, []],
+  [[200], 429, ['order: may-fail']],
+])('a read that got %j before the faults, and is denied with %i after them, loses %j', (before, after, lost) => {
+  const answer = (output: number): Partial<TimedCall> => ({
+    type: 'ok',
+    output,
+    ...(output >= 300 && { deniedWith: output }),
+  });
+  const earlier = before.map((status, at) => ({ at, f: 'order', ...answer(status) }));
+  expect(lostIn('site', [...earlier, ...failing('order', answer(after))])).toEqual(lost);
+});

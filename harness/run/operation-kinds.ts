@@ -21,6 +21,8 @@ type Kind = {
   hasWorked: boolean;
   /** The highest status that it answered before the first fault, if its answers are statuses. */
   usualStatus?: number;
+  /** Whether it was never turned away between its first real answer and the first fault. Absent: it had no such answer. */
+  wasAdmitted?: boolean;
   /** Whether it has succeeded since the final heal. */
   isBack: boolean;
   /** The failures after the final heal and after its last success, and those of them that no state of the data explains. */
@@ -106,6 +108,15 @@ export class OperationKinds {
     // Such a workload only reads to check its state, which the final reads do through each node.
     if (final || (part.kept !== undefined && !part.hasReads && part.operations[f]?.access === 'read')) return;
     const kind = this.#kindOf(part, invoke);
+    const { deniedWith } = end;
+    if (began === 'before' && isServed && deniedWith === undefined) kind.wasAdmitted ??= true;
+    if (began === 'before' && kind.wasAdmitted === true) kind.wasAdmitted = deniedWith === undefined;
+    if (began === 'after' && kind.wasAdmitted === true && isLockedOut(part, invoke, end)) {
+      const { error = `status ${deniedWith}, which it never got before the faults` } = end;
+      const refused: Op = { ...end, type: 'fail', refusedBy: 'node', error };
+      follow(kind, [invoke, refused], 'refusal', excusedUntilNs);
+      return this.#takeAtNode(kind, [invoke, refused], { ...moment, isServed: false });
+    }
     const lock = `${part.name}/${key}`;
     const mayBeHeld = this.#unsureLocks.has(lock);
     if (part.holdsLocks === true && end.type === 'info') this.#unsureLocks.add(lock);
@@ -176,6 +187,12 @@ export class OperationKinds {
 
 function blankKind(name: string, f: string): Kind {
   return { name, f, wasTried: false, hasWorked: false, isBack: false, usualErrors: new Set(), ofNodes: new Map() };
+}
+
+/** Whether a read was turned away for a reason that the clients cannot have caused, as they can a rate limit or a missing object. */
+function isLockedOut({ operations }: Workload, { value }: Op, { deniedWith }: Op): boolean {
+  if (deniedWith === 404) return value === null && Object.values(operations).every(({ access }) => access === 'read');
+  return deniedWith !== undefined && (deniedWith < 400 || deniedWith === 401 || deniedWith === 403);
 }
 
 /** A proxy that has lost its service may answer 404 where it answered 200. Null: the status is of no higher class than the usual one. */

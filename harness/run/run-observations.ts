@@ -4,6 +4,7 @@ import type { NodeRecords } from '#checker';
 import type {
   CollectedNode,
   NodeRestarts,
+  RoleReach,
   SeenActivity,
   SeenFinalCheck,
   SeenSetUp,
@@ -58,6 +59,8 @@ export type RunObservations = Readonly<{
   stopNotes?: readonly StopNote[];
   /** Absent: the plan has no `watchesRoles`. */
   activity?: SeenActivity;
+  /** Absent: the system is no stack, or the plan has no `judgesReach`. */
+  reach?: readonly RoleReach[];
   /** What the clients of a defined system got from its nodes. Absent: the built-in node, or an older run. */
   receipts?: readonly ReceiptCount[];
   /** The deviations from the plan in kills and restarts, in sentences. Absent: none. */

@@ -17,7 +17,7 @@ type FinalCheck = NonNullable<System['finalCheck']>;
 
 /** `directory`: of the run. */
 export type CheckedCluster = Readonly<{
-  plan: Pick<RunPlan, 'environment' | 'nodes' | 'testsCheck' | 'sabotagesCheck' | 'isEdited'>;
+  plan: Pick<RunPlan, 'environment' | 'nodes' | 'testsCheck' | 'judgesReach' | 'sabotagesCheck' | 'isEdited'>;
   cluster: Pick<Cluster, 'addressOf' | 'clock' | 'nodes' | 'roles'>;
   directory: string;
   signal: AbortSignal;
@@ -39,10 +39,11 @@ type Trial = (name: string, ops: readonly Op[]) => Promise<CheckAttempts | null>
 const pausesAtDeadlineMs = [1000, 2000];
 const cutShort = { skipped: 'the run was cut short' } as const;
 
-/** Runs the check once with an empty history, before the first operation. Null: it has no result. */
+/** Runs the check with an empty history before the first operation, until it passes or its time is up. Null: it has no result. */
 export async function runFirstCheck(check: FinalCheck, parts: CheckedCluster): Promise<CommandEnd | null> {
   if (parts.plan.testsCheck !== true) return null;
-  return (await attemptsOf(check, parts, { trial: 'first', ops: [] }))?.last ?? null;
+  const isPatient = parts.plan.judgesReach === true;
+  return (await attemptsOf(check, parts, { trial: 'first', ops: [], isPatient }))?.last ?? null;
 }
 
 /** Runs the check after the faults, unless its result could say nothing about the system. */
@@ -117,7 +118,7 @@ async function sabotageOf(trial: Trial, sabotaged: Sabotaged): Promise<CheckTest
 async function attemptsOf(
   check: FinalCheck,
   { plan, cluster, directory, signal }: CheckedCluster,
-  asked: Readonly<{ ops: readonly Op[]; trial?: string }>,
+  asked: Readonly<{ ops: readonly Op[]; trial?: string; isPatient?: boolean }>,
 ): Promise<CheckAttempts | null> {
   const at = cluster.addressOf?.(clientNodes(cluster)[0] ?? '');
   const hasPassed = plan.testsCheck === true ? hasCheckPassed : hasEndedWell;

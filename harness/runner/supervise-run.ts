@@ -197,6 +197,7 @@ async function simulate(
       needsFolderSync: system.needsFolderSync,
       tearsNoWrites: system.tearsNoWrites,
       clockStepNs: clockStepNs ?? (isOfModel6 ? 100 : undefined),
+      namesStatements: plan.judgesReach === true,
       failsReads: hitsReads(plan.schedule),
       directory: files.directory,
       folders,

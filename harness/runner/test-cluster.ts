@@ -1,13 +1,14 @@
 import type { Op } from '#checker';
 import { distinctHider, NodeLost } from '#foundation';
 import type { Cluster, Environment, Interferences } from '#interfaces';
-import { givesOldData, plannedNeeds, playsScenes } from '#nemesis';
+import { givesOldData, isStack, plannedNeeds, playsScenes } from '#nemesis';
 import { assertionRecords } from '../environments/assertion-files.ts';
 import { RefusedCluster } from '../environments/refused-cluster.ts';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
 import { withNodeLog } from '../environments/with-node-log.ts';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import { hiddenFinalCheck } from '../judge/hidden-final-check.ts';
+import { roleReach } from '../judge/role-reach.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import { loggedNodes } from '../plan/run-plan.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
@@ -245,6 +246,10 @@ async function observeCluster(
     signal: abandon,
   });
   load.look();
+  const reach =
+    plan.judgesReach === true && isStack(plan)
+      ? roleReach(plan.roles, ops, cluster.calls?.(cluster.clock.nowNs() / 1e6))
+      : null;
   const finalCheck =
     system.finalCheck &&
     (await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: notReady === null }));
@@ -253,7 +258,9 @@ async function observeCluster(
   const mayWait = notReady === null && !hasEndedEarly && !isDecided() && stage.outages?.hasAny !== true;
   const { isVirtual } = traitsOf(plan.environment);
   const activity =
-    plan.watchesRoles === true ? await watchRoles(cluster, { ops, isVirtual, mayWait, signal: stopOrAbandon }) : null;
+    plan.watchesRoles === true
+      ? await watchRoles(cluster, { roles: plan.roles, ops, isVirtual, mayWait, signal: stopOrAbandon })
+      : null;
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
   const digests = system.digest === undefined ? null : await waitForDigests(cluster, isStuck ? 0 : waitMs, abandon);
   await watch.look();
@@ -295,6 +302,7 @@ async function observeCluster(
     ...(restarts.length > 0 && { restarts }),
     ...(stopNotes.length > 0 && { stopNotes }),
     ...(activity !== null && { activity }),
+    ...(reach !== null && { reach }),
     ...(offDisk.length > 0 && { offDisk }),
     ...(cluster.hosts !== undefined && { hosts: cluster.hosts }),
     recorderLagP99Ms: stage.recorder.lagP99Ms(),

@@ -8,14 +8,20 @@ const waitMsMax = { virtual: 125_000, real: 30_000 } as const;
 const workerMsMin = 25_000;
 const everyMs = 1000;
 
-type Watch = Readonly<{ ops: readonly Op[]; isVirtual: boolean; mayWait: boolean; signal: AbortSignal }>;
+type Watch = Readonly<{
+  roles: Cluster['roles'];
+  ops: readonly Op[];
+  isVirtual: boolean;
+  mayWait: boolean;
+  signal: AbortSignal;
+}>;
 
 /** At the end of a run, waits for each role that has not worked yet, and for each node that may keep failing. Null: the cluster cannot tell. */
 export async function watchRoles(
   cluster: Cluster,
-  { ops, isVirtual, mayWait, signal }: Watch,
+  { roles, ops, isVirtual, mayWait, signal }: Watch,
 ): Promise<SeenActivity | null> {
-  const { clock, roles } = cluster;
+  const { clock } = cluster;
   if (cluster.activity === undefined) return null;
   const course = runCourse(ops);
   const hasWorker = roles.some(({ restarts, servesClients }) => restarts === true && !servesClients);

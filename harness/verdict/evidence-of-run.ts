@@ -10,6 +10,7 @@ import { unusedRolesIn } from '../judge/role-findings.ts';
 import { type RuleId, ruleOf } from '../judge/rules.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import { hasStoppedNode } from '../judge/stuck-cluster.ts';
+import { reachSubject } from '../judge/tested-roles.ts';
 import { type Evidence, mergedProofs, noEvidence, type WantedProof } from './evidence.ts';
 import {
   anyFault,
@@ -36,6 +37,7 @@ type Doubt = Pick<AuditFinding, 'sentence' | 'isComplaint' | 'demand'>;
 
 /** Wrong data explains these complaints. It is no reason for a node to be silent or to end. */
 const ofWrongData: readonly RuleId[] = ['digestsDiffer', 'missingFinalReads'];
+const ofReach: readonly RuleId[] = ['unreachedRole', 'deniedAnswers'];
 
 /**
  * What one run has shown. Only a run that has passed shows that the system survives its faults, and that its checks work. A run with a
@@ -57,11 +59,13 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
   if (outcome === 'inconclusive' && facts.isInterrupted && complaint === null) return noEvidence;
   const faults = faultsOf(sources);
   const ofCheck = facts.verdicts.find(({ checker }) => checker === finalChecker);
+  const { testedRoles = [] } = facts;
+  const reached = testedRoles.flatMap(({ role, why }) => (why === null ? reachSubject(role) : []));
   const shown = [
     ...(ofCheck?.noticesSabotage === true || ofCheck?.verdict.kind === 'invalid' ? [failingCheck] : []),
     ...faults.tried.map(turnSubject),
     ...(outcome === 'inconclusive' ? [] : faults.effective.map(effectSubject)),
-    ...(outcome === 'passed' ? [...proved, ...faults.subjects, ...alsoShown] : []),
+    ...(outcome === 'passed' ? [...proved, ...reached, ...faults.subjects, ...alsoShown] : []),
   ];
   return {
     runs: { ...noEvidence.runs, [outcome]: 1 },
@@ -77,7 +81,7 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
       ...(outcome === 'failed' ? faults.hit.map((subject) => chosen(subject, 'every run with it failed', true)) : []),
       ...(outcome === 'inconclusive' ? faults.effective.flatMap((name) => undecidedFault(name, doubts)) : []),
       // A failing run may end before its checks have seen anything.
-      ...(outcome === 'failed' ? [] : unknown.flatMap(owedBy)),
+      ...(outcome === 'failed' ? [] : owedIn(unknown, facts, isShort)),
     ]),
     complaint,
     doubt: outcome === 'inconclusive' ? (doubts[0]?.sentence ?? null) : null,
@@ -190,7 +194,8 @@ function victimsOf({ plan, aim }: FaultStep): readonly string[] {
 }
 
 function limitsWithoutCheck(facts: RunFacts): readonly WantedProof[] {
-  const roles = unusedRolesIn(facts).map(({ subject = '' }) => chosen(subject, 'no operation has reached it'));
+  const unused = facts.testedRoles === undefined ? unusedRolesIn(facts) : [];
+  const roles = unused.map(({ subject = '' }) => chosen(subject, 'no operation has reached it'));
   return [chosen(partSubject('lost or wrong data'), noDataText), ...roles];
 }
 
@@ -203,6 +208,19 @@ function undecidedFault(name: string, doubts: readonly Doubt[]): readonly Wanted
   const why = 'every run in which it took effect ended unknown';
   const isRequired = doubts.some(({ demand }) => demand !== 'each-kind');
   return [chosen(faultSubject(name), why), { subject: effectSubject(name), isRequired, why }];
+}
+
+/** A short plan only has to show that one failure is gone, so it need not get further into the system than that. */
+function owedIn(
+  unknown: readonly AuditFinding[],
+  { testedRoles = [] }: RunFacts,
+  isShort: boolean,
+): readonly WantedProof[] {
+  const isWaived = (one: AuditFinding): boolean => isShort && ofReach.some((id) => id === ruleOf(one).id);
+  return [
+    ...unknown.flatMap((one) => owedBy(one).map((proof) => (isWaived(one) ? { ...proof, isRequired: false } : proof))),
+    ...testedRoles.flatMap(({ role, why }) => (why === null ? [] : chosen(reachSubject(role), why))),
+  ];
 }
 
 /** The user has declared each check. A fault is only required if the command says so. */

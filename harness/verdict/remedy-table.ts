@@ -116,6 +116,15 @@ export const remedyTable: readonly RemedySection[] = [
         'Read the log of the node. `restart: always` only excuses exits that a fault causes. If the status is no error, list it in `allowedExits`.',
       ],
       [
+        ['no operation needed it', 'no operation was seen to need it'],
+        'Add a request that uses this role to `operations`, or give `systems new` a `curl` line with `--write`. If no client needs the role, give it `needs: 0`.',
+      ],
+      [['needed it before its fault, but not after it'], 'Read the log of its caller, which may never connect again.'],
+      [
+        ['every answer had the status …, which does not show that the system works'],
+        'Correct the path in `operations`, add a login to `headers`, or give `systems new` a `curl` line with `--write`.',
+      ],
+      [
         ['never worked with another node', 'worked before the faults, but not after them'],
         'Read the log of this role, and check that the operations give it work. If it rightly rests for minutes, give it `faults: []`.',
       ],

@@ -2,6 +2,7 @@ import type { Contacts, NodeTraffic } from '#interfaces';
 import { MS, SECOND } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import type { ContainerMount } from '../protocol.ts';
+import { RequestTimes } from './request-times.ts';
 
 /** The data of a start comes within the first time after the start, and within the second after its first byte. */
 const startNs = { most: 10 * SECOND, talk: SECOND } as const;
@@ -11,6 +12,7 @@ const keptBytes = 200;
 
 /** Notes when a host exchanges data with others, which shows whether it works. It has no effect on the run. */
 export class Traffic {
+  readonly requestTimes: RequestTimes = new RequestTimes();
   readonly #host: Host;
   #startedNs = 0;
   /** The first byte of the present life. */
@@ -76,6 +78,7 @@ export class Traffic {
 
   /** `isRequest`: the sender has opened the connection. */
   noteReceived(from: Host, data: Buffer, isRequest: boolean): void {
+    if (isRequest && from !== this.#host) this.requestTimes.note(from);
     if (this.#isOtherNode(from)) {
       this.#receivedBytes += data.length;
       if (isRequest) this.#callers.add(from.name);

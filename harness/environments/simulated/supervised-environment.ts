@@ -100,6 +100,7 @@ export class SupervisedEnvironment implements Environment {
         listeners: events.listeners,
         interferences: supervisedInterferences,
         gate: router?.gate ?? supervisedGate,
+        calls: (nowMs) => ask('requestTimes', nowMs),
         traps: supervisedTraps(events),
         ...supervisedBadLinks(),
       };

@@ -1,8 +1,9 @@
 /** The parts of a hunt's screen that say what its runs have tested, and what limits its verdict. Only `Tested` may lose items. */
 
 import { type AnswerPart, counted, oneLine, withShortNames } from '#foundation';
-import { type CueKind, cueTexts } from '#nemesis';
+import type { CueKind } from '#nemesis';
 import { percentText } from '../../coverage/index.ts';
+import { eventTexts } from '../../judge/fault-windows.ts';
 import { stopSentences } from '../../judge/stop-notes.ts';
 import { briefColumns } from '../../report/answer-parts.ts';
 import { briefFailure } from '../../report/failure-words.ts';
@@ -37,7 +38,7 @@ export function testedPart(hunted: HuntedSystem): AnswerPart {
 export function notTestedPart(hunted: HuntedSystem, head: string): AnswerPart {
   const { notTested = [], tried, assertions, properties, repeats } = hunted;
   const cues = Object.entries(tried.events) as readonly [CueKind, number][];
-  const missed = cues.filter(([, count]) => count === 0).map(([on]) => cueTexts[on]);
+  const missed = cues.filter(([, count]) => count === 0).map(([on]) => eventTexts(tried.onlyReads)[on]);
   const unreached = properties?.flatMap(({ name, result }) => (result === 'never reached' ? name : []));
   const neverTrue = (unreached ?? assertions?.neverTrue ?? []).map((message) => `"${message}"`);
   const items = [

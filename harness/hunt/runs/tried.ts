@@ -1,8 +1,8 @@
 import type { Op } from '#checker';
 import { counted } from '#foundation';
 import type { StopNote } from '#interfaces';
-import { type CueKind, cueTexts, faultName, faultTraits } from '#nemesis';
-import { faultWindows, nemesisEvent, partsOfWindow } from '../../judge/fault-windows.ts';
+import { type CueKind, faultName, faultTraits } from '#nemesis';
+import { eventTexts, faultWindows, mayOnlyRead, nemesisEvent, partsOfWindow } from '../../judge/fault-windows.ts';
 import { firstStopNotes, stopSentences } from '../../judge/stop-notes.ts';
 
 /** What runs have tried. `faults`: those with a proved effect, by their name. `events`: how often each came when a fault waited for it. */
@@ -11,6 +11,8 @@ export type Tried = Readonly<{
   events: Readonly<Partial<Record<CueKind, number>>>;
   /** The starts of nodes after a kill, a stop, a crash or a power failure. */
   recoveries: number;
+  /** Whether a run had only reads, which then count as the event `write` (default: false). */
+  onlyReads?: boolean;
   /** Absent: none. */
   stopNotes?: readonly StopNote[];
 }>;
@@ -30,6 +32,7 @@ export function triedIn(ops: readonly Op[]): Tried {
     faults: totals(faults.map((fault) => [faultName(fault), 1])),
     events: totals(cues.map(({ on, node }) => [on, node === null ? 0 : 1])),
     recoveries: ended.length,
+    ...(mayOnlyRead(ops) && { onlyReads: true }),
   };
 }
 
@@ -39,12 +42,14 @@ export function triedTogether(one: Tried, other: Tried): Tried {
     faults: totals([one, other].flatMap(({ faults }) => Object.entries(faults))),
     events: totals([one, other].flatMap(({ events }) => Object.entries(events))),
     recoveries: one.recoveries + other.recoveries,
+    ...((one.onlyReads ?? other.onlyReads) === true && { onlyReads: true }),
     ...(stopNotes.length > 0 && { stopNotes }),
   };
 }
 
 /** The lines of a hunt's report. */
-export function triedLines({ faults, events, recoveries }: Tried): readonly string[] {
+export function triedLines({ faults, events, recoveries, onlyReads }: Tried): readonly string[] {
+  const cueTexts = eventTexts(onlyReads);
   const total = Object.values(faults).reduce((sum, count) => sum + count, 0);
   const kinds = Object.entries(faults).map(([kind, count]) => `${count} ${kind}`);
   const cues = Object.entries(events) as readonly [CueKind, number][];

@@ -1,5 +1,7 @@
+import { deniedAnswersIn } from '../denied-answers.ts';
 import { exitSentence, isCrash, restartSentence } from '../node-exits.ts';
 import { checkComplains, checkSubject, type Shortfall } from '../proofs.ts';
+import { provedLoopsIn } from '../restart-loops.ts';
 import { failingNodesIn, isFailing, quietRolesIn, stoppedRolesIn, unprovedRolesIn } from '../role-findings.ts';
 import { stopSentences } from '../stop-notes.ts';
 import {
@@ -14,6 +16,7 @@ import {
   stopIn,
   withRecoveryDoubt,
 } from '../stuck-cluster.ts';
+import { unreachedRolesIn } from '../tested-roles.ts';
 import { hasOnlyIdleCuts, isEffective } from '../window-outcomes.ts';
 import type { VerdictRow } from './verdict-row.ts';
 
@@ -152,7 +155,10 @@ export const healthRows: readonly VerdictRow[] = [
     rule: 'restartLoop',
     verdict: 'unknown',
     isComplaint: true,
-    find: ({ restarts = [] }) => restarts.filter(({ isLooping }) => isLooping).map(restartSentence),
+    find: (facts) =>
+      (facts.restarts ?? [])
+        .filter(({ node, isLooping }) => isLooping && !provedLoopsIn(facts).some((one) => one.node === node))
+        .map(restartSentence),
   },
   { rule: 'failingNode', verdict: 'unknown', isComplaint: true, find: failingNodesIn },
   {
@@ -166,5 +172,12 @@ export const healthRows: readonly VerdictRow[] = [
   { rule: 'stopNote', verdict: 'valid', find: ({ stopNotes = [] }) => stopSentences(stopNotes) },
   { rule: 'stoppedRole', verdict: 'unknown', isComplaint: true, find: stoppedRolesIn },
   { rule: 'unprovedRole', verdict: 'unknown', demand: 'declarations', find: unprovedRolesIn },
+  { rule: 'deniedAnswers', verdict: 'unknown', demand: 'declarations', find: deniedAnswersIn },
+  {
+    rule: 'unreachedRole',
+    verdict: 'unknown',
+    demand: 'declarations',
+    find: ({ testedRoles = [] }) => unreachedRolesIn(testedRoles),
+  },
   { rule: 'quietRole', verdict: 'valid', find: quietRolesIn },
 ];

@@ -1,4 +1,5 @@
 import { exitSentence, isCrash, restartSentence } from '../node-exits.ts';
+import { provedLoopsIn } from '../restart-loops.ts';
 import type { RunFacts } from '../run-facts.ts';
 import {
   isHeldToRecovery,
@@ -61,6 +62,7 @@ export const violationRows: readonly VerdictRow[] = [
     verdict: 'invalid',
     find: (facts) => (recoveryDoubt(facts) === null ? unreadyRoleIn(facts) : []),
   },
+  { rule: 'lostRole', verdict: 'invalid', find: provedLoopsIn },
   {
     rule: 'noWriteDuringFaults',
     verdict: 'invalid',

@@ -90,8 +90,10 @@ export function silenceTrouble({ nodes: [node = ''], forMs }: Outage, { ops }: C
 
 /** A cluster that takes no write, or no operation of another kind, until the end of `ops`. */
 export function writeTrouble(what: string, { ops }: Course, isWrite: (op: Op) => boolean): Trouble {
-  const written = ops.findLast((op) => op.type === 'ok' && isWrite(op));
-  const failed = ops.filter((op) => op.index > (written?.index ?? 0) && isWrite(op));
+  const written = ops.findLast((op) => op.type === 'ok' && op.deniedWith === undefined && isWrite(op));
+  const failed = ops
+    .filter((op) => op.index > (written?.index ?? 0) && isWrite(op))
+    .map((op) => (op.deniedWith === undefined ? op : { error: `status ${op.deniedWith}`, ...op }));
   return {
     what,
     ...tellingError(failed),

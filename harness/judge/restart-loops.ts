@@ -1,0 +1,60 @@
+import type { NodeActivity, SeenActivity } from '#interfaces';
+import { attemptsMin, recoveryMs } from '../run/failure-streak.ts';
+import { crashOf } from './crash.ts';
+import { medianMs, type Span } from './request-timing.ts';
+import { lastingMs, type RunCourse } from './role-facts.ts';
+import type { RunFacts } from './run-facts.ts';
+import { hasStoppedNode, recoveryDoubt } from './stuck-cluster.ts';
+
+/** A node that has failed at each of its `starts` in the time `forMs` after the last heal. */
+export type RestartLoop = Readonly<{ node: string; starts: number; forMs: number }>;
+
+/** A node starts again within this time after an exit. */
+const restartMs = 2000;
+
+/** The nodes that ran well before the faults, and have not started well since. A run does not wait longer for its `unreadyNode`. Pure. */
+export function restartLoops(
+  course: RunCourse,
+  { atMs, isWhole, nodes }: SeenActivity,
+  unreadyNode?: string,
+): readonly RestartLoop[] {
+  if (course.faults.length === 0) return [];
+  return nodes.flatMap((one) => (isWhole || one.node === unreadyNode ? (loopOf(one, course, atMs) ?? []) : []));
+}
+
+function loopOf(
+  { node, ageMs, firstStartAgoMs = 0, hasFinished, failures, traffic }: NodeActivity,
+  { beganMs, firstFaultMs, healedMs }: RunCourse,
+  atMs: number,
+): RestartLoop | null {
+  const lives = failures.map((life) => ({ ...life, fromMs: atMs - life.agoMs - life.lifeMs, toMs: atMs - life.agoMs }));
+  const late = lives.filter(({ fromMs }) => fromMs >= healedMs);
+  const forMs = (late.at(-1)?.fromMs ?? 0) - healedMs;
+  if (late.length < attemptsMin || forMs < recoveryMs) return null;
+  const usualMs = medianMs(late);
+  const hasLasted = ({ fromMs, toMs }: Span): boolean => toMs - fromMs > 2 * usualMs + lastingMs;
+  const hasRecovered =
+    late.some(({ isMended }) => isMended === true) ||
+    hasLasted({ fromMs: atMs - (ageMs ?? 0), toMs: atMs }) ||
+    hasLasted({ fromMs: healedMs + restartMs, toMs: late[0]?.fromMs ?? 0 });
+  // Some workers end each job with an error status. So the node must have behaved differently before the faults.
+  const early = lives.filter(({ toMs }) => toMs < firstFaultMs);
+  const calmMs = firstFaultMs - Math.max(atMs - firstStartAgoMs, ...early.map(({ toMs }) => toMs + restartMs / 2));
+  const isSilent = (traffic?.sentAgoMs ?? 0) > forMs;
+  const ranWell = early.every(({ toMs }) => toMs < beganMs) && (hasFinished || isSilent || calmMs > 1.5 * usualMs);
+  return ranWell && !hasRecovered ? { node, starts: late.length, forMs } : null;
+}
+
+/** The loops that break the promise of recovery. A node may rightly refuse damaged data, or miss another one that has stopped. */
+export function provedLoopsIn(facts: RunFacts): readonly Readonly<{ node: string; sentence: string }>[] {
+  const { restartLoops: loops = [], restarts = [], windows } = facts;
+  if (recoveryDoubt(facts) !== null || hasStoppedNode(facts) || windows.some(({ repairs }) => repairs !== undefined))
+    return [];
+  return loops.flatMap(({ node, starts, forMs }) => {
+    const last = restarts.find((one) => one.node === node);
+    if (last === undefined) return [];
+    const { message } = crashOf(last);
+    const sentence = `${node} did not come back for ${Math.floor(forMs / 1000)} s after all faults had ended. It failed at each of ${starts} starts, and last ${last.status}`;
+    return { node, sentence: message === '' ? sentence : `${sentence}: ${message}` };
+  });
+}
