@@ -1,7 +1,9 @@
 import { hiddenSecrets } from '#foundation';
 import type { CountedExchange } from '#interfaces';
 import type { Host } from '../machine/host.ts';
-import { requestName } from './request-name.ts';
+import { postgres, RunStatements } from './protocols/postgres.ts';
+import { isRedisReply } from './protocols/redis.ts';
+import { inlineName, requestName } from './request-name.ts';
 import { requestWords } from './request-words.ts';
 
 const keptBytes = 1024;
@@ -10,12 +12,18 @@ const shortBytes = 16;
 /** Ids in a path may make each request a new kind. Beyond this number on one link, they count without their words. */
 const kindsMax = 64;
 
+/** `statement`: the one of PostgreSQL that it runs. */
+type Answered = Readonly<{ bytes: Buffer; statement: string | null }>;
+
 /** The requests and answers on one connection between two nodes. What the callee sends first after a request is taken for its answer. */
 export class Conversation {
   readonly #caller: Host;
   readonly #callee: Host;
   #request: Buffer | null = null;
-  #earlier: Buffer | null = null;
+  #statement: string | null = null;
+  /** Null: the protocol is not that of PostgreSQL. */
+  #statements: RunStatements | null = null;
+  #earlier: Answered | null = null;
   #syncsBefore = 0;
   /** Whether the caller has sent anything. */
   hasRequest = false;
@@ -33,33 +41,41 @@ export class Conversation {
   noteData(sender: Host, data: Buffer, hasReadAll: boolean): boolean {
     if (sender === this.#caller) this.#noteRequest(data);
     if (sender === this.#caller || this.#request === null || !hasReadAll) return false;
-    this.#noteAnswer(this.#request);
+    this.#noteAnswer({ bytes: this.#request, statement: this.#statement }, data);
     return sender.world.control.wanted.has('answer');
   }
 
   #noteRequest(data: Buffer): void {
+    const mayOpen = !this.hasRequest && this.#caller.world.request.namesStatements === true;
+    if (mayOpen && postgres.isOpenedBy(data, Buffer.alloc(0))) this.#statements = new RunStatements();
+    const statement = this.#statements?.take(data) ?? null;
+    this.#statement ??= statement;
     this.hasRequest = true;
     if (this.#request === null) [this.#request, this.#syncsBefore] = [data, this.#callee.syncs];
     else if (this.#request.length < keptBytes)
       this.#request = Buffer.concat([this.#request, data.subarray(0, keptBytes)]);
   }
 
-  #noteAnswer(request: Buffer): void {
+  #noteAnswer(request: Answered, answer: Buffer): void {
     const {
       control,
       exchanges,
-      request: { secrets },
+      request: { secrets, namesStatements = false },
     } = this.#caller.world;
-    const earlier = request.length <= shortBytes ? this.#earlier : null;
-    [this.#request, this.#earlier] = [null, request.length <= shortBytes ? null : request];
+    const isShort = request.bytes.length <= shortBytes;
+    const earlier = isShort ? this.#earlier : null;
+    [this.#request, this.#statement, this.#earlier] = [null, null, isShort ? null : request];
     if (exchanges === null && !control.wanted.has('answer')) return;
-    const both = (wordsOf: (bytes: Buffer) => string): string =>
+    const both = (wordsOf: (one: Answered) => string): string =>
       [earlier && wordsOf(earlier), wordsOf(request)].filter(Boolean).join(' then ');
-    const words = both((bytes) => requestName(hiddenSecrets(bytes.toString('latin1', 0, keptBytes), secrets)));
+    const textOf = ({ bytes, statement }: Answered): string =>
+      hiddenSecrets(statement ?? bytes.toString('latin1', 0, keptBytes), secrets);
+    const inline = namesStatements && isRedisReply(answer) ? inlineName(textOf(request)) : '';
+    const words = inline || both((one) => requestName(textOf(one)));
     const [caller, callee] = [this.#caller.name, this.#callee.name];
     exchanges?.add({ caller, callee, words, count: 1, synced: Number(this.#callee.syncs > this.#syncsBefore) });
     if (!control.wanted.has('answer')) return;
-    const firstWords = both((bytes) => requestWords(bytes, secrets).join(' '));
+    const firstWords = both(({ bytes }) => requestWords(bytes, secrets).join(' '));
     control.send({ kind: 'answer', node: caller, callee, words, firstWords });
   }
 }

@@ -1,6 +1,6 @@
 /** The name of a request says what it does, and never has its arguments. Plans, pages and the memory of hunts have these names. */
 import { httpRequestStart } from './protocols/http.ts';
-import { redisCommandAt, redisCommandName } from './protocols/redis.ts';
+import { inlineWords, redisCommandAt, redisCommandName } from './protocols/redis.ts';
 
 /** How an encrypted record of TLS begins. */
 const tlsRecord = /^[\x14-\x17]\x03[\x01-\x04]/; // oxlint-disable-line no-control-regex -- the protocol is binary
@@ -43,13 +43,24 @@ export function requestName(text: string): string {
   return words.filter(Boolean).slice(0, wordsMax).join(' ');
 }
 
+/** The name of a command of Redis that came as a plain line. */
+export function inlineName(text: string): string {
+  return commandWords(inlineWords(Buffer.from(text, 'latin1')) ?? []).join(' ');
+}
+
 /** A transaction is told by its first command. */
 function redisWords(data: Buffer, start: number): readonly string[] | null {
   const found = redisCommandAt(data, start);
   if (found === null) return null;
-  const [command = '', next = ''] = found.words.slice(0, 2).map((word) => word.toString('latin1'));
+  const words = commandWords(found.words);
+  return words[0]?.toUpperCase() === 'MULTI'
+    ? [...words, ...(redisWords(data, found.end ?? data.length) ?? [])]
+    : words;
+}
+
+function commandWords(words: readonly Buffer[]): readonly string[] {
+  const [command = '', next = ''] = words.slice(0, 2).map((word) => word.toString('latin1'));
   if (!redisCommandName.test(command)) return [];
-  if (command.toUpperCase() === 'MULTI') return [command, ...(redisWords(data, found.end ?? data.length) ?? [])];
   return hasSubcommands.test(command) && subcommand.test(next) ? [command, next] : [command];
 }
 

@@ -7,6 +7,9 @@ export type HttpMessage = Readonly<{ line: string; body: Buffer }>;
 type RequestStart = Readonly<{ method: string; target: string; length: number }>;
 
 const headBytesMax = 16_384;
+const sizeLineBytesMax = 256;
+/** Trailers may follow the last chunk. They are left out, as headers are. */
+const chunkEnd = /^(?:[\w-]+:[^\r\n]*\r\n)*\r\n/;
 const requestStart = /^([A-Z]{3,9}) (?:https?:\/\/[^/\s]*)?(\S*)/;
 const statusLine = /^HTTP\/1\.\d (\d{3}[ -~]*)\r\n/;
 /** The end of the headers may come with a later write. */
@@ -72,12 +75,15 @@ function chunksOf(data: Buffer): Readonly<{ content: Buffer; length: number }> {
   const chunks: Buffer[] = [];
   let at = 0;
   while (chunks.at(-1)?.length !== 0) {
-    const [line, digits = ''] = /^([\da-f]{1,8})\r\n/i.exec(data.toString('latin1', at, at + 10)) ?? [];
+    const [line, digits = ''] =
+      /^([\da-f]{1,8})(?:;[ -~]*)?\r\n/i.exec(data.toString('latin1', at, at + sizeLineBytesMax)) ?? [];
     if (line === undefined) break;
     const end = at + line.length + Number.parseInt(digits, 16);
-    if (data.toString('latin1', end, end + 2) !== '\r\n') break;
+    const isLast = end === at + line.length;
+    const [after] = chunkEnd.exec(data.toString('latin1', end, end + (isLast ? headBytesMax : 2))) ?? [];
+    if (after === undefined) break;
     chunks.push(data.subarray(at + line.length, end));
-    at = end + 2;
+    at = end + after.length;
   }
   return { content: Buffer.concat(chunks), length: at };
 }

@@ -8,6 +8,7 @@ type Statement = Readonly<{ sql: string; types: readonly number[] }>;
 /** What a message says. Null: the protocol has no such message. */
 type Words = Omit<Frame, 'end'> | null;
 
+const statementBytesMax = 1024;
 const majorVersion = 3;
 /** The numbers that a first message has in place of a version. */
 const openingRequests: Readonly<Record<number, string>> = {
@@ -59,6 +60,39 @@ export const postgres: Protocol = {
   },
   serverReader,
 };
+
+/** Follows the writes of a client, and knows the statement that each of them runs, also if it was prepared long before. */
+export class RunStatements {
+  readonly #prepared = new Map<string, string>();
+  /** The start of a message whose end has not come, and the bytes of a long one that need not be kept. */
+  #open: Buffer = Buffer.alloc(0);
+  #skippedBytes = 0;
+  /** Whether the bytes have been something else, such as TLS. */
+  #isLost = false;
+
+  /** The first statement that this write runs. Empty: its text is not known. Null: it runs none. */
+  take(data: Buffer): string | null {
+    if (this.#isLost) return null;
+    const stream = Buffer.concat([this.#open, data]);
+    const run: string[] = [];
+    let at = this.#skippedBytes;
+    while (at + 5 <= stream.length) {
+      const type = stream.toString('latin1', at, at + 1);
+      const end = type === '\0' ? at + stream.readUInt32BE(at) : at + 1 + stream.readUInt32BE(at + 1);
+      this.#isLost = end < at + 5 || !(type === '\0' || /[A-Za-z]/.test(type));
+      const keptEnd = Math.min(end, at + statementBytesMax);
+      if (this.#isLost || keptEnd > stream.length) break;
+      const [first = '', second = ''] = stream.toString('latin1', at + 5, keptEnd).split('\0', 2);
+      if (type === 'P') this.#prepared.set(first, second);
+      if (type === 'C' && first.startsWith('S')) this.#prepared.delete(first.slice(1));
+      if (type === 'B') run.push(this.#prepared.get(second) ?? '');
+      if (type === 'Q') run.push(first);
+      at = end;
+    }
+    [this.#open, this.#skippedBytes] = [stream.subarray(at), Math.max(0, at - stream.length)];
+    return run[0] ?? null;
+  }
+}
 
 /** The fields of a message, one after the other. Its methods throw a RangeError at its end. */
 class Body {

@@ -12,8 +12,8 @@ export type FrameReader = (stream: Buffer, at: number) => Frame | null;
 /** A protocol whose messages can only be recognized if their connection is read from its start. */
 export type Protocol = Readonly<{
   name: string;
-  /** Whether a client that sends these bytes first surely speaks it. */
-  isOpenedBy(first: Buffer): boolean;
+  /** Whether a client surely speaks it, if it sends these bytes first and gets this answer. */
+  isOpenedBy(first: Buffer, answer: Buffer): boolean;
   clientReader(): FrameReader;
   serverReader(): FrameReader;
 }>;

@@ -46,10 +46,16 @@ test.each([
   ['%1\r\n+proto\r\n,1.5\r\n_\r\n', '[proto (double) 1.5]; (nil)'],
   [resp('requirepass', 'sesame'), '["requirepass" ***]'],
   ['+OK\r\n$5\r\nab', 'OK; 6 more bytes'],
+  ['|1\r\n+ttl\r\n:9\r\n:1\r\n+OK\r\n', '(integer) 1 (attributes [ttl (integer) 9]); OK'],
   ['?what\r\n', null],
   ['*1\r\n'.repeat(50_000), null],
 ])('Redis answers %#', (bytes, text) => {
   expect(read(`>${resp('PING')}`, `<${bytes}`)[1]).toBe(text);
+});
+
+test('inline commands are read, without their passwords', () => {
+  const writes = ['>AUTH "open sesame"\r\n', '<+OK\r\n', '>SET k "a b"\nINCR n\n'];
+  expect(read(...writes)).toEqual(['AUTH ***', 'OK', 'SET k "a b"; INCR n']);
 });
 
 test('a request that several writes carry is named in each of them', () => {
@@ -119,7 +125,7 @@ test('a prepared statement of PostgreSQL is shown each time that it gets paramet
 });
 
 test.each([
-  ['another protocol', ['>hello\r\n', '<+OK\r\n', `>${resp('PING')}`]],
+  ['another protocol', ['>hello\r\n', '<+OK welcome\r\n', `>${resp('PING')}`]],
   ['a server that speaks first', [`<${resp('PING')}`, '>+PONG\r\n']],
   ['a list of numbers', [`>${resp('1', '2')}`, '<:1\r\n']],
   ['a query without a login', [`>${typed('Q', 'select 1\0')}`]],

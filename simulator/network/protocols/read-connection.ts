@@ -14,7 +14,8 @@ const protocols = [redis, postgres];
 /** Reads all writes of a connection of Redis or PostgreSQL. It leaves out those that are not surely of such a protocol. Pure. */
 export function readConnection<Write extends ConnectionWrite>(writes: readonly Write[]): ReadonlyMap<Write, ReadWrite> {
   const [first] = writes;
-  const protocol = first?.isOfClient === true ? protocols.find((one) => one.isOpenedBy(first.data)) : undefined;
+  const answer = writes.find(({ isOfClient }) => !isOfClient)?.data ?? Buffer.alloc(0);
+  const protocol = first?.isOfClient === true ? protocols.find((one) => one.isOpenedBy(first.data, answer)) : undefined;
   if (protocol === undefined) return new Map();
   const { client = [], server = [] } = Object.groupBy(writes, ({ isOfClient }) => (isOfClient ? 'client' : 'server'));
   const read = [...readDirection(client, protocol.clientReader()), ...readDirection(server, protocol.serverReader())];

@@ -26,7 +26,8 @@ const lineTypes: Readonly<Record<string, string>> = {
 
 export const redis: Protocol = {
   name: 'Redis',
-  isOpenedBy: (first) => redisCommandsIn(first) !== null,
+  isOpenedBy: (first, answer) =>
+    redisCommandsIn(first) !== null || (inlineWords(first) !== null && isRedisReply(answer)),
   clientReader: () => commandFrame,
   serverReader,
 };
@@ -64,7 +65,21 @@ function commandFrame(stream: Buffer, at: number): Frame | null {
   if (command !== null) return command.end === null ? null : { text: commandText(command.words), end: command.end };
   const end = stream.indexOf('\n', at) + 1;
   if (end === 0) return null;
-  return end === at + 1 ? { text: 'keep-alive', end, isMinor: true } : { text: null, end };
+  const words = inlineWords(stream.subarray(at, end));
+  return end === at + 1 ? { text: 'keep-alive', end, isMinor: true } : { text: words && commandText(words), end };
+}
+
+/** The words of a command that is a plain line. Other protocols have such lines too, so only the answer shows Redis. Null: it is none. */
+export function inlineWords(data: Buffer): readonly Buffer[] | null {
+  const line = data.toString('latin1', 0, Math.max(0, data.indexOf('\n')));
+  const words = line.match(/(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^ \t\r])+/g) ?? [];
+  if (!redisCommandName.test(words[0] ?? '')) return null;
+  return words.map((word) => Buffer.from(word.replace(/^(["'])(.*)\1$/, '$2'), 'latin1'));
+}
+
+/** Whether the bytes begin as an answer of Redis does. */
+export function isRedisReply(data: Buffer): boolean {
+  return /^(?:[:$*%~|=]-?\d+|_|\+[A-Za-z]+|-[A-Z]+ [ -~]*)\r\n/.test(data.toString('latin1', 0, 512));
 }
 
 function commandText(words: readonly Buffer[]): string {
@@ -118,6 +133,11 @@ function replyAt(data: Buffer, start: number, depth: number): Reply | null {
     const string = stringAt(data, start, type);
     return string && { ...string, text: `${type === '!' ? '(error) ' : ''}${quotedValue(string.word)}` };
   }
+  if (type === '|') {
+    const attributes = depth < depthMax ? listAt(data, start, depth) : null;
+    const reply = attributes && replyAt(data, attributes.end, depth + 1);
+    return reply && { ...reply, text: `${reply.text} (attributes ${attributes?.text})` };
+  }
   if ('*~>%'.includes(type)) return depth < depthMax ? listAt(data, start, depth) : null;
   const before = lineTypes[type];
   const lineEnd = before === undefined ? -1 : data.indexOf('\r\n', start);
@@ -132,7 +152,7 @@ function listAt(data: Buffer, start: number, depth: number): Reply | null {
   if (head === null) return null;
   const texts: string[] = [];
   let last: Reply = { text: '', end: head.end };
-  while (texts.length < (type === '%' ? 2 : 1) * head.length) {
+  while (texts.length < ('%|'.includes(type) ? 2 : 1) * head.length) {
     const item = replyAt(data, last.end, depth + 1);
     if (item === null) return null;
     texts.push(passwordSetting.test(last.word?.toString('latin1', 0, 32) ?? '') ? hiddenPassword : item.text);
