@@ -7,7 +7,7 @@ import { startBallotproof } from './start-ballotproof.ts';
 
 /** Runs one of the definitions in `definitions/roles/testing`. `options` have spaces between them, and `more` may contain some. */
 export async function runStack(
-  definition: 'processes' | 'images' | 'services' | 'replicas',
+  definition: 'processes' | 'images' | 'services' | 'replicas' | 'site',
   options: string,
   ...more: readonly string[]
 ): Promise<Readonly<{ status: number | null; output: string }>> {

@@ -12,14 +12,10 @@ export type RestartLoop = Readonly<{ node: string; starts: number; forMs: number
 /** A node starts again within this time after an exit. */
 const restartMs = 2000;
 
-/** The nodes that ran well before the faults, and have not started well since. A run does not wait longer for its `unreadyNode`. Pure. */
-export function restartLoops(
-  course: RunCourse,
-  { atMs, isWhole, nodes }: SeenActivity,
-  unreadyNode?: string,
-): readonly RestartLoop[] {
-  if (course.faults.length === 0) return [];
-  return nodes.flatMap((one) => (isWhole || one.node === unreadyNode ? (loopOf(one, course, atMs) ?? []) : []));
+/** The nodes that ran well before the faults, and have not started well since. Pure. */
+export function restartLoops(course: RunCourse, { atMs, isWhole, nodes }: SeenActivity): readonly RestartLoop[] {
+  if (course.faults.length === 0 || !isWhole) return [];
+  return nodes.flatMap((one) => loopOf(one, course, atMs) ?? []);
 }
 
 function loopOf(

@@ -9,13 +9,13 @@ import { testedRoles, type WriteCheck } from './tested-roles.ts';
 /** How far the operations of a run got into the system, and what its roles did. Pure. */
 export function stackFacts(run: GatheredRun): Pick<RunFacts, 'deniedWith' | 'roles' | 'testedRoles' | 'restartLoops'> {
   const { plan, ops, observations } = run;
-  const { activity, reach, unreadyNode } = observations ?? {};
+  const { activity, reach } = observations ?? {};
   const deniedWith = deniedAnswers(ops);
   const denial = deniedWith.length === 0 ? {} : { deniedWith };
   if (activity === undefined) return denial;
   const course = runCourse(ops);
   const roles = roleFacts(plan.roles, course, activity);
-  const loops = plan.judgesReach === true ? restartLoops(course, activity, unreadyNode) : [];
+  const loops = plan.judgesReach === true ? restartLoops(course, activity) : [];
   return {
     ...denial,
     roles,

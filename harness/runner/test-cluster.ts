@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
 import { distinctHider, NodeLost } from '#foundation';
 import type { Cluster, Environment, Interferences } from '#interfaces';
-import { givesOldData, isStack, plannedNeeds, playsScenes } from '#nemesis';
+import { givesOldData, isStack, plannedNeeds, playsScenes, roleOfNode } from '#nemesis';
 import { assertionRecords } from '../environments/assertion-files.ts';
 import { RefusedCluster } from '../environments/refused-cluster.ts';
 import { startWatchdog } from '../environments/watchdog/watchdog.ts';
@@ -255,7 +255,13 @@ async function observeCluster(
     (await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: notReady === null }));
   const hasExit = cluster.unexpectedExits().some((exit) => exit.isStuck !== true);
   if (!hasExit && (notReady !== null || stage.outages?.hasAny === true)) execution.onStuck?.();
-  const mayWait = notReady === null && !hasEndedEarly && !isDecided() && stage.outages?.hasAny !== true;
+  // Only the wait shows whether a node that restarts ever comes back.
+  const mayComeBack =
+    plan.judgesReach === true &&
+    profile.promisesRecovery &&
+    roleOfNode(plan, unready.unreadyNode ?? '')?.restarts === true;
+  const mayWait =
+    (notReady === null || mayComeBack) && !hasEndedEarly && !isDecided() && stage.outages?.hasAny !== true;
   const { isVirtual } = traitsOf(plan.environment);
   const activity =
     plan.watchesRoles === true

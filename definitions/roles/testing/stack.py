@@ -1,4 +1,4 @@
-"""A small system of three roles: `db PORT DATA` stores values, `api PORT DB` passes requests on, and `worker DB` has no port. `job`, `login` and `tired` are other workers."""
+"""A small system of three roles: `db PORT DATA` stores values, `api PORT DB` passes requests on, and `worker DB` has no port. `job`, `login`, `tired` and `locking` are other workers, and `site` is another api."""
 import os, socket, sys, time
 
 
@@ -46,11 +46,44 @@ def work(db, rounds='1000000'):
     len(None)
 
 
+def site(port, db):
+    """It pings the database, but only /deep needs it. /private denies all requests, and /session those after a lost ping."""
+    import threading
+    lost = []
+
+    def ping():
+        while True:
+            try:
+                ask(db, b'GET /ping')
+            except OSError as error:
+                lost.append(error)
+            time.sleep(0.1)
+
+    def answer(request):
+        status = 401 if b'/private' in request or (b'/session' in request and lost) else 200
+        return ask(db, request) if b'/deep' in request else b'HTTP/1.1 %d -\r\nConnection: close\r\nContent-Length: 0\r\n\r\n' % status
+
+    threading.Thread(target=ping, daemon=True).start()
+    serve(port, answer)
+
+
+def lock(data, seconds):
+    if os.path.exists(f'{data}/lock') and time.time() - float(open(f'{data}/lock').read()) < int(seconds):
+        sys.exit('another worker has the lock')
+    with open(f'{data}/lock', 'w') as file:
+        file.write(str(time.time()))
+
+
 role, *words = sys.argv[1:]
 if role == 'db':
     serve(words[0], lambda request: stored(request, words[1]))
 elif role == 'api':
     serve(words[0], lambda request: ask(words[1], request))
+elif role == 'site':
+    site(*words)
+elif role == 'locking':
+    lock(*words[1:])
+    work(words[0])
 elif role == 'job':
     ask(words[0], b'GET /job')
 elif role == 'login':
