@@ -113,7 +113,7 @@ export async function composeServices(
       published: Object.fromEntries(listedMappings(service).map((mapping) => mapping.split(':').map(Number))),
     });
   }
-  const ignored = services.flatMap(({ name, image }) => ignoredSettings(file, name, image.settings.health.test));
+  const ignored = services.flatMap(({ name, image }) => ignoredSettings(file, name, image.settings.health.test ?? []));
   return {
     services: hasOldMounts ? services : withNestedFolders(services, mounts.sources),
     ignored,
