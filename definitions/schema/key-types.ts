@@ -237,8 +237,9 @@ export type RoleData = Readonly<{
    * (default: `never`). `always` allows any exit status, also after an uncaught exception or a panic. Fatal signals, reports of
    * sanitizers and `alarms` are still violations. The report counts the restarts. The run is `unknown` if a node keeps failing without
    * a fault. That means two errors before the first fault, or errors for more than 20 seconds after the last one. In a role without
-   * clients, errors between the faults count too. Status 0 and `allowedExits` are no errors. Within ten seconds, one process has to
-   * last a second or end without an error. Otherwise the run is refused at the start, and is not `valid` at the end. A kill or a pause
+   * clients, errors between the faults count too. Status 0 and `allowedExits` are no errors. With `promisesRecovery`, it is a
+   * violation if a node ran well before the faults, and fails at each start after them. Within ten seconds, one process has to last a
+   * second or end without an error. Otherwise the run is refused at the start, and is not `valid` at the end. A kill or a pause
    * between two processes keeps the node down until it is healed. It replaces the restart policy of a Compose service, so that a fault
    * can keep the node down.
    */
