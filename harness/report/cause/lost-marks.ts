@@ -13,7 +13,9 @@ export function afterLostMarks({ verdicts }: Pick<RunFacts, 'verdicts'>, windows
   const [fromMs, toMs] = verdict.spanMs;
   const faults = windows
     .filter(({ injectedNs, healedNs }) => injectedNs / 1e6 <= toMs && (healedNs ?? Infinity) / 1e6 >= fromMs)
-    .flatMap(partsOfWindow);
+    .flatMap(partsOfWindow)
+    // The variants of a kill only concern the network.
+    .map((fault) => (fault.kind === 'kill' ? { kind: fault.kind, nodes: fault.nodes } : fault));
   const endings = faults.filter(({ kind }) => faultTraits(kind).endsNodes === true);
   const phrases = new Set(
     (endings.length > 0 ? endings : faults).map((fault) => faultPhrase(fault, (nodes) => nodes.join(', '), true)),
