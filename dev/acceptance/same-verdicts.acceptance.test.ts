@@ -14,7 +14,7 @@ type Service = Readonly<{ target: 'api' | 'hub'; bug?: string; api?: object; has
   Readonly<{ convictedBy?: never; finding?: never } | { convictedBy: readonly [string, ...string[]]; finding: RegExp }>;
 
 const environments = ['sim', 'docker'];
-const windowSeconds = 4;
+const windowSeconds = 5;
 
 const kills = ['kill', 'kill:vanish', 'kill:move', 'kill:vanish-move', 'restart', 'crash', 'error'] as const;
 const stuck = /^INVALID: .*after all faults/;
@@ -22,7 +22,7 @@ const lost = /^INVALID: .*(?:lost|read)/;
 const sysctls = {
   'net.ipv4.tcp_keepalive_time': 1,
   'net.ipv4.tcp_keepalive_intvl': 1,
-  'net.ipv4.tcp_keepalive_probes': 2,
+  'net.ipv4.tcp_keepalive_probes': 1,
 };
 const storingIn = (FOLDERS: string): object => ({ environment: { FOLDERS } });
 

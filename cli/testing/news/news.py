@@ -66,7 +66,7 @@ def note_time():
             save('time', b'%d' % time.time())
         except OSError:
             pass
-        time.sleep(0.4)
+        time.sleep(0.25)
 
 
 def claim(path):
@@ -112,6 +112,8 @@ def hear_news(address, bug):
                 link.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, bug != 'deaf')
                 for option in [] if bug == 'patient' else [socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL]:
                     link.setsockopt(socket.IPPROTO_TCP, option, 1)
+                if bug not in ['patient', 'loyal']:
+                    link.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, 1)
                 while next_news(link, bug):
                     heard_at = time.monotonic()
         except OSError:
