@@ -31,8 +31,8 @@ export interface ServiceHooks {
   settle(services: readonly RunningService[], signal: AbortSignal): Promise<readonly string[]>;
 }
 
-/** What a service has exchanged with the others. A connection is listed by at least one of its two ends. */
-export type Contacts = Readonly<{ receivedBytes: number; callers: readonly string[]; callees: readonly string[] }>;
+/** The services with which one has had connections. A connection is listed by at least one of its two ends. */
+export type Contacts = Readonly<{ callers: readonly string[]; callees: readonly string[] }>;
 
 /** `end` is as in `RunningService`. `ports`: those on which it listens for other hosts. */
 export type ServiceState = Readonly<{ address: string; ports: readonly number[]; restarts: number; end: Exit | null }>;
@@ -42,6 +42,8 @@ export interface WatchedService {
   readonly name: string;
   state(): Promise<ServiceState>;
   contacts(): Promise<Contacts>;
+  /** The packets that it has got, by their senders. The count begins with the first call at the latest. */
+  received(): Promise<ReadonlyMap<string, number>>;
   logTail(): Promise<string>;
 }
 

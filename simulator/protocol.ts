@@ -454,6 +454,7 @@ export interface Control {
   fileTable(node: string, pid: number): FileTable | null;
   limitFiles(node: string, pid: number, limit: number): void;
   openPorts(node: string): readonly number[];
+  received(node: string): readonly (readonly [sender: string, packets: number])[];
   contacts(node: string): Contacts;
   traffic(node: string): NodeTraffic;
   /** `nowMs`: the present time of the history. */

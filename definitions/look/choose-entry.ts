@@ -22,10 +22,12 @@ export function chooseEntry(
 
 /** The request that enters where those of users do, and reaches most. Pure. */
 export function webEntry(candidates: readonly SeenService[], all: readonly SeenService[]): WebEntry | null {
+  const rolesOf = (names: readonly string[]): number =>
+    new Set(all.flatMap(({ name, role }) => (names.includes(name) ? role : []))).size;
   const entries = candidates.flatMap((service): WebEntry[] => {
     const request = best(
       service.requests.filter((one) => quality(one) > 0 && !isMailServer(service)),
-      (one) => [quality(one), one.reaches.length, service.published.includes(one.port)],
+      (one) => [quality(one), rolesOf(one.reaches), service.published.includes(one.port)],
     );
     return request === null ? [] : [{ kind: 'web', service, request }];
   });

@@ -7,19 +7,21 @@ import { HttpConnection } from '../yaml/http-connection.ts';
 export type TriedRequest = Readonly<{ port: number; path: string; status: number | null; reaches: readonly string[] }>;
 
 /** `host`: the header. */
-type Target = Readonly<{ address: string; port: number; host: string; paths: readonly string[] }>;
+type Target = Readonly<{ name: string; address: string; port: number; host: string; paths: readonly string[] }>;
 type Context = Readonly<{ others: readonly WatchedService[]; patienceMs: number; signal: AbortSignal }>;
 
-/** The bytes that a container has got during each request, and during a pause of the same length after it. */
+/** The packets on a link during some requests, and during a pause of the same length after them, for each round. */
 export type Samples = Readonly<{ busy: number[]; idle: number[] }>;
 
 /** A healthy service may answer with a redirect, or with 401 or 404. */
 export const statusBelow: number = 500;
 
+const notImplemented = 501;
 const answerMs = 10_000;
 /** A service may pass a request on just after its answer. */
 const echoMs = 10;
-const rounds = 8;
+const rounds = 6;
+const requestsPerRound = 3;
 const redirectsMax = 4;
 /** If one path works, the others get only this long to follow. */
 const laggardMs = 15_000;
@@ -34,17 +36,17 @@ export async function tryRequests(
   const tried: TriedRequest[] = [];
   for (const path of paths) {
     const answers: (HttpAnswer | null)[] = [];
-    const works = async (): Promise<boolean> => {
+    const isAnswered = async (): Promise<boolean> => {
       answers.unshift(await get(target, path));
-      return (answers[0]?.status ?? statusBelow) < statusBelow;
+      return (answers[0]?.status ?? statusBelow) < statusBelow || answers[0]?.status === notImplemented;
     };
     const limitMs = tried.some(({ status }) => status !== null && status < statusBelow) ? laggardMs : patienceMs;
-    await waitUntil(works, { timeoutMs: limitMs - clock.nowNs() / 1e6, everyMs: 1000, signal });
+    await waitUntil(isAnswered, { timeoutMs: limitMs - clock.nowNs() / 1e6, everyMs: 1000, signal });
     const status = answers[0]?.status ?? null;
     const next = ownPath(answers[0]?.headers['location'], target, path);
     if (next !== null && paths.size < target.paths.length + redirectsMax) paths.add(next);
-    const isWorthIt = status !== null && status < statusBelow && (status < 400 || tried.length === 0);
-    const reaches = isWorthIt ? await reachedBy(() => get(target, path), others, signal) : [];
+    const isWorthIt = status !== null && status < (tried.length === 0 ? statusBelow : 400);
+    const reaches = isWorthIt ? await reachedBy(target, path, { others, signal }) : [];
     tried.push({ port: target.port, path, status, reaches });
   }
   return tried;
@@ -53,37 +55,41 @@ export async function tryRequests(
 /** Whether the requests have caused traffic. Heartbeats and polls fall into the pauses as often as into the requests. Pure. */
 export function isCaused({ busy, idle }: Samples): boolean {
   const [, usual = 0] = idle.toSorted((a, b) => b - a);
-  const raised = busy.filter((bytes) => bytes > usual).length;
-  // A proxy may give each replica only some of the requests.
-  return idle.every((bytes) => bytes === 0) ? raised >= busy.length / 3 : raised >= busy.length - 1;
+  return busy.filter((packets) => packets > usual).length >= busy.length - 1;
 }
 
+/** It follows the links from the asked container, so the traffic of a busy worker does not hide that of the request. */
 async function reachedBy(
-  request: () => Promise<unknown>,
-  others: readonly WatchedService[],
-  signal: AbortSignal,
+  target: Target,
+  path: string,
+  { others, signal }: Omit<Context, 'patienceMs'>,
 ): Promise<readonly string[]> {
   const clock = new SystemClock();
-  const samples = others.map((): Samples => ({ busy: [], idle: [] }));
-  const count = (): Promise<number[]> => Promise.all(others.map(async (one) => (await one.contacts()).receivedBytes));
+  const links = [target, ...others].flatMap(({ name: from }) =>
+    others.map(({ name: to }, index) => ({ from, to, index, busy: [] as number[], idle: [] as number[] })),
+  );
+  const count = () => Promise.all(others.map((one) => one.received()));
   let before = await count();
   const note = async (kind: keyof Samples): Promise<void> => {
     const now = await count();
-    for (const [index, bytes] of now.entries()) samples[index]?.[kind].push(bytes - (before[index] ?? 0));
+    for (const { from, index, [kind]: samples } of links)
+      samples.push((now[index]?.get(from) ?? 0) - (before[index]?.get(from) ?? 0));
     before = now;
   };
   for (let round = 0; round < rounds; round++) {
     const beganNs = clock.nowNs();
-    await request();
+    for (let sent = 0; sent < requestsPerRound; sent++) await get(target, path);
     // The rounds differ in length, so that no poll keeps step with them.
     await clock.sleep(echoMs + round, signal);
     const tookMs = Math.ceil((clock.nowNs() - beganNs) / 1e6);
     await note('busy');
-    if (round === 1 && samples.every(({ busy }) => busy.every((bytes) => bytes === 0))) return [];
+    if (links.every(({ from, busy }) => from !== target.name || busy[0] === 0)) return [];
     await clock.sleep(tookMs, signal);
     await note('idle');
   }
-  return samples.flatMap((one, index) => (isCaused(one) ? (others[index]?.name ?? []) : []));
+  const reached = new Set([target.name]);
+  for (const name of reached) for (const link of links) if (link.from === name && isCaused(link)) reached.add(link.to);
+  return [...reached].slice(1);
 }
 
 function get({ address, port, host }: Target, path: string): Promise<HttpAnswer | null> {

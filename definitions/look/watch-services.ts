@@ -58,11 +58,11 @@ export async function watchServices(
   const seen: SeenService[] = [];
   for (const [index, { declared, live, state, startMs }] of all.entries()) {
     const ports = protocols[index] ?? [];
-    const others = services.filter((other) => other !== live);
+    const others = all.flatMap((other) => (other.live !== live && other.state.ports.length > 0 ? other.live : []));
     const requests: TriedRequest[] = [];
     // One at a time, so that the traffic has one cause.
     for (const { port } of isStore({ ports }) ? [] : ports.filter(({ protocol }) => protocol === 'http')) {
-      const target = { address: state.address, port, host: request.host, paths: declared.paths };
+      const target = { name: live.name, address: state.address, port, host: request.host, paths: declared.paths };
       requests.push(...(await tryRequests(target, { others, patienceMs: request.startMs, signal })));
     }
     const called = services.map(({ name }) => name).filter((name) => calls.has(`${live.name}>${name}`));

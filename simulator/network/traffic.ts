@@ -22,7 +22,7 @@ export class Traffic {
   #lastWorkNs: number | null = null;
   #wasCalled = false;
   #hasTalked = false;
-  #receivedBytes = 0;
+  readonly #packets = new Map<string, number>();
   readonly #callers = new Set<string>();
   readonly #requestsOfClients = new Set<string>();
   #volumes: readonly Readonly<{ id: string; isReadOnly: boolean }>[] = [];
@@ -47,8 +47,13 @@ export class Traffic {
     };
   }
 
+  /** By their senders. */
+  get packets(): readonly (readonly [string, number])[] {
+    return [...this.#packets];
+  }
+
   get contacts(): Contacts {
-    return { receivedBytes: this.#receivedBytes, callers: [...this.#callers], callees: [] };
+    return { callers: [...this.#callers], callees: [] };
   }
 
   noteMounts(mounts: readonly ContainerMount[]): void {
@@ -80,7 +85,7 @@ export class Traffic {
   noteReceived(from: Host, data: Buffer, isRequest: boolean): void {
     if (isRequest && from !== this.#host) this.requestTimes.note(from);
     if (this.#isOtherNode(from)) {
-      this.#receivedBytes += data.length;
+      this.#packets.set(from.name, (this.#packets.get(from.name) ?? 0) + 1);
       if (isRequest) this.#callers.add(from.name);
       this.#wasCalled ||= isRequest;
       this.#hasTalked ||= !this.#isStarting();

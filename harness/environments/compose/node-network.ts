@@ -167,7 +167,7 @@ export class NodeNetwork implements FilteredNetwork {
   /** It has addresses in place of names. */
   async contacts(): Promise<Contacts> {
     const text = await this.#ask((agent) => agent.ask({ kind: 'contacts' }));
-    return text === undefined ? { receivedBytes: 0, callers: [], callees: [] } : (JSON.parse(text) as Contacts);
+    return text === undefined ? { callers: [], callees: [] } : (JSON.parse(text) as Contacts);
   }
 
   async dial(host: string, port: number, timeoutMs: number, localPort?: number): Promise<DialOutcome> {

@@ -2,6 +2,7 @@ import { type Secrets, waitUntil } from '#foundation';
 import type { Exit, WatchedService } from '#interfaces';
 import { exitOf } from '../docker/container-life.ts';
 import { stampedOutput } from '../docker/container-output.ts';
+import { ruleSet } from '../docker/rule-set.ts';
 import { logText } from '../docker/stamped-lines.ts';
 import { awaitJob } from './await-job.ts';
 import type { NodeNetwork } from './node-network.ts';
@@ -13,6 +14,7 @@ const tailLines = 5;
 /** A container during a look. A helper joins its network, because its image may have no tools. */
 export function watchedContainer(network: NodeNetwork, all: readonly NodeNetwork[], secrets: Secrets): WatchedService {
   let joinedLife = '';
+  let counting: Promise<void> | undefined;
   const named = (addresses: readonly string[]): readonly string[] =>
     all
       .filter((other) => other !== network && other.sources.some((source) => addresses.includes(source)))
@@ -36,8 +38,15 @@ export function watchedContainer(network: NodeNetwork, all: readonly NodeNetwork
       return { address, ports: address === '' ? [] : await network.listeningPorts(), restarts, end: null };
     },
     contacts: async () => {
-      const { receivedBytes, callers, callees } = await network.contacts();
-      return { receivedBytes, callers: named(callers), callees: named(callees) };
+      const { callers, callees } = await network.contacts();
+      return { callers: named(callers), callees: named(callees) };
+    },
+    received: async () => {
+      const others = all.filter((other) => other !== network && other.address !== '');
+      const peers = Object.fromEntries(others.map(({ node, sources }) => [node, sources.join()]));
+      counting ??= network.setRules(ruleSet({ peers, cutSenders: [], ports: null }));
+      await counting;
+      return new Map(Array.from(await network.counters(), ([sender, { passed }]) => [sender, passed]));
     },
     logTail: () => containerLogTail(network.container, secrets),
   };

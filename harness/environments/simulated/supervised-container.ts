@@ -168,6 +168,10 @@ export class SupervisedContainer implements RunningService, WatchedService {
     return { address, restarts, end, ports: ask('openPorts', this.name) };
   }
 
+  async received(): Promise<ReadonlyMap<string, number>> {
+    return new Map(ask('received', this.name));
+  }
+
   async contacts(): Promise<Contacts> {
     return ask('contacts', this.name);
   }

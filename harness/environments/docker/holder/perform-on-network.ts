@@ -64,13 +64,11 @@ async function connectedPeers(): Promise<string> {
 
 /** As `Contacts`, with addresses. The kernel keeps a closed connection for a minute, at the end that has closed it first. */
 async function contacts(): Promise<string> {
-  const devices = (await readFile('/proc/net/dev', 'utf8')).matchAll(/^\s*(?!lo:)\w+:\s*(\d+)/gm);
   const sockets = [...(await tcpTables()).matchAll(/^\s*\d+: \w+:(\w{4}) \w*(\w{8}):\w{4} (\w\w) /gm)];
   const listening = sockets.filter(([, , , state]) => state === '0A').map(([, port]) => port);
   const others = (isCaller: boolean): readonly string[] =>
     sockets.flatMap(([, port, hex = '']) => (listening.includes(port) === isCaller ? addressIn(hex) : []));
-  const receivedBytes = [...devices].reduce((sum, [, bytes]) => sum + Number(bytes), 0);
-  return JSON.stringify({ receivedBytes, callers: others(true), callees: others(false) });
+  return JSON.stringify({ callers: others(true), callees: others(false) });
 }
 
 function addressIn(hex: string): string {
