@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ComposeFile, ComposeService } from '../environments/compose/compose-file.ts';
 import { ignoredSettings } from '../environments/simulated/ignored-settings.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import { causeOf } from '../report/cause/cause.ts';
 import { remedyOf } from '../verdict/remedies.ts';
 import { discountIgnored } from './discount-ignored.ts';
 import type { FaultWindow } from './fault-windows.ts';
@@ -80,4 +82,11 @@ test('the doubt names the setting and the finding, has a remedy, and keeps a hun
     sentence: '"pre_stop" of db, which the simulator ignores, could explain this finding: set: 7 is lost',
   });
   expect(remedyOf(`${first?.sentence} after all faults had ended`)).toContain('--environment docker');
+});
+
+test('the first line of a report names the setting, and not only the exit', () => {
+  const { facts, found } = judged({ read_only: true }, 'kill@db', 'own exit');
+  const plan = { nodes: ['db'], roles: [] } as unknown as RunPlan;
+  const cause = causeOf({ verdict: 'unknown', findings: found, facts, plan }, { ops: [], logs: null, needed: null });
+  expect(cause.sentence).toMatch(/^"read_only" of db/);
 });

@@ -43,7 +43,7 @@ const rules = {
   lostNode: { row: 'a lost node', isOfHarness: true },
   wrongRecord: { row: 'the record of the run is wrong', isOfHarness: true },
   filesDiffer: { row: 'the files of the nodes differ from the record', isOfHarness: true },
-  ignoredSetting: { row: 'a finding that an ignored setting could explain' },
+  ignoredSetting: { row: 'a finding that an ignored setting could explain', isOfHarness: true },
   maybeMessageLoop: { row: 'endless messages, which may be no violation', suspects: 'messageLoop' },
   endedEarly: { row: 'ended at a sign of a violation' },
   recoverySkipped: { row: 'cut short before the check of recovery' },
