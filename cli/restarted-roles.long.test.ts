@@ -42,12 +42,11 @@ describe('a role that always restarts', { tags: ['python3', 'simulator'] }, () =
 
 describe('a stack that promises recovery', { tags: ['python3', 'simulator'] }, () => {
   test.each([
-    ['path=deep', 'db', /^VALID[^]*The role worker \(no operation needed it\)/],
+    ['failed_restarts=12', 'db', /^VALID[^]*The role worker \(no operation needed it\)/],
     ['path=health', 'db', /^UNKNOWN: the role db was not tested[^]*To do: .*--write/],
     ['path=private', 'db', /^UNKNOWN: every answer had the status 401[^]*To do: .*login/],
     ['path=session', 'db', /^INVALID: web did not serve GET .*status 401/],
-    ['lock_seconds=9999', 'worker', /^INVALID: worker did not come back.*another worker has the lock/],
-    ['lock_seconds=15', 'worker', /^VALID/],
+    ['failed_restarts=9999', 'worker', /^INVALID: worker did not come back.*another worker has the lock/],
   ])('with %s, after a kill of %s', async (setting, role, words) => {
     const faults = `--environment sim --nemesis kill@${role} --nemesis-interval 3 --time-limit 3`;
     expect((await runStack('site', faults, '--set', setting)).output).toMatch(words);

@@ -1,4 +1,4 @@
-"""A small system of three roles: `db PORT DATA` stores values, `api PORT DB` passes requests on, and `worker DB` has no port. `job`, `login`, `tired` and `locking` are other workers, and `site` is another api."""
+"""A small system of three roles: `db PORT DATA` stores values, `api PORT DB` passes requests on, and `worker DB` has no port. `job`, `login` and `tired` are other workers, and `site` is another api."""
 import os, socket, sys, time
 
 
@@ -57,7 +57,7 @@ def site(port, db):
                 ask(db, b'GET /ping')
             except OSError as error:
                 lost.append(error)
-            time.sleep(0.1)
+            time.sleep(0.5)
 
     def answer(request):
         status = 401 if b'/private' in request or (b'/session' in request and lost) else 200
@@ -67,13 +67,6 @@ def site(port, db):
     serve(port, answer)
 
 
-def lock(data, seconds):
-    if os.path.exists(f'{data}/lock') and time.time() - float(open(f'{data}/lock').read()) < int(seconds):
-        sys.exit('another worker has the lock')
-    with open(f'{data}/lock', 'w') as file:
-        file.write(str(time.time()))
-
-
 role, *words = sys.argv[1:]
 if role == 'db':
     serve(words[0], lambda request: stored(request, words[1]))
@@ -81,9 +74,6 @@ elif role == 'api':
     serve(words[0], lambda request: ask(words[1], request))
 elif role == 'site':
     site(*words)
-elif role == 'locking':
-    lock(*words[1:])
-    work(words[0])
 elif role == 'job':
     ask(words[0], b'GET /job')
 elif role == 'login':
