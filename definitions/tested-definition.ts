@@ -37,6 +37,7 @@ import { canRunInContainers, externalNodes, hasPrograms } from './nodes/node-ori
 import { secretsOfRun } from './nodes/secrets-of-run.ts';
 import type { Launch } from './nodes/shared-launch.ts';
 import { settingsWithSecrets, storedSetting } from './nodes/stored-settings.ts';
+import { tearsNoWrites } from './nodes/tears-no-writes.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
 import { withoutSecretWords } from './nodes/without-secret-words.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
@@ -219,12 +220,14 @@ function huntOffer(definition: SystemDefinition): HuntOffer {
   );
   return {
     ...definition.hunt,
-    byDefault: definition.spoken?.cluster.faults ?? [],
-    untested: definition.spoken?.cluster.untested ?? [],
-    ...(definition.pasted?.addsPower === true && {
-      byDefault: ['power'],
-      untested: ['power failures that tear a write. To try them, add "hunt: { faults: [power] }"'],
-    }),
+    byDefault: definition.pasted?.addsPower === true ? ['power'] : (definition.spoken?.cluster.faults ?? []),
+    untested: [
+      ...(definition.spoken?.cluster.untested ?? []),
+      ...(tearsNoWrites(definition)
+        ? ['power failures that tear a write. To try them, add "hunt: { faults: [power] }"']
+        : []),
+    ],
+    beginsWithBlackout: definition.spoken !== undefined,
     settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),
     // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
     without: [

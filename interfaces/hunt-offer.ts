@@ -14,6 +14,8 @@ export type HuntOffer = Readonly<{
   without?: readonly string[];
   /** Whether dense runs keep its usual rate and number of clients, because each operation is expensive (default: false). */
   keepsLoad?: boolean;
+  /** Whether the first run ends all nodes at once, because its set-up is more likely wrong than its code (default: false). */
+  beginsWithBlackout?: boolean;
   /** The numbers of nodes that dense runs take in turn; the first is the usual one. */
   nodes?: readonly number[];
 }>;

@@ -126,6 +126,8 @@ export const policy = {
     rate: { busyShare: 0.25, quietFactor: 0.25, simulatedMax: 200 },
     /** The run with a window for each untried slow kind. It has enough time for most changes of leader, and reads and writes in each window. */
     eachKind: { lengthMs: 10_000, rate: 12 },
+    /** The run that ends all nodes at once. A server that syncs several times a second still has a write to lose. */
+    blackout: { lengthMs: 4000, rate: 30 },
     /** A run has `count` windows of scenes. Those take their own time, so a window covers only the recovery. */
     scenes: { count: 2, length: 4, lengthMsMin: 2000, rate: 10 },
   },

@@ -2,7 +2,13 @@ import type { Capability } from '#interfaces';
 import { faultSource, namedFaults, type SingleKind } from './fault-kinds.ts';
 
 /** An entry of `--nemesis`, as data. `name`: of a kind of fault, a custom fault or an action. `losesPower`: a crash ends in a power failure. */
-export type FaultChoice = Readonly<{ name: string; variant?: string; losesPower?: true; isAtLeader?: true }>;
+export type FaultChoice = Readonly<{
+  name: string;
+  variant?: string;
+  losesPower?: true;
+  isAtLeader?: true;
+  isAtAll?: true;
+}>;
 
 /** The choices for one kind of fault. `whole`: the one for all its variants; null: some must not be drawn. */
 export type SurvivedFault = Readonly<{
@@ -12,8 +18,14 @@ export type SurvivedFault = Readonly<{
   variants: readonly FaultChoice[];
 }>;
 
-export function printFault({ name, variant, losesPower, isAtLeader }: FaultChoice): string {
-  return [name, variant !== undefined && `:${variant}`, losesPower && '+power', isAtLeader && '@leader']
+export function printFault({ name, variant, losesPower, isAtLeader, isAtAll }: FaultChoice): string {
+  return [
+    name,
+    variant !== undefined && `:${variant}`,
+    losesPower && '+power',
+    isAtLeader && '@leader',
+    isAtAll && '@all',
+  ]
     .filter(Boolean)
     .join('');
 }

@@ -35,6 +35,7 @@ import { digestOf, statusOf, tryRequest } from './own-state.ts';
 import { possibleImages } from './possible-images.ts';
 import { ProbeErrors } from './probe-errors.ts';
 import { readSecrets } from './secrets.ts';
+import { tearsNoWrites } from './tears-no-writes.ts';
 import { imageSource } from './versions.ts';
 
 export type DefinedSystemParts = NodesInRoles &
@@ -226,7 +227,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     needsFolderSync: definition.needsFolderSync === true,
     startsSynced: definition.spoken !== undefined,
     // Marks ask whether acknowledged data survives. Some databases promise to start on a torn file only after a repair.
-    ...(definition.pasted?.addsPower === true && { startsSynced: true, tearsNoWrites: true }),
+    ...(tearsNoWrites(definition) && { startsSynced: true, tearsNoWrites: true }),
     allowedExits: definition.allowedExits ?? [],
     logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,
@@ -235,7 +236,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     possibleImages: () => possibleImages(definition, parts.settings, parts.image),
     ...definedClaims(definition, parts, secrets),
     prepare: async (first, signal) => {
-      await prepareAt(at(first), parts, secrets);
+      await prepareAt({ ...at(first), ...(definition.spoken && { removed: signal }) }, parts, secrets);
       if (parts.workload.split(',').includes(marksName))
         await definition.pasted?.prove(at({ ...first, ...first.cluster?.find(servesClients) }), signal);
       const failed = (key: string): string => `${name}: "${key}" failed at ${first.node}`;

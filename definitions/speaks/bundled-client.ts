@@ -25,6 +25,8 @@ export type Promises = Readonly<{
   without?: readonly string[];
   needs?: 'majority';
   recovers: boolean;
+  /** Whether it starts by itself after a power failure has torn a write (default: false). */
+  repairsTornWrites?: boolean;
   /** Whether the copies of all nodes become equal, which `ownSet` then checks (default: false). */
   converges?: boolean;
   /** What it does not promise. Each text continues `Not tested:`, and has no full stop. */

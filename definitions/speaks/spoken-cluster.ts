@@ -56,8 +56,15 @@ export async function spokenCluster(
       .map(mountOf)
       .flatMap(({ type, target }) => (type === 'volume' ? target : [])),
   );
+  const { faults = [], without = [], ...promises } = client.promises(settings);
+  const { faults: asked = [], without: excluded = [] } = definition.hunt ?? {};
+  // A system that need not survive a kill need not survive any other end.
+  const isOpen = (fault: string): boolean =>
+    ![...asked, ...excluded, ...(excluded.includes('kill') ? faults : [])].includes(fault);
   const cluster = {
-    ...client.promises(settings),
+    ...promises,
+    faults: faults.filter(isOpen),
+    without: without.filter(isOpen),
     nodes,
     ports: settings
       .values(

@@ -28,7 +28,6 @@ export function withBundledClient(
       ask(await servers.at(at));
   const { leader, ownSet } = nodes.length > 1 ? client : { leader: undefined, ownSet: undefined };
   const ofRole = { ...(needs !== undefined && { needs }), ...(data !== undefined && { data }) };
-  const isOpen = (fault: string): boolean => ![hunt.faults, hunt.without].flat().includes(fault);
   return withNodesOf(definition, {
     ...(Object.keys(roles ?? {}).length <= 1 && ofRole),
     ...(leader !== undefined && { leader: asking(leader) }),
@@ -42,9 +41,9 @@ export function withBundledClient(
     load: { rate: '50', ...definition.load },
     hunt: {
       ...hunt,
-      faults: [...(hunt.faults ?? []), ...faults.filter(isOpen)],
+      faults: [...(hunt.faults ?? []), ...faults],
       // The script of an image does not promise to survive a crash while it creates the data.
-      without: [...(hunt.without ?? []), ...without.filter(isOpen), 'first-start'],
+      without: [...(hunt.without ?? []), ...without, 'first-start'],
     },
     prepare: (first) => prepare(first, { servers, client, speaks, timeoutMs: startSeconds * 1000 }),
     workloads: Object.fromEntries(Object.entries(client.workloads).map(([name, open]) => [name, asking(open)])),
@@ -77,6 +76,13 @@ async function prepare(
     );
     return last.why === null;
   };
-  if (!(await waitUntil(attempt, { timeoutMs, everyMs: 500, pauseShare: 0.1 })))
+  if (
+    !(await waitUntil(attempt, {
+      timeoutMs,
+      everyMs: 500,
+      pauseShare: 0.1,
+      ...(first.removed && { signal: first.removed }),
+    }))
+  )
     throw new UsageError(`"speaks: ${speaks.system}": ${last.why}.`);
 }

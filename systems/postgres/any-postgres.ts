@@ -29,11 +29,12 @@ export function anyPostgres(): BundledClient {
       ];
     },
     promises: (settings) => {
-      if (settings.servers.length === 1) return { faults: ['power'], recovers: true };
+      if (settings.servers.length === 1) return { faults: ['power'], recovers: true, repairsTornWrites: true };
       const failsOver = settings.mentions(/patroni|spilo|repmgr|stolon|pg_?auto_?(?:ctl|failover)/i);
       return {
         faults: ['power'],
         recovers: false,
+        repairsTornWrites: true,
         converges: true,
         traits: failsOver ? ['failover'] : [],
         untested: [

@@ -36,12 +36,7 @@ function durability(settings: ServerSettings, failsOver: boolean): Omit<Promises
   // Whoever asks for a sync of each write expects a log, so it is a finding if the log is off.
   const hasLog = all(keepsLog) || syncs('always');
   // `no` gives up the default, which loses at most a second.
-  if (hasLog && syncs('no')) return { faults: ['power'] };
-  if (syncs('always') && !failsOver)
-    return {
-      without: ['power'],
-      untested: ['power failures, because Redis may need "redis-check-aof" to start after one'],
-    };
+  if (hasLog && (syncs('no') || (syncs('always') && !failsOver))) return { faults: ['power'] };
   if (hasLog && !failsOver)
     return {
       without: ['power'],

@@ -65,6 +65,7 @@ export class Combinations {
   readonly hasNewContainers: boolean;
   /** As in `HuntOffer`. */
   readonly keepsLoad: boolean;
+  readonly beginsWithBlackout: boolean;
   /** Whether a run can end at its first violation. The commands of a set-up decide themselves when they end. */
   readonly canEndEarly: boolean;
   /** Whether the runs of two builds can be compared step by step. */
@@ -120,6 +121,7 @@ export class Combinations {
     this.isStack = isStack({ roles });
     this.actions = Object.keys(actions);
     this.keepsLoad = system.hunt?.keepsLoad === true;
+    this.beginsWithBlackout = system.hunt?.beginsWithBlackout === true;
     this.canEndEarly = can.has('supervision') && !this.keepsLoad;
     this.canCompare = can.has('supervision');
     this.strikesFirstStart = can.has('supervision') && !without.includes(firstStartName) && !this.isStack;

@@ -8,6 +8,7 @@ import { traitsOf } from '../../plan/environment-traits.ts';
 import type { HuntMemory } from '../memory/hunt-memory.ts';
 import type { Combination } from '../runs/combination.ts';
 import type { PlanAttempt } from '../runs/hunt-runs.ts';
+import { blackoutRun } from './blackout-run.ts';
 import type { Combinations } from './combinations.ts';
 import { DenseDraws, isDense, wholeSeconds } from './dense-draws.ts';
 import { isTurn } from './is-turn.ts';
@@ -36,6 +37,7 @@ export class HuntDraws {
   readonly #circumstances: HuntCircumstances;
   /** The numbers of nodes that have started. */
   readonly #usable: Set<number | undefined>;
+  #isFirst = true;
   #count = 0;
   #raceRuns = 0;
   #serviceRuns = 0;
@@ -52,6 +54,10 @@ export class HuntDraws {
   }
 
   draw(seed: number): Combination {
+    const blackout =
+      this.#isFirst && this.#combinations.beginsWithBlackout ? blackoutRun(this.#combinations, seed) : null;
+    this.#isFirst = false;
+    if (blackout !== null) return blackout;
     const racing = this.races.draw(seed, (plain) => this.#drawDense(plain, []));
     this.#raceRuns += Number(racing !== null);
     if (racing !== null) return racing;

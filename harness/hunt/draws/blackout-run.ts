@@ -1,0 +1,32 @@
+import { policy } from '#nemesis';
+import type { Combination } from '../runs/combination.ts';
+import type { Combinations } from './combinations.ts';
+
+/** Each of them loses all that the later ones lose. */
+const endings = ['power', 'kill', 'stop'];
+
+/**
+ * A short run that ends all nodes at once. No replica can then give lost data back, so it shows a setting that turns off syncs or keeps the
+ * data in the wrong place. Null: the options or the system allow none.
+ */
+export function blackoutRun(combinations: Combinations, seed: number): Combination | null {
+  if (combinations.fixed.when !== undefined) return null;
+  const { workload, set } = combinations.draw(seed, { seesMost: true });
+  const allowed = combinations.faults({ workload, set }).map(({ name }) => name);
+  const ending = endings.find((name) => allowed.includes(name));
+  const faults = allowed
+    .filter((name) => name === ending || name === 'recreate')
+    .map((name) => ({ name, isAtAll: true }) as const);
+  const { lengthMs: intervalMs, rate } = policy.windows.blackout;
+  const one = {
+    seed,
+    sort: 'blackout',
+    workload,
+    set,
+    faults,
+    intervalMs,
+    rate,
+    timeLimitMs: faults.length * intervalMs,
+  };
+  return faults.length > 0 && combinations.refusal(one) === null ? one : null;
+}
