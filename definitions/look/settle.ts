@@ -37,7 +37,12 @@ function settleOpenKeys(written: YamlDefinition, seen: readonly SeenService[]): 
   const entry = entryOf(written, lasting);
   const front = entry === null ? [] : entry.kind === 'web' ? [entry.service] : entry.services;
   const parts = systemParts([...front, ...lasting.filter(isFixed)], lasting);
-  refuseFailures(lasting, { parts, entry, isChosen: writtenClientRole(written) !== undefined });
+  refuseFailures(lasting, {
+    parts,
+    entry,
+    isChosen: writtenClientRole(written) !== undefined,
+    isClosed: written.reachesOutside === false,
+  });
   const clientRole = writtenClientRole(written) ?? front[0]?.role;
   if (clientRole === undefined || (entry === null && !hasWorkload(written))) throw noEntry(lasting);
   // The primary and its replicas may have different commands, but a client needs them in one role.
@@ -114,7 +119,8 @@ function refuseFailures(
     parts,
     entry,
     isChosen,
-  }: Readonly<{ parts: readonly SeenService[]; entry: Settlement['entry']; isChosen: boolean }>,
+    isClosed,
+  }: Readonly<{ parts: readonly SeenService[]; entry: Settlement['entry']; isChosen: boolean; isClosed: boolean }>,
 ): void {
   const works = isChosen || (entry?.kind === 'web' && isDeep(entry));
   for (const one of all) {
@@ -132,8 +138,9 @@ function refuseFailures(
           ? 'never listened for other hosts'
           : `failed each request (GET ${requests[0]?.path}: ${requests[0]?.status ?? 'no answer'})`;
     const tail = logTail.trim().replaceAll('\n', ' / ').slice(-tailLengthMax);
+    const hint = isClosed ? ' If it needs other machines, write "reachesOutside: true" and use Docker.' : '';
     throw new UsageError(
-      `${name} ${what}, without any fault. If your system does not need it, remove the role ${role}. ${tail === '' ? 'Its log is empty.' : `Its log ends with: ${tail}`}`,
+      `${name} ${what}, without any fault. If your system does not need it, remove the role ${role}.${hint} ${tail === '' ? 'Its log is empty.' : `Its log ends with: ${tail}`}`,
     );
   }
 }

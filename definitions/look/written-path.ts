@@ -1,3 +1,5 @@
+import { isInAnyText } from '#foundation';
+
 /** A parameter with such a name may hold a secret that no variable has. */
 const secretName = /pass|pwd|secret|token|key|auth|sig|credential/i;
 
@@ -6,6 +8,8 @@ export function writtenPath(path: string, secrets: readonly string[]): string {
   const isPlain = (text: string): boolean =>
     /^[\w/.~%?=&,:+@-]+$/.test(text) &&
     !secretName.test(text.replace(/^[^?]*/, '')) &&
-    !secrets.some((secret) => text.includes(secret) || text.includes(encodeURIComponent(secret)));
+    !secrets.some(
+      (secret) => !isInAnyText(secret) && (text.includes(secret) || text.includes(encodeURIComponent(secret))),
+    );
   return [path, path.replace(/\?.*/, '')].find(isPlain) ?? '/';
 }

@@ -1,9 +1,8 @@
-import { type Secrets, waitUntil } from '#foundation';
+import { hiddenSecrets, type Secrets, waitUntil } from '#foundation';
 import type { Exit, WatchedService } from '#interfaces';
 import { exitOf } from '../docker/container-life.ts';
 import { stampedOutput } from '../docker/container-output.ts';
 import { ruleSet } from '../docker/rule-set.ts';
-import { logText } from '../docker/stamped-lines.ts';
 import { awaitJob } from './await-job.ts';
 import type { NodeNetwork } from './node-network.ts';
 
@@ -66,6 +65,6 @@ export function awaitContainerJob(
 }
 
 async function containerLogTail(container: NodeNetwork['container'], secrets: Secrets): Promise<string> {
-  const text = logText(await stampedOutput(container, 0), secrets, []);
+  const text = hiddenSecrets((await stampedOutput(container, 0)).map(({ text }) => text).join(''), secrets);
   return text.trimEnd().split('\n').slice(-tailLines).join('\n');
 }
