@@ -7,6 +7,8 @@ KEY, IPC_CREAT = 4711, 0o1000
 
 
 def life():
+    for place in PLACES:
+        os.makedirs(place, exist_ok=True)
     for look in [ids, children, signals, leftovers, settings]:
         say(f'{look.__name__}:', *look())
     # The container ends with this process, although a thread and a child still run.
@@ -110,7 +112,7 @@ def crash():
     if os.getpid() == 1:
         libc.sethostname(b'other', 5)
         error_of(socket.gethostbyname, 'absent.invalid')
-    open('/opt/made' if os.getpid() == 1 else '/mnt/made', 'w')
+    open('/made' if os.getpid() == 1 else '/mnt/made', 'w')
     fork(signal.pause)
     thread(ctypes.string_at, 0).join()
 
