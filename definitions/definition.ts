@@ -86,6 +86,8 @@ export type SystemDefinition = DefinitionData &
       logins: readonly (readonly [name: string, value: string])[];
       prove: (at: ClusterNode, signal?: AbortSignal) => Promise<void>;
     }>;
+    /** @internal The written keys of a YAML file with `look`, until a look has settled the others. */
+    openKeys?: YamlDefinition;
     /** @internal Whether its probes may start programs, and so need `removed` of their nodes. */
     startsPrograms?: boolean;
     /** @internal Whether it is a YAML definition whose clients, probes and actions are all plain HTTP requests. */
@@ -198,8 +200,6 @@ export type DefinitionFunctions = Readonly<{
   customWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** @deprecated The earlier name of `customWorkloads`. */
   ownWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
-  /** @internal The written keys of a YAML file with `look`, until a look has settled the others. */
-  openKeys?: YamlDefinition;
   /** For each workload name, a function that opens a client session at a node. */
   workloads: Readonly<Record<string, (at: ClusterNode, s: Settings) => Promise<Session> | Session>>;
 }>;

@@ -32,22 +32,24 @@ export async function tryRequests(
   { others, patienceMs, signal }: Context,
 ): Promise<readonly TriedRequest[]> {
   const clock = new SystemClock();
-  const paths = new Set(target.paths);
+  const paths = [...target.paths];
   const tried: TriedRequest[] = [];
   for (const path of paths) {
     const answers: (HttpAnswer | null)[] = [];
     const isAnswered = async (): Promise<boolean> => {
-      answers.unshift(await get(target, path));
+      answers.unshift(await get(target, path, tried.length === 0 ? patienceMs : answerMs));
       return (answers[0]?.status ?? statusBelow) < statusBelow || answers[0]?.status === notImplemented;
     };
     const limitMs = tried.some(({ status }) => status !== null && status < statusBelow) ? laggardMs : patienceMs;
     await waitUntil(isAnswered, { timeoutMs: limitMs - clock.nowNs() / 1e6, everyMs: 1000, signal });
     const status = answers[0]?.status ?? null;
     const next = ownPath(answers[0]?.headers['location'], target, path);
-    if (next !== null && paths.size < target.paths.length + redirectsMax) paths.add(next);
-    const isWorthIt = status !== null && status < (tried.length === 0 ? statusBelow : 400);
+    const goesOn = next !== null && !paths.includes(next) && paths.length < target.paths.length + redirectsMax;
+    if (goesOn) paths.splice(tried.length + 1, 0, next);
+    const isWorthIt = !goesOn && status !== null && status < (tried.length === 0 ? statusBelow : 400);
     const reaches = isWorthIt ? await reachedBy(target, path, { others, signal }) : [];
     tried.push({ port: target.port, path, status, reaches });
+    if (status !== null && status < 300 && reaches.length === others.length) break; // no path can be better
   }
   return tried;
 }
@@ -92,11 +94,11 @@ async function reachedBy(
   return [...reached].slice(1);
 }
 
-function get({ address, port, host }: Target, path: string): Promise<HttpAnswer | null> {
+function get({ address, port, host }: Target, path: string, limitMs = answerMs): Promise<HttpAnswer | null> {
   const connection = new HttpConnection(null);
   const request = { host: address, port, method: 'GET', target: path, headers: { Host: host }, body: null };
   return connection
-    .send(request, { isSent: false, from: null, status: null }, answerMs)
+    .send(request, { isSent: false, from: null, status: null }, limitMs)
     .catch(() => null)
     .finally(() => connection.close());
 }

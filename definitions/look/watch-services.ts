@@ -39,6 +39,7 @@ type Watched = {
 const serverMs = 120_000;
 /** Only time tells a slow job from a worker. Simulated time is cheap. */
 const portlessMs = { short: 30_000, long: 180_000 } as const;
+const firstAnswerMs = 20_000;
 /** A server opens its ports one after another, and may never open some that the file lists. */
 const quietMs = { complete: 2000, incomplete: 15_000 } as const;
 
@@ -113,12 +114,12 @@ async function waitForStart(
   return calls;
 }
 
+/** An application may set up its database in its first request, which a second one must not disturb. So the main port gets more time. */
 async function portsOf({ declared: { listed }, state: { address, ports } }: Watched): Promise<SeenService['ports']> {
   const inOrder = new Set([...listed.filter((port) => ports.includes(port)), ...ports.toSorted((a, b) => a - b)]);
-  const ask = (answerMs?: number): Promise<SeenService['ports']> =>
-    Promise.all([...inOrder].map(async (port) => ({ port, protocol: await portProtocol(address, port, answerMs) })));
-  const first = await ask();
-  // Many servers listen before they can answer.
-  const isMute = first.every(({ protocol }) => protocol === 'unknown' || protocol === 'closed');
-  return (isMute ? await ask(quietMs.incomplete) : first).filter(({ protocol }) => protocol !== 'closed');
+  const asked = [...inOrder].map(async (port, at) => ({
+    port,
+    protocol: await portProtocol(address, port, at === 0 ? firstAnswerMs : undefined),
+  }));
+  return (await Promise.all(asked)).filter(({ protocol }) => protocol !== 'closed');
 }
