@@ -34,15 +34,18 @@ export function coincidence(
   return isMany || met.length > (1 - shareMin) * operations.length ? 'unclear' : 'chance';
 }
 
-/** The requests in a millisecond outside the busy times. Those within `burstMs` count once, because they meet the same operation. */
+/**
+ * The requests in a millisecond outside the busy times. Those within `burstMs` count once, because they meet the same operation. A service
+ * may log out just after its answer, so that moment is busy too.
+ */
 function idleRate(timesMs: readonly number[], busy: readonly Span[], burstMs: number): number {
   const spans = busy.toSorted((one, other) => one.fromMs - other.fromMs);
-  let [idleMs, bursts, endMs] = [0, 0, spans[0]?.toMs ?? 0];
+  let [idleMs, bursts, endMs] = [0, 0, spans[0]?.fromMs ?? 0];
   for (const { fromMs, toMs } of spans) {
     idleMs += Math.max(0, fromMs - endMs);
     for (let at = firstFrom(timesMs, endMs); (timesMs[at] ?? Infinity) < fromMs; bursts += 1)
       at = Math.max(at + 1, firstFrom(timesMs, (timesMs[at] ?? 0) + burstMs));
-    endMs = Math.max(endMs, toMs);
+    endMs = Math.max(endMs, toMs + burstMs / 4);
   }
   return bursts === 0 ? 0 : bursts / idleMs;
 }

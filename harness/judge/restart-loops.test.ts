@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NodeActivity } from '#interfaces';
-import { restartLoops } from './restart-loops.ts';
+import { mayStillLoop, restartLoops } from './restart-loops.ts';
 import { runCourse } from './role-facts.ts';
 import { timedHistory } from './testing/timed-history.ts';
 
@@ -31,4 +31,14 @@ test.each<[string, Partial<NodeActivity>, boolean]>([
 
 test('a run that could not wait accuses no worker', () => {
   expect(loops({ failures: failing(10, 100) }, false)).toBe(false);
+});
+
+test.each<[Partial<NodeActivity>, boolean]>([
+  [{ failures: [{ agoMs: 1000, lifeMs: 100 }] }, true],
+  [{ ageMs: 1000 }, true],
+  [{ ageMs: 6000 }, false],
+  [{ hasFinished: true }, false],
+])('soon after its fault, the run waits for a worker with %j: %s', (own, waits) => {
+  const node = { node: 'n1', ageMs: null, hasFinished: false, failures: [], ...own };
+  expect(mayStillLoop(node, runCourse(timedHistory([], [[5, 10]])), 16_000)).toBe(waits);
 });

@@ -11,11 +11,24 @@ export type RestartLoop = Readonly<{ node: string; starts: number; forMs: number
 
 /** A node starts again within this time after an exit. */
 const restartMs = 2000;
+/** A run watches a new life for this long, because a program may fail only when it has loaded. */
+const provingMs = 5000;
 
 /** The nodes that ran well before the faults, and have not started well since. Pure. */
 export function restartLoops(course: RunCourse, { atMs, isWhole, nodes }: SeenActivity): readonly RestartLoop[] {
   if (course.faults.length === 0 || !isWhole) return [];
   return nodes.flatMap((one) => loopOf(one, course, atMs) ?? []);
+}
+
+/** Whether a node has started again since the first fault, and has neither lasted nor finished a job yet. Pure. */
+export function mayStillLoop(
+  { ageMs, hasFinished, failures }: NodeActivity,
+  { firstFaultMs }: RunCourse,
+  atMs: number,
+): boolean {
+  const last = failures.at(-1);
+  if (atMs - (ageMs ?? 0) < firstFaultMs || (last?.isMended ?? hasFinished)) return false;
+  return (ageMs ?? 0) < provingMs;
 }
 
 function loopOf(

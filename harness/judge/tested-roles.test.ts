@@ -31,6 +31,7 @@ test.each<[string, Stack, string]>([
   ['one that only the code names', { web: {}, db: { ...store, callers: ['web'] } }, 'db!'],
   ['one without a volume, behind a proxy', { web: { uses: ['api'] }, api: { ...web, ...reached }, db: {} }, 'db!'],
   ['one beside a cache that is reached', { web, db: store, cache: { ...reached, callers: ['web'] } }, 'db!'],
+  ['one without a volume that names its application', { web, db: { uses: ['web'] } }, 'db!'],
   ['one without a fault', { web, db: { ...store, wasHit: false } }, 'db'],
   ['one of which nothing is known', { web, db: { ...store, reach: 'unseen' } }, 'db'],
   ['one that clients do not need', { web, db: { ...store, needs: 0 } }, 'db'],

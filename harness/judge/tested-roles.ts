@@ -63,7 +63,11 @@ function essentialRoles(roles: readonly Role[], { reach, check }: Seen): readonl
 
   const mayBeReached = (role: Role): boolean => !['unreached', 'dropped'].includes(reachOf(role)?.reach ?? '');
   const stores = [...used].filter(({ isDataless }) => isDataless !== true);
-  const ends = [...used].filter((role) => !role.servesClients && usedBy(role).length === 0);
+  // A database often has the name of its application in a variable, which leads back and not further.
+  const ends = [...used].filter(
+    (role, at, all) =>
+      !role.servesClients && usedBy(role).every((other) => all.indexOf(other) < at && usedBy(other).includes(role)),
+  );
   if (check === 'command' && [...stores, ...ends].some(mayBeReached)) return [];
   const mayHaveData = (end: Role): boolean => !stores.some(mayBeReached) || reachOf(end)?.callers.length !== 0;
   return [...stores, ...(ends.some(mayBeReached) ? [] : ends.filter(mayHaveData))]

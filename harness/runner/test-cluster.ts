@@ -255,17 +255,15 @@ async function observeCluster(
     (await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: notReady === null }));
   const hasExit = cluster.unexpectedExits().some((exit) => exit.isStuck !== true);
   if (!hasExit && (notReady !== null || stage.outages?.hasAny === true)) execution.onStuck?.();
+  const judgesLoops = plan.judgesReach === true && profile.promisesRecovery;
   // Only the wait shows whether a node that restarts ever comes back.
-  const mayComeBack =
-    plan.judgesReach === true &&
-    profile.promisesRecovery &&
-    roleOfNode(plan, unready.unreadyNode ?? '')?.restarts === true;
+  const mayComeBack = judgesLoops && roleOfNode(plan, unready.unreadyNode ?? '')?.restarts === true;
   const mayWait =
     (notReady === null || mayComeBack) && !hasEndedEarly && !isDecided() && stage.outages?.hasAny !== true;
   const { isVirtual } = traitsOf(plan.environment);
   const activity =
     plan.watchesRoles === true
-      ? await watchRoles(cluster, { roles: plan.roles, ops, isVirtual, mayWait, signal: stopOrAbandon })
+      ? await watchRoles(cluster, { roles: plan.roles, ops, isVirtual, mayWait, judgesLoops, signal: stopOrAbandon })
       : null;
   const waitMs = reports === null ? digestsMs : Math.min(digestsMs, laggingMsMax);
   const digests = system.digest === undefined ? null : await waitForDigests(cluster, isStuck ? 0 : waitMs, abandon);
