@@ -6,7 +6,7 @@ const computing = [
   '**/*.sim',
   'checker/**/*',
   'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,transaction-runs}',
-  'cli/{ci-job,disk-bugs,documented-steps,export,logs,maelstrom,node-limits,one-screen,restarted-roles,role-members,stacks}',
+  'cli/{ci-job,disk-bugs,documented-steps,export,logs,maelstrom,marks,node-limits,one-screen,restarted-roles,role-members,stacks}',
   'cli/quorum/simulated-paxos',
   'cli/systems/new',
   'cli/search/{aimed-runs,coverage,debugging,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,opening,operator-runs,other-architecture,places,retest,round-test-file,simulation,stops-and-memory,test-files,watching}',

@@ -18,7 +18,8 @@ export type MarkState =
   | Readonly<{ unsure: string }>;
 
 type Mark = Readonly<{ add: Operation; state: MarkState }>;
-type Fault = Readonly<{ fromNs: number; toNs: number; mayErase: boolean }>;
+/** `struckNs`: the start of its heal. A crash or a slow stop may strike at any time until then. */
+type Fault = Readonly<{ fromNs: number; struckNs: number; toNs: number; mayErase: boolean }>;
 
 /** The name of the workload, and of its check. */
 export const marksName = 'marks';
@@ -78,12 +79,11 @@ function checkMarks(ops: readonly Op[], request: string): HistoryVerdict {
       reasons: [`${writes(doubts.length)} could not be read back: ${doubts[0]}`],
     };
   const hidden = marks.length - okCount;
-  const advice = 'give "marks" a "read" that finds one write by {mark} or {id}';
   if (okCount === 0 || !faults.every((fault) => isCovered(fault, marks, operations))) {
     const why =
       hidden === 0
         ? `no write of ${request} was acknowledged and read back`
-        : `the last write before a fault was never shown after it; ${advice}`;
+        : 'the read shows only some writes, and never showed the last one before a fault after it';
     return { kind: 'unknown', model: marksName, code: 'saw-nothing', reasons: [why] };
   }
   const rest =
@@ -142,10 +142,12 @@ function setHistory(marks: readonly Mark[]): ReturnType<typeof tableOfOps> {
 }
 
 /** A fault loses the newest writes first, so the last one before it stands for those that are out of sight. */
-function isCovered({ fromNs }: Fault, marks: readonly Mark[], operations: readonly Operation[]): boolean {
-  const last = marks.findLast(({ add }) => (add.completeNs ?? 0) <= fromNs);
-  if (last === undefined || last.state === 'found') return true;
-  return operations.some(({ invokeNs, output }) => invokeNs > fromNs && itemsOf(output).includes(last.add.key));
+function isCovered({ fromNs, struckNs }: Fault, marks: readonly Mark[], operations: readonly Operation[]): boolean {
+  return [fromNs, struckNs].every((atNs) => {
+    const last = marks.findLast(({ add }) => (add.completeNs ?? 0) <= atNs);
+    if (last === undefined || last.state === 'found') return true;
+    return operations.some(({ invokeNs, output }) => invokeNs > atNs && itemsOf(output).includes(last.add.key));
+  });
 }
 
 function isGone({ state }: Mark): boolean {
@@ -158,9 +160,12 @@ function faultsIn(ops: readonly Op[]): readonly Fault[] {
   );
   return events.flatMap(({ value: { phase, window, fault }, timeNs }) => {
     if (phase !== 'inject' || !isObject(fault)) return [];
-    const heal = events.find(({ value }) => value['phase'] === 'heal' && value['window'] === window);
+    const [healing, heal] = ['healing', 'heal'].map((wanted) =>
+      events.find(({ value }) => value['phase'] === wanted && value['window'] === window),
+    );
     return {
       fromNs: timeNs,
+      struckNs: (healing ?? heal)?.timeNs ?? timeNs,
       toNs: heal?.timeNs ?? Number.POSITIVE_INFINITY,
       mayErase: !harmless.includes(fault['kind']),
     };

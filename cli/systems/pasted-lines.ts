@@ -75,6 +75,7 @@ export function pastedLines({ write, read }: GivenLines, { file, path, secrets }
   const { service, port, line } = take('write', write);
   const marks = { write: line, ...(read !== undefined && { read: take('read', read).line }) };
   const where = `${secretsFolder}/, which Git ignores`;
+  const isBuilt = Object.values(file.services).some(({ build }) => build !== undefined);
   const names = [...kept.keys()].join(', ');
   return {
     service,
@@ -89,6 +90,7 @@ export function pastedLines({ write, read }: GivenLines, { file, path, secrets }
     notes: [
       `Your write goes to port ${port} of ${service}, each time with a new mark that has to come back.`,
       ...(kept.size === 0 ? [] : [`Its credentials are in ${where}. On other machines, set ${names}.`]),
+      ...(kept.size > 0 && isBuilt ? [`Add ${secretsFolder} to your .dockerignore, so that no image gets them.`] : []),
     ],
     keepSecrets: () => keepSecrets(folder, kept),
   };

@@ -139,6 +139,16 @@ test('a page that is the same after an error acknowledges nothing', async () => 
   expect(await modelRun({ get: all, post })).toMatchObject({ kind: 'valid' });
 });
 
+test.each([200, 404, 502])('the proof waits for an application that answers %i while it starts', async (status) => {
+  const post: Model['post'] = (store, { body }) =>
+    store.nowMs < 10_000 ? answer(status, '<p>Starting</p>') : answer(201, insert(store, body));
+  expect(await modelRun({ get: byId, post })).toMatchObject({ kind: 'valid' });
+});
+
+test('a list that never shows the writes around a fault has not passed', async () => {
+  expect(await modelRun({ get: list((rows) => rows.slice(0, 20)) })).toMatchObject({ code: 'saw-nothing' });
+});
+
 test('a capped list in no order of time has no gaps', async () => {
   const get = list((rows) =>
     rows.toSorted((one, other) => ((one.id * 37) % 101) - ((other.id * 37) % 101)).slice(0, 10),

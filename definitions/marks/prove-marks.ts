@@ -75,15 +75,10 @@ class Prover {
   async prove(): Promise<Proof> {
     const trials: Trial[] = [];
     const quick = await this.#repeat(patienceMs.start, async () => {
-      this.#refusals = [];
-      for (const marking of markings(this.#lines.write)) {
-        const trial = await this.#write(marking, together);
-        if (trial !== null) trials.push(trial);
-        const proof = trial && (await this.#complete(trial, false));
-        if (proof !== null) return proof;
-      }
+      const proof = await this.#tryMarkings(trials);
       const [{ status } = { status: 0 }] = this.#refusals;
-      return trials.length === 0 && (status === 0 || status >= 500) ? null : 'none';
+      // A proxy may answer 404 until it knows its application.
+      return proof ?? (trials.length === 0 && (status === 0 || status === 404 || status >= 500) ? null : 'none');
     });
     if (quick !== null && quick !== 'none') return quick;
     if (trials.length === 0) throw this.#refusal();
@@ -94,8 +89,22 @@ class Prover {
       }
       return null;
     });
-    if (late !== null) return late;
+    // A page that asks for patience may have answered the first writes.
+    const proof = late ?? (await this.#tryMarkings([]));
+    if (proof !== null) return proof;
     throw this.#unread(trials[0]?.samples[0]?.answer);
+  }
+
+  /** Adds the writes that were taken to `trials`. */
+  async #tryMarkings(trials: Trial[]): Promise<Proof | null> {
+    this.#refusals = [];
+    for (const marking of markings(this.#lines.write)) {
+      const trial = await this.#write(marking, together);
+      if (trial !== null) trials.push(trial);
+      const proof = trial && (await this.#complete(trial, false));
+      if (proof !== null) return proof;
+    }
+    return null;
   }
 
   /** Two more marks are read at once after their writes, which shows a queue or a cache. */

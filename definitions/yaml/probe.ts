@@ -15,6 +15,7 @@ import { checkPlaceholders } from './check-placeholders.ts';
 import { clientCommand } from './client-command.ts';
 import { type HttpClient, onlyRequest } from './http-client.ts';
 import { namesIn, type YamlSource } from './node-fields.ts';
+import { patientAtFirst } from './patient-at-first.ts';
 import type { ProgramOpener } from './program-client.ts';
 import { isRequestLine, parseRequestLine, type RequestLine } from './request-line.ts';
 
@@ -81,18 +82,26 @@ function requestProbe(given: Given, { name, place, source: { keys }, http }: Con
       ? name === 'leader' && (keys.notLeader?.includes(code) === true || (code >= 300 && code < 400))
       : !status.includes(code) && code !== serverError;
   const isAnswer = (code: number): boolean => saysNo(code) || status?.includes(code) === true;
+  // The stored runs of other definitions repeat only with the usual timeout.
+  const isPatient = name === 'ready' && (keys.look === true || keys.marks !== undefined);
+  const patient = patientAtFirst<Awaited<ReturnType<Probe['ask']>>>();
+  const inTime: typeof patient = isPatient ? patient : (_at, session, ask) => answersInTime(session(), ask);
   return {
     part: line.part,
     expected: line.expected,
     ask: (at, s, key) =>
-      answersInTime(open(port === undefined ? at : { ...at, port: at.namedPorts?.[port] ?? 0 }, s), async (session) => {
-        // A node is also ready if it passes the request on, as it would that of a client.
-        if (name === 'ready' && (port ?? status) === undefined)
-          return session.ready().then(() => ({ ...answerWith(''), verdict: true }));
-        const answer = await session.askOwn(line, { key, isAnswer });
-        if (saysNo(answer.status)) return { ...answer, body: `status ${answer.status}`, verdict: false };
-        return status !== undefined && line.part === null ? { ...answer, verdict: true } : answer;
-      }),
+      inTime(
+        at,
+        () => open(port === undefined ? at : { ...at, port: at.namedPorts?.[port] ?? 0 }, s),
+        async (session) => {
+          // A node is also ready if it passes the request on, as it would that of a client.
+          if (name === 'ready' && (port ?? status) === undefined)
+            return session.ready().then(() => ({ ...answerWith(''), verdict: true }));
+          const answer = await session.askOwn(line, { key, isAnswer });
+          if (saysNo(answer.status)) return { ...answer, body: `status ${answer.status}`, verdict: false };
+          return status !== undefined && line.part === null ? { ...answer, verdict: true } : answer;
+        },
+      ),
   };
 }
 

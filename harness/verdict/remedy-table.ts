@@ -154,6 +154,11 @@ export const remedyTable: readonly RemedySection[] = [
         ['although writes did'],
         'The request for compare-and-set is probably wrong. The message quotes its last error.',
       ],
+      [['the read shows only some writes'], 'Give `marks` a `read` that finds one write by `{mark}` or `{id}`.'],
+      [
+        ['could not be read back'],
+        'The message has the reason. Use a login that outlasts a restart, and lower `--rate` if reads are slow or limited.',
+      ],
       [['no assertion was checked'], 'Add a workload or an action that runs the code with your assertions.'],
       [
         ['is undecided: the limit of'],
