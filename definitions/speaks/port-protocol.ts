@@ -78,8 +78,11 @@ export async function portProtocol(host: string, port: number, answerMs = 3_000)
 }
 
 async function provedBy(handshakes: readonly Handshake[], ask: Ask): Promise<PortProtocol | null> {
-  const answers = await Promise.all(handshakes.map(({ request, answer }) => ask(request, answer)));
-  return handshakes.find(({ answer }, at) => answer.test(answers[at] ?? ''))?.protocol ?? null;
+  const prove = async ({ protocol, request, answer }: Handshake): Promise<PortProtocol> => {
+    if (answer.test((await ask(request, answer)) ?? '')) return protocol;
+    throw new Error(`it does not speak ${protocol}`);
+  };
+  return Promise.any(handshakes.map(prove)).catch(() => null);
 }
 
 /** The ports for routes, gateways and leaf nodes greet in the same way, but with other fields. */

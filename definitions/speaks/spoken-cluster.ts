@@ -47,7 +47,7 @@ export async function spokenCluster(
   );
   const nodes = found.map(({ node }) => node);
   const [servers = [], others = []] = [nodes, Object.keys(services).filter((one) => !nodes.includes(one))].map((some) =>
-    some.map((one) => serviceTexts(services[one] ?? {}, project)),
+    some.map((one) => serviceTexts(one, project)),
   );
   const settings = new ServerSettings(servers, others);
   const logins = chosenLogins(client.logins(settings), speaks, declared);

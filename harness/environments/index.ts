@@ -18,6 +18,7 @@ export { imageOrigin, namedServices } from './compose/project-nodes.ts';
 export type { ProjectSource, UserProject } from './compose/read-project.ts';
 export { roleServices } from './compose/role-services.ts';
 export { unneededServices } from './compose/side-services.ts';
+export { storedFiles } from './compose/stored-files.ts';
 export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
 export { consent, consentFile, consentVariable, rememberConsent } from './docker/controller/consent.ts';
 export { engineWithVirtualRuns } from './docker/controller/engine-with-virtual-runs.ts';

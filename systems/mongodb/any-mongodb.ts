@@ -1,15 +1,31 @@
 import type { Document, MongoClient, MongoClientOptions } from 'mongodb';
-import { atPrimary, type BundledClient, findPrimary, haveOnePrimary, type Server, type Session } from '#definitions';
+import {
+  atPrimary,
+  type BundledClient,
+  DefiniteFailure,
+  findPrimary,
+  haveOnePrimary,
+  NotConnected,
+  type Server,
+  type Session,
+} from '#definitions';
 import { connect, databaseName, driver } from './connect.ts';
+import { hello } from './hello.ts';
 import { registerSession, setSession } from './sessions.ts';
 
 const unauthorized = 13;
+const answerMs = 2_000;
 
 /** MongoDB in a Compose file: alone, as a replica set, or behind routers. */
 export function anyMongodb(): BundledClient {
   let concerns: MongoClientOptions = {};
-  const opening = (sessionOf: (client: MongoClient) => Session) => (at: Server) =>
-    atPrimary(at, isPrimary, async (primary) => sessionOf(await open(primary, concerns)));
+  let isPrepared = false;
+  const opening =
+    (sessionOf: (client: MongoClient) => Session, empty: unknown) =>
+    async (at: Server): Promise<Session> => {
+      if (await haveAllForgotten(at)) return emptySession(at, empty);
+      return atPrimary(at, isPrimary, async (primary) => sessionOf(await open(primary, concerns)));
+    };
   return {
     usualPort: 27_017,
     dataFolders: (settings) => [...settings.values('dbpath'), '/data/db', '/data/configdb'],
@@ -25,7 +41,10 @@ export function anyMongodb(): BundledClient {
       untested: ['weaker concerns than "majority" and "linearizable", because they allow lost writes and stale reads'],
     }),
     ready: async (at) => {
-      const { ismaster, secondary, arbiterOnly, primary } = await hello(at);
+      const { ismaster, secondary, arbiterOnly, primary, isreplicaset } = await hello(at);
+      if (isreplicaset === true && isPrepared) return haveAllForgotten(at);
+      if (isreplicaset === true)
+        throw new NotConnected('it is in no replica set; a job or "prepare" has to initiate one');
       if (arbiterOnly === true) return true; // it has no users
       if (ismaster !== true && !(secondary === true && primary !== undefined)) return false;
       if (at.login.password !== undefined) await ask(at, { ping: 1 });
@@ -41,9 +60,10 @@ export function anyMongodb(): BundledClient {
         .collection('prepared')
         .insertOne({})
         .finally(() => client.close());
+      isPrepared = true;
     },
     leader: isPrimary,
-    workloads: { set: opening(setSession), register: opening(registerSession) },
+    workloads: { set: opening(setSession, []), register: opening(registerSession, null) },
   };
 }
 
@@ -68,13 +88,35 @@ async function isPrimary(at: Server): Promise<boolean> {
   return at.traits.includes('sharded') ? msg === 'isdbgrid' : ismaster === true;
 }
 
-/** It needs no login, which would cost much CPU time. */
-function hello(at: Server): Promise<Document> {
-  return ask({ ...at, login: {} }, { isMaster: 1 });
+/** Whether no member has the configuration of the set, which it stores with its data. Such members refuse all reads. */
+async function haveAllForgotten(at: Server): Promise<boolean> {
+  for (const name of new Set([at.name, ...at.all])) {
+    const member = await at.peer(name);
+    if ((await hello(member))['isreplicaset'] !== true) return false;
+    const client = await open(member, { socketTimeoutMS: answerMs });
+    const stored = await client
+      .db('local')
+      .collection('system.replset')
+      .findOne()
+      .finally(() => client.close());
+    if (stored !== null) return false;
+  }
+  return true;
+}
+
+function emptySession(at: Server, empty: unknown): Session {
+  return {
+    perform: async (f) => {
+      if (f === 'read' && (await haveAllForgotten(at))) return empty;
+      if (f !== 'read' && (await hello(at))['isreplicaset'] === true)
+        throw new DefiniteFailure('it is in no replica set');
+      throw new Error('the replica set was initiated again');
+    },
+  };
 }
 
 async function ask(at: Server, command: Document): Promise<Document> {
-  const client = await open(at, { socketTimeoutMS: 2_000 });
+  const client = await open(at, { socketTimeoutMS: answerMs });
   return client
     .db('admin')
     .command(command)

@@ -20,6 +20,11 @@ export function anyRedis(): BundledClient {
       ...settings.ofProject
         .values('requirepass', '(?:redis|valkey)-password', 'rediscli-auth', 'masterauth')
         .map((password) => ({ password })),
+      ...settings
+        .values('user')
+        .flatMap((user) =>
+          settings.values(String.raw`on\b[^>\n]*(?= >)`).map((rule) => ({ user, password: rule.slice(1) })),
+        ),
       {},
     ],
     promises: redisPromises,
