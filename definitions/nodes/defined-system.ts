@@ -236,7 +236,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     possibleImages: () => possibleImages(definition, parts.settings, parts.image),
     ...definedClaims(definition, parts, secrets),
     prepare: async (first, signal) => {
-      await prepareAt({ ...at(first), ...(definition.spoken && { removed: signal }) }, parts, secrets);
+      await prepareAt({ ...at(first), ...(definition.spoken && signal && { removed: signal }) }, parts, secrets);
       if (parts.workload.split(',').includes(marksName))
         await definition.pasted?.prove(at({ ...first, ...first.cluster?.find(servesClients) }), signal);
       const failed = (key: string): string => `${name}: "${key}" failed at ${first.node}`;

@@ -25,6 +25,8 @@ export type Promises = Readonly<{
   without?: readonly string[];
   needs?: 'majority';
   recovers: boolean;
+  /** Whether it has one leader, which a fault can replace. Only then is `leader` asked, because a hunt waits for a change (default: true). */
+  elects?: boolean;
   /** Whether it starts by itself after a power failure has torn a write (default: false). */
   repairsTornWrites?: boolean;
   /** Whether the copies of all nodes become equal, which `ownSet` then checks (default: false). */

@@ -19,7 +19,7 @@ export function withBundledClient(
   definition: SystemDefinition,
   { speaks, client, spoken }: Readonly<{ speaks: Speaks; client: BundledClient; spoken: Spoken }>,
 ): SystemDefinition {
-  const { nodes, needs, data, recovers, converges = false, faults = [], without = [] } = spoken.cluster;
+  const { nodes, needs, data, recovers, elects = true, converges = false, faults = [], without = [] } = spoken.cluster;
   const { roles, hunt = {}, startSeconds = startSecondsDefault } = definition;
   const servers = new Servers(client, speaks, spoken);
   const asking =
@@ -30,7 +30,7 @@ export function withBundledClient(
   const ofRole = { ...(needs !== undefined && { needs }), ...(data !== undefined && { data }) };
   return withNodesOf(definition, {
     ...(Object.keys(roles ?? {}).length <= 1 && ofRole),
-    ...(leader !== undefined && { leader: asking(leader) }),
+    ...(leader !== undefined && elects && { leader: asking(leader) }),
     ...(ownSet !== undefined && converges && { localRead: asking(ownSet), agreeSeconds }),
     promisesRecovery: recovers,
     ...definition,

@@ -37,7 +37,7 @@ export function anyMongodb(): BundledClient {
     promises: (settings) => ({
       faults: ['power'],
       recovers: true,
-      traits: settings.mentions(/--configdb|\bmongos\b/) ? ['sharded'] : [],
+      ...(settings.mentions(/--configdb|\bmongos\b/) && { traits: ['sharded'], elects: false }),
       untested: ['weaker concerns than "majority" and "linearizable", because they allow lost writes and stale reads'],
     }),
     ready: async (at) => {

@@ -35,6 +35,7 @@ export function anyPostgres(): BundledClient {
         faults: ['power'],
         recovers: false,
         repairsTornWrites: true,
+        elects: failsOver,
         converges: true,
         traits: failsOver ? ['failover'] : [],
         untested: [

@@ -50,7 +50,7 @@ export function anyRedis(): BundledClient {
       for (const key of at.traits.includes('failover') ? keysOf(at) : [])
         replicas.set(key, onlineReplicas(await infoOf(await ownerOf(at, key))));
     },
-    leader: (at) => owns(at, keysOf(at)[0] ?? ''),
+    leader: (at) => owns(at, 'set'),
     ownSet: (at) => withClient(at, (client) => members(client, 'set')),
     workloads: { set: (at) => setSession(at, replicas) },
   };

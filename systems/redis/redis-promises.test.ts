@@ -31,3 +31,8 @@ test('clients wait for the replicas only if one of them may take over', () => {
   expect(redisPromises(settingsOf(['', replica], ['--sentinel'])).traits).toEqual(['failover']);
   expect(redisPromises(settingsOf(['', ''], ['redis-cli --cluster create'])).traits).toEqual(['sharded', 'failover']);
 });
+
+test('a hunt waits for a new primary only if sentinels can elect one', () => {
+  expect(redisPromises(settingsOf(['', replica])).elects).toBe(false);
+  expect(redisPromises(settingsOf(['', replica], ['--sentinel'])).elects).toBe(true);
+});

@@ -23,6 +23,7 @@ export function redisPromises(settings: ServerSettings): Promises {
     // Sentinels and the nodes of a cluster know each other by address.
     without: [...without, ...(failsOver ? ['kill:move'] : [])],
     recovers: isAlone,
+    elects: failsOver && !isSharded,
     converges: !isSharded,
     untested: [...untested, ...(isAlone ? [] : [ofReplicas])],
     traits: [...traits, ...(isSharded ? ['sharded'] : []), ...(failsOver ? ['failover'] : [])],
