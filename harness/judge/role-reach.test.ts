@@ -50,6 +50,7 @@ test.each<[string, (second: number) => boolean, RoleReach['reach']]>([
   ['never', () => false, 'unreached'],
   ['once', (second) => second > 5 && second < 5.1, 'unreached'],
   ['from its fault on', (second) => second > 4, 'unseen'],
+  ['only for a while after its fault', (second) => second > 6.2 && second < 7, 'unseen'],
   ['already before its fault', (second) => second > 3 && second < 6, 'unseen'],
 ])('no requests can be seen, and operations fail %s', (_, fails, reach) => {
   expect(reachOf(null, (second) => ({ type: fails(second) ? 'fail' : 'ok' }))).toBe(reach);

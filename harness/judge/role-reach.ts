@@ -132,6 +132,11 @@ function reachByFaults({ nodes }: Role, { kinds, windows }: Course): Reach | nul
       stopped: new Set(own.flatMap((window) => stoppedIn(window, kind, { others, limitMs }))).size,
       served: successes.filter((one) => absences.some((span) => span.fromMs <= one.fromMs && one.toMs <= span.toMs))
         .length,
+      // A cache or a subscriber serves for a while without the role, so it may fail only after the heal.
+      failedLater: kind.filter(({ isServed, toMs }) => {
+        const hasBegun = ({ fromMs }: Window): boolean => fromMs <= toMs;
+        return !isServed && own.some(hasBegun) && !others.some(hasBegun);
+      }).length,
       isBack: successes.some(({ fromMs }) => fromMs >= healedMs),
       // An operation that also fails without a fault, such as a comparison, proves nothing by its failures.
       isSteady: kind.every(
@@ -147,6 +152,7 @@ function reachByFaults({ nodes }: Role, { kinds, windows }: Course): Reach | nul
   )
     return 'reached';
   if (counts.some(({ stopped, served }) => stopped > served / 4)) return 'unseen';
+  if (counts.some(({ failedLater, isSteady }) => isSteady && failedLater >= attemptsMin.stopped)) return 'unseen';
   const servedAll = counts.reduce((sum, { served }) => sum + served, 0);
   return servedAll >= attemptsMin.served && counts.every(({ served }) => served > 0) ? 'unreached' : null;
 }
