@@ -42,10 +42,15 @@ export class ItemReader implements Reader {
     const dropsOld = oldest !== undefined && !(await has(oldest));
     return async (entry, own) => {
       if (await this.#has(entry, own)) return 'found';
-      if (witness === undefined || !(await this.#has(witness, own))) return { unsure: 'new writes do not show either' };
+      const isInGap = async (): Promise<boolean> =>
+        left !== undefined && left.acknowledgedMs <= entry.sentMs && this.#has(left, own);
+      if (witness === undefined || !(await this.#has(witness, own))) {
+        // An older mark also proves that the read works. But without a deadline, a worker may only be late.
+        const isOverdue = ledger.hasDeadline && !ledger.proof.isVague && (await isInGap());
+        return isOverdue ? 'gone' : { unsure: 'new writes do not show either' };
+      }
       if (dropsOld) return (await this.#hasOlder(entry, all, own)) ? ledger.absent(entry, 'gone') : 'out of sight';
-      const isInGap = left !== undefined && left.acknowledgedMs <= entry.sentMs && (await this.#has(left, own));
-      return ledger.absent(entry, isInGap ? 'gone' : 'gone with all older');
+      return ledger.absent(entry, (await isInGap()) ? 'gone' : 'gone with all older');
     };
   }
 

@@ -44,7 +44,7 @@ export class Ledger {
   readonly #write: PastedRequest;
   readonly #quote: Quote;
   /** Whether the run has waited for the time within which the system promises to show a write. */
-  readonly #hasDeadline: boolean;
+  readonly hasDeadline: boolean;
   #serial: number;
   #lags: boolean;
 
@@ -60,7 +60,7 @@ export class Ledger {
     this.proof = proof;
     this.#write = write;
     this.#quote = quote;
-    this.#hasDeadline = hasDeadline;
+    this.hasDeadline = hasDeadline;
     this.#serial = proof.written.at(-1)?.serial ?? 0;
     this.#lags = proof.lagMs !== null;
     for (const one of proof.written)
@@ -123,7 +123,7 @@ export class Ledger {
   absent({ wasSeen }: Entry, state: 'gone' | 'gone with all older'): MarkState {
     if (wasSeen) return state;
     if (this.proof.isVague) return 'unacknowledged';
-    if (!this.#lags || this.#hasDeadline) return state;
+    if (!this.#lags || this.hasDeadline) return state;
     return {
       unsure: 'writes show only later, and these may still come; say how long that may take with "agreeSeconds"',
     };

@@ -7,6 +7,9 @@ import type { Entry, Ledger, Reader } from './ledger.ts';
 import type { Application } from './line-sender.ts';
 import { type WholeList, wholeList } from './whole-list.ts';
 
+const stoppedText =
+  'the list shows no new writes any more, so they are not stored, or it is full and "read" has to use {mark} or {id}';
+
 /** Reads the marks from a list, which may have pages or a cap. */
 export class ListReader implements Reader {
   readonly #ledger: Ledger;
@@ -56,12 +59,15 @@ export class ListReader implements Reader {
     }
     const hasAll = isComplete();
     const oldest = [...ledger.entries.values()].find(({ serial }) => after.marks.has(serial));
+    // A list that has stopped taking marks may be full, but its application may also have stopped storing them.
+    const hasStopped = !witnesses.some(({ wasSeen }) => wasSeen);
     return async (entry) => {
       if (before.marks.has(entry.serial) || after.marks.has(entry.serial)) return 'found';
       if (oldest === undefined) return { unsure: 'new writes do not show either' };
       const ofOldest = this.#pages.dropsOld ? null : 'gone with all older';
       const loss = hasAll ? (oldest.acknowledgedMs <= entry.sentMs ? 'gone' : ofOldest) : this.#pages.lossOf(entry);
-      return loss === null ? 'out of sight' : ledger.absent(entry, loss);
+      if (loss !== null) return ledger.absent(entry, loss);
+      return hasStopped && !entry.wasSeen ? { unsure: stoppedText } : 'out of sight';
     };
   }
 

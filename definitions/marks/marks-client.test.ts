@@ -146,7 +146,27 @@ test.each([200, 404, 502])('the proof waits for an application that answers %i w
 });
 
 test('a list that never shows the writes around a fault has not passed', async () => {
-  expect(await modelRun({ get: list((rows) => rows.slice(0, 20)) })).toMatchObject({ code: 'saw-nothing' });
+  expect(await modelRun({ get: list((rows) => rows.slice(0, 20)) })).toMatchObject({ kind: 'unknown' });
+  const newest = list((rows) => rows.slice(-10));
+  const get = among(({ rows }) => (rows.length > 30 && rows.length < 60 ? [] : rows), newest);
+  expect(await modelRun({ get })).toMatchObject({ code: 'saw-nothing' });
+});
+
+describe('an application that acknowledges writes after a fault, but stores none', () => {
+  const post: Model['post'] = (store, { body }) =>
+    store.phase === 'during'
+      ? answer(503)
+      : answer(202, { id: store.phase === 'before' ? insert(store, body).id : ++store.lastId });
+
+  test.each([byId, all, list((rows) => rows.slice(-10))])('does not pass (%#)', async (get) => {
+    expect(await modelRun({ get, post })).toMatchObject({ kind: 'unknown', code: 'complains' });
+  });
+
+  test('is convicted after agreeSeconds, unless its older marks do not show either', async () => {
+    expect(await modelRun({ get: byId, post, hasDeadline: true })).toMatchObject({ kind: 'invalid' });
+    const get = among(({ rows, phase }) => (phase === 'before' ? rows : []), byId);
+    expect(await modelRun({ get, post, hasDeadline: true })).toMatchObject({ kind: 'unknown' });
+  });
 });
 
 test('a capped list in no order of time has no gaps', async () => {
