@@ -96,6 +96,11 @@ test('jobs and tools lose their roles, but workers and unused databases keep the
   expect([Object.keys(roles), jobs]).toEqual([['web', 'db', 'cache', 'worker'], ['fill']]);
 });
 
+test('a silent service keeps its role if it has the image of the application, but not with that of the database', () => {
+  const { roles = {} } = settled({ web, db, worker: { names: ['db'], image: 0 }, backup: { names: ['db'], image: 1 } });
+  expect(Object.keys(roles)).toEqual(['web', 'db', 'worker']);
+});
+
 test('all servers of a store become one role, also beside its page and its own database', () => {
   const node = (port: number): Seen => ({ ...listens('postgres', port), image: 9, published: [port], calls: ['lock'] });
   const keys = settled({ lock: listens('etcd'), main: node(1), copy: node(2), page: serves('/ 200 main') });

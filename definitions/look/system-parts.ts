@@ -18,10 +18,12 @@ function isNeeded({ name }: SeenService, { calls, names, requests }: SeenService
 }
 
 /** Whether `other` is a worker, a replica or a second application. A tool has web pages, and comes from somebody else's image. */
-function worksOn(other: SeenService, { name }: SeenService): boolean {
+function worksOn(other: SeenService, { name, image, names, requests }: SeenService): boolean {
   const hasCalled = other.calls.includes(name);
   const isAsked = other.requests.some(({ reaches }) => reaches.includes(name));
   if (other.isBuilt || isStore(other)) return hasCalled || isAsked || other.names.includes(name);
-  if (other.requests.length === 0) return hasCalled;
+  // A worker may be silent until its first job. It mostly has the image of its application, and names the same services.
+  const isTwin = requests.length > 0 && other.image === image && other.names.some((one) => names.includes(one));
+  if (other.requests.length === 0) return hasCalled || isTwin;
   return other.health !== null && (hasCalled || isAsked);
 }
