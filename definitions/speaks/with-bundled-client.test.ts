@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { hiddenSecrets } from '#foundation';
+import type { TestedSystem } from '#harness/plan';
 import { Combinations } from '../../harness/hunt/draws/combinations.ts';
 import { HuntDraws } from '../../harness/hunt/draws/hunt-draws.ts';
 import { HuntMemory } from '../../harness/hunt/memory/hunt-memory.ts';
@@ -88,7 +89,12 @@ test.each<readonly [string, Partial<Promises>, string]>([
   ['docker', { faults: ['power'] }, 'kill@all'],
   ['sim', { faults: ['stop'], without: ['kill'] }, 'stop@all'],
 ])('a hunt in %s with %j begins with %s, and stores no password', (environment, promises, nemesis) => {
-  const tested = testedDefinition({ name: 'db', source: 'db', definition: spoken([], [password], promises), nodes });
+  const tested: TestedSystem = testedDefinition({
+    name: 'db',
+    source: 'db',
+    definition: spoken([], [password], promises),
+    nodes,
+  });
   const combinations = new Combinations(tested, { environment }, null);
   const draws = new HuntDraws(combinations, {
     memory: new HuntMemory(),
