@@ -1,13 +1,13 @@
-# A web service that counts visits in another service. The variable BASE replaces the base image of the Dockerfile.
+# A web service that counts visits and keeps notes in another service. The variable BASE replaces the base image of the Dockerfile.
 x-python: &python
   build: { context: ., args: [BASE] }
   init: true
+  environment: { BUG: "${BUG:-none}" }
 
 services:
   web:
     <<: *python
     command: python3 /web.py
-    environment: { BUG: "${BUG:-none}" }
     ports: ["8000:8000"]
     depends_on: [counter]
     healthcheck:
@@ -16,3 +16,7 @@ services:
     <<: *python
     command: python3 /counter.py
     restart: unless-stopped
+    volumes: ["notes:/data"]
+
+volumes:
+  notes:
