@@ -17,7 +17,7 @@ export function definitionText(draft: Draft, { compose, schema, pasted }: Parts)
   const paths = compose.map((path) => (path.startsWith('../') ? path : `./${path}`));
   const lines = [
     `# yaml-language-server: $schema=${schema}`,
-    '# A system for Ballotproof to test. In its package, docs/containers.md explains this file, and docs/reference/keys.md has all keys.',
+    '# A system for Ballotproof to test. In its package, docs/compose.md explains this file, and docs/reference/keys.md has all keys.',
     ...[...notes, ...guesses.map((guess) => `GUESSED: ${guess}`)].map((note) => `# ${visibleText(note)}`),
     `compose: ${paths.length === 1 ? scalar(paths.join()) : list(paths)}`,
     ...(profiles.length === 0 ? [] : [`profiles: ${list(profiles)}`]),
