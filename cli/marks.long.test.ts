@@ -41,4 +41,19 @@ describe('a pasted write', { tags: ['python3', 'simulator'] }, () => {
       expect(paths.filter((path) => readFileSync(path).includes('sesame'))).toEqual([]);
     },
   );
+
+  test('passes if a cache hides the last writes for longer than the usual final reads', async () => {
+    const system = join(folder, 'cached.yaml');
+    const curl = 'curl -u ann:open-sesame localhost:8080';
+    const keys = [
+      'process: exec python3 -S guestbook.py {port} {data} yes',
+      'nodes: 1',
+      'ready: GET /',
+      `marks: { write: "${curl}/entries -d text=hello", read: "${curl}/cached" }`,
+    ];
+    writeFileSync(system, keys.join('\n'));
+    const options = '--environment sim --nemesis none --time-limit 2 --concurrency 1 --seed 1'.split(' ');
+    const { stdout } = await callBallotproof('run', '--system', system, '--store', join(folder, 'cached'), ...options);
+    expect(stdout).toMatch(/^VALID[^]*writes of POST \/entries came back/);
+  });
 });

@@ -45,10 +45,15 @@ export function marksParts({ operations = {} }: WorkloadDefinition): Partial<Wor
   return {
     operations,
     finalReads: readEach,
-    isLastRead: ({ value }) => value !== 'not yet known',
+    isLastRead: (event) => !isPutOff(event),
+    asksForTime: isPutOff,
     check: async (ops) => checkMarks(ops, operations['add']?.request ?? ''),
     plantings: { 'lost mark': plantLostMark },
   };
+}
+
+function isPutOff({ value }: Op): boolean {
+  return value === 'not yet known';
 }
 
 function checkMarks(ops: readonly Op[], request: string): HistoryVerdict {
@@ -75,7 +80,7 @@ function checkMarks(ops: readonly Op[], request: string): HistoryVerdict {
     return {
       kind: 'unknown',
       model: marksName,
-      code: 'complains',
+      code: marks.some(({ state }) => typeof state === 'object') ? 'complains' : 'unfinished',
       reasons: [`${writes(doubts.length)} could not be read back: ${doubts[0]}`],
     };
   const hidden = marks.length - okCount;

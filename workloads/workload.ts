@@ -32,6 +32,8 @@ export type Workload = Readonly<{
   kept?: KeptState;
   /** Whether a successful final read is the last one for its key and node (default: it is). */
   isLastRead?: (event: Op) => boolean;
+  /** Whether the answer to a final read says that its client is still waiting, as for the end of a cache (default: none does). */
+  asksForTime?: (event: Op) => boolean;
   /** Operations after the final reads that depend on the history. Before it is asked for one, its `update` gets every line (default: none). */
   ending?: Generator;
   /** A data model of `check --model`, or a function. */

@@ -1,10 +1,14 @@
-"""guestbook.py PORT DATA SYNCS: keeps entries in a file. Its first request is slow, and breaks if a second one overlaps it."""
+"""guestbook.py PORT DATA SYNCS: keeps entries in a file. Its first request is slow, and breaks if a second one overlaps it.
+
+GET /cached lists the entries as they were up to a minute ago.
+"""
 import base64, os, sys, time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Lock
 
 port, data, syncs = sys.argv[1:]
 path, lock = data + "/entries", Lock()
+pages = {}
 
 
 class Guestbook(BaseHTTPRequestHandler):
@@ -24,6 +28,8 @@ class Guestbook(BaseHTTPRequestHandler):
             return 401, b"unknown: " + login.encode()
         with lock, open(path, "r+b", buffering=0) as file:
             entries = {f"/entries/{number}": text for number, text in enumerate(file.read().splitlines())}
+            if self.path == "/cached":
+                return 200, pages.setdefault(time.time() // 60, b" ".join(entries.values()))
             if self.command == "GET":
                 return (200, entries[self.path]) if self.path in entries else (404, b"")
             file.write(body + b"\n")

@@ -49,6 +49,7 @@ export class ListReader implements Reader {
       after = await this.#walk(application);
       return after.marks.has(serial);
     });
+    if (lacked.every(({ serial }) => after.marks.has(serial))) return async () => 'found';
     await this.glance(application);
     const wanted = [...before.marks, ...witnesses.map(({ serial }) => serial)];
     const isComplete = (): boolean =>

@@ -832,3 +832,10 @@ test('no other run makes up for a role that only keeps its connection after the 
   const found = findings(factsOfAGoodRun({ roles: [{ ...mail, work: 'idle' }] }));
   expect(found).toMatchObject([{ verdict: 'unknown', isComplaint: true }]);
 });
+
+test.each([false, true])('an unfinished check is a complaint, unless the run was cut short (%s)', (isInterrupted) => {
+  const verdict = { kind: 'unknown', code: 'unfinished', reasons: ['it still waits'] } as const;
+  const found = findings({ ...factsOfAGoodRun(), isInterrupted, verdicts: [{ checker: 'marks', verdict }] });
+  const own = found.find(({ row }) => row === rowOf('undecidedChecker'));
+  expect([own?.verdict, own?.isComplaint === true]).toEqual(['unknown', !isInterrupted]);
+});

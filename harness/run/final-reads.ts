@@ -1,3 +1,5 @@
+import type { Op } from '#checker';
+import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { stagger, until } from '#workloads';
 import { interpret } from './interpret.ts';
@@ -5,6 +7,8 @@ import type { RunObservations } from './run-observations.ts';
 import type { RunStage } from './run-stage.ts';
 
 const readsPerSecond = 500;
+/** A batch whose reads ask for more time gets up to this many of its time limits. */
+const limitsMax = 8;
 
 type FinalReads = Readonly<{
   processes: readonly number[];
@@ -33,11 +37,16 @@ export async function readAllKeys(
   let endNs = startNs;
   const asked = nodes.filter((node) => !skipped.includes(node));
   for (const batch of workload.finalReads([...keys], asked, backsOff)) {
-    const batchEndNs = clock.nowNs() + timeLimitMs * 1e6;
+    let batchEndNs = clock.nowNs() + timeLimitMs * 1e6;
+    const latestNs = clock.nowNs() + limitsMax * timeLimitMs * 1e6;
+    const reads = watched(stagger(readsPerSecond, batch), (event) => {
+      if (!stop.aborted && workload.parts.some(({ asksForTime }) => asksForTime?.(event) === true))
+        batchEndNs = Math.min(latestNs, clock.nowNs() + timeLimitMs * 1e6);
+    });
     endNs += timeLimitMs * 1e6;
     idle = await interpret({
       ...shared,
-      generator: until(batchEndNs, stagger(readsPerSecond, batch)),
+      generator: until(() => batchEndNs, reads),
       processes: idle,
     });
     if (stop.aborted) endNs = batchEndNs;
@@ -47,4 +56,17 @@ export async function readAllKeys(
   if (stage.ending !== undefined)
     await interpret({ ...shared, generator: until(endNs, stage.ending), processes: idle });
   return { wanted: workload.finalReadCount([...keys], nodes), waitedMs: (clock.nowNs() - startNs) / 1e6 };
+}
+
+function watched(source: Generator, see: (event: Op) => void): Generator {
+  return {
+    next(context) {
+      const next = source.next(context);
+      return next.kind === 'done' ? next : { ...next, generator: watched(next.generator, see) };
+    },
+    update(event, context) {
+      see(event);
+      return watched(source.update(event, context), see);
+    },
+  };
 }

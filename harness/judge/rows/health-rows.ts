@@ -121,13 +121,15 @@ export const healthRows: readonly VerdictRow[] = [
   {
     rule: 'undecidedChecker',
     verdict: 'unknown',
-    find: ({ verdicts }) =>
+    find: ({ verdicts, isInterrupted }) =>
       verdicts.flatMap(({ checker, verdict }) =>
         (verdict.kind === 'unknown' ? verdict.reasons : []).map(
           (reason): Shortfall => ({
             sentence: `${checker}: ${reason}`,
             ...(verdict.code === 'saw-nothing' && { demand: 'declarations', subject: checkSubject(checker) }),
             ...(verdict.code === checkComplains && { isComplaint: true }),
+            // A run that is cut short has little time for its final reads, which says nothing about the system.
+            ...(verdict.code === 'unfinished' && !isInterrupted && { isComplaint: true }),
           }),
         ),
       ),
