@@ -50,7 +50,7 @@ import { planRollingChange } from './quorums/plan-rolling-change.ts';
 import { takesQuorums } from './quorums/quorum-model.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { declaredRoles, declaresMembers } from './roles/declared-roles.ts';
-import { hasVolumes, planRoles } from './roles/plan-roles.ts';
+import { asVoters, hasVolumes, planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
 import { customWorkloadsOf, finalCheckOf, ownWorkloadName, ownWorkloadOf } from './workload-definition.ts';
 
@@ -253,9 +253,9 @@ export function capabilitiesOf(
   const { isVirtual, hasContainers, isRemote = false } = traitsOf(environment);
   const isInContainers = hasContainers && canRunInContainers(definition);
   const form = nodeForm(definition, environment, image);
-  const withData = roles.filter(
-    (role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes(role, found)),
-  );
+  const rolesWithData = (nodes: readonly FoundNode[]): typeof roles =>
+    roles.filter((role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes(role, nodes)));
+  const [withData, withKeptVotes] = [rolesWithData(found), rolesWithData(asVoters(definition, found))];
   const hasData = withData.length > 0;
   const changing = roles.filter((role) => role.definition.members !== undefined);
   // Whether the definition decides how a node starts, and whether the run owns its disks and links.
@@ -282,7 +282,7 @@ export function capabilitiesOf(
     deduplication: definition.deduplicates === true,
     data: hasData,
     // A node that forgets its votes breaks any quorums. Other roles may keep no data by design.
-    persistence: definition.spoken !== undefined || roles.every((role) => !role.votes || withData.includes(role)),
+    persistence: definition.spoken !== undefined || roles.every((role) => !role.votes || withKeptVotes.includes(role)),
     'old-data': hasMachines && !isRemote,
     disks: hasMachines,
     calls: definition.containers === undefined || isVirtual,

@@ -46,10 +46,13 @@ export function planRoles(definition: SystemDefinition, context: RoleContext): N
     );
   }
   const shaped = roles[0]?.name === equalRole ? equalNodes(nodes).roles : roles;
-  const isRecreatable = (node: string): boolean => context.found.some((one) => one.node === node && one.isRecreatable);
+  const isRecreatable = ({ nodes: own, votes }: Role): boolean => {
+    const found = votes === true ? asVoters(definition, context.found) : context.found;
+    return own.every((node) => found.some((one) => one.node === node && one.isRecreatable));
+  };
   return {
     nodes,
-    roles: shaped.map((role) => (role.nodes.every(isRecreatable) ? { ...role, isRecreatable: true } : role)),
+    roles: shaped.map((role) => (isRecreatable(role) ? { ...role, isRecreatable: true } : role)),
   };
 }
 
@@ -57,6 +60,14 @@ export function planRoles(definition: SystemDefinition, context: RoleContext): N
 export function hasVolumes({ own: { services }, definition }: DeclaredRole, found: readonly FoundNode[]): boolean {
   const nodes = found.filter(({ service }) => definition.roles === undefined || services?.includes(service) === true);
   return nodes.length > 0 && nodes.every((node) => node.hasVolumes);
+}
+
+/** A used host folder may hold only code or settings. So it does not show that a voter keeps its state, unless `speaks` or `marks` expects that. */
+export function asVoters({ spoken, pasted }: SystemDefinition, found: readonly FoundNode[]): readonly FoundNode[] {
+  if (spoken !== undefined || pasted !== undefined) return found;
+  return found.map((one) =>
+    one.hasOnlyUsedFolders === true ? { ...one, hasVolumes: false, isRecreatable: false } : one,
+  );
 }
 
 function withUses(role: Role, all: readonly Role[], found: readonly FoundNode[]): Role {

@@ -5,7 +5,7 @@ import { hasFixedAddress } from './compose-file.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
 import { imageOrigin, isContacted, namedServices, projectNodes } from './project-nodes.ts';
 import { readProject } from './read-project.ts';
-import { promisedVolumes, stateVolumes } from './state-volumes.ts';
+import { hasOnlyUsedFolders, promisedVolumes, stateVolumes } from './state-volumes.ts';
 
 /** What is known about a node before it starts. `hasVolumes`: a Compose file gives it a volume for its state. `origin` stands for its image. */
 export type FoundNode = Readonly<{
@@ -20,6 +20,8 @@ export type FoundNode = Readonly<{
   hasFixedAddress?: boolean;
   /** As in `Role`. */
   isRecreatable?: boolean;
+  /** Whether all volumes for its state are host folders that have files already (default: false). */
+  hasOnlyUsedFolders?: boolean;
 }>;
 
 /**
@@ -41,6 +43,7 @@ export async function externalNodeNames(
       service: [...replicas].find(([, names]) => names.includes(node))?.[0] ?? node,
       origin: imageOrigin(file.services[node] ?? {}, file),
       hasVolumes: stateVolumes(project, node).length > 0,
+      hasOnlyUsedFolders: hasOnlyUsedFolders(project, node),
       // Compose would run these hooks in a new container, and we do not.
       isRecreatable: promisedVolumes(project, node).length > 0 && file.services[node]?.['post_start'] === undefined,
       isContacted: isContacted(node, file),

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { stateVolumes } from './state-volumes.ts';
+import { hasOnlyUsedFolders, stateVolumes } from './state-volumes.ts';
 
 test('a volume holds the state of a node unless another running service writes to it, under whatever name', () => {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-volumes-'));
@@ -41,4 +41,7 @@ test('a used host folder holds state too, unless it has sources or is too large'
   expect(stateVolumes({ file, folder }, 'db').map(({ target }) => target)).toEqual(['/used']);
   expect(stateVolumes({ file, folder: `${folder}/used` }, 'db')).toEqual([]);
   expect(stateVolumes({ file, folder, takesOnlyEmptyFolders: true }, 'db')).toEqual([]);
+  expect(hasOnlyUsedFolders({ file, folder }, 'db')).toBe(true);
+  volumes.push('named:/data');
+  expect(hasOnlyUsedFolders({ file, folder }, 'db')).toBe(false);
 });

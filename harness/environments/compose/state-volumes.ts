@@ -45,6 +45,13 @@ export function promisedVolumes(project: StateProject, name: string): readonly s
   return mounts.filter((mount) => mayHoldState(mount, project)).map(({ target }) => target);
 }
 
+/** Whether the service may write to a host folder that has files already, and has no other volume of its own. */
+export function hasOnlyUsedFolders(project: StateProject, name: string): boolean {
+  const withoutUsed = { ...project, takesOnlyEmptyFolders: true };
+  const hasUsed = promisedVolumes(project, name).length > promisedVolumes(withoutUsed, name).length;
+  return hasUsed && stateVolumes(withoutUsed, name).length === 0;
+}
+
 /** The name of a volume, or the path of a host folder without links; null: it is anonymous. */
 export function volumeId({ type, source }: Mount): string | null {
   return type === 'bind' && source !== undefined ? orElse(() => realpathSync(source), source) : (source ?? null);

@@ -127,3 +127,18 @@ test('a hunt names the services that keep their containers, and leaves out the f
   expect(leftOutFaults(combinations, combinations.draw(1)).join()).toContain('new containers for api, because');
   expect(faults.filter((text) => /recreate|move|vanish/.test(text))).toEqual(['kill vanish db']);
 });
+
+test.each([
+  [false, ['kill', 'stop', 'recreate']],
+  [true, []],
+])('if equal services have only used host folders (%s), a hunt ends them by %j', (hasOnlyUsedFolders, expected) => {
+  const nodes = ['a', 'b', 'c'];
+  const mounts = { hasVolumes: true, isRecreatable: true, hasOnlyUsedFolders };
+  const found = nodes.map((node) => ({ node, service: node, origin: '', isContacted: true, ...mounts }));
+  const equal = { compose: 'compose.yaml', ready: server.ready, workloads: definition.workloads };
+  const system = testedDefinition({ name: 'kv', source: 'kv', definition: equal, nodes, found });
+  const combinations = new Combinations(system, { environment: 'sim' }, null);
+  const names = combinations.faults(combinations.draw(1)).map(({ name }) => name);
+  expect(['kill', 'stop', 'recreate', 'power'].filter((name) => names.includes(name))).toEqual(expected);
+  expect(combinations.roles[0]?.isRecreatable === true).toBe(!hasOnlyUsedFolders);
+});
