@@ -53,7 +53,12 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['races', 'computing', 60, 'hunts for races between threads'],
   ['roles', 'waiting', 170, 'roles as processes, in Docker and from a Compose file'],
   ['rollout', 'computing', 610, 'whole certificates of safe quorums'],
-  ['same-verdicts', 'waiting', 1000, 'correct and broken services get the same verdicts in Docker and in the simulator'],
+  [
+    'same-verdicts',
+    'waiting',
+    1000,
+    'correct and broken services get the same verdicts in Docker and in the simulator',
+  ],
   ['simulated-images', 'computing', 70, 'images and Compose files in the simulator'],
   ['simulated-programs', 'computing', 100, 'programs of many kinds in the simulator'],
   ['simulated-systems', 'computing', 100, 'the bundled systems repeat in the simulator'],
