@@ -227,7 +227,7 @@ function huntOffer(definition: SystemDefinition): HuntOffer {
         ? ['power failures that tear a write. To try them, add "hunt: { faults: [power] }"']
         : []),
     ],
-    beginsWithBlackout: definition.spoken !== undefined,
+    beginsWithBlackout: (definition.spoken ?? definition.pasted) !== undefined,
     settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),
     // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
     without: [

@@ -42,6 +42,8 @@ export interface WatchedService {
   readonly name: string;
   state(): Promise<ServiceState>;
   contacts(): Promise<Contacts>;
+  /** Whether it has a `VOLUME` of its image, which no Compose file shows. */
+  imageHasVolume(): Promise<boolean>;
   /** The packets that it has got, by their senders. The count begins with the first call at the latest. */
   received(): Promise<ReadonlyMap<string, number>>;
   logTail(): Promise<string>;

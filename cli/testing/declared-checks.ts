@@ -143,6 +143,8 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
     'containers',
     'profiles',
     'reachesOutside',
+    'look',
+    'jobs',
     'services',
     'nodes',
     'zones',

@@ -30,6 +30,7 @@ function settled(services: Readonly<Record<string, Seen>>, more: YamlDefinition 
       startMs: 0,
       calls: [],
       requests: [],
+      imageHasVolume: false,
       logTail: '',
       ...own,
     }),
@@ -127,4 +128,11 @@ test('written keys win', () => {
   const written = { operations: { pay: 'POST /pay' }, roles: { db: { port: 1 }, idle: { clients: false } } };
   expect(settled(services, written)).toMatchObject(written);
   expect(settled(services, written).operations).toEqual(written.operations);
+});
+
+test('the volume of an image makes its role keep data, if data is checked', () => {
+  const services = { web: { ...serves('/ 200 db'), ...usesDb }, db: { ...db, imageHasVolume: true } };
+  const { roles } = settled(services, { marks: { write: 'curl localhost -d text=a' } });
+  expect([roles?.['web']?.imageHasVolume, roles?.['db']?.imageHasVolume]).toEqual([undefined, true]);
+  expect(settled(services).roles?.['db']).not.toHaveProperty('imageHasVolume');
 });

@@ -49,12 +49,16 @@ function settleOpenKeys(written: YamlDefinition, seen: readonly SeenService[]): 
   const joins = new Set(front.map(({ role }) => role)).size > 1 && entry?.kind === 'store' && !front.some(isFixed);
   const frontRole = joins ? freeName(entry.system, seen) : clientRole;
   const byRole = Map.groupBy(parts, (one) => (joins && front.includes(one) ? frontRole : one.role));
+  // The image of a cache has a volume too, which would make it a role that the operations have to reach.
+  const checksData = written.marks !== undefined || entry?.kind === 'store';
   const roles = [...byRole].map(([name, nodes]): readonly [string, YamlRole] => {
     const services = [...new Set(nodes.map(({ service }) => service))];
     const isWhole = name in own && seen.every((one) => one.role !== name || nodes.includes(one));
     const restart = nodes.map(({ role }) => own[role]?.restart).find((one) => one !== undefined);
     const keys = name === frontRole ? clientKeys(entry, written) : own[name]?.clients ? {} : serverKeys(nodes);
-    return [name, { ...unwritten({ ...keys, ...(restart && { restart }) }, own[name]), ...(!isWhole && { services }) }];
+    const imageHasVolume = checksData && nodes.every((one) => one.imageHasVolume && !one.hasVolumes);
+    const all = { ...keys, ...(restart && { restart }), ...(imageHasVolume && { imageHasVolume }) };
+    return [name, { ...unwritten(all, own[name]), ...(!isWhole && { services }) }];
   });
   const startSeconds = 2 * Math.ceil(Math.max(...parts.map(({ startMs }) => startMs)) / 1000);
   const keys = {

@@ -24,6 +24,7 @@ export type SeenService = DeclaredService &
     /** The containers that it has called before it got any request. */
     calls: readonly string[];
     requests: readonly TriedRequest[];
+    imageHasVolume: boolean;
     logTail: string;
   }>;
 
@@ -68,7 +69,8 @@ export async function watchServices(
     }
     const called = services.map(({ name }) => name).filter((name) => calls.has(`${live.name}>${name}`));
     const { end } = await live.state();
-    seen.push({ ...declared, end, ports, startMs, calls: called, requests, logTail: await live.logTail() });
+    const [imageHasVolume, logTail] = [await live.imageHasVolume(), await live.logTail()];
+    seen.push({ ...declared, end, ports, startMs, calls: called, requests, imageHasVolume, logTail });
   }
   return seen;
 }

@@ -46,9 +46,12 @@ export function planRoles(definition: SystemDefinition, context: RoleContext): N
     );
   }
   const shaped = roles[0]?.name === equalRole ? equalNodes(nodes).roles : roles;
-  const isRecreatable = ({ nodes: own, votes }: Role): boolean => {
+  const isRecreatable = ({ name, nodes: own, votes }: Role): boolean => {
+    const isInImage = definition.roles?.[name]?.imageHasVolume === true;
     const found = votes === true ? asVoters(definition, context.found) : context.found;
-    return own.every((node) => found.some((one) => one.node === node && one.isRecreatable));
+    return own.every((node) =>
+      found.some((one) => one.node === node && (one.isRecreatable || (isInImage && !one.hasHooks))),
+    );
   };
   return {
     nodes,
@@ -57,9 +60,12 @@ export function planRoles(definition: SystemDefinition, context: RoleContext): N
 }
 
 /** Whether a Compose file gives each node of a role a volume for its state. Without `roles`, all nodes of the file need one. */
-export function hasVolumes({ own: { services }, definition }: DeclaredRole, found: readonly FoundNode[]): boolean {
+export function hasVolumes(
+  { own: { services, imageHasVolume = false }, definition }: DeclaredRole,
+  found: readonly FoundNode[],
+): boolean {
   const nodes = found.filter(({ service }) => definition.roles === undefined || services?.includes(service) === true);
-  return nodes.length > 0 && nodes.every((node) => node.hasVolumes);
+  return nodes.length > 0 && nodes.every((node) => node.hasVolumes || imageHasVolume);
 }
 
 /** A used host folder may hold only code or settings. So it does not show that a voter keeps its state, unless `speaks` or `marks` expects that. */

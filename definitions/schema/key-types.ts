@@ -262,6 +262,8 @@ export type RoleData = Readonly<{
   faults?: readonly string[];
   /** With `compose` or `containers`: the services that are its nodes (default: the one with its name). */
   services?: readonly string[];
+  /** With `compose`: whether a `VOLUME` of its image has to keep its data. */
+  imageHasVolume?: boolean;
   /** Debian packages, from which Ballotproof builds the image of the nodes. */
   packages?: readonly string[];
   /** The image of the nodes: its name, or an archive `FILE.tar`. It may contain settings: `postgres:{tag}`. */
@@ -417,6 +419,7 @@ export type YamlDefinition = DefinitionData &
           needs?: 'majority' | number;
           faults?: readonly string[];
           services?: readonly string[];
+          imageHasVolume?: boolean;
           packages?: readonly string[];
           image?: string;
           dockerfile?: string;

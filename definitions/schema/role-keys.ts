@@ -45,6 +45,7 @@ export const roleData: is.Shape = {
     list(text, 1),
     'With `compose` or `containers`: the services that are its nodes (default: the one with its name).',
   ),
+  imageHasVolume: optional(flag, 'With `compose`: whether a `VOLUME` of its image has to keep its data.'),
   ...some(dataKeys, ['packages', 'image', 'dockerfile', 'data', 'ports', 'quorums']),
 };
 

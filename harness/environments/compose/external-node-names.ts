@@ -20,6 +20,8 @@ export type FoundNode = Readonly<{
   hasFixedAddress?: boolean;
   /** As in `Role`. */
   isRecreatable?: boolean;
+  /** Whether it has `post_start` (default: false). */
+  hasHooks?: boolean;
   /** Whether all volumes for its state are host folders that have files already (default: false). */
   hasOnlyUsedFolders?: boolean;
 }>;
@@ -46,6 +48,7 @@ export async function externalNodeNames(
       hasOnlyUsedFolders: hasOnlyUsedFolders(project, node),
       // Compose would run these hooks in a new container, and we do not.
       isRecreatable: promisedVolumes(project, node).length > 0 && file.services[node]?.['post_start'] === undefined,
+      ...(file.services[node]?.['post_start'] !== undefined && { hasHooks: true }),
       isContacted: isContacted(node, file),
       uses: namedServices(node, file),
       hasFixedAddress: hasFixedAddress(file.services[node] ?? {}),

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { hiddenSecrets, type Secrets, waitUntil } from '#foundation';
 import type { Exit, WatchedService } from '#interfaces';
 import { exitOf } from '../docker/container-life.ts';
@@ -39,6 +40,12 @@ export function watchedContainer(network: NodeNetwork, all: readonly NodeNetwork
     contacts: async () => {
       const { callers, callees } = await network.contacts();
       return { callers: named(callers), callees: named(callees) };
+    },
+    imageHasVolume: async () => {
+      const { Config, Mounts } = await network.container.inspect();
+      const paths = Object.keys(Config.Volumes ?? {}).map((path) => posix.resolve('/', path));
+      // Only an anonymous volume has such a name.
+      return Mounts.some(({ Name = '', Destination }) => /^[\da-f]{64}$/.test(Name) && paths.includes(Destination));
     },
     received: async () => {
       const others = all.filter((other) => other !== network && other.address !== '');

@@ -3,6 +3,7 @@ import { invariant, OperatingError } from '#foundation';
 import type { Command, Contacts, Exit, RunningService, ServiceState, WatchedService } from '#interfaces';
 import { ask, nodePlaces, type RunAs } from '#simulator';
 import type { ContainerFiles, Recreation } from '../../injectors/faulty-node.ts';
+import { isWithin } from '../compose/mounts.ts';
 import { exitText } from '../exit.ts';
 import { logTail } from '../log-file.ts';
 import type { ControllerEvents } from './controller-events.ts';
@@ -55,6 +56,11 @@ export class SupervisedContainer implements RunningService, WatchedService {
 
   get image(): ServiceImage {
     return this.#additions.image;
+  }
+
+  async imageHasVolume(): Promise<boolean> {
+    const { mounts } = this.service;
+    return this.image.settings.volumes.some((path) => mounts.every(({ target }) => !isWithin(path, target)));
   }
 
   /** Gives the stopped container a new root, unless the present one fits. Its disk stays. */
