@@ -89,8 +89,8 @@ export async function projectSources(source: ProjectSource, taken: Settings = {}
       : [],
   );
   const ofTexts = Object.entries(isObject(secrets) ? secrets : {}).flatMap(([key, secret]): Variable[] => {
-    const { environment, content } = isObject(secret) ? secret : {};
-    const text = typeof environment === 'string' ? project.variables[environment] : content;
+    const { environment: variable, content } = isObject(secret) ? secret : {};
+    const text = typeof variable === 'string' ? project.variables[variable] : content;
     return typeof text === 'string' ? [[key, text]] : [];
   });
   const { variables, texts } = sourcesIn([services, configs, project.variables]);

@@ -26,10 +26,10 @@ export function serviceTexts(name: string, project: UserProject): ServiceTexts {
         type === 'bind' && source !== undefined ? filesAt(source, target) : [],
       ),
       ...storedFiles(project.file, name).map(
-        ([path, { file, content, environment = '' }]): File => [
+        ([path, { file, content, environment: variable = '' }]): File => [
           path,
           file === undefined
-            ? (content ?? project.variables[environment] ?? '')
+            ? (content ?? project.variables[variable] ?? '')
             : smallText(resolve(project.folder, file)),
         ],
       ),

@@ -54,12 +54,7 @@ export function anyMongodb(): BundledClient {
     prepare: async (at) => {
       const primary = await findPrimary(at, isPrimary);
       concerns = await concernsOf(primary);
-      const client = await open(primary, concerns);
-      await client
-        .db(databaseName)
-        .collection('prepared')
-        .insertOne({})
-        .finally(() => client.close());
+      await withClient(primary, concerns, (client) => client.db(databaseName).collection('prepared').insertOne({}));
       isPrepared = true;
     },
     leader: isPrimary,
@@ -93,12 +88,9 @@ async function haveAllForgotten(at: Server): Promise<boolean> {
   for (const name of new Set([at.name, ...at.all])) {
     const member = await at.peer(name);
     if ((await hello(member))['isreplicaset'] !== true) return false;
-    const client = await open(member, { socketTimeoutMS: answerMs });
-    const stored = await client
-      .db('local')
-      .collection('system.replset')
-      .findOne()
-      .finally(() => client.close());
+    const stored = await withClient(member, { socketTimeoutMS: answerMs }, (client) =>
+      client.db('local').collection('system.replset').findOne(),
+    );
     if (stored !== null) return false;
   }
   return true;
@@ -115,12 +107,21 @@ function emptySession(at: Server, empty: unknown): Session {
   };
 }
 
-async function ask(at: Server, command: Document): Promise<Document> {
-  const client = await open(at, { socketTimeoutMS: answerMs });
-  return client
-    .db('admin')
-    .command(command)
-    .finally(() => client.close());
+function ask(at: Server, command: Document): Promise<Document> {
+  return withClient(at, { socketTimeoutMS: answerMs }, (client) => client.db('admin').command(command));
+}
+
+async function withClient<T>(
+  at: Server,
+  options: MongoClientOptions,
+  use: (client: MongoClient) => Promise<T>,
+): Promise<T> {
+  const client = await open(at, options);
+  try {
+    return await use(client);
+  } finally {
+    await client.close();
+  }
 }
 
 function open(at: Server, options: MongoClientOptions): Promise<MongoClient> {

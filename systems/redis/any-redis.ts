@@ -58,7 +58,9 @@ export function anyRedis(): BundledClient {
 
 async function setSession(at: Server, replicas: Replicas): Promise<Session> {
   const parts: Readonly<{ key: string; node: string; client: RedisClient }>[] = [];
-  const close = (): void => parts.forEach(({ client }) => void client.close());
+  const close = (): void => {
+    for (const { client } of parts) client.close();
+  };
   try {
     for (const key of keysOf(at)) {
       const owner = await ownerOf(at, key);
@@ -120,7 +122,10 @@ function owns(at: Server, key: string): Promise<boolean> {
     if (!isPrimary(await text(client, 'INFO', 'replication'))) return false;
     return client.ask('EXISTS', key).then(
       () => true,
-      (error: unknown) => (error instanceof Refusal ? false : Promise.reject(error)),
+      (error: unknown) => {
+        if (error instanceof Refusal) return false;
+        throw error;
+      },
     );
   });
 }
