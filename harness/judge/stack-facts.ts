@@ -1,4 +1,5 @@
 import { accessOf } from '#workloads';
+import { runRules } from '../plan/run-rules.ts';
 import { deniedAnswers } from './denied-answers.ts';
 import type { GatheredRun } from './gather-facts.ts';
 import { restartLoops } from './restart-loops.ts';
@@ -15,7 +16,7 @@ export function stackFacts(run: GatheredRun): Pick<RunFacts, 'deniedWith' | 'rol
   if (activity === undefined) return denial;
   const course = runCourse(ops);
   const roles = roleFacts(plan.roles, course, activity);
-  const loops = plan.judgesReach === true ? restartLoops(course, activity) : [];
+  const loops = runRules(plan).unjudged.includes('loops') ? [] : restartLoops(course, activity);
   return {
     ...denial,
     roles,

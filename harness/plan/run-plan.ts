@@ -5,6 +5,7 @@ import { equalNodes, namedRoles } from '#nemesis';
 import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
 import type { OptionFields } from './run-options.ts';
+import type { PlanSwitches } from './run-rules.ts';
 
 /** With ten lists of up to 128 elements, clients compete for the same lists, and responses stay within a few hundred bytes. */
 export const appendDefaults: AppendOptions = { keysInUse: 10, appendsPerKey: 128, microsMax: 4 };
@@ -14,65 +15,44 @@ export const appendDefaults: AppendOptions = { keysInUse: 10, appendsPerKey: 128
  * tested system has. Most fields come from the options: see `OptionFields`.
  */
 export type RunPlan = Readonly<
-  AllOf<OptionFields[keyof OptionFields]> & {
-    version: 1;
-    /** The name of the preset. */
-    scenario: string;
-    nodes: readonly string[];
-    /** Equal nodes are one role. */
-    roles: readonly Role[];
-    /** The nodes of both settings, if a change of the quorums has to prove itself by writes. A run begins and ends with `nodes`. */
-    everyNode?: NodesInRoles;
-    /** Clients run for at least this long before the time limit and the schedule begin. Absent: both begin at once. */
-    warmUpMs?: number;
-    /** The only operations before the final reads; the warm-up then lasts exactly `warmUpMs`. Absent: the workload draws them. */
-    operations?: readonly ListedOp[];
-    /** Whether the second client of each node gives up early (default: false). */
-    hasImpatientClients?: boolean;
-    /**
-     * Whether the run keeps state from before each fault and reads it afterwards, and checks at the end that the cluster takes writes and
-     * each node answers. Absent: a plan of an earlier release, which keeps its operations and its rules.
-     */
-    readsBack?: boolean;
-    /** Whether each kind of operation has to work again after the faults. Absent: any write is enough. */
-    triesEachKind?: boolean;
-    /** Whether data decides if a healthy system may refuse an operation, also a custom one. Absent: the words of its error decide. */
-    judgesRefusals?: boolean;
-    /** Whether the check of `eventually` is tested too, and runs at its deadline in virtual time. Absent: its first pass decides. */
-    testsCheck?: boolean;
-    /** Whether each role has to be seen at work, and must not keep failing. The run may wait for that. Absent: it only has to stay up. */
-    watchesRoles?: boolean;
-    /**
-     * Whether work has to reach a role after its fault, and neither a denied request nor a restart loop counts as a recovery. `eventually`
-     * then also gets its time before the faults, and prepared statements have names. Absent: a plan of an earlier release.
-     */
-    judgesReach?: boolean;
-    /** Whether the final reads and `localRead` cover every key. Absent: of many keys, only a sample is read. */
-    readsEveryKey?: boolean;
-    /** Whether the final reads back off whenever a node is down or stuck. Absent: only in dense runs and in those that may end early. */
-    sparesDeadNodes?: boolean;
-    /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */
-    endsAtLostNode?: boolean;
-    /** Whether a cluster that is shown to take no write after the faults gets no final reads. Only experiments have it (default: false). */
-    endsAtOutage?: boolean;
-    /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */
-    usesZero?: boolean;
-    /** What the logs of the system promise (default: `exactly-once`), and whether their clients commit offsets (default: true). */
-    delivery?: Delivery;
-    hasCommits?: boolean;
-    /** What the system does not offer to the workloads `ranges` and `leases`, in the words of `without` (default: nothing). */
-    lacked?: readonly string[];
-    /** The functions in which no thread is held, and the number of the last hold (default: no limits). */
-    holds?: Omit<HoldLimits, 'only'>;
-    /** Where the simulator and the clients change to another seed. Only stored runs of earlier releases have it (default: nowhere). */
-    branch?: Branch;
-    /** Present: while the run has no fault, each `Disturbance` is a violation, unless its subject is `excused`. */
-    calm?: Readonly<{ excused: readonly string[] }>;
-    /** The definition with which the nodes begin, and its settings. `upgrade` then gives all of them that of the run (default: they begin with that). */
-    firstBuild?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
-    /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
-    isEdited?: boolean;
-  }
+  AllOf<OptionFields[keyof OptionFields]> &
+    PlanSwitches & {
+      version: 1;
+      /** The name of the preset. */
+      scenario: string;
+      nodes: readonly string[];
+      /** Equal nodes are one role. */
+      roles: readonly Role[];
+      /** The nodes of both settings, if a change of the quorums has to prove itself by writes. A run begins and ends with `nodes`. */
+      everyNode?: NodesInRoles;
+      /** Clients run for at least this long before the time limit and the schedule begin. Absent: both begin at once. */
+      warmUpMs?: number;
+      /** The only operations before the final reads; the warm-up then lasts exactly `warmUpMs`. Absent: the workload draws them. */
+      operations?: readonly ListedOp[];
+      /** Whether the second client of each node gives up early (default: false). */
+      hasImpatientClients?: boolean;
+      /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */
+      endsAtLostNode?: boolean;
+      /** Whether a cluster that is shown to take no write after the faults gets no final reads. Only experiments have it (default: false). */
+      endsAtOutage?: boolean;
+      /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */
+      usesZero?: boolean;
+      /** What the logs of the system promise (default: `exactly-once`), and whether their clients commit offsets (default: true). */
+      delivery?: Delivery;
+      hasCommits?: boolean;
+      /** What the system does not offer to the workloads `ranges` and `leases`, in the words of `without` (default: nothing). */
+      lacked?: readonly string[];
+      /** The functions in which no thread is held, and the number of the last hold (default: no limits). */
+      holds?: Omit<HoldLimits, 'only'>;
+      /** Where the simulator and the clients change to another seed. Only stored runs of earlier releases have it (default: nowhere). */
+      branch?: Branch;
+      /** Present: while the run has no fault, each `Disturbance` is a violation, unless its subject is `excused`. */
+      calm?: Readonly<{ excused: readonly string[] }>;
+      /** The definition with which the nodes begin, and its settings. `upgrade` then gives all of them that of the run (default: they begin with that). */
+      firstBuild?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
+      /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
+      isEdited?: boolean;
+    }
 >;
 
 /** The plan of a run that goes on after a violation, so that it also shows the later ones. */

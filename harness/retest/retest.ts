@@ -14,6 +14,7 @@ import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { attemptText, outcomeOf } from '../lab/tally.ts';
 import { holdsText } from '../plan/held-functions.ts';
 import { type RunPlan, withoutEarlyEnd } from '../plan/run-plan.ts';
+import { runRules } from '../plan/run-rules.ts';
 import { type PlannedTest, simulatedWith } from '../plan/tested-system.ts';
 import { shortLine } from '../report/answer-parts.ts';
 import { changedPrograms } from '../run/run-difference.ts';
@@ -149,7 +150,7 @@ export async function retest(
   // Only a run tells which files and images the new program has.
   // The change may also have blinded the check, so this run sabotages it.
   const again = await runNew(
-    { ...plan, ...(plan.testsCheck === true && { sabotagesCheck: true }) },
+    { ...plan, ...(runRules(plan).checkTest !== 'never' && { sabotagesCheck: true }) },
     { mustStart: true },
   );
   const firstDirectory = again?.directory ?? null;

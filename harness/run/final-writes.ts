@@ -2,6 +2,7 @@ import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { stagger, until, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { runRules } from '../plan/run-rules.ts';
 import { recoveryMs } from './failure-streak.ts';
 import { interpret } from './interpret.ts';
 import { keysWritten } from './object-access.ts';
@@ -27,13 +28,14 @@ type FinalWrites = Readonly<{ processes: readonly number[]; isCutShort: boolean 
  * through each node in turn. It also ends when an outage has lasted for 20 s, or soon after `stop`.
  */
 export async function tryFinalWrites(
-  { cluster, workload, readBack, outages, recorder, receipts, clients, rng, plan }: RunStage,
+  { cluster, workload, readBack, outages, recorder, receipts, clients, rng, plan, rules }: RunStage,
   { processes, stop, signal }: Readonly<{ processes: readonly number[]; stop: AbortSignal; signal: AbortSignal }>,
 ): Promise<FinalWrites> {
   if (readBack === null || outages === null || plan.ratePerSecond === 0) return { processes, isCutShort: false };
   const { clock } = cluster;
   const nodes = clientNodes(cluster);
   const startNs = clock.nowNs();
+  const isEachKindTried = triesEachKind(plan);
   let writes = 0;
   const hasWrites = workload.parts.some(isJudged);
   let hasWritten = !hasWrites;
@@ -48,7 +50,7 @@ export async function tryFinalWrites(
     const isStuck =
       outages.withoutWrites !== null &&
       (writes >= writesEach * nodes.length || clock.nowNs() - startNs > recoveryMs * 1e6);
-    const stillOpen = triesEachKind(plan) ? outages.kinds.open : [];
+    const stillOpen = isEachKindTried ? outages.kinds.open : [];
     for (const { name } of open) if (!stillOpen.some((kind) => kind.name === name)) settled.add(name);
     open = stillOpen.filter(({ name }) => !settled.has(name));
     const isWaiting = open.some(({ hasFailed }) => hasFailed || clock.nowNs() - startNs < undrawnMs * 1e6);
@@ -71,7 +73,7 @@ export async function tryFinalWrites(
       const part = workload.partOf(next.op.process);
       const name = outages.kinds.nameOf(part, next.op);
       // A custom check may rely on the node of each client, so its operations only leave that if some node has no client.
-      const mayMove = isJudged(part) || (part.isCustom === true && plan.judgesRefusals === true && hasBareNode(part));
+      const mayMove = isJudged(part) || (part.isCustom === true && rules.refusals === 'data' && hasBareNode(part));
       if (mayMove && hasWritten && open.some((kind) => kind.of === name)) {
         const turn = turns.get(name) ?? 0;
         turns.set(name, turn + 1);
@@ -104,8 +106,7 @@ export async function tryFinalWrites(
     receipts,
     clock,
     rng: rng.fork('ops'),
-    recordsReasons: plan.judgesRefusals === true,
-    recordsDenials: plan.judgesReach === true,
+    unrecorded: rules.unrecorded,
     processes,
     signal,
   });
@@ -114,5 +115,5 @@ export async function tryFinalWrites(
 
 /** Whether a run tries each kind of operation again after the faults. A list of operations has no room for more. */
 export function triesEachKind(plan: RunPlan): boolean {
-  return plan.triesEachKind === true && plan.operations === undefined && plan.ratePerSecond !== 0;
+  return runRules(plan).recovery === 'each kind' && plan.operations === undefined && plan.ratePerSecond !== 0;
 }

@@ -1,7 +1,7 @@
 /**
- * The phases of a run, one in each file, and the files that it stores.
+ * The parts that the phases of a run use, such as clients and the recorder, and the files that a run stores.
  *
- * Entry point: `runWorkload`; `harness/runner` puts the phases in order.
+ * Entry point: `runWorkload`; the phases are in `harness/runner/phases`.
  *
  * Invariant: an operation whose outcome is in doubt is recorded as `info`.
  */

@@ -12,6 +12,7 @@ import type {
 import { clientNodes, faultTraits, isStack, largestGroup, type NemesisEvent } from '#nemesis';
 import { retirement, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { runRules } from '../plan/run-rules.ts';
 import { Keeper, type Round } from './keeper.ts';
 import { keysWritten } from './object-access.ts';
 import { slowness } from './slowness.ts';
@@ -168,7 +169,7 @@ export class ReadBack {
 
 /** Whether a run keeps state. A list of operations and a played scenario have no room for more operations. */
 export function readsBack(plan: RunPlan, { script }: Pick<SystemProfile, 'script'>): boolean {
-  return plan.readsBack === true && plan.operations === undefined && script === undefined;
+  return runRules(plan).keepsState && plan.operations === undefined && script === undefined;
 }
 
 function mayRestart(fault: WindowFault): boolean {

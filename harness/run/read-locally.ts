@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { canonicalJson, type LocalRead } from '#checker';
 import type { Cluster } from '#interfaces';
 import { clientNodes } from '#nemesis';
+import { sampleOf } from './sample-of.ts';
 import type { UsedKeys } from './used-keys.ts';
 
 /** The workload whose client reads from the state of its own node. */
@@ -17,11 +18,9 @@ export type LocalAnswers = Readonly<{ key: string; values: Answers; again: Answe
 
 type Round = Readonly<{ keys: readonly string[]; used: Pick<UsedKeys, 'isUnordered'>; signal: AbortSignal }>;
 
-/** `isSampled`: a plan of an earlier release reads only some of many keys (default: false). */
-type LocalReading = Readonly<{ used: UsedKeys; agreeMs: number; isSampled?: boolean; signal: AbortSignal }>;
+/** Of more than `keysMax` keys, a sample is read (default: all are read). */
+type LocalReading = Readonly<{ used: UsedKeys; agreeMs: number; keysMax?: number; signal: AbortSignal }>;
 
-/** The size of a sample, and the most keys for which an interrupted run has time. */
-export const fewKeysMax = 500;
 const askTimeoutMs = 2000;
 /** After this many reads in a row without an answer, a node is left alone for the round. */
 const failuresMax = 3;
@@ -30,11 +29,9 @@ const shownLengthMax = 60;
 /** Reads the keys from each node's own state. Those that differ or lack an answer are read again after `agreeMs`. */
 export async function readLocally(
   cluster: ReadCluster,
-  { used, agreeMs, isSampled = false, signal }: LocalReading,
+  { used, agreeMs, keysMax = Number.POSITIVE_INFINITY, signal }: LocalReading,
 ): Promise<readonly LocalAnswers[]> {
-  const { all } = used;
-  const step = isSampled ? Math.ceil(all.length / fewKeysMax) : 1;
-  const keys = all.filter((_, place) => (all.length - 1 - place) % step === 0);
+  const keys = sampleOf(used.all, keysMax);
   const first = await readRound(cluster, { keys, used, signal });
   const open = keys.filter((key) => {
     const values = Object.values(first.get(key) ?? {});

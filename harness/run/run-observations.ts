@@ -57,9 +57,9 @@ export type RunObservations = Readonly<{
   restarts?: readonly NodeRestarts[];
   /** Absent: none. */
   stopNotes?: readonly StopNote[];
-  /** Absent: the plan has no `watchesRoles`. */
+  /** Absent: the rules of the run do not judge it. */
   activity?: SeenActivity;
-  /** Absent: the system is no stack, or the plan has no `judgesReach`. */
+  /** Absent: the system is no stack, or the rules of the run do not judge it. */
   reach?: readonly RoleReach[];
   /** What the clients of a defined system got from its nodes. Absent: the built-in node, or an older run. */
   receipts?: readonly ReceiptCount[];

@@ -6,6 +6,7 @@ import { needsFinalRead } from '#workloads';
 import { NodeListeners } from '../environments/node-listeners.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { type RunRules, runRules } from '../plan/run-rules.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';
 import { isImpatient } from './is-impatient.ts';
@@ -33,6 +34,7 @@ export type RunStageOptions = Readonly<{
 /** The resources shared by the phases of a run: the cluster, its clients and the history recorder. Does not own the cluster. */
 export class RunStage implements AsyncDisposable {
   readonly plan: RunPlan;
+  readonly rules: RunRules;
   readonly cluster: Cluster;
   readonly quorums: QuorumFamily;
   readonly workload: RunWorkload;
@@ -53,6 +55,7 @@ export class RunStage implements AsyncDisposable {
 
   constructor({ run, plan, profile, workload, cluster, quorums, observe, secrets }: RunStageOptions) {
     this.plan = plan;
+    this.rules = runRules(plan);
     this.cluster = cluster;
     this.quorums = quorums;
     this.workload = workload;

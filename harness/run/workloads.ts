@@ -14,7 +14,9 @@ import {
   type Workload,
 } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { type PlanSwitches, runRules } from '../plan/run-rules.ts';
 import { judgeHistory } from './judge-history.ts';
+import { sampleOf } from './sample-of.ts';
 
 /** The workloads of a run. The clients are divided among them, and each is judged by its own check on the operations of its clients. */
 export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'plantings' | 'ending'> &
@@ -38,17 +40,8 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
 
 /** The part of a plan and of its system that determines the workload. */
 export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
-  Partial<
-    Pick<RunPlan, 'concurrency' | 'roles' | 'readsBack' | 'readsEveryKey' | 'when' | 'delivery'> &
-      Pick<SystemProfile, 'workloadAliases'>
-  >;
-
-/** A batch of final reads takes less than half of its time limit. */
-const readsOfBatch = 6000;
-/** The most final reads of a workload in a plan without `readsEveryKey`. */
-const sampledReadsMax = 12_000;
-/** With this pause after a failure, the attempts of a final read last until the time is up. */
-const retryAfterMs = 50;
+  PlanSwitches &
+  Partial<Pick<RunPlan, 'concurrency' | 'roles' | 'when' | 'delivery'> & Pick<SystemProfile, 'workloadAliases'>>;
 
 /** The workload of a plan, as its system offers it. */
 export async function workloadOfRun(
@@ -66,7 +59,8 @@ export function workloadOf(
   const names = plan.workload.split(',');
   const parts = names.map((name) => partNamed(name, plan, custom[name]));
   const { concurrency = parts.length } = plan;
-  const retries = { pauseMs: plan.readsBack === true ? retryAfterMs : 0, backsOff: plan.when !== undefined };
+  const { finalReadPauseMs, finalReadsMax, readsOfBatch } = runRules(plan);
+  const retries = { pauseMs: finalReadPauseMs, backsOff: plan.when !== undefined };
   const placeOf = (process: number): number => (process % concurrency) % parts.length;
   const partOf = (process: number): Workload => parts[placeOf(process)] as Workload;
   const only = parts.length === 1 ? parts[0] : undefined;
@@ -76,7 +70,7 @@ export function workloadOf(
     ops.filter(({ process }) => process !== 'nemesis' && partOf(process) === part);
   const readsOf = (part: Workload, all: readonly string[], nodes: readonly string[]): readonly Intent[] => {
     const keys = all.filter((key) => key.startsWith(`${part.name}/`)).map((key) => key.slice(part.name.length + 1));
-    return part.finalReads?.(plan.readsEveryKey === true ? keys : sampleOf(keys, nodes)) ?? [];
+    return part.finalReads?.(sampleOf(keys, finalReadsMax, nodes.length)) ?? [];
   };
   return {
     parts,
@@ -100,7 +94,7 @@ export function workloadOf(
     finalReads: (keys, nodes, backsOff = false) => {
       const reads = new Map(parts.map((part) => [part, readsOf(part, keys, nodes)]));
       const count = [...reads.values()].flat().length * nodes.length;
-      const length = plan.readsEveryKey === true ? Math.max(1, Math.ceil(count / readsOfBatch)) : 1;
+      const length = Math.max(1, Math.ceil(count / readsOfBatch));
       return Array.from({ length }, (_, batch) =>
         together((part) => {
           const own = reads.get(part)?.filter((_read, place) => place % length === batch) ?? [];
@@ -170,12 +164,6 @@ function withRules(source: Generator, partOf: RunWorkload['partOf']): Generator 
     },
     update: (event, context) => withRules(source.update(event, context), partOf),
   };
-}
-
-/** Evenly spaced keys, and always the last one. Stored simulations of earlier releases repeat only with these. */
-function sampleOf(keys: readonly string[], nodes: readonly string[]): readonly string[] {
-  const step = Math.ceil((keys.length * nodes.length) / sampledReadsMax);
-  return keys.filter((_, place) => (keys.length - 1 - place) % step === 0);
 }
 
 async function verdictOf(part: Workload, ops: readonly Op[], limits: HistoryLimits): Promise<HistoryVerdict> {

@@ -15,8 +15,9 @@ import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { environmentNamed, faultsOfPlan } from './environment-named.ts';
+import { timeoutsOf } from './run-execution.ts';
 import { isSupervised, superviseRun } from './supervise-run.ts';
-import { testCluster, timeoutsOf } from './test-cluster.ts';
+import { testCluster } from './test-cluster.ts';
 
 export type RunOptions = Readonly<{
   store: string;

@@ -29,6 +29,7 @@ import type { Service } from '../environments/simulated/service.ts';
 import type { UnpackedVersion } from '../environments/simulated/unpacked-version.ts';
 import { virtualMachineVariable } from '../injectors/controller-variable.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
+import { runRules } from '../plan/run-rules.ts';
 import { usualStartDate } from '../plan/start-date.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { simulatedPlace } from '../run/definition-place.ts';
@@ -46,7 +47,7 @@ import {
 } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { repeatedVariables } from './repeated-variables.ts';
-import type { RunExecution } from './test-cluster.ts';
+import type { RunExecution } from './run-execution.ts';
 
 /** What the controller of a simulation tells the command. `failed`: its error. */
 export type ControllerMessage =
@@ -197,7 +198,7 @@ async function simulate(
       needsFolderSync: system.needsFolderSync,
       tearsNoWrites: system.tearsNoWrites,
       clockStepNs: clockStepNs ?? (isOfModel6 ? 100 : undefined),
-      namesStatements: plan.judgesReach === true,
+      namesStatements: runRules(plan).namesStatements,
       failsReads: hitsReads(plan.schedule),
       directory: files.directory,
       folders,

@@ -5,6 +5,7 @@ import { type FaultStep, isDeclared, kindsIn, namesIn } from '#nemesis';
 import { withWindows } from '../lab/edit-plan.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { runRules } from '../plan/run-rules.ts';
 import type { TestedSystem } from '../plan/tested-system.ts';
 import type { Reach } from '../retest/reach/reach.ts';
 import { readPlace } from '../retest/reach/written-place.ts';
@@ -125,7 +126,7 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
       seed,
       isEdited: true,
       // A test file passes for years, and its check may go blind in that time.
-      ...(base.testsCheck === true && { sabotagesCheck: true }),
+      ...(runRules(base).checkTest !== 'never' && { sabotagesCheck: true }),
     };
     return { plan: at(yaml, () => planned.revised?.(whole) ?? whole), owners };
   };

@@ -1,0 +1,80 @@
+/** How a run is performed and judged. Only this file knows what earlier releases did otherwise. */
+export type RunRules = Readonly<{
+  /** Whether the run keeps state from before each fault and reads it afterwards, and checks that the cluster recovers. */
+  keepsState: boolean;
+  /** What has to work again after the faults. */
+  recovery: 'each kind' | 'any write';
+  /** What tells whether a healthy system may refuse an operation: the data of the history, or the words of the error. */
+  refusals: 'data' | 'words';
+  /** What the history leaves out of the answers of clients. */
+  unrecorded: readonly ('refusedBy' | 'deniedWith')[];
+  /** What the roles need not show: that each works, that work reaches it after its fault, and that it is in no restart loop. */
+  unjudged: readonly ('activity' | 'reach' | 'loops')[];
+  /** How long the check of `eventually` is tried before the faults. With `never`, it is not tested at all, and its first pass decides. */
+  checkTest: 'until it passes' | 'once' | 'never';
+  /** With this pause after a failure, the attempts of a final read last until the time is up. */
+  finalReadPauseMs: number;
+  /** A batch of so many final reads takes less than half of its time limit. */
+  readsOfBatch: number;
+  /** The most final reads of a workload. Beyond that, they cover a sample of the keys. */
+  finalReadsMax: number;
+  /** The same for the keys of `localRead`. */
+  localReadsMax: number;
+  /** The troubles after which a node that only fails gets fewer and fewer final reads. A lost node has ended the faults. */
+  backsOffAfter: readonly ('lost node' | 'dead node')[];
+  /** Whether prepared statements have names, at which faults can aim. */
+  namesStatements: boolean;
+}>;
+
+const todaysRules: RunRules = {
+  keepsState: true,
+  recovery: 'each kind',
+  refusals: 'data',
+  unrecorded: [],
+  unjudged: [],
+  checkTest: 'until it passes',
+  finalReadPauseMs: 50,
+  readsOfBatch: 6000,
+  finalReadsMax: Number.POSITIVE_INFINITY,
+  localReadsMax: Number.POSITIVE_INFINITY,
+  backsOffAfter: ['lost node', 'dead node'],
+  namesStatements: true,
+};
+
+type Switch =
+  | 'judgesReach'
+  | 'readsEveryKey'
+  | 'sparesDeadNodes'
+  | 'watchesRoles'
+  | 'testsCheck'
+  | 'judgesRefusals'
+  | 'triesEachKind'
+  | 'readsBack';
+
+/** A release that changes a rule adds a switch to its plans, so that stored runs still repeat exactly and keep their verdicts. */
+export type PlanSwitches = Readonly<Partial<Record<Switch, boolean>>>;
+
+/** What differs in a plan that lacks a switch. A later row overrides an earlier one. */
+const withoutSwitch: Readonly<Record<Switch, (rules: RunRules) => Partial<RunRules>>> = {
+  judgesReach: ({ unrecorded, unjudged }) => ({
+    unrecorded: [...unrecorded, 'deniedWith'],
+    unjudged: [...unjudged, 'reach', 'loops'],
+    checkTest: 'once',
+    namesStatements: false,
+  }),
+  readsEveryKey: () => ({ finalReadsMax: 12_000, localReadsMax: 500, readsOfBatch: Number.POSITIVE_INFINITY }),
+  sparesDeadNodes: () => ({ backsOffAfter: ['lost node'] }),
+  watchesRoles: ({ unjudged }) => ({ unjudged: [...unjudged, 'activity'] }),
+  testsCheck: () => ({ checkTest: 'never' }),
+  judgesRefusals: ({ unrecorded }) => ({ refusals: 'words', unrecorded: [...unrecorded, 'refusedBy'] }),
+  triesEachKind: () => ({ recovery: 'any write' }),
+  readsBack: () => ({ keepsState: false, finalReadPauseMs: 0 }),
+};
+
+/** The rules of the release that has made a plan. */
+export function runRules(plan: PlanSwitches): RunRules {
+  const rules = { ...todaysRules };
+  for (const [name, changeOf] of Object.entries(withoutSwitch))
+    if (plan[name as Switch] !== true) Object.assign(rules, changeOf(rules));
+  return rules;
+}
