@@ -79,3 +79,14 @@ test('every folder that the page describes exists', () => {
 test('the page lists the layers of harness in their order', () => {
   expect(tableBelow('| layer |').flatMap(([layer = '']) => named(layer))).toEqual(harnessLayers);
 });
+
+test('each step of a run links to files that declare the functions which it names', () => {
+  const steps = (page.split('\n## ').find((part) => part.startsWith('A run in ten steps')) ?? '').split(/^\d+\. /m);
+  expect(steps).toHaveLength(11);
+  for (const step of steps) {
+    const links = [...step.matchAll(/\[`(\w+)`\]\(\.\.\/\.\.\/(.+?)\)/g)];
+    expect(links).not.toEqual([]);
+    for (const [, name = '', file = ''] of links)
+      expect(readFileSync(join(root, file), 'utf8')).toMatch(new RegExp(`(function|class) ${name}\\b`));
+  }
+});

@@ -1,5 +1,5 @@
 import { existsSync, rmSync } from 'node:fs';
-import { NoRoute, OperatingError, storeFull, UsageError, WorkerLost } from '#foundation';
+import { NoRoute, OperatingError, UsageError, WorkerLost } from '#foundation';
 import type { Environment } from '#interfaces';
 import { CheckMistake } from '#workloads';
 import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from '../judge/judge-run.ts';
@@ -10,12 +10,13 @@ import { keepPrograms } from '../run/kept-programs.ts';
 import { maskData } from '../run/mask-data.ts';
 import { opHider } from '../run/op-hider.ts';
 import type { RunObserver } from '../run/run-event.ts';
-import { openRun, type RunFiles } from '../run/run-store.ts';
+import { openRun, type RunFiles, type StoredRun } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
 import { environmentNamed, faultsOfPlan } from './environment-named.ts';
-import { timeoutsOf } from './run-execution.ts';
+import { RoomWatch } from './room-watch.ts';
+import { type RunExecution, timeoutsOf } from './run-execution.ts';
 import { isSupervised, superviseRun } from './supervise-run.ts';
 import { testCluster } from './test-cluster.ts';
 
@@ -33,8 +34,6 @@ export type RunOptions = Readonly<{
   /** Whether its report is drawn too. Most experiments are removed unseen (default: true). */
   hasPages?: boolean;
 }>;
-
-const roomEveryMs = 2000;
 
 export type ExecutedRun = Readonly<{ judgement: Judgement; files: RunFiles }>;
 
@@ -59,69 +58,63 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
   const stop = timeUp === undefined ? options.stop : AbortSignal.any([options.stop, timeUp]);
   const environment = options.environment ?? (await environmentNamed(plan.environment, faultsOfPlan(plan), profile));
   await environment.reach?.(test.system, AbortSignal.any([stop, abandon])); // before the run has a directory
-  const noRoom = new AbortController();
-  const orFull = AbortSignal.any([stop, noRoom.signal]);
-  const abandonOrFull = AbortSignal.any([abandon, noRoom.signal]);
   const source = profile.isBundled === true ? undefined : profile.source;
   const { secrets } = test.system;
   const run = openRun({ storeDirectory: store, plan, source, secrets, startedAt: timeStamp(new Date()) });
   const { files } = run;
-  const { directory } = files;
   const truth = test.system.hidesAfterJudging === true ? new TrueValues(files, secrets) : undefined;
   const hide = opHider(secrets);
   const observeHidden: RunObserver = (event) => {
     if (event.kind === 'op') truth?.take(event.op);
     observe(event.kind === 'op' ? { ...event, op: hide(event.op) } : event);
   };
-  const execution = { ...test, environment, stop: orFull, abandon: abandonOrFull, observe: observeHidden };
-  observe({ kind: 'opened', directory });
-  const lookForRoom = (error?: unknown): void => {
-    const full = storeFull(store, error);
-    if (full !== null) noRoom.abort(full);
+  using room = new RoomWatch(store);
+  const execution = {
+    ...test,
+    environment,
+    stop: room.orFull(stop),
+    abandon: room.orFull(abandon),
+    observe: observeHidden,
   };
-  const looking = setInterval(lookForRoom, roomEveryMs).unref();
+  observe({ kind: 'opened', directory: files.directory });
   try {
-    const refusal = await (isSupervised(test)
-      ? superviseRun(run, execution)
-      : testCluster(run, execution).finally(() => maskData(directory, secrets))
-    ).then(
-      () => null,
-      (error: unknown) => {
-        // Without its record, a simulation has not run the programs that its plan names.
-        if (error instanceof UsageError && (!isSupervised(test) || existsSync(files.simulation))) return error;
-        throw error;
-      },
-    );
-    // A node that could not write its files is not to blame.
-    lookForRoom();
-    noRoom.signal.throwIfAborted();
+    const refusal = await performRun(run, execution);
+    room.throwIfFull();
     if (refusal === null) observe({ kind: 'phase', phase: 'judge' });
     const limits = { timeLimitMs: timeoutsOf(execution).judgeMs, signal: abandon };
     const judged = { files, plan, profile, truth };
     const judgement = await (refusal === null ? judgeRun(judged, limits) : earlyViolation(judged, refusal, limits));
-    const record =
-      judgement.verdict === 'invalid' && test.simulation?.earlierFiles === undefined
-        ? readSimulationRecord(files)
-        : null;
+    const keepsPrograms = judgement.verdict === 'invalid' && test.simulation?.earlierFiles === undefined;
+    const record = keepsPrograms ? readSimulationRecord(files) : null;
     if (record !== null) await keepPrograms(record);
     return { files, judgement };
   } catch (error) {
-    lookForRoom(error);
-    noRoom.signal.throwIfAborted();
-    if (error instanceof CheckMistake)
-      throw new UsageError(`${error.message} The run is kept; after the fix, use "ballotproof check ${directory}".`);
-    if (error instanceof UsageError || error instanceof NoRoute || error instanceof WorkerLost) throw error;
-    if (stop.aborted && error === stop.reason)
-      throw new OperatingError(
-        'RUN_FAILED',
-        `the run was interrupted at its start; its files are kept in ${directory}.`,
-      );
-    throw new OperatingError('RUN_FAILED', `the run could not be finished; its files are kept in ${directory}.`, {
-      cause: error,
-    });
-  } finally {
-    clearInterval(looking);
+    room.throwIfFull(error);
+    throw errorForUser(error, files, stop);
   }
+}
+
+/** Calls `testCluster`, here or inside a simulation. Returns the refusal of a cluster that has failed its start or its first requests. */
+async function performRun(run: StoredRun, execution: RunExecution): Promise<UsageError | null> {
+  try {
+    if (isSupervised(execution)) await superviseRun(run, execution);
+    else await testCluster(run, execution).finally(() => maskData(run.files.directory, execution.system.secrets));
+    return null;
+  } catch (error) {
+    // Without its record, a simulation has not run the programs that its plan names.
+    if (error instanceof UsageError && (!isSupervised(execution) || existsSync(run.files.simulation))) return error;
+    throw error;
+  }
+}
+
+function errorForUser(error: unknown, { directory }: RunFiles, stop: AbortSignal): Error {
+  if (error instanceof CheckMistake)
+    return new UsageError(`${error.message} The run is kept; after the fix, use "ballotproof check ${directory}".`);
+  if (error instanceof UsageError || error instanceof NoRoute || error instanceof WorkerLost) return error;
+  const kept = `its files are kept in ${directory}.`;
+  return stop.aborted && error === stop.reason
+    ? new OperatingError('RUN_FAILED', `the run was interrupted at its start; ${kept}`)
+    : new OperatingError('RUN_FAILED', `the run could not be finished; ${kept}`, { cause: error });
 }
 
 /**
