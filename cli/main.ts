@@ -1,9 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { Command, CommanderError, type ParseOptionsResult } from 'commander';
-import { durationMs, errorLine, lacksRoom, NoRoute, orElse, packageRoot, storeFull, UsageError } from '#foundation';
+import {
+  durationMs,
+  errorLine,
+  fullStores,
+  lacksRoom,
+  NoRoute,
+  orElse,
+  packageRoot,
+  storeFull,
+  UsageError,
+} from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
-import { sendError } from '#harness/subcommand';
+import { endingMarks, sendError, sendsResults } from '#harness/subcommand';
 import { addWhenNamed } from './add-when-named.ts';
 import { announceBuiltIn, withdrawNotice } from './built-in-notice.ts';
 import { CommandGuard } from './guard/command-guard.ts';
@@ -56,6 +66,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     }
     await announceBuiltIn(named);
   });
+  if (sendsResults()) fullStores.subscribe(() => process.stderr.write(endingMarks.fullStore));
   using _store = endOnStoreError(() => store);
   try {
     const parsed = (async (): Promise<void> => {
@@ -106,6 +117,7 @@ function guardOf(
     // The command itself refuses a wrong limit.
     timeLimitMs: orElse(() => durationMs('--time-limit', timeLimit ?? '', { bare: 'seconds' }), null),
     hasRealLimit: limitedCommands.test(name),
+    ...(sendsResults() && { mark: endingMarks.hang }),
     store: isSlow ? (store ?? '.') : null,
     delayMs: name === 'check' ? 500 : 0,
   });

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { type Channel, channel } from 'node:diagnostics_channel';
 import { existsSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { UsageError } from './operating-error.ts';
@@ -6,6 +7,9 @@ import { orElse } from './or-else.ts';
 
 /** The disk of the store has no room. Nothing that a run has recorded on it can be trusted, and no further run can work. */
 export class StoreFull extends UsageError {}
+
+/** Gets the mount point whenever this process finds a store full, whoever catches the error. */
+export const fullStores: Channel = channel('ballotproof:full-store');
 
 /** With more room than this, a write has failed on another disk. */
 const roomyBytes = 2 ** 26;
@@ -20,6 +24,7 @@ export function storeFull(folder: string, error?: unknown): StoreFull | null {
   };
   if (!(lacksRoom(error) && orElse(isTight, false)) && !lacksRoom(errorOfWrite(at))) return null;
   while (at !== dirname(at) && statSync(dirname(at)).dev === statSync(at).dev) at = dirname(at);
+  fullStores.publish(at);
   return new StoreFull(
     `the disk of the store is full: it is mounted at ${at}. Make room there, or choose another --store.`,
   );

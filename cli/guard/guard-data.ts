@@ -1,5 +1,10 @@
 /** `timeLimitMs`: from the command line. `hasRealLimit`: it limits the whole command in real time, and not one workload or one file. */
-export type GuardLimit = Readonly<{ timeLimitMs: number | null; hasRealLimit: boolean }>;
+export type GuardLimit = Readonly<{
+  timeLimitMs: number | null;
+  hasRealLimit: boolean;
+  /** The line that tells a parent process of the kill (default: none). */
+  mark?: string;
+}>;
 
 /** The main thread counts in shared memory: in `beats` the ticks at which it ran, and in `signals` the interrupts that it has handled. */
 export type GuardData = GuardLimit & Readonly<{ beats: Int32Array; signals: Int32Array }>;

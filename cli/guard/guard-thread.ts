@@ -7,7 +7,7 @@ import { killDescendants } from './kill-descendants.ts';
 import { reasonToKill } from './reason-to-kill.ts';
 import { waitingSignals } from './waiting-signals.ts';
 
-const { beats, signals, timeLimitMs, hasRealLimit } = workerData as GuardData;
+const { beats, signals, timeLimitMs, hasRealLimit, mark = '' } = workerData as GuardData;
 // Ticks are counted in place of time, because a suspended command is not stuck.
 let [elapsedMs, stuckMs, abortedMs, lastBeat] = [0, 0, 0, -1];
 
@@ -23,7 +23,7 @@ setInterval(() => {
   if (reason === null || (count === 0 && waitsForReader())) return;
   orElse(killDescendants, undefined);
   const line = `the command was killed, because ${reason}. If it ran containers or disks, "npx ballotproof clean" removes them.\n`;
-  if (!waitsForReader()) orElse(() => writeSync(2, line), 0);
+  if (!waitsForReader()) orElse(() => writeSync(2, mark + line), 0);
   process.kill(process.pid, 'SIGKILL');
 }, tickMs);
 

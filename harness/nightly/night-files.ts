@@ -9,7 +9,6 @@ import { nextName } from './adapters/night-names.ts';
 import { type NightSummary, type Shard, wholeSuite } from './night.ts';
 import { NightJournal } from './night-journal.ts';
 import { indexedNight, indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
-import { endingWords } from './night-words.ts';
 
 const nightsName = 'nights';
 /** Ends the directory name of a night that did not start. */
@@ -130,11 +129,8 @@ export class NightFiles {
       .filter((night) => night.directory < this.directory && !areBeside(night.#part, own))
       .flatMap(({ summary }) => {
         if (summary === null) return [];
-        const { findings, untried = [], doubts = [] } = summary;
-        return {
-          findings: [...findings, ...untried],
-          unanswered: doubts.includes(endingWords.unfinished) ? findings : [],
-        };
+        const { findings, untried = [], isUnanswered = false } = summary;
+        return { findings: [...findings, ...untried], unanswered: isUnanswered ? findings : [] };
       });
     return this.#earlier;
   }

@@ -68,6 +68,8 @@ export type NightSummary = Readonly<{
   doubts?: readonly string[];
   /** Whether it has not reached its end, so that its command continues it (default: false). */
   isUnfinished?: boolean;
+  /** Whether it has given no answer, because it still runs or was killed (default: false). */
+  isUnanswered?: boolean;
   /** The findings of the last night that this one has not tried again. The next one does (default: none). */
   untried?: readonly NightlyFailure[];
   /** The reasons why the night failed. */

@@ -18,6 +18,7 @@ export {
   verdictOfResult,
 } from './command-result.ts';
 export { commandWords } from './command-words.ts';
+export { endingMarks } from './ending-marks.ts';
 export { memoryFolder, memoryStart } from './memory-start.ts';
 export { recordFindings } from './record-findings.ts';
 export { retestCommands } from './retest-commands.ts';

@@ -12,6 +12,7 @@ import { type CommandEvidence, commandsTogether } from '../verdict/verdict-of.ts
 import { askOwner, type QuestionMessage } from './ask-owner.ts';
 import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
 import { commandWords } from './command-words.ts';
+import { endingMarks } from './ending-marks.ts';
 import { memoryVariable } from './memory-start.ts';
 import { type JournalPlace, journalVariable } from './record-findings.ts';
 import { tether } from './tether.ts';
@@ -67,6 +68,8 @@ export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'
     isCutOff?: boolean;
     /** The signal with which something else has ended it, such as the kernel when memory ran out (default: none). */
     lostTo?: string;
+    /** Whether it found its store full. It removes the run that did not fit, so the disk may have room again (default: false). */
+    hasMetFullStore?: boolean;
     tookMs: number;
   }>;
 
@@ -96,6 +99,7 @@ export async function runCommand({ command, seed, store, ...request }: CommandRe
     ...details,
     ...(['unknown', 'failed'].includes(verdict) && main !== undefined && { doubt: sentence }),
     ...(result.lostTo !== undefined && { lostTo: result.lostTo }),
+    ...(result.hasMetFullStore && { hasMetFullStore: true }),
     systems: result.systems,
     ...(result.shown !== null && { shown: result.shown }),
     ...(result.page !== undefined && { page: store === undefined ? result.page : relative(store, result.page) }),
@@ -128,6 +132,7 @@ export async function resultOfCommand(
       passed: readonly string[];
       page?: string;
       lostTo?: string;
+      hasMetFullStore: boolean;
     }>
 > {
   const child = execa(process.execPath, [program, ...args], {
@@ -146,6 +151,7 @@ export async function resultOfCommand(
     killSignal: 'SIGINT',
     forceKillAfterDelay: graceMs,
     reject: false,
+    stripFinalNewline: false,
   });
   const storeAt = args.lastIndexOf('--store');
   const clean = [process.execPath, program, 'clean', ...(storeAt < 0 ? [] : args.slice(storeAt, storeAt + 2))];
@@ -160,8 +166,8 @@ export async function resultOfCommand(
   });
   const ended = await child;
   const got = ended.signal ?? messages.flatMap((message) => (message.kind === 'signal' ? message.signal : []))[0];
-  // A command that hangs kills itself, and says why.
-  const isOverdue = ended.timedOut || ended.stderr.includes('the command was killed, because');
+  // A command that hangs kills itself.
+  const isOverdue = ended.timedOut || ended.stderr.includes(endingMarks.hang);
   const lostTo = signal.aborted || isOverdue ? undefined : got;
   const results = messages
     .filter((one) => one.kind === 'run' || one.kind === 'hunt' || one.kind === 'empty-hunt' || one.kind === 'error')
@@ -173,7 +179,7 @@ export async function resultOfCommand(
   const strongest = strongestOutcome(results.map((result) => verdictOfResult(result).verdict));
   const result = results.findLast((one) => verdictOfResult(one).verdict === strongest);
   // A process that crashed has sent nothing.
-  const lastLine = ended.stderr.trim().split('\n').at(-1);
+  const lastLine = ended.stderr.replaceAll(endingMarks.fullStore, '').trim().split('\n').at(-1);
   const sentence =
     lostTo === undefined
       ? lastLine || `it ended with status ${ended.exitCode ?? ended.signal}`
@@ -185,6 +191,7 @@ export async function resultOfCommand(
     systems,
     findings,
     shown,
+    hasMetFullStore: ended.stderr.includes(endingMarks.fullStore),
     passed: messages.flatMap((one) =>
       one.kind === 'run' && one.results.verdict === 'valid' ? one.results.directory : [],
     ),

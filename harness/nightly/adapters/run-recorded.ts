@@ -64,8 +64,6 @@ function findingsOf(record: NightRecord): readonly SentFinding[] {
   ];
 }
 
-/** A command removes the run that did not fit, so the disk may have some room again. Then only its words tell. */
-function hasMetFullDisk({ verdict, sentence, doubt, shown }: CommandOutcome, store: string): boolean {
-  const words = [sentence, doubt, ...(shown?.doubts ?? [])].join('\n');
-  return /the disk of the store (?:is|was) full/.test(words) || (verdict !== 'valid' && storeFull(store) !== null);
+function hasMetFullDisk({ verdict, hasMetFullStore = false }: CommandOutcome, store: string): boolean {
+  return hasMetFullStore || (verdict !== 'valid' && storeFull(store) !== null);
 }

@@ -127,7 +127,7 @@ export class RunningNight implements Disposable {
 
   #report(): void {
     try {
-      this.files.writeReports(this.#summary(endingWords.unfinished), { usesReserve: false });
+      this.files.writeReports({ ...this.#summary(endingWords.unfinished), isUnanswered: true }, { usesReserve: false });
     } catch (error) {
       this.fail(error);
     }
@@ -176,7 +176,7 @@ function close(files: NightFiles, { suite: { known }, say }: NightPlace): void {
     isUnfinished: true,
   });
   using _ = new ReservedRoom(files.directory);
-  files.finish(summary);
+  files.finish({ ...summary, isUnanswered: files.summary === null || files.summary.isUnanswered === true });
   const found = counted(summary.findings.length, 'finding');
   say(`the unfinished nightly run in ${files.directory} has another suite or shard; it leaves ${found} to try again`);
 }
