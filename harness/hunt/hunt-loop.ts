@@ -1,53 +1,22 @@
 import { isDeepStrictEqual } from 'node:util';
 import { policy } from '#nemesis';
-import { Laboratory } from '../lab/laboratory.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import type { TestedSystem } from '../plan/tested-system.ts';
 import { pointLatest } from '../run/run-store.ts';
-import type { ChangeWatch } from './change/change-watch.ts';
 import { AimedDraws } from './draws/aimed-draws.ts';
 import { FailingSettings } from './draws/failing-settings.ts';
 import { HuntDraws } from './draws/hunt-draws.ts';
 import { isTurn } from './draws/is-turn.ts';
 import { isShownByNode, UsableValues } from './draws/varied-clients.ts';
-import { HuntEnding } from './hunt-ending.ts';
-import { HuntFindings } from './hunt-findings.ts';
-import { HuntLearning, type WorkerUpdate } from './hunt-learning.ts';
-import { HuntLog } from './hunt-log.ts';
-import type { HuntContext } from './hunt-system.ts';
-import type { OpenedHunt } from './open-hunt.ts';
-import { HuntRecord } from './report/hunt-record.ts';
+import { type WorkerUpdate } from './hunt-learning.ts';
+import type { HuntParts } from './prepare-hunt.ts';
 import type { Combination } from './runs/combination.ts';
 import { huntCases } from './runs/hunt-cases.ts';
 import type { HuntedPlan } from './runs/hunt-runs.ts';
 import { HuntRuns, type PlanAttempt } from './runs/hunt-runs.ts';
-import { MergedRuns } from './runs/merged-runs.ts';
-
-type HuntLoopParts = HuntContext &
-  OpenedHunt &
-  Readonly<{
-    system: TestedSystem;
-    record: HuntRecord;
-    lab: Laboratory;
-    findings: HuntFindings;
-    learning: HuntLearning;
-    /** Null: there is no baseline, or the nodes are real. */
-    changeWatch: ChangeWatch | null;
-    sum: MergedRuns;
-    ending: HuntEnding;
-    lines: HuntLog;
-    say: (line: string) => void;
-    startMs: number;
-    deadline: AbortSignal;
-    /** The time until `deadline`. */
-    leftMs: () => number;
-    /** The choices that all runs share. */
-    ofEachRun: Partial<Combination>;
-  }>;
 
 /** Draws the runs of a hunt, makes them, and counts each in its turn. */
 export class HuntLoop {
-  readonly #parts: HuntLoopParts;
+  readonly #parts: HuntParts;
   readonly #draws: HuntDraws;
   readonly #aimed: AimedDraws;
   readonly #runs: HuntRuns;
@@ -58,7 +27,7 @@ export class HuntLoop {
   /** A hunt sabotages the check of `eventually` only until one run has done so. */
   #sparing: Pick<Combination, 'sparesCheck'> = {};
 
-  constructor(parts: HuntLoopParts) {
+  constructor(parts: HuntParts) {
     const { system, combinations, record, lab, runner, store, deadline, say } = parts;
     const { memory, coverage } = parts.learning;
     const { nodes, quorums } = combinations.fixed;
