@@ -5,7 +5,7 @@ import { hasTrigger } from '../failure/known-findings.ts';
 import { noEvidence } from '../verdict/evidence.ts';
 import { partSubject } from '../verdict/subjects.ts';
 import { verdictOf } from '../verdict/verdict-of.ts';
-import { doubtText, untestedText } from '../verdict/verdict-text.ts';
+import { doubtHeadline, type Headline, headlineText, untestedOf, untestedText } from '../verdict/verdict-text.ts';
 import {
   findingRecords,
   isDetected,
@@ -111,13 +111,9 @@ export function summarizeNight(results: NightResults): NightSummary {
   });
   const limits = tests.flatMap((test) => limitOf(test) ?? []);
   const warnings = wideEntries(suite.known, violations);
-  const limit =
-    open === undefined
-      ? untestedText([
-          ...tests.flatMap(({ missing }) => missing),
-          ...notResumed(tests, results.records.slice(resumedAt)),
-        ])
-      : testDoubt(open);
+  const lacking = [...tests.flatMap(({ missing }) => missing), ...notResumed(tests, results.records.slice(resumedAt))];
+  const limitParts = open === undefined ? { head: '', untested: untestedOf(lacking) } : testHeadline(open);
+  const limit = headlineText(limitParts);
   return {
     version: 1,
     startedAt,
@@ -125,7 +121,7 @@ export function summarizeNight(results: NightResults): NightSummary {
     verdict: colours[verdict],
     ...(doubts.length > 0 && { doubts }),
     ...(untried.length > 0 && { untried }),
-    ...(limit !== null && { limit }),
+    ...(limit !== '' && { limit, limitParts }),
     reasons,
     notes: [
       ...doubts,
@@ -237,7 +233,11 @@ function notResumed(tests: readonly TestOfNight[], later: readonly NightRecord[]
 
 /** Why a test is `unknown`; null: it is not. */
 function testDoubt(test: TestOfNight): string | null {
-  return test.records.length === 0 ? 'a test had no time to run' : doubtText(test, test.evidence);
+  return headlineText(testHeadline(test)) || null;
+}
+
+function testHeadline(test: TestOfNight): Headline {
+  return test.records.length === 0 ? { head: 'a test had no time to run' } : doubtHeadline(test, test.evidence);
 }
 
 /** Null: the test has run, and each of its runs has reached a verdict, or it has a finding. */

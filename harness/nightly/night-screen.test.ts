@@ -132,7 +132,14 @@ test('summary.md shows the lines of a check as text', () => {
 });
 
 test('a green screen keeps the last of many limits', () => {
-  const idle = Array.from({ length: 9 }, (_, at) => `the action compact-${at} (it never took effect on any node)`);
-  const limit = `not tested: ${idle.join('; ')}; kill, because of ABC-12`;
-  expect(screenOf({ ...summarize(passed, 0), limit })).toContain('kill, because of ABC-12.');
+  const idle = Array.from({ length: 9 }, (_, at) => ({
+    names: [`the action compact-${at}`],
+    reason: ' (it never took effect on any node)',
+    isOfBug: false,
+  }));
+  const limitParts = {
+    head: '',
+    untested: [...idle, { names: ['kill'], reason: ', because of ABC-12', isOfBug: true }],
+  };
+  expect(screenOf({ ...summarize(passed, 0), limitParts })).toContain('kill, because of ABC-12.');
 });

@@ -23,7 +23,7 @@ import { together } from '../verdict/evidence.ts';
 import { remedyPart } from '../verdict/remedies.ts';
 import { anyFault } from '../verdict/subjects.ts';
 import { findingRecords, type NightlyFailure, type NightSummary } from './night.ts';
-import { countsText, nightSentence, pageOf, problemsOf } from './night-words.ts';
+import { countsText, nightHeadline, nightSentence, pageOf, problemsOf } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
 
 /** The findings that need attention, the most urgent first, with their labels. */
@@ -44,7 +44,7 @@ export function nightScreen(summary: NightSummary, store: string): string {
   // An undecided finding is not the reason for red.
   const first = open.find(({ state }) => !isRed || state !== 'undecided');
   const [told = [], commands = []] = first === undefined ? [] : findingAnswer(first, summary, store);
-  const [head, untested] = verdictParts(verdict, nightSentence(summary));
+  const [head, untested] = verdictParts(verdict, nightHeadline(summary));
   const tests = new Set(records.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
   const ran = `${counted(tests.size, 'test')} in ${spanText(summary.tookMs)}: ${countsText(records, findings)}.`;
   const tested = [ran, ...(first === undefined ? testedLines(summary) : [])];

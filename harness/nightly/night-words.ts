@@ -1,6 +1,8 @@
 /** The words that the screen, the page and the summary of a nightly run share. Pure. */
+
 import { counted } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
+import { type Headline, headlineText } from '../verdict/verdict-text.ts';
 import {
   findingRecords,
   isDetected,
@@ -20,22 +22,27 @@ export const endingWords = {
 
 /** The sentence after the verdict, without its full stop. */
 export function nightSentence(summary: NightSummary): string {
-  const { verdict, findings, limit } = summary;
+  return headlineText(nightHeadline(summary));
+}
+
+export function nightHeadline(summary: NightSummary): Headline {
+  const { verdict, findings, limit = '' } = summary;
+  const { head, untested = [] }: Headline = summary.limitParts ?? { head: limit };
   const { sentence } = nightVerdicts[verdict];
   const count = (...states: readonly NightlyFailure['state'][]): number =>
     findings.filter(({ state }) => states.includes(state)).length;
-  if (verdict === 'green') return limit === undefined ? sentence : `${sentence}; ${limit}`;
-  if (verdict === 'unknown' && summary.doubts?.[0] !== undefined) return summary.doubts[0];
+  if (verdict === 'green') return { head: head === '' ? sentence : `${sentence}; ${head}`, untested };
+  if (verdict === 'unknown' && summary.doubts?.[0] !== undefined) return { head: summary.doubts[0] };
   if (verdict === 'unknown' && count('undecided') > 0)
-    return 'a finding may be new, and the experiments could not tell';
-  if (verdict === 'unknown') return limit === undefined ? sentence : `a test has shown too little: ${limit}`;
+    return { head: 'a finding may be new, and the experiments could not tell' };
+  if (verdict === 'unknown') return { head: head === '' ? sentence : `a test has shown too little: ${head}`, untested };
   const [fresh, earlier, problems] = [count('new'), count('back', 'again', 'expired'), problemsOf(summary).length];
   const parts = [
     ...(fresh === 0 ? [] : [counted(fresh, 'new finding')]),
     ...(earlier === 0 ? [] : [`${counted(earlier, 'earlier finding')} that no entry of "known" covers`]),
     ...(problems === 0 ? [] : [`${counted(problems, 'problem')} with the tests`]),
   ];
-  return parts.length === 0 ? sentence : new Intl.ListFormat('en-GB').format(parts);
+  return { head: parts.length === 0 ? sentence : new Intl.ListFormat('en-GB').format(parts) };
 }
 
 /** The reasons for `red` that are not findings, such as a canary that has passed. Each comes once. */

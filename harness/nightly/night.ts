@@ -1,5 +1,6 @@
 import type { KnownBug } from '#interfaces';
 import type { CommandOutcome } from '../subcommand/run-command.ts';
+import type { Headline } from '../verdict/verdict-text.ts';
 
 /** One command of a night and how it ended: a line of `night.jsonl`. */
 export type NightRecord = CommandOutcome &
@@ -56,6 +57,8 @@ export type NightSummary = Readonly<{
   verdict: keyof typeof nightVerdicts;
   /** Why it is `unknown`, or what a green night has not tested, as a part of a sentence (default: nothing). */
   limit?: string;
+  /** The parts of `limit`. Absent in the summaries of earlier releases. */
+  limitParts?: Headline;
   /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
   notes?: readonly string[];
   /** The same tests as data (default: none). */

@@ -3,7 +3,7 @@
 import { type AnswerPart, labelWidth, oneLine, screenSize, shellQuoted, toCopy, withShortNames } from '#foundation';
 import { knownEntryLine } from '../failure/known-bug.ts';
 import type { SentFinding } from '../failure/sent-finding.ts';
-import { untestedPhrases } from '../verdict/verdict-text.ts';
+import { type Headline, type Untested, untestedPhrase } from '../verdict/verdict-text.ts';
 import { type FailureWords, failureWords } from './failure-words.ts';
 
 /** The room for one line beside its label. */
@@ -12,18 +12,20 @@ const itemColumns = screenSize.columns - labelWidth;
 export const briefColumns: number = itemColumns - ' (and 999 more)'.length;
 
 /** The first line of an answer. What was not tested gets a part of its own, so that a long sentence cannot push it off the screen. */
-export function verdictParts(verdict: string, sentence: string): readonly [head: AnswerPart, untested: AnswerPart] {
-  const [head = '', ...untested] = withShortNames(sentence).split('; not tested: ');
+export function verdictParts(
+  verdict: string,
+  { head, untested }: Headline,
+): readonly [head: AnswerPart, untested: AnswerPart] {
   return [
-    { items: [`${verdict.toUpperCase()}: ${head}.`] },
-    { label: 'Not tested', items: untested.flatMap(limitPhrases).map((text) => `${text}.`) },
+    { items: [`${verdict.toUpperCase()}: ${withShortNames(head)}.`] },
+    { label: 'Not tested', items: limitPhrases(untested).map((text) => `${text}.`) },
   ];
 }
 
 /** An item holds only three lines, so each reason gets its own. Known bugs come first, because a full screen loses its last items. */
-export function limitPhrases(limit: string): readonly string[] {
-  const isOfBug = (phrase: string): number => Number(phrase.includes(', because of '));
-  return untestedPhrases(withShortNames(limit)).toSorted((one, other) => isOfBug(other) - isOfBug(one));
+export function limitPhrases(untested: readonly Untested[] = []): readonly string[] {
+  const sorted = untested.toSorted((one, other) => Number(other.isOfBug) - Number(one.isOfBug));
+  return sorted.map((one) => withShortNames(untestedPhrase(one)));
 }
 
 export function codePart({ code }: Pick<FailureWords, 'code'>): AnswerPart {

@@ -113,7 +113,7 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
 
 export function foundAgainText({ verdict, sentence, storedSentence, found, ...more }: FoundAgain): string {
   const stored = { label: 'Stored', items: [failureWords(storedSentence).what] };
-  const head = [...verdictParts(verdict, sentence), stored];
+  const head = [...verdictParts(verdict, { head: sentence }), stored];
   const others = otherFailuresParts(more.otherFailures);
   if (found === null) {
     const remedy = 'That does not show that the failure is gone. Raise --tries, or use "hunt".';

@@ -24,7 +24,7 @@ export function retestedText(retested: Retested, explained: Explained | null = n
   const [known, entries] = findingParts(findings);
   return oneScreen([
     [
-      ...verdictParts(verdict, sentence),
+      ...verdictParts(verdict, retested.headline ?? { head: sentence }),
       { label: verdict === 'invalid' ? 'Failure' : 'One run', items: failure === null ? [] : [failure.what] },
       ...steps.filter(({ label }) => label === 'Steps'),
       ...(failure === null ? [] : [codePart(failure)]),

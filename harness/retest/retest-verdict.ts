@@ -6,12 +6,14 @@ import type { ServedAttempt } from '../lab/served-attempt.ts';
 import { outcomeOf, type Tally, tallyOf } from '../lab/tally.ts';
 import {
   type CountedFinding,
-  doubtText,
+  doubtHeadline,
   effectSubject,
+  type Headline,
+  headlineText,
   noEvidence,
   partSubject,
   together,
-  untestedText,
+  untestedOf,
   verdictOf,
   type WantedProof,
 } from '../verdict/index.ts';
@@ -23,6 +25,8 @@ export type RetestVerdict = Readonly<{
   verdict: VerdictKind;
   outcome: 'fixed' | 'still-fails' | 'fails-otherwise' | 'serves-less' | 'proves-less' | 'too-rare';
   sentence: string;
+  /** The parts of `sentence` (default: it has only one). */
+  headline?: Headline;
   before: Tally;
   now: Tally;
 }>;
@@ -83,16 +87,20 @@ export function retestVerdict(sources: RetestRuns): RetestVerdict {
   const { doubts = [] } = sources;
   const judged = verdictOf({ wanted: proofs, evidence, doubts, findings: stillFails ? [{ standing: 'new' }] : others });
   const { verdict, reason, missing } = judged;
-  const ended = (outcome: RetestVerdict['outcome'], sentence: string): RetestVerdict => ({
+  const ended = (
+    outcome: RetestVerdict['outcome'],
+    head: string,
+    untested: Headline['untested'] = [],
+  ): RetestVerdict => ({
     verdict,
     outcome,
-    sentence,
+    sentence: headlineText({ head, untested }),
+    ...(untested.length > 0 && { headline: { head, untested } }),
     before,
     now,
   });
 
-  if (verdict === 'valid')
-    return ended('fixed', [`the failure is gone: ${counts}`, untestedText(missing) ?? []].flat().join('; '));
+  if (verdict === 'valid') return ended('fixed', `the failure is gone: ${counts}`, untestedOf(missing));
   if (now.same > 0) return ended('still-fails', `it still fails: ${counts}`);
   if (stillFails) {
     const { name = 'the stored plan and seed' } = singles.find((run) => outcomeOf(run, wanted) === 'same') ?? {};
@@ -104,13 +112,15 @@ export function retestVerdict(sources: RetestRuns): RetestVerdict {
       `the new program fails in another way${pairs.length === 0 ? '' : `; in the stored way it ${counts}`}`,
     );
   const own = reason.kind === 'missing' ? proofs.find(({ subject }) => subject === reason.proof.subject) : undefined;
-  const hidden = now.other > cured.length ? untestedText(missing.filter(({ excuses }) => excuses.length > 0)) : null;
-  if (runs.length === 0 || (own?.outcome === 'too-rare' && hidden === null)) return ended('too-rare', tooRare);
+  const hidden = now.other > cured.length ? untestedOf(missing.filter(({ excuses }) => excuses.length > 0)) : [];
+  if (runs.length === 0 || (own?.outcome === 'too-rare' && hidden.length === 0)) return ended('too-rare', tooRare);
   const isUnserved = reason.kind === 'complaint' || reason.kind === 'inconclusive';
-  if (own?.outcome === 'too-rare') return ended('proves-less', `${counts}; ${hidden}`);
+  if (own?.outcome === 'too-rare') return ended('proves-less', counts, hidden);
+  const doubt: Headline = own === undefined ? doubtHeadline(judged, evidence) : { head: own.why };
   return ended(
     own?.outcome ?? (isUnserved ? 'serves-less' : 'proves-less'),
-    `${counts}, but ${own?.why ?? doubtText(judged, evidence)}`,
+    `${counts}, but ${doubt.head}`,
+    doubt.untested,
   );
 }
 

@@ -16,10 +16,13 @@ import {
   anyFault,
   type CommandEvidence,
   type CommandVerdict,
-  doubtText,
+  doubtHeadline,
   type Evidence,
   effectSubject,
+  type Headline,
+  headlineText,
   partSubject,
+  untestedOf,
   untestedText,
   verdictOf,
 } from '../verdict/index.ts';
@@ -51,6 +54,8 @@ export type TestedFile = Readonly<{
   file: string;
   verdict: VerdictKind;
   sentence: string;
+  /** The parts of `sentence` (default: it has only one). */
+  headline?: Headline;
   /** The parts of `sentence` that say what a pass has not shown. */
   limits: readonly string[];
   /** The fault of each step, with its place. A scene has none. */
@@ -198,7 +203,8 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
       [partSubject, effectSubject].some((subject) => subject(stepWords(file, index)) === reason.proof.subject) &&
       counting.some(({ misses }) => misses[index] !== null);
     const index = [...file.steps.keys()].find(isIdle);
-    return { ...result, sentence: unknownText(judged, evidence), step: index === undefined ? null : index + 1 };
+    const headline = unknownHeadline(judged, evidence);
+    return { ...result, sentence: headlineText(headline), headline, step: index === undefined ? null : index + 1 };
   }
   if (shown?.judged) await context.onFailure?.(shown.judged);
   const violations = (shown?.attempt.violations ?? []).map((one) => ({
@@ -215,18 +221,19 @@ function passWords(
   file: OpenTestFile,
   { missing }: CommandVerdict,
   { runs }: Evidence,
-): Pick<TestedFile, 'sentence' | 'limits'> {
+): Pick<TestedFile, 'sentence' | 'headline' | 'limits'> {
   const { failed } = file;
   const limits = [untestedText(missing) ?? []].flat();
-  const rate = failed === null ? [] : [`with the bug, ${failed.failed} of ${failed.runs} failed`];
-  return { sentence: [`no violation in ${counted(runs.passed, 'run')}`, ...rate, ...limits].join('; '), limits };
+  const rate = failed === null ? '' : `; with the bug, ${failed.failed} of ${failed.runs} failed`;
+  const headline = { head: `no violation in ${counted(runs.passed, 'run')}${rate}`, untested: untestedOf(missing) };
+  return { sentence: headlineText(headline), headline, limits };
 }
 
-function unknownText(judged: CommandVerdict, evidence: Evidence): string {
+function unknownHeadline(judged: CommandVerdict, evidence: Evidence): Headline {
   const { reason, missing } = judged;
   const excused = missing.filter(({ excuses }) => excuses.length > 0);
   const ofSteps = excused.filter(({ subject }) => subject !== anyFault && subject !== passSubject);
-  if (reason.kind !== 'missing') return doubtText({ ...judged, missing: ofSteps }, evidence) ?? '';
-  if (reason.proof.excuses.length === 0) return reason.proof.why.replace(/\.$/, '');
-  return untestedText(ofSteps.length > 0 ? ofSteps : excused) ?? '';
+  if (reason.kind !== 'missing') return doubtHeadline({ ...judged, missing: ofSteps }, evidence);
+  if (reason.proof.excuses.length === 0) return { head: reason.proof.why.replace(/\.$/, '') };
+  return { head: untestedText(ofSteps.length > 0 ? ofSteps : excused) ?? '' };
 }

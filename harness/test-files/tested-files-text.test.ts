@@ -6,11 +6,11 @@ import type { TestedFile } from './run-test-file.ts';
 import { testedFilesText } from './tested-files-text.ts';
 
 const noReach = 'whether the runs reach the code';
-const passed: TestedFile = {
+const plain: TestedFile = {
   file: 'faults/a.yaml',
   verdict: 'valid',
-  sentence: `no violation in 5 runs; ${noReach}`,
-  limits: [noReach],
+  sentence: 'no violation in 5 runs',
+  limits: [],
   steps: Array.from({ length: 20 }, () => `crash@all at write of data/journal in ${longFunction} < main`),
   runs: 5,
   step: null,
@@ -19,11 +19,15 @@ const passed: TestedFile = {
   notes: [],
   directory: null,
 };
+const limited = (...phrases: readonly string[]): TestedFile => ({
+  ...plain,
+  headline: { head: plain.sentence, untested: phrases.map((name) => ({ names: [name], reason: '', isOfBug: false })) },
+});
+const passed = limited(noReach);
 const failed: TestedFile = {
-  ...passed,
+  ...plain,
   verdict: 'invalid',
   sentence: 'run 1 failed in the recorded way',
-  limits: [],
   violations: [
     { kind: 'lost', sentence: 'Lost write.', isRecorded: false },
     { kind: 'crash', sentence: longCrash, isRecorded: true },
@@ -32,10 +36,9 @@ const failed: TestedFile = {
   directory: 'tries/1',
 };
 const unknown: TestedFile = {
-  ...passed,
+  ...plain,
   verdict: 'unknown',
   sentence: `step 1 took no effect: ${longCrash}`,
-  limits: [],
 };
 
 function textOf(...files: readonly TestedFile[]): string {
@@ -65,7 +68,7 @@ test('of thirty files, those that need attention come first', () => {
 });
 
 test('thirty files that pass keep the limit that only one of them has', () => {
-  const text = textOf(...times(29, passed), { ...passed, limits: ['not tested: step 2 (kill), because of ABC-12'] });
+  const text = textOf(...times(29, passed), limited('step 2 (kill), because of ABC-12'));
   expect(text).toMatch(/^VALID: [^]*^Not tested: 29 files: .*\n +valid-29.yaml: step 2 \(kill\), because of ABC-12\n/m);
 });
 
@@ -74,8 +77,7 @@ test.each([1, 2])('the last of many limits stays on the screen of %d files', (co
     { length: 6 },
     (_, at) => `step ${at + 1} (no node reached the write of data/journal-${at}; it waited 9 s)`,
   );
-  const limit = `not tested: ${idle.join('; ')}; step 7 (kill), because of ABC-12`;
-  const text = textOf(...times(count, { ...passed, sentence: `no violation in 5 runs; ${limit}`, limits: [limit] }));
+  const text = textOf(...times(count, limited(...idle, 'step 7 (kill), because of ABC-12')));
   for (const phrase of [...idle, 'step 7 (kill), because of ABC-12']) expect(text).toContain(phrase);
 });
 

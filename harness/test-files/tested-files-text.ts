@@ -23,7 +23,7 @@ export function testedFilesSummary(files: readonly TestedFile[]): Readonly<{ ver
 }
 
 function fileAnswer(tested: TestedFile): Answer {
-  const { file, verdict, sentence, limits, steps, violations, findings, notes, step, directory } = tested;
+  const { file, verdict, sentence, headline, steps, violations, findings, notes, step, directory } = tested;
   const [first, ...others] = violations
     .toSorted((one, other) => Number(other.isRecorded) - Number(one.isRecorded))
     .map((violation) => failureWords(violation.sentence));
@@ -31,8 +31,7 @@ function fileAnswer(tested: TestedFile): Answer {
   const [known, entries] = findingParts(findings);
   return [
     [
-      ...verdictParts(verdict, `${file}: ${withoutLimits(sentence, limits)}`),
-      { label: 'Not tested', items: limits.flatMap(limitPhrases).map((limit) => `${limit}.`) },
+      ...verdictParts(verdict, { ...headline, head: `${file}: ${headline?.head ?? sentence}` }),
       { label: 'Failure', items: first === undefined ? [] : [first.what] },
       listPart('Steps', first === undefined ? [] : numbered, 3),
       ...(first === undefined ? [] : [codePart(first)]),
@@ -60,8 +59,8 @@ function filesAnswer(files: readonly TestedFile[]): Answer {
   const nameOf = ({ file }: Pick<TestedFile, 'file'>): string => (isClear ? basename(file) : file);
   const lineOf = (one: TestedFile): string =>
     `${nameOf(one)}: ${failureWords(one.violations[0]?.sentence ?? one.sentence).what}`;
-  const limited = passed.flatMap(({ file, limits }) =>
-    limits.flatMap(limitPhrases).map((limit) => ({ file: nameOf({ file }), limit })),
+  const limited = passed.flatMap(({ file, headline }) =>
+    limitPhrases(headline?.untested).map((limit) => ({ file: nameOf({ file }), limit })),
   );
   const limitLines = [...Map.groupBy(limited, ({ limit }) => limit)].map(
     ([limit, own]) => `${own.length === 1 ? own[0]?.file : counted(own.length, 'file')}: ${limit}`,
@@ -73,7 +72,7 @@ function filesAnswer(files: readonly TestedFile[]): Answer {
   const runs = passed.reduce((sum, one) => sum + one.runs, 0);
   return [
     [
-      ...verdictParts(verdict, sentence),
+      ...verdictParts(verdict, { head: sentence }),
       listPart('Failed', failed.map(lineOf), 8),
       listPart('Unknown', unknown.map(lineOf), 4),
       listPart(
@@ -90,8 +89,4 @@ function filesAnswer(files: readonly TestedFile[]): Answer {
       ...runParts(worst?.directory ?? null),
     ],
   ];
-}
-
-function withoutLimits(sentence: string, limits: readonly string[]): string {
-  return limits.reduce((rest, limit) => rest.replace(`; ${limit}`, ''), sentence);
 }

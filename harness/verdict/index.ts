@@ -20,4 +20,4 @@ export {
   countedFinding,
   verdictOf,
 } from './verdict-of.ts';
-export { doubtText, untestedText } from './verdict-text.ts';
+export { doubtHeadline, doubtText, type Headline, headlineText, untestedOf, untestedText } from './verdict-text.ts';

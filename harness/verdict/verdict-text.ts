@@ -6,8 +6,37 @@ import type { Evidence } from './evidence.ts';
 import { anyFault, heldThreads } from './subjects.ts';
 import type { CommandVerdict, MissingProof } from './verdict-of.ts';
 
+/** The subjects that were not tested for one reason. `reason` continues their list. `isOfBug`: a known bug stood in the way. */
+export type Untested = Readonly<{ names: readonly string[]; reason: string; isOfBug: boolean }>;
+
+/** The sentence of a verdict in its parts, which a screen shows apart. */
+export type Headline = Readonly<{ head: string; untested?: readonly Untested[] }>;
+
+export function headlineText({ head, untested = [] }: Headline): string {
+  const limit = untested.length === 0 ? '' : `not tested: ${untested.map(untestedPhrase).join('; ')}`;
+  return [head, limit].filter((part) => part !== '').join('; ');
+}
+
 /** Why a command without a new finding is `unknown`, as a sentence without its full stop. Null: it is not. */
-export function doubtText({ reason, missing }: CommandVerdict, { runs, doubt }: Evidence): string | null {
+export function doubtText(judged: CommandVerdict, evidence: Evidence): string | null {
+  return headlineText(doubtHeadline(judged, evidence)) || null;
+}
+
+export function doubtHeadline(judged: CommandVerdict, evidence: Evidence): Headline {
+  const { passed, failed, inconclusive } = evidence.runs;
+  const isHidden = judged.reason.kind === 'no-pass' && passed + failed + inconclusive > 0;
+  return { head: doubtHead(judged, evidence) ?? '', untested: isHidden ? untestedOf(doubtedProofs(judged)) : [] };
+}
+
+/** The missing proofs that `doubtText` names. */
+export function doubtedProofs({ reason, missing }: CommandVerdict): readonly MissingProof[] {
+  if (reason.kind === 'no-pass') return missing.filter(({ isHindered }) => isHindered === true);
+  // Without any fault, the known bugs that stood in the way are the reason.
+  return reason.kind === 'missing' ? missing.filter(({ isRequired, excuses }) => isRequired || excuses.length > 0) : [];
+}
+
+function doubtHead(judged: CommandVerdict, { runs, doubt }: Evidence): string | null {
+  const { reason } = judged;
   const all = runs.passed + runs.failed + runs.inconclusive;
   switch (reason.kind) {
     case 'new':
@@ -21,31 +50,28 @@ export function doubtText({ reason, missing }: CommandVerdict, { runs, doubt }: 
       return bare(reason.sentence);
     case 'inconclusive':
       return `${runs.inconclusive} of ${counted(all, 'run')} ended unknown${doubt === null ? '' : `: ${bare(doubt)}`}`;
-    case 'no-pass': {
-      if (all === 0) return 'no run ended in time';
-      const hindered = untestedText(missing.filter(({ isHindered }) => isHindered === true));
-      return `every run failed with an old bug, which may hide a new one${hindered === null ? '' : `; ${hindered}`}`;
-    }
+    case 'no-pass':
+      return all === 0 ? 'no run ended in time' : 'every run failed with an old bug, which may hide a new one';
     case 'missing':
-      // Without any fault, the known bugs that stood in the way are the reason.
-      return untestedText(missing.filter(({ isRequired, excuses }) => isRequired || excuses.length > 0));
+      return untestedText(doubtedProofs(judged));
   }
 }
 
-/** Such as `not tested: kill, crash, because of ABC-12`. Subjects with the same reason stand together. Null: there are none. */
+/** Such as `not tested: kill, crash, because of ABC-12`. Null: nothing is missing. */
 export function untestedText(missing: readonly MissingProof[]): string | null {
-  const byReason = Map.groupBy(telling(missing), reasonText);
-  const parts = [...byReason].map(
-    ([reason, proofs]) => `${[...new Set(proofs.map(({ subject }) => nameOf(subject)))].join(', ')}${reason}`,
-  );
-  return parts.length === 0 ? null : `not tested: ${parts.join('; ')}`;
+  return headlineText({ head: '', untested: untestedOf(missing) }) || null;
 }
 
-/** An `untestedText` as one phrase for each reason, without its first words. */
-export function untestedPhrases(text: string | null): readonly string[] {
-  // A reason stands in parentheses, and may have a semicolon of its own.
-  const phrases = text?.replace(/^not tested: /, '').match(/(?:\((?:[^()]|\([^()]*\))*\)|[^;])+/g);
-  return phrases?.map((phrase) => phrase.trim()) ?? [];
+export function untestedOf(missing: readonly MissingProof[]): readonly Untested[] {
+  return [...Map.groupBy(telling(missing), reasonText)].map(([reason, proofs]) => ({
+    names: [...new Set(proofs.map(({ subject }) => nameOf(subject)))],
+    reason,
+    isOfBug: proofs.some(({ excuses }) => excuses.length > 0),
+  }));
+}
+
+export function untestedPhrase({ names, reason }: Untested): string {
+  return `${names.join(', ')}${reason}`;
 }
 
 /** Leaves out `kill@db` beside `kill`, and "any fault" beside the name of one. */

@@ -4,6 +4,7 @@ import { noEvidence } from '../../verdict/evidence.ts';
 import { nothingTried } from '../runs/tried.ts';
 import { changeAnswer, wholeChange, withChangeInSentence } from './change-answer.ts';
 import type { HuntedSystem } from './hunt-report.ts';
+import { sentenceOfClauses } from './hunt-sentence.ts';
 
 type Facts = Partial<HuntedSystem>;
 
@@ -24,7 +25,12 @@ function withLines(...given: readonly Partial<ReportedLine>[]): Facts {
 }
 
 function hunt(facts: Facts): HuntedSystem {
-  const usual: Facts = { verdict: 'valid', sentence: 'fine; more.', baseline: 'main.yaml', tried: nothingTried };
+  const usual: Facts = {
+    verdict: 'valid',
+    ...sentenceOfClauses(['fine', 'more']),
+    baseline: 'main.yaml',
+    tried: nothingTried,
+  };
   return { ...usual, untried: { faults: [], workloads: [] }, ...withLines(), ...facts } as HuntedSystem;
 }
 

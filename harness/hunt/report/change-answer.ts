@@ -4,6 +4,7 @@ import { counted, withShortNames } from '#foundation';
 import { changeLines, lineRanges, type ProgramChange, type ReportedLine } from '../../coverage/index.ts';
 import { faultSubject } from '../../judge/proofs.ts';
 import type { HuntedSystem } from './hunt-report.ts';
+import { sentenceOfClauses } from './hunt-sentence.ts';
 import { listed } from './listed.ts';
 
 /** Something that the runs have not shown. `head` continues "but" in the first line; null: it does not belong there. */
@@ -18,11 +19,12 @@ const headColumns = 45;
 
 /** Adds what the runs have not shown of the change to the sentence of a valid hunt. */
 export function withChangeInSentence(hunted: HuntedSystem): HuntedSystem {
-  if (hunted.baseline === undefined || hunted.verdict !== 'valid') return hunted;
+  if (hunted.baseline === undefined || hunted.clauses === undefined) return hunted;
+  const [result, ...limits] = hunted.clauses;
   const gaps = [...weakerDefinition(hunted), ...neverRan(hunted), ...spoiledRuns(hunted), ...doubts(hunted)];
   const heads = [...new Set(gaps.flatMap(({ head }) => head ?? []))];
   if (heads.length === 0) return hunted;
-  return { ...hunted, sentence: hunted.sentence.replace(/(?=; |\.$)/, () => `, but ${heads.join(', and ')}`) };
+  return { ...hunted, ...sentenceOfClauses([`${result}, but ${heads.join(', and ')}`, ...limits]) };
 }
 
 export function changeAnswer(hunted: HuntedSystem): ChangeAnswer {

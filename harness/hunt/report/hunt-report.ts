@@ -14,7 +14,7 @@ import type { Explained } from '../../report/explained.ts';
 import type { RunDifference } from '../../run/run-difference.ts';
 import { hinderedIn, noEvidence } from '../../verdict/evidence.ts';
 import { type CommandEvidence, countedFinding, verdictOf } from '../../verdict/verdict-of.ts';
-import { untestedPhrases, untestedText } from '../../verdict/verdict-text.ts';
+import { doubtedProofs, type Untested, untestedOf, untestedPhrase } from '../../verdict/verdict-text.ts';
 import type { DefinitionChange } from '../change/definition-change.ts';
 import type { MemoryReport } from '../memory/memory-report.ts';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
@@ -72,6 +72,8 @@ export type HuntedSystem = Readonly<{
   version: 1;
   verdict: VerdictKind;
   sentence: string;
+  /** As in `HuntSentence`. */
+  clauses?: readonly string[];
   /** The definition with which the findings were compared. Absent: none. */
   baseline?: string;
   /** The failing runs that the baseline has made too, and those in which both builds did the same until the violation. Absent: none. */
@@ -100,10 +102,12 @@ export type HuntedSystem = Readonly<{
   /** The number of the last run that showed a new kind of log line, error or change of leader. */
   lastNewsRun: number;
   untried: Untried;
-  /** The workloads of its runs. Absent in the reports of earlier releases, like the next two. */
+  /** The workloads of its runs. Absent in the reports of earlier releases, like the next three. */
   workloads?: readonly string[];
   /** All that no passing run has tested, each with the reason. They continue `Not tested:`, and have no full stop. */
   notTested?: readonly string[];
+  /** The first phrases of `notTested` as data, and what the sentence of an unknown hunt names of them. */
+  untested?: Readonly<Record<'all' | 'inSentence', readonly Untested[]>>;
   /** The results folder, as the user has named it. */
   store?: string;
   /** The faults that were injected, and never had an effect. */
@@ -196,6 +200,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
   const { met = [], neverTrue = [] } = Object.groupBy(goals, (goal) =>
     reached.has(`met: ${goal}`) ? 'met' : 'neverTrue',
   );
+  const untested = { all: untestedOf(decided.missing), inSentence: untestedOf(doubtedProofs(decided)) };
   const properties = huntedProperties(reached);
   const command = (name: string, directory: string | null): string => storeCommand(name, directory ?? '', store);
   const seeded = ({ reproduce, second }: HuntedPlan): Readonly<{ reproduce?: string }> =>
@@ -255,7 +260,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
   return {
     version: 1,
     verdict: decided.verdict,
-    sentence: huntSentence(decided, {
+    ...huntSentence(decided, {
       evidence: rest.shown.evidence,
       validRuns: counts.valid,
       findings: all,
@@ -270,7 +275,8 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       .filter(({ subject, isRequired }) => isRequired && /^(?!turn:|part:)/.test(subject))
       .map(({ subject, why }) => ({ subject: subject.replace(/^effect:/, faultSubject('')), why })),
     ...rest,
-    notTested: [...untestedPhrases(untestedText(decided.missing)), ...leftOut],
+    notTested: [...untested.all.map(untestedPhrase), ...leftOut],
+    untested,
     store,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },

@@ -5,6 +5,7 @@ import type { Standing } from '../../failure/sent-finding.ts';
 import type { Explained } from '../../report/explained.ts';
 import type { ReportedFailure } from './hunt-report.ts';
 import { huntScreen } from './hunt-screen.ts';
+import { sentenceOfClauses } from './hunt-sentence.ts';
 import { huntSummary } from './hunt-text.ts';
 import { huntPage } from './page/hunt-page.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
@@ -240,7 +241,11 @@ Page: /store/hunt.html
 
 const unknownRuns = Array.from({ length: 10 }, (_, at) => ({ ...finding(`${at} ${wordy}`, 'new'), run: at + 1 }));
 const limited = hunt({
-  sentence: 'no new finding in 14 valid runs; 10 more ended unknown; not tested: kill, because of ABC-12.',
+  ...sentenceOfClauses([
+    'no new finding in 14 valid runs',
+    '10 more ended unknown',
+    'not tested: kill, because of ABC-12',
+  ]),
   isInterrupted: true,
   runs: { valid: 14, unknown: 10, invalid: 12 },
   notTested: ['kill, because of ABC-12', 'power failures'],

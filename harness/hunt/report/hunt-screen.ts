@@ -45,9 +45,9 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
 
 /** The answer without a finding that needs attention. */
 function testedAnswer(hunted: ShownHunt): Answer {
-  const { verdict, sentence, outlook, untried } = hunted;
+  const { verdict, sentence, clauses, outlook, untried } = hunted;
   // The limits in the sentence of a valid hunt all have a part of their own.
-  const reason = verdict === 'valid' ? sentence.replace(/; .*/s, '.') : oneLine(withShortNames(sentence), headColumns);
+  const reason = clauses ? `${clauses[0]}.` : oneLine(withShortNames(sentence), headColumns);
   const hasOutlook =
     verdict === 'valid' && outlook?.answer !== 'too early' && Object.values(untried).flat().length === 0;
   return [

@@ -21,19 +21,24 @@ export type SentenceParts = Readonly<{
   isInterrupted: boolean;
 }>;
 
+/** `clauses`: the parts of the sentence of a valid hunt, which are its result and then its limits. */
+export type HuntSentence = Readonly<{ sentence: string; clauses?: readonly string[] }>;
+
 /** The first line of the report of a hunt, after its verdict. */
-export function huntSentence(decided: CommandVerdict, parts: SentenceParts): string {
+export function huntSentence(decided: CommandVerdict, parts: SentenceParts): HuntSentence {
   const { reason, missing } = decided;
   const { evidence, findings, kinds, untried, untriedChoices, hasOnlyShortRuns, hasBaseline, isInterrupted } = parts;
   const { passed, failed, inconclusive } = evidence.runs;
   if (reason.kind === 'new') {
     const first = findings[0]?.sentence;
-    return hasBaseline || first === undefined ? `${counted(reason.findings, 'new finding')}.` : first;
+    return { sentence: hasBaseline || first === undefined ? `${counted(reason.findings, 'new finding')}.` : first };
   }
   if (reason.kind === 'undecided' && hasBaseline)
-    return `${counted(reason.findings, 'finding')} may be new, or also on the baseline.`;
+    return { sentence: `${counted(reason.findings, 'finding')} may be new, or also on the baseline.` };
   if (passed + failed + inconclusive === 0 && reason.kind === 'no-pass')
-    return isInterrupted ? 'interrupted before the first run ended.' : 'no run ended in time; raise --time-limit.';
+    return {
+      sentence: isInterrupted ? 'interrupted before the first run ended.' : 'no run ended in time; raise --time-limit.',
+    };
   const doubt = doubtText(decided, evidence);
   const nothing = findings.length > 0 ? 'no new finding' : 'no violation';
   const alarmed = passed - parts.validRuns;
@@ -43,7 +48,7 @@ export function huntSentence(decided: CommandVerdict, parts: SentenceParts): str
       ? `${counted(passed, 'run')}, of which ${alarmed} had only an old alarm or assertion`
       : counted(passed, validRun);
   const none = `${nothing} in ${runs}`;
-  if (doubt !== null) return reason.kind === 'missing' ? `${none}; ${doubt}.` : `${doubt}.`;
+  if (doubt !== null) return { sentence: reason.kind === 'missing' ? `${none}; ${doubt}.` : `${doubt}.` };
   const neverDrawn = untried.map(faultSubject);
   const isUntried = ({ subject, isHindered }: CommandVerdict['missing'][number]): boolean =>
     neverDrawn.includes(subject) && isHindered !== true;
@@ -57,5 +62,9 @@ export function huntSentence(decided: CommandVerdict, parts: SentenceParts): str
       ? `${choices === 1 ? '1 workload or setting is' : `${choices} workloads or settings are`} untried`
       : null,
   ];
-  return `${[none, ...limits.filter((limit) => limit !== null)].join('; ')}.`;
+  return sentenceOfClauses([none, ...limits.filter((limit) => limit !== null)]);
+}
+
+export function sentenceOfClauses(clauses: readonly string[]): HuntSentence {
+  return { sentence: `${clauses.join('; ')}.`, clauses };
 }

@@ -43,7 +43,7 @@ export function notTestedPart(hunted: HuntedSystem, head: string): AnswerPart {
   const neverTrue = (unreached ?? assertions?.neverTrue ?? []).map((message) => `"${message}"`);
   const items = [
     ...changeAnswer(hunted).notTested,
-    ...notTested.flatMap((text) => beyondHead(text, head)),
+    ...notTested.flatMap((text, at) => beyondHead(hunted, at, head) ?? `${text}.`),
     ...(missed.length === 0 ? [] : [`faults just after a node ${missed.join(', or ')}. No such event came in time.`]),
     ...(neverTrue.length === 0
       ? []
@@ -90,11 +90,12 @@ export function notesPart({ tried: { stopNotes = [] } }: HuntedSystem): AnswerPa
   return { label: 'Note', items: stopSentences(stopNotes).map((sentence) => `${sentence}.`), itemsMin: 1 };
 }
 
-/** The first line of an unknown answer names only the subjects that the hunt owes. Others may have the same reason. */
-function beyondHead(text: string, head: string): readonly string[] {
-  const [, subjects = '', reason] = /^(.*?)( \(.*\)|, because of .*)$/s.exec(text) ?? [];
-  if (reason === undefined || !head.includes(reason)) return [`${text}.`];
-  const named = head.split(/[,:;] | \(/);
-  const others = subjects.split(', ').filter((subject) => !named.includes(subject));
+/** The first line of an unknown answer names only the subjects that the hunt owes. Others may have the same reason. Null: `head` lacks this reason. */
+function beyondHead({ untested }: HuntedSystem, at: number, head: string): readonly string[] | null {
+  const { names = [], reason } = untested?.all[at] ?? {};
+  const told = untested?.inSentence.find((one) => one.reason === reason);
+  // A long first line is cut.
+  if (told === undefined || !head.includes(told.reason)) return null;
+  const others = names.filter((name) => !told.names.includes(name));
   return others.length === 0 ? [] : [`also ${others.join(', ')}, for the same reason.`];
 }
