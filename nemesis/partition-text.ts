@@ -8,20 +8,29 @@ const byName = new Intl.Collator('en', { numeric: true }).compare;
  * direction never get a bar: `n1 receives nothing from n2 n3`.
  */
 export function partitionText(grudge: Grudge): string {
+  return describePartition(grudge).text;
+}
+
+/** `smallerSide`: only if the partition has two sides and no bridge. */
+export function describePartition(
+  grudge: Grudge,
+): Readonly<{ text: string; smallerSide?: readonly string[] | undefined }> {
   const isCut = (from: string, to: string): boolean => grudge[to]?.includes(from) === true;
   const ends = grudgeEnds(grudge).toSorted(byName);
   const links = grudgeLinks(grudge);
-  if (links.length === 0) return '';
-  if (!links.every(({ from, to }) => isCut(to, from))) return oneWayText(grudge);
+  if (links.length === 0) return { text: '' };
+  if (!links.every(({ from, to }) => isCut(to, from))) return { text: oneWayText(grudge) };
   const groups = [...Map.groupBy(ends, (node) => sendersText(grudge, node)).values()];
   const isComplete = groups.every((group) => without(ends, group).every((other) => isCut(other, group[0] ?? '')));
   if (!isComplete) {
     const pairs = ends.flatMap((one, at) => ends.slice(at).flatMap((to) => (isCut(one, to) ? `${one} | ${to}` : [])));
-    return `cut links: ${pairs.join(', ')}`;
+    return { text: `cut links: ${pairs.join(', ')}` };
   }
-  const sides = groups.toSorted((one, other) => one.length - other.length).map((group) => group.join(' '));
+  const sides = groups.toSorted((one, other) => one.length - other.length);
   const bridges = without(Object.keys(grudge), ends).toSorted(byName);
-  return `${sides.join(' | ')}${bridges.length === 0 ? '' : `, bridged by ${bridges.join(' ')}`}`;
+  const text = sides.map((side) => side.join(' ')).join(' | ');
+  if (bridges.length > 0) return { text: `${text}, bridged by ${bridges.join(' ')}` };
+  return { text, smallerSide: sides.length === 2 ? sides[0] : undefined };
 }
 
 function oneWayText(grudge: Grudge): string {

@@ -22,8 +22,8 @@ export type Blocks = Readonly<{
   mainFile?: string;
 }>;
 
-/** `leftOut`: phrases for the code that has no blocks. */
-export type ProgramBlocks = Blocks & Readonly<{ leftOut: readonly string[] }>;
+/** `leftOut`: phrases for the code that has no blocks. `uncompared`: those that a comparison of builds leaves out too (default: none). */
+export type ProgramBlocks = Blocks & Readonly<{ leftOut: readonly string[]; uncompared?: readonly string[] }>;
 
 /** It has the blocks from `first` to before `end`. */
 export type SourceFile = Readonly<{ path: string; first: number; end: number }>;

@@ -10,7 +10,7 @@ import { programBlocks } from './program-blocks.ts';
 export const blocksVersion = 4;
 
 /** Raise it when the lists get another field. Saved coverage stays valid then. */
-const fieldsVersion = 2;
+const fieldsVersion = 3;
 const cachedMax = 100;
 
 /** `programBlocks`, from the user's cache if that has them. `hash`: of the program. @throws NotCoverable; the reason of `signal` */

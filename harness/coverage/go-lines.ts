@@ -47,7 +47,7 @@ export function goLines(
     return number;
   };
   if (table.functions.some(({ name }) => name.includes('._Cfunc_') && !goLibrary.test(name)))
-    leftOut.addPhrase('its code in C');
+    leftOut.addPhrase('its code in C', { isForeign: true });
   const { address: textAt = 0, bytes } = sections.get('.text') ?? {};
   const code = bytes?.() ?? Buffer.alloc(0);
   const functions: ProgramFunction[] = [];

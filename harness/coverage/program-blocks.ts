@@ -46,7 +46,7 @@ export async function programBlocks(path: string, signal: AbortSignal): Promise<
   if (blocks.count === 0) throw new NotCoverable('has no table of its functions');
   for (const name of readSections(path, (sections) => sections.get('.dynstr')?.bytes().toString().split('\0') ?? []))
     if (/^lib[^/:]+\.so[.\d]*$/.test(name) && !standardLibraries.test(name)) leftOut.add('shared', name);
-  return { ...blocks, leftOut: leftOut.phrases };
+  return { ...blocks, leftOut: leftOut.phrases(), uncompared: leftOut.phrases({ onlyForeign: true }) };
 }
 
 function goBlocks(path: string, leftOut: LeftOut): Blocks {

@@ -5,7 +5,7 @@ import type { NodeWords } from '../report/cause/fault-phrase.ts';
 export const and = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words);
 
 /** `standIn`: the node that the steps name in place of their anchor. `noun` and `clause`: for example `a node` and ` that has just started`. */
-export type AnchorWords = Readonly<{ standIn: string; noun: string; clause: string }>;
+export type AnchorWords = Readonly<{ standIn: string; noun: string; clause: string; isLeader?: boolean }>;
 
 /** Names the nodes of the steps that share an anchor, in words that hold for any run. */
 export class NodeNames {
@@ -37,7 +37,7 @@ export class NodeNames {
     const anchor = this.#anchor !== null && peers.includes(this.#anchor.standIn) ? this.#anchor : null;
     const top = anchor?.standIn;
     const others = some.filter((node) => node !== top);
-    const isLed = anchor?.noun.endsWith('leader') === true;
+    const isLed = anchor?.isLeader === true;
     const noun = isLed && ofRole === '' ? 'follower' : 'node';
     const tail = isLed && ofRole !== '' ? `${ofRole} other than its leader` : ofRole;
     const hasOther = peers.some((node) => this.#named.has(node) && (node !== top || !isLed));

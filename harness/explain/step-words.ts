@@ -58,7 +58,7 @@ function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): reado
     const isOnLeader = aim === 'leader' || plan.on === 'leader' || (aim === 'cue' && isNewLeader);
     const exchange = cue?.on === 'answer' ? parseExchange(cue.text ?? '') : null;
     const aimed = isOnLeader
-      ? { standIn, noun: isNewLeader ? 'the new leader' : 'the leader', clause: '' }
+      ? { standIn, noun: isNewLeader ? 'the new leader' : 'the leader', clause: '', isLeader: true }
       : cue && isMuted !== true
         ? exchange === null
           ? { standIn, noun: 'a node', clause: ` that has just ${eventWords(cue)}` }

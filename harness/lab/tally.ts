@@ -24,12 +24,12 @@ export function outcomeOf(attempt: Attempt, wanted: WantedViolation | null): Out
   return wanted !== null && attempt.violations?.some((one) => isSameViolation(wanted, one)) === true ? 'same' : 'other';
 }
 
-/** For example "failed 4 of 5 times, in the same way". */
-export function tallyText({ tries, same, other, unknown }: Tally): string {
+/** For example "failed 4 of 5 times, in the same way". `isCompared`: there is a failure to compare with. */
+export function tallyText({ tries, same, other, unknown }: Tally, isCompared = true): string {
   const failed = `failed ${same + other} of ${counted(tries, 'time')}`;
   const mixed = `, ${same} in the same way and ${other} in another way`;
   const ways = same > 0 ? (other > 0 ? mixed : ', in the same way') : other > 0 ? ', in another way' : '';
-  return `${failed}${ways}${unknown === 0 ? '' : `; ${counted(unknown, 'run')} ended unknown`}`;
+  return `${failed}${isCompared ? ways : ''}${unknown === 0 ? '' : `; ${counted(unknown, 'run')} ended unknown`}`;
 }
 
 /** One line about a run. */

@@ -41,11 +41,10 @@ export async function replayPlan(run: RepeatableRun, place: SearchContext): Prom
   const tally = await trials.repeat(plan, 'replay', ({ tries }) => tries >= search.tries);
   const open = tally.valid === search.tries ? 'valid' : 'unknown';
   const before = wanted === null ? '; the stored run had not failed' : '';
-  const counts = wanted === null ? tallyText(tally).replace(', in another way', '') : tallyText(tally);
   return {
     version: 1,
     verdict: tally.same + tally.other > 0 ? 'invalid' : open,
-    sentence: `${counts}${before}${trials.isOver ? '; interrupted' : ''}`,
+    sentence: `${tallyText(tally, wanted !== null)}${before}${trials.isOver ? '; interrupted' : ''}`,
     tally,
     runs: trials.attemptsOf(plan),
   };

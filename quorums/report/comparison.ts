@@ -29,6 +29,8 @@ export type ComparedSystem = Readonly<{
 /** One property of both systems. A value is null if it does not exist or is too expensive to compute. */
 export type ComparedRow = Readonly<{
   name: string;
+  /** The two parts of `name`, such as `fast path` and `waiting`. Absent: it has only one. */
+  parts?: Readonly<{ path: string; what: string }>;
   a: number | null;
   b: number | null;
   /** The values as text. */
@@ -96,7 +98,8 @@ function compared(system: QuorumSystem, circumstances: Circumstances): ComparedS
 }
 
 type Measure = Readonly<{
-  name: string;
+  path?: string;
+  what: string;
   valueOf: (price: Price) => number | null;
   text: (value: number) => string;
   /** Null: the row has no winner. */
@@ -114,7 +117,8 @@ function measures(circumstances: Circumstances, hasFastRounds: boolean): readonl
     isTolerance: boolean,
   ): readonly Measure[] =>
     quorumPaths.map((path) => ({
-      name: `${pathNames[path]}: ${what}`,
+      path: pathNames[path],
+      what,
       valueOf: ({ paths }) => {
         const price = paths[path];
         return price === null ? null : value(price);
@@ -132,7 +136,8 @@ function measures(circumstances: Circumstances, hasFastRounds: boolean): readonl
   ): readonly Measure[] => [
     ...cases.map(
       (writeCase): Measure => ({
-        name: `${writeNames[writeCase]}: ${what}`,
+        path: writeNames[writeCase],
+        what,
         valueOf: ({ writes }) => value(writes[writeCase]),
         text,
         isMoreBetter: writeCase === 'classicRound' ? null : true,
@@ -154,7 +159,7 @@ function measures(circumstances: Circumstances, hasFastRounds: boolean): readonl
       : ofPaths('median ms', (price) => price.latency?.medianMs ?? null, duration, false)),
     ...ofPaths('messages', (price) => price.costs.messages.elsewhere, String, false),
     {
-      name: 'simultaneous proposals collide',
+      what: 'simultaneous proposals collide',
       valueOf: ({ collisionProbability }) => collisionProbability,
       text: percent,
       isMoreBetter: false,
@@ -166,11 +171,12 @@ function measures(circumstances: Circumstances, hasFastRounds: boolean): readonl
 /** Floating-point sums in different orders differ in the last digits. */
 const relativeNoise = 1e-9;
 
-function row({ name, valueOf, text, isMoreBetter, isShown }: Measure, one: Price, other: Price): ComparedRow {
+function row({ path, what, valueOf, text, isMoreBetter, isShown }: Measure, one: Price, other: Price): ComparedRow {
   const a = valueOf(one);
   const b = valueOf(other);
   const words = (value: number | null): string => (value === null ? '-' : text(value));
-  return { name, a, b, texts: [words(a), words(b)], better: better(a, b, isMoreBetter), isShown };
+  const named = path === undefined ? { name: what } : { name: `${path}: ${what}`, parts: { path, what } };
+  return { ...named, a, b, texts: [words(a), words(b)], better: better(a, b, isMoreBetter), isShown };
 }
 
 function better(a: number | null, b: number | null, isMoreBetter: boolean | null): ComparedRow['better'] {
@@ -191,7 +197,7 @@ function sentence(a: ComparedSystem, b: ComparedSystem, rows: readonly ComparedR
     );
     return `${answers.join(', and ')}, so their costs are not compared. "ballotproof quorum check" explains why.`;
   }
-  const wins = (who: 'A' | 'B'): readonly string[] => rows.filter((one) => one.better === who).map(({ name }) => name);
+  const wins = (who: 'A' | 'B'): readonly ComparedRow[] => rows.filter((one) => one.better === who);
   const winsOfA = wins('A');
   const winsOfB = wins('B');
   const missing = rows.some((one) => one.a === null || one.b === null)
@@ -206,11 +212,8 @@ function sentence(a: ComparedSystem, b: ComparedSystem, rows: readonly ComparedR
 }
 
 /** `fast path: waiting, messages; leader change: waiting`. */
-function inWords(names: readonly string[]): string {
-  const byPath = new Map<string, string[]>();
-  for (const name of names) {
-    const [path = '', what] = name.split(': ');
-    byPath.set(path, [...(byPath.get(path) ?? []), ...(what === undefined ? [] : [what])]);
-  }
-  return [...byPath].map(([path, whats]) => (whats.length === 0 ? path : `${path} (${whats.join(', ')})`)).join('; ');
+function inWords(rows: readonly ComparedRow[]): string {
+  return [...Map.groupBy(rows, ({ name, parts }) => parts?.path ?? name)]
+    .map(([path, own]) => (own[0]?.parts ? `${path} (${own.map(({ parts }) => parts?.what).join(', ')})` : path))
+    .join('; ');
 }

@@ -71,7 +71,7 @@ ${list([...trials, ...controls].map((one) => one.command))}`,
 /** Both settings side by side; the better value of each row is named. */
 function comparisonSection({ comparison, crashes, candidate, today, measured, phases }: Certificate): Content {
   // The crashes have a table of their own, with the measurements.
-  const others = comparison.rows.filter(({ name, isShown }) => isShown && !name.includes('crashes survived'));
+  const others = comparison.rows.filter(({ parts, isShown }) => isShown && parts?.what !== 'crashes survived');
   const rows = others.map(({ name, texts, better }): readonly Cell[] => [
     name,
     ...texts,

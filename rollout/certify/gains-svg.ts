@@ -11,10 +11,7 @@ const layout = { width: 380, top: 48, row: 62, barX: 48, barWidth: 200, barHeigh
 /** Pictures of what a change gains and loses: for each path, a bar for today above a bar for the new quorums. Pure. */
 export function gainsSvg({ rows, a, b }: Comparison, crashes: ComparedCrashes): Markup {
   const rowsOf = (measure: string): readonly Row[] =>
-    rows.flatMap((row) => {
-      const [path = '', name] = row.name.split(': ');
-      return row.isShown && name === measure ? [{ ...row, name: path }] : [];
-    });
+    rows.flatMap((row) => (row.isShown && row.parts?.what === measure ? { ...row, name: row.parts.path } : []));
   const panels: readonly Panel[] = [
     { title: 'Crashes survived', hint: 'more is better', rows: crashRows(crashes), isCount: true },
     { title: 'Median time in ms', hint: 'less is better', rows: rowsOf('median ms'), isCount: false },

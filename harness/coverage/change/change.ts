@@ -233,7 +233,6 @@ export class Change implements Disposable {
       const { signs: _signs, ...line } = one;
       return { ...line, state: stateOf(one) };
     });
-    const leftOut = blocks.leftOut.filter((phrase) => /^\d+ shared librar|^its code in C/.test(phrase));
     return {
       name,
       isSameFile: this.#old.has(id),
@@ -242,7 +241,7 @@ export class Change implements Disposable {
       baselineRuns: oldRuns.length,
       removed,
       lacks,
-      leftOut,
+      leftOut: blocks.uncompared ?? [],
     };
   }
 

@@ -1,5 +1,5 @@
 import type { Fault, WindowFault } from '#interfaces';
-import { describeFault, faultTraits, hitLinks, placeText, portText } from '#nemesis';
+import { describeFault, describePartition, faultTraits, hitLinks, placeText, portText } from '#nemesis';
 
 /** Puts the nodes of a fault into words, for example "n1 and n2", or "the leader and a follower". */
 export type NodeWords = (nodes: readonly string[]) => string;
@@ -81,9 +81,8 @@ function callPhrase({ kind, ending, rules: [rule] }: Extract<Fault, { rules: unk
 }
 
 function partitionPhrase({ variant, grudge }: Extract<Fault, { kind: 'partition' }>, who: NodeWords): string {
-  const [smallest = '', ...others] = describeFault({ kind: 'partition', variant, grudge }).targets.split(' | ');
-  if (others.length === 1 && !others[0]?.includes(','))
-    return `a partition of ${who(smallest.split(' '))} from the rest`;
+  const { smallerSide } = describePartition(grudge);
+  if (smallerSide !== undefined) return `a partition of ${who(smallerSide)} from the rest`;
   const deaf = Object.keys(grudge).filter((node) => (grudge[node] ?? []).length > 0);
   const senders = [...new Set(Object.values(grudge).flat())];
   return deaf.some((node) => senders.includes(node))
