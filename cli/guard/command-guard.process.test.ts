@@ -1,20 +1,25 @@
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { orElse } from '#foundation';
+import { endingMarks } from '#harness/subcommand';
 import { watchedCommand } from '../testing/watched-command.ts';
 
 const calm = '--nemesis none --rate 10 --seed 1 --time-limit 3600';
 
 describe('a command ends', { tags: ['python3'] }, () => {
   test('at a second signal, with its nodes, although its main thread is stuck', async () => {
+    vi.stubEnv('BALLOTPROOF_SENDS_RESULTS', '1');
     const command = watchedCommand(`run register --environment process ${calm}`, { isStuck: true });
+    vi.unstubAllEnvs();
     await expect.poll(command.stderr).toContain('stuck\n');
     expect(command.left().length).toBeGreaterThan(2);
     command.kill('SIGINT');
     command.kill('SIGTERM');
     expect(await command.ended).toBe('SIGKILL');
-    expect(command.stderr()).toContain('the command was killed, because it was aborted, and its main thread has been');
+    expect(command.stderr()).toContain(
+      `${endingMarks.hang}the command was killed, because it was aborted, and its main`,
+    );
     await expect.poll(command.left).toEqual([]);
   });
 
