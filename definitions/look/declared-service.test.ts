@@ -21,7 +21,7 @@ function first(services: ComposeFile['services'], path = ''): DeclaredService | 
     hasVolumes: false,
     isContacted: false,
   }));
-  return declaredServices({ file: { name: 'shop', services }, path }, found, {}, ['s3cr3t-known'])[0];
+  return declaredServices({ file: { name: 'shop', services }, paths: [path] }, found, {}, ['s3cr3t-known'])[0];
 }
 
 const checked = (url: string): ComposeService => ({ healthcheck: { test: ['CMD', 'curl', '-f', url] } });

@@ -36,16 +36,13 @@ const usualPaths = ['/health', '/healthz', '/healthcheck', '/api/health'];
 const pathsMax = 12;
 
 export function declaredServices(
-  { file, path }: Pick<UserProject, 'file' | 'path'>,
+  { file, paths }: Pick<UserProject, 'file' | 'paths'>,
   found: readonly FoundNode[],
   { roles = {} }: YamlDefinition,
   secrets: readonly string[],
 ): readonly DeclaredService[] {
   // Compose prints the services in the order of the alphabet.
-  const text = path
-    .split(', ')
-    .map((one) => fileTextOrNull(one)?.replace(/^.*?^services:/ms, '') ?? '')
-    .join('\n');
+  const text = paths.map((one) => fileTextOrNull(one)?.replace(/^.*?^services:/ms, '') ?? '').join('\n');
   const indent = /^ +(?=[\w"'])/m.exec(text)?.[0] ?? '';
   const inOrder = Array.from(text.matchAll(new RegExp(`^${indent}["']?([\\w.-]+)["']?:`, 'gm')), ([, name]) => name);
   const all = found.map((node) => {

@@ -95,7 +95,7 @@ export async function projectSources(source: ProjectSource, taken: Settings = {}
   });
   const { variables, texts } = sourcesIn([services, configs, project.variables]);
   return {
-    variables: [...variablesOf(project.path.split(', ')), ...variables, ...ofFiles],
+    variables: [...variablesOf(project.paths), ...variables, ...ofFiles],
     declared: [...ofFiles, ...ofTexts],
     texts,
     names: [

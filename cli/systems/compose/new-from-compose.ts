@@ -57,7 +57,7 @@ export async function newFromCompose(
   } catch (error) {
     throw new UsageError(`${file} cannot be written (${errorMessage(error)}); run this in another folder.`);
   }
-  const read = project.path.split(', ').map((one) => relative(folder, one));
+  const read = project.paths.map((one) => relative(folder, one));
   process.stdout.write(oneScreen(summary(draft, read, file, pasted?.notes)));
   return 0;
 }

@@ -14,7 +14,8 @@ export type ProjectSource = Extract<ExternalNodes, { compose: unknown }>;
 /** The user's project, as Compose would start it. */
 export type UserProject = Readonly<{
   compose: ComposeCommand;
-  /** The files, for messages. */
+  paths: readonly string[];
+  /** The same files, for messages. */
   path: string;
   /** The folder of the first file. */
   folder: string;
@@ -88,6 +89,7 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
   refuseWrongRestarts(services, path);
   return {
     compose,
+    paths,
     path,
     folder,
     ...roleServices({ file: { ...file, name, services } }, source),
