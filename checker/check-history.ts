@@ -198,13 +198,13 @@ function checkReading(table: OperationTable, options: HistoryCheckOptions): Hist
     const weak = 'and writes alone are legal in any order.';
     return found === 'none'
       ? { ...verdict, evidence: [...verdict.evidence, `This is weak evidence: the history has no read, ${weak}`] }
-      : { kind: 'unknown', reasons: [`No read succeeded, ${weak}`], model };
+      : { kind: 'unknown', reasonId: 'emptyHistory', reasons: [`No read succeeded, ${weak}`], model };
   }
   const reason =
     table.size === 0
       ? 'No operation was read, so there is nothing to check.'
       : 'No operation ended in ok, so nothing was observed that could be checked.';
-  return { kind: 'unknown', reasons: [reason], model: verdict.model };
+  return { kind: 'unknown', reasonId: 'emptyHistory', reasons: [reason], model: verdict.model };
 }
 
 function checkTable(given: OperationTable, options: HistoryCheckOptions): HistoryVerdict {

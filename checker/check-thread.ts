@@ -37,7 +37,10 @@ export async function checkInThread(
   if (neededBytes > memoryLimitBytes && signal?.aborted !== true) {
     const [needed, limit] = [neededBytes, memoryLimitBytes].map((bytes) => Math.ceil(bytes / 2 ** 20));
     const reason = `The history needs more than ${needed} MB of memory, and the limit is ${limit} MB. Raise the memory limit, or check a shorter history.`;
-    return { verdict: { kind: 'unknown', reasons: [reason], model: question.model ?? 'auto' }, file: null };
+    return {
+      verdict: { kind: 'unknown', reasonId: 'checkLimit', reasons: [reason], model: question.model ?? 'auto' },
+      file: null,
+    };
   }
   const task: CheckTask = { history, question, timeLimitMs, memoryLimitBytes: memoryLimitBytes / 2 };
   const url = moduleUrl('checker/check-worker.ts');
@@ -47,7 +50,11 @@ export async function checkInThread(
   const stopped =
     outcome.kind === 'stopped' ? outcome : ({ kind: 'stopped', by: 'memory', progress: null, subject: null } as const);
   const reasons = [reasonOf(stopped, { timeLimitMs, memoryLimitBytes }), ...reached(stopped.progress)];
-  return { verdict: { kind: 'unknown', reasons, model: stopped.subject ?? question.model ?? 'auto' }, file: null };
+  const reasonId = signal?.aborted === true ? 'cancelled' : 'checkLimit';
+  return {
+    verdict: { kind: 'unknown', reasons, reasonId, model: stopped.subject ?? question.model ?? 'auto' },
+    file: null,
+  };
 }
 
 /** The heap and the typed arrays each get half of the limit, so the larger of the two determines the limit needed. */

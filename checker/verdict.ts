@@ -1,3 +1,5 @@
+import type { ReasonId } from '#foundation';
+
 /**
  * The result of a checker. `invalid` outranks `unknown`, which outranks `valid`; a weaker verdict never hides a
  * stronger one. `evidence` and `reasons` are sentences for people; `details` is for programs and must be JSON.
@@ -13,6 +15,8 @@ export type Verdict = VerdictFields &
 type VerdictFields = Readonly<{
   /** Why the checker gave this verdict. `saw-nothing`: it is `unknown`, because the check could not have failed on what it saw. */
   code?: string;
+  /** The id of the reasons for `unknown`. Absent: it is `undecidedChecker`. */
+  reasonId?: ReasonId | undefined;
   /** The node that it is about. */
   node?: string;
   /** The instance of the protocol that it is about. */

@@ -1,5 +1,6 @@
+import { remedyPart } from '#foundation';
 import type { ReportedRun } from '#harness/runner';
-import { evidenceOfVerdict, remedyPart, verdictOf } from '#harness/verdict';
+import { evidenceOfVerdict, verdictOf } from '#harness/verdict';
 
 const sentence = 'the run was cancelled before its time limit. All guarantees held until then.';
 
@@ -7,8 +8,8 @@ const sentence = 'the run was cancelled before its time limit. All guarantees he
 export function cancelledRun({ results, answer }: ReportedRun): Pick<ReportedRun, 'results' | 'answer'> {
   const { verdict } = verdictOf({ wanted: [], evidence: evidenceOfVerdict(results), findings: [], doubts: [sentence] });
   return {
-    results: { ...results, verdict, sentence },
+    results: { ...results, verdict, sentence, reasonId: 'cancelled' },
     answer: () =>
-      answer().with(0, [{ items: [`${verdict.toUpperCase()}: ${sentence}`] }, remedyPart(verdict, sentence)]),
+      answer().with(0, [{ items: [`${verdict.toUpperCase()}: ${sentence}`] }, remedyPart(verdict, 'cancelled')]),
   };
 }

@@ -1,11 +1,10 @@
 /** A run of the built-in node in words that need no knowledge of Paxos. `npm start` shows them. */
 
-import { type Answer, counted, shellQuoted, spanText, toCopy } from '#foundation';
+import { type Answer, counted, remedyPart, shellQuoted, spanText, toCopy } from '#foundation';
 import type { Judgement } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import { effectiveFaults } from '#harness/report';
 import type { ReportedRun } from '#harness/runner';
-import { remedyPart } from '#harness/verdict';
 
 const faultMeanings: Readonly<Partial<Record<string, string>>> = {
   partition: 'some nodes could not reach the others for a while',
@@ -42,7 +41,7 @@ export function introAnswer({ judgement, cause, files }: ReportedRun, typed: rea
       },
       { label: 'Faults', items: faultSentences(judgement) },
       { label: 'Meaning', items: meaningOf(judgement) },
-      remedyPart(verdict, sentence),
+      remedyPart(verdict, cause.reasonId),
       { label: 'Note', items: [...notes, ...facts.system.notJudged], itemsMin: 1 },
     ],
     [

@@ -8,7 +8,7 @@ import type {
   Verdict,
   VerdictKind,
 } from '#checker';
-import type { Secrets } from '#foundation';
+import type { ReasonId, Secrets } from '#foundation';
 import type { QuorumFamily } from '#quorums';
 import type { Demand } from './demand.ts';
 
@@ -37,6 +37,8 @@ export type AuditFinding = Readonly<{
   row: string;
   verdict: VerdictKind;
   sentence: string;
+  /** Why it is `unknown`. Absent: its rule tells. */
+  reasonId?: ReasonId | undefined;
   /** The demand that the run has missed; absent: the finding counts whatever is demanded. */
   demand?: Demand;
   /** The check or fault that was not seen at work, such as `check:terms`. Another run of the same hunt can make up for that. */

@@ -81,6 +81,7 @@ function checkMarks(ops: readonly Op[], request: string): HistoryVerdict {
       kind: 'unknown',
       model: marksName,
       code: marks.some(({ state }) => typeof state === 'object') ? 'complains' : 'unfinished',
+      reasonId: 'unreadWrites',
       reasons: [`${writes(doubts.length)} could not be read back: ${doubts[0]}`],
     };
   const hidden = marks.length - okCount;
@@ -89,7 +90,8 @@ function checkMarks(ops: readonly Op[], request: string): HistoryVerdict {
       hidden === 0
         ? `no write of ${request} was acknowledged and read back`
         : 'the read shows only some writes, and never showed the last one before a fault after it';
-    return { kind: 'unknown', model: marksName, code: 'saw-nothing', reasons: [why] };
+    const reasonId = hidden === 0 ? 'idleCheck' : 'hiddenWrites';
+    return { kind: 'unknown', model: marksName, code: 'saw-nothing', reasonId, reasons: [why] };
   }
   const rest =
     hidden === 0

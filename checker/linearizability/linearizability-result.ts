@@ -86,9 +86,14 @@ function verdictOf(
   context: Context,
 ): Verdict {
   if (violations.length > 0) return { kind: 'invalid', evidence: evidenceOf(violations, context.model) };
-  if (undecided.length > 0) return { kind: 'unknown', reasons: undecided.map((part) => reasonOf(part, context)) };
+  if (undecided.length > 0)
+    return { kind: 'unknown', reasonId: 'checkLimit', reasons: undecided.map((part) => reasonOf(part, context)) };
   if (decisions.length === 0)
-    return { kind: 'unknown', reasons: ['No operation ended in ok, so there is nothing to check.'] };
+    return {
+      kind: 'unknown',
+      reasonId: 'emptyHistory',
+      reasons: ['No operation ended in ok, so there is nothing to check.'],
+    };
   const { table, model, parts } = context;
   return {
     kind: 'valid',

@@ -5,6 +5,7 @@ import {
   type OracleVerdict,
   type RunRecords,
   type SeenAssertion,
+  untested,
   violated,
 } from './oracle.ts';
 
@@ -23,7 +24,9 @@ export function assertionsHold(records: RunRecords): readonly OracleVerdict[] {
   if (gap !== undefined) return [doubt(`assertion-${gap.code}`, gapSentence(gap))];
   // A catalog of assertions that need not be reached has arrived, and expects nothing more.
   if (assertionGaps !== undefined && reached.size === 0 && assertions.some(({ mustHit }) => mustHit))
-    return [doubt('saw-nothing', 'no assertion was checked: the nodes declared some, but reached none')];
+    return [
+      untested('assertions', 'no assertion was checked: the nodes declared some, but reached none', 'noAssertion'),
+    ];
   const except = messages.length === 0 ? '' : `, except those that are allowed to: ${quoted(messages)}`;
   return [held('assertions', `The nodes reached ${counted(reached.size, 'assertion')}. None failed${except}.`)];
 }

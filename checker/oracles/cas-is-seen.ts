@@ -15,7 +15,7 @@ export function casIsSeen({ ops, probes }: RunRecords): readonly OracleVerdict[]
     return success === undefined ? [] : [{ checker, verdict: { kind: 'valid', evidence: [] } }];
   const since = success === undefined ? '' : ` after line ${success.index + 1} of the history`;
   const reason = `no "cas" succeeded${since}, although writes did, and ${misses.length} expected the last written value. The last error: ${misses.at(-1)?.error}`;
-  return [untested(checker, reason)];
+  return [untested(checker, reason, 'noCompareAndSet')];
 }
 
 /** For each acknowledged write, the first `cas` that expected its value. */

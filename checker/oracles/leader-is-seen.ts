@@ -6,7 +6,7 @@ const checker = 'leader';
 export function leaderIsSeen({ nodes: all, mayLead: nodes = all, probes }: RunRecords): readonly OracleVerdict[] {
   if (probes?.declared.includes('leader') !== true) return [];
   const gap = gapIn(probes, nodes);
-  if (gap !== null) return [untested(checker, gap)];
+  if (gap !== null) return [untested(checker, gap, 'unansweredRequest')];
   const led = nodes.filter((node) => probes.roles[node]?.led !== undefined);
   return [held(checker, `${led.join(', ')} reported to lead.`)];
 }

@@ -27,7 +27,7 @@ export function localReadsAgree({ localReads = [], nodes, probes }: RunRecords):
     return [violated(checker, 'Replicas differ', `after the final calm and "agreeSeconds", ${first}.${others}`)];
   }
   const gap = probes && (nodeGap(localReads, nodes, probes) ?? writesGap(localReads));
-  if (typeof gap === 'string') return [untested(checker, gap)];
+  if (typeof gap === 'string') return [untested(checker, gap, 'unansweredRequest')];
   const equal = localReads
     .map(lastValues)
     .filter((values) => Object.keys(values).length === nodes.length && new Set(Object.values(values)).size === 1);

@@ -24,10 +24,11 @@ export function oneLeaderATerm({ leaders, leaderLog, probes }: RunRecords): read
     const sentence = `both ${earlier.node} (${earlier.source}) and ${seen.node} (${seen.source}) led the term ${seen.term}.`;
     return [{ checker, verdict: { ...violated(checker, 'Two leaders', sentence).verdict, leaders: [earlier, seen] } }];
   }
-  const gap = probes && ((leaders && termGap(probes)) ?? (leaderLog && logGap(leaderLog, probes)));
-  if (typeof gap === 'string') return [untested(checker, gap)];
+  const ofTerms = probes && leaders && termGap(probes);
+  const gap = ofTerms ?? (probes && leaderLog && logGap(leaderLog, probes));
+  if (typeof gap === 'string') return [untested(checker, gap, ofTerms ? 'noNumber' : 'noLoggedLeader')];
   return first.size === 0
-    ? [untested(checker, 'no leader gave a whole number as its term; correct "term" in the definition')]
+    ? [untested(checker, 'no leader gave a whole number as its term; correct "term" in the definition', 'noNumber')]
     : [held(checker, `${counted(first.size, 'term')} had a known leader, and none had two.`)];
 }
 

@@ -1,3 +1,4 @@
+import type { ReasonId } from '#foundation';
 import type { ExactCount } from '../history/exact-count.ts';
 import type { Op } from '../history/op.ts';
 import type { Verdict } from '../verdict.ts';
@@ -135,8 +136,8 @@ export function held(checker: string, sentence: string): OracleVerdict {
 }
 
 /** The verdict for a check that the definition asks for, but that had nothing to compare. */
-export function untested(checker: string, reason: string): OracleVerdict {
-  return { checker, verdict: { kind: 'unknown', code: 'saw-nothing', reasons: [reason] } };
+export function untested(checker: string, reason: string, reasonId: ReasonId = 'idleCheck'): OracleVerdict {
+  return { checker, verdict: { kind: 'unknown', code: 'saw-nothing', reasonId, reasons: [reason] } };
 }
 
 /** The end of a reason, which quotes the error of the first of `nodes` that had one; empty: none had. */

@@ -36,10 +36,16 @@ export function replicasAgree({ digests, nodes, probes }: RunRecords): readonly 
     compared.add(earlier).add(seen);
   }
   const gap = probes && (nodeGap(nodes, { digests, compared, probes }) ?? writesGap([...first.values()], probes));
-  if (typeof gap === 'string') return [untested(checker, gap)];
+  if (typeof gap === 'string') return [untested(checker, gap, 'unansweredRequest')];
   if (indexes.size === 0) {
     const why = digests.length === 0 ? 'no node answered "digest"' : 'no two nodes reported the same applied index';
-    return [untested(checker, `${why}, so their states were not compared`)];
+    return [
+      untested(
+        checker,
+        `${why}, so their states were not compared`,
+        digests.length === 0 ? 'unansweredRequest' : 'idleCheck',
+      ),
+    ];
   }
   const left = nodes.filter((node) => ![...compared].some((seen) => seen.node === node));
   const except = left.length === 0 ? '' : ` Never compared: ${left.join(', ')}.`;

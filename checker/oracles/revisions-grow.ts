@@ -18,7 +18,7 @@ export function revisionsGrow({ ops, probes }: RunRecords): readonly OracleVerdi
   const count = ops.filter(hasRevision).length;
   if (count === 0) {
     const reason = 'no answer about a key had a whole number as its "revision"';
-    return probes?.declared.includes('revision') === true ? [untested(checker, reason)] : [];
+    return probes?.declared.includes('revision') === true ? [untested(checker, reason, 'noNumber')] : [];
   }
   const steps = stepsIn(ops);
   const back = steps.find((step) => growth(step) < 0);

@@ -81,7 +81,7 @@ export async function retestFiles(
 
 function untested(file: string, sentence: string): TestedFile {
   const nothing = { limits: [], steps: [], violations: [], findings: [], notes: [] };
-  return { file, verdict: 'unknown', sentence, runs: 0, step: null, directory: null, ...nothing };
+  return { file, verdict: 'unknown', sentence, reasonId: 'error', runs: 0, step: null, directory: null, ...nothing };
 }
 
 /** The file with its own system. Null: that is gone. */

@@ -77,7 +77,13 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   }
   if (isCutLog(log)) {
     const sentence = `the log of ${node} was cut at its limit, so the rest was not searched; let the node log less, or raise "logMegabytes"`;
-    findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence, isComplaint: true });
+    findings.push({
+      row: 'a log was not searched',
+      verdict: 'unknown',
+      sentence,
+      reasonId: 'cutLog',
+      isComplaint: true,
+    });
   }
   if (allowedLines.length > 0) {
     const sentence = `"allowedAlarms" excuses ${allowedLines.length} of the lines of ${node}, the first ${allowedLines[0]}`;

@@ -1,4 +1,4 @@
-import { shellQuoted } from '#foundation';
+import { type ReasonId, shellQuoted } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { BuildDifference } from '../run/build-difference.ts';
 import { fingerprintOfCheck } from './fingerprint.ts';
@@ -12,6 +12,8 @@ export type Standing = Readonly<{
   knownAs?: string;
   /** What runs have shown about that, as a part of a sentence. Absent: none were needed. */
   evidence?: string;
+  /** Why it is undecided (default: `undecidedFinding`). */
+  reasonId?: ReasonId | undefined;
   /** The first one between its run and that of the baseline, before the violation. Absent: the two were not compared. */
   difference?: Exclude<BuildDifference, { kind: 'unknown' }>;
 }>;

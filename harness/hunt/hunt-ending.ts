@@ -1,6 +1,16 @@
 import { rmdirSync, rmSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { errorLine, lacksRoom, NoRoute, orElse, StoreFull, storeFull, UsageError, visibleText } from '#foundation';
+import {
+  errorLine,
+  lacksRoom,
+  NoRoute,
+  orElse,
+  type Reason,
+  StoreFull,
+  storeFull,
+  UsageError,
+  visibleText,
+} from '#foundation';
 import { exitStatus } from '../judge/exit-status.ts';
 import { writeIndex } from '../report/store-index.ts';
 import { newDirectory, pointLatest } from '../run/run-store.ts';
@@ -30,7 +40,7 @@ export type EndingParts = HuntContext &
   }>;
 
 /** What the search adds to the last report. `doubts`: as for `verdictOf`. */
-export type Searched = Pick<HuntedSystem, 'workers'> & Readonly<{ doubts?: readonly string[] }>;
+export type Searched = Pick<HuntedSystem, 'workers'> & Readonly<{ doubts?: readonly Reason[] }>;
 
 /** After a signal, a simulation has this long for its final checks. A CI kills its job after about 10 seconds. */
 const graceMs = 3000;
@@ -77,7 +87,7 @@ export class HuntEnding implements Disposable {
 
   /** Stores the findings, if they have changed. Call it before a failure is announced. */
   save(): void {
-    const report = this.#report(['the hunt has not reached its end']);
+    const report = this.#report([{ id: 'cancelled', sentence: 'the hunt has not reached its end' }]);
     const findings = report.failures.flatMap(({ violations = [] }) => violations);
     const state = JSON.stringify([
       findings,
@@ -116,7 +126,7 @@ export class HuntEnding implements Disposable {
 
   /** An error in a timer ends the process, and never reaches `after`. */
   readonly #onExit = (): void => {
-    const report = this.#report(['the hunt ended with an error; its output has it']);
+    const report = this.#report([{ id: 'error', sentence: 'the hunt ended with an error; its output has it' }]);
     if (report.failures.some(needsAttention)) process.exitCode = exitStatus[this.#answer(report).verdict];
     this[Symbol.dispose]();
   };
@@ -124,7 +134,9 @@ export class HuntEnding implements Disposable {
   #afterError(thrown: unknown): HuntedSystem {
     const { runner, store, record, sum, whole } = this.#parts;
     const error = (lacksRoom(thrown) ? storeFull(store, thrown) : null) ?? thrown;
-    const report = this.#detailed(this.#report([`the hunt ended with an error: ${errorLine(error)}`]));
+    const report = this.#detailed(
+      this.#report([{ id: 'error', sentence: `the hunt ended with an error: ${errorLine(error)}` }]),
+    );
     const hasFound = report.failures.some(needsAttention);
     const isBadInput = error instanceof UsageError && !(error instanceof StoreFull);
     // The whole hunt answers for its parts, and after `NoRoute` the command starts again in a container.
@@ -150,7 +162,7 @@ export class HuntEnding implements Disposable {
     return hunt;
   }
 
-  #report(doubts: readonly string[], { hasPending = true } = {}): HuntedSystem {
+  #report(doubts: readonly Reason[], { hasPending = true } = {}): HuntedSystem {
     const {
       runner,
       store,
@@ -165,7 +177,7 @@ export class HuntEnding implements Disposable {
     } = this.#parts;
     // A hunt without any run has a reason of its own.
     const isShort = hasOwnLimit && this.#isStoppedEarly && sum.count > 0 && !sum.hasAllRuns;
-    const cancelled = isShort && isCancelled(runner.stop) ? ['the hunt was cancelled before its limit'] : [];
+    const cancelled: Reason = { id: 'cancelled', sentence: 'the hunt was cancelled before its limit' };
     return record.report(sum.hunted, {
       store,
       firstSeed,
@@ -173,7 +185,7 @@ export class HuntEnding implements Disposable {
       known,
       hasPending,
       remembered: this.#remembered,
-      doubts: [...doubts, ...cancelled],
+      doubts: isShort && isCancelled(runner.stop) ? [...doubts, cancelled] : doubts,
       durationMs: Math.round(performance.now() - startMs),
       isInterrupted: runner.stop.aborted,
       ...(baseline && { baseline: baseline.title }),

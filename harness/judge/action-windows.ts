@@ -32,6 +32,6 @@ export function unprovedActions({
       last === undefined
         ? `the run ended before it tried ${name}; raise --time-limit`
         : `the ${last.actions === undefined ? 'fault' : 'action'} ${name} never succeeded, so it was not tested (${last.evidence})`;
-    return { sentence, subject: faultSubject(name) };
+    return { sentence, subject: faultSubject(name), ...(last === undefined && { reasonId: 'untriedAction' as const }) };
   });
 }

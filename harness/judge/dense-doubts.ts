@@ -31,7 +31,12 @@ export function denseDoubts(facts: RunFacts): readonly Shortfall[] {
   return [
     ...windows
       .filter(({ outcome }) => outcome === 'failed')
-      .map(({ number, text, evidence }) => ({ sentence: `window ${number} (${text}) failed: ${evidence}` })),
+      .map(
+        ({ number, text, evidence }): Shortfall => ({
+          reasonId: 'failedInjection',
+          sentence: `window ${number} (${text}) failed: ${evidence}`,
+        }),
+      ),
     ...(effective * 3 < expected.length
       ? [
           {
@@ -46,6 +51,7 @@ export function denseDoubts(facts: RunFacts): readonly Shortfall[] {
       : [
           {
             demand: 'progress',
+            reasonId: 'noProgressAfterHeal',
             sentence: `no ${lacking.join(' or ')} succeeded between the first fault and the last; raise --nemesis-interval`,
           } as const,
         ]),
@@ -59,6 +65,7 @@ function missedKinds({ windows, declaredFaults }: RunFacts): readonly Shortfall[
       return [
         {
           demand: 'traffic',
+          reasonId: 'bypassedCut',
           sentence: 'no partition stopped any traffic of the nodes. They may talk past the links that are cut',
         },
       ];

@@ -3,10 +3,10 @@ import type { ComposeFile, ComposeService } from '../environments/compose/compos
 import { ignoredSettings } from '../environments/simulated/ignored-settings.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { causeOf } from '../report/cause/cause.ts';
-import { remedyOf } from '../verdict/remedies.ts';
 import { discountIgnored } from './discount-ignored.ts';
 import type { FaultWindow } from './fault-windows.ts';
 import { finalVerdict } from './final-verdict.ts';
+import { reasonIdOf } from './rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
 import { findings } from './verdict-table.ts';
@@ -81,7 +81,7 @@ test('the doubt names the setting and the finding, has a remedy, and keeps a hun
     isComplaint: true,
     sentence: '"pre_stop" of db, which the simulator ignores, could explain this finding: set: 7 is lost',
   });
-  expect(remedyOf(`${first?.sentence} after all faults had ended`)).toContain('--environment docker');
+  expect(reasonIdOf(first)).toBe('ignoredSetting');
 });
 
 test('the first line of a report names the setting, and not only the exit', () => {

@@ -1,5 +1,5 @@
 import { type Op, type Operation, pairOps } from '#checker';
-import { counted } from '#foundation';
+import { counted, type ReasonId } from '#foundation';
 import type { CheckTest, CommandEnd, NamedVerdict, SeenFinalCheck } from '#interfaces';
 import { exitText } from '../environments/exit.ts';
 import { hasEndedWell, lineLengthMax, linesOf, naming, newLineOf } from './check-output.ts';
@@ -32,8 +32,8 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
     return [{ checker: finalChecker, verdict: { kind: 'unknown', reasons: [reason] } }];
   }
   if (seen.verdicts !== undefined) return seen.verdicts;
-  const unknown = (reason: string): readonly NamedVerdict[] => [
-    { checker: finalChecker, verdict: { kind: 'unknown', code: checkComplains, reasons: [reason] } },
+  const unknown = (reason: string, reasonId?: ReasonId): readonly NamedVerdict[] => [
+    { checker: finalChecker, verdict: { kind: 'unknown', code: checkComplains, reasonId, reasons: [reason] } },
   ];
   const { attempts, waitedMs, last, output, test } = seen;
   const effort = `${counted(attempts, 'attempt')} in ${(waitedMs / 1000).toFixed(1)} s`;
@@ -45,6 +45,7 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
     if (unsure === null) return [passOf(effort, lines, test)];
     return unknown(
       `the check exited with status 0, but printed "${unsure}" (see ${output}). After a violation it has to exit with status 1, which a pipe such as "| tee" loses. Print notes on standard error`,
+      'unsureCheck',
     );
   }
   const messages = messagesOf(lines, run.ops);
@@ -60,7 +61,10 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
   }
   const mistake = ownMistakeOf(lines, test?.first ?? null, run.nodes);
   if (mistake !== null)
-    return unknown(`the check failed before the first operation too, so it accuses nobody (see ${output}): ${mistake}`);
+    return unknown(
+      `the check failed before the first operation too, so it accuses nobody (see ${output}): ${mistake}`,
+      'brokenCheck',
+    );
   if (healingProblems(run.ops).some(({ isUnready }) => !isUnready))
     return unknown(`the check did not pass, but a fault was not healed: ${lines[0]}`);
   const kinds = Map.groupBy(messages, ({ text }) => kindOf(text, run.nodes));

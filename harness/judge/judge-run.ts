@@ -23,7 +23,7 @@ import { judgeRecords } from './judge-records.ts';
 import { lostState } from './lost-state.ts';
 import { provedSubjects } from './proofs.ts';
 import { withCrashes } from './read-crashes.ts';
-import { rowOf } from './rules.ts';
+import { reasonIdOf, rowOf } from './rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import { runSelfTests } from './self-tests.ts';
 import { type ClientsJudgement, judgeTrueValues, type TrueValues } from './true-values.ts';
@@ -135,7 +135,7 @@ export async function judgeRun({ files, plan, profile, truth }: JudgedRun, limit
   return {
     verdict,
     exitStatus: exitStatus[verdict],
-    findings: found,
+    findings: found.map((one) => (one.verdict === 'unknown' ? { ...one, reasonId: reasonIdOf(one) } : one)),
     proved: provedSubjects(facts, record.assertions),
     evidence: [
       ...evidenceOf(facts, summary),

@@ -11,6 +11,7 @@ import { failedCheck } from '../failure/failed-check.ts';
 import { splitJudgement } from '../failure/split-judgement.ts';
 import type { Judgement } from './judge-run.ts';
 import { combinedVerdict, provedSubjects, verdictAmongMany, verdictOfShortRun } from './proofs.ts';
+import { reasonIdOf } from './rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
 import { judgeForged, sabotagedRun } from './testing/sabotaged-run.ts';
@@ -44,7 +45,7 @@ function decisions(judgement: Judgement): unknown {
   const tested = { trials, proofs: { wanted: [], shown: [] }, isInterrupted: false, passedText: '', change: null };
   return {
     verdicts: [verdict, verdictAmongMany(found), verdictOfShortRun(found)],
-    rows: found.map(({ row, subject }) => [row, subject]),
+    rows: found.map((one) => [one.row, one.subject, reasonIdOf(one)]),
     proved: provedSubjects(facts),
     fingerprint: failedCheck({ ...judgement, findings: found }),
     kinds: splitJudgement({ ...judgement, verdict, findings: found }).map(({ kind }) => kind),

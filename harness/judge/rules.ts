@@ -5,6 +5,7 @@
  * A system may add rules of its own, with rows that are not listed here. The harness knows those only by the fields of their findings.
  */
 
+import { type ReasonId, remedies } from '#foundation';
 import type { AuditFinding } from '#interfaces';
 
 /**
@@ -15,12 +16,18 @@ export type ViolationFamily = 'data' | 'leaders' | 'report' | 'stuck';
 
 export type RuleId = keyof typeof rules;
 
+/** A rule that can make a run `unknown` needs a remedy, under its own id or under its `reasonId`. */
+export type RuleWithRemedy = {
+  [Id in RuleId]: (typeof rules)[Id] extends Readonly<{ reasonId: ReasonId }> ? Id : Id & ReasonId;
+}[RuleId];
+
 export type Rule = Readonly<{
   row: string;
   /** The family of its violations, unless a checker names another one. Absent: it makes no run invalid. */
   family?: ViolationFamily;
   /** The violation of which it has seen the signs, without a proof. */
   suspects?: RuleId;
+  reasonId?: ReasonId;
   /** Whether it doubts the run itself. Then it is no consequence of anything that a node has done (default: false). */
   isOfHarness?: true;
 }>;
@@ -44,19 +51,33 @@ const rules = {
   wrongRecord: { row: 'the record of the run is wrong', isOfHarness: true },
   filesDiffer: { row: 'the files of the nodes differ from the record', isOfHarness: true },
   ignoredSetting: { row: 'a finding that an ignored setting could explain', isOfHarness: true },
-  maybeMessageLoop: { row: 'endless messages, which may be no violation', suspects: 'messageLoop' },
+  maybeMessageLoop: {
+    row: 'endless messages, which may be no violation',
+    suspects: 'messageLoop',
+    reasonId: 'maybeStuck',
+  },
   endedEarly: { row: 'ended at a sign of a violation' },
-  recoverySkipped: { row: 'cut short before the check of recovery' },
-  noSuccessAtEnd: { row: 'no success after the final heal' },
-  maybeNoWrite: { row: 'no write after all faults, which may be no violation', suspects: 'noWrite' },
-  maybeSilentNode: { row: 'silent node after all faults, which may be no violation', suspects: 'silentNode' },
+  recoverySkipped: { row: 'cut short before the check of recovery', reasonId: 'cancelled' },
+  noSuccessAtEnd: { row: 'no success after the final heal', reasonId: 'missingFinalReads' },
+  maybeNoWrite: {
+    row: 'no write after all faults, which may be no violation',
+    suspects: 'noWrite',
+    reasonId: 'maybeStuck',
+  },
+  maybeSilentNode: {
+    row: 'silent node after all faults, which may be no violation',
+    suspects: 'silentNode',
+    reasonId: 'maybeStuck',
+  },
   maybeLostOperation: {
     row: 'an operation fails after all faults, which may be no violation',
     suspects: 'lostOperation',
+    reasonId: 'maybeStuck',
   },
   maybeNoWriteDuringFaults: {
     row: 'no write during faults, which may be no violation',
     suspects: 'noWriteDuringFaults',
+    reasonId: 'maybeStuck',
   },
   noSuccess: { row: 'no operation succeeded' },
   noEffectiveFault: { row: 'no fault took effect' },
@@ -64,11 +85,11 @@ const rules = {
   undecidedChecker: { row: 'a checker could not decide' },
   failedSelfTest: { row: 'a planted violation was not convicted' },
   unexpectedExit: { row: 'unexpected exit of a node' },
-  restartLoop: { row: 'a node that does not stay up' },
+  restartLoop: { row: 'a node that does not stay up', reasonId: 'failingNode' },
   failingNode: { row: 'a node that keeps failing' },
   restarts: { row: 'restarts of a node' },
   stopNote: { row: 'a stop that was not clean, or not as in a container' },
-  stoppedRole: { row: 'a role that stopped working' },
+  stoppedRole: { row: 'a role that stopped working', reasonId: 'unprovedRole' },
   unprovedRole: { row: 'a role that was not seen at work' },
   deniedAnswers: { row: 'every request was denied' },
   unreachedRole: { row: 'a role that no operation needed' },
@@ -88,13 +109,16 @@ const rules = {
   damagedData: { row: 'damaged data' },
   unseenOldData: { row: 'old data that no client noticed' },
   notHealed: { row: 'not healed' },
-  unpredictedOutage: { row: 'window without success that the quorum sizes do not predict' },
+  unpredictedOutage: {
+    row: 'window without success that the quorum sizes do not predict',
+    reasonId: 'noProgressUnderFault',
+  },
   predictedOutage: { row: 'window without success that the quorum sizes predict' },
   noProgressUnderFault: { row: 'no reads and writes under a fault that leaves a quorum' },
   noProgressAfterHeal: { row: 'no reads and writes after a heal' },
   unreadState: { row: 'state from before a fault was not read after it' },
-  unreadAppends: { row: 'acknowledged appends that nobody read' },
-  noJoinedLists: { row: 'no transaction over several lists' },
+  unreadAppends: { row: 'acknowledged appends that nobody read', reasonId: 'fewTransactions' },
+  noJoinedLists: { row: 'no transaction over several lists', reasonId: 'fewTransactions' },
   missingFinalReads: { row: 'final reads missing' },
   digestsDiffer: { row: 'digests differ or cannot be compared' },
   noLeaseRead: { row: 'no lease read while clocks lied' },
@@ -114,4 +138,12 @@ export function ruleOf(finding: Pick<AuditFinding, 'row'> | undefined): Partial<
 
 export function rowOf(id: RuleId): string {
   return rules[id].row;
+}
+
+/** The id of a finding that is `unknown`, whichever release has stored it. */
+export function reasonIdOf(finding: AuditFinding | undefined): ReasonId | undefined {
+  if (finding?.verdict !== 'unknown') return undefined;
+  const { id = '', reasonId } = ruleOf(finding);
+  const hasRemedy = Object.values(remedies).some((section) => id in section);
+  return finding.reasonId ?? reasonId ?? (hasRemedy ? (id as ReasonId) : 'systemRule');
 }

@@ -1,6 +1,7 @@
 import { counted } from '#foundation';
 import { type Outage, recoveryMs } from '../run/failure-streak.ts';
 import { isTimeout, type LostKind } from '../run/operation-kinds.ts';
+import type { Shortfall } from './proofs.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /** Time without a successful operation after the final heal that counts as a stall when every node answers. */
@@ -117,9 +118,15 @@ export function recoveryDoubt(facts: RunFacts): string | null {
   return outages?.isSimulated === true || isQuiet ? null : `${despite} this machine may have been overloaded`;
 }
 
-export function withRecoveryDoubt(sentences: readonly string[], facts: RunFacts): readonly string[] {
+/** The finding about a stuck cluster. It has an id of its own if only the load of the machine keeps it from being a violation. */
+export function stuckFinding(sentence: string, facts: RunFacts, hasOtherDoubt = false): Shortfall {
+  const isOfLoad = !hasOtherDoubt && recoveryDoubt({ ...facts, hostLoad: 0, recorderLagP99Ms: 0 }) === null;
+  return { sentence, ...(isOfLoad && { reasonId: 'maybeOverloaded' }) };
+}
+
+export function withRecoveryDoubt(sentences: readonly string[], facts: RunFacts): readonly Shortfall[] {
   const doubt = recoveryDoubt(facts);
-  return doubt === null ? [] : sentences.map((sentence) => `${sentence}. ${doubt}`);
+  return doubt === null ? [] : sentences.map((sentence) => stuckFinding(`${sentence}. ${doubt}`, facts));
 }
 
 /** A node that has stopped is a finding of its own. The built-in node stops at an alarm, but a defined one may only log it and go on. */

@@ -8,7 +8,7 @@ import type { RoleFacts } from './role-facts.ts';
 export type WriteCheck = 'checker' | 'command' | 'none';
 
 /** `why` null: work has reached it after its fault. `isRequired`: the run proves too little without it. */
-export type TestedRole = Readonly<{ role: string; why: string | null; isRequired: boolean }>;
+export type TestedRole = Readonly<{ role: string; why: string | null; isRequired: boolean; reasonId?: 'droppedRole' }>;
 
 type Seen = Readonly<{ reach: readonly RoleReach[]; facts: readonly RoleFacts[]; check: WriteCheck }>;
 
@@ -31,7 +31,9 @@ export function testedRoles(roles: readonly Role[], seen: Seen): readonly Tested
     if (reach === 'reached' || isCheckedWorker) return wasHit ? [{ role, why: null, isRequired: false }] : [];
     const isKnown = reach !== 'unseen';
     const isRequired = wasHit && isKnown && essential.includes(role);
-    return wasHit || isKnown ? [{ role, why: reasons[reach], isRequired }] : [];
+    return wasHit || isKnown
+      ? [{ role, why: reasons[reach], isRequired, ...(reach === 'dropped' && { reasonId: 'droppedRole' }) }]
+      : [];
   });
 }
 
@@ -41,8 +43,10 @@ export function reachSubject(role: string): string {
 }
 
 export function unreachedRolesIn(tested: readonly TestedRole[]): readonly Shortfall[] {
-  return tested.flatMap(({ role, why, isRequired }) =>
-    isRequired ? { subject: reachSubject(role), sentence: `the role ${role} was not tested, because ${why}` } : [],
+  return tested.flatMap(({ role, why, isRequired, reasonId }) =>
+    isRequired
+      ? { subject: reachSubject(role), reasonId, sentence: `the role ${role} was not tested, because ${why}` }
+      : [],
   );
 }
 

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { remedyOf } from '../verdict/remedies.ts';
 import { combinedVerdict } from './proofs.ts';
 import { rowOf } from './rules.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -751,11 +750,6 @@ describe('the verdict table', () => {
     const names = verdictTable.map(({ rule }) => rowOf(rule));
     expect(new Set(names).size).toBe(names.length);
     expect(new Set(cases.map(([row]) => row))).toEqual(new Set(names));
-  });
-
-  test('has a remedy for each reason for unknown', () => {
-    const reasons = cases.flatMap(([, , verdict, , sentence]) => (verdict === 'unknown' ? sentence : []));
-    expect(reasons.filter((reason) => remedyOf(reason) === null)).toEqual([]);
   });
 
   test('ranks invalid above unknown', () => {

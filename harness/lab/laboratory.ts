@@ -1,7 +1,7 @@
 /** Every command that makes many runs makes them here. Hunting, explaining, shrinking and retesting differ only in the plans that they choose. */
 
 import { join } from 'node:path';
-import { errorLine, OperatingError, StoreFull, UsageError } from '#foundation';
+import { errorLine, OperatingError, StoreFull, UsageError, WorkerLost } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { fingerprintOf, systemOfPlan } from '../failure/fingerprint.ts';
 import { verdictOfShortRun } from '../judge/proofs.ts';
@@ -89,7 +89,8 @@ export class Laboratory implements Disposable {
       // After a second interrupt, `clean` may need the directory to find real nodes.
       if (runner.stop.aborted && !traitsOf(plan.environment).isVirtual) this.settle(directory, true);
       const failed = { verdict: 'unknown', sentence: errorLine(error), fingerprint: null, directory } as const;
-      return { attempt: { ...failed, tookMs: performance.now() - startMs }, judged: null, error };
+      const reasonId = error instanceof WorkerLost ? 'killed' : 'error';
+      return { attempt: { ...failed, reasonId, tookMs: performance.now() - startMs }, judged: null, error };
     }
   }
 
@@ -103,11 +104,16 @@ export class Laboratory implements Disposable {
   }
 }
 
-function attemptOf({ judgement, cause: { sentence, violations }, files }: ReportedRun, tookMs: number): Attempt {
+function attemptOf(
+  { judgement, cause: { sentence, reasonId, violations }, files }: ReportedRun,
+  tookMs: number,
+): Attempt {
   const [first] = violations;
+  const verdict = verdictOfShortRun(judgement.findings);
   return {
-    verdict: verdictOfShortRun(judgement.findings),
+    verdict,
     sentence,
+    ...(verdict === 'unknown' && { reasonId }),
     fingerprint: first === undefined ? null : fingerprintOf(first, systemOfPlan(judgement.plan)),
     kind: first?.kind ?? '',
     violations,

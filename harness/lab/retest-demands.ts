@@ -1,6 +1,7 @@
 /** What a failing run has reached, and the new program of a retest has to reach again. Otherwise its passing proves nothing. */
 
 import { isFailedAssertion, type Op, type SeenAssertion } from '#checker';
+import type { Reason } from '#foundation';
 import { placeRuleOf, placeText } from '#nemesis';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { RunFiles } from '../run/run-store.ts';
@@ -10,18 +11,25 @@ import { readObservations } from '../run/stored-run.ts';
 export type Reach = Readonly<{ ops: readonly Op[]; assertions: readonly SeenAssertion[]; allowed: readonly string[] }>;
 
 /** The demands of a failing run, by keys that hold for other runs too. Each value says what is missing if no run has that key. */
-export function retestDemands({ ops, assertions, allowed }: Reach): ReadonlyMap<string, string> {
+export function retestDemands({ ops, assertions, allowed }: Reach): ReadonlyMap<string, Reason> {
   const failed = assertions.filter((one) => isFailedAssertion(one) && !allowed.includes(one.message));
   return new Map([
-    ...failed.map(({ kind, message }): [string, string] => [
+    ...failed.map(({ kind, message }): [string, Reason] => [
       assertionKey(message),
-      kind === 'unreachable'
-        ? `the new program does not declare the assertion "${message}", which failed before, so nothing shows that it still has it`
-        : `the new program never reached the assertion "${message}", which failed before`,
+      {
+        id: 'lostAssertion',
+        sentence:
+          kind === 'unreachable'
+            ? `the new program does not declare the assertion "${message}", which failed before, so nothing shows that it still has it`
+            : `the new program never reached the assertion "${message}", which failed before`,
+      },
     ]),
-    ...struckPlaces(ops).map((place): [string, string] => [
+    ...struckPlaces(ops).map((place): [string, Reason] => [
       placeKey(place),
-      `the new program never reached ${placeText(place)}, where a fault struck before. If the code has moved, aim at it again`,
+      {
+        id: 'lostPlace',
+        sentence: `the new program never reached ${placeText(place)}, where a fault struck before. If the code has moved, aim at it again`,
+      },
     ]),
   ]);
 }

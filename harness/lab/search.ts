@@ -1,4 +1,5 @@
 import type { VerdictKind } from '#checker';
+import type { ReasonId } from '#foundation';
 import { type Violation } from '../failure/violation.ts';
 
 /** Cases that can be run and made smaller. Proposing and running are apart, so `shrinkCase` knows nothing about a case. */
@@ -18,6 +19,8 @@ export type Smaller<Case> = Readonly<{ change: string; one: Case }>;
 export type Attempt = Readonly<{
   verdict: VerdictKind;
   sentence: string;
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
   /** The fingerprint and the kind of its earliest violation; null and empty: it has none. */
   fingerprint: string | null;
   kind?: string;

@@ -1,10 +1,10 @@
-import { counted } from '#foundation';
+import { counted, type Reason, type ReasonId } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import { isExpired } from '../failure/known-bug.ts';
 import { hasTrigger } from '../failure/known-findings.ts';
 import { noEvidence } from '../verdict/evidence.ts';
 import { partSubject } from '../verdict/subjects.ts';
-import { verdictOf } from '../verdict/verdict-of.ts';
+import { doubtFields, verdictOf } from '../verdict/verdict-of.ts';
 import { doubtHeadline, type Headline, headlineText, untestedOf, untestedText } from '../verdict/verdict-text.ts';
 import {
   findingRecords,
@@ -30,7 +30,7 @@ export type NightResults = Readonly<{
   /** The number of the records from before an interruption (default: 0). */
   resumedAt?: number;
   /** Why the night itself cannot be green (default: none). */
-  doubts?: readonly string[];
+  doubts?: readonly Reason[];
   /** Whether it had to try the findings of the last night again. A merge leaves that to its shards (default: false). */
   retries?: boolean;
   startedAt: string;
@@ -45,11 +45,11 @@ export function summarizeNight(results: NightResults): NightSummary {
   const records = results.records.filter(
     ({ isCutOff, kind, fingerprint }) => isCutOff !== true || (kind !== 'control' && fingerprint !== null),
   );
-  const doubts = [...new Set([...(results.doubts ?? []), ...lostCommands(results.records)])];
+  const doubts = [...(results.doubts ?? []), ...withId('killed', lostCommands(results.records))];
   // The suite is not to blame if a cancellation or a killed command has taken the time of a canary.
   const isDisturbed = doubts.length > 0 || results.records.some(({ lostTo }) => lostTo !== undefined);
   const late = lateControls(suite.controls.length, records);
-  if (isDisturbed && doubts.length === 0) doubts.push(...late);
+  if (isDisturbed && doubts.length === 0) doubts.push(...withId('noTime', late));
   const violations = records
     .filter(({ kind, verdict, standing }) => kind !== 'control' && (verdict === 'invalid' || standing !== undefined))
     .flatMap(findingRecords);
@@ -98,16 +98,18 @@ export function summarizeNight(results: NightResults): NightSummary {
   const tried = doubts.length === 0 ? records.map(({ expects }) => expects) : passed;
   const untried = absent.filter(({ fingerprint }) => !tried.includes(fingerprint));
   if (results.retries === true && doubts.length === 0)
-    doubts.push(...lateRetries(untried, unexpired(suite.known, startedAt)));
+    doubts.push(...withId('noTime', lateRetries(untried, unexpired(suite.known, startedAt))));
+  const openId = open?.records.length === 0 ? 'noTime' : (open?.reasonId ?? 'notTested');
+  const ofOpen = withId(openId, open === undefined ? [] : [testDoubt(open) ?? open.command]);
   // Each test counts as one run of the night.
-  const { verdict } = verdictOf({
+  const { verdict, reasonId } = verdictOf({
     wanted: [],
     evidence: {
       ...noEvidence,
       runs: { ...noEvidence.runs, passed: tests.length, failed: Number(open?.verdict === 'invalid') },
     },
     findings: reasons.map(() => ({ standing: 'new' })),
-    doubts: [...doubts, ...undecided, ...(open === undefined ? [] : [testDoubt(open) ?? open.command])],
+    ...doubtFields([...doubts, ...withId('undecidedFinding', undecided), ...ofOpen]),
   });
   const limits = tests.flatMap((test) => limitOf(test) ?? []);
   const warnings = wideEntries(suite.known, violations);
@@ -119,12 +121,13 @@ export function summarizeNight(results: NightResults): NightSummary {
     startedAt,
     tookMs,
     verdict: colours[verdict],
-    ...(doubts.length > 0 && { doubts }),
+    reasonId,
+    ...(doubts.length > 0 && doubtFields(doubts)),
     ...(untried.length > 0 && { untried }),
     ...(limit !== '' && { limit, limitParts }),
     reasons,
     notes: [
-      ...doubts,
+      ...doubtFields(doubts).doubts,
       ...undecided,
       ...untried.map(untriedNote),
       ...tests.flatMap(notesOf),
@@ -141,6 +144,10 @@ export function summarizeNight(results: NightResults): NightSummary {
 /** The entries that still hold in a night that begins at this time. */
 export function unexpired(known: readonly KnownBug[], startedAt: string): readonly KnownBug[] {
   return known.filter((entry) => !isExpired(entry, startedAt));
+}
+
+function withId(id: ReasonId, sentences: readonly string[]): readonly Reason[] {
+  return sentences.map((sentence) => ({ id, sentence }));
 }
 
 function stateOf(wasInLast: boolean, wasInAny: boolean): NightlyFailure['state'] {

@@ -8,6 +8,7 @@ import {
   counted,
   oneLine,
   oneScreen,
+  remedyPart,
   shellQuoted,
   spanText,
   toCopy,
@@ -20,7 +21,6 @@ import { briefFailure, failureWords } from '../report/failure-words.ts';
 import { isTooLongToPrint } from '../report/reproduce-line.ts';
 import { runFiles } from '../run/run-store.ts';
 import { together } from '../verdict/evidence.ts';
-import { remedyPart } from '../verdict/remedies.ts';
 import { anyFault } from '../verdict/subjects.ts';
 import { findingRecords, type NightlyFailure, type NightSummary } from './night.ts';
 import { countsText, nightHeadline, nightSentence, pageOf, problemsOf } from './night-words.ts';
@@ -58,7 +58,7 @@ export function nightScreen(summary: NightSummary, store: string): string {
       { label: 'Tested', items: tested, itemsMin: first === undefined ? 2 : 1 },
       { label: 'Not tested', items: [...untested.items, ...limitLines(summary)], ...(isRed && { itemsMin: 0 }) },
       ...knownParts(summary),
-      remedyPart(verdict, nightSentence(summary)),
+      remedyPart(verdict, summary.reasonId),
     ],
     [toCopy('Page', join(store, 'nights', 'index.html')), ...commands],
   ]);

@@ -14,10 +14,10 @@ import {
 
 /** The doubts of a night that has not reached its end. */
 export const endingWords = {
-  cancelled: 'the nightly run was cancelled before its end',
-  unfinished: 'the nightly run has not reached its end',
-  fullDisk: 'the nightly run stopped, because the disk of the store is full',
-  error: 'the nightly run stopped after an error',
+  cancelled: { id: 'nightStopped', sentence: 'the nightly run was cancelled before its end' },
+  unfinished: { id: 'nightStopped', sentence: 'the nightly run has not reached its end' },
+  fullDisk: { id: 'fullDisk', sentence: 'the nightly run stopped, because the disk of the store is full' },
+  error: { id: 'nightStopped', sentence: 'the nightly run stopped after an error' },
 } as const;
 
 /** The sentence after the verdict, without its full stop. */

@@ -1,3 +1,4 @@
+import type { ReasonId } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { CommandOutcome } from '../subcommand/run-command.ts';
 import type { Headline } from '../verdict/verdict-text.ts';
@@ -69,6 +70,10 @@ export type NightSummary = Readonly<{
   shard?: Shard;
   /** Why the night itself cannot be green, such as a cancellation, as parts of sentences (default: none). */
   doubts?: readonly string[];
+  /** Their ids, in the same order. */
+  doubtIds?: readonly ReasonId[];
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
   /** Whether it has not reached its end, so that its command continues it (default: false). */
   isUnfinished?: boolean;
   /** Whether it has given no answer, because it still runs or was killed (default: false). */

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { UsageError } from '#foundation';
+import { type Reason, UsageError } from '#foundation';
+import { storedDoubts } from '../verdict/verdict-of.ts';
 import type { NightRecord, NightSummary, Shard } from './night.ts';
 import { wholeSuite, withDirectories } from './night.ts';
 import { NightFiles } from './night-files.ts';
@@ -26,7 +27,7 @@ export function testsOfShard(tests: readonly SuiteTest[], { part, parts }: Shard
 export function readShards(
   stores: readonly string[],
   store: string,
-): Readonly<{ suitePath: string; records: readonly NightRecord[]; doubts: readonly string[] }> {
+): Readonly<{ suitePath: string; records: readonly NightRecord[]; doubts: readonly Reason[] }> {
   const paths = [...new Map(stores.map((path) => [resolve(path), path])).values()];
   const nights = paths.map((path) => answered(path, NightFiles.all(resolve(path))[0]));
   // Shards may have run one after the other in one store.
@@ -43,8 +44,11 @@ export function readShards(
     const own = summary.isUnfinished === true && existsSync(journal.path) ? journal.records() : summary.records;
     return own.map((record) => withDirectories(record, (directory) => relative(store, resolve(path, directory))));
   });
-  const doubts = nights.flatMap(({ summary: { shard = wholeSuite, doubts: own = [] } }) =>
-    own.map((doubt) => `in shard ${shard.part}/${shard.parts}, ${doubt}`),
+  const doubts = nights.flatMap(({ summary: { shard = wholeSuite, ...summary } }) =>
+    storedDoubts(summary).map(({ id, sentence }) => ({
+      id,
+      sentence: `in shard ${shard.part}/${shard.parts}, ${sentence}`,
+    })),
   );
   return { suitePath: nights[0]?.files.suitePath ?? '', records, doubts };
 }

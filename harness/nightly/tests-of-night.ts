@@ -52,5 +52,6 @@ function shownBy({ shown, verdict, sentence, doubt, isRepetition }: NightRecord)
   const own = shown ?? { wanted: [], evidence: evidenceOfVerdict(plain) };
   // The same seed with the same result is no further run.
   const isSame = isRepetition === true && verdict === 'unknown';
-  return isSame ? { ...own, evidence: { ...noEvidence, complaint: own.evidence.complaint } } : own;
+  const { complaint, complaintId } = own.evidence;
+  return isSame ? { ...own, evidence: { ...noEvidence, complaint, complaintId } } : own;
 }

@@ -197,6 +197,7 @@ export async function huntOnWorkers(
     const isWhole = runner.stop.aborted || (!hasNoRun && (hasEnded() || hasWorkerEnded));
     const doubt = hasNoRun ? 'no worker finished a run' : 'the hunt lost all its workers before its end';
     const undecided = [...suspects.values()].map((one) => `a worker ended before it knew if this is new, with ${one}`);
-    return { doubts: [...(finder === null ? undecided : []), ...(isWhole ? [] : [doubt])], workers };
+    const doubts = [...(finder === null ? undecided : []), ...(isWhole ? [] : [doubt])];
+    return { doubts: doubts.map((sentence) => ({ id: 'lostNode' as const, sentence })), workers };
   });
 }

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { counted, errorLine, fileTextOrNull, isObject, jsonOrNull, orElse, storeFull } from '#foundation';
+import { counted, errorLine, fileTextOrNull, isObject, jsonOrNull, orElse, type Reason, storeFull } from '#foundation';
 import { workerLines } from '../hunt/report/hunt-text.ts';
 import {
   beforeNight,
@@ -65,7 +65,7 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
   const unfinished = new Set(open);
   const copying = inTurns(copiesAtOnce);
   let ended = done.length;
-  const doubts: string[] = [];
+  const doubts: Reason[] = [];
   const copied = new Set<string>();
   const over = new AbortController();
   night.signal.addEventListener('abort', () => setTimeout(() => over.abort(), lastWordsMs).unref());
@@ -120,8 +120,10 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
         args: ['nightly', path, ...own],
         interrupt: night.signal,
         onMessage: (message) => {
-          if (isObject(message) && message['kind'] === 'stopped')
-            doubts.push(`in shard ${part}/${count}, ${String(message['doubt'])}`);
+          if (isObject(message) && message['kind'] === 'stopped') {
+            const { id, sentence } = message['doubt'] as Reason;
+            doubts.push({ id, sentence: `in shard ${part}/${count}, ${sentence}` });
+          }
           if (!isObject(message) || !('record' in message)) return;
           taking = taking.then(() => take(worker, message as RecordMessage));
           taking.catch(() => worker[Symbol.dispose]()); // it is awaited later
@@ -163,7 +165,10 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
     const why = (workers.lost.at(-1) ?? workers.obstacle ?? 'it did not end in time').replace(/\.$/, '');
     const missing = [...unfinished].map((part) => `${part}/${count}`);
     if (missing.length > 0)
-      doubts.push(`${counted(missing.length, 'shard')} did not finish (${missing.slice(0, 10).join(', ')}): ${why}`);
+      doubts.push({
+        id: 'lostNode',
+        sentence: `${counted(missing.length, 'shard')} did not finish (${missing.slice(0, 10).join(', ')}): ${why}`,
+      });
   } catch (error) {
     // Without a record, the night has not begun.
     if (night.files.journal.records().length === 0) throw error;

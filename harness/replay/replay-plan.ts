@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readHistory, type VerdictKind } from '#checker';
-import { type AnswerPart, oneScreen, toCopy, withShortNames } from '#foundation';
+import { type AnswerPart, oneScreen, remedyPart, toCopy, withShortNames } from '#foundation';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import { faultText, withHitTargets } from '../lab/edit-plan.ts';
 import { Laboratory } from '../lab/laboratory.ts';
@@ -10,7 +10,6 @@ import type { Attempt } from '../lab/search.ts';
 import { type Tally, tallyText } from '../lab/tally.ts';
 import { Trials } from '../lab/trials.ts';
 import { runFiles } from '../run/run-store.ts';
-import { remedyPart } from '../verdict/remedies.ts';
 
 /** The output of `replay --json` for a defined system. */
 export type ReplayedPlan = Readonly<{
@@ -60,7 +59,7 @@ export function outcomeParts(run: Attempt | undefined): readonly AnswerPart[] {
   if (run === undefined || run.verdict === 'valid') return [];
   const { verdict, sentence } = run;
   const label = verdict === 'invalid' ? 'Failure' : 'Missing';
-  return [{ label, items: [withShortNames(sentence)] }, remedyPart(verdict, sentence)];
+  return [{ label, items: [withShortNames(sentence)] }, remedyPart(verdict, run.reasonId)];
 }
 
 export function fileParts(run: Attempt | undefined): readonly AnswerPart[] {

@@ -1,6 +1,5 @@
 import { type ExplanationForms, type FileCheck, noCompleteMethod } from '#checker';
-import type { Answer } from '#foundation';
-import { remedyPart } from '../verdict/remedies.ts';
+import { type Answer, remedyPart } from '#foundation';
 
 /** The verdict on a history file, with the explanation of a violation. `isDrawn`: a page gets the whole explanation. */
 export function fileCheckAnswer(
@@ -18,7 +17,7 @@ export function fileCheckAnswer(
       kind === 'unknown'
         ? { label: 'Missing', items: verdict.reasons }
         : { label: kind === 'valid' ? 'Checked' : 'Details', items: verdict.evidence, ...(forms && { itemsMin: 3 }) },
-      remedyPart(kind, ...(kind === 'unknown' ? verdict.reasons : [])),
+      remedyPart(kind, verdict.reasonId),
       { label: 'Why', items: sentences, itemsMin: 3 },
       { label: 'Operations', items: operations, itemsMin: 0 },
     ],

@@ -94,7 +94,7 @@ test('a stuck run on an overloaded machine is not told to promise recovery', () 
   const findings = [{ row: 'no write', verdict: 'unknown' as const, exitStatus: 2, sentence: `${sentence}. ${doubt}` }];
   const answer = runAnswer(
     { ...judgement, verdict: 'unknown', findings },
-    { ...parts, cause: { ...parts.cause, sentence } },
+    { ...parts, cause: { ...parts.cause, sentence, reasonId: 'maybeOverloaded' } },
   );
   expect(oneScreen(answer)).toMatch(/^To do: +Run it again on a quiet machine/m);
 });

@@ -1,10 +1,9 @@
 import type { VerdictKind } from '#checker';
-import { type Answer, type AnswerPart, shellQuoted, textTable, toCopy, withShortNames } from '#foundation';
+import { type Answer, type AnswerPart, remedyPart, shellQuoted, textTable, toCopy, withShortNames } from '#foundation';
 import { crashOf, crashPlace } from '../judge/crash.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { hasOldData, oldDataNote } from '../judge/old-data.ts';
 import { ruleOf } from '../judge/rules.ts';
-import { remedyPart } from '../verdict/remedies.ts';
 import { codePart } from './answer-parts.ts';
 import type { Cause } from './cause/cause.ts';
 import { explanationParts } from './explained.ts';
@@ -66,13 +65,11 @@ function failureParts(judgement: Judgement, parts: SummaryParts, crash: ToldCras
   // A violation stands whatever else the run lacks. But a note of the system's own may explain it.
   const notes = verdict === 'unknown' ? untold : untold.filter((one) => ruleOf(one).id === undefined);
   const checkerCount = new Set(details.map(checkerOf)).size;
-  // Only the finding behind the cause says why that is no proof.
-  const main = findings.find((one) => one.verdict === verdict && !cause.consequences.includes(one));
   return [
     verdict === 'invalid'
       ? { label: 'Details', items: details, itemsMin: 1, itemsMax: Math.min(Math.max(2, checkerCount), 4) }
       : { label: 'Missing', items: details, itemsMin: 1, itemsMax: 4 },
-    remedyPart(verdict, `${cause.sentence} ${main?.sentence ?? ''}`, ...sentencesOf(findings, 'unknown')),
+    remedyPart(verdict, cause.reasonId),
     ...provokingParts(parts),
     codePart({ code: crash?.place ?? null }),
     {

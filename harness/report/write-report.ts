@@ -1,7 +1,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { type ExplanationForms, explanationForms, type Op } from '#checker';
-import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull } from '#foundation';
+import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull, type ReasonId } from '#foundation';
 import type { SystemDrawing } from '#interfaces';
 import { type Violation } from '../failure/violation.ts';
 import { nemesisEvent } from '../judge/fault-windows.ts';
@@ -30,6 +30,8 @@ import { summaryText } from './summary.ts';
 export type RunResults = Readonly<{
   version: 1;
   sentence: string;
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
   directory: string;
   commit: string | null;
   reproduce: string;
@@ -94,6 +96,7 @@ export async function writeReport(
     ...judgement,
     plan: storedPlan(judgement.plan),
     sentence: cause.sentence,
+    reasonId: cause.reasonId,
     ...ofFailure,
   };
   if (hasPages) {

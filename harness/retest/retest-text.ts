@@ -1,9 +1,8 @@
-import { type AnswerPart, counted, oneScreen, withShortNames } from '#foundation';
+import { type AnswerPart, counted, oneScreen, remedyPart, withShortNames } from '#foundation';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import { codePart, entryPart, listPart, otherFailuresParts, runParts, verdictParts } from '../report/answer-parts.ts';
 import { type Explained, explanationParts } from '../report/explained.ts';
 import { failureWords } from '../report/failure-words.ts';
-import { remedyPart } from '../verdict/remedies.ts';
 import type { Retested } from './retest.ts';
 import { isExcused } from './retest-findings.ts';
 
@@ -32,7 +31,7 @@ export function retestedText(retested: Retested, explained: Explained | null = n
       listPart('Changed', changed, 1),
       known,
       ...otherFailuresParts(retested.otherFailures),
-      outcome === 'too-rare' ? { label: 'To do', items: [remedy] } : remedyPart(verdict, sentence),
+      outcome === 'too-rare' ? { label: 'To do', items: [remedy] } : remedyPart(verdict, retested.reasonId),
     ],
     [...runParts(kept?.directory ?? null), entries],
   ]);

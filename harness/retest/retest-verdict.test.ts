@@ -37,7 +37,7 @@ const judged = (more: Partial<RetestRuns>) =>
   retestVerdict({ singles: [passed], pairs: cured, wanted: stale, ...more });
 
 test('a retest that ends early is not valid, and keeps its failure', () => {
-  const doubts = ['it was cancelled'];
+  const doubts = [{ id: 'cancelled', sentence: 'it was cancelled' }] as const;
   expect(judged({ doubts })).toMatchObject({ verdict: 'unknown', sentence: expect.stringMatching(/cancelled$/) });
   expect(judged({ doubts, singles: [runs.crashed] }).verdict).toBe('invalid');
 });
@@ -77,7 +77,7 @@ test('the stored seed can refute a fix, but is not counted', () => {
 });
 
 test('the new program has to reach each place that the failing run has struck', () => {
-  const demands = new Map([['key', 'the entry of save']]);
+  const demands = new Map([['key', { id: 'lostPlace', sentence: 'the entry of save' } as const]]);
   expect(judged({ demands })).toMatchObject({ verdict: 'unknown', outcome: 'proves-less' });
   expect(judged({ demands, singles: [ended('valid', { shown: [partSubject('key')] })] }).outcome).toBe('fixed');
 });

@@ -1,11 +1,12 @@
 import type { VerdictKind } from '#checker';
-import { counted } from '#foundation';
+import { counted, type Reason, type ReasonId } from '#foundation';
 import { type WantedViolation } from '../failure/violation.ts';
 import { faultSubject, subjectText } from '../judge/proofs.ts';
 import type { ServedAttempt } from '../lab/served-attempt.ts';
 import { outcomeOf, type Tally, tallyOf } from '../lab/tally.ts';
 import {
   type CountedFinding,
+  doubtFields,
   doubtHeadline,
   effectSubject,
   type Headline,
@@ -25,6 +26,8 @@ export type RetestVerdict = Readonly<{
   verdict: VerdictKind;
   outcome: 'fixed' | 'still-fails' | 'fails-otherwise' | 'serves-less' | 'proves-less' | 'too-rare';
   sentence: string;
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
   /** The parts of `sentence` (default: it has only one). */
   headline?: Headline;
   before: Tally;
@@ -45,21 +48,21 @@ export type RetestRuns = Readonly<{
   pairs: readonly Pair[];
   wanted: WantedViolation;
   /** The `retestDemands` of the failing run (default: none). */
-  demands?: ReadonlyMap<string, string>;
+  demands?: ReadonlyMap<string, Reason>;
   /** The `unreachedCode` of the new program (default: none). */
   unreached?: readonly WantedProof[];
   /** The other violations of the new program, with their standings. A failed run without any counts as new (default: none). */
   others?: readonly CountedFinding[];
   /** Why the retest has ended before its limit (default: it has not). */
-  doubts?: readonly string[];
+  doubts?: readonly Reason[];
 }>;
 
-/** A proof, and the `outcome` of a retest that lacks it. `isShown`: the sum of the runs shows it, and no single run can. */
-type RetestProof = WantedProof & Readonly<{ outcome: RetestVerdict['outcome']; isShown?: boolean }>;
+/** `isShown`: the sum of the runs shows it, and no single run can. */
+type RetestProof = WantedProof & Readonly<{ isShown?: boolean }>;
 
 /** Decides whether a change has fixed the `wanted` violation. No list of known bugs excuses that one. Pure. */
 export function retestVerdict(sources: RetestRuns): RetestVerdict {
-  const { singles, pairs, wanted, demands = new Map<string, string>(), unreached = [], others = [] } = sources;
+  const { singles, pairs, wanted, demands = new Map<string, Reason>(), unreached = [], others = [] } = sources;
   const tally = (side: keyof Pair): Tally =>
     tallyOf(
       pairs.map((pair) => pair[side]),
@@ -71,12 +74,12 @@ export function retestVerdict(sources: RetestRuns): RetestVerdict {
   const counts = `failed ${before.same} of ${before.tries} before, ${now.same} of ${now.tries} now`;
   const lack = pairs.length < fewSeeds ? 'too few seeds have run' : 'the old program fails too rarely';
   const tooRare = `${lack} to tell: ${counts}; ${curedMin} seeds have to fail before and pass now, and ${cured.length} did`;
-  const proofs = [
-    ...[...demands].map(([key, why]) => required(key, 'proves-less', why)),
+  const proofs: readonly RetestProof[] = [
+    ...[...demands].map(([key, { id, sentence }]) => required(key, id, sentence)),
     ...serviceProofs(pairs, before, now),
     ...keptProofs(cured),
-    ...unreached.map((proof): RetestProof => ({ ...proof, outcome: 'proves-less' })),
-    required('enough seeds', 'too-rare', tooRare, cured.length >= curedMin),
+    ...unreached,
+    required('enough seeds', 'tooRare', tooRare, cured.length >= curedMin),
   ];
   const shown = Object.fromEntries(proofs.flatMap(({ subject, isShown }) => (isShown === true ? [[subject, 1]] : [])));
   const all = together([...runs.map((run) => run.evidence), { ...noEvidence, shown }]);
@@ -84,8 +87,13 @@ export function retestVerdict(sources: RetestRuns): RetestVerdict {
   const isDemanded = ({ subject }: WantedProof): boolean => subject.startsWith(effectSubject(''));
   const evidence = { ...all, wanted: all.wanted.map((one) => ({ ...one, isRequired: isDemanded(one) })) };
   const stillFails = runs.some((run) => outcomeOf(run, wanted) === 'same');
-  const { doubts = [] } = sources;
-  const judged = verdictOf({ wanted: proofs, evidence, doubts, findings: stillFails ? [{ standing: 'new' }] : others });
+  const doubts = doubtFields(sources.doubts ?? []);
+  const judged = verdictOf({
+    wanted: proofs,
+    evidence,
+    ...doubts,
+    findings: stillFails ? [{ standing: 'new' }] : others,
+  });
   const { verdict, reason, missing } = judged;
   const ended = (
     outcome: RetestVerdict['outcome'],
@@ -94,6 +102,7 @@ export function retestVerdict(sources: RetestRuns): RetestVerdict {
   ): RetestVerdict => ({
     verdict,
     outcome,
+    reasonId: outcome === 'too-rare' ? 'tooRare' : judged.reasonId,
     sentence: headlineText({ head, untested }),
     ...(untested.length > 0 && { headline: { head, untested } }),
     before,
@@ -113,19 +122,19 @@ export function retestVerdict(sources: RetestRuns): RetestVerdict {
     );
   const own = reason.kind === 'missing' ? proofs.find(({ subject }) => subject === reason.proof.subject) : undefined;
   const hidden = now.other > cured.length ? untestedOf(missing.filter(({ excuses }) => excuses.length > 0)) : [];
-  if (runs.length === 0 || (own?.outcome === 'too-rare' && hidden.length === 0)) return ended('too-rare', tooRare);
-  const isUnserved = reason.kind === 'complaint' || reason.kind === 'inconclusive';
-  if (own?.outcome === 'too-rare') return ended('proves-less', counts, hidden);
+  if (runs.length === 0 || (own?.reasonId === 'tooRare' && hidden.length === 0)) return ended('too-rare', tooRare);
+  const isUnserved =
+    reason.kind === 'complaint' ||
+    reason.kind === 'inconclusive' ||
+    own?.reasonId === 'servesLess' ||
+    own?.reasonId === 'moreUnknownRuns';
+  if (own?.reasonId === 'tooRare') return { ...ended('proves-less', counts, hidden), reasonId: 'behindKnownBug' };
   const doubt: Headline = own === undefined ? doubtHeadline(judged, evidence) : { head: own.why };
-  return ended(
-    own?.outcome ?? (isUnserved ? 'serves-less' : 'proves-less'),
-    `${counts}, but ${doubt.head}`,
-    doubt.untested,
-  );
+  return ended(isUnserved ? 'serves-less' : 'proves-less', `${counts}, but ${doubt.head}`, doubt.untested);
 }
 
-function required(words: string, outcome: RetestProof['outcome'], why: string, isShown = false): RetestProof {
-  return { subject: partSubject(words), isRequired: true, why, outcome, isShown };
+function required(words: string, reasonId: ReasonId, why: string, isShown = false): RetestProof {
+  return { subject: partSubject(words), isRequired: true, why, reasonId, isShown };
 }
 
 /** A program that serves nobody never gives a wrong answer, so the new one has to serve about as well as the old one. */
@@ -136,11 +145,11 @@ function serviceProofs(pairs: readonly Pair[], before: Tally, now: Tally): reado
     pairs.reduce((sum, pair) => sum + (pair[side].served[f] ?? 0), 0);
   const undecided = `${counted(now.unknown, 'run')} of the new program ended unknown, and ${before.unknown} of the old one`;
   return [
-    required('as many verdicts', 'serves-less', undecided, !isMore(now.unknown, excused)),
+    required('as many verdicts', 'moreUnknownRuns', undecided, !isMore(now.unknown, excused)),
     ...[...new Set(pairs.flatMap((pair) => Object.keys(pair.before.served)))].map((f) => {
       const [was, is] = [total('before', f), total('now', f)];
       const why = `"${f}" succeeded ${counted(was, 'time')} before, and only ${counted(is, 'time')} now`;
-      return required(`the operation "${f}"`, 'serves-less', why, is >= was / 2 || !isMore(was, is));
+      return required(`the operation "${f}"`, 'servesLess', why, is >= was / 2 || !isMore(was, is));
     }),
   ];
 }
@@ -156,12 +165,7 @@ function keptProofs(pairs: readonly Pair[]): readonly RetestProof[] {
     const count = (side: keyof Pair): number => pairs.filter((pair) => pair[side].proved.includes(subject)).length;
     const [was, is] = [count('before'), count('now')];
     const why = `${counted(was, 'run')} of the old program saw ${subjectText(subject)} at work, and ${is === 0 ? 'none' : `only ${is}`} of the new one`;
-    return required(
-      subjectText(subject),
-      'proves-less',
-      why,
-      is >= was / 2 || (was < pairs.length && !isMore(was, is)),
-    );
+    return required(subjectText(subject), 'provesLess', why, is >= was / 2 || (was < pairs.length && !isMore(was, is)));
   });
 }
 

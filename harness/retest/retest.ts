@@ -1,5 +1,5 @@
 import { readHistory } from '#checker';
-import { counted, errorLine, inOrder, type Job, UsageError } from '#foundation';
+import { counted, errorLine, inOrder, type Job, type Reason, UsageError } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import { failureKey, type WantedViolation } from '../failure/violation.ts';
@@ -173,10 +173,10 @@ export async function retest(
   const pairs: Pair[] = [];
   const cured: RunPlan[] = [];
   let unreached: readonly WantedProof[] = [];
-  const doubts: string[] = [];
+  const doubts: Reason[] = [];
   const endEarly = (error: unknown): null => {
     runner.say(errorLine(error));
-    doubts.push(`the retest ended early: ${errorLine(error)}`);
+    doubts.push({ id: 'error', sentence: `the retest ended early: ${errorLine(error)}` });
     return null;
   };
   const judge = (): RetestVerdict =>
@@ -243,7 +243,7 @@ export async function retest(
   } catch (error) {
     endEarly(error);
   }
-  if (runner.stop.aborted && !hasAnswer()) doubts.push('the retest was cancelled');
+  if (runner.stop.aborted && !hasAnswer()) doubts.push({ id: 'cancelled', sentence: 'the retest was cancelled' });
 
   const verdict = judge();
   const shown =

@@ -180,12 +180,12 @@ function combinedVerdict(verdicts: readonly (readonly [name: string, verdict: Hi
   );
   const model = verdicts.map(([, verdict]) => verdict.model).join(', ');
   const explanations = having.flatMap(([, verdict]) => verdict.explanations ?? []);
-  const { anomaly, code } = having[0]?.[1] ?? {};
+  const { anomaly, code, reasonId } = having[0]?.[1] ?? {};
   const rest = {
     model,
     ...(code !== undefined && { code }),
     ...(anomaly !== undefined && { anomaly }),
     ...(explanations.length > 0 && { explanations }),
   };
-  return kind === 'unknown' ? { kind, reasons: sentences, ...rest } : { kind, evidence: sentences, ...rest };
+  return kind === 'unknown' ? { kind, reasonId, reasons: sentences, ...rest } : { kind, evidence: sentences, ...rest };
 }

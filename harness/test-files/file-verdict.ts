@@ -1,5 +1,5 @@
 /** What a test file has to show, and what each of its runs has shown. `verdictOf` compares the two. Pure. */
-import { counted } from '#foundation';
+import { counted, type ReasonId } from '#foundation';
 import { isSameViolation, type Violation } from '../failure/violation.ts';
 import { faultSubject } from '../judge/proofs.ts';
 import { type RunReach, reachProofs, reachShown } from '../retest/reach/reach.ts';
@@ -94,7 +94,7 @@ export function fileEvidence(file: Demands, all: readonly SeenRun[], needed: num
     evidence.doubt !== null
       ? `${inconclusive} of ${counted(all.length, 'run')} ended unknown: ${evidence.doubt.replace(/\.$/, '')}`
       : `it was stopped after ${passed.length} of ${counted(needed, 'run')}`;
-  const required = (subject: string, why: string, runs = 1): WantedProof => ({ subject, isRequired: true, why, runs });
+  const tooFewId = evidence.doubt === null ? 'cancelled' : (evidence.doubtId ?? 'manyUnknownRuns');
   const ofSteps = steps
     .map((_, index) => ({ index, misses: all.flatMap(({ misses }) => misses[index] ?? []) }))
     .toSorted((one, other) => other.misses.length - one.misses.length)
@@ -103,20 +103,27 @@ export function fileEvidence(file: Demands, all: readonly SeenRun[], needed: num
       const why = miss
         ? `${step} took no effect in ${more.length + 1} of ${counted(all.length, 'run')}: ${miss.why}`
         : tooFew;
+      const id = miss ? 'idleStep' : tooFewId;
       const isHindered = all.some(({ suspect }) => suspect === index);
-      const survived = { ...required(partSubject(step), why, least), isHindered };
+      const survived = { ...required(partSubject(step), id, why, least), isHindered };
       return hasBug(file)
         ? [survived]
-        : [required(effectSubject(step), why, least), { ...survived, isRequired: false, runs: 1 }];
+        : [required(effectSubject(step), id, why, least), { ...survived, isRequired: false, runs: 1 }];
     });
   const hasFault = steps.some(({ fault }) => fault !== noFault);
   const wanted = [
     ...ofSteps,
-    { ...required(passSubject, tooFew, needed), isHindered: failed > 0 },
-    ...(hasFault ? [{ ...required(anyFault, 'no run has passed with a fault'), isHindered: failed > 0 }] : []),
-    required(wholeSubject, `fewer than ${counted(least, 'run')} had all steps take effect`, least),
+    { ...required(passSubject, tooFewId, tooFew, needed), isHindered: failed > 0 },
+    ...(hasFault
+      ? [{ ...required(anyFault, 'noEffectiveFault', 'no run has passed with a fault'), isHindered: failed > 0 }]
+      : []),
+    required(wholeSubject, 'idleStep', `fewer than ${counted(least, 'run')} had all steps take effect`, least),
     ...checks.map((check) =>
-      required(listedCheck(check), `no run made the check "${check}", which the file lists under "checks"`),
+      required(
+        listedCheck(check),
+        'provesLess',
+        `no run made the check "${check}", which the file lists under "checks"`,
+      ),
     ),
     ...(hasBug(file) && reached === null ? [unknownReach] : []),
     // The failing runs were few, so a place that all of them had may still be missed now and then.
@@ -142,6 +149,10 @@ export function spoilingSteps(file: Demands, all: readonly SeenRun[], needed: nu
 /** Such as `step 2 (kill@db)`. */
 export function stepWords({ steps }: Pick<Demands, 'steps'>, index: number): string {
   return `step ${index + 1} (${steps[index]?.fault})`;
+}
+
+function required(subject: string, reasonId: ReasonId, why: string, runs = 1): WantedProof {
+  return { subject, isRequired: true, why, reasonId, runs };
 }
 
 /** With the bug, all steps took effect at least as often as the test failed. */

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { VerdictKind } from '#checker';
-import { counted, inOrder, type Job, UsageError } from '#foundation';
+import { counted, inOrder, type Job, type ReasonId, UsageError } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
 import type { Violation } from '../failure/violation.ts';
@@ -54,6 +54,8 @@ export type TestedFile = Readonly<{
   file: string;
   verdict: VerdictKind;
   sentence: string;
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
   /** The parts of `sentence` (default: it has only one). */
   headline?: Headline;
   /** The parts of `sentence` that say what a pass has not shown. */
@@ -99,10 +101,8 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
     attempt.violations?.some((one) => isRecorded(file, one)) === true;
   const judge = (): CommandEvidence & CommandVerdict => {
     const { wanted, evidence: sum } = fileEvidence(file, counting, needed());
-    const evidence = {
-      ...sum,
-      complaint: all.map((run) => run.evidence.complaint).find((one) => one !== null) ?? null,
-    };
+    const { complaint, complaintId } = all.find((run) => run.evidence.complaint !== null)?.evidence ?? sum;
+    const evidence = { ...sum, complaint, complaintId };
     const own = all.some(hasItsBug) ? [{ standing: 'new' } as const] : [];
     return {
       wanted,
@@ -186,6 +186,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   const result = {
     file: file.path,
     verdict,
+    reasonId: judged.reasonId,
     limits: [],
     steps: owners === null ? [] : instructions(plan, file.steps.length, file.failure[0]),
     runs: all.length,

@@ -82,6 +82,6 @@ test.each([1, 2])('the last of many limits stays on the screen of %d files', (co
 });
 
 test('several files that end unknown get the remedy of the first', () => {
-  const text = textOf(passed, { ...unknown, sentence: '3 of 3 runs ended unknown: none of 9 operations succeeded' });
+  const text = textOf(passed, { ...unknown, reasonId: 'noSuccess' });
   expect(text).toMatch(/^To do: +Check the requests/m);
 });

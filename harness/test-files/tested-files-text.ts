@@ -1,10 +1,9 @@
 import { basename } from 'node:path';
 import { strongestVerdict, type VerdictKind } from '#checker';
-import { type Answer, counted, oneScreen, withShortNames } from '#foundation';
+import { type Answer, counted, oneScreen, remedyPart, withShortNames } from '#foundation';
 import { codePart, limitPhrases, listPart, runParts, verdictParts } from '../report/answer-parts.ts';
 import { failureWords } from '../report/failure-words.ts';
 import { findingParts } from '../retest/retest-text.ts';
-import { remedyPart } from '../verdict/remedies.ts';
 import type { TestedFile } from './run-test-file.ts';
 
 /** The answer of `retest` for test files. Of several files, each gets one line. */
@@ -23,7 +22,7 @@ export function testedFilesSummary(files: readonly TestedFile[]): Readonly<{ ver
 }
 
 function fileAnswer(tested: TestedFile): Answer {
-  const { file, verdict, sentence, headline, steps, violations, findings, notes, step, directory } = tested;
+  const { file, verdict, sentence, headline, steps, violations, findings, notes, directory } = tested;
   const [first, ...others] = violations
     .toSorted((one, other) => Number(other.isRecorded) - Number(one.isRecorded))
     .map((violation) => failureWords(violation.sentence));
@@ -42,9 +41,7 @@ function fileAnswer(tested: TestedFile): Answer {
       ),
       { label: 'Note', items: notes.map(withShortNames), itemsMin: 2 },
       known,
-      step === null || directory === null
-        ? remedyPart(verdict, sentence)
-        : { label: 'To do', items: ['If the code has changed, edit the step.'] },
+      remedyPart(verdict, tested.reasonId),
     ],
     [...runParts(directory), entries],
   ];
@@ -82,7 +79,7 @@ function filesAnswer(files: readonly TestedFile[]): Answer {
       ),
       worst === undefined ? { label: 'Not tested', items: limitLines } : listPart('Not tested', limitLines, 3),
       { label: 'Known', items: known.size === 0 ? [] : [`${counted(known.size, 'known bug')} came up.`] },
-      remedyPart(verdict, ...unknown.map((one) => one.sentence)),
+      remedyPart(verdict, unknown[0]?.reasonId),
     ],
     [
       { items: worst === undefined ? [] : ['For the details of a file, retest it alone, or add --json.'] },

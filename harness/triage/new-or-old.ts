@@ -30,9 +30,9 @@ export function isRequest(answer: Standing | Request): answer is Request {
 function byFiles({ files }: Inquiry): Standing | null {
   if (files === 'equal') return old('the baseline is an equal copy of this build');
   if (files === 'own') return null;
-  return undecided(
-    'the baseline runs the very files of the tested build, so it excuses nothing; let it start those of the earlier build',
-  );
+  const evidence =
+    'the baseline runs the very files of the tested build, so it excuses nothing; let it start those of the earlier build';
+  return { ...undecided(evidence), reasonId: 'sameFiles' };
 }
 
 /** A baseline that fails anyway, for example because it lacks what a new check asks for, also fails at every step of a new bug. */

@@ -21,7 +21,7 @@ export function askedFaults(
 
 /** The system has to survive each fault that the user has named. `why` says that no run had it. */
 export function proofsOfAsked(faults: readonly SingleSpec[], why: string): readonly WantedProof[] {
-  return faults.map((fault) => ({ subject: subjectOfEntry(fault), isRequired: true, why }));
+  return faults.map((fault) => ({ subject: subjectOfEntry(fault), isRequired: true, why, reasonId: 'untried' }));
 }
 
 /** Every test of faults wants this. */
@@ -29,4 +29,5 @@ export const proofOfAnyFault: WantedProof = {
   subject: anyFault,
   isRequired: true,
   why: 'no fault took effect in a run that passed',
+  reasonId: 'noEffectiveFault',
 };

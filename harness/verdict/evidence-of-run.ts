@@ -1,4 +1,5 @@
-import type { Op, VerdictKind } from '#checker';
+import type { Op } from '#checker';
+import type { ReasonId } from '#foundation';
 import type { AuditFinding } from '#interfaces';
 import { type FaultStep, faultName, hitNodes, namesIn } from '#nemesis';
 import type { Violation } from '../failure/violation.ts';
@@ -7,7 +8,7 @@ import { finalChecker, noDataText } from '../judge/judge-final-check.ts';
 import type { Judgement } from '../judge/judge-run.ts';
 import { checkComplains, faultSubject, isOfLongRuns } from '../judge/proofs.ts';
 import { unusedRolesIn } from '../judge/role-findings.ts';
-import { type RuleId, ruleOf } from '../judge/rules.ts';
+import { type RuleId, reasonIdOf, ruleOf } from '../judge/rules.ts';
 import type { RunFacts } from '../judge/run-facts.ts';
 import { hasStoppedNode } from '../judge/stuck-cluster.ts';
 import { reachSubject } from '../judge/tested-roles.ts';
@@ -33,7 +34,7 @@ export type EvidenceSources = Readonly<{
   alsoShown?: readonly string[];
 }>;
 
-type Doubt = Pick<AuditFinding, 'sentence' | 'isComplaint' | 'demand'>;
+type Doubt = Pick<AuditFinding, 'sentence' | 'reasonId' | 'isComplaint' | 'demand'>;
 
 /** Wrong data explains these complaints. It is no reason for a node to be silent or to end. */
 const ofWrongData: readonly RuleId[] = ['digestsDiffer', 'missingFinalReads'];
@@ -46,7 +47,7 @@ const ofReach: readonly RuleId[] = ['unreachedRole', 'deniedAnswers'];
 export function evidenceOfRun(sources: EvidenceSources): Evidence {
   const { judgement, violations, isShort = false, alsoShown = [] } = sources;
   const { findings, proved, facts } = judgement;
-  const unknown = findings.filter(({ verdict }) => verdict === 'unknown');
+  const unknown = findings.flatMap((one) => (one.verdict === 'unknown' ? { ...one, reasonId: reasonIdOf(one) } : []));
   const hasViolation = findings.some(({ verdict }) => verdict === 'invalid');
   const doubts: readonly Doubt[] = [
     ...unknown.filter((one) => one.subject === undefined && !(isShort && isOfLongRuns(one))),
@@ -76,21 +77,27 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
       ...(ofCheck?.isSingleUse === true
         ? [chosen(failingCheck, 'it passed, and failed when it was called again')]
         : []),
-      ...faults.idle.map((name) => chosen(faultSubject(name), `${name} never took effect`)),
-      ...faults.left.map((subject) => chosen(subject, 'the runs have left it out, to avoid a finding', true)),
-      ...(outcome === 'failed' ? faults.hit.map((subject) => chosen(subject, 'every run with it failed', true)) : []),
+      ...faults.idle.map((name) => chosen(faultSubject(name), `${name} never took effect`, 'neverEffective')),
+      ...faults.left.map((subject) =>
+        chosen(subject, 'the runs have left it out, to avoid a finding', 'behindKnownBug'),
+      ),
+      ...(outcome === 'failed'
+        ? faults.hit.map((subject) => chosen(subject, 'every run with it failed', 'behindKnownBug'))
+        : []),
       ...(outcome === 'inconclusive' ? faults.effective.flatMap((name) => undecidedFault(name, doubts)) : []),
       // A failing run may end before its checks have seen anything.
       ...(outcome === 'failed' ? [] : owedIn(unknown, facts, isShort)),
     ]),
-    complaint,
+    complaint: complaint?.sentence ?? null,
+    complaintId: complaint?.reasonId,
     doubt: outcome === 'inconclusive' ? (doubts[0]?.sentence ?? null) : null,
+    doubtId: outcome === 'inconclusive' ? doubts[0]?.reasonId : undefined,
   };
 }
 
 /** The evidence of a run of which only the verdict is known. `isComplaint`: the system is the reason for `unknown`, as when it does not start. */
 export function evidenceOfVerdict(
-  { verdict, sentence }: Readonly<{ verdict: VerdictKind; sentence: string }>,
+  { verdict, sentence, reasonId }: Pick<AuditFinding, 'verdict' | 'sentence' | 'reasonId'>,
   { isComplaint = false, shown = [] }: Readonly<{ isComplaint?: boolean; shown?: readonly string[] }> = {},
 ): Evidence {
   const { runs } = noEvidence;
@@ -100,7 +107,9 @@ export function evidenceOfVerdict(
       ...noEvidence,
       runs: { ...runs, inconclusive: 1 },
       complaint: isComplaint ? sentence : null,
+      complaintId: isComplaint ? reasonId : undefined,
       doubt: sentence,
+      doubtId: reasonId,
     };
   return { ...noEvidence, runs: { ...runs, passed: 1 }, shown: Object.fromEntries(shown.map((one) => [one, 1])) };
 }
@@ -115,7 +124,9 @@ function hasGoneOn(violations: readonly Violation[], facts: RunFacts): boolean {
 function outageBesideReport({ outages }: RunFacts): readonly Doubt[] {
   const { withoutWrites = null, stop, lostKinds = [] } = outages ?? {};
   const isStuck = withoutWrites !== null || (stop !== undefined && !stop.doubt) || lostKinds.length > 0;
-  return isStuck ? [{ sentence: 'the system stopped serving its clients', isComplaint: true }] : [];
+  return isStuck
+    ? [{ sentence: 'the system stopped serving its clients', reasonId: 'maybeStuck', isComplaint: true }]
+    : [];
 }
 
 /**
@@ -137,10 +148,10 @@ function unexplained(
 }
 
 /** If the run was cut short before the system could recover, only an exit or a check can be blamed on the system. */
-function complaintIn(doubts: readonly Doubt[], facts: RunFacts): string | null {
+function complaintIn(doubts: readonly Doubt[], facts: RunFacts): Doubt | null {
   const isOwn = hasStoppedNode(facts) || facts.verdicts.some(({ verdict }) => verdict.code === checkComplains);
   if (facts.skipsRecovery === true && !isOwn) return null;
-  return doubts.find(({ isComplaint }) => isComplaint === true)?.sentence ?? null;
+  return doubts.find(({ isComplaint }) => isComplaint === true) ?? null;
 }
 
 /** `tried`, `effective` and `idle` are names of faults. The subjects `hit` took effect or were to come, and those `left` were muted. */
@@ -199,15 +210,16 @@ function limitsWithoutCheck(facts: RunFacts): readonly WantedProof[] {
   return [chosen(partSubject('lost or wrong data'), noDataText), ...roles];
 }
 
-function chosen(subject: string, why: string, isHindered = false): WantedProof {
-  return { subject, isRequired: false, why, ...(isHindered && { isHindered }) };
+function chosen(subject: string, why: string, reasonId?: ReasonId): WantedProof {
+  return { subject, isRequired: false, why, reasonId, ...(reasonId === 'behindKnownBug' && { isHindered: true }) };
 }
 
 /** The fault may be the very reason why its runs reach no verdict, unless the reason is that other faults have missed. */
 function undecidedFault(name: string, doubts: readonly Doubt[]): readonly WantedProof[] {
   const why = 'every run in which it took effect ended unknown';
   const isRequired = doubts.some(({ demand }) => demand !== 'each-kind');
-  return [chosen(faultSubject(name), why), { subject: effectSubject(name), isRequired, why }];
+  const proof = chosen(faultSubject(name), why, 'onlyUnknownRuns');
+  return [proof, { ...proof, subject: effectSubject(name), isRequired }];
 }
 
 /** A short plan only has to show that one failure is gone, so it need not get further into the system than that. */
@@ -219,11 +231,13 @@ function owedIn(
   const isWaived = (one: AuditFinding): boolean => isShort && ofReach.some((id) => id === ruleOf(one).id);
   return [
     ...unknown.flatMap((one) => owedBy(one).map((proof) => (isWaived(one) ? { ...proof, isRequired: false } : proof))),
-    ...testedRoles.flatMap(({ role, why }) => (why === null ? [] : chosen(reachSubject(role), why))),
+    ...testedRoles.flatMap(({ role, why, reasonId }) =>
+      why === null ? [] : chosen(reachSubject(role), why, reasonId ?? 'unreachedRole'),
+    ),
   ];
 }
 
 /** The user has declared each check. A fault is only required if the command says so. */
-function owedBy({ subject, sentence }: AuditFinding): readonly WantedProof[] {
-  return subject === undefined ? [] : [{ subject, isRequired: !subject.startsWith(faultSubject('')), why: sentence }];
+function owedBy({ subject, sentence: why, reasonId }: AuditFinding): readonly WantedProof[] {
+  return subject === undefined ? [] : [{ subject, isRequired: !subject.startsWith(faultSubject('')), why, reasonId }];
 }

@@ -1,3 +1,5 @@
+import type { ReasonId } from '#foundation';
+
 /**
  * The evidence of one run, or the sum of many. It is plain data, so workers send it and nights store it. No excuse adds to what it
  * shows.
@@ -10,6 +12,8 @@ export type WantedProof = Readonly<{
   isRequired: boolean;
   /** Why no run has shown it, as a part of a sentence. It is only printed if none has. */
   why: string;
+  /** The id of `why` (default: `notTested`). */
+  reasonId?: ReasonId | undefined;
   /** The number of runs that have to show it (default: 1). */
   runs?: number;
   /** Whether a run with it has failed, or has left it out to avoid a failure. Then a known bug may be the reason (default: false). */
@@ -27,6 +31,9 @@ export type Evidence = Readonly<{
   complaint: string | null;
   /** Why the first inconclusive run was so; null: there is none. */
   doubt: string | null;
+  /** The ids of these two sentences. The records of earlier releases have none. */
+  complaintId?: ReasonId | undefined;
+  doubtId?: ReasonId | undefined;
   /** The number of inconclusive runs whose trouble the baseline has too (default: 0). */
   oldInconclusive?: number;
 }>;
@@ -45,14 +52,18 @@ export function together(all: readonly Evidence[]): Evidence {
   const shown = new Map<string, number>();
   for (const [subject, runs] of all.flatMap((one) => Object.entries(one.shown)))
     shown.set(subject, (shown.get(subject) ?? 0) + runs);
+  const { complaint, complaintId } = all.find((one) => one.complaint !== null) ?? noEvidence;
+  const { doubt, doubtId } = all.find((one) => one.doubt !== null) ?? noEvidence;
   const oldInconclusive = all.reduce((sum, one) => sum + (one.oldInconclusive ?? 0), 0);
   return {
     ...(oldInconclusive > 0 && { oldInconclusive }),
     runs: { passed: total('passed'), failed: total('failed'), inconclusive: total('inconclusive') },
     shown: Object.fromEntries(shown),
     wanted: mergedProofs(all.flatMap(({ wanted }) => wanted)),
-    complaint: all.find(({ complaint }) => complaint !== null)?.complaint ?? null,
-    doubt: all.find(({ doubt }) => doubt !== null)?.doubt ?? null,
+    complaint,
+    complaintId,
+    doubt,
+    doubtId,
   };
 }
 
@@ -69,6 +80,7 @@ export function mergedProofs(all: readonly WantedProof[]): readonly WantedProof[
       subject,
       isRequired: same.some(({ isRequired }) => isRequired),
       why: same.at(-1)?.why ?? '',
+      reasonId: same.at(-1)?.reasonId,
       ...(runs !== 1 && { runs }),
       ...(same.some(({ isHindered }) => isHindered === true) && { isHindered: true }),
     };

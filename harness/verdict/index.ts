@@ -11,13 +11,13 @@ export { askedFaults } from './asked-faults.ts';
 export { type Evidence, hinderedIn, noEvidence, together, type WantedProof } from './evidence.ts';
 export { evidenceOfCommand } from './evidence-of-command.ts';
 export { evidenceOfRun, evidenceOfVerdict } from './evidence-of-run.ts';
-export { remedyPart } from './remedies.ts';
 export { anyFault, effectSubject, heldThreads, isTurnSubject, partSubject } from './subjects.ts';
 export {
   type CommandEvidence,
   type CommandVerdict,
   type CountedFinding,
   countedFinding,
+  doubtFields,
   verdictOf,
 } from './verdict-of.ts';
 export { doubtHeadline, doubtText, type Headline, headlineText, untestedOf, untestedText } from './verdict-text.ts';

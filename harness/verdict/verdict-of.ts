@@ -1,10 +1,13 @@
 import type { VerdictKind } from '#checker';
+import type { Reason, ReasonId } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { Standing } from '../failure/sent-finding.ts';
 import { type Evidence, hinderedIn, mergedProofs, together, type WantedProof } from './evidence.ts';
+import { anyFault } from './subjects.ts';
 
 /** A violation that the runs have had. `excuse` names its ticket or the baseline. `hinders`: the subjects of the runs that had it. */
-export type CountedFinding = Readonly<{ standing: Standing['is']; excuse?: string; hinders?: readonly string[] }>;
+export type CountedFinding = Readonly<{ standing: Standing['is']; excuse?: string; hinders?: readonly string[] }> &
+  Pick<Standing, 'reasonId'>;
 
 /** What a command has to show, and what it has shown. Plain data, which a test of a night sends to the night. */
 export type CommandEvidence = Readonly<{
@@ -13,6 +16,8 @@ export type CommandEvidence = Readonly<{
   evidence: Evidence;
   /** Sentences about the command itself that keep it from being `valid`, such as a lost worker (default: none). */
   doubts?: readonly string[];
+  /** Their ids, in the same order. The records of earlier releases have none. */
+  doubtIds?: readonly ReasonId[];
 }>;
 
 export type VerdictSources = CommandEvidence & Readonly<{ findings: readonly CountedFinding[] }>;
@@ -31,6 +36,8 @@ export type VerdictReason =
 export type CommandVerdict = Readonly<{
   verdict: VerdictKind;
   reason: VerdictReason;
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
   missing: readonly MissingProof[];
 }>;
 
@@ -38,50 +45,68 @@ export type CommandVerdict = Readonly<{
  * The verdict of every command that makes many runs. The findings only decide between red and the rest, and give words to a missing
  * proof. So no excuse can meet a demand or remove one. Pure.
  */
-export function verdictOf({ wanted, evidence, findings, doubts = [] }: VerdictSources): CommandVerdict {
-  const { runs, complaint, oldInconclusive = 0 } = evidence;
+export function verdictOf({ wanted, evidence, findings, doubts = [], doubtIds = [] }: VerdictSources): CommandVerdict {
+  const { runs, complaint, complaintId = 'complaint', doubtId = 'manyUnknownRuns', oldInconclusive = 0 } = evidence;
   const hindered = hinderedIn(evidence);
   const missing = mergedProofs([...wanted, ...evidence.wanted])
     .map((proof) => (hindered.includes(kindOf(proof.subject)) ? { ...proof, isHindered: true } : proof))
     .map((proof): MissingProof => ({ ...proof, shown: shownBy(evidence, proof), excuses: excusesOf(proof, findings) }))
     .filter((proof) => proof.shown < (proof.runs ?? 1));
   const ended = (verdict: VerdictKind, reason: VerdictReason): CommandVerdict => ({ verdict, reason, missing });
+  const unknown = (reasonId: ReasonId, reason: VerdictReason): CommandVerdict => ({
+    ...ended('unknown', reason),
+    reasonId,
+  });
   const count = (wantedStanding: Standing['is']): number =>
     findings.filter(({ standing }) => standing === wantedStanding).length;
 
   // A failure that nobody has looked at has no excuse.
   const fresh = findings.length === 0 ? Math.min(1, runs.failed) : count('new');
   if (fresh > 0) return ended('invalid', { kind: 'new', findings: fresh });
-  if (count('undecided') > 0) return ended('unknown', { kind: 'undecided', findings: count('undecided') });
-  if (complaint !== null) return ended('unknown', { kind: 'complaint', sentence: complaint });
-  if (doubts[0] !== undefined) return ended('unknown', { kind: 'doubt', sentence: doubts[0] });
+  const open = findings.find(({ standing }) => standing === 'undecided');
+  if (open) return unknown(open.reasonId ?? 'undecidedFinding', { kind: 'undecided', findings: count('undecided') });
+  if (complaint !== null) return unknown(complaintId, { kind: 'complaint', sentence: complaint });
+  if (doubts[0] !== undefined) return unknown(doubtIds[0] ?? 'error', { kind: 'doubt', sentence: doubts[0] });
   // Something that we do not understand is going on then, and it may hide a bug.
   if (runs.inconclusive - (runs.passed > 0 ? oldInconclusive : 0) > runs.passed)
-    return ended('unknown', { kind: 'inconclusive' });
-  if (runs.passed === 0) return ended('unknown', { kind: 'no-pass' });
+    return unknown(doubtId, { kind: 'inconclusive' });
+  if (runs.passed === 0) return unknown(runs.failed === 0 ? 'noRun' : 'onlyOldBugs', { kind: 'no-pass' });
   const proof = missing.find(({ isRequired }) => isRequired);
-  return proof === undefined ? ended('valid', { kind: 'shown' }) : ended('unknown', { kind: 'missing', proof });
+  if (proof === undefined) return ended('valid', { kind: 'shown' });
+  const isExcused = (proof.subject === anyFault ? missing : [proof]).some(({ excuses }) => excuses.length > 0);
+  return unknown(isExcused ? 'behindKnownBug' : (proof.reasonId ?? 'notTested'), { kind: 'missing', proof });
+}
+
+/** Doubts as files and messages have them. Each sentence comes once. */
+export function doubtFields(all: readonly Reason[]): Required<Pick<CommandEvidence, 'doubts' | 'doubtIds'>> {
+  const ids = new Map(all.map(({ id, sentence }) => [sentence, id]));
+  return { doubts: [...ids.keys()], doubtIds: [...ids.values()] };
+}
+
+/** The reverse of `doubtFields`. Only nights read stored doubts, and those of earlier releases have no id. */
+export function storedDoubts({ doubts = [], doubtIds = [] }: Partial<CommandEvidence>): readonly Reason[] {
+  return doubts.map((sentence, at) => ({ id: doubtIds[at] ?? 'nightStopped', sentence }));
 }
 
 /** The sum of several executions of one command. It has to show all that any of them had to. */
 export function commandsTogether(all: readonly CommandEvidence[]): CommandEvidence {
-  const doubts = [...new Set(all.flatMap((one) => one.doubts ?? []))];
+  const doubts = all.flatMap(storedDoubts);
   return {
     wanted: mergedProofs(all.flatMap(({ wanted }) => wanted)),
     evidence: together(all.map(({ evidence }) => evidence)),
-    ...(doubts.length > 0 && { doubts }),
+    ...(doubts.length > 0 && doubtFields(doubts)),
   };
 }
 
 /** A violation as `verdictOf` takes it. Without a standing it is new. `known` has the tickets. */
 export function countedFinding(
-  { is, knownAs }: Standing | undefined = { is: 'new' },
+  { is, knownAs, reasonId }: Standing | undefined = { is: 'new' },
   known: readonly KnownBug[] = [],
   hinders: readonly string[] = [],
 ): CountedFinding {
   const ticket = known.find((one) => one.fingerprint === knownAs && one.ticket !== '')?.ticket;
   const excuse = is === 'baseline' ? 'a bug of the baseline' : (ticket ?? `the known bug ${knownAs}`);
-  return { standing: is, hinders, ...((is === 'known' || is === 'baseline') && { excuse }) };
+  return { standing: is, reasonId, hinders, ...((is === 'known' || is === 'baseline') && { excuse }) };
 }
 
 /** The subject of a fault without its variant and target. */

@@ -1,4 +1,5 @@
 import type { ContestedPicks } from '#definitions';
+import type { ReasonId } from '#foundation';
 import type { Violation } from '#harness/failure';
 import type { HuntedSystem } from '#harness/hunt';
 import { verdictOf } from '#harness/verdict';
@@ -148,6 +149,8 @@ export type Answer = Readonly<{
   /** For example `DO NOT`. */
   words: string;
   reason: string;
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
 }>;
 
 /** `passedText`: the reason if nothing speaks against the change. */
@@ -176,10 +179,10 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     ...(failed === undefined ? [] : [failureReason(failed, rules)]),
   ];
   const wanted = [
-    required('safe quorums', objection ?? 'whether the quorums are safe is undecided'),
-    required('the end', 'the certification was interrupted'),
+    required('safe quorums', objection ?? 'whether the quorums are safe is undecided', 'undecidedQuorums'),
+    required('the end', 'the certification was interrupted', 'cancelled'),
     ...proofs.wanted,
-    required('a safe change', ofChange?.reason ?? null),
+    required('a safe change', ofChange?.reason ?? null, 'unsafeChange'),
   ];
   const shown = [
     ...(safety === 'safe' ? ['safe quorums'] : []),
@@ -188,10 +191,14 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     ...(ofChange === null ? ['a safe change'] : []),
   ];
   const tested = { ...testedEvidence({ wanted, shown }, trials), doubts: doubt === undefined ? [] : [doubt] };
-  const { verdict } = verdictOf({ ...tested, findings: objections.map(() => ({ standing: 'new' })) });
+  const { verdict, reasonId, missing } = verdictOf({
+    ...tested,
+    findings: objections.map(() => ({ standing: 'new' })),
+  });
   return {
     verdict,
     words: answerWords[verdict],
+    reasonId: reasonId && (missing.find(({ why }) => why !== '')?.reasonId ?? reasonId),
     reason: objections[0] ?? `${raftWarning(certificate)}${lackOf(tested) ?? passedText}`,
   };
 }

@@ -1,5 +1,6 @@
 /** A certificate gets its verdict from `verdictOf`. Its tests state the proofs that they want, and their trials yield the evidence. */
 
+import type { ReasonId } from '#foundation';
 import {
   type CommandEvidence,
   doubtText,
@@ -16,8 +17,8 @@ import type { Control, Trial } from './certificate.ts';
 export type Proofs = Readonly<{ wanted: readonly WantedProof[]; shown: readonly string[] }>;
 
 /** `why`: what to say if it is missing, with the remedy. Null: the lack of a more basic proof explains that. */
-export function required(subject: string, why: string | null): WantedProof {
-  return { subject, isRequired: true, why: why ?? '' };
+export function required(subject: string, why: string | null, reasonId: ReasonId = 'notTested'): WantedProof {
+  return { subject, isRequired: true, why: why ?? '', reasonId };
 }
 
 /** A trial of this test was valid. */

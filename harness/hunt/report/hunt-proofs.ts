@@ -29,9 +29,16 @@ export type HuntOffer = Readonly<{
   leftOut?: readonly string[];
 }>;
 
+type Lack = Pick<WantedProof, 'why' | 'reasonId'>;
+
 /** After so many runs that have not shown a fault, a hunt stops preferring it. */
 const triesMax = 3;
 const leaderChange = partSubject('a change of the leader');
+const sameLeader: Lack = {
+  why: 'the leader never changed; raise --time-limit, or remove "leader" if it never does',
+  reasonId: 'noLeaderChange',
+};
+const noHold: Lack = { why: 'no run that passed has delayed a thread', reasonId: 'noHold' };
 
 /** Sums the evidence of the runs of a hunt, and says which proofs the hunt wants. Pure. */
 export class HuntProofs {
@@ -133,22 +140,21 @@ export class HuntProofs {
   shown(ending: Readonly<Record<'hasAllRuns' | 'hasBusyThreads' | 'waitedForLeader', boolean>>): CommandEvidence {
     const { hasAllRuns, hasBusyThreads, waitedForLeader } = ending;
     const { kinds, asked, races } = this.#offer;
-    const untried = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
-    const required = (subject: string, why: string): WantedProof => ({ subject, isRequired: true, why });
+    const why = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
+    const untried: Lack = { why, reasonId: 'untried' };
+    const required = (subject: string, lack: Lack): WantedProof => ({ subject, isRequired: true, ...lack });
     const isForRaces = races !== undefined && races !== 'none';
     const wanted = [
-      ...proofsOfAsked(asked, untried),
-      ...kinds.map((name) => ({ subject: faultSubject(name), isRequired: false, why: untried })),
-      ...this.untriedChoices.map((subject) => ({ subject, isRequired: false, why: untried })),
+      ...proofsOfAsked(asked, why),
+      ...kinds.map((name) => ({ subject: faultSubject(name), isRequired: false, ...untried })),
+      ...this.untriedChoices.map((subject) => ({ subject, isRequired: false, ...untried })),
       ...this.#due.map((name) => required(turnSubject(name), untried)),
       ...this.#mustStrike.map((name) => required(effectSubject(name), this.#whyIdle(name))),
       ...(kinds.length + asked.length > 0 || isForRaces ? [proofOfAnyFault] : []),
       ...(isForRaces || (hasBusyThreads && races === undefined)
-        ? [{ subject: heldThreads, isRequired: isForRaces, why: 'no run that passed has delayed a thread' }]
+        ? [{ subject: heldThreads, isRequired: isForRaces, ...noHold }]
         : []),
-      ...(waitedForLeader
-        ? [required(leaderChange, 'the leader never changed; raise --time-limit, or remove "leader" if it never does')]
-        : []),
+      ...(waitedForLeader ? [required(leaderChange, sameLeader)] : []),
     ];
     // With a given number of runs, the user accepts that the hunt leaves out kinds of its own choice.
     const skipped = hasAllRuns ? kinds.filter((name) => !this.#named.includes(name)).map(turnSubject) : [];
@@ -192,10 +198,9 @@ export class HuntProofs {
     return [...named, ...settings].map(partSubject);
   }
 
-  #whyIdle(name: string): string {
-    return (
-      this.#evidence.wanted.find(({ subject }) => subject === faultSubject(name))?.why ?? `${name} never took effect`
-    );
+  #whyIdle(name: string): Lack {
+    const own = this.#evidence.wanted.find(({ subject }) => subject === faultSubject(name));
+    return { why: own?.why ?? `${name} never took effect`, reasonId: own?.reasonId ?? 'neverEffective' };
   }
 
   #hasStruck(name: string): boolean {

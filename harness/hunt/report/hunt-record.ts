@@ -1,3 +1,4 @@
+import type { Reason } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import { fingerprintOfSentence } from '../../failure/fingerprint.ts';
 import { failureKey } from '../../failure/violation.ts';
@@ -6,6 +7,7 @@ import { isNew, type Triaged } from '../../triage/suspect.ts';
 import { type Evidence, noEvidence, together } from '../../verdict/evidence.ts';
 import { evidenceOfVerdict } from '../../verdict/evidence-of-run.ts';
 import { behindOldTrouble } from '../../verdict/old-trouble.ts';
+import { doubtFields } from '../../verdict/verdict-of.ts';
 import type { PlanAttempt } from '../runs/hunt-runs.ts';
 import { type HuntedPlan } from '../runs/hunt-runs.ts';
 import type { HuntedCases } from '../runs/merged-runs.ts';
@@ -26,8 +28,9 @@ type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted' | 
     /** Whether the pending failures count as findings (default: true). */
     hasPending?: boolean;
     inherited?: Inherited;
-  }> &
-  Partial<Readonly<Record<'remembered' | 'doubts', readonly string[]>>>;
+    remembered?: readonly string[];
+    doubts?: readonly Reason[];
+  }>;
 
 /** A hunt keeps the first run of so many reasons for `unknown`. */
 const unknownKindsMax = 10;
@@ -181,7 +184,7 @@ export class HuntRecord {
       shown: {
         ...shown,
         evidence: together([shown.evidence, this.#added]),
-        doubts: [...doubts, ...(this.hasDiffered ? [differs] : [])],
+        ...doubtFields(this.hasDiffered ? [...doubts, { id: 'notRepeatable', sentence: differs }] : doubts),
       },
       name: this.#name,
       kinds: this.#offer.kinds,
@@ -215,13 +218,14 @@ function withoutOldBugs(ended: HuntedPlan): HuntedPlan {
 
 /** An added run owes no proof, and leaves no doubt if it misses its aim. Its failure or complaint counts like any other. */
 function evidenceOfAdded(ended: HuntedPlan): Evidence {
-  const { runs, shown, complaint, wanted: all } = ended.evidence ?? evidenceOfVerdict(ended);
+  const { runs, shown, complaint, complaintId, wanted: all } = ended.evidence ?? evidenceOfVerdict(ended);
   const wanted = all.filter(({ subject }) => subject === behindOldTrouble);
   return {
     ...noEvidence,
     runs: { ...runs, inconclusive: 0 },
     wanted,
     complaint,
+    complaintId,
     ...(runs.inconclusive === 0 && { shown }),
   };
 }

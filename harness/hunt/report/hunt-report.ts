@@ -1,5 +1,5 @@
 import type { VerdictKind } from '#checker';
-import { shellQuoted } from '#foundation';
+import { type ReasonId, shellQuoted } from '#foundation';
 import type { KnownBug, Property } from '#interfaces';
 import type { CoverageReport } from '../../coverage/index.ts';
 import { exactNeeds } from '../../failure/known-findings.ts';
@@ -72,6 +72,8 @@ export type HuntedSystem = Readonly<{
   version: 1;
   verdict: VerdictKind;
   sentence: string;
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
   /** As in `HuntSentence`. */
   clauses?: readonly string[];
   /** The definition with which the findings were compared. Absent: none. */
@@ -260,6 +262,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
   return {
     version: 1,
     verdict: decided.verdict,
+    reasonId: decided.reasonId === 'noRun' && rest.isInterrupted ? 'cancelled' : decided.reasonId,
     ...huntSentence(decided, {
       evidence: rest.shown.evidence,
       validRuns: counts.valid,

@@ -167,13 +167,12 @@ test('with a baseline, the new finding and the changed function come first, and 
 });
 
 test.each([
-  ['the baseline runs the very files of the tested build', /^To do: +Let the baseline start/m],
-  ['the failure is too rare to compare the builds', /^To do: +Raise the time limit/m],
-])('the advice fits a finding that is undecided because %s', (evidence, advice) => {
+  ['sameFiles', /^To do: +Let the baseline start/m],
+  ['undecidedFinding', /^To do: +Raise the time limit/m],
+] as const)('the advice fits a finding that is undecided: %s', (reasonId, advice) => {
   const open = finding('Lost write.', 'undecided');
-  const violations = (open.violations ?? []).map((one) => ({ ...one, evidence }));
   const fields = { verdict: 'unknown', sentence: '1 finding may be new, or also on the baseline.' } as const;
-  expect(screenOf(failed([{ ...open, violations }], fields))).toMatch(advice);
+  expect(screenOf(failed([open], { ...fields, reasonId }))).toMatch(advice);
 });
 
 test('of twelve new findings, the first is shown in full, and no failure is told twice', () => {

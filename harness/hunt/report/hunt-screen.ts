@@ -1,6 +1,14 @@
-import { type Answer, type AnswerPart, counted, oneLine, oneScreen, toCopy, withShortNames } from '#foundation';
+import {
+  type Answer,
+  type AnswerPart,
+  counted,
+  oneLine,
+  oneScreen,
+  remedyPart,
+  toCopy,
+  withShortNames,
+} from '#foundation';
 import { failureWords } from '../../report/failure-words.ts';
-import { remedyPart } from '../../verdict/remedies.ts';
 import { changeAnswer } from './change-answer.ts';
 import { commandParts, failureParts, needsAttention, othersPart, stepsParts } from './finding-parts.ts';
 import { type HuntedSystem, type ReportedFailure, standingOf, storeCommand } from './hunt-report.ts';
@@ -26,7 +34,7 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
   const others = failures.filter((one) => one !== lead && standingOf(one) === 'new');
   const isInHead = sentence === lead.sentence;
   const head = { items: [`${verdict.toUpperCase()}: ${failureWords(sentence).what}`] };
-  const remedy = remedyPart(verdict, lead.violations?.[0]?.evidence ?? '', sentence);
+  const remedy = remedyPart(verdict, hunted.reasonId);
   const wentOn = runs.invalid > 1 || isInterrupted;
   return [
     [head, ...failureParts(lead, isInHead ? null : isNew ? 'New' : 'Undecided', hunted), remedy],
@@ -54,7 +62,7 @@ function testedAnswer(hunted: ShownHunt): Answer {
     [
       { items: [`${verdict.toUpperCase()}: ${reason}`] },
       differencePart(hunted),
-      remedyPart(verdict, sentence),
+      remedyPart(verdict, hunted.reasonId),
       { label: 'Never ran', items: changeAnswer(hunted).neverRan },
       testedPart(hunted),
       notTestedPart(hunted, reason),

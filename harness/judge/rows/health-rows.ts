@@ -14,6 +14,7 @@ import {
   stallIn,
   stopDoubt,
   stopIn,
+  stuckFinding,
   withRecoveryDoubt,
 } from '../stuck-cluster.ts';
 import { unreachedRolesIn } from '../tested-roles.ts';
@@ -33,7 +34,8 @@ export const healthRows: readonly VerdictRow[] = [
   {
     rule: 'filesDiffer',
     verdict: 'unknown',
-    find: ({ doubts }) => doubts,
+    find: ({ doubts, offDiskDoubts = [] }) =>
+      doubts.map((sentence) => (offDiskDoubts.includes(sentence) ? { sentence, reasonId: 'fileOffDisk' } : sentence)),
   },
   {
     rule: 'maybeMessageLoop',
@@ -77,14 +79,17 @@ export const healthRows: readonly VerdictRow[] = [
     rule: 'maybeLostOperation',
     verdict: 'unknown',
     isComplaint: true,
-    find: (facts) => lostKindsIn(facts, 'unknown').map((kind) => lostKindSentence(kind, facts)),
+    find: (facts) =>
+      lostKindsIn(facts, 'unknown').map((kind) =>
+        stuckFinding(lostKindSentence(kind, facts), facts, kind.doubt !== null),
+      ),
   },
   {
     rule: 'maybeNoWriteDuringFaults',
     verdict: 'unknown',
     find: (facts) =>
       (stopDoubt(facts) === null ? [] : stopIn(facts)).map((stop) => ({
-        sentence: `${stop}. ${stopDoubt(facts)}`,
+        ...stuckFinding(`${stop}. ${stopDoubt(facts)}`, facts, Boolean(facts.outages?.stop?.doubt)),
         ...(!facts.outages?.stop?.doubt && { isComplaint: true }),
       })),
   },
@@ -93,7 +98,8 @@ export const healthRows: readonly VerdictRow[] = [
     verdict: 'unknown',
     demand: 'operations',
     find: ({ ops }) => {
-      if (ops.invoked === 0) return ['no operation was issued, so nothing was tested'];
+      if (ops.invoked === 0)
+        return [{ sentence: 'no operation was issued, so nothing was tested', reasonId: 'noOperation' }];
       const sentence = `none of ${ops.invoked} operations succeeded, so nothing was tested`;
       return ops.ok === 0 ? [{ sentence, isComplaint: true }] : [];
     },
@@ -109,7 +115,12 @@ export const healthRows: readonly VerdictRow[] = [
             ...facts.windows
               .filter(({ kind }) => kind === 'quorums')
               .slice(0, 1)
-              .map(({ evidence }) => `the change of the quorums was not proved: ${evidence}`),
+              .map(
+                ({ evidence }): Shortfall => ({
+                  sentence: `the change of the quorums was not proved: ${evidence}`,
+                  reasonId: 'unprovedQuorums',
+                }),
+              ),
             'no fault took effect, so fault tolerance was not tested',
           ],
   },
@@ -126,7 +137,13 @@ export const healthRows: readonly VerdictRow[] = [
         (verdict.kind === 'unknown' ? verdict.reasons : []).map(
           (reason): Shortfall => ({
             sentence: `${checker}: ${reason}`,
-            ...(verdict.code === 'saw-nothing' && { demand: 'declarations', subject: checkSubject(checker) }),
+            ...(isInterrupted && verdict.code === undefined && { reasonId: 'cancelled' }),
+            ...(verdict.code === 'saw-nothing' && {
+              demand: 'declarations',
+              subject: checkSubject(checker),
+              reasonId: 'idleCheck',
+            }),
+            ...(verdict.reasonId && { reasonId: verdict.reasonId }),
             ...(verdict.code === checkComplains && { isComplaint: true }),
             // A run that is cut short has little time for its final reads, which says nothing about the system.
             ...(verdict.code === 'unfinished' && !isInterrupted && { isComplaint: true }),
@@ -151,7 +168,13 @@ export const healthRows: readonly VerdictRow[] = [
     rule: 'unexpectedExit',
     verdict: 'unknown',
     isComplaint: true,
-    find: (facts) => facts.unexpectedExits.filter((exit) => !isCrash(exit, facts)).map(exitSentence),
+    find: (facts) =>
+      facts.unexpectedExits
+        .filter((exit) => !isCrash(exit, facts))
+        .map((one) => ({
+          sentence: exitSentence(one),
+          ...(one.exit && 'memoryLimitBytes' in one.exit && { reasonId: 'outOfMemory' }),
+        })),
   },
   {
     rule: 'restartLoop',

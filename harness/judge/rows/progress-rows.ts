@@ -110,7 +110,7 @@ export const progressRows: readonly VerdictRow[] = [
     rule: 'missingFinalReads',
     verdict: 'unknown',
     find: ({ final }) => {
-      if (final === null) return ['the run ended before the final reads'];
+      if (final === null) return [{ sentence: 'the run ended before the final reads', reasonId: 'cancelled' }];
       const sentence = `${few(final.ok)} of ${final.wanted} final reads succeeded`;
       return final.ok < final.wanted ? [{ sentence, isComplaint: true }] : [];
     },

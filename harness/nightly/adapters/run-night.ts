@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { durationMs, errorLine, oneLine, screenSize } from '#foundation';
+import { durationMs, errorLine, oneLine, type Reason, screenSize } from '#foundation';
 import { isWorker } from '../../subcommand/ask-owner.ts';
 import type { CommandOutcome } from '../../subcommand/run-command.ts';
 import { unexpired } from '../classify.ts';
@@ -38,7 +38,7 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
   using _ = NightFiles.claim(store);
   using night = new RunningNight(path, { ...options, store, suite, shard });
   await runCommands(night, suite, options).catch((error: unknown) => night.fail(error));
-  if (night.signal.aborted) tellOwner({ kind: 'stopped', doubt: String(night.signal.reason) });
+  if (night.signal.aborted) tellOwner({ kind: 'stopped', doubt: night.signal.reason as Reason });
   return night.finish();
 }
 
@@ -141,6 +141,6 @@ export function progressLine(
   return `${oneLine(`${verdict.toUpperCase().padEnd(7)} ${what}${command}`, screenSize.columns - times.length)}${times}`;
 }
 
-function tellOwner(message: RecordMessage | Readonly<{ kind: 'stopped'; doubt: string }>): void {
+function tellOwner(message: RecordMessage | Readonly<{ kind: 'stopped'; doubt: Reason }>): void {
   if (isWorker()) process.send?.(message);
 }

@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { counted, decodedText, errorLine, lacksRoom, orElse, StoreFull } from '#foundation';
+import { counted, decodedText, errorLine, lacksRoom, orElse, type Reason, StoreFull } from '#foundation';
 import { ReservedRoom } from '../../run/reserved-room.ts';
+import { storedDoubts } from '../../verdict/verdict-of.ts';
 import { KeptRuns } from '../kept-runs.ts';
 import {
   findingRecords,
@@ -103,7 +104,7 @@ export class RunningNight implements Disposable {
   }
 
   /** Ends the night early. The first reason counts. */
-  stop(doubt: string): void {
+  stop(doubt: Reason): void {
     this.#stop.abort(doubt);
   }
 
@@ -111,12 +112,13 @@ export class RunningNight implements Disposable {
   fail(error: unknown): void {
     this.#place.say(errorLine(error));
     const isFull = error instanceof StoreFull || lacksRoom(error);
-    this.stop(isFull ? endingWords.fullDisk : `${endingWords.error}: ${errorLine(error).replace(/\.$/, '')}`);
+    const sentence = `${endingWords.error.sentence}: ${errorLine(error).replace(/\.$/, '')}`;
+    this.stop(isFull ? endingWords.fullDisk : { ...endingWords.error, sentence });
   }
 
   /** Writes the reports, and returns the answer even if it could not. `doubts`: further reasons why it is not green. */
-  finish(doubts: readonly string[] = []): NightSummary {
-    const summary = this.#summary(this.signal.aborted ? String(this.signal.reason) : null, doubts);
+  finish(doubts: readonly Reason[] = []): NightSummary {
+    const summary = this.#summary(this.signal.aborted ? (this.signal.reason as Reason) : null, doubts);
     if (!this.files.finish(summary)) this.#place.say(`some reports could not be written to ${this.files.directory}`);
     return summary;
   }
@@ -133,7 +135,7 @@ export class RunningNight implements Disposable {
     }
   }
 
-  #summary(stoppedBy: string | null, doubts: readonly string[] = []): NightSummary {
+  #summary(stoppedBy: Reason | null, doubts: readonly Reason[] = []): NightSummary {
     return summaryOfFiles(this.files, {
       suite: this.#place.suite,
       startedAt: this.startedAt,
@@ -172,7 +174,7 @@ function close(files: NightFiles, { suite: { known }, say }: NightPlace): void {
   const summary = summaryOfFiles(files, {
     suite: { ...suite, tests: testsOfShard(suite.tests, files.shard ?? wholeSuite) },
     startedAt: files.summary?.startedAt ?? (timeOfName(basename(files.directory)) ?? new Date()).toISOString(),
-    doubts: files.summary?.doubts ?? [endingWords.unfinished],
+    doubts: files.summary?.doubts ? storedDoubts(files.summary) : [endingWords.unfinished],
     isUnfinished: true,
   });
   using _ = new ReservedRoom(files.directory);

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { maskedText } from '#foundation';
+import { maskedText, type ReasonId } from '#foundation';
 import { raceSort, sceneSorts, triggerSorts } from '#nemesis';
 import { bundledWorkloads, readNames } from '#workloads';
 import { failedCheck } from '../../failure/failed-check.ts';
@@ -7,7 +7,7 @@ import { type JudgedViolations, splitJudgement } from '../../failure/split-judge
 import { type Violation } from '../../failure/violation.ts';
 import { faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
-import { type RuleId, rowOf, ruleOf } from '../../judge/rules.ts';
+import { type RuleId, reasonIdOf, rowOf, ruleOf } from '../../judge/rules.ts';
 import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
 import type { RuleResult } from '../../judge/verdict-table.ts';
 import { holdsText } from '../../plan/held-functions.ts';
@@ -34,6 +34,8 @@ import { verdictSentence } from './verdict-sentence.ts';
 export type Cause = Readonly<{
   /** What went wrong first. */
   sentence: string;
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
   /** The violations of an invalid run, the earliest first. */
   violations: readonly Violation[];
   /** The faults at that time, and what the servers said, in sentences. */
@@ -81,6 +83,7 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   if (trouble === null)
     return {
       sentence: verdictSentence(judgement),
+      reasonId: reasonIdOf(first),
       faults: [],
       errors: [],
       crashes,
@@ -97,6 +100,7 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   return {
     ...(scene && { scene }),
     sentence: violations[0]?.sentence ?? sentenceOf(trouble, judgement),
+    reasonId: reasonIdOf(main),
     violations,
     crashes,
     stuck,

@@ -44,7 +44,7 @@ export function reachProofs(
     const counts = passed.map(({ served }) => served[f] ?? 0).filter((now) => now < leastOf(count));
     const now = `only ${counted(Math.max(0, ...counts), 'time')} or less in ${counts.length} of ${counted(passed.length, 'run')} now`;
     const why = `"${f}" succeeded at least ${counted(count, 'time')} in each failing run, and ${now}. If that is intended, lower its number under "reached"`;
-    return { subject: workSubject(f), isRequired: true, runs, why };
+    return { subject: workSubject(f), isRequired: true, runs, why, reasonId: 'lessReach' };
   });
   const all = passed.flatMap(({ places }) => places);
   // A compiler that inlines a function may keep its symbol. The calls of that function are then made without its entry.
@@ -61,7 +61,7 @@ export function reachProofs(
     const count = passed.filter(({ places }) => piece.some((text) => isReached(text, places))).length;
     const now = count === 0 ? 'no run does now' : `only ${count} of ${counted(passed.length, 'run')} now`;
     const why = `every failing run reached "${piece[0]}", and ${now}. If the fix has removed that code, delete its entry under "reached"; otherwise give the steps more work`;
-    return { subject, isRequired: true, runs, why };
+    return { subject, isRequired: true, runs, why, reasonId: 'lessReach' };
   });
   return [...ofWork, ...ofCode];
 }
@@ -80,7 +80,9 @@ export function unreachedPieces({ code = [] }: Reach, places: readonly ReachedPl
       const why = isRequired
         ? `the failing runs reached "${piece[0]}", and the new program does not. If the fix has made that code needless, remove it`
         : 'the failing runs reached it, and the new program does not';
-      return hasCall || isUnused ? { subject: pieceSubject(piece), isRequired, why } : [];
+      return hasCall || isUnused
+        ? { subject: pieceSubject(piece), isRequired, why, reasonId: 'lostCode' as const }
+        : [];
     });
 }
 
