@@ -2,6 +2,7 @@ export { type Breach, claimViolations } from '#checker';
 export { loadSetUp, plannedSetUp, type SetUpOptions, setUpOptions, workOfSetUp } from './antithesis/set-up-system.ts';
 export { type CheckedClaims, checkRunClaims } from './audit/check-run-claims.ts';
 export { logPattern } from './audit/log-pattern.ts';
+export { capabilitiesOf } from './capabilities-of.ts';
 export { checkClaims } from './claims/check-claims.ts';
 export type { ClaimFacts } from './claims/claim-facts.ts';
 export { claimVerdicts } from './claims/claim-verdicts.ts';
@@ -67,7 +68,6 @@ export { withBundledClient } from './speaks/with-bundled-client.ts';
 export { storedOwnWorkload } from './stored-own-workload.ts';
 export { systemOf } from './system-of.ts';
 export {
-  capabilitiesOf,
   type DefinedRunPlan,
   definitionOptions,
   launchOf,

@@ -3,6 +3,7 @@ import { commitOf } from '#harness/runner';
 import type { SystemVersion } from '#interfaces';
 import type { Settings } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
+import { declaredRoles } from './roles/declared-roles.ts';
 import { roleImages } from './roles/role-images.ts';
 
 /** `image`: the value of `--image`. `isUnpacked`: the nodes run the unpacked programs of their version (default: false). */
@@ -21,7 +22,9 @@ export async function systemVersion(
   // A version that selects the image says nothing about an installed program, or about another image.
   const selectsImage =
     definition.versions !== undefined ||
-    [definition, ...Object.values(definition.roles ?? {})].some(({ image }) => image?.includes('{version}') === true);
+    [definition, ...declaredRoles(definition).map(({ own }) => own)].some(
+      ({ image }) => image?.includes('{version}') === true,
+    );
   const isInUse = !selectsImage || isUnpacked || (runsImage && asked === null);
   return {
     name,

@@ -1,11 +1,9 @@
 import { oneOf, type Secrets, suggestion, UsageError, wholeNumber } from '#foundation';
-import { type FoundNode, missingTunnels } from '#harness/environments';
+import { type FoundNode } from '#harness/environments';
 import { knownBugOf } from '#harness/failure';
-import { missingDisks } from '#harness/injectors';
 import {
   type AskedRun,
   imageIn,
-  type NodeForm,
   type OptionHelp,
   type RunPlan,
   type RunRequest,
@@ -16,41 +14,39 @@ import {
   traitsOf,
 } from '#harness/plan';
 import { warnOnce } from '#harness/yaml';
-import type { Capability, HuntOffer } from '#interfaces';
 import { systemJson } from '#quorums';
 import { bundledWorkloads, marksName, usualAliases } from '#workloads';
 import { logPatternText } from './audit/log-pattern.ts';
+import { capabilitiesOf } from './capabilities-of.ts';
 import { checkCustomWorkloads } from './check-custom-workloads.ts';
 import { plannedClaims } from './claims/defined-claims.ts';
 import { customFaultsOf } from './custom-faults.ts';
 import { actionTargets } from './defined-actions.ts';
 import { definedProfile } from './defined-profile.ts';
-import type { Settings, SystemDefinition } from './definition.ts';
+import type { SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
+import { huntOffer } from './hunt-offer.ts';
 import { cutPort } from './nodes/cut-port.ts';
 import { definedSystem } from './nodes/defined-system.ts';
 import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
 import { type SecretSources } from './nodes/found-secrets.ts';
-import { keepsData } from './nodes/keeps-data.ts';
 import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
-import { canRunInContainers, externalNodes, hasPrograms } from './nodes/node-origins.ts';
+import { nodeForm } from './nodes/node-origins.ts';
 import { secretsOfRun } from './nodes/secrets-of-run.ts';
 import type { Launch } from './nodes/shared-launch.ts';
 import { settingsWithSecrets, storedSetting } from './nodes/stored-settings.ts';
-import { tearsNoWrites } from './nodes/tears-no-writes.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
 import { withoutSecretWords } from './nodes/without-secret-words.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
-import { changeMethodOf } from './quorums/change-method.ts';
-import { clusterQuorums, restsOnQuorums } from './quorums/cluster-quorums.ts';
+import { plannedRules } from './planned-rules.ts';
+import { clusterQuorums } from './quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumSettings, quorumsOfRun } from './quorums/declared-quorums.ts';
 import { planChangedNodes } from './quorums/plan-changed-nodes.ts';
 import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { planRollingChange } from './quorums/plan-rolling-change.ts';
-import { takesQuorums } from './quorums/quorum-model.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
-import { declaredRoles, declaresMembers } from './roles/declared-roles.ts';
-import { asVoters, hasVolumes, planRoles } from './roles/plan-roles.ts';
+import { declaresMembers } from './roles/declared-roles.ts';
+import { planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
 import { customWorkloadsOf, finalCheckOf, ownWorkloadName, ownWorkloadOf } from './workload-definition.ts';
 
@@ -129,6 +125,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     plan: (given) => planned(given, loaded, certificatesOf),
     open: (given) => {
       const { system, nodes, roles, workload } = given;
+      const rules = plannedRules(system);
       const set = settingsWithSecrets(system.set);
       const settings = { ...settingsWithSecrets(defaultSettings(definition)), ...set };
       const secrets =
@@ -137,7 +134,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           set,
           nodes,
           composed: loaded.composed,
-          isEarlier: system.hidesAfterJudging !== true,
+          isEarlier: !rules.hidesAfterJudging,
           ofTested: loaded.testedSecrets,
         });
       const plan = withoutSecretWords(
@@ -176,7 +173,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           firstBuild,
           portOf: (node, word) => cutPort({ definition, nodes, roles, form, isVirtual }, node, word),
           unpackedVersion,
-          rules: system,
+          rules,
           quorums: declaredQuorums(system),
           everyNode: given.everyNode,
           changeTo: quorumsOfRun(system)[1],
@@ -210,109 +207,6 @@ export function launchOf(
 ): Launch {
   const settings = { ...defaultSettings(definition), ...set };
   return { source, definition, form: nodeForm(definition, environment, image), settings, image };
-}
-
-function huntOffer(definition: SystemDefinition): HuntOffer {
-  const { without = [], settings = {} } = definition.hunt ?? {};
-  // A custom fault may have the name of a later bundled one. A stop may end with a kill.
-  const hidden = ['stop', 'remove-member', 'replace-member', 'upgrade', 'recreate'].filter(
-    (name) => name in customFaultsOf(definition),
-  );
-  return {
-    ...definition.hunt,
-    byDefault: definition.pasted?.addsPower === true ? ['power'] : (definition.spoken?.cluster.faults ?? []),
-    untested: [
-      ...(definition.spoken?.cluster.untested ?? []),
-      ...(tearsNoWrites(definition)
-        ? ['power failures that tear a write. To try them, add "hunt: { faults: [power] }"']
-        : []),
-    ],
-    beginsWithBlackout: (definition.spoken ?? definition.pasted) !== undefined,
-    settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),
-    // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
-    without: [
-      ...without,
-      'clock',
-      ...hidden,
-      ...(without.includes('kill') ? ['stop'] : []),
-      ...(without.includes('stop') ? ['recreate'] : []),
-    ],
-  };
-}
-
-/** What a definition offers in an environment. */
-export function capabilitiesOf(
-  definition: SystemDefinition,
-  environment: string,
-  settings: Settings = definition.settings ?? {},
-  { image, found = [] }: Readonly<{ image?: string | undefined; found?: readonly FoundNode[] }> = {},
-): ReadonlySet<Capability> {
-  const { start, quorums, needs } = definition;
-  const roles = declaredRoles(definition);
-  const followsQuorums = restsOnQuorums(roles.map((role) => ({ ...role.own, ...role })));
-  const { isVirtual, hasContainers, isRemote = false } = traitsOf(environment);
-  const isInContainers = hasContainers && canRunInContainers(definition);
-  const form = nodeForm(definition, environment, image);
-  const rolesWithData = (nodes: readonly FoundNode[]): typeof roles =>
-    roles.filter((role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes(role, nodes)));
-  const [withData, withKeptVotes] = [rolesWithData(found), rolesWithData(asVoters(definition, found))];
-  const hasData = withData.length > 0;
-  const changing = roles.filter((role) => role.definition.members !== undefined);
-  // Whether the definition decides how a node starts, and whether the run owns its disks and links.
-  const isOwn = (isVirtual && form === 'program') || externalNodes(definition) === null;
-  const hasMachines = isVirtual || isOwn;
-  const hasProcess = hasPrograms(definition) && start !== 'first-alone';
-  // Claims are checked against fixed quorums. A pod gets no new container, so only its data can be erased.
-  const changesMembers =
-    changing.length > 0 &&
-    definition.claims === undefined &&
-    isOwn &&
-    (!isRemote || changing.every((role) => withData.includes(role)));
-  const canChange = { 'rolling-restart': isOwn, members: changesMembers && !isRemote, unknown: false };
-  const offers: Readonly<Partial<Record<Capability, boolean>>> = {
-    process: hasProcess,
-    simulation: hasProcess || (canRunInContainers(definition) && definition.containers === undefined),
-    container: canRunInContainers(definition),
-    leader: roles.some((role) => role.definition.leader !== undefined),
-    quorums: takesQuorums(definition),
-    'known-quorums': followsQuorums && (quorums !== undefined || needs === 'majority'),
-    'quorum-change': followsQuorums && takesQuorums(definition) && canChange[changeMethodOf(definition)],
-    clock: definition.containers === undefined || !hasContainers,
-    'clock-rate': isVirtual,
-    deduplication: definition.deduplicates === true,
-    data: hasData,
-    // A node that forgets its votes breaks any quorums. Other roles may keep no data by design.
-    persistence: definition.spoken !== undefined || roles.every((role) => !role.votes || withKeptVotes.includes(role)),
-    'old-data': hasMachines && !isRemote,
-    disks: hasMachines,
-    calls: definition.containers === undefined || isVirtual,
-    shell: isInContainers || (isVirtual && form === 'image'),
-    members: changesMembers,
-    upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
-    'bad-links': isVirtual || (isInContainers && isOwn),
-    'half-open': isVirtual || (hasContainers && !isRemote),
-    // Docker has the names of a definition's own containers in /etc/hosts, where they cannot change. A role may still keep its address.
-    'new-address': form === 'image' && (isVirtual || (definition.compose !== undefined && !isRemote)),
-    'new-container': form === 'image' && definition.compose !== undefined && !isRemote,
-    // Quorum faults also work without these two, so the plan has to know whether this machine has them.
-    gate: !hasContainers || (isOwn && !isRemote && missingTunnels() === null),
-    power: hasData && (isVirtual || (isOwn && !isRemote && missingDisks() === null)),
-    supervision: isVirtual,
-    'link-delay': hasMachines,
-    cues: true,
-  };
-  return new Set((Object.keys(offers) as Capability[]).filter((capability) => offers[capability]));
-}
-
-/**
- * Whether the nodes of a run start from the image of the definition or as its program. Planning chooses here, and only here. `image`: the
- * value of `--image`.
- */
-function nodeForm(definition: SystemDefinition, environment: string, image: string | null = null): NodeForm {
-  const prefersImage = canRunInContainers(definition) && (image !== null || definition.start === 'first-alone');
-  const has = { image: canRunInContainers(definition), program: hasPrograms(definition) && !prefersImage };
-  const { starts } = traitsOf(environment);
-  return starts.find((form) => has[form]) ?? starts[0];
 }
 
 function planned(

@@ -4,6 +4,7 @@ import { mayFailMappedFiles } from '#harness/environments';
 import type { AuditFinding, CollectedNode, NodesInRoles, SystemAudit } from '#interfaces';
 import { processEndAlarm } from '../nodes/named-processes.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
+import { plannedRules } from '../planned-rules.ts';
 import { forEachLine } from './for-each-line.ts';
 import { logPattern } from './log-pattern.ts';
 import { ReportLines } from './report-lines.ts';
@@ -32,7 +33,8 @@ export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun)
 
 async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<LogAudit> {
   if (log === null) return { alarms: [], findings: [], leaders: [] };
-  const { secrets, hidesAfterJudging = false, timeoutMs = 30_000 } = run;
+  const { secrets, timeoutMs = 30_000 } = run;
+  const { hidesAfterJudging } = plannedRules(run);
   const read = lineReader(run, node);
   const readings = hidesAfterJudging ? new TrueReadings(log, secrets, () => lineReader(run, node)) : null;
   const messages = new Set<string>();
@@ -127,10 +129,9 @@ function lineReader(
 /** Reads the lines of one log in their order. `isStart`: the text is no later part of a long line. */
 function signReader(run: LoggedRun, node: string): (line: string, isStart: boolean) => Sign | null {
   const { allowedAlarms, faults, ops } = run;
-  // Runs of earlier releases keep their rule: only alarms count, and all of them are texts.
-  const isEarlier = allowedAlarms === undefined;
+  const { searchesCrashes, hasAlarmPatterns } = plannedRules(run);
   const alarms = [...run.alarms, processEndAlarm].map((entry) =>
-    isEarlier ? (line: string) => line.includes(entry) : logPattern(entry),
+    hasAlarmPatterns ? logPattern(entry) : (line: string) => line.includes(entry),
   );
   const allowed = (allowedAlarms ?? []).map(logPattern);
   const mayExit = run.roles.some(({ nodes, restarts }) => restarts === true && nodes.includes(node));
@@ -141,7 +142,7 @@ function signReader(run: LoggedRun, node: string): (line: string, isStart: boole
   const reportIn = crashReader();
   const isEcho = echoTest(ops);
   return (line, isStart) => {
-    const report = isEarlier || !isStart ? null : reportIn(line);
+    const report = searchesCrashes && isStart ? reportIn(line) : null;
     const isAlarm = alarms.some((matches) => matches(line));
     if (!isAlarm && (report === null || excused.includes(report.what) || isEcho(report.text))) return null;
     if (allowed.some((matches) => matches(line))) return 'allowed';

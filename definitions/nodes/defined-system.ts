@@ -13,7 +13,7 @@ import { repeatCheck } from '../commands/repeat-check.ts';
 import { customFaultsOf, withoutSecrets } from '../custom-faults.ts';
 import { attemptAction } from '../defined-actions.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
-import type { PlannedDefinition } from '../planned-definition.ts';
+import { type PlannedRules, plannedRules } from '../planned-rules.ts';
 import { changeMethodOf } from '../quorums/change-method.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
@@ -57,7 +57,7 @@ export type DefinedSystemParts = NodesInRoles &
     changeTo?: QuorumSystem | undefined;
     portOf?: NonNullable<System['portOf']>;
     /** Default: those of earlier releases. */
-    rules?: Pick<PlannedDefinition, 'asksLeavingMember' | 'namesFailedNode' | 'hidesAfterJudging'>;
+    rules?: PlannedRules;
     /** Those that the definition does not declare (default: none). */
     secrets?: Secrets;
     /** Default: none. */
@@ -72,14 +72,14 @@ const logMegabytesDefault = 256;
 
 /** A system as the harness runs it, from its definition and the settings of a run. @throws UsageError when a secret is not set */
 export function definedSystem(given: DefinedSystemParts): System {
-  const { quorums = null, upgrade = null, everyNode, changeTo, firstBuild } = given;
+  const { quorums = null, upgrade = null, rules = plannedRules({}), everyNode, changeTo, firstBuild } = given;
   const parts = { ...given, ...everyNode, settings: { ...given.settings, ...quorumSettings(quorums) } };
   const { name, definition, nodes, roles } = parts;
   const roleOf = (node: string): SystemDefinition => declaredRoleOf(parts, node).definition;
   const [firstWorkload = ''] = parts.workload.split(',');
   const variables = readSecrets(name, definition);
   const secrets = { ...parts.secrets, ...variables };
-  const hidesAfterJudging = parts.rules?.hidesAfterJudging === true && Object.keys(secrets).length > 0;
+  const hidesAfterJudging = rules.hidesAfterJudging && Object.keys(secrets).length > 0;
   const settings = { ...parts.settings, ...variables };
   // A rolling restart gives nodes other quorums.
   const assigned = new Map<string, Settings>();
@@ -188,7 +188,7 @@ export function definedSystem(given: DefinedSystemParts): System {
   const firstSteps = new DefinedFirstSteps({
     ...stepping,
     steps: definition.firstSteps?.steps ?? [],
-    isFor: definition.roles === undefined ? undefined : servesClients,
+    isFor: ({ node }) => !declaredRoleOf(parts, node).isAuxiliary,
   });
   const ofRoles = roleSteps(definition, stepping, (role, first) =>
     prepareAt(at(first), { ...parts, definition: role }, secrets),
@@ -251,7 +251,7 @@ export function definedSystem(given: DefinedSystemParts): System {
         receiptOf,
         ...handles,
         deniedWithOf: ({ deniedWith }: WitnessedSession) => deniedWith,
-        ...(parts.rules?.namesFailedNode === true && { lastTriedOf: ({ lastTried }: WitnessedSession) => lastTried }),
+        ...(rules.namesFailedNode && { lastTriedOf: ({ lastTried }: WitnessedSession) => lastTried }),
         nodeCalled: (said) => directory.called(said)?.name ?? null,
       }),
     isReady: async (address) => {
@@ -318,7 +318,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(declaresMembers(definition) && {
       members: {
         startsFirst: (node) => roleOf(node).members?.startFirst === true,
-        asksItself: parts.rules?.asksLeavingMember === true,
+        asksItself: rules.asksLeavingMember,
         assignJoin,
       },
     }),

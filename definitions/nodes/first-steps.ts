@@ -33,7 +33,7 @@ export type FirstStepParts = Omit<DefinedActionParts, 'timeoutMs' | 'stop'> &
     startedAs(at: ClusterNode): ClusterNode;
     leads(at: NodeAddress): Promise<boolean>;
     /** Whether the steps are meant for a node (default: for all that `perform` gets). */
-    isFor?: ((at: NodeAddress) => boolean) | undefined;
+    isFor?: (at: NodeAddress) => boolean;
   }>;
 
 const retryMs = 500;

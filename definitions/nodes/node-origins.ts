@@ -1,7 +1,19 @@
+import { type NodeForm, traitsOf } from '#harness/plan';
 import type { ExternalNodes } from '#interfaces';
 import type { SystemDefinition } from '../definition.ts';
-import { declaredRoles } from '../roles/declared-roles.ts';
+import { declaredRoles, declaredServices } from '../roles/declared-roles.ts';
 import { hasDefaultVersion } from './versions.ts';
+
+/**
+ * Whether the nodes of a run start from the image of the definition or as its program. Planning chooses here, and only here. `image`: the
+ * value of `--image`.
+ */
+export function nodeForm(definition: SystemDefinition, environment: string, image: string | null = null): NodeForm {
+  const prefersImage = canRunInContainers(definition) && (image !== null || definition.start === 'first-alone');
+  const has = { image: canRunInContainers(definition), program: hasPrograms(definition) && !prefersImage };
+  const { starts } = traitsOf(environment);
+  return starts.find((form) => has[form]) ?? starts[0];
+}
 
 /** Whether each role has a command for a local process. */
 export function hasPrograms(definition: SystemDefinition): boolean {
@@ -35,22 +47,9 @@ export function withNodesOf(definition: SystemDefinition, changed: SystemDefinit
   return changed;
 }
 
-function externalSource({
-  compose,
-  containers,
-  profiles,
-  jobs,
-  reachesOutside,
-  services,
-  roles,
-}: SystemDefinition): ExternalNodes | null {
-  const restarting = Object.values(roles ?? {}).flatMap((role) =>
-    (role.restart ?? 'never') !== 'never' ? (role.services ?? []) : [],
-  );
-  const selected = {
-    ...(services !== undefined && { services }),
-    ...(roles !== undefined && { ofRoles: { restarting } }),
-  };
+function externalSource(definition: SystemDefinition): ExternalNodes | null {
+  const { compose, containers, profiles, jobs, reachesOutside } = definition;
+  const selected = declaredServices(definition);
   if (compose !== undefined)
     return {
       compose: [compose].flat(),

@@ -6,7 +6,8 @@ import { prepareRun } from '#harness/plan';
 import type { ProcessStart } from '#interfaces';
 import { majorityOf } from '#quorums';
 import { loadDefinition } from '../../systems/load-definition.ts';
-import { capabilitiesOf, testedDefinition } from '../tested-definition.ts';
+import { capabilitiesOf } from '../capabilities-of.ts';
+import { testedDefinition } from '../tested-definition.ts';
 import { declaredQuorums, quorumsArgument, quorumsOfRun } from './declared-quorums.ts';
 import { unpassable } from './plan-declared-quorums.ts';
 

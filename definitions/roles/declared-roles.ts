@@ -1,3 +1,5 @@
+/** A definition lists `roles`, has `proposers`, or describes equal nodes. This file gives all three one shape, for planning and running. */
+import type { ExternalNodes } from '#interfaces';
 import { equalRole } from '#nemesis';
 import type { RoleDefinition, SystemDefinition } from '../definition.ts';
 import { votingRole } from '../schema/voting-role.ts';
@@ -12,12 +14,23 @@ export type DeclaredRole = Readonly<{
   definition: SystemDefinition;
   servesClients: boolean;
   votes: boolean;
+  /** Whether it only supports the others, as a database or a worker does. The actions and `prepare` of the top level skip it. */
+  isAuxiliary: boolean;
+  /** Whether the faults of disks spare it if it names no data. */
+  mayBeDataless: boolean;
+  /** The services that need a volume if it is to keep its state. */
+  storesIn: readonly string[] | 'all';
+  /** The fewest nodes that it may get from a Compose file or from running containers. */
+  nodesMin: number;
   /** Its nodes are called by this and their number, even if there is only one. Absent: they are called after the role. */
   prefix?: string;
 }>;
 
 /** Two proposers are the fewest that can compete. */
 const proposersDefault = 2;
+
+/** Equal nodes, proposers and acceptors are all parts of one program. */
+const ofOneProgram = { isAuxiliary: false, mayBeDataless: false, storesIn: 'all', nodesMin: 1 } as const;
 
 const known = new WeakMap<SystemDefinition, readonly DeclaredRole[]>();
 
@@ -37,6 +50,14 @@ export function declaresMembers(definition: SystemDefinition): boolean {
   return declaredRoles(definition).some((role) => role.definition.members !== undefined);
 }
 
+/** The services that are nodes, if those are defined elsewhere. */
+export function declaredServices({ services, roles }: SystemDefinition): Pick<ExternalNodes, 'services' | 'ofRoles'> {
+  const restarting = Object.values(roles ?? {}).flatMap((own) =>
+    (own.restart ?? 'never') !== 'never' ? (own.services ?? []) : [],
+  );
+  return { ...(services !== undefined && { services }), ...(roles !== undefined && { ofRoles: { restarting } }) };
+}
+
 function listedRoles(definition: SystemDefinition): readonly DeclaredRole[] {
   const entries = Object.entries(definition.roles ?? {});
   const isAlone = entries.length === 1;
@@ -51,17 +72,21 @@ function impliedRoles(definition: SystemDefinition): readonly DeclaredRole[] {
   const { nodes: count = 1, needs, proposers } = definition;
   const own = { count, ...(needs !== undefined && { needs }) };
   if (proposers === undefined)
-    return [{ name: equalRole, own, definition, servesClients: true, votes: true, prefix: 'n' }];
+    return [{ name: equalRole, own, definition, servesClients: true, votes: true, ...ofOneProgram, prefix: 'n' }];
   const { acceptors = { ready: definition.ready.bind(definition) } } = definition;
   const { nodes = proposersDefault, ...ofProposers } = proposers;
   return [
-    { ...role('proposers', { ...ofProposers, count: nodes, clients: true }, definition, false), prefix: 'p' },
-    { ...role('acceptors', { ...own, ...acceptors }, definition, true), prefix: 'n' },
+    {
+      ...role('proposers', { ...ofProposers, count: nodes, clients: true }, definition, false),
+      ...ofOneProgram,
+      prefix: 'p',
+    },
+    { ...role('acceptors', { ...own, ...acceptors }, definition, true), ...ofOneProgram, prefix: 'n' },
   ];
 }
 
 function role(name: string, own: RoleDefinition, whole: SystemDefinition, votes: boolean): DeclaredRole {
-  const { clients: servesClients = false, needs: _needs, services: _services, ports: _ports, ...keys } = own;
+  const { clients: servesClients = false, needs, services: storesIn = [], ports: _ports, ...keys } = own;
   const hasImage = (own.image ?? own.packages ?? own.dockerfile) !== undefined;
   const replaced = [
     ...(hasImage ? ['image', 'packages', 'dockerfile', 'versions'] : []),
@@ -76,5 +101,7 @@ function role(name: string, own: RoleDefinition, whole: SystemDefinition, votes:
     ...inherited,
     ...keys,
   };
-  return { name, own, definition, servesClients, votes };
+  const nodesMin = typeof needs === 'number' ? needs : 1;
+  const isAuxiliary = !servesClients;
+  return { name, own, definition, servesClients, votes, isAuxiliary, mayBeDataless: true, storesIn, nodesMin };
 }

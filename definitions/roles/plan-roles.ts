@@ -47,7 +47,7 @@ export function planRoles(definition: SystemDefinition, context: RoleContext): N
   }
   const shaped = roles[0]?.name === equalRole ? equalNodes(nodes).roles : roles;
   const isRecreatable = ({ name, nodes: own, votes }: Role): boolean => {
-    const isInImage = definition.roles?.[name]?.imageHasVolume === true;
+    const isInImage = declared.some((role) => role.name === name && role.own.imageHasVolume === true);
     const found = votes === true ? asVoters(definition, context.found) : context.found;
     return own.every((node) =>
       found.some((one) => one.node === node && (one.isRecreatable || (isInImage && !one.hasHooks))),
@@ -59,13 +59,10 @@ export function planRoles(definition: SystemDefinition, context: RoleContext): N
   };
 }
 
-/** Whether a Compose file gives each node of a role a volume for its state. Without `roles`, all nodes of the file need one. */
-export function hasVolumes(
-  { own: { services, imageHasVolume = false }, definition }: DeclaredRole,
-  found: readonly FoundNode[],
-): boolean {
-  const nodes = found.filter(({ service }) => definition.roles === undefined || services?.includes(service) === true);
-  return nodes.length > 0 && nodes.every((node) => node.hasVolumes || imageHasVolume);
+/** Whether a Compose file gives each node of a role a volume for its state. */
+export function hasVolumes({ own, storesIn }: DeclaredRole, found: readonly FoundNode[]): boolean {
+  const nodes = found.filter(({ service }) => storesIn === 'all' || storesIn.includes(service));
+  return nodes.length > 0 && nodes.every((node) => node.hasVolumes || own.imageHasVolume === true);
 }
 
 /** A used host folder may hold only code or settings. So it does not show that a voter keeps its state, unless `speaks` or `marks` expects that. */
@@ -117,7 +114,7 @@ function nodesOf(role: DeclaredRole, all: readonly DeclaredRole[], context: Role
 
 /** A role that names no services has all that are left. */
 function externalNodesOf(
-  { name, own: { services: named, needs }, definition }: DeclaredRole,
+  { name, own: { services: named }, nodesMin }: DeclaredRole,
   all: readonly DeclaredRole[],
   external: readonly string[],
   found: readonly FoundNode[],
@@ -132,8 +129,8 @@ function externalNodesOf(
   }
   const nodes = services ?? external.filter((node) => all.every(({ own }) => own.services?.includes(node) !== true));
   if (nodes.length === 0) throw new UsageError(`no node is left for the ${name}; give the other role fewer services.`);
-  if (definition.roles !== undefined && typeof needs === 'number' && needs > nodes.length)
-    throw new UsageError(`the role ${name} needs ${needs} nodes, but has ${nodes.length}; lower "needs".`);
+  if (nodes.length < nodesMin)
+    throw new UsageError(`the role ${name} needs ${nodesMin} nodes, but has ${nodes.length}; lower "needs".`);
   return [...new Set(nodes)];
 }
 
@@ -142,29 +139,27 @@ function plannedRole(
   nodes: readonly string[],
   { external, found, form, settings, hasFinalCheck }: RoleContext & Readonly<{ hasFinalCheck: boolean }>,
 ): Role {
-  const { name, own, definition, servesClients, votes } = role;
+  const { name, own, definition, servesClients, votes, isAuxiliary, mayBeDataless } = role;
   const { needs, after, faults } = own;
   const isContacted = found.some((one) => nodes.includes(one.node) && one.isContacted);
-  // Without the key `roles`, each node gets the faults of disks and the actions.
-  const isImplied = definition.roles === undefined;
-  const isDataKnown = !isImplied && (external === null || definition.compose !== undefined);
+  const isDataKnown = mayBeDataless && (external === null || definition.compose !== undefined);
   const ofRole = found.filter((one) => nodes.includes(one.node));
   const fixed = form === 'image' ? fixedAddress(role, settings, ofRole) : null;
   const isPortless = own.port === 'none' && !isContacted;
   // A Compose file also has services for other purposes. But `eventually` may pass because a worker has done nothing.
-  const mayIdle = !isImplied && external !== null && !servesClients && !(isPortless && hasFinalCheck);
+  const mayIdle = isAuxiliary && external !== null && !(isPortless && hasFinalCheck);
   return {
     name,
     nodes,
     servesClients,
     ...(votes && { votes }),
-    ...(isImplied && !servesClients && { getsActions: true }),
+    ...(!isAuxiliary && !servesClients && { getsActions: true }),
     ...(needs !== undefined && { needs }),
     ...(definition.leader !== undefined && { hasLeader: true }),
     ...(after !== undefined && { after }),
     ...((own.restart ?? 'never') !== 'never' && { restarts: true }),
     ...(own.restart === 'on-failure' && { restartsOnlyOnFailure: true }),
-    ...(!isImplied && !servesClients && own.ready !== undefined && { hasReady: true }),
+    ...(isAuxiliary && own.ready !== undefined && { hasReady: true }),
     ...(faults !== undefined && { faults }),
     ...(isPortless && { isPortless }),
     ...(mayIdle && { mayIdle }),

@@ -1,0 +1,77 @@
+import { type FoundNode, missingTunnels } from '#harness/environments';
+import { missingDisks } from '#harness/injectors';
+import { traitsOf } from '#harness/plan';
+import type { Capability } from '#interfaces';
+import type { Settings, SystemDefinition } from './definition.ts';
+import { definedUpgrade } from './nodes/defined-upgrade.ts';
+import { keepsData } from './nodes/keeps-data.ts';
+import { canRunInContainers, externalNodes, hasPrograms, nodeForm } from './nodes/node-origins.ts';
+import { changeMethodOf } from './quorums/change-method.ts';
+import { restsOnQuorums } from './quorums/cluster-quorums.ts';
+import { takesQuorums } from './quorums/quorum-model.ts';
+import { declaredRoles } from './roles/declared-roles.ts';
+import { asVoters, hasVolumes } from './roles/plan-roles.ts';
+
+/** What a definition offers in an environment. */
+export function capabilitiesOf(
+  definition: SystemDefinition,
+  environment: string,
+  settings: Settings = definition.settings ?? {},
+  { image, found = [] }: Readonly<{ image?: string | undefined; found?: readonly FoundNode[] }> = {},
+): ReadonlySet<Capability> {
+  const { start, quorums, needs } = definition;
+  const roles = declaredRoles(definition);
+  const followsQuorums = restsOnQuorums(roles.map((role) => ({ ...role.own, ...role })));
+  const { isVirtual, hasContainers, isRemote = false } = traitsOf(environment);
+  const isInContainers = hasContainers && canRunInContainers(definition);
+  const form = nodeForm(definition, environment, image);
+  const rolesWithData = (nodes: readonly FoundNode[]): typeof roles =>
+    roles.filter((role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes(role, nodes)));
+  const [withData, withKeptVotes] = [rolesWithData(found), rolesWithData(asVoters(definition, found))];
+  const hasData = withData.length > 0;
+  const changing = roles.filter((role) => role.definition.members !== undefined);
+  // Whether the definition decides how a node starts, and whether the run owns its disks and links.
+  const isOwn = (isVirtual && form === 'program') || externalNodes(definition) === null;
+  const hasMachines = isVirtual || isOwn;
+  const hasProcess = hasPrograms(definition) && start !== 'first-alone';
+  // Claims are checked against fixed quorums. A pod gets no new container, so only its data can be erased.
+  const changesMembers =
+    changing.length > 0 &&
+    definition.claims === undefined &&
+    isOwn &&
+    (!isRemote || changing.every((role) => withData.includes(role)));
+  const canChange = { 'rolling-restart': isOwn, members: changesMembers && !isRemote, unknown: false };
+  const offers: Readonly<Partial<Record<Capability, boolean>>> = {
+    process: hasProcess,
+    simulation: hasProcess || (canRunInContainers(definition) && definition.containers === undefined),
+    container: canRunInContainers(definition),
+    leader: roles.some((role) => role.definition.leader !== undefined),
+    quorums: takesQuorums(definition),
+    'known-quorums': followsQuorums && (quorums !== undefined || needs === 'majority'),
+    'quorum-change': followsQuorums && takesQuorums(definition) && canChange[changeMethodOf(definition)],
+    clock: definition.containers === undefined || !hasContainers,
+    'clock-rate': isVirtual,
+    deduplication: definition.deduplicates === true,
+    data: hasData,
+    // A node that forgets its votes breaks any quorums. Other roles may keep no data by design.
+    persistence: definition.spoken !== undefined || roles.every((role) => !role.votes || withKeptVotes.includes(role)),
+    'old-data': hasMachines && !isRemote,
+    disks: hasMachines,
+    calls: definition.containers === undefined || isVirtual,
+    shell: isInContainers || (isVirtual && form === 'image'),
+    members: changesMembers,
+    upgrade: isOwn && definedUpgrade(definition, settings, { form, isVirtual }) !== null,
+    'bad-links': isVirtual || (isInContainers && isOwn),
+    'half-open': isVirtual || (hasContainers && !isRemote),
+    // Docker has the names of a definition's own containers in /etc/hosts, where they cannot change. A role may still keep its address.
+    'new-address': form === 'image' && (isVirtual || (definition.compose !== undefined && !isRemote)),
+    'new-container': form === 'image' && definition.compose !== undefined && !isRemote,
+    // Quorum faults also work without these two, so the plan has to know whether this machine has them.
+    gate: !hasContainers || (isOwn && !isRemote && missingTunnels() === null),
+    power: hasData && (isVirtual || (isOwn && !isRemote && missingDisks() === null)),
+    supervision: isVirtual,
+    'link-delay': hasMachines,
+    cues: true,
+  };
+  return new Set((Object.keys(offers) as Capability[]).filter((capability) => offers[capability]));
+}
