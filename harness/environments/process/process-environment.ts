@@ -25,7 +25,7 @@ export class ProcessEnvironment implements Environment {
 
   /**
    * @param options.readyTimeoutMs time limit for a node to become ready after a start (default 20 000)
-   * @param options.faketimeLibrary path of libfaketime (default: that of this machine); null: clock faults are not available
+   * @param options.faketimeLibrary path of libfaketime (default: that of this machine); null: clocks can only jump
    */
   constructor({
     readyTimeoutMs = 20_000,
@@ -36,19 +36,20 @@ export class ProcessEnvironment implements Environment {
   }
 
   async capabilities({ hidesClocks = false }: Pick<System, 'hidesClocks'> = {}): Promise<Capabilities> {
-    const noLibrary = this.#faketimeLibrary === null ? faketimeRemedy : null;
+    const noLibrary = !hidesClocks && this.#faketimeLibrary === null ? faketimeRemedy : null;
     if (!hasProc()) return { available: false, remedies: [noProc], ...noFaults };
     return {
       available: true,
       remedies: [],
       ...supportedFaults({
         lacks: {
-          clock: hidesClocks ? missingClockPatch() : noLibrary,
+          clock: hidesClocks ? missingClockPatch() : null,
           disks: missingDisks(),
           'new-container': 'they need a Compose file: use --environment docker or sim',
           calls: missingTracing('processes'),
           supervision: unsupervised,
         },
+        refuses: { 'clock:rate': noLibrary },
       }),
     };
   }
@@ -66,7 +67,8 @@ export class ProcessEnvironment implements Environment {
 
   #interposition(mode: ClockMode | null): ClockInterposition | null {
     if (mode === null) return null;
-    if (this.#faketimeLibrary === null) throw new OperatingError('ENVIRONMENT_UNAVAILABLE', faketimeRemedy);
+    if (mode === 'rate' && this.#faketimeLibrary === null)
+      throw new OperatingError('ENVIRONMENT_UNAVAILABLE', `${faketimeRemedy}.`);
     return { mode, library: this.#faketimeLibrary };
   }
 }

@@ -23,14 +23,16 @@ afterEach(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-test('without libfaketime, clock faults are unavailable and a cluster that needs them does not start', async () => {
+test('without libfaketime, wall clocks jump until healing, and a wrong rate is refused', async () => {
   const environment = new ProcessEnvironment({ faketimeLibrary: null });
-  const { available, faults, missing } = await environment.capabilities();
-  expect(available).toBe(true);
-  expect(faults).toEqual(expect.arrayContaining(['partition', 'kill', 'pause', 'quorums']));
-  expect(faults).not.toContain('clock');
-  expect(missing?.['clock']).toContain(faketimeRemedy);
-  await expect(start('wall', environment)).rejects.toThrow(faketimeRemedy);
+  const { faults, missing } = await environment.capabilities();
+  expect(faults).toContain('clock');
+  expect(missing['clock:rate']).toBe(faketimeRemedy);
+  await expect(start('rate', environment)).rejects.toThrow(faketimeRemedy);
+  const fault = await inject(await start('wall', environment), { n1: { kind: 'jump', offsetMs: -45_000 } });
+  expect(await fault.probe(never)).toMatchObject({ effective: true, healed: false });
+  await fault.heal(never);
+  expect(await fault.probe(never)).toMatchObject({ effective: false, healed: true });
 });
 
 test('clocks cannot be changed on nodes started without a clock mode', async () => {

@@ -1,8 +1,8 @@
 import { existsSync, rmSync } from 'node:fs';
 import type { ClockMode } from '#interfaces';
 
-/** How to install the library for clock faults. */
-export const faketimeRemedy = 'Clock faults of the built-in node need libfaketime: apt-get install libfaketime.';
+/** How to install the library for clocks that run at a wrong rate. */
+export const faketimeRemedy = 'a wrong clock rate needs libfaketime: apt-get install libfaketime';
 
 /** Paths of the library in Debian and Ubuntu, by architecture, and in other distributions. */
 const libraryPaths: readonly string[] = [
@@ -15,6 +15,13 @@ const libraryPaths: readonly string[] = [
 
 /** Its path in Debian for every architecture. The dynamic linker replaces `$LIB`. */
 export const faketimeInImage = '/usr/$LIB/faketime/libfaketime.so.1';
+
+/** A module that stands in for a missing library in mode `wall`. The built-in node takes its wall clock from `Date.now`. */
+const shiftedDate = `data:text/javascript,${encodeURIComponent(`
+  import { readFileSync } from 'node:fs';
+  const { now } = Date;
+  Date.now = () => now() + Math.round(1000 * parseFloat(readFileSync(process.env.FAKETIME_TIMESTAMP_FILE, 'utf8')));
+`)}`;
 
 /** The path of the library on this machine; null when it is not installed. */
 export function findFaketimeLibrary(paths: readonly string[] = libraryPaths): string | null {
@@ -29,7 +36,8 @@ export function faketimeVariables({
   mode,
   library,
   file,
-}: Readonly<{ mode: ClockMode; library: string; file: string }>): Readonly<Record<string, string>> {
+}: Readonly<{ mode: ClockMode; library: string | null; file: string }>): Readonly<Record<string, string>> {
+  if (library === null) return { NODE_OPTIONS: `--import=${shiftedDate}`, FAKETIME_TIMESTAMP_FILE: file };
   return {
     LD_PRELOAD: library,
     FAKETIME_TIMESTAMP_FILE: file,

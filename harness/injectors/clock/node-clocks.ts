@@ -7,8 +7,8 @@ import { readClocks } from './clock-reading.ts';
 import { faketimeVariables } from './faketime.ts';
 import type { ServerClocks } from './server-clocks.ts';
 
-/** The library that changes the clocks of a node, with its path as the node sees it, and the mode. */
-export type ClockInterposition = Readonly<{ mode: ClockMode; library: string }>;
+/** The library that changes the clocks of a node, with its path as the node sees it, and the mode. Null: it is not installed. */
+export type ClockInterposition = Readonly<{ mode: ClockMode; library: string | null }>;
 
 export type NodeClocksParts = Readonly<{
   node: string;
