@@ -18,7 +18,7 @@ test('it tells the times, the ended runs, and the one under way', () => {
   progress.begin(runAt(20));
   nowMs = 42_000;
   expect(progress.line()).toBe(
-    'hunt: 42 s so far, 9 min 18 s left | 1 run: 1 valid | seed 7: testing, 20 s of about 60 s of virtual time | fault: none',
+    'hunt: 42 s so far, 9 min 18 s left | 1 run: 1 valid | seed 7: testing, 20 s of about 60 s of virtual time',
   );
   expect(progress.line(60)).toBe('hunt: 42 s so far, 9 min 18 s left | 1 run: 1 valid | seed…');
 });

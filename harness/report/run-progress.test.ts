@@ -12,15 +12,25 @@ test('counts ops by outcome, excluding nemesis ops', () => {
   const progress = new RunProgress();
   for (const type of ['invoke', 'ok', 'invoke', 'fail', 'invoke', 'info', 'ok'] as const) progress.take(op({ type }));
   progress.take(nemesis({ phase: 'heal-all' }));
-  expect(progress.line()).toBe('operations: 2 ok, 1 failed, 1 unknown; fault: none');
+  expect(progress.nextParts()).toEqual(['operations: 2 ok, 1 failed, 1 unknown']);
 });
 
-test('names the fault while it is active', () => {
+test('names the fault while it is active, and afterwards', () => {
   const progress = new RunProgress();
   progress.take(nemesis({ phase: 'inject', window: 0, fault: kill, target: 'one' }));
-  expect(progress.line()).toContain('fault: kill n2');
+  expect(progress.nextParts()).toContain('fault: kill n2');
   progress.take(nemesis({ phase: 'heal', window: 0, fault: kill }));
-  expect(progress.line()).toContain('fault: none');
+  expect(progress.nextParts()).toContain('last fault: kill n2');
+});
+
+test('names the faults between two lines once, and many of them by their kinds', () => {
+  const progress = new RunProgress();
+  for (const [window, fault] of [kill, { ...kill, kind: 'pause' as const }, kill, { ...kill }].entries()) {
+    progress.take(nemesis({ phase: 'inject', window, fault, target: 'one' }));
+    if (window < 3) progress.take(nemesis({ phase: 'heal', window, fault }));
+  }
+  expect(progress.nextParts().slice(0, -1)).toEqual(['fault: kill n2', 'last faults: kill, pause']);
+  expect(progress.nextParts().slice(0, -1)).toEqual(['fault: kill n2']);
 });
 
 test('if several nodes claim to lead, names the one in the highest round', () => {
@@ -36,7 +46,7 @@ test('if several nodes claim to lead, names the one in the highest round', () =>
     kind: 'status',
     reports: [report('n1', 257, true), report('n2', 389, true), report('n3', 521, false)],
   });
-  expect(progress.line()).toMatch(/leader: n2$/);
+  expect(progress.nextParts()).toContain('leader: n2');
 });
 
 test('a log is told each phase in words', () => {

@@ -1,6 +1,7 @@
 import { spanText } from '#foundation';
-import { describeFault } from '#nemesis';
-import { nemesisEvent } from '../judge/fault-windows.ts';
+import type { WindowFault } from '#interfaces';
+import { describeFault, faultName } from '#nemesis';
+import { nemesisEvent, partsOfWindow } from '../judge/fault-windows.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { leaderIn } from '../run/leader-spans.ts';
@@ -15,14 +16,20 @@ const phaseWords: Readonly<Record<RunPhase, string>> = {
   judge: 'checking what the clients saw',
 };
 
+/** A longer description of faults would not fit a terminal of 80 columns. */
+const faultLengthMax = 21;
+
 /** Summarizes the events of a run in a progress line. */
 export class RunProgress {
   #phase: RunPhase = 'start';
   #ok = 0;
   #fail = 0;
   #info = 0;
-  /** By window. */
-  readonly #faults = new Map<number, string>();
+  /** The faults in force, by window. */
+  readonly #faults = new Map<number, WindowFault>();
+  /** The faults that have begun since the last line. */
+  #untold: WindowFault[] = [];
+  #latest: WindowFault | null = null;
   #firstNs: number | null = null;
   #lastNs = 0;
   #directory: string | null = null;
@@ -74,9 +81,14 @@ export class RunProgress {
     return this.#phase === 'heal' ? `${phaseWords.heal} (${this.#operations()})` : phaseWords[this.#phase];
   }
 
-  /** Operations so far, the current fault and the leader. */
-  line(): string {
-    return `${this.#operations()}; fault: ${[...this.#faults.values()].join(' + ') || 'none'}${this.#leader === null ? '' : `; leader: ${this.#leader}`}`;
+  /** The parts of the next line, the most telling first. A fault that began and ended between two lines is named too. */
+  nextParts(): readonly string[] {
+    const active = [...this.#faults.values()];
+    const ended = this.#untold.filter((fault) => !active.includes(fault));
+    if (active.length + ended.length === 0 && this.#latest !== null) ended.push(this.#latest);
+    this.#untold = [];
+    const leader = this.#leader === null ? [] : [`leader: ${this.#leader}`];
+    return [...faultsPart('fault', active), ...faultsPart('last fault', ended), this.#operations(), ...leader];
   }
 
   #operations(): string {
@@ -90,8 +102,19 @@ export class RunProgress {
     if (op.type === 'fail') this.#fail += 1;
     const event = nemesisEvent(op);
     if (event === null && op.type === 'info') this.#info += 1;
-    if (event?.phase === 'inject') this.#faults.set(event.window, describeFault(event.fault).text);
+    if (event?.phase === 'inject') {
+      this.#faults.set(event.window, event.fault);
+      this.#untold.push(event.fault);
+      this.#latest = event.fault;
+    }
     if (event?.phase === 'healing' || event?.phase === 'heal') this.#faults.delete(event.window);
     if (event?.phase === 'heal-all') this.#faults.clear();
   }
+}
+
+function faultsPart(label: string, faults: readonly WindowFault[]): readonly string[] {
+  if (faults.length === 0) return [];
+  const text = faults.map((fault) => describeFault(fault).text).join('; ');
+  const names = new Set(faults.flatMap((fault) => partsOfWindow({ fault })).map(faultName));
+  return [`${label}${faults.length > 1 ? 's' : ''}: ${text.length <= faultLengthMax ? text : [...names].join(', ')}`];
 }
