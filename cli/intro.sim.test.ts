@@ -9,7 +9,11 @@ import { expectOneScreen, expectShortLines } from './testing/screen-limits.ts';
 const short = '--environment sim --nodes 3 --seed 1 --rate 30 --time-limit 9 --nemesis-interval 3';
 
 test.each([
-  [short, 0, /^VALID: [^]*1 kill: [^]*not proof[^]*^See it catch a bug: npm start -- --reads local$/m],
+  [
+    `${short} --nemesis partition,kill,clock`,
+    0,
+    /^VALID: [^]*1 clock skew: [^]*quorum claims were checked[^]*not proof[^]*^See it catch a bug: npm start -- --reads local$/m,
+  ],
   [
     `${short} --nemesis partition --reads local`,
     1,
@@ -22,5 +26,5 @@ test.each([
   expect([status, unwrapped(stdout)]).toEqual([expected, expect.stringMatching(answer)]);
   expectOneScreen(stdout);
   expectShortLines(stderr);
-  expect(`${stderr}${stdout}`).not.toMatch(/\b[NLRF]=|\bround|claim|instance|acceptor|quorum|flexible|Paxos/);
+  expect(`${stderr}${stdout}`).not.toMatch(/\b[NLRF]=|\bround|instance|acceptor|flexible|Paxos/);
 });

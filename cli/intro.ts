@@ -8,8 +8,9 @@ import type { ReportedRun } from '#harness/runner';
 
 const faultMeanings: Readonly<Partial<Record<string, string>>> = {
   partition: 'some nodes could not reach the others for a while',
-  kill: 'nodes were ended without warning, and started again later',
+  kill: 'nodes crashed without warning, and started again later',
   pause: 'nodes were frozen, and went on later',
+  clock: 'the clocks of nodes showed a wrong time',
 };
 
 /** What is about to happen. */
@@ -40,6 +41,7 @@ export function introAnswer({ judgement, cause, files }: ReportedRun, typed: rea
         ],
       },
       { label: 'Faults', items: faultSentences(judgement) },
+      { label: 'Quorums', items: claimsText(judgement) },
       { label: 'Meaning', items: meaningOf(judgement) },
       remedyPart(verdict, cause.reasonId),
       { label: 'Note', items: [...notes, ...facts.system.notJudged], itemsMin: 1 },
@@ -66,6 +68,13 @@ function shortcutText(plan: RunPlan): readonly string[] {
     : [];
 }
 
+function claimsText({ facts }: Judgement): readonly string[] {
+  const held = facts.verdicts.flatMap(({ checker, verdict }) => (verdict.kind === 'valid' ? checker : []));
+  return ['agreement', 'acceptor rules', 'counted votes'].every((checker) => held.includes(checker))
+    ? ['The quorum claims were checked: enough nodes voted for each decision, and no two decisions conflict.']
+    : [];
+}
+
 function meaningOf({ verdict, plan }: Judgement): readonly string[] {
   const recorded = 'Ballotproof recorded each request and its answer';
   const passed =
@@ -88,7 +97,9 @@ function meaningOf({ verdict, plan }: Judgement): readonly string[] {
 function faultSentences(judgement: Judgement): readonly string[] {
   const sentences = Array.from(effectiveFaults(judgement), ([name, count]) => {
     const meaning = faultMeanings[name];
-    return meaning === undefined ? `${count} of the kind ${name}.` : `${counted(count, name)}: ${meaning}.`;
+    return meaning === undefined
+      ? `${count} of the kind ${name}.`
+      : `${counted(count, name === 'clock' ? 'clock skew' : name)}: ${meaning}.`;
   });
   return sentences.length === 0 ? ['No fault took effect.'] : sentences;
 }

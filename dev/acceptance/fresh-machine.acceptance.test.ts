@@ -12,16 +12,21 @@ test('the two commands of the README pass in a bare Debian 12', { tags: ['root']
   const made = await shell.run([bareDebian, 'make', root, projectDirectory]);
   expect(made.status, `${made.stdout.slice(-1000)}\n${made.stderr}`).toBe(0);
 
-  const succeed = async (command: string): Promise<string> => {
+  const succeed = async (command: string): Promise<Readonly<{ printed: string; progress: string }>> => {
     const { status, stdout, stderr, durationMs } = await shell.run([bareDebian, 'run', root, ...command.split(' ')]);
     const printed = stripVTControlCharacters(stdout);
     observe(`${command} took ${Math.round(durationMs / 1000)} s, and ended with:\n${lastLines(printed)}`);
     expect.soft(status, `${command}: ${stderr}`).toBe(0);
-    return printed;
+    return { printed, progress: stderr };
   };
-  expect.soft(await succeed('npm start')).toMatch(/^VALID: /m);
+  const { printed, progress } = await succeed('npm start');
+  expect.soft(printed).toMatch(/^VALID: [^]*The quorum claims were checked/m);
+  for (const fault of ['partition', 'kill', 'clock']) {
+    expect.soft(printed).toMatch(new RegExp(`\\d ${fault}[a-z ]*: `));
+    expect.soft(progress).toMatch(new RegExp(`faults?: [^|\\n]*${fault}`));
+  }
   // The tests that need a further program are skipped.
-  expect(lastLines(await succeed('npm test'))).toMatch(/^\d{4,} passed, 0 failed/m);
+  expect(lastLines((await succeed('npm test')).printed)).toMatch(/^\d{4,} passed, 0 failed/m);
 });
 
 function lastLines(output: string): string {
