@@ -20,7 +20,7 @@ test('a hunt without options finds the race of the example, and names both funct
   const { status, stdout } = await simulateExample(shell, 'hunt --seeds 12');
   expect([status, stdout]).toEqual([
     1,
-    expect.stringMatching(/^Trigger: +a thread of n1 waits in flush \(server\.c:/m),
+    expect.stringMatching(/^Trigger: +a thread of n1 is delayed in flush \(server\.c:/m),
   ]);
   expect(unwrapped(stdout)).toMatch(/Meanwhile .*\bget \(server\.c:/);
 });

@@ -56,7 +56,7 @@ export function passingTwinSentence({ trigger, directories }: Conclusion): strin
   if (directories.passingTwin === null) return null;
   return trigger?.kind === 'step'
     ? `${differenceWords(trigger.nearest)}, the run passes.`
-    : withoutSleep(trigger?.hold.forMs);
+    : withoutDelay(trigger?.hold.forMs);
 }
 
 /** The beginning of a sentence about a twin. */
@@ -113,19 +113,19 @@ function holdTrigger({ hold }: HoldTrigger): Trigger {
   const relation = sharesMemory ? 'shares memory with that code, and uses it in' : 'has come from';
   return {
     window: 0,
-    text: `a thread of ${node} waits in ${stackText(stack)}${momentWords(traits)}`,
+    text: `a thread of ${node} is delayed in ${stackText(stack)}${momentWords(traits)}`,
     atMs: Math.round(atMs),
     twins: [
       ...(places === '' ? [] : [`Meanwhile ${rivals} ${places}.`]),
-      ...(related === null ? [] : [`The sleeping thread ${relation} ${stackText([related])}.`]),
-      withoutSleep(forMs),
+      ...(related === null ? [] : [`The delayed thread ${relation} ${stackText([related])}.`]),
+      withoutDelay(forMs),
     ],
   };
 }
 
-function withoutSleep(forMs: number | undefined): string {
+function withoutDelay(forMs: number | undefined): string {
   const length = forMs === undefined ? '' : ` of ${Number(forMs.toPrecision(2))} ms`;
-  return `Without this sleep${length}, and with everything before it unchanged, the run passes.`;
+  return `Without this delay${length}, and with everything before it unchanged, the run passes.`;
 }
 
 /** Where in its line a thread is delayed, with a comma before it. Empty: that is not known. */

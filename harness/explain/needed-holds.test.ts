@@ -53,10 +53,10 @@ async function explain(
 test('a race that needs one site is reduced to it, and its trigger names both threads', async () => {
   const explained = await explain((held) => held.includes('f13'));
   expect(explained).toMatchObject({ needs: ['race'], racing: ['f13'], gap: null });
-  expect(explained.trigger?.text).toBe('a thread of n1 waits in f13, just after it has released a lock');
+  expect(explained.trigger?.text).toBe('a thread of n1 is delayed in f13, just after it has released a lock');
   expect(explained.trigger?.twins).toEqual([
     'Meanwhile another thread runs rival.',
-    expect.stringMatching(/^Without this sleep of 1 ms, /),
+    expect.stringMatching(/^Without this delay of 1 ms, /),
   ]);
   expect(explained.notNeeded).toEqual(['the thread delays at 19 other points']);
 });

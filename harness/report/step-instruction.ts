@@ -30,7 +30,7 @@ const verbs: readonly (readonly [noun: RegExp, verb: string])[] = [
   [/^data that is held back and arrives late,/, 'delay the data'],
   [/^a delay of /, 'delay '],
   [/^the error /, 'return the error '],
-  [/^threads that wait in /, 'make each thread sleep for a moment in '],
+  [/^threads that wait in /, 'delay each thread for a moment in '],
   [/^/, 'cause '],
 ];
 

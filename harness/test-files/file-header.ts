@@ -41,7 +41,7 @@ function stepLines(
   if (scene !== undefined) return [...(explained?.scene ? sceneLines(explained.scene.shown) : []), ...repeated];
   const races = options?.['races'];
   const functions = races === 'all' ? 'any function' : withShortNames(races ?? '');
-  const delays = races === undefined ? [] : [`Make each thread sleep for a moment in ${functions}, again and again.`];
+  const delays = races === undefined ? [] : [`Delay each thread for a moment in ${functions}, again and again.`];
   if (steps.length === 0) return races === undefined ? ['Run the workload. It needs no fault.'] : delays;
   const shown = instructions(plan, steps.length, failure?.[0]).slice(0, stepsShownMax);
   const more = steps.length > shown.length ? [`The other ${steps.length - shown.length} are listed below.`] : [];

@@ -209,7 +209,7 @@ test('a race names the waiting thread and its rival', () => {
     ...explained,
     trigger: {
       window: 0,
-      text: 'a thread of n1 waits in flush',
+      text: 'a thread of n1 is delayed in flush',
       atMs: 1,
       twins: ['Meanwhile another thread runs get.'],
     },
@@ -217,7 +217,7 @@ test('a race names the waiting thread and its rival', () => {
   };
   const failures = [finding('Stale read.', 'new', { explanations: [race] }), finding('Lost write.', 'new')];
   expect(screenOf(failed(failures))).toMatch(
-    /1\. Make each thread sleep for a moment in flush\.[^]*another thread runs get/,
+    /1\. Delay each thread for a moment in flush\.[^]*another thread runs get/,
   );
 });
 
