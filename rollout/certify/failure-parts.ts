@@ -13,7 +13,7 @@ export function failureParts(
     { label: 'Blame', items: worst.blame === undefined ? [] : [worst.blame.sentence], isNeverCut: true },
     { label: 'Also', items: others.map(shortFailure), itemsMin: 1 },
     { label: 'Otherwise', items: isLesserFailure(worst) ? [otherwise(certificate)] : [] },
-    { label: 'To do', items: worst.blame === undefined ? [] : [remedyFor(worst, certificate)] },
+    { label: 'To do', items: [remedyFor(worst, certificate)] },
   ];
 }
 
@@ -54,6 +54,6 @@ function remedyFor(
   if (blame?.on === 'today') return 'Fix this bug or use another version. Keeping your quorums does not avoid it.';
   if (failedCause(rules) !== null && isNotForRaft === true)
     return 'Elections need 2L > N. With "quorumModel: { rounds: elected }", all quorum commands check that.';
-  if (blame?.on === 'unknown') return 'Find the cause in the files of the run, and certify again after a fix.';
+  if (blame?.on !== 'change') return 'Find the cause in the files of the run, and certify again after a fix.';
   return "Keep today's quorums. Choose other new ones or fix the nodes, and certify again.";
 }
