@@ -145,6 +145,7 @@ const huntHelp: HelpPage = {
     '--system': 'your definition, or one of "ballotproof systems" (default: the built-in node)',
     '--environment':
       'sim (virtual time), process, docker or kubernetes (default: docker if it is running, else process)',
+    '--baseline': 'definition of an earlier build; only new bugs fail',
     '--set': 'a setting of every run; can be repeated',
     '--workload': 'workload of every run (default: random)',
     '--nemesis': 'faults of every run, as for "run" (default: random)',
@@ -162,7 +163,7 @@ const huntHelp: HelpPage = {
   details: [
     'A hunt injects only faults that the system promises to survive. Real nodes run one cluster at a time. With --environment sim it uses all cores, and runs some seeds twice to see that they repeat. It stores a failing run in STORE/tries.',
     'Without --system it simulates the built-in node, and stores a failing run in STORE/hunts/TIME/seed-N/.',
-    'A hunt is inconclusive if no run passed with a fault, a fault that you named was not tested, the system or its check complained, most runs ended unknown, or a seed did not repeat or exceeded its time limit.',
+    'A hunt is inconclusive if no run passed with a fault, a fault that you named was not tested, an unknown run had a sign of a bug, most runs ended unknown, or a seed did not repeat or exceeded its time limit.',
     unitsHelp,
   ],
   statuses: '0 no new finding, 1 a new finding, 2 inconclusive, 254 wrong usage, 255 internal error',
