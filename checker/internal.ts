@@ -28,7 +28,7 @@ export { exactNumber } from './history/formats/exact-number.ts';
 export { readLines } from './history/formats/read-lines.ts';
 export { HistoryError } from './history/history-error.ts';
 export { historyInStore } from './history/jepsen-store.ts';
-export type { HistoryEvent, Op, OpType } from './history/op.ts';
+export { type ErrorKind, errorKinds, type HistoryEvent, type Op, type OpType } from './history/op.ts';
 export { type Operation, precedes } from './history/operation.ts';
 export type { OperationTable } from './history/operation-table.ts';
 export { pairOps } from './history/pair-ops.ts';

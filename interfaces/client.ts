@@ -1,3 +1,5 @@
+import type { ErrorKind } from '#checker';
+
 /** What the harness has to know about one kind of operation. Its name says nothing. */
 export type OperationRules = Readonly<{
   /** A `read` has no effect, so every error is a definite failure. A `transaction` reads, writes or both, as its micro-operations say. */
@@ -49,7 +51,7 @@ export type Receipt = Readonly<{ node: string | null; isPassedOn: boolean; answe
 /**
  * How an attempt ended. `indefinite` with `sent: false`: no byte of the attempt was sent. Only this and a logged rejection
  * turn an operation into `fail`. The clients of defined systems add a receipt. `answeredBy`: the node that gave the last answer, if the
- * client knows that it was another one than its own. `revision`: the one that the answer named. `refusedBy`, `deniedWith`: as in the history.
+ * client knows that it was another one than its own. `revision`: the one that the answer named. `errorKind`, `refusedBy`, `deniedWith`: as in the history.
  */
 export type Completion = Readonly<{
   receipt?: Receipt;
@@ -57,6 +59,7 @@ export type Completion = Readonly<{
   revision?: number | string;
   refusedBy?: 'node' | 'value';
   deniedWith?: number;
+  errorKind?: ErrorKind;
 }> &
   (
     | Readonly<{ kind: 'ok'; value: unknown }>

@@ -20,6 +20,8 @@ export type Op = Readonly<{
   timeNs: number;
   /** Why an op ended in `fail` or `info`, for example `timeout`, `connection-lost`, `cas-mismatch`. */
   error?: string;
+  /** What the error means, if the client of a definition gave it. Verdicts depend on this, and not on the words. */
+  errorKind?: ErrorKind;
   /** The home node of the op's client, for example `n2`. */
   node?: string;
   /** On a completion: the node that answered, if it was not the home node. */
@@ -41,3 +43,15 @@ export type Op = Readonly<{
 export type HistoryEvent = Omit<Op, 'index' | 'timeNs'> & Readonly<{ index?: number; timeNs?: number }>;
 
 export type OpType = 'invoke' | 'ok' | 'fail' | 'info';
+
+/** All values of `ErrorKind`. */
+export const errorKinds = ['not-leader', 'unavailable', 'answer', 'timeout', 'closed', 'unsent', 'unknown'] as const;
+
+/**
+ * - `not-leader`: the node works, and leaves the request to another one.
+ * - `unavailable`: status 503, which both followers and broken nodes give.
+ * - `answer`: any other error that the node has sent.
+ * - `timeout`, `closed`, `unsent`: there was no response, because the time was up, the connection ended, or none was made.
+ * - `unknown`: the client does not tell.
+ */
+export type ErrorKind = (typeof errorKinds)[number];

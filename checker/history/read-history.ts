@@ -5,7 +5,7 @@ import { malformed } from './formats/position.ts';
 import { type Line, readLines } from './formats/read-lines.ts';
 import type { HistoryError } from './history-error.ts';
 import { InexactNumber } from './inexact-number.ts';
-import type { Op, OpType } from './op.ts';
+import { errorKinds, type Op, type OpType } from './op.ts';
 
 /** The ops of a history file. `tornTail`: a crash truncated its last line, which was dropped. */
 export type History = Readonly<{ ops: readonly Op[]; tornTail: boolean }>;
@@ -54,6 +54,7 @@ function parseOp(text: string, { file, line, expectedIndex }: Position): Op {
   if (node !== undefined && typeof node !== 'string') throw expected('"node": a string');
   if (answeredBy !== undefined && typeof answeredBy !== 'string') throw expected('"answeredBy": a string');
   if (final !== undefined && typeof final !== 'boolean') throw expected('"final": true or false');
+  const errorKind = errorKinds.find((kind) => kind === parsed['errorKind']);
   return {
     index,
     process,
@@ -63,6 +64,7 @@ function parseOp(text: string, { file, line, expectedIndex }: Position): Op {
     timeNs,
     ...(key === undefined ? {} : { key }),
     ...(error === undefined ? {} : { error }),
+    ...(errorKind === undefined ? {} : { errorKind }),
     ...(node === undefined ? {} : { node }),
     ...(answeredBy === undefined ? {} : { answeredBy }),
     ...((typeof revision === 'number' || (typeof revision === 'string' && /^\d+$/.test(revision))) && { revision }),

@@ -23,16 +23,26 @@ test('the result of the session is returned, even if it is not a promise', async
 test.each([Number.NaN, [['r', 1, [2, Number.NaN]]]])('a client that returns %o has read nothing', async (value) => {
   const odd = endpointWith(async () => value);
   const error = 'the client returned NaN, which is not a valid value';
-  expect(await odd.attempt(attempt('read'), timeoutMs)).toEqual({ kind: 'rejected', error, refusedBy: 'node' });
+  expect(await odd.attempt(attempt('read'), timeoutMs)).toEqual({
+    kind: 'rejected',
+    error,
+    errorKind: 'unknown',
+    refusedBy: 'node',
+  });
 });
 
 test('only a definite failure means that a write had no effect', async () => {
   const refused = endpointWith(() => Promise.reject(new DefiniteFailure('read-only')));
-  expect(await refused.attempt(attempt('write', 1), timeoutMs)).toEqual({ kind: 'rejected', error: 'read-only' });
+  expect(await refused.attempt(attempt('write', 1), timeoutMs)).toEqual({
+    kind: 'rejected',
+    error: 'read-only',
+    errorKind: 'unknown',
+  });
   const broken = endpointWith(() => Promise.reject(new Error('connection reset')));
   expect(await broken.attempt(attempt('write', 1), timeoutMs)).toEqual({
     kind: 'indefinite',
     error: 'connection reset',
+    errorKind: 'unknown',
     sent: true,
   });
 });
@@ -40,7 +50,7 @@ test('only a definite failure means that a write had no effect', async () => {
 test('a write without a response may have taken effect, but a read has no effect', async () => {
   const silent = endpointWith(never);
   expect(await silent.attempt(attempt('write', 1), 10)).toMatchObject({ kind: 'indefinite', sent: true });
-  expect(await silent.attempt(attempt('read'), 10)).toMatchObject({ kind: 'rejected' });
+  expect(await silent.attempt(attempt('read'), 10)).toMatchObject({ kind: 'rejected', errorKind: 'timeout' });
 });
 
 test('attempts that overlap or belong to different workloads get their own sessions, and all are closed', async () => {
@@ -81,6 +91,7 @@ test('an operation is not sent if there is no connection', async () => {
   expect(await endpoint.attempt(attempt('write', 1), timeoutMs)).toEqual({
     kind: 'indefinite',
     error: 'not connected: refused',
+    errorKind: 'unknown',
     sent: false,
     refusedBy: 'node',
   });
@@ -88,6 +99,7 @@ test('an operation is not sent if there is no connection', async () => {
   expect(await late.attempt(attempt('read'), timeoutMs)).toEqual({
     kind: 'indefinite',
     error: 'refused',
+    errorKind: 'unsent',
     sent: false,
     refusedBy: 'node',
   });
@@ -113,4 +125,13 @@ test.each([
 ])('an error with the HTTP status %i is refused by the %s', async (status, refusedBy) => {
   const endpoint = endpointWith(() => Promise.reject(Object.assign(new Error('no'), { status })));
   expect(await endpoint.attempt(attempt('write', 1), timeoutMs)).toMatchObject({ kind: 'indefinite', refusedBy });
+});
+
+test.each([
+  [{ errorKind: 'not-leader', status: 500 }, 'not-leader'],
+  [{ code: '25006' }, 'not-leader'],
+  [{ cause: Object.assign(new Error('no'), { syscall: 'read' }) }, 'closed'],
+])('an error with the fields %j has the kind %s', async (fields, errorKind) => {
+  const endpoint = endpointWith(() => Promise.reject(Object.assign(new Error('timeout'), fields)));
+  expect(await endpoint.attempt(attempt('read'), timeoutMs)).toMatchObject({ errorKind });
 });

@@ -1,5 +1,6 @@
 import { errorMessage } from '#foundation';
 import { DefiniteFailure, type Session } from '../definition.ts';
+import { errorKindOf, withKind } from './error-kind.ts';
 
 /** One connection to an SQL server, as the transactions of `append` use it. */
 export type SqlConnection = Readonly<{
@@ -34,7 +35,10 @@ export function sqlTransactions(connection: SqlConnection): Session {
         if (isCommitting && !isUndone(error)) throw error;
         // Some errors undo one statement only. Without a connection this fails too, and then the session is replaced.
         await run('rollback');
-        throw new DefiniteFailure(errorMessage(error));
+        throw withKind(
+          new DefiniteFailure(errorMessage(error)),
+          errorKindOf(error) === 'not-leader' ? 'not-leader' : 'answer',
+        );
       }
     },
     close,

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { NotConnected } from '../definition.ts';
+import { withKind } from './error-kind.ts';
 
 /** The first answer in the received data: its request, and its length in bytes. */
 export type Answer<T> = Readonly<{ id: string | number; answer: T; bytes: number }>;
@@ -27,7 +28,7 @@ export class TcpConnection<T> {
     socket.on('error', (error) => this.#fail(error));
     socket.on('close', () => this.#fail(new Error('the server closed the connection')));
     socket.setTimeout(silenceMaxMs, () => {
-      if (this.#waiting.size > 0) socket.destroy(new Error(`no answer within ${silenceMaxMs} ms`));
+      if (this.#waiting.size > 0) socket.destroy(withKind(new Error(`no answer within ${silenceMaxMs} ms`), 'timeout'));
     });
   }
 
@@ -81,7 +82,7 @@ export class TcpConnection<T> {
   }
 
   #fail(error: Error): void {
-    this.#end ??= error;
+    this.#end ??= withKind(error, 'closed');
     for (const { reject } of this.#waiting.values()) reject(error);
     this.#waiting.clear();
   }

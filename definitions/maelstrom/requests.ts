@@ -1,5 +1,6 @@
 import { messagesOf } from '#checker';
 import { isObject } from '#foundation';
+import { withKind } from '../clients/error-kind.ts';
 import { DefiniteFailure } from '../definition.ts';
 import { canonicalText, printExactly } from './exact-json.ts';
 import { type Body, quoted } from './message.ts';
@@ -40,7 +41,7 @@ export function resultOf({ body, result = () => null }: Exchange, reply: Body): 
   if (type === 'error') {
     if (code === noSuchKey && body['type'] === 'read' && 'key' in body) return null;
     const message = `error ${printExactly(code)}${typeof text === 'string' ? `: ${quoted(text)}` : ''}`;
-    throw definiteCodes.includes(code) ? new DefiniteFailure(message) : new Error(message);
+    throw withKind(definiteCodes.includes(code) ? new DefiniteFailure(message) : new Error(message), 'answer');
   }
   const value = type === `${String(body['type'])}_ok` ? result(reply) : undefined;
   if (value === undefined)

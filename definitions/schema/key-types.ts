@@ -394,7 +394,7 @@ export type YamlDefinition = DefinitionData &
     headers?: Readonly<Record<string, string>>;
     tls?: Readonly<{ ca: string; cert?: string; key?: string }>;
     fail?: readonly number[];
-    notLeader?: readonly number[];
+    notLeader?: readonly number[] | Readonly<{ status?: readonly number[]; text?: string }>;
     missing?: readonly number[] | Readonly<{ status?: readonly number[]; text?: string }>;
     client?: string;
     workloads?: readonly string[];

@@ -72,6 +72,10 @@ const missingKeys = {
   status: optional(missingStatuses, 'The HTTP status of that answer.'),
   text: optional(textLike(/\S/, 'a text, such as "not found"'), 'A text that the body of that answer contains.'),
 };
+const followerKeys = {
+  status: optional(list(wholeNumber(300, 599), 1), 'Their statuses.'),
+  text: optional(textLike(/\S/, 'a text, such as "not the leader"'), 'A part of their error.'),
+};
 
 const claimKeys = {
   file: claimsFile,
@@ -271,7 +275,10 @@ const topKeys: is.Shape = {
     'PEM files for HTTPS.',
   ),
   fail: optional(statuses, 'Statuses after which a request certainly had no effect.'),
-  notLeader: optional(statuses, 'Statuses with which followers reject requests.'),
+  notLeader: optional(
+    either(statuses, fields(followerKeys, unknownKey(followerKeys))),
+    'How followers reject requests.',
+  ),
   missing: optional(
     either(missingStatuses, fields(missingKeys, unknownKey(missingKeys))),
     'The answer for a missing key or lease (default: 404).',

@@ -4,6 +4,7 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { clientPort } from './client-port.ts';
+import { followerAnswer } from './follower-answer.ts';
 import { onlyRequest } from './http-client.ts';
 import { HttpRoutes } from './http-routes.ts';
 import { HttpSession } from './http-session.ts';
@@ -97,7 +98,7 @@ export function requestSender(
   return (at, settings, { signal, values = {}, mayPassOn = false }) => {
     const routes = new HttpRoutes();
     for (const node of mayPassOn ? (at.cluster ?? []) : []) routes.nodes.add(node);
-    const notLeader = mayPassOn ? (keys.notLeader ?? []) : [];
+    const notLeader = mayPassOn ? followerAnswer(keys) : null;
     const register = { ...requests, port: keys.port ?? null, tls, fail: [], notLeader };
     const cluster = { routes, usualTraits: null };
     const session = new HttpSession({ register, at, settings, values, secrets: secretsOf(settings), cluster });

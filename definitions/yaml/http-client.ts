@@ -4,6 +4,7 @@ import type { Settings } from '../definition.ts';
 import { secretsAmong } from '../nodes/secrets.ts';
 import type { YamlRequest } from '../schema/key-types.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
+import { followerAnswer } from './follower-answer.ts';
 import { HttpRoutes } from './http-routes.ts';
 import { type HttpCluster, type HttpRequests, HttpSession } from './http-session.ts';
 import { missingAnswer } from './missing-answer.ts';
@@ -22,11 +23,11 @@ export type HttpClient = Readonly<{
 /** @throws UsageError */
 export function httpClient(source: YamlSource): HttpClient {
   const { keys, file, folder } = source;
-  const { headers = {}, port = null, fail = [], notLeader = [] } = keys;
+  const { headers = {}, port = null, fail = [] } = keys;
   const common = ['node', 'index', 'number', 'requestId', ...namesIn(keys)];
   checkPlaceholders(file.at('headers'), headers, common);
   const tls = keys.tls === undefined ? null : tlsFields(keys.tls, file.at('tls'), folder);
-  const rules = { port, fail, notLeader, tls, missing: missingAnswer(source) };
+  const rules = { port, fail, notLeader: followerAnswer(keys), tls, missing: missingAnswer(source) };
   const cluster: HttpCluster = { routes: source.routes ?? new HttpRoutes(), usualTraits: null };
   const secretsOf = secretsAmong(keys.secrets ?? []);
   return {

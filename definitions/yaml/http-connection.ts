@@ -1,3 +1,4 @@
+import { withKind } from '../clients/error-kind.ts';
 import { NotConnected } from '../definition.ts';
 import type { HttpAnswer } from './answer-part.ts';
 import { HttpAnswerReader } from './http-answer-reader.ts';
@@ -48,7 +49,9 @@ export class HttpConnection {
         this.#busy.delete(socket);
         if (outcome instanceof Error)
           return reject(
-            delivery.isSent ? outcome : new NotConnected(`no connection to ${address}: ${outcome.message}`),
+            delivery.isSent
+              ? withKind(outcome, 'closed')
+              : new NotConnected(`no connection to ${address}: ${outcome.message}`),
           );
         const idle = this.#idle.get(address) ?? [];
         if (idle.push(socket) > this.#idleMax) idle.shift()?.close();
@@ -76,4 +79,5 @@ export class HttpConnection {
 /** A request was sent, and its time ended. It may still have an effect. */
 export class NoAnswer extends Error {
   override readonly name = 'NoAnswer';
+  readonly errorKind = 'timeout';
 }

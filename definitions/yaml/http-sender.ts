@@ -2,6 +2,7 @@ import type { ClusterNode } from '#interfaces';
 import { DefiniteFailure, NotConnected } from '../definition.ts';
 import type { HttpAnswer } from './answer-part.ts';
 import { clientPort } from './client-port.ts';
+import { type FollowerAnswer, isOfFollower } from './follower-answer.ts';
 import { HttpConnection, NoAnswer } from './http-connection.ts';
 import type { HttpRequest } from './http-request.ts';
 import type { HttpRoutes } from './http-routes.ts';
@@ -17,8 +18,8 @@ export type HttpRules = Readonly<{
   tls: ClientTls | null;
   /** Statuses which mean that a request had no effect. */
   fail: readonly number[];
-  /** Statuses with which a node says that it is not the leader. */
-  notLeader: readonly number[];
+  /** Null: the definition does not say how followers answer. */
+  notLeader: FollowerAnswer | null;
   /** Null or absent: status 404 means that a key is missing. */
   missing?: MissingAnswer | null;
 }>;
@@ -40,6 +41,7 @@ type Destination = Pick<HttpRequest, 'host' | 'port' | 'target'>;
 
 /** A redirect that leaves the cluster, and is not followed. */
 export class RedirectedAway extends DefiniteFailure {
+  readonly errorKind = 'not-leader';
   readonly redirect: number;
 
   constructor(location: string, redirect: number) {
@@ -95,7 +97,7 @@ export class HttpSender {
         throw error;
       });
       if (last instanceof Error) continue;
-      if (!notLeader.includes(last.status) || (missing !== null && isMissing(last, missing))) {
+      if (!isOfFollower(last, notLeader) || (missing !== null && isMissing(last, missing))) {
         if (node !== home && last.status < 300 && (isWrite || order[0] === home)) routes.stay(home, node.name);
         if (node !== home && last.status >= 500 && isWrite) routes.leave(home, node.name);
         return last;

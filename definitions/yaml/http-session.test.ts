@@ -202,3 +202,18 @@ test.each([
   const { definition } = await cluster(plain.replace('{key}\n', `{key}${part}\n`), store);
   expect(definition.without).toEqual(without);
 });
+
+test.each([
+  ['', 500, 'answer'],
+  ['', 421, 'not-leader'],
+  ['', 307, 'not-leader'],
+  ['', 503, 'unavailable'],
+  ['notLeader: []', 503, 'answer'],
+  ['notLeader: 503', 503, 'not-leader'],
+  ['notLeader: { text: moved }', 500, 'not-leader'],
+  ['notLeader: { text: standby }', 500, 'answer'],
+  ['notLeader: { status: 503, text: moved }', 500, 'answer'],
+])('with "%s", the status %i is an error of the kind %s', async (yaml, status, errorKind) => {
+  const { perform } = await cluster(`${yaml}\n${plain}`, () => [status, 'moved after a timeout']);
+  expect(await perform('read')).toMatchObject({ errorKind });
+});

@@ -2,6 +2,7 @@ import { countAsGiven, type ExactCount } from '#checker';
 import { errorMessage, type Secrets } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 import { isSceneKey } from '#workloads';
+import { errorKindOf, withKind } from '../clients/error-kind.ts';
 import { newRequestId } from '../clients/request-id.ts';
 import type { Exchange, WitnessedSession } from '../clients/witnessed-session.ts';
 import { DefiniteFailure, type Settings } from '../definition.ts';
@@ -16,6 +17,7 @@ import {
   wholeBody,
 } from './answer-part.ts';
 import { givenValues } from './drawn-values.ts';
+import { isOfFollower } from './follower-answer.ts';
 import type { HttpLeases, LeaseRequests } from './http-leases.ts';
 import { type HttpLog, performOnLog } from './http-log.ts';
 import type { HttpRoutes } from './http-routes.ts';
@@ -165,13 +167,13 @@ export class HttpSession implements WitnessedSession {
     });
   }
 
-  /** The answer of the node itself. It has no body if `key` does not exist. `isAnswer`: whether a status is no error. */
+  /** The answer of the node itself. It has no body if `key` does not exist. `isAnswer`: whether it is no error. */
   async askOwn(
     line: RequestLine,
-    { key, isAnswer }: Readonly<{ key: string | undefined; isAnswer: (status: number) => boolean }>,
+    { key, isAnswer }: Readonly<{ key: string | undefined; isAnswer: (answer: HttpAnswer) => boolean }>,
   ): Promise<HttpAnswer> {
     const answer = await this.#send(line, key === undefined ? {} : { key }, 'own');
-    if (isAnswer(answer.status)) return answer;
+    if (isAnswer(answer)) return answer;
     return key !== undefined && this.#isMissing(answer, key) ? { ...answer, body: '' } : this.#accepted(answer, line);
   }
 
@@ -213,7 +215,10 @@ export class HttpSession implements WitnessedSession {
     // An error in a body has no value either, so it must not be taken for a key that does not exist.
     const isOdd = traits.some((trait) => cluster.usualTraits?.has(trait) === false) && answer.body.trim() !== '';
     if (success !== false && !(isOdd && valueOf(answer, read) === null)) return answer;
-    throw new Error(`${read.method} ${read.target} was answered with an error instead of a value: ${this.lastAnswer}`);
+    throw withKind(
+      new Error(`${read.method} ${read.target} was answered with an error instead of a value: ${this.lastAnswer}`),
+      'answer',
+    );
   }
 
   /**
@@ -223,7 +228,7 @@ export class HttpSession implements WitnessedSession {
   #isMissing(answer: HttpAnswer, key: string | null): boolean {
     const { register, cluster } = this.#parts;
     const { missing = null, fail, notLeader } = register;
-    if (missing === null) return answer.status === 404 && ![...fail, ...notLeader].includes(404);
+    if (missing === null) return answer.status === 404 && !fail.includes(404) && !isOfFollower(answer, notLeader);
     if (!isMissing(answer, missing)) return false;
     if (missing.text !== null || key === null || answer.status === 404 || answer.status < 300) return true;
     const trait = `missing: ${wordingOf(answer, key)}`;
@@ -258,7 +263,7 @@ export class HttpSession implements WitnessedSession {
     const version = versionPart === null ? '' : await this.#versionOf(key, from);
     const values = { key, requestId, from: JSON.stringify(from), to: JSON.stringify(to), version };
     const answer = await this.#send(cas, values, 'write');
-    if (refusals.includes(answer.status) && !notLeader.includes(answer.status)) {
+    if (refusals.includes(answer.status) && !isOfFollower(answer, notLeader)) {
       throw new DefiniteFailure(`another value (${answer.status})`);
     }
     if (missing !== null && missing.text !== null && isMissing(answer, missing)) throw new DefiniteFailure('no value');
@@ -274,7 +279,7 @@ export class HttpSession implements WitnessedSession {
   /** The version of `expected`. A failure is definite, because nothing was changed yet. */
   async #versionOf(key: string, expected: unknown): Promise<string> {
     const answer = await this.#read({ key }, 'read').catch((error: unknown) => {
-      throw new DefiniteFailure(`not read: ${errorMessage(error)}`);
+      throw withKind(new DefiniteFailure(`not read: ${errorMessage(error)}`), errorKindOf(error));
     });
     const { read, version } = this.#parts.register;
     const found = version === null ? null : literalIn(answer, version);
@@ -315,8 +320,12 @@ export class HttpSession implements WitnessedSession {
     const { status } = answer;
     if (status >= 200 && status < 300 && status !== acceptedOnly) return answer;
     const text = `${method} ${target} was answered with ${status}${this.lastAnswer === '' ? '' : `: ${this.lastAnswer}`}`;
-    throw Object.assign(this.#parts.register.fail.includes(status) ? new DefiniteFailure(text) : new Error(text), {
+    const { fail, notLeader } = this.#parts.register;
+    throw Object.assign(fail.includes(status) ? new DefiniteFailure(text) : new Error(text), {
       status,
+      // A definition that says how followers answer leaves no doubt about other errors of the server.
+      ...(notLeader !== null && status >= 500 && { errorKind: 'answer' }),
+      ...(isOfFollower(answer, notLeader) && { errorKind: 'not-leader' }),
     });
   }
 

@@ -14,6 +14,7 @@ import { keysOfProgram, keysOfRequests } from '../schema/yaml-keys.ts';
 import { speaksField } from '../speaks/speaks-field.ts';
 import { actionFields } from './action-fields.ts';
 import { clientFields } from './client-fields.ts';
+import { followerAnswer } from './follower-answer.ts';
 import { HttpRoutes } from './http-routes.ts';
 import { nodeFields } from './node-fields.ts';
 import { prepareField } from './prepare-field.ts';
@@ -71,10 +72,12 @@ function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
     const name = names.find((one) => keys[one] !== undefined);
     if (name !== undefined) throw file.at(name).error(`"${name}" has no effect ${why}`);
   };
+  // The errors of a client program have a text, but no status.
+  const unused = keysOfRequests.filter((key) => key !== 'notLeader' || followerAnswer(keys)?.status !== undefined);
   if (keys.client === undefined) refuse(keysOfProgram, 'without "client"; add it, or remove this key.');
   else
     refuse(
-      [...requestKeys, ...(textsIn(keys).some(isRequestLine) ? [] : keysOfRequests)],
+      [...requestKeys, ...(textsIn(keys).some(isRequestLine) ? [] : unused)],
       'with "client"; remove one of them.',
     );
   if (isExternal(keys)) {

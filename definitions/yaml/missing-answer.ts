@@ -1,4 +1,5 @@
 import type { HttpAnswer } from './answer-part.ts';
+import { followerAnswer, isOfFollower } from './follower-answer.ts';
 import type { YamlSource } from './node-fields.ts';
 
 /** The answer to a read of a key that does not exist. No statuses: any. `text`: a part of its body; null: any body. */
@@ -9,10 +10,14 @@ export const missingAdvice: string =
   'If this answer means that the key is missing, say so: "missing: STATUS" or "missing: { text: TEXT }".';
 
 /** Reads the key `missing`; null: there is none. @throws UsageError */
-export function missingAnswer({ keys: { missing, notLeader = [] }, file }: YamlSource): MissingAnswer | null {
+export function missingAnswer({ keys, file }: YamlSource): MissingAnswer | null {
+  const { missing } = keys;
   if (missing === undefined) return null;
   const { status: statuses = [], text = null } = 'length' in missing ? { status: missing } : missing;
-  const unclear = statuses.find((status) => status === 200 || notLeader.includes(status));
+  const follower = followerAnswer(keys);
+  const unclear = statuses.find(
+    (status) => status === 200 || isOfFollower({ status, body: follower?.text ?? '' }, follower),
+  );
   if (text !== null || (statuses.length > 0 && unclear === undefined)) return { statuses, text };
   const why = unclear === undefined ? '"missing" is empty' : `other answers have the status ${unclear} too`;
   throw file

@@ -13,6 +13,7 @@ import { answeredInTime, answersInTime } from './answers-in-time.ts';
 import { askProgram } from './ask-program.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { clientCommand } from './client-command.ts';
+import { followerAnswer, isOfFollower } from './follower-answer.ts';
 import { type HttpClient, onlyRequest } from './http-client.ts';
 import { namesIn, type YamlSource } from './node-fields.ts';
 import { patientAtFirst } from './patient-at-first.ts';
@@ -77,11 +78,12 @@ function requestProbe(given: Given, { name, place, source: { keys }, http }: Con
   }
   const line = http.parse({ request, headers }, place, name === 'localRead' ? ['key'] : []);
   const open = http.opener(onlyRequest(line));
-  const saysNo = (code: number): boolean =>
+  const saysNo = (answer: HttpAnswer): boolean =>
     status === undefined
-      ? name === 'leader' && (keys.notLeader?.includes(code) === true || (code >= 300 && code < 400))
-      : !status.includes(code) && code !== serverError;
-  const isAnswer = (code: number): boolean => saysNo(code) || status?.includes(code) === true;
+      ? name === 'leader' &&
+        (isOfFollower(answer, followerAnswer(keys)) || (answer.status >= 300 && answer.status < 400))
+      : !status.includes(answer.status) && answer.status !== serverError;
+  const isAnswer = (answer: HttpAnswer): boolean => saysNo(answer) || status?.includes(answer.status) === true;
   // The stored runs of other definitions repeat only with the usual timeout.
   const isPatient = name === 'ready' && (keys.look === true || keys.marks !== undefined);
   const patient = patientAtFirst<Awaited<ReturnType<Probe['ask']>>>();
@@ -98,7 +100,7 @@ function requestProbe(given: Given, { name, place, source: { keys }, http }: Con
           if (name === 'ready' && (port ?? status) === undefined)
             return session.ready().then(() => ({ ...answerWith(''), verdict: true }));
           const answer = await session.askOwn(line, { key, isAnswer });
-          if (saysNo(answer.status)) return { ...answer, body: `status ${answer.status}`, verdict: false };
+          if (saysNo(answer)) return { ...answer, body: `status ${answer.status}`, verdict: false };
           return status !== undefined && line.part === null ? { ...answer, verdict: true } : answer;
         },
       ),

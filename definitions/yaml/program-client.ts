@@ -7,6 +7,7 @@ import { answersInTime } from './answers-in-time.ts';
 import { clientCommand } from './client-command.ts';
 import { clientPort } from './client-port.ts';
 import { connected } from './connected.ts';
+import { followerAnswer } from './follower-answer.ts';
 import type { YamlSource } from './node-fields.ts';
 import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
 import { tryLog } from './try-log.ts';
@@ -40,6 +41,7 @@ export function programOpener(source: YamlSource): ProgramOpener | null {
         folder,
         secrets: secretsOf(s),
         workload,
+        followerText: followerAnswer(keys)?.text,
         hasNumberKeys: hasNumberKeys && workload !== ownWorkloadName,
       });
 }

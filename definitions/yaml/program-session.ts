@@ -18,6 +18,8 @@ export type ClientProgram = Readonly<{
   hasNumberKeys?: boolean;
   /** The program gets them in its environment, and they are hidden in its output (default: none). */
   secrets?: Secrets;
+  /** An error with this text means "not the leader" (default: none does). */
+  followerText?: string | undefined;
 }>;
 
 /** The program's output is not a valid result. */
@@ -30,7 +32,13 @@ export class EndedError extends Error {
   override readonly name = 'EndedError';
 }
 
-type Result = Readonly<{ type: 'ok' | 'fail' | 'info'; value?: unknown; error?: unknown; node?: unknown }>;
+type Result = Readonly<{
+  type: 'ok' | 'fail' | 'info';
+  value?: unknown;
+  error?: unknown;
+  errorKind?: unknown;
+  node?: unknown;
+}>;
 
 /**
  * A client in any language. It reads operations from its standard input and writes their results to its standard output,
@@ -42,11 +50,13 @@ export class ProgramSession implements Session {
   readonly #secrets: Secrets;
   readonly #workload: string;
   readonly #hasNumberKeys: boolean;
+  readonly #followerText: string | undefined;
   #answer: PromiseWithResolvers<string> | null = null;
   #lastError = '';
   #end: Error | null = null;
 
-  constructor({ command, folder, secrets = {}, workload, hasNumberKeys = false }: ClientProgram) {
+  constructor({ command, folder, secrets = {}, workload, hasNumberKeys = false, followerText }: ClientProgram) {
+    this.#followerText = followerText;
     this.#workload = workload;
     this.#hasNumberKeys = hasNumberKeys;
     this.#secrets = secrets;
@@ -108,7 +118,9 @@ export class ProgramSession implements Session {
     if (result.type === 'ok')
       return withKeys(result.value ?? null, new Map(keys.map((name) => [keyNumber(name), name])));
     const error = typeof result.error === 'string' ? result.error : 'the client program gave no reason';
-    throw result.type === 'fail' ? new DefiniteFailure(error) : new Error(error);
+    const isFollower = this.#followerText !== undefined && error.includes(this.#followerText);
+    const errorKind = isFollower ? 'not-leader' : result.errorKind;
+    throw Object.assign(result.type === 'fail' ? new DefiniteFailure(error) : new Error(error), { errorKind });
   }
 
   close(): void {

@@ -32,7 +32,14 @@ export class FollowingEndpoint implements Endpoint {
     if (host === '') {
       const receipt = { node: null, isPassedOn: false, answers: [] };
       const error = `${this.node} is not running`;
-      return Promise.resolve({ kind: 'indefinite', error, sent: false, refusedBy: 'node', receipt });
+      return Promise.resolve({
+        kind: 'indefinite',
+        error,
+        errorKind: 'unsent',
+        sent: false,
+        refusedBy: 'node',
+        receipt,
+      });
     }
     this.#current ??= { host, endpoint: this.#parts.connect(address) };
     const { key } = attempt;

@@ -59,6 +59,7 @@ export function stopFacts(sources: StopSources): Stop | null {
     attempts: failed.length,
     nodes: quorum,
     lastError: failed.at(-1)?.error ?? '',
+    lastErrorKind: ops[failed.at(-1)?.completeIndex ?? -1]?.errorKind,
     faults: faults
       .map((fault) => describeFault(fault))
       .map(({ text, targets }) => (text.includes(targets) ? text : `${text} (${targets})`)),

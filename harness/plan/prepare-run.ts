@@ -86,6 +86,7 @@ export function prepareRun<Asked, Own extends object>(
     triesEachKind: true,
     judgesRefusals: true,
     judgesReach: true,
+    recordsErrorKinds: true,
     readsEveryKey: true,
     sparesDeadNodes: true,
     ...(system.hasFinalCheck === true && { testsCheck: true }),

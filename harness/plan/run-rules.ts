@@ -7,7 +7,7 @@ export type RunRules = Readonly<{
   /** What tells whether a healthy system may refuse an operation: the data of the history, or the words of the error. */
   refusals: 'data' | 'words';
   /** What the history leaves out of the answers of clients. */
-  unrecorded: readonly ('refusedBy' | 'deniedWith')[];
+  unrecorded: readonly ('refusedBy' | 'deniedWith' | 'errorKind')[];
   /** What the roles need not show: that each works, that work reaches it after its fault, and that it is in no restart loop. */
   unjudged: readonly ('activity' | 'reach' | 'loops')[];
   /** How long the check of `eventually` is tried before the faults. With `never`, it is not tested at all, and its first pass decides. */
@@ -42,6 +42,7 @@ const todaysRules: RunRules = {
 };
 
 type Switch =
+  | 'recordsErrorKinds'
   | 'judgesReach'
   | 'readsEveryKey'
   | 'sparesDeadNodes'
@@ -56,6 +57,7 @@ export type PlanSwitches = Readonly<Partial<Record<Switch, boolean>>>;
 
 /** What differs in a plan that lacks a switch. A later row overrides an earlier one. */
 const withoutSwitch: Readonly<Record<Switch, (rules: RunRules) => Partial<RunRules>>> = {
+  recordsErrorKinds: ({ unrecorded }) => ({ unrecorded: [...unrecorded, 'errorKind'] }),
   judgesReach: ({ unrecorded, unjudged }) => ({
     unrecorded: [...unrecorded, 'deniedWith'],
     unjudged: [...unjudged, 'reach', 'loops'],

@@ -1,4 +1,4 @@
-import type { Op } from '#checker';
+import type { ErrorKind, Op } from '#checker';
 
 /** Time after the end of all faults within which a cluster should serve its clients again. */
 export const recoveryMs = 20_000;
@@ -8,7 +8,15 @@ export const oldAddressMs = 33_000;
 export const attemptsMin = 3;
 
 /** Attempts that all failed. `forMs`: from the start of the first to the start of the last. `nodes`: where they were sent. */
-export type Outage = Readonly<{ forMs: number; attempts: number; nodes: readonly string[]; lastError: string }>;
+export type Outage = Readonly<{
+  forMs: number;
+  attempts: number;
+  nodes: readonly string[];
+  lastError: string;
+  lastErrorKind?: ErrorKind | undefined;
+  /** Of one node: it may be a correct follower. */
+  mayFollow?: boolean;
+}>;
 
 /** The failures since the last success. */
 export type FailureStreak = Readonly<{
@@ -20,10 +28,13 @@ export type FailureStreak = Readonly<{
   attempts: number;
   nodes: Set<string>;
   lastError: string;
+  lastErrorKind: ErrorKind | undefined;
 }>;
 
 /** A longer time without an attempt says nothing about the cluster, so the count begins again. */
 const gapMsMax = 5000;
+/** A refusal comes sooner than this. */
+const waitMsMin = 500;
 
 /** The streak after one more failure, given by the two lines of its operation. */
 export function extended(
@@ -43,15 +54,21 @@ export function extended(
     attempts: attempts + 1,
     nodes: nodes.add(node),
     lastError: end.error ?? '',
+    lastErrorKind: end.errorKind,
   };
 }
 
-export function outageOf({ firstNs, lastNs, attempts, nodes, lastError }: FailureStreak): Outage {
-  return { forMs: (lastNs - firstNs) / 1e6, attempts, nodes: [...nodes].toSorted(), lastError };
+export function outageOf({ firstNs, lastNs, attempts, nodes, lastError, lastErrorKind }: FailureStreak): Outage {
+  return { forMs: (lastNs - firstNs) / 1e6, attempts, nodes: [...nodes].toSorted(), lastError, lastErrorKind };
 }
 
 /** Null: the streak has not lasted for 20 s, or is still excused. */
 export function longOutage(streak: FailureStreak | undefined): Outage | null {
   const outage = streak === undefined || streak.isExcused ? null : outageOf(streak);
   return outage !== null && outage.forMs >= recoveryMs && outage.attempts >= attemptsMin ? outage : null;
+}
+
+/** Whether an operation took so long that a time limit of its client or its server may have ended it. */
+export function hasWaited(invoke: Op, end: Op, leastMs: number = waitMsMin): boolean {
+  return end.timeNs - invoke.timeNs >= leastMs * 1e6;
 }

@@ -1,7 +1,18 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
 import { accessOf, type Workload } from '#workloads';
-import { attemptsMin, extended, type FailureStreak, longOutage, type Outage, outageOf } from './failure-streak.ts';
+import type { RunRules } from '../plan/run-rules.ts';
+import { earlierWords } from './earlier-errors.ts';
+import {
+  attemptsMin,
+  extended,
+  type FailureStreak,
+  hasWaited,
+  longOutage,
+  type Outage,
+  outageOf,
+} from './failure-streak.ts';
+import type { Period } from './followers.ts';
 import { KnownObjects } from './known-objects.ts';
 import { isTaking } from './object-access.ts';
 
@@ -33,12 +44,13 @@ type Kind = {
 };
 
 /** `excusedUntilNs`: as in `Outages`. */
-type Moment = Readonly<{ began: 'before' | 'during' | 'after'; isServed: boolean; excusedUntilNs: number }>;
+type Moment = Readonly<{ began: Period; isServed: boolean; excusedUntilNs: number }>;
 
 /** `answer`: a healthy cluster ends the operation in this way too. `refusal`: it does not. `unclear`: it may. */
 type Failure = 'answer' | 'unclear' | 'refusal';
 
-export const isTimeout: RegExp = /time.?out|timed out/i;
+/** An `acquire` that fails sooner has not waited for its lock. */
+const lockWaitMsMin = 50;
 
 /**
  * Follows each kind of operation of a run, such as `send` and `commit`, and finds those that do not work again after the final heal. Only a
@@ -53,14 +65,14 @@ export class OperationKinds {
   /** The locks that may be held for ever, because an operation on them has an unknown outcome. */
   readonly #unsureLocks = new Set<string>();
 
-  /** `isMixed`: the run has several workloads. `judgesRefusals`: as in the plan. */
+  /** `isMixed`: the run has several workloads. */
   constructor(
     nodes: readonly string[],
-    { isMixed, judgesRefusals }: Readonly<{ isMixed: boolean; judgesRefusals: boolean }>,
+    { isMixed, refusals }: Readonly<{ isMixed: boolean }> & Pick<RunRules, 'refusals'>,
   ) {
     this.#nodes = nodes;
     this.#isMixed = isMixed;
-    this.#objects = judgesRefusals ? new KnownObjects() : null;
+    this.#objects = refusals === 'data' ? new KnownObjects() : null;
   }
 
   /**
@@ -100,7 +112,7 @@ export class OperationKinds {
     this.#objects?.begin(part, invoke);
   }
 
-  /** Takes the two lines of an operation. `began`: before the first fault, during the faults, or after the final heal. */
+  /** Takes the two lines of an operation. */
   take(part: Workload, [invoke, end]: readonly [Op, Op], moment: Moment): void {
     const { began, isServed, excusedUntilNs } = moment;
     const { f, key = '', final = false } = invoke;
@@ -113,7 +125,7 @@ export class OperationKinds {
     if (began === 'before' && kind.wasAdmitted === true) kind.wasAdmitted = deniedWith === undefined;
     if (began === 'after' && kind.wasAdmitted === true && isLockedOut(part, invoke, end)) {
       const { error = `status ${deniedWith}, which it never got before the faults` } = end;
-      const refused: Op = { ...end, type: 'fail', refusedBy: 'node', error };
+      const refused: Op = { ...end, type: 'fail', refusedBy: 'node', error, errorKind: 'answer' };
       follow(kind, [invoke, refused], 'refusal', excusedUntilNs);
       return this.#takeAtNode(kind, [invoke, refused], { ...moment, isServed: false });
     }
@@ -123,7 +135,7 @@ export class OperationKinds {
     kind.hasWorked ||= isServed;
     kind.wasTried ||= began === 'before';
     if (began === 'before' && !isServed && this.#isUsual(kind, end)) kind.usualErrors.add(this.#wording(end));
-    const failure = isServed ? null : isDue ? 'refusal' : this.#failureOf(part, kind, end);
+    const failure = isServed ? null : isDue ? 'refusal' : this.#failureOf(part, kind, [invoke, end]);
     const works = failure === null || (failure === 'answer' && (mayBeHeld || part.isCustom === true));
     const status = isServed && part.operations[f]?.answersStatus === true ? Number(end.value) : null;
     if (began === 'before' && status !== null) kind.usualStatus = Math.max(kind.usualStatus ?? 0, status);
@@ -148,7 +160,7 @@ export class OperationKinds {
     const isRefused = !isServed && isOwn && !mayBeOfData(end);
     if (began === 'before' && isRefused) kind?.usualErrors.add(this.#wording(end));
     if (began === 'after' && kind !== undefined)
-      follow(kind, [invoke, end], isRefused ? 'refusal' : null, excusedUntilNs);
+      follow(kind, [invoke, end], isRefused && end.errorKind !== 'not-leader' ? 'refusal' : null, excusedUntilNs);
   }
 
   #kindOf(part: Workload, invoke: Op): Kind {
@@ -164,17 +176,26 @@ export class OperationKinds {
   }
 
   /** Of a custom workload, only the reads and writes of a data model have a known meaning. */
-  #failureOf(part: Workload, { usualErrors }: Kind, end: Op): Failure {
-    const { f, type, error = '' } = end;
+  #failureOf(part: Workload, { usualErrors }: Kind, [invoke, end]: readonly [Op, Op]): Failure {
+    const { f, type, error = '', errorKind } = end;
     const { holdsLocks = false, isCustom = false, operations } = part;
     // A client may wait for a lock until its time is up.
-    if (holdsLocks && f === 'acquire' && isTimeout.test(error)) return 'answer';
+    if (holdsLocks && f === 'acquire') {
+      if (errorKind === undefined ? earlierWords.timeout.test(error) : errorKind === 'timeout') return 'answer';
+      const mayHaveWaited = errorKind === 'answer' || errorKind === 'unavailable' || errorKind === 'unknown';
+      if (mayHaveWaited && hasWaited(invoke, end)) return 'answer';
+      if (mayHaveWaited && !mayBeOfData(end) && hasWaited(invoke, end, lockWaitMsMin)) return 'unclear';
+    }
     const isOpaque = isCustom ? operations[f]?.refusedBy !== 'node' : holdsLocks && type === 'fail';
     if (!isOpaque && (type !== 'fail' || !(operations[f]?.refusedBy === 'value' || isTaking(part, f))))
       return 'refusal';
     const isUsual = usualErrors.has(this.#wording(end));
     if (this.#objects === null)
-      return type === 'fail' && (isUsual || hasWordsOfAnswer(error)) ? 'answer' : isOpaque ? 'unclear' : 'refusal';
+      return type === 'fail' && (isUsual || earlierWords.ofData.test(error))
+        ? 'answer'
+        : isOpaque
+          ? 'unclear'
+          : 'refusal';
     if (!mayBeOfData(end)) return isCustom && isUsual ? 'unclear' : 'refusal';
     // The time before the faults may be too short to show how a held lock is refused.
     return isUsual || (!isCustom && usualErrors.size === 0) ? 'answer' : 'unclear';
@@ -225,9 +246,4 @@ function lossOf({ name, f, hasWorked, isBack, failures, refusals }: Kind, nodeCo
 
 function mayBeOfData({ type, refusedBy = type === 'fail' ? 'value' : 'node' }: Op): boolean {
   return refusedBy === 'value';
-}
-
-/** Plans without `judgesRefusals` know a lost comparison, an empty queue and a held lock by these words. */
-function hasWordsOfAnswer(error: string): boolean {
-  return /another value|no value|mismatch|empty|held/i.test(error);
 }

@@ -50,7 +50,7 @@ test.each<[string, readonly TimedCall[], string?]>([
   ['dequeues', failing('dequeue', [11, 40]), 'single-queue'],
   ['a lock that is held', failing('acquire', [11, 40]), 'single-lock'],
   ['a limit of the system', failing('add', [11, 40], { error: 'list-full' }), 'single-set'],
-  ['a follower', failing('read', [11, 40], { error: 'not the leader' })],
+  ['a follower in a history of an earlier release', failing('read', [11, 40], { error: 'not the leader' })],
 ])('no outage: %s', (_, calls, workload) => {
   const outages = outagesOf(calls, workload);
   expect([outages.withoutWrites, outages.silentNodes.size]).toEqual([null, 0]);
@@ -82,4 +82,40 @@ test('if a node refused its clients before any fault, refusals count as answers,
 test('a node is not silent if its requests fail at another node', () => {
   const silent = (more: Partial<TimedCall>): number => outagesOf(failing('read', [11, 40], more)).silentNodes.size;
   expect([silent({}), silent({ answeredBy: 'n2' })]).toEqual([1, 0]);
+});
+
+const served = (node: string, at = 1): TimedCall => ({ at, f: 'read', node });
+const refused = failing('read', [2, 4], { node: 'n2', errorKind: 'answer' });
+const beforeFaults = {
+  'both served': [served('n1'), served('n2')],
+  'n2 refused': [served('n1'), ...refused],
+  'n2 served and refused': [served('n1'), served('n2'), ...refused],
+  'n2 took only writes': [served('n1'), { ...served('n2'), f: 'write' }, ...refused],
+  'the leader changed': [
+    served('n1'),
+    ...refused,
+    served('n2', 4.1),
+    ...refused.map((call) => ({ ...call, node: 'n1', at: 4.5 })),
+  ],
+  'n2 was not asked': [served('n1')],
+};
+
+test.each([
+  ['both served', 'answer', 'stuck'],
+  ['both served', 'unknown', 'stuck'],
+  ['both served', 'unavailable', 'doubtful'],
+  ['both served', 'not-leader', 'a follower'],
+  ['n2 refused', 'answer', 'a follower'],
+  ['n2 refused', 'closed', 'stuck'],
+  ['n2 served and refused', 'answer', 'stuck'],
+  ['n2 took only writes', 'answer', 'a follower'],
+  ['the leader changed', 'unknown', 'a follower'],
+  ['n2 was not asked', 'answer', 'doubtful'],
+  ['n2 was not asked', 'timeout', 'stuck'],
+] as const)('if %s before the faults, n1 with errors of the kind %s is %s, in any words', (before, errorKind, is) => {
+  for (const error of ['damaged', 'moved', 'block 421', 'not the leader', 'timeout', 'connection closed']) {
+    const calls = [...beforeFaults[before], served('n2', 12), ...failing('read', [11, 40], { error, errorKind })];
+    const silent = outagesOf(calls).silentNodes.get('n1');
+    expect(silent === undefined ? 'a follower' : silent.mayFollow === true ? 'doubtful' : 'stuck').toBe(is);
+  }
 });

@@ -3,18 +3,15 @@ import type { SystemProfile } from '#interfaces';
 import { clientNodes, movesNodes, type NemesisEvent } from '#nemesis';
 import type { Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { type PlanSwitches, runRules } from '../plan/run-rules.ts';
 import { extended, type FailureStreak, longOutage, type Outage, oldAddressMs } from './failure-streak.ts';
+import { Followers } from './followers.ts';
 import { keysWritten } from './object-access.ts';
 import { OperationKinds } from './operation-kinds.ts';
 import type { RunWorkload } from './workloads.ts';
 
 /** With fewer writes for each node, chance could explain that all have failed. */
 export const writesEach = 10;
-
-/** The node works, and sends the client to another one. */
-const isNotLeader = /\b(not|no longer)[\s_-]*(the |a |writable ?)?(leader|primary|master)|\b421\b|\bmoved\b|redirect/i;
-/** The request got no response at all. */
-const isUnanswered = /time.?out|timed out|connect|ECONN|socket|closed/i;
 
 /** Follows a history, and finds the times after the final heal in which the cluster took no write, or a node answered nothing. */
 export class Outages {
@@ -26,11 +23,8 @@ export class Outages {
   readonly #hasFinalReads: boolean;
   readonly #limitErrors: readonly string[];
   readonly #invoked = new Map<number, Op>();
-  /** The nodes that have served an operation at any time. */
-  readonly #served = new Set<string>();
-  readonly #asked = new Set<string>();
-  /** Whether a node had refused everything before the first fault. Then a refusal may mean "not the leader", in any words. */
-  #hasRoles: boolean | undefined;
+  readonly #followers = new Followers();
+  #hasFaults = false;
   readonly #ofNodes = new Map<string, FailureStreak>();
   readonly #silent = new Map<string, Outage>();
   #ofWrites: FailureStreak | undefined;
@@ -40,12 +34,12 @@ export class Outages {
   #earlier: Outage | null = null;
 
   constructor(
-    plan: Pick<RunPlan, 'nodes' | 'roles' | 'judgesRefusals'>,
+    plan: Pick<RunPlan, 'nodes' | 'roles'> & PlanSwitches,
     { parts, partOf }: Pick<RunWorkload, 'parts' | 'partOf'>,
     { limitErrors = [] }: Pick<SystemProfile, 'limitErrors'>,
   ) {
     const nodes = clientNodes(plan);
-    this.kinds = new OperationKinds(nodes, { isMixed: parts.length > 1, judgesRefusals: plan.judgesRefusals === true });
+    this.kinds = new OperationKinds(nodes, { isMixed: parts.length > 1, refusals: runRules(plan).refusals });
     this.#limitErrors = limitErrors;
     this.#nodeCount = nodes.length;
     this.#partOf = partOf;
@@ -74,7 +68,12 @@ export class Outages {
 
   /** The nodes that answered nothing for 20 s. */
   get silentNodes(): ReadonlyMap<string, Outage> {
-    return this.#silent;
+    return new Map(
+      [...this.#silent].map(([node, outage]) => [
+        node,
+        this.#followers.mayExplain(outage) ? { ...outage, mayFollow: true } : outage,
+      ]),
+    );
   }
 
   /** Whether a node has stopped answering less than 20 s ago, and no final read will ask it. */
@@ -86,7 +85,7 @@ export class Outages {
   take(op: Op): void {
     const { process, type, f, timeNs, error = '' } = op;
     if (process === 'nemesis') {
-      this.#hasRoles ??= this.#asked.size > this.#served.size;
+      this.#hasFaults = true;
       if (f === 'heal-all') this.#healedNs = timeNs;
       if (isMove(op.value as NemesisEvent | null)) this.#excusedUntilNs = timeNs + oldAddressMs * 1e6;
       return;
@@ -99,12 +98,13 @@ export class Outages {
     const invoke = this.#invoked.get(process) ?? op;
     this.#invoked.delete(process);
     const { node = '', final = false } = invoke;
-    this.#asked.add(node);
-    if (type === 'ok') this.#served.add(node);
-    if (error === 'interrupted') return;
     const part = this.#partOf(process);
     const isServed = type === 'ok' || this.#limitErrors.includes(error);
-    const began = invoke.timeNs >= this.#healedNs ? 'after' : this.#hasRoles === undefined ? 'before' : 'during';
+    const began = invoke.timeNs >= this.#healedNs ? 'after' : this.#hasFaults ? 'during' : 'before';
+    const isRead = part.operations[f]?.access === 'read';
+    const isDue = part.operations[f]?.refusedBy === 'node' && (isRead || !part.hasReads);
+    this.#followers.take(node, op, { began, isDue });
+    if (error === 'interrupted') return;
     this.kinds.take(part, [invoke, op], { began, isServed, excusedUntilNs: this.#excusedUntilNs });
     if (began !== 'after') return;
     const isWrite = !final && keysWritten(part, invoke).length > 0;
@@ -116,9 +116,8 @@ export class Outages {
       this.#writtenNs = isServed ? invoke.timeNs : null;
       this.#ofWrites = isServed ? undefined : extended(this.#ofWrites, invoke, op, this.#excusedUntilNs);
     }
-    const isTest = final || part.operations[f]?.access === 'read' || (!this.#hasFinalReads && this.#served.has(node));
-    const isFollower = isNotLeader.test(error) || (this.#hasRoles === true && !isUnanswered.test(error));
-    if (isServed || isFollower) this.#ofNodes.delete(node);
+    const isTest = final || isRead || (!this.#hasFinalReads && this.#followers.hasServed(node));
+    if (isServed || this.#followers.isAnswer(invoke, op)) this.#ofNodes.delete(node);
     // An error of another node, to which the client has gone on, says nothing about this one.
     else if (isTest && (canTell || final) && (op.answeredBy ?? node) === node) {
       const streak = extended(this.#ofNodes.get(node), invoke, op, this.#excusedUntilNs);

@@ -108,7 +108,9 @@ export class DqliteClient {
       if (code !== errors.busy) {
         // A node that loses the leadership also closes the database of each connection.
         this.close();
-        throw code === errors.notLeader ? new DefiniteFailure(problem) : new Error(`${problem} (${code})`);
+        throw code === errors.notLeader
+          ? Object.assign(new DefiniteFailure(problem), { errorKind: 'not-leader' })
+          : new Error(`${problem} (${code})`);
       }
       if (attempt === busyAttemptsMax) throw new DefiniteFailure(problem);
       await sleep(attempt * busyAgainAfterMs);

@@ -3,6 +3,8 @@ import { Refusal, type Reply, replyIn } from './reply.ts';
 
 /** The server returns these errors before it executes the command. */
 const refusedAtOnce = /^(READONLY|MASTERDOWN|LOADING|NOREPLICAS|MISCONF) /;
+/** With these error codes, a server leaves the command to another one. */
+const ofReplica = /^(READONLY|MOVED|ASK|REDIRECT) /;
 
 /** Sends commands to one Redis server or sentinel, in the protocol RESP. */
 export class RedisClient {
@@ -36,7 +38,8 @@ export class RedisClient {
     const parts = words.map((word) => `$${Buffer.byteLength(String(word))}\r\n${word}\r\n`);
     const reply = await this.#connection.ask(this.#asked, `*${words.length}\r\n${parts.join('')}`);
     if (!(reply instanceof Refusal)) return reply;
-    throw refusedAtOnce.test(reply.message) ? new DefiniteFailure(reply.message) : reply;
+    const errorKind = ofReplica.test(reply.message) ? 'not-leader' : 'answer';
+    throw Object.assign(refusedAtOnce.test(reply.message) ? new DefiniteFailure(reply.message) : reply, { errorKind });
   }
 
   close(): void {

@@ -73,7 +73,7 @@ export const healthRows: readonly VerdictRow[] = [
     rule: 'maybeSilentNode',
     verdict: 'unknown',
     isComplaint: true,
-    find: (facts) => withRecoveryDoubt(silentNodesIn(facts), facts),
+    find: (facts) => silentNodesIn(facts, 'unknown'),
   },
   {
     rule: 'maybeLostOperation',

@@ -2,7 +2,7 @@ import type { Op } from '#checker';
 
 /** An operation that begins at a second of the run and takes a millisecond. `output`: the value of its `ok` line (default: the request). */
 export type TimedCall = Readonly<{ at: number; f: string; value?: unknown; output?: unknown; type?: Op['type'] }> &
-  Partial<Pick<Op, 'key' | 'node' | 'answeredBy' | 'final' | 'error' | 'refusedBy' | 'deniedWith'>>;
+  Partial<Pick<Op, 'key' | 'node' | 'answeredBy' | 'final' | 'error' | 'errorKind' | 'refusedBy' | 'deniedWith'>>;
 
 type Line = Omit<Op, 'index'>;
 

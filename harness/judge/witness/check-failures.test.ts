@@ -23,6 +23,8 @@ test('a timed-out write recorded as fail is blamed on the clients, not the nodes
 
 test('a write that the system rejected but still executed is left to the checker', () => {
   expect(checkFailures([...failedWrite('conflict'), ...read], 'my-kv')).toEqual([]);
+  const answered = failedWrite('timed out').map((op): Op => ({ ...op, errorKind: 'answer' }));
+  expect(checkFailures([...answered, ...read], 'my-kv')).toEqual([]);
 });
 
 test('a failed write whose value is never read is not reported', () => {

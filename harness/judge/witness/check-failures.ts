@@ -1,11 +1,6 @@
 import type { Op } from '#checker';
 import { readBy, writtenBy } from './accessed-keys.ts';
 
-/** Connection errors. An operation that ends with one is `fail` only if none of it was sent. */
-const ofConnection = /timeout|timed out|not connected|connection|client-closed|interrupted/i;
-/** These leave no doubt that nothing was sent. */
-const withoutConnection = /not connected|refused/i;
-
 /**
  * Finds operations that were recorded as never sent, although a client read what they wrote. This excludes operations that
  * the system reported as failed but still executed: that is a violation of the system. `definedSystem`: the name of the
@@ -13,7 +8,7 @@ const withoutConnection = /not connected|refused/i;
  */
 export function checkFailures(ops: readonly Op[], definedSystem: string | null): readonly string[] {
   const unsent = ops
-    .filter(({ type, error }) => type === 'fail' && ofConnection.test(error ?? ''))
+    .filter((op) => op.type === 'fail' && isOfConnection(op))
     .flatMap((op) => writtenBy(op).map((written) => ({ op, name: JSON.stringify(written) })));
   if (unsent.length === 0) return [];
   const others = new Set(
@@ -31,7 +26,7 @@ export function checkFailures(ops: readonly Op[], definedSystem: string | null):
     const readAt = firstReads.get(name);
     if (readAt === undefined || others.has(name)) return false;
     // A fault may leave a torn value, such as 12 of 123, which equals that of a refused write by chance.
-    return readAt < firstFault || !withoutConnection.test(op.error ?? '');
+    return readAt < firstFault || !isUnsent(op);
   });
   const [first] = shown;
   if (first === undefined) return [];
@@ -40,4 +35,17 @@ export function checkFailures(ops: readonly Op[], definedSystem: string | null):
   return [
     `${shown.length === 1 ? '1 operation is' : `${shown.length} operations are`} recorded as never sent, but a client read what was written: operation ${index} (${f}, ${error})${definedSystem === null ? '' : advice}`,
   ];
+}
+
+/**
+ * After such an error, an operation is `fail` only if none of it was sent. A client that tells no kind may admit a timeout in its own words,
+ * and its mistake must not count against the system.
+ */
+function isOfConnection({ errorKind = 'unknown', error = '' }: Op): boolean {
+  if (errorKind !== 'unknown') return ['timeout', 'closed', 'unsent'].includes(errorKind);
+  return /timeout|timed out|not connected|connection|client-closed|interrupted/i.test(error);
+}
+
+function isUnsent({ errorKind = 'unknown', error = '' }: Op): boolean {
+  return errorKind === 'unknown' ? /not connected|refused/i.test(error) : errorKind === 'unsent';
 }
