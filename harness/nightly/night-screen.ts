@@ -23,7 +23,7 @@ import { runFiles } from '../run/run-store.ts';
 import { together } from '../verdict/evidence.ts';
 import { anyFault } from '../verdict/subjects.ts';
 import { findingRecords, type NightlyFailure, type NightSummary } from './night.ts';
-import { countsText, nightHeadline, nightSentence, pageOf, problemsOf } from './night-words.ts';
+import { countsText, nightHeadline, pageOf, problemsOf } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
 
 /** The findings that need attention, the most urgent first, with their labels. */

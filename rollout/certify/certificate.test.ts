@@ -60,7 +60,13 @@ test.each([
   ],
   [{ trials: [] }, 'there was not enough time for all tests; give a longer --time-limit'],
 ] as const)('%o is not enough evidence', (changes, reason) => {
-  expect(answerTo({ ...good, ...changes }, null)).toEqual({ verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason });
+  const reasonId = 'safety' in changes ? 'undecidedQuorums' : 'isInterrupted' in changes ? 'cancelled' : 'notTested';
+  expect(answerTo({ ...good, ...changes }, null)).toEqual({
+    verdict: 'unknown',
+    reasonId,
+    words: 'NOT ENOUGH EVIDENCE',
+    reason,
+  });
 });
 
 test.each([
