@@ -32,6 +32,9 @@ export async function expectNpmInstall(): Promise<void> {
   const project = newProject('npm');
   await installWithoutWarning(tarball, project);
   expect(readdirSync(join(project, 'node_modules/.bin'))).toEqual(['ballotproof']);
+  expect(readdirSync(join(project, 'node_modules/ballotproof/dist'))).toEqual(
+    expect.arrayContaining(['bom.cdx.json', 'commit.json', 'third-party-licenses.txt']),
+  );
   // There npx finds the package's own package.json, and links it into its cache.
   const examples = join(project, 'node_modules/ballotproof/examples/histories');
   const inPackage = ['--cache', join(directory, 'npx'), 'ballotproof', 'check', 'stale-read.jsonl'];

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { recordFile } from './are-bundles-fresh.mjs';
+import { billOfMaterials, bundledPackages, licenseTexts } from './bundled-packages.mjs';
 import { joinedChunks } from './joined-chunks.mjs';
 import { writeWhole } from './write-whole.mjs';
 
@@ -138,14 +139,14 @@ const embeddedStyle = {
 /** Old chunks are kept for a day, because a running command may still have to load one. */
 const chunkLifeMs = 24 * 3_600_000;
 
-/** Builds the bundles and records their sources. @throws if a source has an error */
+/** Builds the bundles and records their sources. @throws if a source has an error, or a package lacks its license */
 export async function makeBundles() {
   const startedMs = Date.now();
   const { rolldown } = await import('rolldown');
-  const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const sources = new Set();
   const current = new Set([chunksPackage.file]);
-  const packages = new Set();
+  const packageFolders = new Set();
   writeWhole(join(dist, 'refuse-old-library.js'), readFileSync(join(root, 'dev/scripts/refuse-old-library.mjs')));
   writeWhole(chunksPackage.file, chunksPackage.text);
   for (const group of entryGroups) {
@@ -160,7 +161,7 @@ export async function makeBundles() {
       platform: 'node',
       plugins: [embeddedStyle, isCommand && deferredNodeModules, startsOften && lazyNodeModules],
       ...(isCommand && { preserveEntrySignatures: 'allow-extension' }),
-      external: Object.keys({ ...dependencies, ...peerDependencies }),
+      external: Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }),
       resolve: { alias: Object.fromEntries(leftOut.map((name) => [name, leftOutModule])) },
       transform: {
         target: 'node20',
@@ -192,13 +193,15 @@ export async function makeBundles() {
       current.add(join(dist, fileName));
       for (const id of moduleIds) {
         const [folder] = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id) ?? [];
-        if (folder !== undefined) packages.add(folder);
+        if (folder !== undefined) packageFolders.add(folder);
       }
     }
   }
   removeOldChunks(current);
   writeWhole(join(dist, '.npmignore'), staleBundles(current).join('\n'));
-  writeWhole(join(dist, 'third-party-licenses.txt'), licensesOf(Array.from(packages, String).toSorted()));
+  const packages = bundledPackages(packageFolders);
+  writeWhole(join(dist, 'third-party-licenses.txt'), licenseTexts(packages));
+  writeWhole(join(dist, 'bom.cdx.json'), billOfMaterials(manifest, packages));
   recordCommit();
   writeWhole(recordFile, JSON.stringify(changeTimes(sources, startedMs)));
 }
@@ -206,18 +209,6 @@ export async function makeBundles() {
 /** Records the commit of the checkout. It can change while the sources stay the same. */
 export function recordCommit() {
   writeWhole(join(dist, 'commit.json'), `${JSON.stringify({ commit: commit() })}\n`);
-}
-
-/** The licenses of the npm packages in the bundles. */
-function licensesOf(folders) {
-  return folders
-    .map((folder) => {
-      const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-      const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
-      const text = file === undefined ? '' : readFileSync(join(folder, file), 'utf8');
-      return `${name} ${version} (${license})\n\n${text.trim()}\n`;
-    })
-    .join(`\n${'-'.repeat(80)}\n\n`);
 }
 
 /** The change time of each source, by path. For packages, the lock file in node_modules counts. */
@@ -231,6 +222,7 @@ function changeTimes(sources, startedMs) {
       'package.json',
       'node_modules/.package-lock.json',
       'dev/scripts/bundle.mjs',
+      'dev/scripts/bundled-packages.mjs',
       'dev/scripts/joined-chunks.mjs',
       'dev/scripts/refuse-old-library.mjs',
     ].map((path) => {
@@ -256,11 +248,13 @@ function staleBundles(current) {
     .map((name) => `/${name}`);
 }
 
-/** Returns null if git is unavailable. */
+/** The commit in the form of `sourceCommit`, with `+` if tracked files have changed. Returns null if git does not know it. */
 function commit() {
-  if (!existsSync(join(root, '.git'))) return null;
+  const options = ['--no-optional-locks', '--git-dir=.git', '--work-tree=.'];
+  const git = (...args) =>
+    execFileSync('git', [...options, ...args], { cwd: root, encoding: 'utf8', stdio: 'pipe' }).trim();
   try {
-    return execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
+    return git('rev-parse', '--short', 'HEAD') + (git('status', '--porcelain', '-uno') === '' ? '' : '+');
   } catch {
     return null;
   }
