@@ -2,7 +2,9 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { packageVersion } from '#foundation';
 import { missingSupervision } from '#harness/environments';
+import { sourceCommit } from '#harness/runner';
 import { StandInEngine } from '../harness/environments/docker/testing/stand-in-engine.ts';
 import { doctorCommand, doctorText } from './doctor.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
@@ -62,13 +64,26 @@ test('builds, pulls and removes no image, and does not call Docker ok without on
 
 test('a machine that lacks everything still gets one screen, which says where the rest is', () => {
   const detail = `${'a long remedy, '.repeat(20)}and its end`;
-  const text = doctorText(Array.from({ length: 17 }, (_, at) => ({ what: `part ${at}`, state: 'absent', detail })));
+  const text = doctorText(
+    { version: '1.2.3', commit: null },
+    Array.from({ length: 17 }, (_, at) => ({ what: `part ${at}`, state: 'absent', detail })),
+  );
   expectOneScreen(text);
   expect(text).toMatch(/^part 16 +absent +a long remedy.*…\n.*doctor --json/m);
 });
 
-test('--json has each row', async () => {
+test.each([
+  ['abc1234', 'abc1234'],
+  ['abc1234+', 'abc1234 with uncommitted changes'],
+  [null, 'unknown'],
+])('the first line has the version and the commit %s', (commit, text) => {
+  const printed = doctorText({ version: '1.2.3', commit }, [{ what: 'node', state: 'ok', detail: 'v24' }]);
+  expect(printed.split('\n')[0]).toBe(`Ballotproof 1.2.3, commit ${text}`);
+});
+
+test('--json has the release and each row', async () => {
   await using _engine = await StandInEngine.start({ 'GET /images/json': () => ({ body: [] }) });
-  const { requirements } = JSON.parse((await callBallotproof('doctor', '--json')).stdout);
+  const { release, requirements } = JSON.parse((await callBallotproof('doctor', '--json')).stdout);
+  expect(release).toEqual({ version: packageVersion(), commit: await sourceCommit() });
   expect(requirements).toContainEqual({ what: 'node', state: 'ok', detail: process.version });
 });

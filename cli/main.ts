@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { Command, CommanderError, type ParseOptionsResult } from 'commander';
 import {
   durationMs,
@@ -7,7 +6,7 @@ import {
   lacksRoom,
   NoRoute,
   orElse,
-  packageRoot,
+  packageVersion,
   storeFull,
   UsageError,
 } from '#foundation';
@@ -262,9 +261,4 @@ class Program extends Command {
     // The named command finds `--help` among the options that the program does not know.
     return this.getOptionValue('helpAll') === true ? { ...parsed, unknown: ['--help', ...parsed.unknown] } : parsed;
   }
-}
-
-function packageVersion(): string {
-  const { version } = JSON.parse(readFileSync(new URL('package.json', packageRoot), 'utf8')) as { version: string };
-  return version;
 }

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 
 const isCompiled = import.meta.url.endsWith('.js');
 
@@ -7,6 +7,12 @@ export const programRoot: URL = new URL('..', import.meta.url);
 
 /** The directory of package.json, examples and documents. */
 export const packageRoot: URL = isCompiled ? new URL('..', programRoot) : programRoot;
+
+/** The version of Ballotproof. It is only printed: stored files have their own version numbers. */
+export function packageVersion(): string {
+  const { version } = JSON.parse(readFileSync(new URL('package.json', packageRoot), 'utf8')) as { version: string };
+  return version;
+}
 
 /** Whether this is a checkout, where `npm run` knows the project's scripts. An installed package has none. */
 export function isCheckout(): boolean {

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { packageRoot } from '#foundation';
+import { orElse, packageRoot } from '#foundation';
 
 /** The code that this process has loaded does not change, so git is asked once. */
 let ofCheckout: Promise<string | null> | undefined;
@@ -10,15 +10,16 @@ let ofCheckout: Promise<string | null> | undefined;
 /** The commit of Ballotproof's own sources, as `commitOf` writes it. An installed package contains the commit that it was built from. */
 export async function sourceCommit(): Promise<string | null> {
   // An installed package is inside another project, whose commit would be wrong.
-  if (!existsSync(new URL('.git', packageRoot))) return packedCommit();
-  ofCheckout ??= commitOf(fileURLToPath(packageRoot));
+  if (!existsSync(new URL('.git', packageRoot))) return orElse(packedCommit, null);
+  // In a hook of another repository, GIT_DIR would lead git there.
+  ofCheckout ??= commitOf(fileURLToPath(packageRoot), ['--git-dir=.git', '--work-tree=.']);
   return ofCheckout;
 }
 
 /** The commit of the repository that tracks `folder`, followed by `+` if tracked files have changed; null: git does not know it. */
-export async function commitOf(folder: string): Promise<string | null> {
+export async function commitOf(folder: string, gitOptions: readonly string[] = []): Promise<string | null> {
   const git = (...args: readonly string[]): Promise<string | null> =>
-    promisify(execFile)('git', ['--no-optional-locks', '-C', folder, ...args], { timeout: 5000 }).then(
+    promisify(execFile)('git', ['--no-optional-locks', '-C', folder, ...gitOptions, ...args], { timeout: 5000 }).then(
       ({ stdout }) => stdout.trim(),
       () => null,
     );
