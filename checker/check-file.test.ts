@@ -1,8 +1,8 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { checkFile } from './check-file.ts';
 import { tableOfOps } from './history/table-rows.ts';
 import { jsonLines } from './history/write-table.ts';
@@ -10,11 +10,10 @@ import { randomHistory } from './testing/random-history.ts';
 
 let directory = '';
 let path = '';
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'check-'));
+beforeEach(() => {
+  directory = testFolder('check-');
   path = join(directory, 'history');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 const event = (process: number, type: string, f: string, value = 'nil'): string =>
   `{:process ${process} :type :${type} :f :${f} :value ${value}}\n`;

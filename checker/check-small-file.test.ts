@@ -1,15 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { checkFile, type FileCheck } from './check-file.ts';
 import { checkSmallFile } from './check-small-file.ts';
 import { jsonLines } from './history/write-table.ts';
 import { generateRegisters } from './testing/generate-registers.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'check-small-file-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = suiteFolder('check-small-file-');
 
 const staleRead = join(import.meta.dirname, '../examples/histories/stale-read.jsonl');
 const longMs = 60_000;

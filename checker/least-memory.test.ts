@@ -1,15 +1,14 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { leastMemory } from './least-memory.ts';
 
 let directory = '';
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'least-memory-'));
+beforeEach(() => {
+  directory = testFolder('least-memory-');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 async function least(text: string | Uint8Array): ReturnType<typeof leastMemory> {
   const path = join(directory, 'history');

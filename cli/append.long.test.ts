@@ -1,15 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 let store: string;
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-append-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true, force: true });
+  store = testFolder('ballotproof-append-');
 });
 
 test('transactions on real nodes are strict-serializable under kills, and record a list-append history', async () => {

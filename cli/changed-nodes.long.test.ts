@@ -1,14 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runTest } from '#api/run';
+import { suiteFolder } from '#foundation/testing';
 import { runFiles } from '../harness/run/run-store.ts';
 import { buildVotingStore } from './testing/voting-store.ts';
 
 describe('a rolling restart that adds nodes to an electing store', { tags: ['simulator', 'cc'] }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-changed-nodes-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = suiteFolder('ballotproof-changed-nodes-');
 
   const run = async (changeTo: string): Promise<Readonly<{ verdict: string; history: string }>> => {
     const { verdict, directory } = await runTest({

@@ -1,14 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 
 const root = join(import.meta.dirname, '..');
 const staleRead = readFileSync(join(root, 'examples', 'histories', 'stale-read.jsonl'));
-const temporary = mkdtempSync(join(tmpdir(), 'ballotproof-piped-'));
-afterAll(() => rmSync(temporary, { recursive: true }));
+const temporary = suiteFolder('ballotproof-piped-');
 
 test.each([
   ['a history', '-', staleRead, 1, /^INVALID as register\n/],

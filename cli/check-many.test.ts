@@ -1,12 +1,11 @@
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'ballotproof-many-'));
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const directory = suiteFolder('ballotproof-many-');
 
 const history = (type: string, seen: number): string =>
   [

@@ -1,17 +1,14 @@
-import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { unwrapped, waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { objectsOfDirectory } from '../harness/environments/docker/testing/engine-objects.ts';
 import { type Started, startBallotproof } from './testing/start-ballotproof.ts';
 
 let store: string;
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-docker-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true, force: true });
+  store = testFolder('ballotproof-docker-');
 });
 
 function start(...args: readonly string[]): Started {

@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { isAlive } from '../harness/environments/left-overs/index.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
@@ -10,10 +10,7 @@ import { wholeSummary } from './testing/whole-summary.ts';
 
 let store: string;
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-cli-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true, force: true });
+  store = testFolder('ballotproof-cli-');
 });
 
 const startRun = (...args: readonly string[]): Started =>

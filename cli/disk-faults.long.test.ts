@@ -1,16 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { python } from '../harness/environments/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const store = join(import.meta.dirname, '../harness/injectors/testing/log_store.py');
 
 async function summaryOf(nemesis: string, flaw: string): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-disk-faults-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-disk-faults-');
   const system = join(folder, 'store.yaml');
   const process = `ulimit -c 0; exec ${python()} -S ${store} {port} {data} ${flaw}`;
   writeFileSync(

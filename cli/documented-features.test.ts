@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import type { TestedSystem } from '#harness/plan';
 import { planTests } from '#harness/runner';
 import { callBallotproof } from './testing/call-ballotproof.ts';
@@ -27,8 +27,7 @@ const tables: Readonly<Record<string, Readonly<Record<string, readonly Setup[]>>
   },
 };
 
-const directory = mkdtempSync(join(tmpdir(), 'ballotproof-features-'));
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const directory = suiteFolder('ballotproof-features-');
 
 describe.each(Object.entries(tables))('%s', (page, columns) => {
   const [head = [], , ...rows] =

@@ -1,14 +1,13 @@
 import { execFileSync, type SpawnSyncReturns, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import type { ExportedRun } from '#harness/export';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
-const top = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-report-')));
-afterAll(() => rmSync(top, { recursive: true }));
+const top = realpathSync(suiteFolder('ballotproof-report-'));
 const secret = 'zq81-kk27-pw55';
 const register = 'nodes: 1\nregister: { read: "GET /{key}", write: "PUT /{key} {value}" }\n';
 const options = 'run register --nemesis none --time-limit 1 --rate 10 --concurrency 1 --seed 1'.split(' ');

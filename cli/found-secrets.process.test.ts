@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const [password, key, token] = ['open/sesame', 'from-the-file', 'typed-in'];
@@ -62,8 +63,7 @@ test('secrets that nobody has declared are in no file, and the run repeats', {
 test('an alarm with a secret in it is found, and found again in the stored run', {
   tags: ['simulator', 'python3'],
 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-secrets-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-secrets-');
   const keys = {
     nodes: 1,
     environment: { TABLE_SECRET: 'tangerine' },

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { engineOrThrow, runInController } from '#harness/environments';
 import { sendsResultsVariable } from '../harness/subcommand/command-result.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
@@ -13,8 +13,7 @@ const subnets = `198.19.${64 + 2 * (process.pid % 32)}.0/23`;
 test('without a route to containers, a run moves into one and leaves nothing (needs root)', {
   tags: ['docker', 'root'],
 }, async () => {
-  const store = mkdtempSync(join(tmpdir(), 'ballotproof-controller-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('ballotproof-controller-');
   vi.stubEnv('BALLOTPROOF_SUBNETS', subnets);
   onTestFinished(() => void vi.unstubAllEnvs());
   const rule = ['OUTPUT', '--wait', '--destination', subnets, '--jump', 'REJECT'];

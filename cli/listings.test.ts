@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { expectOneScreen, expectShortLines } from './testing/screen-limits.ts';
 
@@ -27,16 +27,14 @@ test('a replay of the built-in node shows the rows before the violation, unless 
 });
 
 test('a shrunk scenario shows the end of its diagram on one screen', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-shrink-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-shrink-');
   const { stdout } = await callBallotproof('shrink', scenario, '--keep', 'rule', '--store', folder);
   expectOneScreen(stdout);
   expect(stdout).toMatch(/earlier rows are hidden; --svg[^]*═ +picking: [^]*^VIOLATION of picking/m);
 });
 
 test('a shrunk scenario whose diagram goes to a file fits one screen', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-shrink-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-shrink-');
   const svg = join(folder, 'small.svg');
   const { stdout } = await callBallotproof('shrink', scenario, '--keep', 'rule', '--svg', svg, '--store', folder);
   expectOneScreen(stdout);

@@ -1,12 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const system = join(import.meta.dirname, 'testing/log-store.yaml');
-const store = mkdtempSync(join(tmpdir(), 'ballotproof-logs-'));
-afterAll(() => rmSync(store, { recursive: true }));
+const store = suiteFolder('ballotproof-logs-');
 
 describe('the simulated log store', { tags: ['simulator', 'python3'] }, () => {
   test.each([

@@ -1,13 +1,12 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 test('nodes of a long run restart from snapshots, and the verdict needs their archives', async () => {
-  const store = mkdtempSync(join(tmpdir(), 'ballotproof-long-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('ballotproof-long-');
   const options = '--environment process --nodes 3 --rate 200 --nemesis kill --nemesis-interval 8 --time-limit 24';
   const run = await callBallotproof('run', 'long', ...options.split(' '), '--seed', '1', '--store', store);
   expect(run.status, `${run.stdout}${run.stderr}`).toBe(0);

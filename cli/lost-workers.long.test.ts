@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { orElse, shellQuoted, waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const server = shellQuoted(join(import.meta.dirname, '../examples/systems/my-kv/server.py'));
@@ -24,8 +24,7 @@ test.each([
   'a simulated run is made again if its %s gets %s',
   { tags: ['simulator', 'python3'] },
   async (worker, signal) => {
-    const store = mkdtempSync(join(tmpdir(), 'lost-workers-'));
-    onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+    const store = testFolder('lost-workers-');
     const file = join(store, 'kv.json');
     const register = { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}' };
     writeFileSync(

@@ -1,13 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { unwrapped } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
 const node = join(import.meta.dirname, '../definitions/maelstrom/testing/node.py');
-const store = mkdtempSync(join(tmpdir(), 'ballotproof-maelstrom-'));
-afterAll(() => rmSync(store, { recursive: true }));
+const store = suiteFolder('ballotproof-maelstrom-');
 afterEach(() => void vi.unstubAllEnvs());
 
 /** Later options replace earlier ones. Arguments are the flaws of the node. */

@@ -1,12 +1,11 @@
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { keepSecrets } from '#definitions';
+import { suiteFolder } from '#foundation/testing';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'marks-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('marks-');
 copyFileSync(new URL('testing/guestbook.py', import.meta.url), join(folder, 'guestbook.py'));
 keepSecrets(folder, new Map([['GUESTBOOK_PASSWORD', 'open-sesame']]));
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { summarizeNight } from '../harness/nightly/classify.ts';
 import type { NightRecord, NightSummary } from '../harness/nightly/night.ts';
 import { NightFiles } from '../harness/nightly/night-files.ts';
@@ -9,8 +9,7 @@ import { parseShard, testsOfShard } from '../harness/nightly/shards.ts';
 import { readSuite } from '../harness/nightly/suite.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-nights-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-nights-');
 
 const common = { kind: 'test', seed: 1, directory: null, reproduce: 'npx ballotproof run set', tookMs: 1 } as const;
 const passed: NightRecord = { ...common, command: 'run bank', verdict: 'valid', sentence: 'fine', fingerprint: null };

@@ -1,15 +1,14 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { summarizeNight } from '../harness/nightly/classify.ts';
 import { NightFiles } from '../harness/nightly/night-files.ts';
 import { readSuite } from '../harness/nightly/suite.ts';
 import { refuseWrongCommands } from './refuse-wrong-commands.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'nightly-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('nightly-');
 
 function suiteWith(text: string): string {
   const path = join(folder, 'suite.yaml');

@@ -1,14 +1,14 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { expectOneScreen, expectShortLines } from './testing/screen-limits.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 describe('the answers about a C++ program with long names', { tags: ['simulator', 'c++'] }, () => {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-screen-')));
+  const folder = realpathSync(suiteFolder('ballotproof-screen-'));
   const [broken, correct] = [join(folder, 'broken/store.yaml'), join(folder, 'correct/store.yaml')];
   const faultyFunction = 'handle_incomplete_record_at_the_end';
   const hunt = '--environment sim --workers 1 --seed 1';
@@ -44,7 +44,6 @@ describe('the answers about a C++ program with long names', { tags: ['simulator'
     }
     found = await answerOf(`hunt --system ${broken} --baseline ${correct} ${hunt}`, 1);
   });
-  afterAll(() => rmSync(folder, { recursive: true }));
 
   const testFile = (): string =>
     /retest (\S+test\.yaml)/.exec(found)?.[1] ?? expect.fail(`no retest is offered:\n${found}`);

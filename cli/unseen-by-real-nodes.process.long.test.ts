@@ -1,8 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { storeCommand } from './testing/declared-checks.ts';
 import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
 
@@ -10,8 +10,7 @@ const register = { read: 'GET /kv/{key}', write: 'PUT /kv/{key}/{value}' };
 
 /** Runs one node of hiding-store.py as a local process. `command` gets a folder of the test. */
 function run(command: (folder: string) => string, options: string): Promise<Ended> {
-  const folder = mkdtempSync(join(tmpdir(), 'unseen-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('unseen-');
   const system = join(folder, 'store.json');
   writeFileSync(system, JSON.stringify({ nodes: 1, process: command(folder), register }));
   const places = ['--system', system, '--environment', 'process', '--store', join(folder, 'store')];

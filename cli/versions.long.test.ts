@@ -1,15 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { buildImage } from '../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../harness/environments/docker/engine.ts';
 import { systemImage } from '../harness/environments/docker/system-image.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 function temporaryStore(): string {
-  const store = mkdtempSync(join(tmpdir(), 'ballotproof-versions-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('ballotproof-versions-');
   return store;
 }
 

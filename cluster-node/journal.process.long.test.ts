@@ -1,8 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { decodeJournal, encodeJournalFrame } from './journal-codec.ts';
 import type { JournalRecord } from './protocol/records.ts';
 import { type NodeStarter, nodeStarter } from './testing/spawned-node.ts';
@@ -10,12 +9,8 @@ import { TestClient } from './testing/test-client.ts';
 
 let directory: string;
 
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'journal-'));
-});
-
-afterEach(async () => {
-  await rm(directory, { recursive: true });
+beforeEach(() => {
+  directory = testFolder('journal-');
 });
 
 test('a node that is killed under load and restarted has every vote that another node counted', async () => {

@@ -1,9 +1,7 @@
-import { mkdtemp, rm } from 'node:fs/promises';
 import { request } from 'node:http';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { feedJunk } from './testing/junk.ts';
 import { nodeStarter, type SpawnedNode } from './testing/spawned-node.ts';
 import { TestClient } from './testing/test-client.ts';
@@ -12,34 +10,30 @@ const durationMs = 4_000;
 const residentBytesMax = 300 * 1024 * 1024;
 
 test('a node that receives junk on all ports keeps serving, and its memory stays bounded', async () => {
-  const directory = await mkdtemp(join(tmpdir(), 'junk-'));
-  try {
-    const sizes = ['--phase1', '2', '--classic', '2', '--fast', '3'];
-    const cluster = await nodeStarter(['n1', 'n2', 'n3'], sizes, directory);
-    await using fed = await cluster.start('n1');
-    await using _second = await cluster.start('n2');
-    await using _third = await cluster.start('n3');
-    using client = await TestClient.open('before', fed.ports.client);
-    expect(await client.request({ f: 'write', key: 'before', value: 1 })).toMatchObject({ kind: 'ok' });
+  const directory = testFolder('junk-');
+  const sizes = ['--phase1', '2', '--classic', '2', '--fast', '3'];
+  const cluster = await nodeStarter(['n1', 'n2', 'n3'], sizes, directory);
+  await using fed = await cluster.start('n1');
+  await using _second = await cluster.start('n2');
+  await using _third = await cluster.start('n3');
+  using client = await TestClient.open('before', fed.ports.client);
+  expect(await client.request({ f: 'write', key: 'before', value: 1 })).toMatchObject({ kind: 'ok' });
 
-    const load = observed(fed);
-    const report = await feedJunk({ ports: fed.ports, node: 'n1', peer: 'n2' }, durationMs);
-    const { answers, healthy, residentBytes } = await load.end();
+  const load = observed(fed);
+  const report = await feedJunk({ ports: fed.ports, node: 'n1', peer: 'n2' }, durationMs);
+  const { answers, healthy, residentBytes } = await load.end();
 
-    expect(Math.min(...Object.values(report)), 'every kind of junk was sent').toBeGreaterThan(0);
-    expect(answers, 'answers to clients under junk').toBeGreaterThan(3);
-    expect(healthy, 'answers on /health under junk').toBeGreaterThan(0);
-    expect(residentBytes).toBeGreaterThan(0);
-    expect(residentBytes).toBeLessThan(residentBytesMax);
+  expect(Math.min(...Object.values(report)), 'every kind of junk was sent').toBeGreaterThan(0);
+  expect(answers, 'answers to clients under junk').toBeGreaterThan(3);
+  expect(healthy, 'answers on /health under junk').toBeGreaterThan(0);
+  expect(residentBytes).toBeGreaterThan(0);
+  expect(residentBytes).toBeLessThan(residentBytesMax);
 
-    expect(await client.request({ f: 'read', key: 'before' }), 'the connection from before the junk').toEqual({
-      kind: 'ok',
-      value: 1,
-    });
-    expect(await isHealthy(fed)).toBe(true);
-  } finally {
-    await rm(directory, { recursive: true });
-  }
+  expect(await client.request({ f: 'read', key: 'before' }), 'the connection from before the junk').toEqual({
+    kind: 'ok',
+    value: 1,
+  });
+  expect(await isHealthy(fed)).toBe(true);
 });
 
 /** Puts a light load on `node`, and measures its health and memory until it is stopped. */

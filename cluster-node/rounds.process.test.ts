@@ -1,8 +1,6 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { nodeStarter, type SpawnedNode } from './testing/spawned-node.ts';
 import { TestClient } from './testing/test-client.ts';
 
@@ -11,11 +9,9 @@ const patienceMs = 120_000;
 
 let directory: string;
 
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'rounds-'));
+beforeEach(() => {
+  directory = testFolder('rounds-');
 });
-
-afterEach(() => rm(directory, { recursive: true }));
 
 async function startAlone(options: readonly string[]): Promise<SpawnedNode> {
   return (await nodeStarter(['n1'], [...sizes, ...options], directory)).start('n1');

@@ -1,15 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import type { ActionRequest, ClusterNode } from '#interfaces';
 import { attemptAction } from './defined-actions.ts';
 import type { SystemDefinition } from './definition.ts';
 import { loadYamlDefinition } from './yaml/load-yaml-definition.ts';
 import { type Answer, storeServer } from './yaml/testing/store-server.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-actions-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-actions-');
 
 function withActions(actions: string): SystemDefinition {
   const register = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';

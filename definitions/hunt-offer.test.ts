@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { type FixedOptions, likelyCombinations } from '#harness/hunt';
 import { prepareRun } from '#harness/plan';
 import type { SystemDefinition } from './definition.ts';
@@ -135,8 +135,7 @@ test.each<[Partial<SystemDefinition>, FixedOptions, string]>([
 });
 
 test('a YAML definition has the same key, and an error names its line', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'hunt-offer-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('hunt-offer-');
   const load = (hunt: string): SystemDefinition => {
     const lines = ['process: store {batch}', 'settings: { batch: 1 }', `hunt: ${hunt}`];
     const register = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';

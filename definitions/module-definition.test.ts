@@ -1,11 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-module-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-module-');
 
 const rest = 'nodes: 3, ready: async () => true, workloads: { register: () => ({ perform: async () => null }) }';
 const sound = `import { DefiniteFailure, defineSystem } from 'ballotproof/system';

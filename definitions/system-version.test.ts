@@ -1,13 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import type { SystemDefinition } from './definition.ts';
 import { systemVersion } from './system-version.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-version-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-version-');
 
 const nodes = { settings: {}, image: null, runsImage: false };
 const loaded = (path: string, keys: Partial<SystemDefinition> = {}) => ({

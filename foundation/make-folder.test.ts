@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { makeFolder } from './make-folder.ts';
+import { testFolder } from './testing/test-folder.ts';
 
 test('a folder is made with its parents, may exist, and cannot replace a file', () => {
-  const top = mkdtempSync(join(tmpdir(), 'ballotproof-folders-'));
-  onTestFinished(() => rmSync(top, { recursive: true }));
+  const top = testFolder('ballotproof-folders-');
   makeFolder(join(top, 'a/b'));
   makeFolder(join(top, 'a/b'));
   expect(statSync(join(top, 'a/b')).isDirectory()).toBe(true);

@@ -1,11 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { mkdirSync, symlinkSync } from 'node:fs';
+import { expect, test } from 'vitest';
 import { pathInRoot } from './path-in-root.ts';
+import { suiteFolder } from './testing/test-folder.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'ballotproof-root-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = suiteFolder('ballotproof-root-');
 mkdirSync(`${root}/usr/lib`, { recursive: true });
 symlinkSync('usr/lib', `${root}/lib`);
 symlinkSync('/etc', `${root}/usr/absolute`);

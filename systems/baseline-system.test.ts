@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { DefinedRunPlan } from '#definitions';
+import { testFolder } from '#foundation/testing';
 import { likelyCombinations } from '#harness/hunt';
 import { baselineSystem } from './baseline-system.ts';
 import { loadSystem } from './load-system.ts';
@@ -11,8 +11,7 @@ const register = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }'
 
 /** The tested program is `kv`. The folder of the baseline has a link to it, a copy of it, and another build. */
 async function compared(testedKeys: string, baselineKeys: string) {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-baseline-')));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = realpathSync(testFolder('ballotproof-baseline-'));
   mkdirSync(join(folder, 'main'));
   const [tested, source] = [join(folder, 'kv.yaml'), join(folder, 'main/kv.yaml')];
   for (const [path, text] of Object.entries({ kv: 'new', 'main/copy': 'new', 'main/old': 'old' }))

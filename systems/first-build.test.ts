@@ -1,15 +1,14 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, expect, onTestFinished, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { likelyCombinations } from '#harness/hunt';
 import { baselineSystem } from './baseline-system.ts';
 import { loadSystem } from './load-system.ts';
 
 /** Two builds in images. The second one keeps its data in `folder`. */
 async function inImages(folder: string) {
-  const root = mkdtempSync(join(tmpdir(), 'ballotproof-first-build-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
+  const root = testFolder('ballotproof-first-build-');
   const written = (name: string, data: string): string => {
     const clients = 'port: 80\nregister: { read: "GET /{key}", write: "PUT /{key} {value}" }';
     const path = join(root, `${name}.yaml`);

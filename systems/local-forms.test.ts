@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { planTests } from '#harness/runner';
 import type { LocalNode } from '#interfaces';
 import type { Settings } from '../definitions/definition.ts';
@@ -13,11 +13,10 @@ let programs = '';
 let data = '';
 
 beforeEach(() => {
-  programs = mkdtempSync(join(tmpdir(), 'local-forms-'));
+  programs = testFolder('local-forms-');
   data = join(programs, `it's "$data"`);
   mkdirSync(join(data, 'zookeeper'), { recursive: true });
 });
-afterEach(() => rmSync(programs, { recursive: true }));
 
 function standIn(name: string, script = 'printf "%s\\n" "$@"'): void {
   writeFileSync(join(programs, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });

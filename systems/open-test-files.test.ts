@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { prepareRun, type RunPlan } from '#harness/plan';
 import { retestCommands } from '#harness/subcommand';
 import { type OpenTestFile, openTestFile } from '#harness/test-files';
@@ -12,8 +12,7 @@ import { testFileText } from '../harness/test-files/test-file-text.ts';
 import { withoutEmptySteps, writtenSteps } from '../harness/test-files/written-steps.ts';
 import { loadSystem } from './load-system.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-test-files-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-test-files-');
 const definition = join(folder, 'kv.yaml');
 writeFileSync(
   definition,

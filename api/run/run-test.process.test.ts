@@ -1,11 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { bundledSystem, runTest, UsageError } from './index.ts';
 
-const store = mkdtempSync(join(tmpdir(), 'ballotproof-run-test-'));
-afterAll(() => rmSync(store, { recursive: true, force: true }));
+const store = suiteFolder('ballotproof-run-test-');
 
 test('a violation is returned as data, and options of the system are passed on', async () => {
   const options = { environment: 'sim', nemesis: 'none', timeLimit: 2, seed: 3, store };

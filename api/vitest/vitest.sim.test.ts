@@ -1,12 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { torture } from './index.ts';
 import { expectValid } from './torture.ts';
 
-const store = mkdtempSync(join(tmpdir(), 'ballotproof-vitest-'));
-afterAll(() => rmSync(store, { recursive: true }));
+const store = suiteFolder('ballotproof-vitest-');
 
 const run = `bank --environment sim --nemesis none --time-limit 5 --store ${store} --seed 3`;
 

@@ -1,17 +1,16 @@
-import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { checkHistory, type HistoryCheckOptions, type HistoryVerdict } from '../check-history.ts';
 import { readTable } from './read-table.ts';
 
 /* Typical histories from other tools and custom recorders, each with its correct verdict. */
 
 let directory = '';
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'history-'));
+beforeEach(() => {
+  directory = testFolder('history-');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 type Checked = Readonly<{ verdict: HistoryVerdict; tornTail: boolean; notes: string }>;
 

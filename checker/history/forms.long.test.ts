@@ -1,7 +1,7 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { checkHistory } from '../check-history.ts';
 import { randomHistory } from '../testing/random-history.ts';
 import type { Op } from './op.ts';
@@ -10,10 +10,9 @@ import { tableOfOps } from './table-rows.ts';
 import { ednLines, jsonLines } from './write-table.ts';
 
 let directory = '';
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'forms-'));
+beforeEach(() => {
+  directory = testFolder('forms-');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 /** Formats a value as Jepsen does, in EDN. Register values look like JSON without commas. */
 const edn = (value: unknown): string => JSON.stringify(value).replaceAll('null', 'nil').replaceAll(',', ' ');

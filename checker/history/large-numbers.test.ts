@@ -1,14 +1,13 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { readTable } from './read-table.ts';
 
 let directory = '';
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'history-'));
+beforeEach(() => {
+  directory = testFolder('history-');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 async function fileOf(content: string): Promise<string> {
   const file = join(directory, 'history');

@@ -1,16 +1,15 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { readTable } from './read-table.ts';
 
 let path = '';
 let directory = '';
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'history-'));
+beforeEach(() => {
+  directory = testFolder('history-');
   path = join(directory, 'history');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 const event = (type: string): string => `{"process":0,"type":"${type}","f":"write","value":7}`;
 

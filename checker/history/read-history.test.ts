@@ -1,16 +1,15 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { historyOf } from '../testing/history-of.ts';
 import { randomHistory } from '../testing/random-history.ts';
 import { readHistory } from './read-history.ts';
 
 let directory = '';
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'history-'));
+beforeEach(() => {
+  directory = testFolder('history-');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 async function fileOf(text: string | Uint8Array): Promise<string> {
   const file = join(directory, 'history.jsonl');

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { randomHistory } from '../testing/random-history.ts';
 import type { Format } from './formats/detect-format.ts';
 import { neverReturned, type OperationTable } from './operation-table.ts';
@@ -13,11 +13,10 @@ import { ednLines, jsonLines, writeTable } from './write-table.ts';
 
 let directory = '';
 let path = '';
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'history-'));
+beforeEach(() => {
+  directory = testFolder('history-');
   path = join(directory, 'history');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 async function read(content: string | Uint8Array, options?: ReadOptions): Promise<HistoryFile> {
   await writeFile(path, content);

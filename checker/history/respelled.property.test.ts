@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { checkHistory } from '../check-history.ts';
 import { ModelError } from '../models/model.ts';
 import { faultyOperations, plainEvents, respelled, seededRandom } from '../testing/respelled-history.ts';
@@ -10,8 +10,7 @@ import { edn } from './formats/edn-text.ts';
 import { HistoryError } from './history-error.ts';
 import { readTable } from './read-table.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'respelled-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = suiteFolder('respelled-');
 
 const notations: readonly ((records: readonly object[]) => string)[] = [
   (records) => records.map((record) => `${JSON.stringify(record)}\n`).join(''),

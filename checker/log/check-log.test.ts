@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { checkHistory, type HistoryCheckOptions, type HistoryVerdict } from '../check-history.ts';
 import type { Op, OpType } from '../history/op.ts';
 import { readTable } from '../history/read-table.ts';
@@ -260,8 +260,7 @@ describe('a history of Jepsen', () => {
   });
 
   test('is read from EDN, with its further fields', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-log-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const folder = testFolder('ballotproof-log-');
     const lines = [
       [':send', '[[:send 900 1]]', '[[:send 900 [0 1]]]'],
       [':send', '[[:send 900 2]]', '[[:send 900 [3 2]]]'],
@@ -277,8 +276,7 @@ describe('a history of Jepsen', () => {
   });
 
   test("is read from history.txt if Maelstrom's history.edn lacks the results of the final polls", async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-log-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const folder = testFolder('ballotproof-log-');
     const events = (result: string): readonly (readonly string[])[] => [
       [':invoke', ':send', '[[:send "k" 1]]'],
       [':ok', ':send', '[[:send "k" [0 1]]]'],

@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { checkFile, type FileCheckOptions } from '../check-file.ts';
 import { ModelError } from './model.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'ballotproof-model-'));
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const directory = suiteFolder('ballotproof-model-');
 
 let count = 0;
 function fileOf(ending: string, content: string): string {

@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { examineQuorums } from '#quorums';
 import type { CheckReport, Comparison, SettingsList } from '#quorums/report';
 import { main } from '../main.ts';
@@ -12,10 +12,7 @@ const examples = join(import.meta.dirname, '..', '..', 'examples');
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ballotproof-quorum-'));
-});
-afterEach(() => {
-  rmSync(directory, { recursive: true, force: true });
+  directory = testFolder('ballotproof-quorum-');
 });
 
 function file(value: unknown): string {

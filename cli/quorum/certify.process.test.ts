@@ -1,14 +1,13 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { expectOneScreen } from '../testing/screen-limits.ts';
 
-const store = mkdtempSync(join(tmpdir(), 'certify-'));
-afterAll(() => rmSync(store, { recursive: true, force: true }));
+const store = suiteFolder('certify-');
 
 test('an unsafe change is rejected immediately, and a report page is written', async () => {
   const { status, stdout } = await callBallotproof('quorum', 'certify', '7/4/3/5', '--store', store);

@@ -1,8 +1,8 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { runningCluster } from '../../cluster-node/system/measure/running-cluster.ts';
 import { adminPortsOf } from '../../harness/environments/admin-ports.ts';
 import type { RunResults } from '../../harness/report/write-report.ts';
@@ -11,10 +11,7 @@ import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 let store = '';
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-change-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true, force: true });
+  store = testFolder('ballotproof-change-');
 });
 
 const change = (...args: readonly string[]) => callBallotproof('quorum', 'change', ...args, '--store', store);

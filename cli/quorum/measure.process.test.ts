@@ -1,18 +1,15 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { isAlive } from '../../harness/environments/left-overs/index.ts';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 let store = '';
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-measure-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true, force: true });
+  store = testFolder('ballotproof-measure-');
 });
 
 const onProcesses = ['--environment', 'process', '--seed', '7'];

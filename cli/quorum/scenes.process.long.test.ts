@@ -1,14 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 import { type Patch, patchedExample, wrongRules } from './testing/broken-examples.ts';
 
 /** Runs the CASPaxos example as processes. It has no claims, so only its clients can convict it. */
 function run(options: string, patch?: Patch): Promise<Ended> {
-  const store = mkdtempSync(join(tmpdir(), 'ballotproof-scenes-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('ballotproof-scenes-');
   const system = patchedExample('cas-paxos', store, patch);
   writeFileSync(system, readFileSync(system, 'utf8').replace('claims: log\n', ''));
   const command = `run register --environment process --quorums 3/2/2 --nemesis-interval 2 --rate 10 --seed 1 ${options}`;

@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';
 import { type Patch, type PaxosExample, patchedExample, wrongRules } from './testing/broken-examples.ts';
@@ -10,8 +10,7 @@ const wrong = wrongRules['fast-paxos'];
 
 /** Runs a command on a copy of an example. */
 async function simulate(command: string, patch?: Patch, example: PaxosExample = 'fast-paxos') {
-  const store = mkdtempSync(join(tmpdir(), 'ballotproof-paxos-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('ballotproof-paxos-');
   const options = ['--system', patchedExample(example, store, patch), '--environment', 'sim', '--store', store];
   return { store, ...(await startBallotproof(...command.split(' '), ...options, '--seed', '1').ended) };
 }

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** All syncs go through four wrappers, which fill the usual stack of a place. */
@@ -18,8 +18,7 @@ test('an added run strikes far beneath a changed function', {
   tags: ['simulator', 'cc', 'x64'],
   timeout: 600_000,
 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-aimed-runs-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-aimed-runs-');
   const store = readFileSync(join(import.meta.dirname, '../testing/compacting-store.c'), 'utf8');
   const built = (name: string, body: string): string => {
     const cwd = join(folder, name);

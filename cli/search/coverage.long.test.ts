@@ -1,13 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import type { HuntedSystem } from '#harness/hunt';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-coverage-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-coverage-');
 
 /** Hunts a store with a bug. At its start, it runs `check` with the first byte of its function `crash`. */
 async function hunted(name: string, check: string): Promise<HuntedSystem> {

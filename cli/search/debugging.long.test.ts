@@ -1,17 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import type { StoppedReplay } from '../../harness/replay/replay-until.ts';
 import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
 const call = (...words: readonly string[]): Promise<Ended> => startBallotproof(...words).ended;
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-debugging-'));
+const folder = suiteFolder('ballotproof-debugging-');
 const store = join(folder, 'store');
-afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Returns the directory of the run. */
 async function failingRun(name: string, { more = '', words = '' } = {}): Promise<string> {

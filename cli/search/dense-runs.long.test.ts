@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { readHistory } from '#checker';
 import { shellQuoted, unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { readPlan, runFiles } from '#harness/run';
 import type { HuntedSystem } from '../../harness/hunt/report/hunt-report.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
@@ -12,8 +12,7 @@ import { wholeSummary } from '../testing/whole-summary.ts';
 const examples = join(import.meta.dirname, '../../examples/systems');
 
 function inNewStore() {
-  const store = mkdtempSync(join(tmpdir(), 'dense-runs-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('dense-runs-');
   return { store, call: (...args: string[]) => startBallotproof(...args, '--store', store).ended };
 }
 

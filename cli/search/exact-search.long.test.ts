@@ -1,9 +1,9 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { readHistory } from '#checker';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { runFiles } from '#harness/run';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
@@ -11,8 +11,7 @@ import { startBallotproof } from '../testing/start-ballotproof.ts';
 test('a simulated store is hunted, replayed and stopped exactly, and a changed program is noticed', {
   tags: ['simulator', 'python3'],
 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'exact-search-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('exact-search-');
   for (const name of ['cached-kv', 'cached-kv.yaml']) {
     cpSync(join(import.meta.dirname, '../../examples/systems', name), join(folder, name), { recursive: true });
   }

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import type { HuntedSystem } from '#harness/hunt';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
@@ -12,8 +12,7 @@ const faults = '--when function=save_values --nemesis crash+power --nemesis-inte
 
 /** A store that empties its journal before it has saved the values again. */
 function inNewFolder() {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-explained-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-explained-');
   execFileSync('cc', ['-O2', '-g', '-o', join(folder, 'kv'), source]);
   const clients = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';
   writeFileSync(join(folder, 'kv.yaml'), `nodes: 1\nprocess: exec ./kv {port} {data}\n${clients}\n`);

@@ -1,8 +1,8 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
@@ -17,8 +17,7 @@ const longScene = `${head}
 test('a failed scene is reduced to a test file that tells the bug from the fix', {
   tags: ['simulator', 'python3'],
 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-scenes-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-scenes-');
   for (const name of ['cas-paxos', 'cas-paxos.yaml'])
     cpSync(join(examples, name), join(folder, name), { recursive: true });
   const call = async (...words: readonly string[]): Promise<string> => {

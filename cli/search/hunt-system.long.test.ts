@@ -1,15 +1,14 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { runDirectories } from '#harness/environments';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** A small store whose definition offers `mode`. `lazy` nodes answer with stale values. */
 function smallStore(mode: string) {
-  const store = mkdtempSync(join(tmpdir(), 'hunt-system-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('hunt-system-');
   const file = join(store, 'small.yaml');
   const program = [process.execPath, join(import.meta.dirname, '../testing/small-store.mjs')].map(shellQuoted);
   const lines = [

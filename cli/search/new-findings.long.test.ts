@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { runCommand } from '#harness/subcommand';
 import { expectOneScreen } from '../testing/screen-limits.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
@@ -19,8 +19,7 @@ const bugs = {
 const load = '--environment sim --rate 10 --concurrency 2 --nemesis-interval 1';
 
 function inNewFolder() {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-new-findings-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-new-findings-');
   const built = (...names: readonly (keyof typeof bugs)[]): string => {
     const cwd = join(folder, ['kv', ...names].join('-'));
     const correct = readFileSync(join(import.meta.dirname, '../testing/compacting-store.c'), 'utf8');

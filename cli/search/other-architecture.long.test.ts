@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { architectureText, unwrapped } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const source = join(import.meta.dirname, '../testing/compacting-store.c');
@@ -12,7 +12,7 @@ const madeOn = `made on ${architectureText(other)}`;
 
 // The test changes the architecture in the record, and makes the local build with other functions inlined.
 describe('a failure from another architecture', { tags: ['simulator', 'python3', 'cc'], timeout: 120_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-travel-'));
+  const folder = suiteFolder('ballotproof-travel-');
   const [there, here] = [join(folder, 'there'), join(folder, 'here')];
   const copy = join(here, 'failure');
   const call = (words: string) => startBallotproof(...words.split(' '), '--store', join(here, 'store')).ended;
@@ -35,7 +35,6 @@ describe('a failure from another architecture', { tags: ['simulator', 'python3',
     const record = JSON.parse(readFileSync(path, 'utf8'));
     writeFileSync(path, JSON.stringify({ ...record, architecture: other, searchPaths: { PATH: '/nowhere' } }));
   }, 120_000);
-  afterAll(() => rmSync(folder, { recursive: true }));
 
   test('is found again at a place that is inlined, in a local run that repeats', async () => {
     build(here, '-DAPART=static inline __attribute__((always_inline))');

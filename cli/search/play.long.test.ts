@@ -1,15 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 let store: string;
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-play-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true, force: true });
+  store = testFolder('ballotproof-play-');
 });
 
 test('a shrunk scenario is played on real nodes, where it fails too', async () => {

@@ -1,17 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { HuntReport } from '#cluster-node/simulator';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 
 let store: string;
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-simulation-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true, force: true });
+  store = testFolder('ballotproof-simulation-');
 });
 
 const run = (...args: readonly string[]): Promise<Ended> => startBallotproof(...args).ended;

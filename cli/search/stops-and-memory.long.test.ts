@@ -1,8 +1,8 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { shellQuoted, unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import type { HuntedSystem } from '#harness/hunt';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
@@ -10,8 +10,7 @@ const server = shellQuoted(join(import.meta.dirname, '../../examples/systems/my-
 
 /** A store in which n1 has the data, and no other node ever takes over. */
 function withDefinition(keys: object) {
-  const store = mkdtempSync(join(tmpdir(), 'stops-and-memory-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('stops-and-memory-');
   const file = join(store, 'kv.json');
   const register = { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}' };
   writeFileSync(

@@ -1,13 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 function inNewStore() {
-  const store = mkdtempSync(join(tmpdir(), 'stored-plan-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('stored-plan-');
   return {
     store,
     latest: join(store, 'latest'),

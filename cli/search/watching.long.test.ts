@@ -1,10 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { chromium } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { shellQuoted, waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
@@ -17,8 +17,7 @@ function optionsFor(
   name: string,
   { before = '', ...keys }: Readonly<{ before?: string } & Record<string, unknown>> = {},
 ) {
-  const store = mkdtempSync(join(tmpdir(), 'watching-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('watching-');
   const file = join(store, 'kv.json');
   const register = { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}' };
   const process = `${before} exec python3 ${example(name)} {node} {port} {nodes} {data}`;

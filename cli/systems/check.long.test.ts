@@ -1,17 +1,16 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
 const timeLimitMs = 300_000;
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'ballotproof-check-test-'));
+  folder = testFolder('ballotproof-check-test-');
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('checking a definition', { tags: ['docker'] }, () => {
   test(

@@ -1,7 +1,7 @@
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
@@ -22,8 +22,7 @@ test.each([
 });
 
 test('an alarm that a node raises only after a restart is shown', { tags: ['python3'] }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'check-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('check-');
   const server = join(examples, 'my-kv/server.py');
   const definition = [
     `process: test -e {data}/old && echo "torn page"; touch {data}/old; exec python3 ${server} {node} {port} {nodes} {data}`,
@@ -40,8 +39,7 @@ test('an alarm that a node raises only after a restart is shown', { tags: ['pyth
 });
 
 test('nodes that need a majority and never talk are a problem', { tags: ['simulator'] }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'check-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('check-');
   const definition = `const values = new Map();
     export default {
       nodes: 3, needs: 'majority', load: { rate: '7' }, hunt: { without: ['kill'] },

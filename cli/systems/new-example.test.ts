@@ -1,15 +1,14 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { loadDefinition } from '#systems';
 import { newExample } from './new-example.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'ballotproof-new-'));
+  folder = testFolder('ballotproof-new-');
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 function write(path: string): void {
   mkdirSync(dirname(join(folder, path)), { recursive: true });

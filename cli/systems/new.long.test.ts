@@ -1,13 +1,12 @@
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { unwrapped } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 import { newSystem } from './new.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-new-hunt-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-new-hunt-');
 afterEach(() => void vi.unstubAllEnvs());
 cpSync(join(import.meta.dirname, '../../examples/systems/visits'), folder, { recursive: true });
 

@@ -1,13 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { curlLine, secretsFolder } from '#definitions';
+import { suiteFolder } from '#foundation/testing';
 import { type GivenLines, pastedLines } from './pasted-lines.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'pasted-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('pasted-');
 writeFileSync(join(folder, '.env'), 'SHOP_TOKEN=sesame42\n');
 const file = { name: 'shop', services: { web: { ports: ['8080:80'] }, db: {} } };
 const pasted = (given: GivenLines) =>

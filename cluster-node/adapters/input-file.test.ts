@@ -1,16 +1,15 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { type DecodedInputs, decodeInputs } from '../input-codec.ts';
 import type { SteppedBatch } from '../ports.ts';
 import { earlierBytesMax, InputFile } from './input-file.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ballotproof-inputs-'));
+  directory = testFolder('ballotproof-inputs-');
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const life = { node: 'n1', incarnation: 2 };
 const batch: SteppedBatch = { events: [{ kind: 'start' }], nowMs: 1.5, wallMs: 2, effects: [], failure: null };

@@ -1,8 +1,6 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { NodeStatus } from '../status.ts';
 import { nodeStarter, type SpawnedNode } from '../testing/spawned-node.ts';
 import { TestClient } from '../testing/test-client.ts';
@@ -12,11 +10,9 @@ const singleton = { system: 'cardinality', nodes: 3, phase1: 3, classic: 1, fast
 
 let directory: string;
 
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'quorums-'));
+beforeEach(() => {
+  directory = testFolder('quorums-');
 });
-
-afterEach(() => rm(directory, { recursive: true }));
 
 async function change(node: SpawnedNode, file: object, padding = ''): Promise<readonly [number, unknown]> {
   const body = JSON.stringify(file) + padding;

@@ -1,10 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaNode } from 'execa';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { runTest, type TestOptions } from '#api/run';
 import { type JournalRecord, roundOf } from '#cluster-node';
+import { testFolder } from '#foundation/testing';
 import { parseSetting } from '#quorums';
 import { checkRecords } from './check-records.ts';
 import { readRecords } from './read-records.ts';
@@ -15,8 +15,7 @@ const faults = { nemesis: 'kill@leader,partition:isolate@leader', nemesisInterva
 
 /** Returns the directory of the run. */
 async function storedRun(options: TestOptions): Promise<string> {
-  const store = mkdtempSync(join(tmpdir(), 'ballotproof-specification-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('ballotproof-specification-');
   await runTest({ ...options, store });
   return join(store, 'latest');
 }

@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { analyzeModules, fileSourceResolver, newIdGenerator, parse } from '@informalsystems/quint';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { parseSetting } from '#quorums';
 import { search } from './search.ts';
 
@@ -26,8 +26,7 @@ test.each([
   ['PICK forgets the silent acceptors', '5/3/3/4', '.size() + silent >=', '.size() >='],
   ['PICK ignores a single reported value', '4/3/2', 'if (values.size() == 1) values', 'if (values.size() == 1) Set()'],
 ])('it finds two chosen values for safe sizes if %s', (_, sizes, right, wrong) => {
-  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-specification-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = testFolder('ballotproof-specification-');
   for (const file of ['paxos.qnt', 'search.qnt'])
     writeFileSync(join(directory, file), readFileSync(join(import.meta.dirname, file), 'utf8').replace(right, wrong));
   expect(search(parseSetting(sizes), budget, directory).steps).not.toBeNull();

@@ -1,16 +1,13 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { encodeJournalFrame, type JournalRecord } from '#cluster-node';
+import { testFolder } from '#foundation/testing';
 import { readPaxosFiles } from './paxos-files.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ballotproof-files-'));
-});
-afterEach(() => {
-  rmSync(directory, { recursive: true });
+  directory = testFolder('ballotproof-files-');
 });
 
 const fastRound = 33;

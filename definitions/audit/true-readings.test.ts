@@ -1,16 +1,15 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { hiddenLog, type Secrets, writtenLines } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import type { CollectedNode } from '#interfaces';
 import { NodeLog } from '../../harness/environments/node-log.ts';
 import { auditLogs, type LoggedRun } from './audit-logs.ts';
 
 /** Each part is written by itself. `audit` without secrets is what `check` does. */
 function logged(parts: readonly string[], secrets: Secrets, rules: Partial<LoggedRun> = {}) {
-  const folder = mkdtempSync(join(tmpdir(), 'true-readings-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('true-readings-');
   const log = join(folder, 'node.log');
   writeFileSync(log, parts.map((part) => hiddenLog(part, secrets, log)).join(''));
   const run = { alarms: [], allowedAlarms: [], roles: [], faults: [], ops: [], hidesAfterJudging: true, ...rules };

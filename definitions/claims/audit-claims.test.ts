@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { strongestVerdict } from '#checker';
+import { testFolder } from '#foundation/testing';
 import { type is, YamlValue } from '#harness/yaml';
 import { equalNodes } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
@@ -16,9 +16,8 @@ import { definedClaims, plannedClaims } from './defined-claims.ts';
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ballotproof-claims-'));
+  directory = testFolder('ballotproof-claims-');
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 const nodes = ['n1', 'n2', 'n3'];
 const sizes = (phase1: number, classic: number, fast: number | null = null): QuorumSystem => ({

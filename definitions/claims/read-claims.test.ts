@@ -1,16 +1,15 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { strongestVerdict } from '#checker';
+import { testFolder } from '#foundation/testing';
 import { checkClaims } from './check-claims.ts';
 import { readClaims } from './read-claims.ts';
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ballotproof-claims-'));
+  directory = testFolder('ballotproof-claims-');
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 function file(name: string, ...lines: readonly (object | string)[]): string {
   const path = join(directory, name);

@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { UsageError } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { loadDriver } from './driver.ts';
 
-const project = mkdtempSync(join(tmpdir(), 'ballotproof-driver-'));
-afterAll(() => rmSync(project, { recursive: true }));
+const project = suiteFolder('ballotproof-driver-');
 
 /** Installs a package in the project. */
 function install(name: string, manifest: object, source: string): void {

@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import type { ComposeFile, ComposeService } from '#harness/environments';
 import { type DeclaredService, declaredServices } from './declared-service.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-declared-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-declared-');
 
 function saved(name: string, text: string): string {
   writeFileSync(join(folder, name), text);

@@ -1,12 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { nodeCommand, programToStart } from './node-program.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-node-program-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-node-program-');
 
 function program(name: string, text: string): string {
   writeFileSync(join(folder, name), text, { mode: 0o755 });

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { prepareRun } from '#harness/plan';
 import type { ProcessStart } from '#interfaces';
 import { majorityOf } from '#quorums';
@@ -11,8 +11,7 @@ import { testedDefinition } from '../tested-definition.ts';
 import { declaredQuorums, quorumsArgument, quorumsOfRun } from './declared-quorums.ts';
 import { unpassable } from './plan-declared-quorums.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-declared-quorums-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = suiteFolder('ballotproof-declared-quorums-');
 
 const grid = '{"system":"grid","rows":2,"columns":3,"fastColumns":null}';
 writeFileSync(join(folder, 'grid.json'), grid);

@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { UsageError } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { quorumObjection, usesFastRounds } from '#quorums';
 import { readQuorumSystem } from './quorums-file.ts';
 
@@ -31,10 +31,7 @@ describe('a quorum system', () => {
   const text = '{"system":"grid","rows":1,"columns":2,"fastColumns":null}';
   let directory: string;
   beforeEach(() => {
-    directory = mkdtempSync(join(tmpdir(), 'ballotproof-quorums-'));
-  });
-  afterEach(() => {
-    rmSync(directory, { recursive: true, force: true });
+    directory = testFolder('ballotproof-quorums-');
   });
 
   function file(content: string): string {

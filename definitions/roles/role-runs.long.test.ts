@@ -1,13 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { python } from '../../harness/environments/simulated/testing/simulate.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-roles-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-roles-');
 
 const program = (): string => `exec ${python()} -S ${join(import.meta.dirname, '../../cli/testing/order-service.py')}`;
 const register = { read: 'GET /{key}', write: 'PUT /{key}/{value}' };

@@ -1,18 +1,17 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { UsageError } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { bundledYaml } from '#harness/run';
 import { knownSystems } from '../../systems/known-systems.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { loadYamlDefinition } from '../yaml/load-yaml-definition.ts';
 import { checkedDefinition } from './checked-definition.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-schema-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-schema-');
 
 const nothing = async (): Promise<null> => null;
 const functions = { image: 'kv', ready: nothing, workloads: { register: () => ({ perform: nothing }) } };

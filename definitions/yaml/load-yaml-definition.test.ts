@@ -1,15 +1,14 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { UsageError } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import type { SystemDefinition } from '../definition.ts';
 import { inContainer } from '../nodes/named-ports.ts';
 import { loadYamlDefinition } from './load-yaml-definition.ts';
 import { type Answer, type Asked, storeServer } from './testing/store-server.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-yaml-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-yaml-');
 
 function load(text: string): SystemDefinition {
   const path = join(folder, 'my-kv.yaml');

@@ -1,7 +1,7 @@
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 
 const token = 'not-for-the-store';
@@ -21,8 +21,7 @@ register: { read: "GET /{key}", write: "POST /{key}/{value}" }
 test.each(['sim', 'process'])(
   'on %s, a cluster is prepared once, and each start gets its own files',
   async (environment) => {
-    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-prepare-'));
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const folder = testFolder('ballotproof-prepare-');
     vi.stubEnv('TOKEN', token);
     onTestFinished(() => void vi.unstubAllEnvs());
     copyFileSync(join(import.meta.dirname, 'testing/formed-store.py'), join(folder, 'store.py'));

@@ -1,15 +1,14 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { wholeSummary } from '../../cli/testing/whole-summary.ts';
 
 /** Runs the example store on processes, with a changed copy of its client program. */
 function run(workload: string, change: (client: string) => string = (client) => client): Promise<Ended> {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-program-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-program-');
   cpSync(join(import.meta.dirname, '../../examples/systems'), folder, { recursive: true });
   const client = join(folder, 'workloads-client.py');
   writeFileSync(client, change(readFileSync(client, 'utf8')));

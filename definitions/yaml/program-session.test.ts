@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { type ClientProgram, ProgramSession } from './program-session.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-client-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-client-');
 
 /** A client whose program answers each operation `op` with the value of `expression`. */
 function sessionOf(expression: string, more: Partial<ClientProgram> = {}): ProgramSession & Disposable {

@@ -1,16 +1,15 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { checkHistory, readTable } from '#checker';
+import { testFolder } from '#foundation/testing';
 import { mutated } from './mutated-text.ts';
 import { samples } from './sample-histories.ts';
 
 let directory = '';
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'samples-'));
+beforeEach(() => {
+  directory = testFolder('samples-');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 test('every sample is a valid history that can be checked', async () => {
   const path = join(directory, 'history');

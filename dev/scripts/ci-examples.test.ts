@@ -1,9 +1,9 @@
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { testFolder } from '#foundation/testing';
 
 // cli/ci-job.test.ts and cli/ci-job.long.test.ts run the script that these files call.
 
@@ -28,12 +28,10 @@ let directory = '';
 let repository = '';
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ci-examples-'));
+  directory = testFolder('ci-examples-');
   repository = join(directory, 'repository');
   mkdirSync(repository);
 });
-
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 describe('actionlint', { tags: ['actionlint'] }, () => {
   /** Its complaints about a workflow. It checks the metadata and the inputs of an action only if that is local. */

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 
 // Each test runs vitest on a separate project with the given files.
 const projectRoot = join(import.meta.dirname, '../..');
@@ -16,12 +16,10 @@ const badHook = `import { beforeAll, describe, test } from 'vitest';
 let root = '';
 
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'ballotproof-reporter-'));
+  root = testFolder('ballotproof-reporter-');
   mkdirSync(join(root, 'node_modules'));
   symlinkSync(join(projectRoot, 'node_modules/vitest'), join(root, 'node_modules/vitest'));
 });
-
-afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 test.each([
   { what: 'a good test', files: { good }, line: '1 passed, 0 failed', status: 0 },

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { logTail } from './log-file.ts';
 
 const goStack =
@@ -32,8 +32,7 @@ test('a few lines after the trace of a Java exception do not hide its cause', as
 });
 
 function tailOf(log: string, linesMax: number): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-log-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-log-');
   writeFileSync(join(folder, 'node.log'), log);
   return logTail(join(folder, 'node.log'), linesMax);
 }

@@ -1,7 +1,7 @@
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { Exit, Fault } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { Node, type NodeParts } from './node.ts';
@@ -28,8 +28,7 @@ async function exitsAfter(
     copiesLog = false,
   }: Readonly<{ startsAgain: boolean; recovers?: boolean; copiesLog?: boolean }>,
 ): Promise<readonly unknown[]> {
-  const directory = mkdtempSync(join(tmpdir(), 'node-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = testFolder('node-');
   const log = join(directory, 'node.log');
   const first = Promise.withResolvers<Exit>();
   const lives = [first.promise, startsAgain ? new Promise<Exit>(() => {}) : Promise.resolve({ code: 3 })];

@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { runFiles, writeJson } from '../run/run-store.ts';
@@ -14,8 +12,7 @@ import type { HuntedPlan } from './runs/hunt-runs.ts';
 
 /** The verdict of a hunt whose definition has the action `compact`, and what it has not tested. `isOld`: the baseline does no better. */
 async function answerOf(runs: readonly MadeRun[], isOld: boolean): Promise<string> {
-  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-old-trouble-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = testFolder('ballotproof-old-trouble-');
   writeJson(runFiles(directory).plan, preparePaxosRun('register', { seed: '7', nodes: '3' }));
   const kinds = ['kill', 'compact'];
   const proofs = new HuntProofs({ kinds, listed: [], asked: [], workloads: ['register'] });

@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import type { Endpoint, System } from '#interfaces';
 import { planRuns } from '../../cli/run.ts';
 import { environmentNamed } from '../runner/environment-named.ts';
@@ -19,8 +19,7 @@ async function judged(
   nemesis: string,
   { change = (system) => system, ...sabotage }: Sabotage & Readonly<{ change?: (system: System) => System }> = {},
 ): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-defined-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-defined-');
   const path = join(folder, 'store.json');
   writeFileSync(
     path,

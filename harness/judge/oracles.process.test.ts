@@ -1,8 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { planRuns } from '../../cli/run.ts';
 import { failedCheck } from '../failure/failed-check.ts';
 import { executeRun } from '../runner/execute-run.ts';
@@ -13,8 +13,7 @@ const program = [process.execPath, join(import.meta.dirname, 'testing/telling-st
 const register = { read: 'GET /kv/{key}', write: 'PUT /kv/{key} {value}', revision: 'header Revision' };
 
 async function judged(habit: string, keys: object = {}): Promise<Judgement> {
-  const store = mkdtempSync(join(tmpdir(), 'ballotproof-oracles-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('ballotproof-oracles-');
   const system = join(store, 'store.json');
   const definition = {
     process: `exec ${program} {node} {port} {data} ${shellQuoted(store)} ${habit}`,

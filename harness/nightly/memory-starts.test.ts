@@ -1,14 +1,13 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { CommandOutcome } from '../subcommand/run-command.ts';
 import { MemoryStarts } from './memory-starts.ts';
 import type { NightRecord } from './night.ts';
 
 test('a hunt of a night goes on from the store, and the next night repeats a failed one from the same memory', async () => {
-  const store = mkdtempSync(join(tmpdir(), 'memory-starts-'));
-  onTestFinished(() => rmSync(store, { recursive: true }));
+  const store = testFolder('memory-starts-');
   const file = join(store, 'memory/kv.json');
   mkdirSync(join(store, 'memory'));
   writeFileSync(file, '0');

@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { expectOneScreen, expectShortLines } from '../../cli/testing/screen-limits.ts';
 import { writeExplained } from '../report/explained.ts';
 import { longCrash, longExplained } from '../report/testing/long-failure.ts';
@@ -15,8 +15,7 @@ import type { NightRecord, NightSummary } from './night.ts';
 import { indexOfNights, summaryMarkdown } from './night-reports.ts';
 import { nightScreen } from './night-screen.ts';
 
-const store = mkdtempSync(join(tmpdir(), 'ballotproof-screen-'));
-afterAll(() => rmSync(store, { recursive: true }));
+const store = suiteFolder('ballotproof-screen-');
 const files = runFiles(join(store, 'tries/register/4'));
 mkdirSync(files.directory, { recursive: true });
 writeExplained(files, longExplained);

@@ -1,13 +1,12 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { helperPrograms } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { ownPrograms } from './own-programs.ts';
 
 function folderWith(names: readonly string[]): string {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-programs-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-programs-');
   for (const name of names) writeFileSync(join(folder, name), '');
   return folder;
 }

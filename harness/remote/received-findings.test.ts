@@ -1,7 +1,7 @@
-import { cpSync, existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, realpathSync, renameSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { avoidedRace } from '../explain/avoidance.ts';
 import { readKnownTriggers } from '../hunt/known-triggers.ts';
 import { HuntRecord } from '../hunt/report/hunt-record.ts';
@@ -18,8 +18,7 @@ const offer = { kinds: [], slow: [], listed: [], asked: [], workloads: [], setti
 const lost = { kind: 'lost', family: 'data', sentence: 'Lost write', check: '', place: null, atMs: null } as const;
 
 function newFolder(): string {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-received-')));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = realpathSync(testFolder('ballotproof-received-'));
   return folder;
 }
 

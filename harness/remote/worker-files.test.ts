@@ -2,25 +2,22 @@ import { execFileSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readFileSync,
   readlinkSync,
   realpathSync,
-  rmSync,
   statSync,
   symlinkSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { WorkerFiles } from './worker-files.ts';
 
 /** `at`: a path of this machine; `there`: the same in a worker that has unpacked all archives. */
 function machine(files: WorkerFiles): Readonly<Record<'at' | 'there', (path: string) => string>> {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-mirror-')));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = realpathSync(testFolder('ballotproof-mirror-'));
   const at = (path: string): string => join(folder, path);
   for (const name of ['lib', 'root']) mkdirSync(at(name));
   for (const name of ['lib/used', 'lib/unused', 'shell', 'private']) writeFileSync(at(name), 'text');

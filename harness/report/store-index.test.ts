@@ -1,17 +1,14 @@
-import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
 import { addToIndex, writeIndex } from './store-index.ts';
 import type { RunResults } from './write-report.ts';
 
 let store = '';
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'store-index-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true });
+  store = testFolder('store-index-');
 });
 
 function add(name: string, changes: Partial<RunResults>): void {

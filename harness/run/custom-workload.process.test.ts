@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { testFolder } from '#foundation/testing';
 import { callBallotproof } from '../../cli/testing/call-ballotproof.ts';
 
 /** Its operations have the names of bundled ones. Each answer is the number of operations that the clients have performed. */
@@ -22,8 +22,7 @@ export default {
 };`;
 
 test('every operation of a custom workload is recorded with its answer, whatever its name', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-custom-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-custom-');
   writeFileSync(join(folder, 'counting.mjs'), definition);
   const options = ['--nemesis', 'none', '--time-limit', '0.5', '--rate', '50', '--concurrency', '1', '--store', folder];
   const { stdout } = await callBallotproof('run', 'set', '--system', join(folder, 'counting.mjs'), ...options);

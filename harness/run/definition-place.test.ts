@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { places } from '#simulator';
 import { definitionPlace, findDefinition, simulatedPlace } from './definition-place.ts';
 import { keepScripts } from './keep-scripts.ts';
@@ -9,9 +9,8 @@ import { runFiles } from './run-store.ts';
 
 let folder = '';
 beforeEach(() => {
-  folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-place-')));
+  folder = realpathSync(testFolder('ballotproof-place-'));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 function write(path: string, text = 'process: ./server'): string {
   mkdirSync(dirname(join(folder, path)), { recursive: true });

@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { readHistory } from '#checker';
 import { paxosTest } from '#cluster-node/system';
+import { testFolder } from '#foundation/testing';
 import { prepareRun } from '#harness/plan';
 import type { Attempt } from '#interfaces';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
@@ -95,8 +95,7 @@ test('a stored run that did not try each kind of operation keeps its verdict', a
 });
 
 test('the final reads wait for the time that a definition gives in agreeSeconds, and no longer', async () => {
-  const store = mkdtempSync(join(tmpdir(), 'agree-'));
-  onTestFinished(() => rmSync(store, { recursive: true }));
+  const store = testFolder('agree-');
   const source = join(store, 'kv.yaml');
   writeFileSync(
     source,

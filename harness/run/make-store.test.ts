@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { newDirectory } from './run-store.ts';
 
 test.each([
@@ -12,8 +12,7 @@ test.each([
   ['a folder with a page of the user', ['index.html'], 'register', false],
   ['a folder with a folder of the user', ['src/main.c'], 'register', false],
 ])('whether %s ignores itself in Git', (_what, files, folder, expected) => {
-  const top = mkdtempSync(join(tmpdir(), 'ballotproof-store-'));
-  onTestFinished(() => rmSync(top, { recursive: true }));
+  const top = testFolder('ballotproof-store-');
   const store = join(top, 'store');
   for (const file of files) {
     mkdirSync(dirname(join(store, file)), { recursive: true });

@@ -1,16 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { testFolder } from '#foundation/testing';
 import { FileRecorder } from './recorder.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ballotproof-recorder-'));
-});
-afterEach(() => {
-  rmSync(directory, { recursive: true });
+  directory = testFolder('ballotproof-recorder-');
 });
 
 const read = { process: 3, type: 'invoke', f: 'read', key: 'r1', value: null } as const;

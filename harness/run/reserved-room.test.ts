@@ -1,12 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { ReservedRoom, writeEssential } from './reserved-room.ts';
 
 test('if no new file can be written, a spare file that is large enough becomes the file', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'reserved-room-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('reserved-room-');
   const path = join(folder, 'summary.md');
   const text = 'x'.repeat(200_000);
   const writeWithoutDraft = (): boolean => {

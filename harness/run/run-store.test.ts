@@ -1,17 +1,14 @@
-import { mkdtempSync, readlinkSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readlinkSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { openRun, readJson, runFiles } from './run-store.ts';
 import { readPlan } from './stored-run.ts';
 
 let storeDirectory: string;
 beforeEach(() => {
-  storeDirectory = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-store-')));
-});
-afterEach(() => {
-  rmSync(storeDirectory, { recursive: true });
+  storeDirectory = realpathSync(testFolder('ballotproof-store-'));
 });
 
 const plan = preparePaxosRun('register', { seed: '7' });

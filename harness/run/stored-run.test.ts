@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { readRun } from '#systems';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { withCurrentFields } from '../../cluster-node/system/plan/with-current-fields.ts';
@@ -10,10 +10,7 @@ import { readObservations, readPlan } from './stored-run.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ballotproof-stored-'));
-});
-afterEach(() => {
-  rmSync(directory, { recursive: true });
+  directory = testFolder('ballotproof-stored-');
 });
 
 test.each([undefined, { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 } as const])(

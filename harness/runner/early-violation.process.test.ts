@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { callBallotproof } from '../../cli/testing/call-ballotproof.ts';
 
 /** Two nodes that run `script`. */
 async function run(script: string, keys: string): Promise<readonly [number | null, string]> {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-early-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-early-');
   const path = join(folder, 'early.mjs');
   writeFileSync(
     path,

@@ -1,18 +1,14 @@
 import { spawn } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { NodeDisk, removeDisks } from '../injectors/disk/index.ts';
 import { findLeftOvers } from './find-left-overs.ts';
 
 let store = '';
-beforeEach(async () => {
-  store = await mkdtemp(join(tmpdir(), 'find-left-overs-'));
-});
-afterEach(async () => {
-  await rm(store, { recursive: true, force: true });
+beforeEach(() => {
+  store = testFolder('find-left-overs-');
 });
 
 /** Starts a program whose parent ends at once. Returns its pid. */

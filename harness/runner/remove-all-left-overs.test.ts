@@ -1,16 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { StandInEngine } from '../environments/docker/testing/stand-in-engine.ts';
 import { removeAllLeftOvers } from './remove-all-left-overs.ts';
 
 let store = '';
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'remove-all-left-overs-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true, force: true });
+  store = testFolder('remove-all-left-overs-');
 });
 
 test('an engine failure is reported, and the next run can start', async () => {

@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { places } from '#simulator';
 import { repeatedVariables } from './repeated-variables.ts';
 
-const home = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-variables-')));
-afterAll(() => rmSync(home, { recursive: true }));
+const home = realpathSync(suiteFolder('ballotproof-variables-'));
 for (const build of ['bin', 'fixed']) {
   mkdirSync(join(home, build));
   writeFileSync(join(home, build, 'server'), build);

@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { callBallotproof } from '../../cli/testing/call-ballotproof.ts';
 
 const definition = `process: exec sleep 60
@@ -13,8 +13,7 @@ operations: { pay: { value: "{unique}" } }
 eventually: { command: sh check.sh, within: 0 }`;
 
 async function run(check: string, rate: string) {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-eventually-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-eventually-');
   const files = {
     'shop.yaml': definition,
     'check.sh': check,

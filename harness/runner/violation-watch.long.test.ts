@@ -1,9 +1,9 @@
-import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readHistory } from '#checker';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { knownVariable } from '../failure/adapters/known-today.ts';
 import type { HuntedSystem } from '../hunt/index.ts';
@@ -13,8 +13,7 @@ import { readPlan } from '../run/stored-run.ts';
 
 /** The node runs `script` after 5 s. The clients keep the data. The reads of the set lack its first element for a while. */
 function system({ script = 'true', keptWrites = 1e6, takenWrites = 1e6, answers = 1e6 }) {
-  const store = mkdtempSync(join(tmpdir(), 'violation-watch-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('violation-watch-');
   const file = join(store, 'store.mjs');
   writeFileSync(
     file,

@@ -1,9 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 
 /** Its command ignores interrupts, and shares its stdout. SIGTERM cancels that command. */
 const parentScript = `
@@ -19,8 +18,7 @@ child.stdin.end();`;
 test.each(['SIGTERM', 'SIGKILL'] as const)(
   'a hanging command is killed and cleaned up when its parent gets %s',
   async (signal) => {
-    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-tether-'));
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const folder = testFolder('ballotproof-tether-');
     const parent = spawn(process.execPath, ['--input-type=module', '-e', parentScript, folder]);
     let printed = '';
     parent.stdout.on('data', (text) => {

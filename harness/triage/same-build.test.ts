@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { type Build, isEqualCopy, runsTestedFiles } from './same-build.ts';
 
 const contents: Readonly<Record<string, string>> = {
@@ -24,8 +24,7 @@ const contents: Readonly<Record<string, string>> = {
 
 /** A build is its definition and the files that its nodes read, with spaces between them. */
 function inNewFolder(): (words: string) => Build {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-same-build-')));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = realpathSync(testFolder('ballotproof-same-build-'));
   for (const [path, text] of Object.entries(contents)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);

@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import type { ExplainedFailure } from '../explain/explain-failure.ts';
 import type { Standing } from '../failure/sent-finding.ts';
@@ -11,8 +9,7 @@ import type { Comparisons } from './comparisons.ts';
 import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
 
 function storedRun(): string {
-  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-triage-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = testFolder('ballotproof-triage-');
   writeJson(runFiles(directory).plan, preparePaxosRun('register', { seed: '7', nodes: '3' }));
   return directory;
 }

@@ -1,14 +1,13 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import * as z from 'zod/mini';
+import { suiteFolder } from '#foundation/testing';
 import { loadDefinition } from '../../systems/load-definition.ts';
 import * as is from './schema-values.ts';
 import { YamlValue } from './yaml-value.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'yaml-value-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('yaml-value-');
 
 function saved(name: string, content: string | Uint8Array): string {
   writeFileSync(join(folder, name), content);

@@ -1,16 +1,15 @@
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { StoreFull, UsageError } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { usualCircumstances } from '#quorums/report';
 import type { Trial } from './certificate.ts';
 import { certify } from './certify.ts';
 import type { TestsRequest } from './test-source.ts';
 import { sizes } from './testing/sizes.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'certify-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = suiteFolder('certify-');
 
 const passed: Trial = { what: 'kills', command: 'run', verdict: 'valid', sentence: 'all held' };
 const failed: Trial = { ...passed, verdict: 'invalid', sentence: 'Lost write', directory: 'run-1' };

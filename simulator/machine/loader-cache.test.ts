@@ -1,12 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { paddedLoaderCache } from './loader-cache.ts';
 
 test('the copy has a round size, and follows a cache that a node has rebuilt', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'loader-cache-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('loader-cache-');
   const real = join(folder, 'real');
   const copyPath = (): string | null => paddedLoaderCache({ outside: () => real }, '/etc/ld.so.cache', folder);
   expect(copyPath()).toBeNull();

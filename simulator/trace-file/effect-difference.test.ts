@@ -1,8 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { type EffectDifference, effectDifference } from './effect-difference.ts';
 import { type LocalEffect, localEffects, noReceiver, onOwnHost, packetKinds, record } from './trace-record.ts';
 
@@ -23,8 +23,7 @@ const local = (ms: number, host: number, kind: LocalEffect): Buffer =>
   recordOf(ms, [host, onOwnHost, localEffects.indexOf(kind)]);
 
 function differenceOf(one: readonly Buffer[], other: readonly Buffer[], untilMs = 100): EffectDifference {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-effects-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-effects-');
   const paths = [join(folder, 'one'), join(folder, 'other')] as const;
   writeFileSync(paths[0], gzipSync(Buffer.concat([local(1, 3, 'history'), ...one])));
   writeFileSync(paths[1], gzipSync(Buffer.concat([local(1, 3, 'history'), ...other])));

@@ -1,8 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { firstDifference, type TraceDifference } from './trace-difference.ts';
 import { noReceiver, packetKinds, record } from './trace-record.ts';
 
@@ -29,8 +29,7 @@ const data = (checksum: number): Buffer => recordOf([0, 1, packetKinds.indexOf('
 
 /** Each record is a block of its own. */
 function differenceOf(one: readonly Buffer[], other: readonly Buffer[]): TraceDifference | null {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-traces-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-traces-');
   const pathOf = (name: string, records: readonly Buffer[]): string => {
     writeFileSync(join(folder, name), Buffer.concat([...records, Buffer.alloc(0)].map((bytes) => gzipSync(bytes))));
     return join(folder, name);

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { generateRegisters } from '../../testing/generate-registers.ts';
 import { faultyOperations, respelled, seededRandom } from '../../testing/respelled-history.ts';
 import type { Mapping } from '../fields/mapping.ts';
@@ -10,9 +10,8 @@ import { readTable } from '../read-table.ts';
 import { opsOfTable } from '../table-rows.ts';
 import { RepeatedLines } from './repeated-lines.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'repeated-lines-'));
+const directory = suiteFolder('repeated-lines-');
 const path = join(directory, 'history.jsonl');
-afterAll(() => rmSync(directory, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
 
 /** Everything that the reader says about the file, with the other readings of each doubt. */

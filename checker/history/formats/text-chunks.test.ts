@@ -1,11 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { textChunks } from './text-chunks.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'text-chunks-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = suiteFolder('text-chunks-');
 
 const chunk = 'a'.repeat(2 ** 16);
 

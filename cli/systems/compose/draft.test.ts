@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import type { ComposeService } from '#harness/environments';
 import { loadDefinition } from '#systems';
 import { definitionText } from './definition-text.ts';
@@ -9,8 +9,7 @@ import { type Draft, draftOf } from './draft.ts';
 
 type Services = Readonly<Record<string, ComposeService>>;
 
-const folder = mkdtempSync(join(tmpdir(), 'ballotproof-draft-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('ballotproof-draft-');
 
 const draft = (services: Services, disabled: Services = {}): Draft =>
   draftOf({

@@ -1,15 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import type { CardinalitySystem } from '#quorums';
 import { delayTable } from '#quorums/report';
 import type { AnswerTime } from '../../../rollout/certify/answer-time.ts';
 import { SimEnvironment } from '../simulated/sim-environment.ts';
 import { measureAnswerTimes } from './measure-answer-times.ts';
 
-const store = mkdtempSync(join(tmpdir(), 'answer-times-'));
-afterAll(() => rmSync(store, { recursive: true, force: true }));
+const store = suiteFolder('answer-times-');
 
 const classic: CardinalitySystem = { kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: null };
 const nodes = ['n1', 'n2', 'n3'];

@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { builtInHabits } from '#rollout';
 import { sizes } from '../../../rollout/certify/testing/sizes.ts';
 import { crashFigures } from '../../../rollout/measure/crash-figures.ts';
@@ -15,8 +13,7 @@ test.each([
 ])(
   'with %s, the writes of the built-in node survive %i crashes, and %i while its leader lives',
   async (setting, any, alive) => {
-    const storeDirectory = mkdtempSync(join(tmpdir(), 'crashes-'));
-    onTestFinished(() => rmSync(storeDirectory, { recursive: true, force: true }));
+    const storeDirectory = testFolder('crashes-');
     const context = { storeDirectory, startedAt: 'now', signal: new AbortController().signal, say: () => {} };
     const rows = await simulatedCrashes(sizes(setting), context);
     expect(rows.filter(({ agrees }) => agrees !== true)).toEqual([]);

@@ -1,18 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { drawScenario, runScenario, scenarioText } from '#cluster-node/simulator';
+import { testFolder } from '#foundation/testing';
 import { keptRunIn } from './kept-run.ts';
 
 const scenario = drawScenario(1, { faults: 'none', operations: 2 });
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'kept-run-'));
-});
-afterEach(() => {
-  rmSync(directory, { recursive: true });
+  directory = testFolder('kept-run-');
 });
 
 test('a stored run has a scenario and, if recorded, an outcome', () => {

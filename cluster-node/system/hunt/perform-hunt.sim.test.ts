@@ -1,14 +1,13 @@
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { HuntReport, HuntTally } from '#cluster-node/simulator';
 import { SystemClock } from '#foundation';
+import { suiteFolder } from '#foundation/testing';
 import { performHunt } from './perform-hunt.ts';
 import { type HuntOptions, planHunt } from './plan-hunt.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'perform-hunt-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = suiteFolder('perform-hunt-');
 const broken = { mutant: 'early-answer', seeds: '100' };
 
 function hunted(

@@ -1,17 +1,14 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { runScenario, scenarioText } from '#cluster-node/simulator';
 import { UsageError } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { readScenarioFile } from './scenario-file.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ballotproof-scenario-'));
-});
-afterEach(() => {
-  rmSync(directory, { recursive: true, force: true });
+  directory = testFolder('ballotproof-scenario-');
 });
 
 const fileOf = (name: string, text: string): string => {

@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { type CrashTolerance, crashTolerance, parseQuorumSystem, type QuorumPath, type QuorumSystem } from '#quorums';
 import type { AvailabilityRow } from '../../../rollout/measure/measure-results.ts';
 import { SimEnvironment } from '../simulated/sim-environment.ts';
@@ -11,11 +9,7 @@ import { measureAvailability, type Predictions } from './measure-availability.ts
 let storeDirectory = '';
 
 beforeEach(() => {
-  storeDirectory = mkdtempSync(join(tmpdir(), 'availability-'));
-});
-
-afterEach(() => {
-  rmSync(storeDirectory, { recursive: true, force: true });
+  storeDirectory = testFolder('availability-');
 });
 
 async function rowsOf(system: QuorumSystem, predictions?: Predictions): Promise<readonly AvailabilityRow[]> {

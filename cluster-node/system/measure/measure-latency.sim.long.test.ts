@@ -1,14 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import { type DelayTable, delayTable, priceOf, usualCircumstances } from '#quorums/report';
 import { SimEnvironment } from '../simulated/sim-environment.ts';
 import { type AnsweringPath, type MeasuredLatency, measureLatency } from './measure-latency.ts';
 
-const storeDirectory = mkdtempSync(join(tmpdir(), 'latency-'));
-afterAll(() => rmSync(storeDirectory, { recursive: true, force: true }));
+const storeDirectory = suiteFolder('latency-');
 
 const seven: QuorumSystem = { kind: 'cardinality', nodes: 7, phase1: 4, classic: 4, fast: 6 };
 const zones = [0, 0, 0, 1, 1, 2, 2];

@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { SourceTexts } from './source-texts.ts';
 
 function textOf(name: string, file: string, source: string, builtMs = Number.POSITIVE_INFINITY): string | undefined {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-source-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-source-');
   writeFileSync(join(folder, file), source);
   const texts = new SourceTexts(builtMs, [join(folder, file)], []);
   texts.note(name, join(folder, file));

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { definedSystem } from '#definitions';
+import { testFolder } from '#foundation/testing';
 import type { Cluster } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
@@ -50,8 +50,7 @@ describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () =
 });
 
 async function start(reachesOutside: boolean, given: Readonly<Record<string, object>>): Promise<Cluster> {
-  const directory = mkdtempSync(join(tmpdir(), 'project-networks-'));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = testFolder('project-networks-');
   const common = {
     image: await ensureNodeImage(await engineOrThrow()),
     entrypoint: ['node', '-e', server],

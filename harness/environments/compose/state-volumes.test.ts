@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { hasOnlyUsedFolders, stateVolumes } from './state-volumes.ts';
 
 test('a volume holds the state of a node unless another running service writes to it, under whatever name', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-volumes-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-volumes-');
   mkdirSync(join(folder, 'real'));
   symlinkSync('real', join(folder, 'link'));
   symlinkSync('/dev/absent', join(folder, 'dangling'));
@@ -29,8 +28,7 @@ test('a volume holds the state of a node unless another running service writes t
 });
 
 test('a used host folder holds state too, unless it has sources or is too large', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-volumes-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-volumes-');
   for (const name of ['used', 'built', 'large']) {
     mkdirSync(join(folder, name));
     writeFileSync(join(folder, name, 'file'), 'old');

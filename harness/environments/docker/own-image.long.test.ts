@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { declaredSecrets, UsageError, waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import type { Cluster, ContainerSetup, System } from '#interfaces';
 import { standInSystem } from '../testing/stand-in-system.ts';
 import { buildImage } from './build-image.ts';
@@ -67,9 +67,8 @@ describe('a node with an image of its own', { tags: ['docker'] }, () => {
   });
   afterAll(async () => removeBuilds((await engineOrThrow()).docker, label));
   beforeEach(() => {
-    directory = mkdtempSync(join(tmpdir(), 'own-image-'));
+    directory = testFolder('own-image-');
   });
-  afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
   test('has one address under its own name', async () => {
     await using cluster = await start(withShell, { script: () => 'hostname -i; exec node /serve.cjs' });

@@ -1,8 +1,8 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { definedSystem, type SystemDefinition } from '#definitions';
+import { testFolder } from '#foundation/testing';
 import type { System } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { DockerEnvironment } from './docker-environment.ts';
@@ -13,11 +13,9 @@ const never = new AbortController().signal;
 const nodes = ['n1', 'n2', 'n3'];
 let directory = '';
 
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'docker-revival-'));
+beforeEach(() => {
+  directory = testFolder('docker-revival-');
 });
-
-afterEach(() => rm(directory, { recursive: true, force: true }));
 
 /** Servers that log the reason for each start. `n2` has the most recent data. */
 function writingServers(image: string): System {

@@ -1,9 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type Docker from 'dockerode';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { kernelArchitecture } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { architectures } from '../images/testing/archives.ts';
 import { sdkLibraryToMount } from './sdk-library-mount.ts';
 
@@ -16,8 +14,7 @@ test.each([
   ['linux', local, true],
   [undefined, other, false],
 ])('the platform %s on an engine for %s gets the library: %s', async (platform, Arch, isMounted) => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-sdk-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-sdk-');
   const docker = { version: async () => ({ Arch }) } as Docker;
   expect((await sdkLibraryToMount(docker, { folder, inside: '/a', platform })) !== null).toBe(isMounted);
 });

@@ -1,12 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { MirroredLog } from './mirrored-log.ts';
 
 test('readers at the same time copy each line once, and hide a secret that arrives in parts', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'mirrored-log-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('mirrored-log-');
   const path = join(folder, 'node.log');
   const original = Buffer.from('größe\nkey k7-Qw9zLm2Xv\ncut');
   const log = new MirroredLog(path, async (from) => original.subarray(from, from + 3), { KEY: 'k7-Qw9zLm2Xv' });

@@ -1,9 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { definedSystem, type SystemDefinition } from '#definitions';
 import { shellQuoted } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import type { ClusterNode } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { ProcessEnvironment } from './process-environment.ts';
@@ -16,8 +15,7 @@ const ask = async (at?: ClusterNode, port = at?.port): Promise<string> =>
   (await fetch(`http://${at?.address}:${port}`)).text();
 
 test('a named port has one address for all peers, and is cut by sender, also after a restart', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'named-port-'));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = testFolder('named-port-');
   const addresses = new Set<string>();
   let known: readonly ClusterNode[] = [];
   const definition: SystemDefinition = {

@@ -1,13 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { LineRouter } from '#interfaces';
 import { spawnNode } from './spawn-node.ts';
 
 test('a node with a router opens its standard streams by name, and its log only grows', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-spawn-node-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-spawn-node-');
   const reply = Promise.withResolvers<string>();
   const attach: LineRouter['attach'] = (_node, write) => {
     write('ping\n');

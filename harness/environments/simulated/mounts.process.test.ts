@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { type Simulated, simulate } from './testing/simulate.ts';
 
 function call(words: readonly string[], sources: Readonly<Record<string, string>> = {}): Promise<Simulated> {
@@ -10,8 +10,7 @@ function call(words: readonly string[], sources: Readonly<Record<string, string>
 
 describe('in a simulation', { tags: ['simulator', 'python3'] }, () => {
   test('no write reaches the real machine through a link', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-links-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const folder = testFolder('ballotproof-links-');
     const real = join(folder, 'real');
     for (const name of ['real', 'nested']) mkdirSync(join(folder, name));
     const links = {

@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { programs, python, simulate } from './testing/simulate.ts';
 
 /**
@@ -34,8 +34,7 @@ describe('a program sees the same in the simulator and on Linux', { tags: ['simu
 });
 
 async function runNatively(program: string, wrapper: readonly string[] = []): Promise<string> {
-  const cwd = mkdtempSync(join(tmpdir(), 'ballotproof-native-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  const cwd = testFolder('ballotproof-native-');
   mkdirSync(join(cwd, 'data'));
   const [file, ...args] = [...wrapper, python(), '-S', '-B', join(programs, program), String(seed)];
   return (await execa(file, args, { cwd, timeout: 300_000 })).stdout;

@@ -1,18 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { printPlace } from '#nemesis';
 import { programs, simulate } from './testing/simulate.ts';
 
 describe('places in a program without frame pointers', { tags: ['simulator', 'python3', 'c++'] }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-saver-'));
+  const folder = suiteFolder('ballotproof-saver-');
   const program = join(folder, 'saver');
   beforeAll(() => {
     execFileSync('c++', ['-O2', '-fomit-frame-pointer', '-o', program, join(programs, 'saver.cpp')]);
   });
-  afterAll(() => rmSync(folder, { recursive: true }));
 
   test('are listed without the steady ones, and the list does not change the run', async () => {
     const args = ['--call', 'watch', program];

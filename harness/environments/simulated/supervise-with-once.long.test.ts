@@ -1,23 +1,13 @@
-import {
-  copyFileSync,
-  globSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { exampleSystems } from '../../../cli/testing/documented-definitions.ts';
 import { startBallotproof } from '../../../cli/testing/start-ballotproof.ts';
 
 /** Each start of a node prints what `once` has made. The first run changes the schema, as a user might during a hunt. */
 function project(once: string) {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-first-data-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = testFolder('ballotproof-first-data-');
   const definition = {
     once,
     process:

@@ -1,13 +1,12 @@
 import { hash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { changedFiles } from './changed-files.ts';
 
 test('edited and new files of the project have changed, but installed ones and those of the baseline have not', async () => {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-files-')));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = realpathSync(testFolder('ballotproof-files-'));
   mkdirSync(join(folder, 'main'));
   for (const name of ['.git', 'kv.yaml', 'main/.git', 'main/kv.yaml', 'main/same.py'])
     writeFileSync(join(folder, name), '');

@@ -1,8 +1,7 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import type { Place } from '#interfaces';
 import type { EpisodeEntry } from '#nemesis';
 import type { RunStatistics } from '../runs/run-statistics.ts';
@@ -124,8 +123,7 @@ test('an episode is news if new code or a rare place was reached during it, and 
 });
 
 function newFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'hunt-memory-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('hunt-memory-');
   return folder;
 }
 

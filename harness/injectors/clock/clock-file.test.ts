@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { ClockFile, changeRate } from './clock-file.ts';
 
 describe('the clock file', () => {
@@ -11,10 +11,9 @@ describe('the clock file', () => {
   const content = (): string => readFileSync(file.path, 'utf8');
 
   beforeEach(() => {
-    directory = mkdtempSync(join(tmpdir(), 'clock-file-'));
+    directory = testFolder('clock-file-');
     file = new ClockFile(join(directory, 'clock', 'faketime'));
   });
-  afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
   test('begins with correct clocks', () => {
     expect(content()).toBe('+0.000000 x1\n');

@@ -1,7 +1,7 @@
-import { appendFileSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { NightRecord, NightSummary } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
 import { nightScreen } from '../night-screen.ts';
@@ -12,9 +12,8 @@ import { RunningNight } from './running-night.ts';
 
 let store = '';
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-night-'));
+  store = testFolder('ballotproof-night-');
 });
-afterEach(() => rmSync(store, { recursive: true }));
 
 const say = (): void => {};
 const common = { kind: 'test', command: 'run set', seed: 1, directory: null, reproduce: '', tookMs: 1 } as const;

@@ -1,15 +1,14 @@
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { LogTimer } from '../../environments/log-times.ts';
 import { NodeFiles } from '../../environments/node-files.ts';
 import { firstErrorLine } from '../../judge/first-error-line.ts';
 import { leaderLane } from './leader-lane.ts';
 import { pageLogs } from './page-logs.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'page-logs-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = suiteFolder('page-logs-');
 
 /** A node that writes each text at its time. */
 function logged(node: string, writes: readonly (readonly [number, string])[]): Readonly<{ node: string; log: string }> {

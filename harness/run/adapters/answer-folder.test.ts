@@ -1,11 +1,10 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { AnswerFolder, type AnswerPlace } from './answer-folder.ts';
 
-const store = mkdtempSync(join(tmpdir(), 'answer-folder-'));
-afterAll(() => rmSync(store, { recursive: true }));
+const store = suiteFolder('answer-folder-');
 const placeIn = (name: string): AnswerPlace => ({ parent: join(store, name), file: 'report.json', key: 'a' });
 
 test('an unanswered report goes to the same command, after its owner has gone, until it is answered', () => {

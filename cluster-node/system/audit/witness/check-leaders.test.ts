@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { callsByName } from './calls.ts';
 import { checkLeaders } from './check-leaders.ts';
 
@@ -12,8 +12,7 @@ const killed = { window: 1, fault, leader: 'n1', isHealed: true, ...times };
 
 /** The contradictions found for a kill of the leader n1, if its trace has these round steps before the kill. */
 function objections(...steps: readonly string[]): Promise<readonly string[]> {
-  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-leaders-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = testFolder('ballotproof-leaders-');
   const events = [
     ...steps.map((what) => ({ kind: 'round', round: 128, what, atNs: 0.9e9, incarnation: 1 })),
     { kind: 'applied', value: '["run/0",1,1,"read","k"]', atNs: 5e9, incarnation: 2 },

@@ -1,9 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { encodeInputFrame, endLine, headLine, inputsDirectory } from '#cluster-node';
+import { testFolder } from '#foundation/testing';
 import { callsByName } from './calls.ts';
 import { compareRequests } from './compare-requests.ts';
 import { readTraffic } from './recorded-seen-traffic.ts';
@@ -16,8 +16,7 @@ function record(incarnation: number, end: readonly string[] = [endLine]): Buffer
 
 /** The traffic that the witness reads from a node with these records, by process number. */
 function sightingsOf(records: Readonly<Record<string, Buffer>>, disksLose = false): readonly NodeTraffic[] {
-  const data = mkdtempSync(join(tmpdir(), 'recorded-sightings-'));
-  onTestFinished(() => rmSync(data, { recursive: true }));
+  const data = testFolder('recorded-sightings-');
   mkdirSync(join(data, inputsDirectory));
   for (const [name, bytes] of Object.entries(records)) writeFileSync(join(data, inputsDirectory, name), bytes);
   const files = [{ node: 'n1', journal: join(data, 'journal'), trace: null, log: null }];

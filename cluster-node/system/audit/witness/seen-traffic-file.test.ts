@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { TrafficCollector } from './seen-traffic.ts';
 import { readTrafficFile, trafficText } from './seen-traffic-file.ts';
 
 function pathWith(text: string): string {
-  const directory = mkdtempSync(join(tmpdir(), 'sightings-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = testFolder('sightings-');
   const path = join(directory, 'sightings.jsonl');
   writeFileSync(path, text);
   return path;

@@ -1,14 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { evidenceOnDisk } from './evidence-on-disk.ts';
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'evidence-'));
+  directory = testFolder('evidence-');
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 test('evidence consists of the votes in journals and the picks between two values in traces', () => {
   const trace = join(directory, 'n1.jsonl');

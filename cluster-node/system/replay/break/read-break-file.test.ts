@@ -1,7 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import {
   breakInSimulator,
   counterexampleFingerprint,
@@ -9,14 +8,14 @@ import {
   matchFingerprint,
   scenarioText,
 } from '#cluster-node/simulator';
+import { testFolder } from '#foundation/testing';
 import { counterexampleOf } from '#quorums';
 import { readBreakFile } from './read-break-file.ts';
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'break-file-'));
+  directory = testFolder('break-file-');
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 function fileWith(text: string): string {
   const path = join(directory, 'break.json');

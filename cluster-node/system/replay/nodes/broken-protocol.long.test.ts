@@ -1,9 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { beforeEach, expect, test } from 'vitest';
 import type { Shrunk } from '#cluster-node/simulator';
 import { SystemClock } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { readPlan } from '#harness/run';
 import { startBallotproof } from '../../../../cli/testing/start-ballotproof.ts';
 import { withCurrentFields } from '../../plan/with-current-fields.ts';
@@ -14,10 +13,7 @@ import { torturedRun } from './testing/tortured-run.ts';
 
 let store: string;
 beforeEach(() => {
-  store = mkdtempSync(join(tmpdir(), 'ballotproof-replay-run-'));
-});
-afterEach(() => {
-  rmSync(store, { recursive: true, force: true });
+  store = testFolder('ballotproof-replay-run-');
 });
 
 test('a run of a broken protocol replays with that protocol, and shrinks to a few simulator events', async () => {

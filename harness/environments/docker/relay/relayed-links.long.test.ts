@@ -1,8 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { definedSystem } from '#definitions';
+import { testFolder } from '#foundation/testing';
 import type { Cluster, Fault } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
@@ -16,8 +14,7 @@ const loss: Fault = { kind: 'link', variant: 'loss', links: { n2: ['n1'] }, trou
 
 /** Two nodes of etcd, which need each other for every write. */
 async function startEtcd(): Promise<Cluster> {
-  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-relay-'));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = testFolder('ballotproof-relay-');
   const { name, definition } = await loadDefinition('etcd');
   const { settings = {} } = definition;
   const system = definedSystem({
