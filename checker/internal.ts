@@ -41,7 +41,7 @@ export { historyModels, knownModel } from './known-models.ts';
 export type { Progress } from './linearizability/budget.ts';
 export { checkLinearizability } from './linearizability/check-linearizability.ts';
 export { type Delivery, deliveries } from './log/check-log.ts';
-export { compareOffsets, laterOffset, nextOffset, type Offset, offsetOf } from './log/offset.ts';
+export { compareOffsets, laterOffset, type Offset, offsetOf } from './log/offset.ts';
 export {
   highestOffset,
   type Message,

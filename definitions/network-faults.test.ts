@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { FoundNode } from '#harness/environments';
-import { movableNodes, prepareRun, type RunPlan } from '#harness/plan';
-import { type Fault, hitLinks, triggerSorts } from '#nemesis';
+import { prepareRun, type RunPlan } from '#harness/plan';
+import { exposedNodes, type Fault, hitLinks, triggerSorts } from '#nemesis';
 import { stepFault } from '../harness/test-files/step-fault.ts';
 import { writtenSteps } from '../harness/test-files/written-steps.ts';
 import type { SystemDefinition } from './definition.ts';
@@ -91,8 +91,10 @@ describe('the variants of a kill', () => {
   });
 
   test('move only the nodes that are known by their names', () => {
-    const movable = (system: TestedDefinition, environment: string): readonly string[] =>
-      movableNodes(system.plan({ environment }, 'register'));
+    const movable = (system: TestedDefinition, environment: string): readonly string[] => {
+      const plan = system.plan({ environment }, 'register');
+      return plan.can.has('new-address') ? exposedNodes(plan, { kind: 'kill', variant: 'move' }) : [];
+    };
     expect(movable(images, 'sim')).toEqual(['api1', 'api2', 'db']);
     expect([movable(services, 'sim'), movable(services, 'docker')]).toEqual([['api'], ['api']]);
     expect([movable(programs, 'sim'), movable(images, 'docker'), movable(services, 'kubernetes')]).toEqual([

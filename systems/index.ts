@@ -8,7 +8,7 @@
 
 export { baselineSystem } from './baseline-system.ts';
 export { findingsVerdict, findingText } from './finding-report.ts';
-export { findingArguments, findings } from './findings.ts';
+export { findings } from './findings.ts';
 export { knownSystems } from './known-systems.ts';
 export { controller, loadDefinition } from './load-definition.ts';
 export { loadSystem, systemNamed, systemOptions } from './load-system.ts';

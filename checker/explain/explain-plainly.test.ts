@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../check-history.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { TableBuilder } from '../history/table-builder.ts';
-import { tableOfRecords } from '../history/table-of-records.ts';
 import { modelOrNull } from '../model-for.ts';
 import { randomNumbers } from '../testing/random-numbers.ts';
 import { explanationForms } from './explanation.ts';
+import { readBack } from './testing/read-back.ts';
 
 type Done = readonly [f: string, input: unknown, output?: unknown];
 
@@ -133,10 +133,3 @@ test.each(vocabularies)('every violation of %s is still a violation after shrink
   }
   expect(violations).toBeGreaterThan(20);
 });
-
-function readBack(lines: readonly string[]): OperationTable {
-  return tableOfRecords(
-    lines.map((line): object => JSON.parse(line)),
-    {},
-  );
-}

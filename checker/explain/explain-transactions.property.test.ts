@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import type { OperationTable } from '../history/operation-table.ts';
-import { tableOfRecords } from '../history/table-of-records.ts';
 import { plantableAnomalies } from '../testing/planted-anomalies.ts';
 import { randomTransactions } from '../testing/random-transactions.ts';
 import { judgeTransactions } from '../transactions/judge-transactions.ts';
@@ -8,18 +6,12 @@ import type { TransactionQuestion } from '../transactions/transaction-question.t
 import { anomalyPage } from './anomaly-page.ts';
 import { explainTransactions } from './explain-transactions.ts';
 import { minimalHistory } from './minimal-history.ts';
+import { readBack } from './testing/read-back.ts';
 
 const shape = { transactions: 300, processes: 5, operationsMax: 4, liveKeys: 3, writesPerKey: 20, crashPercent: 2 };
 
 /** In register histories, these anomalies can be found only under assumptions that this test does not make. */
 const needsAssumptions = ['G0', 'cyclic-versions'];
-
-function readBack(lines: readonly string[]): OperationTable {
-  return tableOfRecords(
-    lines.map((line): object => JSON.parse(line)),
-    {},
-  );
-}
 
 describe.each(['list-append', 'rw-register'] as const)('%s', (workload) => {
   const question: TransactionQuestion = {

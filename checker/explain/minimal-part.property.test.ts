@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import type { Op } from '../history/op.ts';
-import type { OperationTable } from '../history/operation-table.ts';
-import { tableOfRecords } from '../history/table-of-records.ts';
 import { tableOfOps } from '../history/table-rows.ts';
 import { checkLinearizability } from '../linearizability/check-linearizability.ts';
 import { objectShapes } from '../testing/object-shapes.ts';
@@ -9,16 +7,9 @@ import { randomNumbers } from '../testing/random-numbers.ts';
 import { randomObjectHistory } from '../testing/random-object-history.ts';
 import { explainLinearizability, type LinearizabilityExplanation } from './explain-linearizability.ts';
 import { minimalHistory } from './minimal-history.ts';
+import { readBack } from './testing/read-back.ts';
 
 const unhurried = { now: () => 0 };
-
-/** The table that `check` would parse from these lines. */
-function readBack(lines: readonly string[]): OperationTable {
-  return tableOfRecords(
-    lines.map((line): object => JSON.parse(line)),
-    {},
-  );
-}
 
 describe.each(Object.entries(objectShapes))('%s', (_name, shape) => {
   const explanations: (readonly [seed: number, explanation: LinearizabilityExplanation])[] = [];

@@ -66,7 +66,6 @@ export {
   convictingJudges,
   type DrawOptions,
   drawScenario,
-  type Protocol,
   parseScenario,
   protocols,
   runScenario,
@@ -79,7 +78,6 @@ export {
   type SimOutcome,
   type SimScenario,
   type SimViolation,
-  type Situation,
   scenarioText,
   situations,
 } from './scenario/index.ts';

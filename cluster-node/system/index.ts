@@ -20,7 +20,7 @@ export { type ScenarioOptions, scenarioFlags } from './hunt/scenario-options.ts'
 export { changeQuorums } from './measure/change-quorums.ts';
 export { leaderAmong, putLeaderInPlace } from './measure/led-cluster.ts';
 export { paxos, paxosTest } from './paxos.ts';
-export { type ListeningLine, paxosLaunch } from './paxos-launch.ts';
+export { paxosLaunch } from './paxos-launch.ts';
 export { paxosProfile } from './paxos-profile.ts';
 export { paxosContact, paxosSystem } from './paxos-system.ts';
 export { paxosRunOptions } from './plan/paxos-request.ts';

@@ -1,4 +1,4 @@
-import { counted, textTable } from '#foundation';
+import { counted, sum, textTable } from '#foundation';
 import type { Blocks, ProgramBlocks } from './blocks.ts';
 import type { ProgramChange } from './change/change-report.ts';
 import { programParts } from './program-parts.ts';
@@ -118,8 +118,4 @@ function shortName(name: string, { language }: Blocks): string {
 
 function cut(name: string): string {
   return name.length > inText.nameLength ? `${name.slice(0, inText.nameLength - 1)}…` : name;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((all, one) => all + one, 0);
 }

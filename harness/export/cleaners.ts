@@ -9,6 +9,7 @@ import {
   withStandIns,
 } from '#foundation';
 import { places } from '#simulator';
+import { foldersUp } from '../run/definition-place.ts';
 import { type Replacement, type Replacer, replacer } from './replacer.ts';
 
 /** All that must not leave this machine. Each list may have several spellings of one folder, such as a link and its target. */
@@ -140,8 +141,4 @@ function secretReplacements(secrets: Readonly<Record<string, string>>): readonly
 
 function each(folders: readonly string[], by: string): readonly Replacement[] {
   return folders.map((text) => ({ text, by, as: 'path' }));
-}
-
-function foldersUp(folder: string): readonly string[] {
-  return folder === dirname(folder) ? [] : [folder, ...foldersUp(dirname(folder))];
 }

@@ -8,6 +8,6 @@
 
 export { expectedFinding, knownBugs, knownFindings } from './adapters/known-today.ts';
 export { fingerprintOfSentence } from './fingerprint.ts';
-export { knownBugOf, knownBugSchema, knownEntryLine } from './known-bug.ts';
+export { knownBugOf, knownBugSchema } from './known-bug.ts';
 export { type SentFinding, withEntry } from './sent-finding.ts';
 export { isSameViolation, type Violation } from './violation.ts';

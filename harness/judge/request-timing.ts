@@ -1,3 +1,4 @@
+import { sum } from '#foundation';
 /**
  * Tells the requests that operations cause from those of a timer, such as the pings of a pool. A timer also fires between the operations,
  * which gives the number of operations that it meets by chance. So no protocol has to be known.
@@ -68,8 +69,4 @@ export function medianMs(spans: readonly Span[]): number {
 
 export function overlap(one: Span, other: Span): boolean {
   return one.fromMs < other.toMs && other.fromMs < one.toMs;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((all, one) => all + one, 0);
 }

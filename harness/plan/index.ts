@@ -16,7 +16,6 @@ export {
   usualEnvironment,
 } from './environment-traits.ts';
 export { imageIn } from './image-name.ts';
-export { movableNodes } from './movable-nodes.ts';
 export { refuseWithLocks } from './plan-workload.ts';
 export { prepareRun } from './prepare-run.ts';
 export { presets } from './presets.ts';

@@ -63,6 +63,6 @@ export function isReadable(path: string): boolean {
   }, false);
 }
 
-function foldersUp(folder: string): readonly string[] {
+export function foldersUp(folder: string): readonly string[] {
   return folder === dirname(folder) ? [] : [folder, ...foldersUp(dirname(folder))];
 }

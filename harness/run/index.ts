@@ -7,21 +7,16 @@
  */
 
 export { AnswerFolder, type AnswerPlace } from './adapters/answer-folder.ts';
-export { claimFolder, hasLivingOwner } from './adapters/claim-folder.ts';
-export { type BuildDifference, buildDifference, type FirstDifference } from './build-difference.ts';
 export type { ClientNumbers } from './client-of-process.ts';
 export { clientOfProcess } from './client-of-process.ts';
 export { bundledYaml, findDefinition } from './definition-place.ts';
 export { maskData } from './mask-data.ts';
 export { opHider } from './op-hider.ts';
 export { otherArchitecture, refuseOtherArchitecture } from './other-architecture.ts';
-export { readPlaces } from './reached-places.ts';
 export { localReadWorkload } from './read-locally.ts';
 export { readScenes } from './read-scenes.ts';
 export { FileRecorder } from './recorder.ts';
-export { appendEssential, ReservedRoom, writeEssential } from './reserved-room.ts';
-export type { RunEvent, RunPhase } from './run-event.ts';
-export { runPhases } from './run-event.ts';
+export type { RunEvent } from './run-event.ts';
 export { nodeFiles, type RunObservations, relativeTo } from './run-observations.ts';
 export type { RunFiles } from './run-store.ts';
 export { createRun, newDirectory, openRun, readJson, runFiles, type StoredRun, writeJson } from './run-store.ts';

@@ -19,6 +19,5 @@ export { disjointText, rollingChange, withAnd } from './rolling-change.ts';
 export { roundsAnswer, roundsReport } from './rounds-report.ts';
 export { type Preference, type SettingsList, settingsList } from './settings-list.ts';
 export { witnessText } from './witness-text.ts';
-export { type WritesChange, writesChange } from './writes-in-words.ts';
 export { todayOf, type ZonesKept, zonesKept } from './zones-kept.ts';
 export { lostText, zonesPart, zonesText } from './zones-text.ts';

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { fileTextOrNull, orElse } from '#foundation';
+import { fileTextOrNull, orElse, sum } from '#foundation';
 import { SECOND } from '../linux.ts';
 import type { Process } from '../processes/process.ts';
 import { bytesInMemoryBelow } from '../sandbox/mounts.ts';
@@ -124,8 +124,4 @@ function forgetPeak({ pid }: Process): void {
 
 function bytesIn(text: string, name: string): number {
   return 1024 * Number(new RegExp(String.raw`^${name}:\s+(\d+)`, 'm').exec(text)?.[1] ?? 0);
-}
-
-function sum(counts: readonly number[]): number {
-  return counts.reduce((all, one) => all + one, 0);
 }

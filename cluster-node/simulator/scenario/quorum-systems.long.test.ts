@@ -3,10 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { paxosRules, type Rules } from '#cluster-node';
 import { type NodeSet, parseQuorumSystem, type QuorumSystem } from '#quorums';
-import type { Situation } from './coverage.ts';
 import { drawScenario } from './draw-scenario.ts';
 import { runScenario } from './run-scenario.ts';
-import type { SimOutcome } from './sim-outcome.ts';
+import { total } from './testing/swarm.ts';
 
 const examples = join(import.meta.dirname, '../../../examples');
 const files = readdirSync(examples).filter((name) => name.endsWith('.json'));
@@ -73,8 +72,4 @@ function isConvicted(system: QuorumSystem, rules: Rules): boolean {
     if (judge === 'agreement' || judge === 'picking') return true;
   }
   return false;
-}
-
-function total(outcomes: readonly SimOutcome[], situation: Situation): number {
-  return outcomes.reduce((sum, { coverage }) => sum + (coverage[situation] ?? 0), 0);
 }
