@@ -50,7 +50,7 @@ test('a failure that is still there has its steps, its code and its command on o
 test('a green answer keeps all that limits it', () => {
   const untested = [{ names: [`function=${longFunction}`], reason: ' (it is inlined)', isOfBug: false }];
   const headline = { head: 'the failure is gone: failed 9 of 20 before, 0 of 20 now', untested };
-  const text = textOf({ verdict: 'valid', outcome: 'fixed', headline });
+  const text = textOf({ verdict: 'valid', outcome: 'fixed', sentence: '', headline });
   expect(text).toMatch(/^VALID: .* now\.\nNot tested: function=\w+::append_and_synchronize \(it is inlined\)\.\n/);
   expect(text).toMatch(/Ended unknown: 2 before, 2 now\.\n +Stopped early, after 20 seeds/);
   expect(text).not.toContain('Steps:');

@@ -15,6 +15,7 @@ const draft = (services: Services, disabled: Services = {}): Draft =>
   draftOf({
     file: { name: 'shop', services },
     disabled,
+    paths: ['compose.yaml'],
     path: 'compose.yaml',
     folder,
     variables: {},
