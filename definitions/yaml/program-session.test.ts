@@ -90,3 +90,9 @@ test('closing terminates an unresponsive program', async () => {
   session.close();
   expect(await waitUntil(() => isOver, { timeoutMs: 120_000 })).toBe(true);
 });
+
+test('the kind of an error comes from the result, or from the text of "notLeader"', async () => {
+  using session = sessionOf('JSON.stringify({ type: "fail", ...op.value })', { followerText: 'standby' });
+  await expect(session.perform('write', { error: 'a standby' })).rejects.toHaveProperty('errorKind', 'not-leader');
+  await expect(session.perform('write', { errorKind: 'unsent' })).rejects.toHaveProperty('errorKind', 'unsent');
+});

@@ -70,13 +70,12 @@ const followerDoubt = 'This is no proof, because it may be a follower';
 
 /** A sentence for each node that answers nothing after all faults have ended, and that gives the run this verdict. */
 export function silentNodesIn(facts: RunFacts, verdict: 'invalid' | 'unknown'): readonly Shortfall[] {
-  return (hasStoppedNode(facts) ? [] : (facts.outages?.silentNodes ?? [])).flatMap((outage) => {
-    const advice =
-      outage.lastErrorKind === 'unavailable' ? '. Declare "notLeader: [503]" if it is, or "notLeader: []"' : '';
-    const doubt = outage.mayFollow === true ? `${followerDoubt}${advice}` : recoveryDoubt(facts);
+  return (hasStoppedNode(facts) ? [] : (facts.outages?.silentNodes ?? [])).flatMap((outage): Shortfall | [] => {
+    const doubt = outage.mayFollow === true ? followerDoubt : recoveryDoubt(facts);
     if ((doubt === null) !== (verdict === 'invalid')) return [];
     const sentence = `${outage.nodes.join()} answered nothing ${during(outage)}: ${failures(outage, 'request')}${lastError(outage)}`;
-    return doubt === null ? { sentence } : stuckFinding(`${sentence}. ${doubt}`, facts, outage.mayFollow === true);
+    if (outage.mayFollow === true) return { sentence: `${sentence}. ${doubt}`, reasonId: 'maybeFollower' };
+    return doubt === null ? { sentence } : stuckFinding(`${sentence}. ${doubt}`, facts);
   });
 }
 
