@@ -54,7 +54,7 @@ export { canonicalJson } from './models/json.ts';
 export { type AnyModel, ModelError } from './models/model.ts';
 export { isModelFile, ModelFileError } from './models/model-file.ts';
 export { anomalySentence, otherAnomalies, withAnomaly } from './naming/anomaly-sentence.ts';
-export { assertionGoals, assertionsHold, isFailedAssertion } from './oracles/assertions-hold.ts';
+export { assertionFails, assertionGoals, assertionsHold, isFailedAssertion } from './oracles/assertions-hold.ts';
 export { busError, crashReader, runtimeError } from './oracles/crash-reports.ts';
 export type {
   AssertionGap,

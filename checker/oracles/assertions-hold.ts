@@ -58,6 +58,9 @@ function gapSentence({ node, code, text }: AssertionGap): string {
   }[code];
 }
 
+/** The code of the verdict on an assertion that has failed. */
+export const assertionFails = 'Failed assertion';
+
 function violation(message: string, failures: readonly SeenAssertion[]): OracleVerdict {
   const { kind, place = '', details = '' } = failures[0] ?? {};
   const nodes = [...new Set(failures.map(({ node }) => node))].join(', ');
@@ -67,7 +70,7 @@ function violation(message: string, failures: readonly SeenAssertion[]): OracleV
     details === '' ? '' : `, with ${details}`,
   ].join('');
   // Fingerprints ignore what is in double quotes and in parentheses.
-  return violated(`assertion [${message.replaceAll(/["()]/g, '')}]`, 'Failed assertion', `${sentence}.`);
+  return violated(`assertion [${message.replaceAll(/["()]/g, '')}]`, assertionFails, `${sentence}.`);
 }
 
 function quoted(messages: readonly string[]): string {

@@ -25,7 +25,7 @@ export type Conclusion = Pick<
 > &
   Readonly<{
     trigger: StepTrigger | HoldTrigger | null;
-    enough: (Omit<Enough, 'steps'> & Readonly<{ steps: EnoughRound | EnoughHolds }>) | null;
+    enough: (Omit<Enough, 'steps' | 'orders'> & Readonly<{ steps: EnoughRound | EnoughHolds }>) | null;
     notNeeded: readonly Spared[];
     gaps: readonly Gap[];
     /** Whether the experiments were stopped before they had shown both the trigger and the steps that are enough. */

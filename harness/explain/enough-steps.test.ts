@@ -26,7 +26,7 @@ async function searched(fails: (plan: RunPlan) => boolean, { budget = 100, found
 test('keeps the steps that are needed, also those of an earlier episode', async () => {
   const { search } = await searched((plan) => has(plan, 'stop', 'kill'));
   expect(search.best?.round.live).toEqual([2, 7]);
-  expect(search.best && roundWords(search.best.round, stored)).toEqual([
+  expect(search.best && roundWords(search.best.round, stored).map((one) => one.words)).toEqual([
     'a clean stop of a node',
     'a kill of another node',
   ]);
@@ -34,7 +34,7 @@ test('keeps the steps that are needed, also those of an earlier episode', async 
 
 test('names the steps in the order in which they took effect', () => {
   const round = { ...lastEpisodes(stored, stepsOf(stored), 0), live: [7, 5] };
-  expect(roundWords(round, stored).map((words) => words.split(' of ')[0])).toEqual(['a kill', 'a pause']);
+  expect(roundWords(round, stored).map(({ words }) => words.split(' of ')[0])).toEqual(['a kill', 'a pause']);
 });
 
 test('repeats the steps in one run, on other nodes each time', async () => {
@@ -99,7 +99,10 @@ test.each([
   const found = { ...plain, schedule: plain.schedule.map((step) => ({ ...step, ...cued })) };
   const waits = ({ schedule }: RunPlan): boolean => schedule.some(({ cue }) => cue?.on === event);
   const { best } = (await searched((plan) => has(plan, 'kill') && (waits(plan) || !needsWait), { found })).search;
-  expect(best && [roundWords(best.round, found), waits(best.run.plan)]).toEqual([[words], needsWait]);
+  expect(best && [roundWords(best.round, found).map((one) => one.words), waits(best.run.plan)]).toEqual([
+    [words],
+    needsWait,
+  ]);
 });
 
 test.each([true, false])('keeps the load of a busy run only if the failure needs it: %s', async (needsLoad) => {

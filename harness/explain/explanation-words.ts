@@ -5,6 +5,7 @@ import { shortName } from '#nemesis';
 import { functionOfSite, SITE } from '#simulator';
 import { stackText } from '../judge/crash.ts';
 import { dataLossSentence, type Explained, type Trigger } from '../report/explained.ts';
+import { type StepWords, stepWords } from '../report/step-instruction.ts';
 import type { Conclusion, EnoughHolds, EnoughRound, Gap, HoldTrigger, Spared, StepTrigger } from './conclusion.ts';
 import type { Difference, Twin } from './milder-twins.ts';
 import { roundWords, triggerWords } from './step-words.ts';
@@ -43,7 +44,11 @@ export function explanationWords(concluded: Conclusion, { lines, remedy }: Askin
     version: 1,
     ...facts,
     trigger: trigger && triggerOf(trigger, facts.needsDataLoss),
-    enough: enough && { ...enough, steps: stepsWords(enough.steps) },
+    enough: enough && {
+      ...enough,
+      steps: stepsWords(enough.steps, Infinity).map(({ words }) => words),
+      orders: stepsWords(enough.steps, 0),
+    },
     notNeeded: notNeeded.map(sparedWords),
     gap: gaps.length === 0 ? null : gaps.map((gap) => gapSentence(gap, remedy, trigger !== null)).join(' '),
     ...(isUnfinished && lines.length > 0 && { soFar: lines }),
@@ -98,11 +103,14 @@ function stepTrigger({ step, call, plan, isOfShortRun, otherCase, twins }: StepT
     `${differenceWords(difference)}, the run ${run.outcome === 'passes' ? 'passes' : 'fails too'}.`,
     ...(difference.kind === 'kill' && needsLoss ? [dataLossSentence] : []),
   ];
+  const first = otherCase ? [`${where}, the failure is: ${otherCase.sentence}`] : [];
+  const upToLoss = twins.slice(0, twins.findLastIndex(({ difference }) => difference.kind === 'kill' && needsLoss) + 1);
   return {
     window: step.index + 1,
     text: triggerWords(step, call, plan),
     atMs: Math.round(step.effectMs),
-    twins: [...(otherCase ? [`${where}, the failure is: ${otherCase.sentence}`] : []), ...twins.flatMap(sentences)],
+    twins: [...first, ...twins.flatMap(sentences)],
+    causeLines: upToLoss.length === 0 ? 0 : first.length + upToLoss.flatMap(sentences).length,
   };
 }
 
@@ -120,6 +128,7 @@ function holdTrigger({ hold }: HoldTrigger): Trigger {
       ...(related === null ? [] : [`The delayed thread ${relation} ${stackText([related])}.`]),
       withoutDelay(forMs),
     ],
+    causeLines: places === '' ? 0 : 1,
   };
 }
 
@@ -134,16 +143,25 @@ function momentWords(traits: number): string {
   return moment === undefined ? '' : `, ${moment}`;
 }
 
-function stepsWords(steps: EnoughRound | EnoughHolds): readonly string[] {
-  if (steps.kind === 'round') return roundWords(steps.round, steps.plan);
+function stepsWords(steps: EnoughRound | EnoughHolds, nouns: number): readonly StepWords[] {
+  if (steps.kind === 'round') return roundWords(steps.round, steps.plan, nouns);
   const { sites, last, during } = steps;
   const placeOf = (site: string): string =>
     site === last?.site ? stackText(last.stack.slice(0, 1)) : shortName(functionOfSite(site));
   const moment = sites.length === 1 && last && sites[0] === last.site ? momentWords(last.traits) : '';
-  const waits = `threads that wait in ${[...new Set(sites.map(placeOf))].join(' and in ')}${moment}`;
-  if (during === null) return [waits];
-  if (during.enough !== null) return [`${waits}, during ${stepsWords(during.enough.steps).join('; then ')}`];
-  return [`${waits}, during the faults of the run${during.trigger ? ` up to ${triggerOf(during.trigger).text}` : ''}`];
+  const waits = `${nouns > 0 ? 'threads that wait' : 'delay each thread for a moment'} in ${[...new Set(sites.map(placeOf))].join(' and in ')}${moment}`;
+  const faults = during === null ? [] : duringWords(during, nouns + 1);
+  const words = during === null ? waits : `${waits}, during ${faults.map((one) => one.words).join('; then ')}`;
+  const stopped = faults.reduce((sum, one) => sum + one.stopped, 0);
+  return [{ words, stopped, restarts: faults.some((one) => one.restarts), isSingle: false }];
+}
+
+function duringWords({ enough, trigger }: NonNullable<EnoughHolds['during']>, nouns: number): readonly StepWords[] {
+  if (enough !== null) return stepsWords(enough.steps, nouns);
+  const all = 'the faults of the run';
+  if (trigger?.kind !== 'step') return [stepWords(trigger ? `${all} up to ${triggerOf(trigger).text}` : all, null)];
+  const { step, call, plan } = trigger;
+  return [stepWords(`${all} up to ${triggerWords(step, call, plan, nouns)}`, step.fault)];
 }
 
 function sparedWords(spared: Spared): string {

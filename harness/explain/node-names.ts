@@ -12,6 +12,8 @@ export class NodeNames {
   readonly #cluster: NodesInRoles;
   readonly #anchor: AnchorWords | null;
   readonly #named = new Set<string>();
+  /** Whether the latest words have the clause of the anchor. */
+  hasClause = false;
 
   constructor(cluster: NodesInRoles, anchor: AnchorWords | null) {
     this.#cluster = cluster;
@@ -20,6 +22,7 @@ export class NodeNames {
 
   readonly words: NodeWords = (some) => {
     const { nodes, roles } = this.#cluster;
+    this.hasClause = false;
     if (some.length > 1 && nodes.every((node) => some.includes(node))) return 'all nodes';
     return and([
       ...roles.flatMap((role) => {
@@ -48,6 +51,7 @@ export class NodeNames {
         ? `the other nodes${ofRole}`
         : `${others.length} ${noun}s${tail}`;
     const parts = others.length === 0 ? [] : [others.length === 1 ? one : many];
+    if (anchor?.clause && some.includes(anchor.standIn) && !this.#named.has(anchor.standIn)) this.hasClause = true;
     if (anchor !== null && some.includes(anchor.standIn))
       parts.unshift(
         this.#named.has(anchor.standIn)

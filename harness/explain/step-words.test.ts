@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import type { Fault } from '#interfaces';
 import { aimedGrudge, type FaultStep, hitLinks, hitNodes } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { earlierOrder } from '../report/earlier-explanation.ts';
+import { stepInstruction } from '../report/step-instruction.ts';
 import { avoidedOf, avoiding } from './avoidance.ts';
 import { candidateRounds } from './candidate-rounds.ts';
 import type { Failed } from './experimenter.ts';
@@ -24,7 +26,14 @@ function shop(faults: readonly Fault[], fields: Partial<FaultStep> = {}): RunPla
 
 function wordsOf(plan: RunPlan, anchor: string | null = null): readonly string[] {
   const steps = stepsOf(plan).map((step) => ({ ...step, anchor }));
-  return candidateRounds(plan, steps, null).flatMap((round) => roundWords(round, plan));
+  return candidateRounds(plan, steps, null).flatMap((round) => {
+    const nouns = roundWords(round, plan).map(({ words }) => words);
+    const [own, earlier] = [roundWords(round, plan, 0), nouns.map(earlierOrder)].map((orders) =>
+      orders.map((one) => stepInstruction(one, { isLast: true })),
+    );
+    expect(own).toEqual(earlier);
+    return nouns;
+  });
 }
 
 async function mildest(trigger: Fault, fails: (fault: Fault) => boolean): Promise<readonly string[]> {

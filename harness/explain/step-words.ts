@@ -14,6 +14,7 @@ import {
 } from '#nemesis';
 import { isChosen } from '../lab/repeated-steps.ts';
 import { faultPhrase, type NodeWords } from '../report/cause/fault-phrase.ts';
+import { orderVoice, type StepWords, stepWords } from '../report/step-instruction.ts';
 import type { BegunStep } from './begun-steps.ts';
 import { performedSteps, type Round } from './fresh-plans.ts';
 import { and, NodeNames } from './node-names.ts';
@@ -25,6 +26,7 @@ export function triggerWords(
   { fault, leader, window }: BegunStep,
   struck: StruckCall | null,
   cluster: NodesInRoles,
+  nouns: number = Infinity,
 ): string {
   const { shown: call = null, earlier = null } = struck ?? {};
   const since = earlier === null ? '' : `, ${Math.ceil(earlier.agoMs)} ms after its ${placeText(earlier.shown)}`;
@@ -36,18 +38,18 @@ export function triggerWords(
     return `${faultPhrase({ ...fault, rules }, who)}${since}`;
   }
   const moment = call === null ? window.cue : `after its ${placeText(call)}`;
-  return `${faultPhrase(fault, who, hasSeveralRoles(cluster))}${refusal}${moment === undefined ? '' : `, just ${moment}`}${since}`;
+  return `${faultPhrase(fault, who, hasSeveralRoles(cluster), orderVoice(nouns))}${refusal}${moment === undefined ? '' : `, just ${moment}`}${since}`;
 }
 
-/** The live steps of a round in the order of their effects. A fault at a place is planned before the steps that lead there. */
-export function roundWords(round: Round, cluster: NodesInRoles): readonly string[] {
+/** The live steps of a round in the order of their effects. A fault at a place is planned before the steps that lead there. `nouns`: as in `orderVoice`. */
+export function roundWords(round: Round, cluster: NodesInRoles, nouns: number = Infinity): readonly StepWords[] {
   const planned = round.live.toSorted((one, other) => one - other);
-  const words = plannedWords(performedSteps(asHappened(round)), cluster);
-  return round.live.map((index) => words[planned.indexOf(index)] ?? '');
+  const words = plannedWords(performedSteps(asHappened(round)), cluster, nouns);
+  return round.live.map((index) => words[planned.indexOf(index)] ?? stepWords('', null));
 }
 
 /** With words such as "the leader" in place of the nodes, because those differ from run to run. */
-function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): readonly string[] {
+function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles, nouns: number): readonly StepWords[] {
   const isMixed = hasSeveralRoles(cluster);
   let names = new NodeNames(cluster, null);
   const unaimed = new NodeNames(cluster, null);
@@ -68,7 +70,7 @@ function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): reado
     if (aim !== undefined) names = own;
     if (isMuted === true) return [];
     const fault = withNodes(plan, cluster);
-    if (fault === null) return 'a fault along the quorums';
+    if (fault === null) return stepWords(orderVoice(nouns)('a fault along the quorums'), null);
     const isAnywhere = placeRuleOf(fault) !== null && 'nodes' in fault && fault.nodes.length > 1;
     // The only node of a role is called by its name, which does not tell the event.
     const tellsEvent = aim === 'cue' && (!isMixed || peersOf(cluster, standIn).length > 1);
@@ -78,11 +80,15 @@ function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles): reado
       : isMixed && isChosen(step, cluster)
         ? and
         : own.words;
-    const phrase = faultPhrase(fault, who, isMixed);
-    if (exchange !== null) return `${phrase}, just after ${answeredText(exchange)}`;
-    return waits
-      ? `${phrase}, just after ${anyOf(cue.at === undefined ? (cue.among ?? []) : [cue.at], cluster)} ${cueTexts[cue.on]}${cue.text === undefined ? '' : ` "${cue.text}"`}`
-      : phrase;
+    const say = orderVoice(nouns, () => who === own.words && own.hasClause);
+    const phrase = faultPhrase(fault, who, isMixed, say);
+    const told = (words: string): StepWords => stepWords(words, fault, isAnywhere ? 1 : Infinity);
+    if (exchange !== null) return told(`${phrase}, just after ${answeredText(exchange)}`);
+    return told(
+      waits
+        ? `${phrase}, just after ${anyOf(cue.at === undefined ? (cue.among ?? []) : [cue.at], cluster)} ${cueTexts[cue.on]}${cue.text === undefined ? '' : ` "${cue.text}"`}`
+        : phrase,
+    );
   });
 }
 

@@ -3,7 +3,7 @@
  * proved, and has a finding for each that it owes. Hunts and retests compare those names.
  */
 
-import { assertionGoals, type SeenAssertion, strongestVerdict, type VerdictKind } from '#checker';
+import { assertionFails, assertionGoals, type SeenAssertion, strongestVerdict, type VerdictKind } from '#checker';
 import type { AuditFinding, Demand } from '#interfaces';
 import type { RunFacts } from './run-facts.ts';
 
@@ -83,7 +83,7 @@ export function provedSubjects(
   const subjects = [
     // A failed assertion is a checker of its own, which is gone when it holds.
     ...verdicts.flatMap(({ checker, verdict }) =>
-      verdict.kind === 'unknown' || checker.startsWith('assertion [') ? [] : checkSubject(checker),
+      verdict.kind === 'unknown' || verdict.code === assertionFails ? [] : checkSubject(checker),
     ),
     ...properties.flatMap(({ kind, name, result }) =>
       kind === 'command' && result !== 'never reached' ? `command:${name}` : [],

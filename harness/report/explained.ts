@@ -15,9 +15,10 @@ import type { Scene } from '#nemesis';
 import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
 import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
+import { earlierCauseLines, earlierOrder } from './earlier-explanation.ts';
 import type { FailedScene } from './scene/failed-scene.ts';
 import { sceneLines } from './scene/scene-story.ts';
-import { stepInstruction } from './step-instruction.ts';
+import { type StepWords, stepInstruction } from './step-instruction.ts';
 
 /**
  * What experiments have shown about one violation of a simulated run. It is the content of `explanation.json`, in the run itself and in
@@ -67,6 +68,8 @@ export type Trigger = Readonly<{
   text: string;
   atMs: number;
   twins: readonly string[];
+  /** The first so many `twins` tell the cause: the rivals of a thread, or the loss of data. The others only prove it (default: 0). */
+  causeLines?: number;
   /** The step is one of the run in a fresh cluster, because the explained run is long, or its last step has only shifted the timing. */
   isOfShortRun?: true;
 }>;
@@ -74,6 +77,8 @@ export type Trigger = Readonly<{
 /** Steps that bring the failure about in a fresh cluster, if they are done `rounds` times in a row. The `seeds` played no part in choosing them. */
 export type Enough = Readonly<{
   steps: readonly string[];
+  /** The same steps as orders. A scene has none. */
+  orders: readonly StepWords[];
   rounds: number;
   seeds: readonly number[];
   failedSeeds: readonly number[];
@@ -128,7 +133,7 @@ function stepLines(explained: Explained): readonly string[] {
   if (needsNoFault) return ['Run the workload. It needs no fault: a run without any fails in the same way.'];
   if (enough !== null)
     return [
-      ...enough.steps.map(
+      ...enough.orders.map(
         (step, at, all) => `${at + 1}. ${stepInstruction(step, { isLast: at === all.length - 1, kind })}`,
       ),
       [repetitionSentence(enough), rateSentence(enough), ...controlLines(explained, enough)].join(' '),
@@ -139,11 +144,9 @@ function stepLines(explained: Explained): readonly string[] {
   ];
 }
 
-function triggerPart({ text, atMs, isOfShortRun, twins }: Trigger): ExplainedPart {
+function triggerPart({ text, atMs, isOfShortRun, twins, causeLines = 0 }: Trigger): ExplainedPart {
   const lines = [`${text}, at ${(atMs / 1000).toFixed(2)} s${isOfShortRun ? ' of a short run' : ''}.`, ...twins];
-  // These sentences tell the cause. The others only prove it.
-  const last = lines.findLastIndex((line) => line === dataLossSentence || line.startsWith('Meanwhile '));
-  return { label: 'Trigger', lines, linesMin: Math.max(1, last + 1) };
+  return { label: 'Trigger', lines, linesMin: 1 + causeLines };
 }
 
 function storyParts({ scene }: Explained): readonly ExplainedPart[] {
@@ -164,7 +167,7 @@ function controlLines(
   { seeds, failedSeeds, passedWithoutFault = 0, passedWithoutHolds = 0 }: Enough,
 ): readonly string[] {
   const isRare = failedSeeds.length <= seeds.length / 2;
-  const isLossUntold = needsDataLoss === true && trigger?.twins.includes(dataLossSentence) !== true;
+  const isLossUntold = needsDataLoss === true && (!trigger?.causeLines || trigger.window === 0);
   return [
     ...(isRare && passedWithoutFault > 0
       ? [`Without any fault, ${counted(passedWithoutFault, 'such run')} passed.`]
@@ -227,10 +230,19 @@ export function readExplained({ directory, explanation }: RunFiles): Explained |
   const stored = jsonOrNull(fileTextOrNull(explanation) ?? '');
   if (!isObject(stored) || stored['version'] !== 1 || !isObject(stored['directories'])) return null;
   return orElse(() => {
-    const explained = withDirectories(stored as Explained, (other) => resolve(directory, other));
+    const explained = withDirectories(withEarlierFields(stored as Explained), (other) => resolve(directory, other));
     explainedLines(explained); // it throws if a field is damaged
     return explained;
   }, null);
+}
+
+/** The files of earlier releases lack these fields. */
+function withEarlierFields({ trigger, enough, ...rest }: Explained): Explained {
+  return {
+    ...rest,
+    trigger: trigger && { ...trigger, causeLines: trigger.causeLines ?? earlierCauseLines(trigger.twins) },
+    enough: enough && { ...enough, orders: enough.orders ?? enough.steps.map(earlierOrder) },
+  };
 }
 
 /** The plan with the steps that are enough, for the system of `stored`, which is the run's own plan. Null: it has none. @throws OperatingError */

@@ -52,10 +52,11 @@ function stepLines(
 export function instructions(plan: RunPlan, count: number, kind: string | undefined): readonly string[] {
   const steps = plan.schedule.slice(0, count).map((step, index) => ({ index, step }));
   const live = steps.flatMap(({ index, step }) => (step.isMuted === true ? [] : index));
-  const words = roundWords({ steps, live, spanMs: 0 }, plan);
+  const orders = roundWords({ steps, live, spanMs: 0 }, plan, 0);
   return steps.map(({ index }) => {
-    const own = words[live.indexOf(index)];
+    const own = orders[live.indexOf(index)];
     if (own === undefined) return 'Only wait.';
-    return stepInstruction(withShortNames(own).replaceAll(/ < [^\s,]+/g, ''), { isLast: index === live.at(-1), kind });
+    const words = withShortNames(own.words).replaceAll(/ < [^\s,]+/g, '');
+    return stepInstruction({ ...own, words }, { isLast: index === live.at(-1), kind });
   });
 }

@@ -79,6 +79,7 @@ export async function explainScene(run: FailingRun, request: ExplainSceneRequest
     trigger: null,
     enough: confirmed && {
       steps: [`a scene of the sort "${tellingSorts(needs).join()}"`],
+      orders: [],
       rounds: confirmed.rounds,
       seeds: confirmed.runs.map(({ seed }) => seed),
       failedSeeds: failing.map(({ seed }) => seed),

@@ -12,7 +12,7 @@ const [abort, segfault] = [violationOfKind('abort in append', 'report'), violati
 const [leaders, stuck] = [violationOfKind('two leaders', 'leaders'), violationOfKind('stuck', 'stuck')];
 
 function explanation(...steps: readonly string[]): Explained {
-  const enough = steps.length === 0 ? null : { steps, rounds: 8, seeds: [], failedSeeds: [] };
+  const enough = steps.length === 0 ? null : { steps, orders: [], rounds: 8, seeds: [], failedSeeds: [] };
   const directories = { failingTwin: null, passingTwin: null, result: null };
   const nothing = { trigger: null, freshRunsInVain: null, notNeeded: [], gap: null };
   return { version: 1, kind: '', needsNoFault: enough === null, enough, runs: 1, directories, ...nothing };

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { screenSize, unwrapped } from '#foundation';
 import { expectOneScreen } from '../../../cli/testing/screen-limits.ts';
 import type { Standing } from '../../failure/sent-finding.ts';
+import { earlierOrder } from '../../report/earlier-explanation.ts';
 import type { Explained } from '../../report/explained.ts';
 import type { ReportedFailure } from './hunt-report.ts';
 import { huntScreen } from './hunt-screen.ts';
@@ -31,6 +32,7 @@ const explained: Explained = {
   },
   enough: {
     steps: ['a kill of a node just before a write to the disk'],
+    orders: ['a kill of a node just before a write to the disk'].map(earlierOrder),
     rounds: 8,
     seeds: [1, 2],
     failedSeeds: [1, 2],
@@ -212,8 +214,15 @@ test('a race names the waiting thread and its rival', () => {
       text: 'a thread of n1 is delayed in flush',
       atMs: 1,
       twins: ['Meanwhile another thread runs get.'],
+      causeLines: 1,
     },
-    enough: { steps: ['threads that wait in flush'], rounds: 1, seeds: [1], failedSeeds: [1] },
+    enough: {
+      steps: ['threads that wait in flush'],
+      orders: ['threads that wait in flush'].map(earlierOrder),
+      rounds: 1,
+      seeds: [1],
+      failedSeeds: [1],
+    },
   };
   const failures = [finding('Stale read.', 'new', { explanations: [race] }), finding('Lost write.', 'new')];
   expect(screenOf(failed(failures))).toMatch(

@@ -4,49 +4,71 @@ import { describeFault, describePartition, faultTraits, hitLinks, placeText, por
 /** Puts the nodes of a fault into words, for example "n1 and n2", or "the leader and a follower". */
 export type NodeWords = (nodes: readonly string[]) => string;
 
-const killWords = {
-  vanish: 'that leaves connections half-open',
-  move: 'with a restart at another address',
-  'vanish-move': 'that leaves connections half-open, with a restart at another address',
-} as const;
+/** Chooses between the noun for a fault and the order to cause it. `nodesLast`: that order with its nodes at the end. */
+export type Voice = (noun: string, order?: string, nodesLast?: string) => string;
 
-/** A fault as a noun, such as `a power failure of n1`. `hasRoles`: the nodes differ, so both ends of its links matter. */
-export function faultPhrase(fault: WindowFault, who: NodeWords, hasRoles = false): string {
-  if (fault.kind === 'quorum') return `the staged fault "quorum ${fault.variant}"`;
+const orders: Partial<Record<Fault['kind'], (who: string) => readonly [order: string, nodesLast?: string]>> = {
+  kill: (who) => [`kill ${who}`],
+  power: (who) => [`cut the power of ${who}`],
+  stop: (who) => [`stop ${who} cleanly`, `cleanly stop ${who}`],
+  pause: (who) => [`pause ${who}`],
+  restart: (who) => [`restart ${who} several times in quick succession`, `quickly and repeatedly restart ${who}`],
+  upgrade: (who) => [`upgrade ${who}`],
+  'remove-member': (who) => [`remove ${who} from the cluster`, `remove from the cluster ${who}`],
+  'replace-member': (who) => [`replace ${who}`],
+  stall: (who) => [`stall the threads of ${who}`],
+};
+
+/** A fault in words, such as `a power failure of n1`. `hasRoles`: the nodes differ, so both ends of its links matter. */
+export function faultPhrase(fault: WindowFault, who: NodeWords, hasRoles = false, say: Voice = (noun) => noun): string {
+  if (fault.kind === 'quorum') return say(`the staged fault "quorum ${fault.variant}"`);
   if (fault.kind === 'overlap')
-    return fault.faults.map((part) => faultPhrase(part, who, hasRoles)).join(' together with ');
-  if ('rules' in fault) return callPhrase(fault, who(fault.nodes));
+    return fault.faults
+      .map((part) => faultPhrase(part, who, hasRoles, say))
+      .join(say(' together with ', ', and at the same time '));
+  if ('rules' in fault) return callPhrase(fault, who(fault.nodes), say);
   if (fault.kind === 'action' || fault.kind === 'own')
-    return `the action "${fault.name}" on ${who(fault.nodes)}${'other' in fault && fault.other !== undefined ? `, with ${who([fault.other])} as the other node` : ''}`;
-  if (fault.kind === 'clock') return `a wrong clock on ${who(Object.keys(fault.skews))}`;
+    return `${say('the', 'run the')} action "${fault.name}" on ${who(fault.nodes)}${'other' in fault && fault.other !== undefined ? `, with ${who([fault.other])} as the other node` : ''}`;
+  if (fault.kind === 'clock') return `${say('a wrong clock', 'set a wrong time')} on ${who(Object.keys(fault.skews))}`;
   if (fault.kind === 'partition' && fault.port !== undefined) {
     const { port, ...whole } = fault;
-    return `${faultPhrase(whole, who, true)}, only at ${portText(port.name)} of ${who(port.of)}`;
+    return `${faultPhrase(whole, who, true, say)}, only at ${portText(port.name)} of ${who(port.of)}`;
   }
   const sides = hasRoles ? sidesOf(fault) : null;
   if (sides?.isMutual === true && fault.kind === 'partition')
-    return `a partition that cuts ${who(sides.from)} off from ${who(sides.to)}`;
+    return `${say('a partition that cuts', 'cut')} ${who(sides.from)} off from ${who(sides.to)}`;
   const where = (): string => {
     if (sides === null) return '';
     return sides.isMutual
       ? ` between ${who(sides.from)} and ${who(sides.to)}`
       : ` from ${who(sides.from)} to ${who(sides.to)}`;
   };
-  if (fault.kind === 'link') return `bad links (${fault.variant})${where()}`;
+  if (fault.kind === 'link') return say(`bad links (${fault.variant})${where()}`);
   if (fault.kind === 'connection') {
     const senders = [...new Set(Object.values(fault.links).flat())];
     const receivers = Object.keys(fault.links).filter((node) => (fault.links[node] ?? []).length > 0);
     if (fault.variant === 'lose')
-      return `the loss of a message from ${who(senders)} to ${who(receivers)}, with its connection`;
-    const what = fault.variant === 'reset' ? 'a reset of connections' : 'data that is held back and arrives late';
-    return `${what},${where() || ` from ${who(senders)} to ${who(receivers)}`}`;
+      return `${say('the loss of', 'drop')} a message from ${who(senders)} to ${who(receivers)}, with its connection`;
+    const what =
+      fault.variant === 'reset'
+        ? say('a reset of connections,', 'reset the connections')
+        : say('data that is held back and arrives late,', 'delay the data');
+    return `${what}${where() || ` from ${who(senders)} to ${who(receivers)}`}`;
   }
-  if (fault.kind === 'partition') return partitionPhrase(fault, who);
-  if (fault.kind === 'kill' && fault.variant !== undefined)
-    return `a kill of ${who(fault.nodes)} ${killWords[fault.variant]}`;
-  if (fault.kind === 'recreate') return `a new container for ${who(fault.nodes)}`;
+  if (fault.kind === 'partition') return partitionPhrase(fault, who, say);
+  if (fault.kind === 'kill' && fault.variant !== undefined) {
+    const [whom, moved] = [who(fault.nodes), 'with a restart at another address'];
+    if (fault.variant === 'move') return `${say('a kill of', 'kill')} ${whom} ${moved}`;
+    const kill = say(`a kill of ${whom} that leaves connections`, `kill ${whom} so that connections stay`);
+    return `${kill} half-open${fault.variant === 'vanish' ? '' : `, ${moved}`}`;
+  }
+  if (fault.kind === 'recreate')
+    return `${say('a new container for', 'recreate the container of')} ${who(fault.nodes)}`;
   const { noun } = faultTraits(fault.kind);
-  return noun === undefined || !('nodes' in fault) ? describeFault(fault).text : `${noun} of ${who(fault.nodes)}`;
+  if (noun === undefined || !('nodes' in fault)) return say(describeFault(fault).text);
+  const whom = who(fault.nodes);
+  const [order, nodesLast] = orders[fault.kind]?.(whom) ?? [];
+  return say(`${noun} of ${whom}`, order, nodesLast);
 }
 
 type Sides = Readonly<{ from: readonly string[]; to: readonly string[]; isMutual: boolean }>;
@@ -67,25 +89,41 @@ function sidesOf(fault: Fault): Sides | null {
     : { from, to, isMutual: back > 0 };
 }
 
-function callPhrase({ kind, ending, rules: [rule] }: Extract<Fault, { rules: unknown }>, who: string): string {
-  if (rule === undefined) return `a fault of ${who}`;
+function callPhrase(
+  { kind, ending, rules: [rule] }: Extract<Fault, { rules: unknown }>,
+  who: string,
+  say: Voice,
+): string {
+  if (rule === undefined) return say(`a fault of ${who}`);
   const files = rule.files === null ? (rule.call === 'write' ? ' to the disk' : '') : ` of ${rule.files}`;
   const where =
     rule.place === undefined
       ? `a ${rule.call}${files}`
       : `${rule.place.kind === 'call' ? 'the ' : ''}${placeText(rule.place)}`;
   const end = `${ending === 'power' ? 'a power failure' : 'a kill'} of ${who}`;
-  if (kind === 'crash') return `${end} just ${rule.outcome === 'halt-after' ? 'after' : 'before'} ${where}`;
-  const trouble = kind === 'delay' ? `a delay of ${where}` : `the error ${rule.outcome} for ${where}`;
+  if (kind === 'crash')
+    return `${say(end, orders[ending === 'power' ? 'power' : 'kill']?.(who)[0])} just ${rule.outcome === 'halt-after' ? 'after' : 'before'} ${where}`;
+  const trouble =
+    kind === 'delay'
+      ? `${say('a delay of', 'delay')} ${where}`
+      : `${say('the', 'return the')} error ${rule.outcome} for ${where}`;
   return ending === null ? `${trouble} on ${who}` : `${trouble}, followed by ${end}`;
 }
 
-function partitionPhrase({ variant, grudge }: Extract<Fault, { kind: 'partition' }>, who: NodeWords): string {
+function partitionPhrase(
+  { variant, grudge }: Extract<Fault, { kind: 'partition' }>,
+  who: NodeWords,
+  say: Voice,
+): string {
   const { smallerSide } = describePartition(grudge);
-  if (smallerSide !== undefined) return `a partition of ${who(smallerSide)} from the rest`;
+  if (smallerSide !== undefined) {
+    const side = who(smallerSide);
+    const nodesLast = `cut the network between the rest of the cluster and ${side}`;
+    return say(`a partition of ${side} from the rest`, `cut ${side} off from the rest`, nodesLast);
+  }
   const deaf = Object.keys(grudge).filter((node) => (grudge[node] ?? []).length > 0);
   const senders = [...new Set(Object.values(grudge).flat())];
   return deaf.some((node) => senders.includes(node))
-    ? `a partition between ${who(deaf)} (${variant})`
-    : `a cut of the messages from ${who(senders)} to ${who(deaf)}`;
+    ? say(`a partition between ${who(deaf)} (${variant})`)
+    : `${say('a cut of', 'drop')} the messages from ${who(senders)} to ${who(deaf)}`;
 }

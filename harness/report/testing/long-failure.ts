@@ -1,4 +1,5 @@
 /** A crash of a C++ program with long names, and its explanation. */
+import { earlierOrder } from '../earlier-explanation.ts';
 import type { Explained } from '../explained.ts';
 
 const journal = 'example::storage::replicated_state_machine::persistence::WriteAheadJournalWithRecovery';
@@ -24,6 +25,7 @@ export const longExplained: Explained = {
   },
   enough: {
     steps: ['a pause of the leader', 'a kill of a follower just before a write to the disk'],
+    orders: ['a pause of the leader', 'a kill of a follower just before a write to the disk'].map(earlierOrder),
     rounds: 8,
     seeds: [1, 2],
     failedSeeds: [1, 2],
