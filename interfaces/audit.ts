@@ -22,6 +22,8 @@ export type NamedVerdict = Readonly<{
   verdict: Verdict &
     Readonly<{
       explanations?: readonly Explanation[];
+      /** Where the logs have its first false claim. `instance`: as the nodes wrote it. */
+      claim?: Readonly<{ node?: string | undefined; line?: number | undefined; instance?: string | undefined }>;
       anomaly?: string;
       spanMs?: readonly [number, number];
       /** The operations that a user's check names for its violation. */

@@ -51,7 +51,7 @@ export type Receipt = Readonly<{ node: string | null; isPassedOn: boolean; answe
 /**
  * How an attempt ended. `indefinite` with `sent: false`: no byte of the attempt was sent. Only this and a logged rejection
  * turn an operation into `fail`. The clients of defined systems add a receipt. `answeredBy`: the node that gave the last answer, if the
- * client knows that it was another one than its own. `revision`: the one that the answer named. `errorKind`, `refusedBy`, `deniedWith`: as in the history.
+ * client knows that it was another one than its own. `revision`: the one that the answer named. `errorKind`, `replyCode`, `refusedBy`, `deniedWith`: as in the history.
  */
 export type Completion = Readonly<{
   receipt?: Receipt;
@@ -60,6 +60,7 @@ export type Completion = Readonly<{
   refusedBy?: 'node' | 'value';
   deniedWith?: number;
   errorKind?: ErrorKind;
+  replyCode?: string;
 }> &
   (
     | Readonly<{ kind: 'ok'; value: unknown }>

@@ -22,6 +22,8 @@ export type Op = Readonly<{
   error?: string;
   /** What the error means, if the client of a definition gave it. Verdicts depend on this, and not on the words. */
   errorKind?: ErrorKind;
+  /** The error code in the reply of a Maelstrom node, or `malformed`. */
+  replyCode?: string;
   /** The home node of the op's client, for example `n2`. */
   node?: string;
   /** On a completion: the node that answered, if it was not the home node. */

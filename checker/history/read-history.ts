@@ -65,6 +65,7 @@ function parseOp(text: string, { file, line, expectedIndex }: Position): Op {
     ...(key === undefined ? {} : { key }),
     ...(error === undefined ? {} : { error }),
     ...(errorKind === undefined ? {} : { errorKind }),
+    ...(typeof parsed['replyCode'] === 'string' && { replyCode: parsed['replyCode'] }),
     ...(node === undefined ? {} : { node }),
     ...(answeredBy === undefined ? {} : { answeredBy }),
     ...((typeof revision === 'number' || (typeof revision === 'string' && /^\d+$/.test(revision))) && { revision }),

@@ -1,4 +1,4 @@
-import { listed } from '#checker';
+import { claimViolations, listed } from '#checker';
 import { counted } from '#foundation';
 import type { CollectedNode, SystemAudit } from '#interfaces';
 import type { TightKinds } from '#nemesis';
@@ -76,7 +76,12 @@ export async function auditClaims(files: readonly CollectedNode[], audited: Audi
   const table = broken === null ? null : instanceVotes(broken.instance, run, quorums);
   const isAccused = verdicts.some(({ verdict }) => verdict.kind === 'invalid');
   return {
-    verdicts,
+    verdicts: verdicts.map((named) => {
+      const [first] = claimViolations(named.verdict);
+      if (first === undefined) return named;
+      const instance = first.instance === undefined ? undefined : run.instanceText(first.instance);
+      return { ...named, verdict: { ...named.verdict, claim: { node: first.node, line: first.record, instance } } };
+    }),
     findings: [
       ...gaps.map((sentence) => ({ row: 'claims are missing', verdict: 'unknown' as const, sentence })),
       ...(isAccused ? restartNotes(nodes) : []).map((sentence) => ({

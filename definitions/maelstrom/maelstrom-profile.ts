@@ -1,4 +1,4 @@
-import { type Operation, pairOps, stableLatencies } from '#checker';
+import { type Op, type Operation, pairOps, stableLatencies } from '#checker';
 import { traitsOf } from '#harness/plan';
 import type { AuditFinding, SystemAudit, SystemProfile } from '#interfaces';
 import type { DefinedRunPlan } from '../tested-definition.ts';
@@ -47,7 +47,7 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
         ...audit,
         ...figures(counts, operations.length, { latencies, isVirtual }),
         verdicts: availability === 0 ? [] : [availabilityVerdict(record.ops, operations, availability)],
-        findings: [...unservedRequests(operations), ...hintFor(operations, counts?.hint ?? null)],
+        findings: [...unservedRequests(operations, record.ops), ...hintFor(operations, counts?.hint ?? null)],
         notJudged: [],
       };
     },
@@ -55,12 +55,17 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
 }
 
 /** As in Maelstrom, each kind of operation has to succeed once. */
-function unservedRequests(operations: readonly Operation[]): readonly AuditFinding[] {
+function unservedRequests(operations: readonly Operation[], ops: readonly Op[]): readonly AuditFinding[] {
+  const codeOf = ({ completeIndex, error }: Operation): string | undefined => {
+    const { errorKind, replyCode } = ops[completeIndex ?? -1] ?? {};
+    // The histories of earlier releases have only the words.
+    return errorKind === undefined ? /^malformed|(?<=^error )\d+/.exec(error ?? '')?.[0] : replyCode;
+  };
   return [...Map.groupBy(operations, ({ f }) => f)].flatMap(([f, all]): AuditFinding[] => {
     const failed = all.filter(({ type }) => type !== 'ok');
-    const malformed = failed.filter(({ error }) => error?.startsWith('malformed'));
+    const malformed = failed.filter((one) => codeOf(one) === 'malformed');
     const isChance =
-      f === 'cas' && all.length < attemptsMin && failed.every(({ error }) => /^error 2[02]\b/.test(error ?? ''));
+      f === 'cas' && all.length < attemptsMin && failed.every((one) => ['20', '22'].includes(codeOf(one) ?? ''));
     const last = malformed.at(-1) ?? failed.at(-1);
     const cause = `${last?.node} gave: ${last?.error ?? 'no answer'}`;
     if (failed.length === all.length && !isChance)

@@ -41,12 +41,13 @@ export function resultOf({ body, result = () => null }: Exchange, reply: Body): 
   if (type === 'error') {
     if (code === noSuchKey && body['type'] === 'read' && 'key' in body) return null;
     const message = `error ${printExactly(code)}${typeof text === 'string' ? `: ${quoted(text)}` : ''}`;
-    throw withKind(definiteCodes.includes(code) ? new DefiniteFailure(message) : new Error(message), 'answer');
+    const error = definiteCodes.includes(code) ? new DefiniteFailure(message) : new Error(message);
+    throw Object.assign(withKind(error, 'answer'), { replyCode: printExactly(code) });
   }
   const value = type === `${String(body['type'])}_ok` ? result(reply) : undefined;
-  if (value === undefined)
-    throw new Error(`malformed reply to ${String(body['type'])}: ${quoted(printExactly(reply))}`);
-  return value;
+  if (value !== undefined) return value;
+  const error = new Error(`malformed reply to ${String(body['type'])}: ${quoted(printExactly(reply))}`);
+  throw Object.assign(error, { replyCode: 'malformed' });
 }
 
 /** Go prints an empty list as null. */

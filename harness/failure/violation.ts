@@ -1,4 +1,5 @@
 /** The one identity of a failure. Hunts, nights, `replay`, `shrink` and `retest` all compare violations, and never their sentences. */
+import type { NamedVerdict } from '#interfaces';
 import type { ViolationFamily } from '../judge/rules.ts';
 import { fingerprintOfSentence } from './fingerprint.ts';
 
@@ -23,6 +24,7 @@ export type Violation = Readonly<{
   node?: string;
   /** The indexes in the history at which its operations begin (default: none). */
   operations?: readonly number[];
+  claim?: NamedVerdict['verdict']['claim'];
   /** The sorts of the faults that came before it, as `triggerSorts` names them, and `race` if its run held threads. Absent: an earlier release stored it. */
   after?: readonly string[];
   /** Whether a node has ended by itself while it started again (default: false). */

@@ -146,6 +146,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
         fromMs <= (untilMs ?? fromMs) ? sceneSorts(played.scene) : [],
       ),
     ];
+    const claim = judgement.facts.verdicts[0]?.verdict.claim;
     const violation: Violation = {
       kind: place === null ? `${kind}${words}` : kind,
       ...(earlierKinds.size > 0 && { earlierKinds: Array.from(earlierKinds, (one) => `${one}${words}`) }),
@@ -161,6 +162,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
       atMs,
       ...(moment?.node !== undefined && { node: moment.node }),
       operations: moment?.operations.map(({ invokeIndex }) => invokeIndex) ?? [],
+      ...(claim && { claim }),
       after: [...new Set(sorts)],
       ...(trouble.isAtStart === true && { isAtStart: true }),
       ...(isCustom === true && { isCustom }),

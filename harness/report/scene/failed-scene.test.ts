@@ -32,6 +32,8 @@ test.each<[Partial<Violation>, number | undefined]>([
   [{ operations: [0], atMs: 210 }, 1],
   [{ atMs: 210 }, 2],
   [{ atMs: 150 }, undefined],
+  [{ claim: { node: 'n2', line: 7 } }, 2],
+  [{ claim: { instance: '4' }, sentence: 'Instance 5' }, 2],
   [{ sentence: 'Key "r100": two values' }, 1],
   [{ sentence: 'n2, line 7: it voted below its promise' }, 2],
   [{ sentence: 'Instance 4: two values' }, 2],

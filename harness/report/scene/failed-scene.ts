@@ -39,7 +39,7 @@ export function failedScene(
   if (scenes.length === 0) return null;
   const { sentence, operations: blamed = [] } = violation;
   const keys = blamed.length > 0 ? blamed.map((index) => ops[index]?.key) : sentence.split(/\W+/);
-  const atMs = violation.atMs ?? claimedMs(sentence, logs) ?? -1;
+  const atMs = violation.atMs ?? claimedMs(violation.claim ?? claimIn(sentence), logs) ?? -1;
   const found =
     scenes.findLast(({ played: { key } }) => key !== null && keys.includes(key)) ??
     scenes.find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
@@ -58,15 +58,21 @@ export function timedScenes(ops: readonly Op[]): readonly TimedScene[] {
   });
 }
 
-/** A violation of claims has no time. But it names a line of a log, or an instance, which then counts from its first line. */
-function claimedMs(sentence: string, logs: PageLogs | null): number | null {
+/** Only for the words of a node or a user's check, and for the violations that earlier releases stored. */
+function claimIn(sentence: string): Violation['claim'] {
   const [, node, line] = /([\w.-]+), line (\d+)/.exec(sentence) ?? [];
-  const [, instance] = /\binstance (\d+)\b/i.exec(sentence) ?? [];
+  return line === undefined ? { instance: /\binstance (\d+)\b/i.exec(sentence)?.[1] } : { node, line: Number(line) };
+}
+
+/** A violation of claims has no time. But it names a line of a log, or an instance, which then counts from its first line. */
+function claimedMs(claim: Violation['claim'], logs: PageLogs | null): number | null {
+  const { node, line, instance: name = '' } = claim ?? {};
+  const instance = /^\d+\b/.exec(name)?.[0];
   const ofInstance = new RegExp(String.raw`\binstance\W{1,4}${instance}\b`);
   const row = logs?.rows.find(([, place, number, text]) =>
     line === undefined
       ? instance !== undefined && ofInstance.test(text)
-      : logs.nodes[place] === node && number === Number(line),
+      : logs.nodes[place] === node && number === line,
   );
   return row?.[0] ?? null;
 }
