@@ -114,6 +114,7 @@ function refusal({ question }: Doubt): HistoryError {
 function outOfTime({ question }: Doubt): Extract<Verdict, { kind: 'unknown' }> {
   return {
     kind: 'unknown',
+    reasonId: 'checkLimit',
     reasons: ['The time limit ended before another reading of the history was checked.', question],
   };
 }

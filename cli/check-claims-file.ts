@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { strongestVerdict, type VerdictKind } from '#checker';
 import { type CheckedClaims, checkClaims, quorumsArgument } from '#definitions';
-import { oneScreen, shellQuoted, UsageError } from '#foundation';
+import { oneScreen, type ReasonId, shellQuoted, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { runFiles } from '#harness/run';
 import { examineQuorums, type QuorumSystem } from '#quorums';
@@ -31,9 +31,10 @@ export async function checkClaimsFile(
           `The quorums ${safety === 'unsafe' ? 'are unsafe' : 'may be unsafe'}: they can choose two values even if every node follows the rules. The verdict covers only the recorded claims. See "${command}".`,
         ];
   const verdict = strongestVerdict(verdicts.map((one) => one.verdict.kind));
+  const reasonId: ReasonId | undefined = verdict === 'unknown' ? 'undecidedChecker' : undefined;
   process.stdout.write(
     isJson
-      ? `${JSON.stringify({ version: 1, verdict, verdicts, safety, warnings })}\n`
+      ? `${JSON.stringify({ version: 1, verdict, reasonId, verdicts, safety, warnings })}\n`
       : textOf(verdict, verdicts, warnings),
   );
   return exitStatus[verdict];

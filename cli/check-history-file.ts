@@ -89,7 +89,9 @@ export async function historyCheck(path: string, options: FileCheckOptions, sign
   const { checkSmallFile } = await import('./check-parts.ts');
   const checked = async (file: string): Promise<FileCheck> =>
     (await checkSmallFile(file, asked)) ?? checkFile(file, asked);
-  return isStandardInput(path) ? withStandardInput(path, signal, checked) : checked(path);
+  const check = await (isStandardInput(path) ? withStandardInput(path, signal, checked) : checked(path));
+  const { kind, reasonId = 'undecidedChecker' } = check.verdict;
+  return kind === 'unknown' ? { ...check, verdict: { ...check.verdict, reasonId } } : check;
 }
 
 /** @throws UsageError */

@@ -35,7 +35,8 @@ export function addRun(run: Command, end: (status: number) => void): void {
   );
   const options = [systemOption, ...Object.values(runOptions), ...Object.values(systemOptions)];
   for (const option of options.toSorted((one, other) => groups.indexOf(one.group) - groups.indexOf(other.group))) {
-    const help = option.default === undefined ? option.help : `${option.help} (default: ${option.default})`;
+    const usual = option.default ?? option.defaultText;
+    const help = usual === undefined ? option.help : `${option.help} (default: ${usual})`;
     run.optionsGroup(`${option.group}:`);
     if (option.isRepeated !== true) run.option(option.flag, help);
     else run.option(option.flag, help, collected);

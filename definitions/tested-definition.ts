@@ -96,7 +96,8 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
   changeTo: {
     group: 'Faults',
     flag: '--change-to <N/L/R/F or file>',
-    help: 'quorums to which the nodes of a definition change, even in number; makes quorum-change the default fault (default: random sizes that can run beside the first)',
+    help: 'quorums to which the nodes of a definition change, even in number; makes quorum-change the default fault',
+    defaultText: 'random sizes that can run beside the first',
   },
 };
 

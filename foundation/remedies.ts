@@ -90,6 +90,7 @@ export const remedies = {
     complaint: 'Your system or your check has complained, and no known bug explains that. Read the report of that run.',
     manyUnknownRuns: 'Too many runs were `unknown`. Read the report of one of them.',
     noRun: 'Raise `--time-limit`.',
+    unfinishedSeed: 'Raise `--seed-limit`.',
     onlyOldBugs: 'Fix that bug, or give the hunt more time, so that some runs can avoid it.',
     behindKnownBug:
       'The runs with this fault meet a known bug. Give the hunt more time, or leave the fault out of `--nemesis` until the bug is fixed.',
@@ -114,6 +115,7 @@ export const remedies = {
   'A retest or a certificate proves too little': {
     tooRare:
       'Raise `--seeds` or `--time-limit`, or retest the test file of the finding, which has only the faults that matter.',
+    notReproduced: 'Raise `--tries` or `--time-limit`.',
     moreUnknownRuns: 'Your change may have broken something else. Read the run that the report names.',
     servesLess: 'The new build refuses many operations, which could hide the bug. Find out why.',
     provesLess: 'Your change has switched off an action or a check. Make it work again.',

@@ -15,7 +15,7 @@ export type AskedPaths = Readonly<Record<'read' | 'seen', readonly string[]>>;
 /** What a system has to know about a run to draw it. `faults`: the actions of the nemesis, in words. */
 export type DrawnRun = Readonly<{
   ops: readonly Op[];
-  faults: readonly Readonly<{ atMs: number; nodes: readonly string[]; words: string }>[];
+  faults: readonly Readonly<{ atMs: number; nodes: readonly string[]; words: string; ends?: string | true }>[];
   directory: string;
 }>;
 

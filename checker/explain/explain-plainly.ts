@@ -1,3 +1,4 @@
+import { isObject, itemsOf } from '#foundation';
 import { monotonicMs } from '../adapters/monotonic-ms.ts';
 import { onlyRows } from '../history/only-rows.ts';
 import type { Operation } from '../history/operation.ts';
@@ -62,13 +63,14 @@ export function explainPlainly(
     operationCount: table.size,
     operations: rows.map((row) => operationOfRow(table, row)),
     isMinimal: !isOver(),
-    sentences: withCaution(verdict.kind === 'unknown' ? verdict.reasons : verdict.evidence),
+    sentences: withCaution(verdict.kind === 'unknown' ? verdict.reasons : verdict.evidence, verdict.details),
   };
 }
 
 /** Adds a caveat: besides lost elements, a sub-history may report unexpected ones only because their writes were omitted. */
-function withCaution(sentences: readonly string[]): readonly string[] {
-  const has = (name: string): boolean => sentences.some((sentence) => sentence.includes(`${name}: [`));
+function withCaution(sentences: readonly string[], details: unknown): readonly string[] {
+  const results = isObject(details) && isObject(details['results']) ? Object.values(details['results']) : [details];
+  const has = (name: string): boolean => results.some((result) => isObject(result) && itemsOf(result[name]).length > 0);
   if (!has('lost') || !has('unexpected')) return sentences;
   return [...sentences, 'Elements may appear unexpected only because their writes are omitted here.'];
 }

@@ -43,7 +43,12 @@ export function transactionVerdict(result: JudgedTransactions, asked: Asked): Ve
       ],
     };
   }
-  if (stopped !== null) return { kind, reasons: [...reported, strongestProved(result)[0] ?? 'No level was proved.'] };
+  if (stopped !== null)
+    return {
+      kind,
+      reasonId: 'checkLimit',
+      reasons: [...reported, strongestProved(result)[0] ?? 'No level was proved.'],
+    };
   return duplicateWrites > 0
     ? { kind, code: noCompleteMethod, reasons: [repeatedValues] }
     : { kind, reasons: reported };

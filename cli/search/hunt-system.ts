@@ -95,7 +95,7 @@ export function withSystemOptions(command: Command): Command {
   addSetUpOptions(command);
   for (const [name, { flag, help, isRepeated }] of Object.entries(ofRun)) {
     if (shared.includes(name)) continue;
-    const option = new Option(flag, helps[name] ?? help.replace(/ \(default: .*/, ''));
+    const option = new Option(flag, helps[name] ?? help);
     if (helps[name] === undefined) option.helpGroup(fixedHeading);
     if (isRepeated === true) option.argParser(collected);
     command.addOption(option);

@@ -11,7 +11,7 @@ import {
   sizeText,
   triesText,
 } from '#cluster-node/system';
-import { durationMs, oneOf, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
+import { durationMs, oneOf, type ReasonId, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
 import { sayFirst } from '../built-in-notice.ts';
@@ -60,7 +60,8 @@ export async function shrinkCommand(what: string, options: ShrinkOptions): Promi
       asked.kind === 'scenario'
         ? 'nothing to shrink: the run does not fail'
         : 'nothing to shrink: no similar scenario fails in the simulator; a higher --time-limit tries more';
-    printResult(options, { version: 1, shrunk: null, sentence }, () => `${sentence}\n`);
+    const reasonId: ReasonId | undefined = asked.kind === 'scenario' ? undefined : 'notReproduced';
+    printResult(options, { version: 1, shrunk: null, sentence, reasonId }, () => `${sentence}\n`);
     return asked.kind === 'scenario' ? exitStatus.valid : exitStatus.unknown;
   }
   if (svg !== undefined) writeFileSync(svg, shrunkSvg(found));

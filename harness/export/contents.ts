@@ -2,6 +2,8 @@
 export type Content = Readonly<{ name: string; purpose: string }>;
 
 export const pageName = 'README.md';
+/** The only name of a group that is no list of paths. */
+export const otherFiles = 'the other files in run/';
 
 /** `purpose` of the first pattern that matches a member. A group without a `name` lists its members. */
 const groups: readonly Readonly<{ pattern: RegExp; name?: string; purpose: string }>[] = [
@@ -15,7 +17,7 @@ const groups: readonly Readonly<{ pattern: RegExp; name?: string; purpose: strin
   { pattern: /^run\/packets\.pcapng$/, purpose: 'the packets, for Wireshark' },
   { pattern: /^system\.md$/, purpose: 'how Ballotproof tests this system, what its settings mean, and its known bugs' },
   { pattern: /^run\/project\//, purpose: 'how the nodes start and how clients talk to them' },
-  { pattern: /^/, name: 'the other files in run/', purpose: 'the plan and the records for "replay" and "check"' },
+  { pattern: /^/, name: otherFiles, purpose: 'the plan and the records for "replay" and "check"' },
 ];
 
 const namesMax = 4;

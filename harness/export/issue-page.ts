@@ -8,7 +8,7 @@ import { isTooLongToPrint } from '../report/reproduce-line.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { architectureOf, onPath, type SimulationRecord } from '../run/simulation-record.ts';
 import { archived } from './cleaners.ts';
-import type { Content } from './contents.ts';
+import { type Content, otherFiles } from './contents.ts';
 import { expectation } from './expectation.ts';
 import { code, fenced, inline, list } from './markdown.ts';
 import type { InputFile } from './project-files.ts';
@@ -217,7 +217,7 @@ function archive({ contents, leftOut }: PageParts): readonly string[] {
     '## In the archive',
     list([
       ...contents.map(
-        ({ name, purpose }) => `${name.startsWith('the ') ? name : name.split(', ').map(code).join(', ')}: ${purpose}`,
+        ({ name, purpose }) => `${name === otherFiles ? name : name.split(', ').map(code).join(', ')}: ${purpose}`,
       ),
       ...cut(leftOut, shownMax.leftOut, item, null),
     ]),

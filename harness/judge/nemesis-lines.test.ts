@@ -35,7 +35,7 @@ test('lines show each fault that starts, with its nodes', () => {
 test('lines show each fault that ends; kills have no lines', () => {
   expect(reported('healing', partition)).toEqual(['n1 n2 clients: ended: cut off: n1→n2 n2→n1 clients→n1']);
   expect(reported('inject', { kind: 'kill', nodes: ['n1'] })).toEqual([]);
-  expect(nemesisLines({ phase: 'heal-all' }, all)).toEqual([{ nodes: all, words: 'everything is healed' }]);
+  expect(nemesisLines({ phase: 'heal-all' }, all)).toEqual([{ nodes: all, words: 'everything is healed', ends: true }]);
 });
 
 test('a quorum fault has lines for each stage', () => {

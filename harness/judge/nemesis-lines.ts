@@ -4,9 +4,12 @@ import { describeFault, type NemesisEvent, type NodeLine } from '#nemesis';
 
 /**
  * The faults that begin or end with an event of the nemesis. Probes and kills have no text, because the diagram shows the
- * nodes crash and restart.
+ * nodes crash and restart. `ends`: the `words` of the fault that ends, or true for all faults.
  */
-export function nemesisLines(event: NemesisEvent, all: readonly string[]): readonly NodeLine[] {
+export function nemesisLines(
+  event: NemesisEvent,
+  all: readonly string[],
+): readonly (NodeLine & Readonly<{ ends?: string | true }>)[] {
   switch (event.phase) {
     case 'inject':
       return event.fault.kind === 'quorum' ? stageLines(event.fault, 0, all) : describeFault(event.fault).lines;
@@ -20,10 +23,11 @@ export function nemesisLines(event: NemesisEvent, all: readonly string[]): reado
       const { fault } = event;
       const over =
         fault.kind === 'quorum' ? stageLines(fault, fault.stages.length - 1, all) : describeFault(fault).lines;
-      return over.map(({ nodes, words }) => ({ nodes, words: `ended: ${words}` }));
+      return over.map(({ nodes, words }) => ({ nodes, words: `ended: ${words}`, ends: words }));
     }
     case 'heal-all':
-      return [{ nodes: all, words: event.error === undefined ? 'everything is healed' : `not healed: ${event.error}` }];
+      if (event.error !== undefined) return [{ nodes: all, words: `not healed: ${event.error}` }];
+      return [{ nodes: all, words: 'everything is healed', ends: true }];
     case 'stop':
       return [{ nodes: event.quorum, words: `no write for ${Math.round(event.forMs / 1000)} s` }];
     case 'failed':

@@ -21,7 +21,15 @@ import type { RunPlan } from './run-plan.ts';
 export type AskedRun = RunRequest & Readonly<{ seed: string }>;
 
 /** An option of `run` as its help shows it. `default`: only shown. `isRepeated`: its value is a list. */
-export type OptionHelp = Readonly<{ group: string; flag: string; help: string; default?: string; isRepeated?: true }>;
+export type OptionHelp = Readonly<{
+  group: string;
+  flag: string;
+  help: string;
+  default?: string;
+  /** Describes a default that is no fixed value. */
+  defaultText?: string;
+  isRepeated?: true;
+}>;
 
 /** A system that can be tested: the built-in node, a bundled definition or a file. `Own`: the fields that it adds to a plan. */
 export type TestedSystem<Asked = object, Own extends object = object> = Readonly<{

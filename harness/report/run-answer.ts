@@ -6,6 +6,7 @@ import { hasOldData, oldDataNote } from '../judge/old-data.ts';
 import { ruleOf } from '../judge/rules.ts';
 import { codePart } from './answer-parts.ts';
 import type { Cause } from './cause/cause.ts';
+import { crashList } from './cause/crash-list.ts';
 import { explanationParts } from './explained.ts';
 import { failureWords } from './failure-words.ts';
 import { isTooLongToPrint } from './reproduce-line.ts';
@@ -14,7 +15,7 @@ import type { SummaryParts } from './summary.ts';
 import { checkedPart, notTestedPart, testedPart } from './tested-parts.ts';
 
 /** The crash that the cause is about. `sentence`: the cause without the frames, which are in `place`. */
-type ToldCrash = Readonly<{ sentence: string; place: string | null; message: string; listedAs: string }>;
+type ToldCrash = Readonly<{ sentence: string; place: string | null; message: string }>;
 
 const notesMin = 3;
 
@@ -74,7 +75,7 @@ function failureParts(judgement: Judgement, parts: SummaryParts, crash: ToldCras
     codePart({ code: crash?.place ?? null }),
     {
       label: 'Crashes',
-      items: cause.crashes.filter((one) => crash === null || !one.startsWith(crash.listedAs)),
+      items: crash === null ? cause.crashes : crashList(judgement, cause.failed),
       itemsMin: 1,
       itemsMax: 3,
     },
@@ -105,7 +106,6 @@ function toldCrash({ facts }: Judgement, { sentence, failed }: Cause): ToldCrash
     sentence: failureWords(sentence).what,
     place: crashPlace(crash),
     message: crash.message,
-    listedAs: `${failed.node} at ${(failed.atMs / 1000).toFixed(2)} s`,
   };
 }
 

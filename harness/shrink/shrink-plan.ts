@@ -1,6 +1,6 @@
 import { existsSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { counted, makeFolder, shellQuoted, UsageError } from '#foundation';
+import { counted, makeFolder, type ReasonId, shellQuoted, UsageError } from '#foundation';
 import { explainStored } from '../explain/explain-stored.ts';
 import { storedScene } from '../explain/scenes/explain-scene.ts';
 import { anomalyName } from '../failure/anomaly-name.ts';
@@ -48,6 +48,8 @@ export type ShrunkPlan = Readonly<{
   tally: Tally;
   /** A failing run of the smallest plan; null: there was none. */
   shrunk: Readonly<{ directory: string; sentence: string; command: string; faults: readonly KeptFault[] }> | null;
+  /** Why there was none, which is `unknown`. */
+  reasonId?: ReasonId;
   /** What the experiments before the shrinking have shown. Absent: the nodes were real. */
   explanation?: Explained;
   /** The first run of each other kind of failure that a smaller plan had. Absent: none. */
@@ -150,6 +152,7 @@ export async function shrinkPlan(
     runs: trials.count,
     tally,
     shrunk: directory === null ? null : { directory, sentence, command, faults },
+    ...(directory === null && { reasonId: 'notReproduced' as const }),
     ...(explanation !== null && { explanation }),
     ...(aside.all.length > 0 && { otherFailures: aside.all }),
   };

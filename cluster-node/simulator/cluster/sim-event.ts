@@ -58,8 +58,8 @@ export type SimEvent =
   | Readonly<{ kind: 'damaged'; node: number; reason: string }>
   /** A process ends, and with it its connections. */
   | Readonly<{ kind: 'crashed'; node: number; append: CrashedAppend }>
-  /** A fault begins or ends at some nodes. */
-  | Readonly<{ kind: 'fault'; nodes: readonly number[]; words: string }>
+  /** A fault begins or ends at some nodes. `ends`: the `words` of its beginning, or true for all faults. */
+  | Readonly<{ kind: 'fault'; nodes: readonly number[]; words: string; ends?: string | true }>
   /** An oracle or a checker reports a violation. */
   | Readonly<{ kind: 'violation'; judge: string; message: string }>;
 

@@ -64,7 +64,7 @@ describe('the events of an instance end', () => {
 });
 
 test('the events begin with the first command and the faults that are still active', () => {
-  const over = [fault('is paused'), fault('ended: is paused')];
+  const over = [fault('is paused'), { ...fault('goes on'), ends: 'is paused' }];
   const crash: RecordedEvent = { ...now(), kind: 'crashed', node: 2, append: 'idle' };
   const events = [...over, fault('is cut off'), crash, writes(0, { kind: 'promise', round: low }), asks(), votes(0)];
   expect(kindsOf(events)).toEqual(['fault', 'crashed', 'asked', 'durable', 'violation']);

@@ -107,10 +107,9 @@ function stillInForce(events: readonly RecordedEvent[]): readonly RecordedEvent[
     if (event.kind === 'crashed') inForce.set(`down ${event.node}`, event);
     else if (event.kind === 'started') inForce.delete(`down ${event.node}`);
     else if (event.kind === 'fault') {
-      const { words, nodes } = event;
-      const over = /^ended: (.*)$/s.exec(words)?.[1];
-      if (over !== undefined) inForce.delete(`${over} ${nodes.join()}`);
-      else if (words === 'everything is healed') inForce.clear();
+      const { words, nodes, ends } = event;
+      if (ends === true) inForce.clear();
+      else if (ends !== undefined) inForce.delete(`${ends} ${nodes.join()}`);
       else inForce.set(`${words} ${nodes.join()}`, event);
     }
   }

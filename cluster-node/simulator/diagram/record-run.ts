@@ -34,7 +34,9 @@ function faultsOf(scenario: SimScenario, outcome: SimOutcome, names: readonly st
     const nodes = described.nodes.map((node) => names.indexOf(node));
     const begin: RecordedEvent = { atMs: fault.atMs, eventNumber: 0, kind: 'fault', nodes, words: described.words };
     const endMs = described.forMs === null ? healAtMs : fault.atMs + described.forMs;
-    return endMs >= healAtMs ? [begin] : [begin, { ...begin, atMs: endMs, words: `ended: ${described.words}` }];
+    return endMs >= healAtMs
+      ? [begin]
+      : [begin, { ...begin, atMs: endMs, words: `ended: ${described.words}`, ends: described.words }];
   });
   const healed: RecordedEvent = {
     atMs: healAtMs,
@@ -42,6 +44,7 @@ function faultsOf(scenario: SimScenario, outcome: SimOutcome, names: readonly st
     kind: 'fault',
     nodes: names.map((_, node) => node),
     words: 'everything is healed',
+    ends: true,
   };
   return [...rows, healed].filter(({ atMs }) => atMs <= outcome.endedAtMs).sort((a, b) => a.atMs - b.atMs);
 }

@@ -40,8 +40,8 @@ export class RunRecorder implements SimObserver {
   }
 
   /** Records that a fault begins or ends now at these nodes. */
-  fault(nodes: readonly number[], words: string): void {
-    this.observe({ kind: 'fault', nodes, words }, this.#moment);
+  fault(nodes: readonly number[], told: Pick<Extract<RecordedEvent, { kind: 'fault' }>, 'words' | 'ends'>): void {
+    this.observe({ kind: 'fault', nodes, ...told }, this.#moment);
   }
 
   #add(event: RecordedEvent): void {

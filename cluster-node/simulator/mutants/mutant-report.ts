@@ -10,6 +10,7 @@ export type MutantReport = Readonly<{
   version: 1;
   /** `unknown`: interrupted before all mutants were tried, without a failure so far. */
   verdict: 'valid' | 'invalid' | 'unknown';
+  reasonId?: 'cancelled';
   /** The number of selected mutants. */
   wanted: number;
   mutants: readonly MutantLine[];
@@ -51,6 +52,7 @@ export function mutantReport(
   return {
     version: 1,
     verdict: !isClean ? 'invalid' : tried.length < wanted ? 'unknown' : 'valid',
+    ...(isClean && tried.length < wanted && { reasonId: 'cancelled' }),
     wanted,
     mutants: lines,
     survived,

@@ -53,9 +53,9 @@ function withFaults(
   names: readonly string[],
   faults: DrawnRun['faults'],
 ): readonly RecordedEvent[] {
-  const marks = faults.map(({ atMs, nodes, words }): RecordedEvent => {
+  const marks = faults.map(({ nodes, ...told }): RecordedEvent => {
     const at = names.flatMap((name, node) => (nodes.includes(name) ? [node] : []));
-    return { atMs, eventNumber: 0, kind: 'fault', nodes: at, words };
+    return { ...told, eventNumber: 0, kind: 'fault', nodes: at };
   });
   return [...marks, ...events].toSorted((one, other) => one.atMs - other.atMs);
 }

@@ -46,7 +46,7 @@ async function huntSeeds(plan: HuntPlan, store: HuntStore, { clock, stop, observ
     return { directory, command: `npx ballotproof replay ${again}   # at Ballotproof commit ${commit ?? 'unknown'}` };
   };
   let tally = new HuntTally();
-  const report = (end: Pick<HuntReport, 'doubt'> = {}): HuntReport => {
+  const report = (end: Pick<HuntReport, 'doubt' | 'reasonId'> = {}): HuntReport => {
     const durationMs = Math.round(clock.nowNs() / 1e6);
     return huntReport(tally, { commit, firstSeed, wanted: seeds, durationMs, workers, ...end }, kept);
   };
@@ -61,11 +61,11 @@ async function huntSeeds(plan: HuntPlan, store: HuntStore, { clock, stop, observ
     await hunt({ ...plan, clock, stop, observe: take });
   } catch (error) {
     if (tally.seeds === 0) throw error;
-    return report({ doubt: `The hunt ended early: ${errorLine(error)}` });
+    return report({ doubt: `The hunt ended early: ${errorLine(error)}`, reasonId: 'error' });
   }
   observe(tally, true);
   const isCutShort = plan.hasLimit && isCancelled(stop) && tally.seeds !== seeds;
-  return report(isCutShort ? { doubt: 'The hunt was cancelled before its limit.' } : {});
+  return report(isCutShort ? { doubt: 'The hunt was cancelled before its limit.', reasonId: 'cancelled' } : {});
 }
 
 /** A night counts only the first failure of such a hunt. */

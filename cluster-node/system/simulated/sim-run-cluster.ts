@@ -257,7 +257,7 @@ export class SimRunCluster implements Cluster {
     this.#tellViolation(error);
     const { message } = error;
     const [first = ''] = this.nodes;
-    const named = this.nodes.find((name) => message.startsWith(`${name} `)); // most messages start with the node name
+    const named = this.nodes.find((name) => name === error.node);
     const seconds = (this.clock.nowNs() / 1e9).toFixed(2);
     this.#alarmsOf(named ?? first).push(
       `the ${error.oracle} oracle objects: ${sentenceWords(message)} (at ${seconds} s)`,

@@ -4,8 +4,11 @@ import { crashKey, crashOf, sanitizerText, stackText } from '../../judge/crash.t
 import { gistOfLine } from '../../judge/first-error-line.ts';
 import { serverWords } from './server-errors.ts';
 
-/** A sentence for each different crash of a run, with its stack. No report shortens this list. Pure. */
-export function crashList({ facts, plan }: JudgedViolations): readonly string[] {
+/** A sentence for each different crash of a run, with its stack, apart from one that is `told` elsewhere. No report shortens this list. Pure. */
+export function crashList(
+  { facts, plan }: JudgedViolations,
+  told?: Readonly<{ node: string; atMs: number }>,
+): readonly string[] {
   const exits = facts.unexpectedExits
     .filter(({ isStuck }) => isStuck !== true)
     .map((exit) => ({ ...exit, crash: exit.crash ?? crashOf(exit) }));
@@ -30,7 +33,10 @@ export function crashList({ facts, plan }: JudgedViolations): readonly string[] 
   return [...groups.values()].flatMap(([first, ...more]) => {
     if (first === undefined) return [];
     const { node, atMs, how, frames, message, sanitizer } = first;
-    const when = atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`;
+    const [when, toldWhen] = [atMs, told?.atMs ?? null].map((ms) =>
+      ms === null ? '' : ` at ${(ms / 1000).toFixed(2)} s`,
+    );
+    if (node === told?.node && when === toldWhen) return [];
     const again =
       more.length === 0 ? '' : ` (and ${more.length} more on ${[...new Set(more.map((one) => one.node))].join(', ')})`;
     if (sanitizer !== undefined) return `${node}${when}${again}: ${sanitizerText(sanitizer, true)}`;

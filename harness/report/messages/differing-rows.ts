@@ -25,7 +25,8 @@ export function differingRows(rows: readonly TwinRow[], other: readonly TwinRow[
   ]);
 }
 
-function contentOf({ lane, to, text, fate }: TwinRow): string {
+function contentOf({ kind, lane, to, text, fate }: TwinRow): string {
   const ends = [lane, to].map((end) => end?.replace(/^client \d+$/, 'client'));
-  return JSON.stringify([ends, text.replace(/^(?:op \d+:|log:\d+)/, ''), fate]);
+  const isNumbered = kind === 'operation' || kind === 'log';
+  return JSON.stringify([ends, isNumbered ? text.replace(/\d+/, '') : text, fate]);
 }

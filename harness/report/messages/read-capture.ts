@@ -80,6 +80,11 @@ function noteFate(packet: Packet, fate: Fate, atNs: number): void {
   else if (packet.arrivedNs === null) [packet.arrivedNs, packet.isTaken] = [atNs, fate === 'delivered'];
 }
 
+/** Whether a packet that has arrived needed a socket, and found none. */
+export function isRejected({ isTaken, kind }: Pick<Packet, 'isTaken' | 'kind'>): boolean {
+  return !isTaken && kind !== 'RST' && kind !== 'FIN';
+}
+
 /** What became of a packet, in words; empty if it arrived in the usual way. */
 export function fateText({
   arrivedNs,
@@ -90,7 +95,7 @@ export function fateText({
   const cause = obstacle === null ? [] : [obstacle === 'held' ? 'held by a fault' : 'link down'];
   if (arrivedNs === null) return [...cause, 'never arrived'].join(', ');
   const late = obstacle === null ? [] : [`arrived at ${(arrivedNs / 1e9).toFixed(4)} s`];
-  const isLost = !isTaken && kind !== 'RST' && kind !== 'FIN';
+  const isLost = isRejected({ isTaken, kind });
   return [...cause, ...late, ...(isLost ? [kind === 'SYN' ? 'refused' : 'its socket was closed'] : [])].join(', ');
 }
 

@@ -5,7 +5,7 @@ import type { PageLogs } from '../page/page-logs.ts';
 import { heartbeatsOf } from './heartbeats.ts';
 import type { Message } from './messages.ts';
 import { labelOf } from './payload-text.ts';
-import { type Capture, fateText, type NodeEvent } from './read-capture.ts';
+import { type Capture, fateText, isRejected, type NodeEvent } from './read-capture.ts';
 import { requestsOf } from './with-fields.ts';
 
 /**
@@ -23,6 +23,7 @@ export type Row = Readonly<{
   /** Of a message: its receiver, and what went wrong. */
   to?: string;
   fate?: string;
+  isLost?: boolean;
   /** When a message arrived or a sync ended; null: never. */
   endMs?: number | null;
   /** When a message left, if it had to wait in its socket. */
@@ -64,7 +65,7 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
       host !== clients ? (names[host] ?? '') : operation === null ? controller : clientLane(operation);
     const fate = fateText(message);
     const link = `${from} ${to} ${kind}`;
-    const outcome = fate.replace(/ at .*/, '');
+    const outcome = message.obstacle !== null && arrivedNs !== null ? message.obstacle : fate;
     const isInformative = data.length > 0 || (kind === 'SYN' && outcome !== (lastFates.get(link) ?? ''));
     lastFates.set(link, outcome);
     const isRoutine = !isInformative || from === to || [laneOf(from), laneOf(to)].includes(controller);
@@ -76,7 +77,7 @@ export function timelineOf({ capture, messages, operations, blamed, logs }: Time
       ...contentOf(message),
       endMs: arrivedNs === null ? null : arrivedNs / 1e6,
       ...(sentNs > writtenNs && { leftMs: sentNs / 1e6 }),
-      ...(fate !== '' && { fate }),
+      ...(fate !== '' && { fate, isLost: isRejected(message) }),
       ...blame(operation),
     };
   };

@@ -152,7 +152,7 @@ function draw(listed: readonly Entry[], { places, width, tops }: Layout): void {
           : shape('rect', style, { x: x - 2, y: y - 3, width: 4, height: endY - y + 3 }),
       ];
     const endX = row.endMs === null ? (x + 2 * toX) / 3 : toX;
-    const isLost = row.endMs === null || /closed|refused/.test(row.fate ?? '');
+    const isLost = row.endMs === null || row.isLost === true;
     const head = shape('path', style, { d: isLost ? 'M-4-4L4 4M-4 4L4-4' : 'M0 0L-7-3V3Z' });
     head.setAttribute(
       'transform',

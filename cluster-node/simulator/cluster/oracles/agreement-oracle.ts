@@ -76,7 +76,8 @@ export class AgreementOracle {
       chosen === undefined ? 'nothing is chosen there by synced votes' : `${valueText(chosen)} is chosen there`;
     throw new OracleViolation(
       'agreement',
-      `${this.#names[node] ?? node} considers ${valueText(value)} chosen in instance ${instance}, but ${truth}`,
+      `considers ${valueText(value)} chosen in instance ${instance}, but ${truth}`,
+      this.#names[node] ?? String(node),
     );
   }
 

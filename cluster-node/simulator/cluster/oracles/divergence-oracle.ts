@@ -64,7 +64,8 @@ export class DivergenceOracle {
     if (instance !== executed.applied + 1) {
       throw new OracleViolation(
         'divergence',
-        `${this.#names[node] ?? node} executes instance ${instance} after ${executed.applied}`,
+        `executes instance ${instance} after ${executed.applied}`,
+        this.#names[node] ?? String(node),
       );
     }
     // the state machine sees neither no-ops nor changes of the quorums
@@ -77,7 +78,8 @@ export class DivergenceOracle {
     if (this.#states[instance] === state) return;
     throw new OracleViolation(
       'divergence',
-      `${this.#names[node] ?? node} diverges from the other nodes after instance ${instance}, in which it executed ${valueText(value)}`,
+      `diverges from the other nodes after instance ${instance}, in which it executed ${valueText(value)}`,
+      this.#names[node] ?? String(node),
     );
   }
 

@@ -15,7 +15,7 @@ const stepsOfOwner = 4;
 export function judgeDurability(node: string, message: Message, memory: DurableMemory, names: readonly string[]): void {
   const missing = missingFor(message, memory, names);
   if (missing === null) return;
-  throw new OracleViolation('durability', `${node} sends ${message.kind} before this is on its disk: ${missing}`);
+  throw new OracleViolation('durability', `sends ${message.kind} before this is on its disk: ${missing}`, node);
 }
 
 function missingFor(message: Message, memory: DurableMemory, names: readonly string[]): string | null {

@@ -18,14 +18,16 @@ export function judgeAnswer(
   if (outcome.kind === 'rejected' && operation?.f === 'cas' && outcome.value === operation.from) {
     throw new OracleViolation(
       'early-answer',
-      `${node} refuses ${valueText(value)}, although it says that it found the expected value`,
+      `refuses ${valueText(value)}, although it says that it found the expected value`,
+      node,
     );
   }
   if (outcome.kind === 'unavailable' || agreement.isChosen(value)) return;
   if (reads !== 'log' && isRead(operation)) return;
   throw new OracleViolation(
     'early-answer',
-    `${node} answers ${valueText(value)}, which no quorum of synced votes has chosen`,
+    `answers ${valueText(value)}, which no quorum of synced votes has chosen`,
+    node,
   );
 }
 

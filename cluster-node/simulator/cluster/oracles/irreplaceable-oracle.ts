@@ -205,7 +205,7 @@ export class IrreplaceableOracle {
   }
 
   #fail(node: number, words: string): never {
-    throw new OracleViolation('irreplaceable', `${this.#names[node] ?? node} ${words}`);
+    throw new OracleViolation('irreplaceable', words, this.#names[node] ?? String(node));
   }
 }
 

@@ -61,7 +61,7 @@ export class ListedSettings {
       const listed = listedQuorums(parseQuorumSystem(system));
       this.#settings.push({ listed, masks: new QuorumMasks(listed), text });
     } else if (known?.text !== text) {
-      throw new OracleViolation('agreement', `${node} uses the wrong quorums for setting ${number}: ${text}`);
+      throw new OracleViolation('agreement', `uses the wrong quorums for setting ${number}: ${text}`, node);
     }
   }
 

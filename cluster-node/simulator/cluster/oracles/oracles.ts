@@ -150,7 +150,8 @@ export class Oracles {
     if (settled === null || own >= settled) return;
     throw new OracleViolation(
       'picking',
-      `${this.#name(node)} says that quorums ${settled} are settled, but leads with quorums ${own}`,
+      `says that quorums ${settled} are settled, but leads with quorums ${own}`,
+      this.#name(node),
     );
   }
 
@@ -160,7 +161,8 @@ export class Oracles {
     if (lacking === -1) return;
     throw new OracleViolation(
       'durability',
-      `${this.#name(node)} says that all nodes have the chosen values up to instance ${settled} on disk, but ${this.#name(lacking)} does not`,
+      `says that all nodes have the chosen values up to instance ${settled} on disk, but ${this.#name(lacking)} does not`,
+      this.#name(node),
     );
   }
 

@@ -114,7 +114,8 @@ export class PickingOracle {
       const names = this.#names.filter((_, node) => (reporters & (1 << node)) !== 0);
       throw new OracleViolation(
         'picking',
-        `${this.#names[roundOwner(checked(round))] ?? '?'} leads in ${this.#named(round)}, though the reports of ${names.join(', ') || 'nobody'} are not a phase-1 quorum for ${this.#named(lower)}`,
+        `leads in ${this.#named(round)}, though the reports of ${names.join(', ') || 'nobody'} are not a phase-1 quorum for ${this.#named(lower)}`,
+        this.#names[roundOwner(checked(round))] ?? '?',
       );
     }
   }
@@ -291,7 +292,7 @@ export class PickingOracle {
 
   /** The owner of a round is the only node that sends in it. */
   #fail(round: number, sent: string): never {
-    throw new OracleViolation('picking', `${this.#names[roundOwner(checked(round))] ?? '?'} sends ${sent}`);
+    throw new OracleViolation('picking', `sends ${sent}`, this.#names[roundOwner(checked(round))] ?? '?');
   }
 }
 

@@ -83,7 +83,8 @@ export class ReadOracle {
       const deserters = memories.flatMap(({ promised }, other) => (isAbove(promised, basis.round) ? [other] : []));
       if (quorums.masksOf(basis.round).isHeldBy('phase1', maskOf(deserters))) continue;
       this.#fail(
-        `${this.#name(node)} exposes instance ${instance} to its clients, while ${this.#name(leader)}, leader of ${this.#round(basis.round)}, serves reads at instance ${basis.instance}`,
+        node,
+        `exposes instance ${instance} to its clients, while ${this.#name(leader)}, leader of ${this.#round(basis.round)}, serves reads at instance ${basis.instance}`,
       );
     }
   }
@@ -102,7 +103,7 @@ export class ReadOracle {
     const promised = memories[node]?.promised ?? 0;
     if (isAbove(promised, round)) {
       const what = kind === 'lease-grant' ? 'grants a lease for' : 'confirms';
-      this.#fail(`${this.#name(node)} ${what} ${this.#round(round)}, after it promised ${this.#round(promised)}`);
+      this.#fail(node, `${what} ${this.#round(round)}, after it promised ${this.#round(promised)}`);
     }
     if (kind === 'lease-grant') this.#words[node] = { holder, untilMs: clockMs(node) + leaseMs };
   }
@@ -110,7 +111,7 @@ export class ReadOracle {
   #onPromised(node: number, candidate: number, round: number): void {
     const word = this.#words[node] ?? null;
     if (word === null || word.holder === candidate || this.#witness.clockMs(node) >= word.untilMs) return;
-    this.#fail(`${this.#name(node)} promises ${this.#round(round)}, while ${this.#name(word.holder)} holds its lease`);
+    this.#fail(node, `promises ${this.#round(round)}, while ${this.#name(word.holder)} holds its lease`);
   }
 
   #onAnswered(node: number, { home, id, isByLease }: Readonly<{ home: number; id: number; isByLease: boolean }>): void {
@@ -120,7 +121,8 @@ export class ReadOracle {
     const deserters = arrival.promised.flatMap((promised, other) => (isAbove(promised, round) ? [other] : []));
     if (masks.isHeldBy('phase1', maskOf(deserters))) {
       this.#fail(
-        `${this.#name(node)} answers a read as leader of ${this.#round(round)}, but ${this.#list(deserters)} had promised a higher round`,
+        node,
+        `answers a read as leader of ${this.#round(round)}, but ${this.#list(deserters)} had promised a higher round`,
       );
     }
     if (!isByLease) {
@@ -129,13 +131,15 @@ export class ReadOracle {
       );
       if (!masks.isHeldBy('phase1', maskOf(silent))) return;
       this.#fail(
-        `${this.#name(node)} answers a read as leader of ${this.#round(round)}, which ${this.#list(silent)} did not confirm after the read arrived`,
+        node,
+        `answers a read as leader of ${this.#round(round)}, which ${this.#list(silent)} did not confirm after the read arrived`,
       );
     }
     const free = this.#words.flatMap((word, other) => (this.#isKept(other, node, word) ? [] : [other]));
     if (masks.isHeldBy('phase1', maskOf(free))) {
       this.#fail(
-        `${this.#name(node)} answers a read under its lease in ${this.#round(round)}, which has ended for ${this.#list(free)}`,
+        node,
+        `answers a read under its lease in ${this.#round(round)}, which has ended for ${this.#list(free)}`,
       );
     }
   }
@@ -158,8 +162,8 @@ export class ReadOracle {
     return roundWords(round, this.#witness.names);
   }
 
-  #fail(message: string): never {
-    throw new OracleViolation('reads', message);
+  #fail(node: number, words: string): never {
+    throw new OracleViolation('reads', words, this.#name(node));
   }
 }
 

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import type { JournalRecord } from '#cluster-node';
 import { DurableMemory } from './durable-memory.ts';
 import { judgeRegression } from './regression-oracle.ts';
-import { OracleViolation } from './violation.ts';
 
 const names = ['n1', 'n2'];
 
@@ -70,6 +69,8 @@ test.each(cases)('detects %s, and accepts the legal alternative', (_what, before
   const memory = new DurableMemory();
   judgeRegression('n1', before, memory, names);
   memory.add(before);
-  expect(() => judgeRegression('n1', wrong, memory, names)).toThrow(new OracleViolation('regression', said));
+  expect(() => judgeRegression('n1', wrong, memory, names)).toThrow(
+    expect.objectContaining({ oracle: 'regression', node: 'n1', message: said }),
+  );
   expect(() => judgeRegression('n1', right, memory, names)).not.toThrow();
 });

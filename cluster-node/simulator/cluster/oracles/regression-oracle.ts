@@ -18,7 +18,7 @@ export function judgeRegression(
   names: readonly string[],
 ): void {
   const objection = objectionTo(record, memory, names);
-  if (objection !== null) throw new OracleViolation('regression', `${node} ${objection}`);
+  if (objection !== null) throw new OracleViolation('regression', objection, node);
 }
 
 function objectionTo(record: JournalRecord, memory: DurableMemory, names: readonly string[]): string | null {

@@ -27,7 +27,8 @@ export class RepetitionOracle {
     if (first === undefined) return;
     throw new OracleViolation(
       'repetition',
-      `${this.#names[node] ?? node} executes ${valueText(value)} in instance ${instance}, which it had executed in instance ${first}`,
+      `executes ${valueText(value)} in instance ${instance}, which it had executed in instance ${first}`,
+      this.#names[node] ?? String(node),
     );
   }
 

@@ -70,7 +70,8 @@ export class ReportOracle {
     if (isOnDisk && (latest?.round ?? 0) <= (reported?.round ?? 0)) return;
     throw new OracleViolation(
       'report',
-      `${this.#names[from] ?? from} reports ${this.#words(reported)} for instance ${instance} to ${roundWords(round, this.#names)}, but has ${this.#words(latest)} on its disk`,
+      `reports ${this.#words(reported)} for instance ${instance} to ${roundWords(round, this.#names)}, but has ${this.#words(latest)} on its disk`,
+      this.#names[from] ?? String(from),
     );
   }
 

@@ -68,7 +68,8 @@ export class SharedVoteOracle {
     if (other === undefined) return;
     throw new OracleViolation(
       'picking',
-      `${this.#names[node] ?? node} votes for ${valueText(value)} in ${roundWords(round, this.#names)}, instance ${instance}, though ${other} may have been chosen below`,
+      `votes for ${valueText(value)} in ${roundWords(round, this.#names)}, instance ${instance}, though ${other} may have been chosen below`,
+      this.#names[node] ?? String(node),
     );
   }
 

@@ -80,7 +80,7 @@ export class SnapshotOracle {
   }
 
   #fail(node: number, words: string): never {
-    throw new OracleViolation('snapshot', `${this.#names[node] ?? node} ${words}`);
+    throw new OracleViolation('snapshot', words, this.#names[node] ?? String(node));
   }
 }
 

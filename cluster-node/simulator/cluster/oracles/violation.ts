@@ -19,9 +19,12 @@ export class OracleViolation extends Error {
   readonly code = 'ORACLE_VIOLATION';
   /** The oracle or check that found the violation. */
   readonly oracle: OracleName;
+  /** The node that broke the rule, if it is a single one. The message starts with it. */
+  readonly node: string | undefined;
 
-  constructor(oracle: OracleName, message: string) {
-    super(message);
+  constructor(oracle: OracleName, words: string, node?: string) {
+    super(node === undefined ? words : `${node} ${words}`);
+    this.node = node;
     this.oracle = oracle;
   }
 }

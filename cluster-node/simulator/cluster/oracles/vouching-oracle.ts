@@ -57,7 +57,8 @@ export class VouchingOracle {
     if (!permissions.announced.delete(instance) && instance > permissions.through) {
       throw new OracleViolation(
         'reads',
-        `${this.#names[node]} executes instance ${instance}, but no coordinator announced it and no read index requested after its decision covers it`,
+        `executes instance ${instance}, but no coordinator announced it and no read index requested after its decision covers it`,
+        this.#names[node],
       );
     }
     permissions.through = Math.max(permissions.through, instance);

@@ -1,6 +1,6 @@
 import { readHistory } from '#checker';
-import { isObject, OperatingError, UsageError } from '#foundation';
-import { rowOf } from '#harness/judge';
+import { isObject, itemsOf, OperatingError, UsageError } from '#foundation';
+import { type Judgement, rowOf } from '#harness/judge';
 import { readJson, readPlan, runFiles, workloadOf } from '#harness/run';
 import type { Clock } from '#interfaces';
 import { withCurrentFields } from '../../plan/with-current-fields.ts';
@@ -39,8 +39,8 @@ export async function scenarioNearRun(request: NearRunRequest): Promise<FailingS
       `${directory} was played from a scenario; shrink that scenario instead ("messages" in plan.json).`,
     );
   }
-  const objections = objectionsIn(readJson(files.results));
-  if (objections.length === 0) {
+  const { findings, facts } = (readJson(files.results) ?? {}) as Partial<Judgement>;
+  if (!itemsOf(findings).some((one) => isObject(one) && convictingRows.has(one['row']))) {
     throw new UsageError(
       `nothing to shrink: no checker found a violation in ${directory}, and no node raised an alarm. Run "check" to check it again.`,
     );
@@ -49,7 +49,9 @@ export async function scenarioNearRun(request: NearRunRequest): Promise<FailingS
   const scenario = scenarioOfRun(plan, ops, resentCommands(files, plan));
   observe(scenario.because);
   const checker = workloadOf(plan).checker;
-  const seenByClients = objections.some((sentence) => sentence.startsWith(checker));
+  const seenByClients = (facts?.verdicts ?? []).some(
+    (one) => one.checker.startsWith(checker) && one.verdict.kind === 'invalid',
+  );
   const found = await findFailingScenario({
     ...request,
     scenario,
@@ -61,14 +63,4 @@ export async function scenarioNearRun(request: NearRunRequest): Promise<FailingS
   if (found === null) return null;
   observe(`try ${found.tries} fails in the simulator too`);
   return { ...found, scenario: { ...found.scenario, because: scenario.because } };
-}
-
-/** The violations found by checkers and nodes in `results.json`. */
-function objectionsIn(results: unknown): readonly string[] {
-  const findings = isObject(results) ? results['findings'] : null;
-  if (!Array.isArray(findings)) return [];
-  return findings.flatMap((finding: unknown) => {
-    const { row, sentence } = (finding ?? {}) as Record<string, unknown>;
-    return convictingRows.has(row) && typeof sentence === 'string' ? [sentence] : [];
-  });
 }

@@ -99,10 +99,10 @@ class Repetition {
     const nemesis = nemesisEvent(event.op);
     if (nemesis === null) return;
     const { nodes: names } = this.#plan;
-    for (const { nodes, words } of nemesisLines(nemesis, names)) {
+    for (const { nodes, ...told } of nemesisLines(nemesis, names)) {
       this.recorder.fault(
         names.flatMap((name, node) => (nodes.includes(name) ? [node] : [])),
-        words,
+        told,
       );
     }
   }
