@@ -60,7 +60,7 @@ export type HarnessRecord = Readonly<{
   /** The directory of the run; absent: the record is not stored. */
   directory?: string;
   /** Alarms that the nodes raised while running. */
-  alarms: readonly Readonly<{ node: string; message: string }>[];
+  alarms: readonly Readonly<{ node: string; message: string; atMs?: number }>[];
   /** Absent: none. */
   assertions?: readonly SeenAssertion[] | undefined;
   setUp?: SeenSetUp | undefined;
@@ -78,6 +78,8 @@ export type SeenSetUp = Readonly<{
   ignored: readonly string[];
   /** The services that have exited with status 0 during the test, and stayed down. */
   ended: readonly string[];
+  /** The processes whose commands were killed because they took too long. Absent in runs of earlier releases. */
+  overdue?: readonly number[];
   /** When the second half of the time limit began, and whether an assertion of a driver was true since. Absent in runs of earlier releases. */
   secondHalf?: Readonly<{ fromNs: number; hasDriverAssertion: boolean }>;
   /** Of a set-up without commands: whether an assertion of `watched` held late in the test, or under faults if the workload has ended. */

@@ -27,6 +27,8 @@ export type StatusReport = Readonly<{
   /** The round as readable text, for example `fast round 3`. */
   roundText?: string;
   alarms: readonly string[];
+  /** The times of those alarms that have one. */
+  alarmsAtMs?: Readonly<Record<string, number>>;
   /** How many instances the node has applied. */
   applied?: number;
   /** Messages received from other nodes since the start; absent if the system does not count them. */

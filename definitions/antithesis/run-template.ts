@@ -122,5 +122,6 @@ async function endWithin(limitMs: number, { runs, clock, signal }: TemplateRun):
   const late = clock.sleep(limitMs, AbortSignal.any([signal, done.signal])).catch(() => undefined);
   await Promise.race([runs.idle(), late]);
   done.abort();
-  await runs.kill(signal.aborted ? 'interrupted' : `killed after a wait of ${limitMs / 1000} s`);
+  const isOverdue = !signal.aborted;
+  await runs.kill(isOverdue ? `killed after a wait of ${limitMs / 1000} s` : 'interrupted', { isOverdue });
 }

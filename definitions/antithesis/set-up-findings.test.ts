@@ -45,6 +45,11 @@ test('a run is unknown if its last command does not run or does not end', () => 
   ]);
 });
 
+test('the record says which command took too long, whatever its error says', () => {
+  const ops = [op('anytime_look', 'ok'), { ...op('singleton_driver_all', 'info'), error: 'stopped' }];
+  expect(found(ops, { overdue: [0] })).toEqual([expect.stringContaining('was stopped; raise --time-limit')]);
+});
+
 test('in a run of an earlier release, any success or Always is enough', () => {
   const endless = [op('singleton_driver_all', 'info')];
   const seen = { commands: commands.slice(0, 1) };

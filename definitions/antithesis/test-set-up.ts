@@ -75,6 +75,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
       commands: services.commands.map(({ service, template, name }) => ({ service: service.name, template, name })),
       ignored: ignoredFiles(services.all),
       ended: ended.map(({ name }) => name),
+      overdue: runs.overdue,
       ...progress,
     },
     unexpectedExits,

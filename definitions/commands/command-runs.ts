@@ -43,6 +43,8 @@ export class CommandRuns<Command extends RunnableCommand> {
   isWhole = true;
   /** The file for the output of the latest start. */
   lastOutput = '';
+  /** The processes whose commands were killed because they took too long. */
+  readonly overdue: number[] = [];
   readonly #parts: CommandRunsParts<Command>;
   /** By process number. */
   readonly #runs = new Map<number, Run<Command>>();
@@ -75,7 +77,8 @@ export class CommandRuns<Command extends RunnableCommand> {
   }
 
   /** `why` becomes the error of their operations. */
-  async kill(why: string): Promise<void> {
+  async kill(why: string, { isOverdue = false } = {}): Promise<void> {
+    if (isOverdue) this.overdue.push(...this.#runs.keys());
     for (const { stop } of this.#runs.values()) stop.abort(why);
     await this.idle();
   }

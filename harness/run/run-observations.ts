@@ -43,7 +43,7 @@ export type RunObservations = Readonly<{
   unreadyMs?: number;
   /** State digests of the nodes that answered; null if not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
-  alarms: readonly Readonly<{ node: string; message: string }>[];
+  alarms: readonly Readonly<{ node: string; message: string; atMs?: number }>[];
   /** For the oracles. Absent: the built-in node, or an older run. */
   records?: NodeRecords;
   /** Absent: the system has no test commands. */

@@ -9,7 +9,7 @@ export class ClusterWatch {
   readonly leaders: LeaderSpans = new LeaderSpans();
   readonly #cluster: Pick<Cluster, 'nodes' | 'membership' | 'status' | 'clock'>;
   readonly #observe: RunObserver;
-  readonly #alarms = new Map<string, Readonly<{ node: string; message: string }>>();
+  readonly #alarms = new Map<string, Readonly<{ node: string; message: string; atMs?: number }>>();
 
   constructor(cluster: Pick<Cluster, 'nodes' | 'membership' | 'status' | 'clock'>, observe: RunObserver) {
     this.#cluster = cluster;
@@ -23,8 +23,11 @@ export class ClusterWatch {
       [...(membership?.present ?? nodes)].map((node) => this.#cluster.status(node, askTimeoutMs)),
     );
     const reports: readonly StatusReport[] = answers.filter((report) => report !== null);
-    for (const { node, alarms } of reports) {
-      for (const message of alarms) this.#alarms.set(`${node} ${message}`, { node, message });
+    for (const { node, alarms, alarmsAtMs } of reports) {
+      for (const message of alarms) {
+        const atMs = alarmsAtMs?.[message];
+        this.#alarms.set(`${node} ${message}`, { node, message, ...(atMs !== undefined && { atMs }) });
+      }
     }
     this.leaders.take(reports, Math.round(this.#cluster.clock.nowNs() / 1e6));
     this.#observe({ kind: 'status', reports });
@@ -38,7 +41,7 @@ export class ClusterWatch {
   }
 
   /** All distinct alarms. */
-  alarms(): readonly Readonly<{ node: string; message: string }>[] {
+  alarms(): readonly Readonly<{ node: string; message: string; atMs?: number }>[] {
     return [...this.#alarms.values()];
   }
 }

@@ -45,10 +45,7 @@ export async function auditPaxos(
   const verdicts = [...(claimed === null ? [] : claimVerdicts(claimed)), ...(agreed === null ? [] : [agreed])].map(
     inWords,
   );
-  const alarms = [...record.alarms, ...paxos.alarms].map(({ node, message }) => ({
-    node,
-    message: sentenceWords(message),
-  }));
+  const alarms = [...record.alarms, ...paxos.alarms].map((one) => ({ ...one, message: sentenceWords(one.message) }));
   const broken = claimed === null ? null : instanceAtFault(verdicts, alarms);
   return {
     title: paxosTitle(plan),
@@ -118,8 +115,8 @@ function claimedRun(
   return { nodes, family, familyOf, journals, traces, roundText: (round) => roundWords(round, nodes) };
 }
 
-/** A node sends its alarms as texts, and a simulated one ends them with their time. */
+/** Runs of earlier releases have the time of an alarm only in its words. */
 function withTime(alarm: SystemAudit['alarms'][number]): SystemAudit['alarms'][number] {
   const seconds = /\(at ([\d.]+) s\)/.exec(alarm.message)?.[1];
-  return seconds === undefined ? alarm : { ...alarm, atMs: Number(seconds) * 1000 };
+  return seconds === undefined ? alarm : { ...alarm, atMs: alarm.atMs ?? Number(seconds) * 1000 };
 }

@@ -76,6 +76,7 @@ export class SimRunCluster implements Cluster {
   readonly #listeners = new Map<string, Map<Value, Set<Listener>>>();
   readonly #exits: UnexpectedExit[] = [];
   readonly #alarms = new Map<string, string[]>();
+  readonly #alarmsAtMs: Record<string, number> = {};
   readonly #objections = new Set<string>();
   /** Null after the run, so that node shutdown is not reported as events. */
   #observer: SimObserver | null;
@@ -176,6 +177,7 @@ export class SimRunCluster implements Cluster {
       chosenThrough,
       applied,
       alarms,
+      ...(alarms.length > 0 && { alarmsAtMs: this.#alarmsAtMs }),
     };
   }
 
@@ -259,9 +261,9 @@ export class SimRunCluster implements Cluster {
     const [first = ''] = this.nodes;
     const named = this.nodes.find((name) => name === error.node);
     const seconds = (this.clock.nowNs() / 1e9).toFixed(2);
-    this.#alarmsOf(named ?? first).push(
-      `the ${error.oracle} oracle objects: ${sentenceWords(message)} (at ${seconds} s)`,
-    );
+    const alarm = `the ${error.oracle} oracle objects: ${sentenceWords(message)} (at ${seconds} s)`;
+    this.#alarmsOf(named ?? first).push(alarm);
+    this.#alarmsAtMs[alarm] = Number(seconds) * 1000;
     this.#end();
   }
 
