@@ -6,7 +6,7 @@ import { prepareRun, type RunPlan } from '#harness/plan';
 import { retestCommands } from '#harness/subcommand';
 import { type OpenTestFile, openTestFile } from '#harness/test-files';
 import { faultOnLeader, grudgeLinks, leaderNodes } from '#nemesis';
-import { longCrash, longExplained, longFunction } from '../harness/report/testing/long-failure.ts';
+import { longCrash, longExplained, longFunction, toldCrash } from '../harness/report/testing/long-failure.ts';
 import type { Draft } from '../harness/test-files/drafts-of-run.ts';
 import { testFileText } from '../harness/test-files/test-file-text.ts';
 import { withoutEmptySteps, writtenSteps } from '../harness/test-files/written-steps.ts';
@@ -204,7 +204,7 @@ test.each([
 /** The text with its comments, after a check that they change no step. */
 async function explainedText(draft: Draft, sentence: string = longCrash): Promise<string> {
   const plain = await opened(testFileText(draft));
-  const text = testFileText(draft, { sentence, explained: longExplained, plan: plain.plan(0).plan });
+  const text = testFileText(draft, { ...toldCrash, sentence, explained: longExplained, plan: plain.plan(0).plan });
   expect(await opened(text)).toMatchObject({ steps: draft.steps, failure: draft.failure ?? [] });
   return text;
 }

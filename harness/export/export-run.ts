@@ -4,6 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { readHistory, type VerdictKind } from '#checker';
 import { declaredSecrets, fileTextOrNull, isObject, OperatingError, orElse } from '#foundation';
 import { anomalyName } from '../failure/anomaly-name.ts';
+import type { Told } from '../failure/violation.ts';
 import { gistOfLine } from '../judge/first-error-line.ts';
 import type { JudgedRun } from '../judge/judge-run.ts';
 import { type RepeatableRun } from '../lab/repeatable-run.ts';
@@ -50,6 +51,7 @@ export type ExportedRun = Readonly<{
   page: string;
   verdict: VerdictKind;
   sentence: string;
+  exitWords?: Told['exitWords'];
   isShrunk: boolean;
   trial: Trial | null;
   members: readonly string[];
@@ -129,6 +131,7 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
     page: `${name}/${pageName}`,
     verdict: results.verdict,
     sentence: cause.sentence,
+    exitWords: cause.exitWords,
     isShrunk: shrunk !== undefined,
     trial,
     members: [...stage.members].toSorted(),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
-import { longCrash } from '../report/testing/long-failure.ts';
+import { toldCrash } from '../report/testing/long-failure.ts';
 import type { ExportedRun } from './export-run.ts';
 import { exportedText } from './exported-text.ts';
 import { Stage } from './stage.ts';
@@ -36,7 +36,7 @@ test('a long crash with many files keeps its warning, its failed replay and its 
   const text = exportedText(
     {
       ...exported,
-      sentence: longCrash,
+      ...toldCrash,
       trial: { reason: 'it has another history' },
       contents: names.map((name) => ({ name, purpose: 'a log' })),
       leftOut: names.map((what) => ({ what, why: 'it is no regular file' })),

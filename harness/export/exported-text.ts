@@ -9,8 +9,7 @@ const missingMax = 5;
 
 /** The output of `export`. `given`: the run as the user has named it. `directory`: its real path. */
 export function exportedText(exported: ExportedRun, given: string, directory: string): string {
-  const { archive, sizeBytes, page, verdict, sentence, isShrunk, trial, contents, leftOut, missing, warnings } =
-    exported;
+  const { archive, sizeBytes, page, verdict, isShrunk, trial, contents, leftOut, missing, warnings } = exported;
   const file = shellQuoted(shortPath(archive));
   const more = missing.length > missingMax ? ` and ${missing.length - missingMax} more` : '';
   const hashed = `${missing.slice(0, missingMax).join(', ')}${more}: a replay needs that, so the page has the hash and the place`;
@@ -26,7 +25,7 @@ export function exportedText(exported: ExportedRun, given: string, directory: st
   return oneScreen([
     [
       { items: [`Wrote ${file} (${Math.ceil(sizeBytes / 1024)} KiB).`] },
-      { label: 'Run', items: [`${verdict.toUpperCase()}: ${failureWords(sentence).what}`] },
+      { label: 'Run', items: [`${verdict.toUpperCase()}: ${failureWords(exported).what}`] },
       { label: 'Tried', items: trial === null ? [] : [replay] },
       { label: 'Warning', items: warnings },
     ],

@@ -3,7 +3,7 @@ import type { KnownBug } from '#interfaces';
 import type { BuildDifference } from '../run/build-difference.ts';
 import { fingerprintOfCheck } from './fingerprint.ts';
 import { fingerprintToList } from './known-findings.ts';
-import { type Violation } from './violation.ts';
+import { type Told, type Violation } from './violation.ts';
 
 /** Whether a violation needs attention. `known`: a suite lists it. `baseline`: the baseline has it too. Plain data. */
 export type Standing = Readonly<{
@@ -33,6 +33,7 @@ export type SentFinding = Readonly<{
   /** The subjects that its runs could not show, because they failed (default: not known). */
   hinders?: readonly string[];
   sentence: string;
+  exitWords?: Told['exitWords'];
   directory: string | null;
   reproduce: string;
 }>;
@@ -58,6 +59,7 @@ export function sentFinding(
     standing: is,
     ...(evidence !== undefined && { evidence }),
     sentence,
+    exitWords: violation.exitWords,
     directory,
     reproduce: reproduce ?? `npx ballotproof replay ${shellQuoted(directory ?? '')}`,
   };

@@ -3,6 +3,12 @@ import type { NamedVerdict } from '#interfaces';
 import type { ViolationFamily } from '../judge/rules.ts';
 import { fingerprintOfSentence } from './fingerprint.ts';
 
+/** A sentence. If it tells of an exit with `frames`, then `whole` is that part of it, and `brief` says the same without them. */
+export type Told = Readonly<{
+  sentence: string;
+  exitWords?: Readonly<Record<'whole' | 'brief' | 'frames', string>> | undefined;
+}>;
+
 /** One thing that went wrong in a run. A run has a list of them, which `results.json` stores as `symptoms`. Plain data. */
 export type Violation = Readonly<{
   /**
@@ -14,6 +20,7 @@ export type Violation = Readonly<{
   earlierKinds?: readonly string[];
   family: ViolationFamily;
   sentence: string;
+  exitWords?: Told['exitWords'];
   /** Its `failedCheck`, as if it were the only violation. */
   check: string;
   /** The functions or the message that point to one place in the program. Null: there are none. Absent: an earlier release stored it. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { expectShortLines } from '../../cli/testing/screen-limits.ts';
+import { withEarlierExit } from '../report/failure-words.ts';
 import { HuntLog } from './hunt-log.ts';
 import type { Combination } from './runs/combination.ts';
 import type { HuntedPlan } from './runs/hunt-runs.ts';
@@ -42,7 +43,7 @@ test('a failure and a reason for unknown are told once', () => {
   ];
   const lines = logged((log) => {
     for (const ended of runs) {
-      if (ended.verdict === 'invalid') log.failed(ended.number, ended);
+      if (ended.verdict === 'invalid') log.failed(ended.number, withEarlierExit(ended));
       log.ended(ended);
     }
   });

@@ -1,11 +1,11 @@
 import { oneLine, screenSize } from '#foundation';
-import { failureKey } from '../failure/violation.ts';
+import { failureKey, type Told } from '../failure/violation.ts';
 import { subjectText } from '../judge/proofs.ts';
 import { briefFailure } from '../report/failure-words.ts';
 import type { Combination } from './runs/combination.ts';
 import type { HuntedPlan } from './runs/hunt-runs.ts';
 
-type Failure = Readonly<{ sentence: string; kind?: string; fingerprint?: string | null }>;
+type Failure = Told & Readonly<{ kind?: string; fingerprint?: string | null }>;
 
 /** The lines of progress about the runs of a hunt. Each kind of failure is told once, and later lines refer to its first run. */
 export class HuntLog {
@@ -37,7 +37,7 @@ export class HuntLog {
   failed(run: number, failure: Failure): void {
     if (this.#told.has(keyOf(failure))) return;
     this.#told.set(keyOf(failure), run);
-    this.#output.say(withSentence(`run ${run} has failed: `, failure.sentence));
+    this.#output.say(withSentence(`run ${run} has failed: `, failure));
   }
 
   /** Call it after `failed`. */
@@ -49,7 +49,7 @@ export class HuntLog {
     const again = second === undefined ? '' : ` (a second run ${second.difference ? 'differed' : 'was the same'})`;
     const head = `  run ${number}: ${verdict}${first === number ? '' : `, like run ${first}`}${again}`;
     const lacking = [...new Set(missingProofs.map(({ subject }) => subjectText(subject)))].join(', ');
-    if (verdict === 'unknown' && first === number) this.#output.log(withSentence(`${head}: `, sentence));
+    if (verdict === 'unknown' && first === number) this.#output.log(withSentence(`${head}: `, run));
     else if (verdict === 'valid' && lacking !== '')
       this.#output.log(oneLine(`${head}, but a later run still has to show that these work: ${lacking}`));
     else this.#output.log(head);
@@ -57,8 +57,8 @@ export class HuntLog {
 }
 
 /** A line that ends with the sentence of a violation. */
-export function withSentence(start: string, sentence: string): string {
-  return `${start}${briefFailure(sentence, screenSize.columns - start.length)}`;
+export function withSentence(start: string, told: Told): string {
+  return `${start}${briefFailure(told, screenSize.columns - start.length)}`;
 }
 
 function keyOf({ kind = '', fingerprint = null }: Failure): string {

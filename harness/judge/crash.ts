@@ -79,9 +79,13 @@ function signalOf(exit: Exit | undefined): string | null {
 /** Such as `SIGSEGV in post_send (peer.cc:212) < on_reply`. Without a function it is `status`. */
 export function crashText(crash: Crash, status: string): string {
   if (crash.sanitizer !== undefined) return sanitizerText(crash.sanitizer);
+  const frames = crashFrames(crash);
+  return frames === null ? status : `${crash.signal ?? status} in ${frames}`;
+}
+
+export function crashFrames(crash: Crash): string | null {
   const frames = blamedFrames(crash);
-  if (frames.every(({ name }) => name === null)) return status;
-  return `${crash.signal ?? status} in ${stackText(frames, 1)}`;
+  return frames.every(({ name }) => name === null) ? null : stackText(frames, 1);
 }
 
 /** The innermost frames of the program with their lines, without the helpers that only end it. Null: none has a name. */

@@ -105,7 +105,7 @@ export class Laboratory implements Disposable {
 }
 
 function attemptOf(
-  { judgement, cause: { sentence, reasonId, violations }, files }: ReportedRun,
+  { judgement, cause: { sentence, exitWords, reasonId, violations }, files }: ReportedRun,
   tookMs: number,
 ): Attempt {
   const [first] = violations;
@@ -113,6 +113,7 @@ function attemptOf(
   return {
     verdict,
     sentence,
+    exitWords,
     ...(verdict === 'unknown' && { reasonId }),
     fingerprint: first === undefined ? null : fingerprintOf(first, systemOfPlan(judgement.plan)),
     kind: first?.kind ?? '',

@@ -4,6 +4,7 @@ import { type RunPlan } from '../plan/run-plan.ts';
 import { type PlannedTest } from '../plan/tested-system.ts';
 import { causeOf } from '../report/cause/cause.ts';
 import { readExplained } from '../report/explained.ts';
+import { withEarlierExit } from '../report/failure-words.ts';
 import { runRecords } from '../report/run-records.ts';
 import { readResults } from '../report/write-report.ts';
 import { type RunFiles, readJson } from '../run/run-store.ts';
@@ -44,7 +45,7 @@ export async function storedViolations(files: RunFiles): Promise<readonly Violat
   if (!isObject(stored) || !Array.isArray(stored['findings']))
     throw new UsageError(`${directory} has no verdict yet; run "ballotproof check ${shellQuoted(directory)}" first.`);
   const judged = readResults(files);
-  if (judged.symptoms !== undefined || judged.verdict !== 'invalid') return judged.symptoms ?? [];
+  if (judged.symptoms !== undefined || judged.verdict !== 'invalid') return judged.symptoms?.map(withEarlierExit) ?? [];
   // The first releases stored no violations, and recorded too little for a place.
   const { ops, logs } = await runRecords(files, judged);
   const { violations } = causeOf(judged, { ops, logs, needed: null });

@@ -1,6 +1,6 @@
 import type { VerdictKind } from '#checker';
 import type { ReasonId } from '#foundation';
-import { type Violation } from '../failure/violation.ts';
+import { type Told, type Violation } from '../failure/violation.ts';
 
 /** Cases that can be run and made smaller. Proposing and running are apart, so `shrinkCase` knows nothing about a case. */
 export type Search<Case> = Readonly<{
@@ -19,6 +19,7 @@ export type Smaller<Case> = Readonly<{ change: string; one: Case }>;
 export type Attempt = Readonly<{
   verdict: VerdictKind;
   sentence: string;
+  exitWords?: Told['exitWords'];
   /** Why it is `unknown`. */
   reasonId?: ReasonId | undefined;
   /** The fingerprint and the kind of its earliest violation; null and empty: it has none. */

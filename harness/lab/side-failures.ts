@@ -2,7 +2,8 @@ import { failureKey, isSameViolation, mayFollow, type Violation, type WantedViol
 import type { Attempt } from './search.ts';
 
 /** A run that failed while a command was doing something else. `why` says why it is not the result of that command. */
-export type SideFailure = Pick<Attempt, 'sentence' | 'fingerprint' | 'kind' | 'directory'> & Readonly<{ why: string }>;
+export type SideFailure = Pick<Attempt, 'sentence' | 'exitWords' | 'fingerprint' | 'kind' | 'directory'> &
+  Readonly<{ why: string }>;
 
 const kindsMax = 100;
 
@@ -32,16 +33,16 @@ export class SideFailures {
     const causes = violations.filter(isExpected);
     return violations
       .filter((one) => !isExpected(one) && !causes.some((cause) => mayFollow(one, cause)))
-      .map(({ sentence, kind }) => {
+      .map(({ sentence, exitWords, kind }) => {
         const fingerprint = kind === attempt.kind ? attempt.fingerprint : null;
-        return this.add({ sentence, fingerprint, kind, directory, why });
+        return this.add({ sentence, exitWords, fingerprint, kind, directory, why });
       })
       .includes(true);
   }
 }
 
-export function sideFailure({ sentence, fingerprint, kind, directory }: Attempt, why: string): SideFailure {
-  return { sentence, fingerprint, ...(kind !== undefined && { kind }), directory, why };
+export function sideFailure({ sentence, exitWords, fingerprint, kind, directory }: Attempt, why: string): SideFailure {
+  return { sentence, exitWords, fingerprint, ...(kind !== undefined && { kind }), directory, why };
 }
 
 export function sideFailureLines(failures: readonly SideFailure[] = []): readonly string[] {

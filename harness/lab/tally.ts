@@ -1,5 +1,6 @@
 import { counted } from '#foundation';
 import { isSameViolation, type WantedViolation } from '../failure/violation.ts';
+import { failureWords } from '../report/failure-words.ts';
 import type { Attempt } from './search.ts';
 
 /** How the runs of a case ended. `same`: they had the wanted violation; `other`: they had only others. */
@@ -38,5 +39,9 @@ export function attemptText(attempt: Attempt, wanted: WantedViolation | null): s
   if (outcome === 'valid') return 'did not fail';
   if (outcome === 'same') return 'failed in the same way';
   const way = wanted === null ? 'failed' : 'failed in another way';
-  return `${outcome === 'other' ? way : 'unknown'}: ${attempt.sentence}`;
+  const { sentence, exitWords } = attempt;
+  const at = exitWords === undefined ? -1 : sentence.indexOf(exitWords.whole);
+  const what =
+    at < 0 ? sentence : sentence.slice(0, at) + failureWords({ sentence: sentence.slice(at), exitWords }).what;
+  return `${outcome === 'other' ? way : 'unknown'}: ${what}`;
 }

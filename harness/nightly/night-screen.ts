@@ -17,7 +17,7 @@ import {
 import { faultSubject } from '../judge/proofs.ts';
 import { codePart, entryPart, listPart, verdictParts } from '../report/answer-parts.ts';
 import { explanationParts, readExplained } from '../report/explained.ts';
-import { briefFailure, failureWords } from '../report/failure-words.ts';
+import { briefFailure, failureWords, withEarlierExit } from '../report/failure-words.ts';
 import { isTooLongToPrint } from '../report/reproduce-line.ts';
 import { runFiles } from '../run/run-store.ts';
 import { together } from '../verdict/evidence.ts';
@@ -66,7 +66,7 @@ export function nightScreen(summary: NightSummary, store: string): string {
 
 function findingAnswer(finding: NightlyFailure, { records }: NightSummary, store: string): Answer {
   const { state, fingerprint, sentence, times, first } = finding;
-  const failure = failureWords(sentence);
+  const failure = failureWords(withEarlierExit({ ...first, sentence }));
   // Only one of the commands that have found it may have explained it.
   const runs = [first, ...records.flatMap(findingRecords)].flatMap((record) =>
     record.fingerprint === fingerprint && record.directory !== null ? runFiles(join(store, record.directory)) : [],
@@ -92,8 +92,8 @@ function findingAnswer(finding: NightlyFailure, { records }: NightSummary, store
   ];
 }
 
-function findingLine({ state, fingerprint, sentence }: NightlyFailure): string {
-  return `${state} (${fingerprint}): ${briefFailure(sentence, columns.finding)}`;
+function findingLine({ state, fingerprint, sentence, first }: NightlyFailure): string {
+  return `${state} (${fingerprint}): ${briefFailure(withEarlierExit({ ...first, sentence }), columns.finding)}`;
 }
 
 /** The faults that runs have survived, and the versions. */

@@ -111,7 +111,7 @@ export async function huntOnWorkers(
     const isFinding = record.isNewFailure(run);
     const isNews = isFinding || (run.verdict === 'unknown' && record.keptDirectories(run).length > 0);
     record.add(run);
-    if (isNews) sayOfFinding(withSentence(`run ${run.number}, in pod ${worker.name}: ${run.verdict}: `, run.sentence));
+    if (isNews) sayOfFinding(withSentence(`run ${run.number}, in pod ${worker.name}: ${run.verdict}: `, run));
     if (isFinding && run.directory !== null) say(`  ${run.directory}`);
     learning.take(message.update);
     reports.changes.set(part, message.update.code?.changes ?? []);

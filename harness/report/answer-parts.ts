@@ -3,6 +3,7 @@
 import { type AnswerPart, labelWidth, oneLine, screenSize, shellQuoted, toCopy, withShortNames } from '#foundation';
 import { knownEntryLine } from '../failure/known-bug.ts';
 import type { SentFinding } from '../failure/sent-finding.ts';
+import type { Told } from '../failure/violation.ts';
 import { type Headline, type Untested, untestedPhrase } from '../verdict/verdict-text.ts';
 import { type FailureWords, failureWords } from './failure-words.ts';
 
@@ -48,10 +49,10 @@ export function runParts(directory: string | null, command?: string): readonly A
 }
 
 /** The lines that can be pasted under `known`. If there are several, each has the beginning of its sentence. */
-export function entryPart(findings: readonly Pick<SentFinding, 'fingerprint' | 'sentence'>[]): AnswerPart {
+export function entryPart(findings: readonly Pick<SentFinding, 'fingerprint' | keyof Told>[]): AnswerPart {
   const label = 'Entry for "known"';
-  const items = findings.map(({ fingerprint, sentence }) => {
-    const line = knownEntryLine(fingerprint, findings.length > 1 ? failureWords(sentence).what : undefined);
+  const items = findings.map(({ fingerprint, ...told }) => {
+    const line = knownEntryLine(fingerprint, findings.length > 1 ? failureWords(told).what : undefined);
     return oneLine(line, screenSize.columns - `${label}: `.length);
   });
   return { label, items, isToCopy: true, itemsMin: 1 };
@@ -59,20 +60,18 @@ export function entryPart(findings: readonly Pick<SentFinding, 'fingerprint' | '
 
 /** The first of the failures that a command has met on its way, with its directory, because no page lists it. */
 export function otherFailuresParts(
-  failures: readonly Readonly<{ sentence: string; why: string; directory: string | null }>[] = [],
+  failures: readonly Readonly<Told & { why: string; directory: string | null }>[] = [],
 ): readonly AnswerPart[] {
   const [first, ...others] = failures;
   if (first === undefined) return [];
   const more = others.length === 0 ? '' : ` --json lists ${others.length} more.`;
   return [
-    listPart('Also', [`Another run failed: ${failureWords(first.sentence).what}`, `${first.why}${more}`], 2),
+    listPart('Also', [`Another run failed: ${failureWords(first).what}`, `${first.why}${more}`], 2),
     toCopy('Its files', first.directory),
   ];
 }
 
-/** A line of progress. If it ends with the sentence of a crash, that loses its frames. */
+/** A line of progress. */
 export function shortLine(text: string): string {
-  return oneLine(
-    withShortNames(text.replace(/\S+ (?:ended by itself|cannot start after) .*/s, (crash) => failureWords(crash).what)),
-  );
+  return oneLine(withShortNames(text));
 }

@@ -16,6 +16,7 @@ import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
 import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { earlierCauseLines, earlierOrder } from './earlier-explanation.ts';
+import { withEarlierExit } from './failure-words.ts';
 import type { FailedScene } from './scene/failed-scene.ts';
 import { sceneLines } from './scene/scene-story.ts';
 import { type StepWords, stepInstruction } from './step-instruction.ts';
@@ -240,6 +241,7 @@ export function readExplained({ directory, explanation }: RunFiles): Explained |
 function withEarlierFields({ trigger, enough, ...rest }: Explained): Explained {
   return {
     ...rest,
+    ...(rest.scene && { scene: { ...rest.scene, shown: withEarlierExit(rest.scene.shown) } }),
     trigger: trigger && { ...trigger, causeLines: trigger.causeLines ?? earlierCauseLines(trigger.twins) },
     enough: enough && { ...enough, orders: enough.orders ?? enough.steps.map(earlierOrder) },
   };

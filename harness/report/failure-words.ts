@@ -1,4 +1,5 @@
 import { oneLine, screenSize, withShortNames } from '#foundation';
+import type { Told } from '../failure/violation.ts';
 
 /** `code`: the frames of a crash, the innermost first; null: the sentence names none. */
 export type FailureWords = Readonly<{ what: string; code: string | null }>;
@@ -6,21 +7,33 @@ export type FailureWords = Readonly<{ what: string; code: string | null }>;
 /** Such as `n1 ended by itself (SIGSEGV in put (kv.c:8) < serve)`. */
 const exitWithFrames = /^(\S+) (ended by itself|cannot start after [^()]+) \(([^()]+?) in ((?:[^()]|\([^()]*\))+)\)/;
 
-/** The sentence of a violation for a screen: with short names, and with the place of a crash apart from it. */
-export function failureWords(sentence: string): FailureWords {
-  const [whole, node, deed, status = '', frames = ''] = exitWithFrames.exec(sentence) ?? [];
-  // The frames still stand before the message here, so a function that the message repeats is left out.
-  const short = withShortNames(sentence);
+/** Only for what is read from a file: earlier releases stored no `exitWords`. */
+export function withEarlierExit<Stored extends Told>(stored: Stored): Stored & Told {
+  if (stored.exitWords !== undefined) return stored;
+  const [, node, deed = '', status = '', frames = ''] = exitWithFrames.exec(stored.sentence) ?? [];
   // A sanitizer may name two accesses, each with its own frames.
-  if (whole === undefined || frames.includes(', and ')) return { what: short, code: null };
-  const isCrash = deed === 'ended by itself' && status.startsWith('SIG');
-  const head = isCrash ? `${node} crashed with ${status}` : `${node} ${deed} (${status})`;
-  return { what: short.replace(exitWithFrames, () => head), code: withShortNames(frames) };
+  if (node === undefined || frames.includes(', and ')) return stored;
+  return { ...stored, exitWords: exitWordsOf(node, deed === 'ended by itself' ? null : deed, status, frames) };
+}
+
+/** `deed` null: the node has ended by itself. */
+export function exitWordsOf(node: string, deed: string | null, status: string, frames: string): Told['exitWords'] {
+  const head = `${node} ${deed ?? 'ended by itself'}`;
+  const brief = deed === null && status.startsWith('SIG') ? `${node} crashed with ${status}` : `${head} (${status})`;
+  return { whole: `${head} (${status} in ${frames})`, brief, frames };
+}
+
+/** The sentence of a violation for a screen: with short names, and with the place of a crash apart from it. */
+export function failureWords({ sentence, exitWords: exit }: Told): FailureWords {
+  if (exit === undefined || !sentence.startsWith(exit.whole)) return { what: withShortNames(sentence), code: null };
+  // The frames still stand before the message here, so a function that the message repeats is left out.
+  const short = withShortNames(`${exit.whole}\0${sentence.slice(exit.whole.length)}`);
+  return { what: exit.brief + short.slice(short.indexOf('\0') + 1), code: withShortNames(exit.frames) };
 }
 
 /** The sentence of a violation as one line of up to `columns`. A crash with a message gets its function only if there is room. */
-export function briefFailure(sentence: string, columns: number = screenSize.columns): string {
-  const { what, code } = failureWords(sentence);
+export function briefFailure(told: Told, columns: number = screenSize.columns): string {
+  const { what, code } = failureWords(told);
   if (code === null) return oneLine(what, columns);
   const placed = `${what.replace(/\.$/, '')}, in ${code.split(' < ')[0]}`;
   return oneLine(placed.length <= columns || !what.includes(': ') ? placed : what, columns);

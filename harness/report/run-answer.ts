@@ -96,14 +96,14 @@ function provokingParts({ cause: { scene, faults }, explained = null }: SummaryP
   return [...explanation, { label: 'Faults', items: faults, itemsMin: 3, itemsMax: 6 }];
 }
 
-function toldCrash({ facts }: Judgement, { sentence, failed }: Cause): ToldCrash | null {
+function toldCrash({ facts }: Judgement, { failed, ...told }: Cause): ToldCrash | null {
   const exit = facts.unexpectedExits.find(({ node, atNs = -1 }) => node === failed?.node && atNs / 1e6 === failed.atMs);
   if (exit === undefined || failed === undefined) return null;
   const { crash = crashOf(exit) } = exit;
   // A sanitizer names two places, which only the list of the crashes has with all their frames.
   if (crash.sanitizer !== undefined) return null;
   return {
-    sentence: failureWords(sentence).what,
+    sentence: failureWords(told).what,
     place: crashPlace(crash),
     message: crash.message,
   };

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { type ExplanationForms, explanationForms, type Op } from '#checker';
 import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull, type ReasonId } from '#foundation';
 import type { SystemDrawing } from '#interfaces';
-import { type Violation } from '../failure/violation.ts';
+import { type Told, type Violation } from '../failure/violation.ts';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';
@@ -30,6 +30,7 @@ import { summaryText } from './summary.ts';
 export type RunResults = Readonly<{
   version: 1;
   sentence: string;
+  exitWords?: Told['exitWords'];
   /** Why it is `unknown`. */
   reasonId?: ReasonId | undefined;
   directory: string;
@@ -96,6 +97,7 @@ export async function writeReport(
     ...judgement,
     plan: storedPlan(judgement.plan),
     sentence: cause.sentence,
+    exitWords: cause.exitWords,
     reasonId: cause.reasonId,
     ...ofFailure,
   };

@@ -2,6 +2,7 @@
 
 import { architectureText, counted, oneScreen } from '#foundation';
 import type { Place } from '#interfaces';
+import type { Told } from '../failure/violation.ts';
 import { Laboratory } from '../lab/laboratory.ts';
 import { laterSeed } from '../lab/later-seed.ts';
 import { type SearchContext } from '../lab/plan-search.ts';
@@ -22,7 +23,7 @@ import {
 } from '../replay/replay-simulation.ts';
 import { codePart, otherFailuresParts, runParts, shortLine, verdictParts } from '../report/answer-parts.ts';
 import { readShortPlan } from '../report/explained.ts';
-import { failureWords } from '../report/failure-words.ts';
+import { failureWords, withEarlierExit } from '../report/failure-words.ts';
 import { removeRun } from '../report/remove-run.ts';
 import type { RunResults } from '../report/write-report.ts';
 import { readPlaces } from '../run/reached-places.ts';
@@ -36,9 +37,11 @@ export type FoundAgain = ReplayedSimulation &
     /** That of the stored run. */
     architecture: string;
     storedSentence: string;
+    storedExitWords?: Told['exitWords'];
     /** The local run with the same failure; null: there is none. `plan`: in words. `repeats` null: its second run was interrupted. */
     found: Readonly<{
       sentence: string;
+      exitWords?: Told['exitWords'];
       directory: string;
       plan: string;
       seed: number;
@@ -67,7 +70,7 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
   const local: Place[] = [];
   const met = new Set<string>();
   const stored = readPlaces(run.files).map((reached) => reached.place);
-  let found: Readonly<{ name: string; plan: RunPlan; directory: string; sentence: string }> | null = null;
+  let found: Readonly<{ name: string; plan: RunPlan; directory: string } & Told> | null = null;
   for (const { name, plan: planned, turn } of seededPlans(run, tries)) {
     const plan = withLocalPlaces(planned, { stored, local, hasStruck: (one) => met.has(placeKey(one)) }, turn);
     runner.show?.({ doing: `run ${attempts.length + 1} of up to ${tries}: ${name}` });
@@ -75,7 +78,7 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
     const trial = await lab.run(plan, open, { mustStart: attempts.length === 0 });
     const ended = await servedAttempt(trial);
     if (trial === null || ended === null) break;
-    const { sentence, directory } = ended;
+    const { sentence, exitWords, directory } = ended;
     const files = trial.judged?.files ?? null;
     const isSame = files !== null && outcomeOf(ended, wanted) === 'same';
     const kept = isSame || aside.addOthers(ended, [], whyAside) ? directory : null;
@@ -84,12 +87,13 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
     local.push(...(files === null ? [] : readPlaces(files).map((reached) => reached.place)));
     for (const key of ended.met ?? []) met.add(key);
     lab.settle(directory, kept !== null);
-    if (isSame) found = { name, plan, directory: files.directory, sentence };
+    if (isSame) found = { name, plan, directory: files.directory, sentence, exitWords };
     if (isSame) break;
   }
   const tally = tallyOf(attempts, wanted);
   const { repeats, ...comparison } =
     found === null ? { repeats: null, difference: null, changed: [] } : await secondRun(run, found, place);
+  const original = withEarlierExit(readJson(run.files.results) as RunResults);
   return {
     version: 1,
     verdict: tally.same + tally.other > 0 ? 'invalid' : 'unknown',
@@ -99,9 +103,11 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
     isSame: false,
     ...comparison,
     architecture,
-    storedSentence: (readJson(run.files.results) as RunResults).sentence,
+    storedSentence: original.sentence,
+    storedExitWords: original.exitWords,
     found: found && {
       sentence: found.sentence,
+      exitWords: found.exitWords,
       directory: found.directory,
       plan: found.name,
       seed: found.plan.seed,
@@ -112,14 +118,17 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
 }
 
 export function foundAgainText({ verdict, sentence, storedSentence, found, ...more }: FoundAgain): string {
-  const stored = { label: 'Stored', items: [failureWords(storedSentence).what] };
+  const stored = {
+    label: 'Stored',
+    items: [failureWords({ sentence: storedSentence, exitWords: more.storedExitWords }).what],
+  };
   const head = [...verdictParts(verdict, { head: sentence }), stored];
   const others = otherFailuresParts(more.otherFailures);
   if (found === null) {
     const remedy = 'That does not show that the failure is gone. Raise --tries, or use "hunt".';
     return oneScreen([[...head, ...others, { label: 'To do', items: [remedy] }]]);
   }
-  const failure = failureWords(found.sentence);
+  const failure = failureWords(found);
   const how = `The local run has ${found.plan}, and seed ${found.seed}. ${repetitionText(found.repeats)}`;
   return oneScreen([
     [...head, { label: 'Local', items: [failure.what] }, codePart(failure)],

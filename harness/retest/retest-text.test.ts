@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
 import type { SentFinding } from '../failure/sent-finding.ts';
-import { longCrash, longExplained, longFunction } from '../report/testing/long-failure.ts';
+import { longExplained, longFunction, toldCrash } from '../report/testing/long-failure.ts';
 import type { Retested } from './retest.ts';
 import { retestedText } from './retest-text.ts';
 
@@ -11,13 +11,13 @@ const findings = (standing: 'new' | 'known'): readonly SentFinding[] =>
   Array.from({ length: 6 }, (_, at) => ({
     fingerprint: `${standing}${at}`,
     standing,
-    sentence: longCrash,
+    ...toldCrash,
     directory: null,
     reproduce: '',
   }));
 
 function textOf(changes: Pick<Retested, 'verdict' | 'outcome' | 'sentence'> & Partial<Retested>): string {
-  const other = { sentence: longCrash, fingerprint: null, directory: 'tries/other', why: 'It may be another bug.' };
+  const other = { ...toldCrash, fingerprint: null, directory: 'tries/other', why: 'It may be another bug.' };
   const retested: Retested = {
     version: 1,
     before: tally,
@@ -40,7 +40,7 @@ test('a failure that is still there has its steps, its code and its command on o
     verdict: 'invalid',
     outcome: 'still-fails',
     sentence: 'it still fails: failed 9 of 20 before, 9 of 20 now',
-    kept: { sentence: longCrash, directory: 'tries/1' },
+    kept: { ...toldCrash, directory: 'tries/1' },
     findings: [...findings('new'), ...findings('known')],
   });
   expect(text).toMatch(/^INVALID: it still fails.*\nFailure: .*only 32 bytes\nSteps: +1\. Pause[^]*^Code: .*cc:57/m);

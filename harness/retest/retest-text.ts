@@ -9,7 +9,7 @@ import { isExcused } from './retest-findings.ts';
 /** The answer of `retest` for a stored run. `explained`: the explanation of that run (default: it has none). */
 export function retestedText(retested: Retested, explained: Explained | null = null): string {
   const { verdict, outcome, sentence, before, now, changed, plan, isCutShort, kept, findings } = retested;
-  const failure = kept === null ? null : failureWords(kept.sentence);
+  const failure = kept === null ? null : failureWords(kept);
   const apart = (what: string, count: 'other' | 'unknown'): readonly string[] =>
     before[count] + now[count] === 0 ? [] : [`${what}: ${before[count]} before, ${now[count]} now.`];
   const tested = [
@@ -41,6 +41,6 @@ export function retestedText(retested: Retested, explained: Explained | null = n
 export function findingParts(findings: readonly SentFinding[]): readonly [known: AnswerPart, entries: AnswerPart] {
   const known = findings
     .filter(isExcused)
-    .map(({ fingerprint, sentence }) => `${fingerprint}: ${failureWords(sentence).what}`);
+    .map(({ fingerprint, ...told }) => `${fingerprint}: ${failureWords(told).what}`);
   return [listPart('Known', known, 1), entryPart(findings.filter((finding) => !isExcused(finding)))];
 }

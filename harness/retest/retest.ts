@@ -2,7 +2,7 @@ import { readHistory } from '#checker';
 import { counted, errorLine, inOrder, type Job, type Reason, UsageError } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
-import { failureKey, type WantedViolation } from '../failure/violation.ts';
+import { failureKey, type Told, type WantedViolation } from '../failure/violation.ts';
 import { withHarshestFaults } from '../lab/edit-plan.ts';
 import { readFoundPlan } from '../lab/found-plan.ts';
 import { Laboratory, type TrialOptions } from '../lab/laboratory.ts';
@@ -56,7 +56,7 @@ export type Retested = RetestVerdict &
     /** Whether Ctrl-C, an error or the time limit has ended it. */
     isCutShort: boolean;
     /** The run of the new program that explains the verdict; null: there is none. */
-    kept: Readonly<{ sentence: string; directory: string }> | null;
+    kept: Readonly<Told & { directory: string }> | null;
     /** The failures of the kept run and the known bugs that have come, with their fingerprints. */
     findings: readonly SentFinding[];
     /** The first run of each other kind of failure, of either program. Absent: none. */
@@ -250,9 +250,9 @@ export async function retest(
     examples.get('same') ??
     examples.get('other') ??
     (verdict.verdict === 'valid' ? undefined : (examples.get('complaint') ?? examples.get('unknown')));
-  const { directory = null, sentence = '' } = shown ?? {};
+  const { directory = null, sentence = '', exitWords } = shown ?? {};
   lab.settle(directory, true);
-  const kept = directory === null ? null : { sentence, directory };
+  const kept = directory === null ? null : { sentence, exitWords, directory };
   const others = [...ofNew.all.filter((one) => !shown || failureKey(one) !== failureKey(shown)), ...ofOld.all];
   return {
     version: 1,

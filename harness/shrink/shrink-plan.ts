@@ -4,7 +4,7 @@ import { counted, makeFolder, type ReasonId, shellQuoted, UsageError } from '#fo
 import { explainStored } from '../explain/explain-stored.ts';
 import { storedScene } from '../explain/scenes/explain-scene.ts';
 import { anomalyName } from '../failure/anomaly-name.ts';
-import { isSameViolation } from '../failure/violation.ts';
+import { isSameViolation, type Told } from '../failure/violation.ts';
 import { faultText, withoutRaces, withoutWindow } from '../lab/edit-plan.ts';
 import { writeFoundPlan } from '../lab/found-plan.ts';
 import { Laboratory } from '../lab/laboratory.ts';
@@ -19,6 +19,7 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import { addMessages, type MessageFiles } from '../replay/replay-messages.ts';
 import { shortLine } from '../report/answer-parts.ts';
 import { type Explained, writeExplained } from '../report/explained.ts';
+import { withEarlierExit } from '../report/failure-words.ts';
 import { type RunResults, readResults, writeReport } from '../report/write-report.ts';
 import { refuseOtherArchitecture } from '../run/other-architecture.ts';
 import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
@@ -36,6 +37,7 @@ export type ShrunkPlan = Readonly<{
   from: string;
   /** The first sentence of its report. Earlier releases did not store it. */
   fromSentence?: string;
+  fromExitWords?: Told['exitWords'];
   /** The names of the anomaly before and after; null: it has none. Absent: it has not changed. */
   anomalies?: readonly [before: string | null, after: string | null];
   /** The sizes of both plans, in words. */
@@ -47,7 +49,7 @@ export type ShrunkPlan = Readonly<{
   /** How the runs of the smallest plan ended. */
   tally: Tally;
   /** A failing run of the smallest plan; null: there was none. */
-  shrunk: Readonly<{ directory: string; sentence: string; command: string; faults: readonly KeptFault[] }> | null;
+  shrunk: Readonly<Told & { directory: string; command: string; faults: readonly KeptFault[] }> | null;
   /** Why there was none, which is `unknown`. */
   reasonId?: ReasonId;
   /** What the experiments before the shrinking have shown. Absent: the nodes were real. */
@@ -116,10 +118,11 @@ export async function shrinkPlan(
   const first: RunPlan = { ...(start.directory === run.files.directory ? run.plan : readPlan(start)), isEdited: true };
   // The program may have changed since a stored explanation, so the result of that has to fail again.
   if (asked?.isNew === true && start.directory !== run.files.directory) {
-    const { verdict, sentence } = readJson(start.results) as RunResults;
+    const { verdict, sentence, exitWords } = readJson(start.results) as RunResults;
     trials.adopt(first, {
       verdict,
       sentence,
+      exitWords,
       fingerprint: null,
       violations: [wanted],
       directory: start.directory,
@@ -131,7 +134,7 @@ export async function shrinkPlan(
   const { one, tally, isComplete } = run.isSupervised
     ? await shrinkSimulation({ ...run, files: start, plan: first }, { trials, workers, keep })
     : await shrinkCase(first, { search, trials, leftMs, keep });
-  const { directory = null, sentence = '' } = trials.failureOf(one) ?? {};
+  const { directory = null, sentence = '', exitWords } = trials.failureOf(one) ?? {};
   const original = readJson(run.files.results) as RunResults;
   const was = anomalyName(original);
   const is = directory === null ? was : anomalyName(readJson(runFiles(directory).results) as RunResults);
@@ -145,13 +148,14 @@ export async function shrinkPlan(
     version: 1,
     from: run.files.directory,
     fromSentence: original.sentence,
+    fromExitWords: withEarlierExit(original).exitWords,
     ...(was !== is && isSameViolation(stored, wanted) && { anomalies: [was, is] }),
     before,
     after: sizeOf(one),
     isComplete,
     runs: trials.count,
     tally,
-    shrunk: directory === null ? null : { directory, sentence, command, faults },
+    shrunk: directory === null ? null : { directory, sentence, exitWords, command, faults },
     ...(directory === null && { reasonId: 'notReproduced' as const }),
     ...(explanation !== null && { explanation }),
     ...(aside.all.length > 0 && { otherFailures: aside.all }),

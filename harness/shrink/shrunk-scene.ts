@@ -22,6 +22,7 @@ export function shrunkScene(
     version: 1,
     from,
     fromSentence: found.sentence,
+    fromExitWords: found.exitWords,
     before: sizeOf(found),
     after: sizeOf(shown),
     isComplete: gap === null,

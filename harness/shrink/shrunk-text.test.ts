@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
-import { longCrash, longExplained, longFunction } from '../report/testing/long-failure.ts';
+import { longExplained, longFunction, toldCrash } from '../report/testing/long-failure.ts';
 import type { ShrunkPlan } from './shrink-plan.ts';
 import { shrunkPlanText } from './shrunk-text.ts';
 
@@ -30,9 +30,9 @@ test('a long crash with many faults and other failures keeps its steps, its code
     isNeeded: false,
     without: tally,
   }));
-  const other = { sentence: longCrash, fingerprint: null, directory: 'tries/other', why: 'It may be another bug.' };
+  const other = { ...toldCrash, fingerprint: null, directory: 'tries/other', why: 'It may be another bug.' };
   const text = textOf({
-    shrunk: { ...shrunk, sentence: longCrash, faults },
+    shrunk: { ...shrunk, ...toldCrash, faults },
     explanation: longExplained,
     otherFailures: [other, other, other],
     isComplete: false,

@@ -20,11 +20,12 @@ export function shrunkPlanText(result: ShrunkPlan, { isExact, test }: ShrunkFact
       isScene ? [{ items: ['UNKNOWN: the scene was not reduced.'] }, ...explained] : lostParts(result, isExact),
       others,
     ]);
-  const failure = failureWords(isScene ? fromSentence : shrunk.sentence);
+  const from = { sentence: fromSentence, exitWords: result.fromExitWords };
+  const failure = failureWords(isScene ? from : shrunk);
   const change =
     anomalies === undefined
       ? []
-      : [`${anomalyChange(anomalies)}; the same check fails. The original run: ${failureWords(fromSentence).what}`];
+      : [`${anomalyChange(anomalies)}; the same check fails. The original run: ${failureWords(from).what}`];
   return oneScreen([
     [{ items: [`INVALID: ${failure.what}`] }, { label: 'Note', items: change }],
     [...explained, codePart(failure), ...(isScene ? [] : planParts(result, shrunk.faults)), ...others],

@@ -7,6 +7,7 @@ import type { SystemVersion } from '#interfaces';
 import { expectsVariable, knownVariable } from '../failure/adapters/known-today.ts';
 import { fingerprintOfSentence, systemOfPlan } from '../failure/fingerprint.ts';
 import { type SentFinding, sentFinding } from '../failure/sent-finding.ts';
+import type { Told } from '../failure/violation.ts';
 import { strongestOutcome } from '../judge/exit-status.ts';
 import { type CommandEvidence, commandsTogether } from '../verdict/verdict-of.ts';
 import { askOwner, type QuestionMessage } from './ask-owner.ts';
@@ -46,6 +47,7 @@ export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'
     /** `failed`: an error in Ballotproof itself. */
     verdict: VerdictKind | 'failed';
     sentence: string;
+    exitWords?: Told['exitWords'];
     /** Why it is `unknown` or `failed`, if `sentence` is that of a finding. */
     doubt?: string;
     /** Identifies the kind of violation; null if there is none. */

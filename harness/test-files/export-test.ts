@@ -163,7 +163,7 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   best = (await withoutOthers(best)) ?? best;
   const failed = rateOf(await measure(best, stages.rate));
   const violations = best.runs.flatMap(({ shown }) => shown ?? []);
-  const { sentence } = violations.find((one) => one.kind === wanted.kind) ?? violations[0] ?? wanted;
+  const { sentence, exitWords } = violations.find((one) => one.kind === wanted.kind) ?? violations[0] ?? wanted;
   // Each run that was counted as the same failure has to be "the recorded way" for `retest`.
   const failure = [...new Set(tried.flatMap(({ runs }) => runs.flatMap(({ shown }) => shown?.kind ?? [])))];
   const reach = recordedReach(best.runs.flatMap(({ failing }) => failing ?? [])) ?? undefined;
@@ -180,7 +180,7 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
     path,
     testFileText(
       { ...best.draft, steps, ...(checks.length > 0 && { checks }), failure, failed, reached: reach },
-      { sentence, explained, plan },
+      { sentence, exitWords, explained, plan },
     ),
   );
   return {

@@ -1,5 +1,6 @@
 import { oneLine, withShortNames } from '#foundation';
 import { roundWords } from '../explain/step-words.ts';
+import type { Told } from '../failure/violation.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { Explained } from '../report/explained.ts';
 import { failureWords } from '../report/failure-words.ts';
@@ -8,14 +9,14 @@ import { stepInstruction } from '../report/step-instruction.ts';
 import type { Draft } from './drafts-of-run.ts';
 
 /** `sentence`: what has failed. `plan`: one that the file gives, or the run of its scene. */
-export type FileFacts = Readonly<{ sentence: string; explained: Explained | null; plan: RunPlan }>;
+export type FileFacts = Told & Readonly<{ explained: Explained | null; plan: RunPlan }>;
 
 const stepsShownMax = 12;
 const sentenceMax = 400;
 
 /** The paragraphs of the comment at the top of a test file. It names no path, so that the file can be moved. Pure. */
 export function fileHeader(draft: Draft, facts: FileFacts): readonly string[] {
-  const { what, code } = failureWords(facts.sentence);
+  const { what, code } = failureWords(facts);
   const trigger = withShortNames(facts.explained?.trigger?.text ?? '').split(' < ')[0] ?? '';
   // Without a line of code, the trigger only repeats the last step.
   const hasCode = /\(\S+:\d+\)/.test(trigger);

@@ -65,7 +65,7 @@ export type TestedFile = Readonly<{
   runs: number;
   /** The number of the step that took no effect; null: there is none. */
   step: number | null;
-  violations: readonly (Pick<Violation, 'kind' | 'sentence'> & Readonly<{ isRecorded: boolean }>)[];
+  violations: readonly (Pick<Violation, 'kind' | 'sentence' | 'exitWords'> & Readonly<{ isRecorded: boolean }>)[];
   /** Each failure once, with its fingerprint and its standing. The known ones come last. */
   findings: readonly SentFinding[];
   /** The places of this build that stood for written ones, as sentences. */
@@ -211,6 +211,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   const violations = (shown?.attempt.violations ?? []).map((one) => ({
     kind: one.kind,
     sentence: one.sentence,
+    exitWords: one.exitWords,
     isRecorded: isRecorded(file, one),
   }));
   const isSame = violations.some((one) => one.isRecorded);

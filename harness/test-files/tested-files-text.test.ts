@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
-import { longCrash, longFunction } from '../report/testing/long-failure.ts';
+import { longCrash, longFunction, toldCrash } from '../report/testing/long-failure.ts';
 import type { TestedFile } from './run-test-file.ts';
 import { testedFilesText } from './tested-files-text.ts';
 
@@ -30,9 +30,9 @@ const failed: TestedFile = {
   sentence: 'run 1 failed in the recorded way',
   violations: [
     { kind: 'lost', sentence: 'Lost write.', isRecorded: false },
-    { kind: 'crash', sentence: longCrash, isRecorded: true },
+    { kind: 'crash', ...toldCrash, isRecorded: true },
   ],
-  findings: [{ fingerprint: 'f', sentence: longCrash, directory: null, reproduce: '' }],
+  findings: [{ fingerprint: 'f', ...toldCrash, directory: null, reproduce: '' }],
   directory: 'tries/1',
 };
 const unknown: TestedFile = {

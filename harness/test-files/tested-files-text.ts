@@ -25,7 +25,7 @@ function fileAnswer(tested: TestedFile): Answer {
   const { file, verdict, sentence, headline, steps, violations, findings, notes, directory } = tested;
   const [first, ...others] = violations
     .toSorted((one, other) => Number(other.isRecorded) - Number(one.isRecorded))
-    .map((violation) => failureWords(violation.sentence));
+    .map(failureWords);
   const numbered = steps.map((text, index) => `${index + 1}. ${text}`);
   const [known, entries] = findingParts(findings);
   return [
@@ -54,8 +54,7 @@ function filesAnswer(files: readonly TestedFile[]): Answer {
   // The files mostly share a folder, and a line has little room.
   const isClear = new Set(files.map(({ file }) => basename(file))).size === files.length;
   const nameOf = ({ file }: Pick<TestedFile, 'file'>): string => (isClear ? basename(file) : file);
-  const lineOf = (one: TestedFile): string =>
-    `${nameOf(one)}: ${failureWords(one.violations[0]?.sentence ?? one.sentence).what}`;
+  const lineOf = (one: TestedFile): string => `${nameOf(one)}: ${failureWords(one.violations[0] ?? one).what}`;
   const limited = passed.flatMap(({ file, headline }) =>
     limitPhrases(headline?.untested).map((limit) => ({ file: nameOf({ file }), limit })),
   );

@@ -32,7 +32,7 @@ export function writeSceneTest(explained: Explained, system: TestedSystem, wante
     path,
     testFileText(
       { ...draft, failure: kind === undefined ? undefined : [kind], failed },
-      { sentence: scene.shown.sentence, explained, plan },
+      { ...scene.shown, explained, plan },
     ),
   );
   return path;

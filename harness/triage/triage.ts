@@ -155,7 +155,7 @@ export class Triage {
       explain: async (question) => {
         if (!explains || lab.isOver || failure !== null) return failure;
         const isOwnPage = isSameViolation(violation, (await storedViolations(run.files))[0] ?? violation);
-        const subject = isOwnPage ? 'its trigger' : `the trigger of: ${briefFailure(violation.sentence)}`;
+        const subject = isOwnPage ? 'its trigger' : `the trigger of: ${briefFailure(violation)}`;
         (runner.log ?? runner.say)(oneLine(`  experiments look for ${subject}`));
         failure = await explainFailure(run, { ...this.#parts, violation, ignored: [], isOwnPage, ...question });
         discardOthers(failure, (other) => this.addStray(other), runner.say);

@@ -25,10 +25,10 @@ export function failureParts(
   label: string | null,
   hunted: HuntedSystem,
 ): readonly AnswerPart[] {
-  const { sentence, difference, violations: [own] = [] } = failure;
+  const { difference, violations: [own] = [] } = failure;
   const evidence = own?.evidence?.replace(/^(?=fails )/, 'It ').replace(/^the /, 'The ');
   const items = [
-    ...(label === null ? [] : [failureWords(sentence).what]),
+    ...(label === null ? [] : [failureWords(failure).what]),
     ...(evidence === undefined ? [] : [`${withShortNames(evidence)}.`]),
   ];
   return [
@@ -39,14 +39,14 @@ export function failureParts(
 
 /** How to provoke it, and where it happens. `isCrowded`: other findings need the room of the experiments. */
 export function stepsParts(failure: ReportedFailure, isCrowded: boolean): readonly AnswerPart[] {
-  const { sentence, explanations } = failure;
+  const { explanations } = failure;
   const explained = explanations.find(({ enough }) => enough !== null) ?? explanations[0];
   const told = explained === undefined ? [] : explanationParts(explained);
   const hasSteps = told.some(({ label }) => label !== 'Not known');
   const parts = hasSteps ? told : [unexplainedPart(failure), ...told];
   return [
     ...parts.map((part) => (isCrowded ? { ...part, items: part.items.slice(0, part.itemsMin) } : part)),
-    codePart(failureWords(sentence)),
+    codePart(failureWords(failure)),
   ];
 }
 
@@ -108,8 +108,8 @@ function unexplainedPart({ run, workload, faults }: ReportedFailure): AnswerPart
 }
 
 function otherLine(lead: ReportedFailure, other: ReportedFailure): string {
-  const [first, own] = [lead, other].map(({ sentence }) => failureWords(sentence));
-  if (first?.what !== own?.what) return briefFailure(other.sentence, briefColumns);
+  const [first, own] = [lead, other].map(failureWords);
+  if (first?.what !== own?.what) return briefFailure(other, briefColumns);
   if (own?.code && own.code !== first?.code) return oneLine(`The same failure in ${own.code}`, briefColumns);
   const [explained] = other.explanations;
   const cause = explained === undefined ? ', perhaps with another cause' : `; ${explanationLine(explained).trim()}`;

@@ -30,7 +30,7 @@ import type { RunsOfKind } from './runs-by-kind.ts';
 export type Untried = Readonly<{ faults: readonly string[]; workloads: readonly string[] }>;
 
 /** The first run of a kind. `count`: all runs of that kind. `later`: the next of them, whose files are gone. */
-export type ReportedRun = Pick<Attempt, 'sentence' | 'fingerprint' | 'directory'> &
+export type ReportedRun = Pick<Attempt, 'sentence' | 'exitWords' | 'fingerprint' | 'directory'> &
   Readonly<{
     run: number;
     seed: number;
@@ -211,6 +211,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
     run: first.number,
     seed: first.one.seed,
     sentence: first.sentence,
+    exitWords: first.exitWords,
     fingerprint: first.fingerprint,
     directory: first.directory,
     count: runs,
@@ -242,6 +243,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
     return {
       ...reported({ first, count: runs.length, later }),
       sentence: violation.sentence,
+      exitWords: violation.exitWords,
       fingerprint: own.names?.own ?? null,
       directory,
       replay: command('replay', directory),

@@ -4,6 +4,7 @@ import { expectOneScreen } from '../../../cli/testing/screen-limits.ts';
 import type { Standing } from '../../failure/sent-finding.ts';
 import { earlierOrder } from '../../report/earlier-explanation.ts';
 import type { Explained } from '../../report/explained.ts';
+import { withEarlierExit } from '../../report/failure-words.ts';
 import type { ReportedFailure } from './hunt-report.ts';
 import { huntScreen } from './hunt-screen.ts';
 import { sentenceOfClauses } from './hunt-sentence.ts';
@@ -50,7 +51,7 @@ function finding(sentence: string, standing: Standing['is'], more: Partial<Repor
   const run = { run: 2, seed: 2, sentence, fingerprint: 'f1', directory, count: 1, later: [] };
   const violations = [{ fingerprint: 'f1', standing, sentence, directory, reproduce: replay }];
   const commands = { replay, shrink: `npx ballotproof shrink ${directory}` };
-  return { ...run, ...commands, explanations: [explained], alsoSeen: [], violations, ...more };
+  return { ...withEarlierExit(run), ...commands, explanations: [explained], alsoSeen: [], violations, ...more };
 }
 
 function hunt(fields: Partial<WatchedHunt>): WatchedHunt {

@@ -33,7 +33,11 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
   const isNew = standingOf(lead) === 'new';
   const others = failures.filter((one) => one !== lead && standingOf(one) === 'new');
   const isInHead = sentence === lead.sentence;
-  const head = { items: [`${verdict.toUpperCase()}: ${failureWords(sentence).what}`] };
+  const head = {
+    items: [
+      `${verdict.toUpperCase()}: ${failureWords(failures.find((one) => one.sentence === sentence) ?? hunted).what}`,
+    ],
+  };
   const remedy = remedyPart(verdict, hunted.reasonId);
   const wentOn = runs.invalid > 1 || isInterrupted;
   return [

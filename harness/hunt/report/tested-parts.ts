@@ -56,10 +56,10 @@ export function notTestedPart(hunted: HuntedSystem, head: string): AnswerPart {
 
 /** The runs that ended `unknown`, by reason. The reason that `head` has is not repeated. */
 export function unknownPart({ unknown }: HuntedSystem, head: string): AnswerPart {
-  const items = unknown.map(({ run, count, sentence }) => {
+  const items = unknown.map(({ run, count, sentence, exitWords }) => {
     const runs = `Run ${run}${count === 1 ? '' : ` and ${count - 1} more`}`;
     if (head.includes(withShortNames(sentence).replace(/\.$/, ''))) return `${runs}, for the reason above.`;
-    return `${runs}: ${unknown.length === 1 ? withShortNames(sentence) : briefFailure(sentence, briefColumns - runs.length)}`;
+    return `${runs}: ${unknown.length === 1 ? withShortNames(sentence) : briefFailure({ sentence, exitWords }, briefColumns - runs.length)}`;
   });
   return { label: 'Unknown', items, itemsMin: unknownKindsMin };
 }

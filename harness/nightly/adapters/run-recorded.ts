@@ -59,7 +59,7 @@ function findingsOf(record: NightRecord): readonly SentFinding[] {
   if (fingerprint === null) return [];
   const details = Object.entries({ names, evidence, standing, entry, hinders }).filter(([, one]) => one !== undefined);
   return [
-    { ...Object.fromEntries(details), fingerprint, sentence, directory, reproduce },
+    { ...Object.fromEntries(details), fingerprint, sentence, exitWords: record.exitWords, directory, reproduce },
     ...(record.moreFindings ?? []),
   ];
 }

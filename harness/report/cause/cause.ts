@@ -4,7 +4,7 @@ import { raceSort, sceneSorts, triggerSorts } from '#nemesis';
 import { bundledWorkloads, readNames } from '#workloads';
 import { failedCheck } from '../../failure/failed-check.ts';
 import { type JudgedViolations, splitJudgement } from '../../failure/split-judgement.ts';
-import { type Violation } from '../../failure/violation.ts';
+import { type Told, type Violation } from '../../failure/violation.ts';
 import { faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
 import { isCrash } from '../../judge/node-exits.ts';
 import { type RuleId, reasonIdOf, rowOf, ruleOf } from '../../judge/rules.ts';
@@ -34,6 +34,7 @@ import { verdictSentence } from './verdict-sentence.ts';
 export type Cause = Readonly<{
   /** What went wrong first. */
   sentence: string;
+  exitWords?: Told['exitWords'];
   /** Why it is `unknown`. */
   reasonId?: ReasonId | undefined;
   /** The violations of an invalid run, the earliest first. */
@@ -100,6 +101,7 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   return {
     ...(scene && { scene }),
     sentence: violations[0]?.sentence ?? sentenceOf(trouble, judgement),
+    exitWords: trouble.exitWords,
     reasonId: reasonIdOf(main),
     violations,
     crashes,
@@ -157,6 +159,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
           family === 'stuck' && place !== null ? { ...trouble, detail: `a deadlock in ${place}` } : trouble,
           judgement,
         ),
+      exitWords: trouble.exitWords,
       check: failedCheck(judgement),
       place,
       atMs,

@@ -2,17 +2,20 @@
 
 import type { Op } from '#checker';
 import { faultTraits } from '#nemesis';
-import { crashOf, crashText } from '../../judge/crash.ts';
+import type { Told } from '../../failure/violation.ts';
+import { crashFrames, crashOf, crashText } from '../../judge/crash.ts';
 import { type FaultWindow, partsOfWindow } from '../../judge/fault-windows.ts';
 import { gistOfLine } from '../../judge/first-error-line.ts';
 import type { LoggedCrash } from '../../judge/read-crashes.ts';
 import type { RunFacts } from '../../judge/run-facts.ts';
+import { exitWordsOf } from '../failure-words.ts';
 import { type Moment, momentAt } from './moment.ts';
 
 /** `what` happened, with a `detail`, and the server said `quote`. `isLasting`: the moment is its start. */
 export type Trouble = Readonly<{
   what: string;
   detail?: string;
+  exitWords?: Told['exitWords'];
   /** The row of its finding (default: that of the first one). */
   row?: string;
   quote?: string | undefined;
@@ -39,16 +42,21 @@ export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: C
   const text = crashText(crash, exit.status);
   const [status, quote] = crash.sanitizer === undefined ? [text, gistOfLine(crash.message)] : [exit.status, text];
   const moment = momentAt(atNs === undefined ? undefined : atNs / 1e6, node);
-  if (startsAfter !== undefined)
-    return { what: `${node} cannot start after ${startsAfter} (${status})`, quote, moment };
+  const deed = startsAfter === undefined ? null : `cannot start after ${startsAfter}`;
+  const frames = crash.sanitizer === undefined ? crashFrames(crash) : null;
+  const told = {
+    quote,
+    exitWords: frames === null ? undefined : exitWordsOf(node, deed, crash.signal ?? exit.status, frames),
+  };
+  if (deed !== null) return { what: `${node} ${deed} (${status})`, ...told, moment };
   const ends = endsSinceService(node, course, atNs ?? Number.POSITIVE_INFINITY);
   const sinceMs = ((atNs ?? Number.POSITIVE_INFINITY) - Math.max(...ends.map(({ endNs }) => endNs))) / 1e6;
   const [first] = ends;
   if (first === undefined || !(sinceMs >= 0 && sinceMs < restartMs))
-    return { what: `${node} ended by itself`, detail: status, quote, moment };
+    return { what: `${node} ended by itself`, detail: status, ...told, moment };
   // It has served no client since, but it may well have started and worked with its peers.
   const what = `${node} ended by itself (${status}) ${sinceMs < 1000 ? 'within 1' : Math.round(sinceMs / 1000)} s after a restart`;
-  return { what, quote, moment: moment && { ...moment, fromMs: first.startNs / 1e6 }, isAtStart: sinceMs < 1000 };
+  return { what, ...told, moment: moment && { ...moment, fromMs: first.startNs / 1e6 }, isAtStart: sinceMs < 1000 };
 }
 
 /** The report of a runtime or a sanitizer in a log. */

@@ -1,6 +1,6 @@
 import { type Op, pairOps } from '#checker';
 import type { PlayedScene } from '#nemesis';
-import type { Violation } from '../../failure/violation.ts';
+import type { Told, Violation } from '../../failure/violation.ts';
 import { nemesisEvent } from '../../judge/fault-windows.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 
@@ -12,6 +12,7 @@ export type FailedScene = Readonly<{
   operations: readonly SceneOperation[];
   /** The violation. */
   sentence: string;
+  exitWords?: Told['exitWords'];
 }>;
 
 /** `begins`, `ends`: the places of the steps in which it does so. The number of steps stands for any time after the scene. */
@@ -37,7 +38,7 @@ export function failedScene(
 ): FailedScene | null {
   const scenes = timedScenes(ops);
   if (scenes.length === 0) return null;
-  const { sentence, operations: blamed = [] } = violation;
+  const { sentence, exitWords, operations: blamed = [] } = violation;
   const keys = blamed.length > 0 ? blamed.map((index) => ops[index]?.key) : sentence.split(/\W+/);
   const atMs = violation.atMs ?? claimedMs(violation.claim ?? claimIn(sentence), logs) ?? -1;
   const found =
@@ -45,7 +46,7 @@ export function failedScene(
     scenes.find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
   if (found === undefined) return null;
   const operations = operationsOf(found, ops, blamed);
-  return { number: scenes.indexOf(found) + 1, nodes, played: found.played, operations, sentence };
+  return { number: scenes.indexOf(found) + 1, nodes, played: found.played, operations, sentence, exitWords };
 }
 
 /** The scenes of a history, in order. */

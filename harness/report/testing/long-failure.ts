@@ -1,6 +1,9 @@
 /** A crash of a C++ program with long names, and its explanation. */
+
+import type { Told } from '../../failure/violation.ts';
 import { earlierOrder } from '../earlier-explanation.ts';
 import type { Explained } from '../explained.ts';
+import { withEarlierExit } from '../failure-words.ts';
 
 const journal = 'example::storage::replicated_state_machine::persistence::WriteAheadJournalWithRecovery';
 
@@ -9,6 +12,8 @@ export const longFunction: string = `${journal}::append_and_synchronize`;
 export const longCrash: string =
   `n1 ended by itself (SIGABRT in ${journal}::handle_incomplete_record_at_the_end (store.cc:57) < ${journal}::replay_committed_records_into)` +
   ` within 1 s after a restart: record has only 32 bytes`;
+
+export const toldCrash: Told = withEarlierExit({ sentence: longCrash });
 
 export const longExplained: Explained = {
   version: 1,
