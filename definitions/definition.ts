@@ -92,6 +92,8 @@ export type SystemDefinition = DefinitionData &
     startsPrograms?: boolean;
     /** @internal Whether it is a YAML definition whose clients, probes and actions are all plain HTTP requests. */
     sendsOnlyRequests?: boolean;
+    /** @internal Whether `notLeader` has a text or is empty, which turns its default off. */
+    declaresFollowers?: boolean;
     /** @internal What the HTTP clients of a YAML definition share: the nodes to which they may go on, and idle connections. */
     routes?: HttpRoutes;
     /** @internal The key `speaks` of a YAML definition. */

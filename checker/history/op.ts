@@ -20,7 +20,7 @@ export type Op = Readonly<{
   timeNs: number;
   /** Why an op ended in `fail` or `info`, for example `timeout`, `connection-lost`, `cas-mismatch`. */
   error?: string;
-  /** What the error means, if the client of a definition gave it. Verdicts depend on this, and not on the words. */
+  /** What the error means, if the client of a definition gave it. */
   errorKind?: ErrorKind;
   /** The error code in the reply of a Maelstrom node, or `malformed`. */
   replyCode?: string;
@@ -47,11 +47,10 @@ export type HistoryEvent = Omit<Op, 'index' | 'timeNs'> & Readonly<{ index?: num
 export type OpType = 'invoke' | 'ok' | 'fail' | 'info';
 
 /** All values of `ErrorKind`. */
-export const errorKinds = ['not-leader', 'unavailable', 'answer', 'timeout', 'closed', 'unsent', 'unknown'] as const;
+export const errorKinds = ['not-leader', 'answer', 'timeout', 'closed', 'unsent', 'unknown'] as const;
 
 /**
  * - `not-leader`: the node works, and leaves the request to another one.
- * - `unavailable`: status 503, which both followers and broken nodes give.
  * - `answer`: any other error that the node has sent.
  * - `timeout`, `closed`, `unsent`: there was no response, because the time was up, the connection ended, or none was made.
  * - `unknown`: the client does not tell.

@@ -135,3 +135,15 @@ test.each([
   const endpoint = endpointWith(() => Promise.reject(Object.assign(new Error('timeout'), fields)));
   expect(await endpoint.attempt(attempt('read'), timeoutMs)).toMatchObject({ errorKind });
 });
+
+test.each([
+  ['not-leader', ['no longer the primary', 'NotLeaderError', 'ERR_NOT_LEADER', 'MOVED 3999 host', 'HTTP Error 421']],
+  ['not-leader', ['the leader has moved', 'redirect to http://10.0.0.2/kv', 'moved to db.internal:7000']],
+  ['unknown', ['index file was moved', 'block 421', 'too many redirects in the index', 'not a primary key']],
+  ['unknown', ['store.go:42: file moved', 'moved 12 blocks']],
+])('the default of "notLeader" gives the kind %s to %j', async (errorKind, errors) => {
+  for (const error of errors) {
+    const endpoint = endpointWith(() => Promise.reject(new Error(error)));
+    expect(await endpoint.attempt(attempt('read'), timeoutMs)).toMatchObject({ error, errorKind });
+  }
+});

@@ -252,6 +252,7 @@ export function definedSystem(given: DefinedSystemParts): System {
         ...handles,
         deniedWithOf: ({ deniedWith }: WitnessedSession) => deniedWith,
         ...(rules.namesFailedNode && { lastTriedOf: ({ lastTried }: WitnessedSession) => lastTried }),
+        declaresFollowers: definition.declaresFollowers === true,
         nodeCalled: (said) => directory.called(said)?.name ?? null,
       }),
     isReady: async (address) => {

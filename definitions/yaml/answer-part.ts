@@ -8,6 +8,8 @@ export type HttpAnswer = Readonly<{
   status: number;
   headers: Readonly<Record<string, string | readonly string[] | undefined>>;
   body: string;
+  /** Whether it is the last of too many redirects. */
+  isLoop?: boolean;
 }>;
 
 export const wholeBody: AnswerPart = { path: [], isBase64: false };

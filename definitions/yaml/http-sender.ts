@@ -136,8 +136,8 @@ export class HttpSender {
       // Servers also answer 302 and 303 after they have performed a write. Only the same request at another node is a clear redirect.
       const isToLeader = isElsewhere && pathOf(next) === pathOf(place);
       const mayBePerformed = kind === 'write' && (status === 303 || (status === 302 && !isToLeader));
-      if (mayBePerformed || redirect === redirectsMax || (kind === 'own' && (isElsewhere || next === null)))
-        return answer;
+      if (redirect === redirectsMax) return { ...answer, isLoop: true };
+      if (mayBePerformed || (kind === 'own' && (isElsewhere || next === null))) return answer;
       if (next === null) throw new RedirectedAway(location, status);
       place = next;
     }

@@ -207,8 +207,7 @@ test.each([
   ['', 500, 'answer'],
   ['', 421, 'not-leader'],
   ['', 307, 'not-leader'],
-  ['', 503, 'unavailable'],
-  ['notLeader: []', 503, 'answer'],
+  ['', 503, 'answer'],
   ['notLeader: 503', 503, 'not-leader'],
   ['notLeader: { text: moved }', 500, 'not-leader'],
   ['notLeader: { text: standby }', 500, 'answer'],
@@ -216,4 +215,24 @@ test.each([
 ])('with "%s", the status %i is an error of the kind %s', async (yaml, status, errorKind) => {
   const { perform } = await cluster(`${yaml}\n${plain}`, () => [status, 'moved after a timeout']);
   expect(await perform('read')).toMatchObject({ errorKind });
+});
+
+test.each([
+  ['', 'not the leader', 'not-leader'],
+  ['', 'moved to n1', 'not-leader'],
+  ['', 'the index of n2 was moved', 'answer'],
+  ['', 'the backup gave HTTP 421', 'answer'],
+  ['notLeader: 503', 'not the leader', 'not-leader'],
+  ['notLeader: []', 'not the leader', 'answer'],
+  ['notLeader: { text: standby }', 'not the leader', 'answer'],
+])('with "%s", the error "%s" has the kind %s, and no other node is asked', async (yaml, text, errorKind) => {
+  const requests = plain.replace('{key}', '{key}?from=leader');
+  const { perform, seen } = await cluster(`${yaml}\n${requests}`, store, () => [500, text]);
+  expect(await perform('read')).toMatchObject({ errorKind });
+  expect(seen).toEqual(['n2 GET']);
+});
+
+test('a node that redirects in a circle is no follower', async () => {
+  const { perform } = await cluster(plain, () => [307, '', { location: '/kv/r0' }]);
+  expect(await perform('read')).toMatchObject({ errorKind: 'answer' });
 });

@@ -215,9 +215,11 @@ export class HttpSession implements WitnessedSession {
     // An error in a body has no value either, so it must not be taken for a key that does not exist.
     const isOdd = traits.some((trait) => cluster.usualTraits?.has(trait) === false) && answer.body.trim() !== '';
     if (success !== false && !(isOdd && valueOf(answer, read) === null)) return answer;
-    throw withKind(
+    const { text } = this.#parts.register.notLeader ?? {};
+    const errorKind = text !== undefined && answer.body.includes(text) ? 'not-leader' : 'answer';
+    throw Object.assign(
       new Error(`${read.method} ${read.target} was answered with an error instead of a value: ${this.lastAnswer}`),
-      'answer',
+      { errorKind, answerText: this.lastAnswer },
     );
   }
 
@@ -323,8 +325,8 @@ export class HttpSession implements WitnessedSession {
     const { fail, notLeader } = this.#parts.register;
     throw Object.assign(fail.includes(status) ? new DefiniteFailure(text) : new Error(text), {
       status,
-      // A definition that says how followers answer leaves no doubt about other errors of the server.
-      ...(notLeader !== null && status >= 500 && { errorKind: 'answer' }),
+      answerText: this.lastAnswer,
+      ...(answer.isLoop === true && { errorKind: 'answer' }),
       ...(isOfFollower(answer, notLeader) && { errorKind: 'not-leader' }),
     });
   }

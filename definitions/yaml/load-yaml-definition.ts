@@ -52,6 +52,7 @@ export function loadYamlDefinition(
   checkKeysInUse(file, keys);
   const source = { file, keys: withKeysOfRoles(keys), folder: resolve(dirname(path)), routes };
   loadKeptSecrets(source.folder, keys.secrets ?? []);
+  const follower = followerAnswer(keys);
   const definition = {
     ...resolvedData(source.keys, source.folder, file.at('quorums').place),
     ...speaksField(source),
@@ -61,6 +62,7 @@ export function loadYamlDefinition(
     startsPrograms: true,
     ...(look && settled === undefined && { openKeys: written }),
     sendsOnlyRequests: sendsOnlyRequests(keys),
+    ...((follower?.text !== undefined || follower?.status?.length === 0) && { declaresFollowers: true }),
     ...roleFields(source, clientFields),
   };
   return withMarks({ ...definition, folder: source.folder, ...prepareField(source, definition.ready) }, source);
@@ -73,7 +75,7 @@ function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
     if (name !== undefined) throw file.at(name).error(`"${name}" has no effect ${why}`);
   };
   // The errors of a client program have a text, but no status.
-  const unused = keysOfRequests.filter((key) => key !== 'notLeader' || followerAnswer(keys)?.status !== undefined);
+  const unused = keysOfRequests.filter((key) => key !== 'notLeader' || followerAnswer(keys)?.status?.[0] !== undefined);
   if (keys.client === undefined) refuse(keysOfProgram, 'without "client"; add it, or remove this key.');
   else
     refuse(

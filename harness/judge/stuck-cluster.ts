@@ -1,5 +1,5 @@
 import { counted } from '#foundation';
-import { earlierWords } from '../run/earlier-errors.ts';
+import { isTimeout } from '../run/error-meaning.ts';
 import { type Outage, recoveryMs } from '../run/failure-streak.ts';
 import type { LostKind } from '../run/operation-kinds.ts';
 import type { Shortfall } from './proofs.ts';
@@ -66,17 +66,12 @@ export function stopDoubt(facts: RunFacts): string | null {
   return doubt === 'few-writes' ? 'This is no proof, because the clients tried too few writes' : recoveryDoubt(facts);
 }
 
-const followerDoubt = 'This is no proof, because it may be a follower';
-
-/** A sentence for each node that answers nothing after all faults have ended, and that gives the run this verdict. */
-export function silentNodesIn(facts: RunFacts, verdict: 'invalid' | 'unknown'): readonly Shortfall[] {
-  return (hasStoppedNode(facts) ? [] : (facts.outages?.silentNodes ?? [])).flatMap((outage): Shortfall | [] => {
-    const doubt = outage.mayFollow === true ? followerDoubt : recoveryDoubt(facts);
-    if ((doubt === null) !== (verdict === 'invalid')) return [];
-    const sentence = `${outage.nodes.join()} answered nothing ${during(outage)}: ${failures(outage, 'request')}${lastError(outage)}`;
-    if (outage.mayFollow === true) return { sentence: `${sentence}. ${doubt}`, reasonId: 'maybeFollower' };
-    return doubt === null ? { sentence } : stuckFinding(`${sentence}. ${doubt}`, facts);
-  });
+/** A sentence for each node that answers nothing after all faults have ended. */
+export function silentNodesIn(facts: RunFacts): readonly string[] {
+  return (hasStoppedNode(facts) ? [] : (facts.outages?.silentNodes ?? [])).map(
+    (outage) =>
+      `${outage.nodes.join()} answered nothing ${during(outage)}: ${failures(outage, 'request')}${lastError(outage)}`,
+  );
 }
 
 /** The sentence about a node without clients that fails its `ready` after all faults have ended, if one does. */
@@ -142,9 +137,8 @@ export function hasStoppedNode({ alarms, unexpectedExits, isExitViolation = fals
 
 /** Wrong data can be the reason why writes are refused, as in a bank that has lost its money. It is no reason to give no answer. */
 function mayBeOfWrongData(outage: Outage, { verdicts }: RunFacts): boolean {
-  const { lastError: error, lastErrorKind: kind } = outage;
-  const isTimeout = kind === undefined ? earlierWords.timeout.test(error) : kind === 'timeout';
-  return !isTimeout && verdicts.some(({ verdict }) => verdict.kind === 'invalid');
+  const { lastError: error, lastErrorKind: errorKind } = outage;
+  return !isTimeout({ error, errorKind }) && verdicts.some(({ verdict }) => verdict.kind === 'invalid');
 }
 
 function during({ forMs }: Pick<Outage, 'forMs'>): string {

@@ -14,8 +14,6 @@ export type Outage = Readonly<{
   nodes: readonly string[];
   lastError: string;
   lastErrorKind?: ErrorKind | undefined;
-  /** Of one node: it may be a correct follower. */
-  mayFollow?: boolean;
 }>;
 
 /** The failures since the last success. */
@@ -33,8 +31,6 @@ export type FailureStreak = Readonly<{
 
 /** A longer time without an attempt says nothing about the cluster, so the count begins again. */
 const gapMsMax = 5000;
-/** A refusal comes sooner than this. */
-const waitMsMin = 500;
 
 /** The streak after one more failure, given by the two lines of its operation. */
 export function extended(
@@ -66,9 +62,4 @@ export function outageOf({ firstNs, lastNs, attempts, nodes, lastError, lastErro
 export function longOutage(streak: FailureStreak | undefined): Outage | null {
   const outage = streak === undefined || streak.isExcused ? null : outageOf(streak);
   return outage !== null && outage.forMs >= recoveryMs && outage.attempts >= attemptsMin ? outage : null;
-}
-
-/** Whether an operation took so long that a time limit of its client or its server may have ended it. */
-export function hasWaited(invoke: Op, end: Op, leastMs: number = waitMsMin): boolean {
-  return end.timeNs - invoke.timeNs >= leastMs * 1e6;
 }

@@ -42,7 +42,7 @@ test.each<[string, string, Partial<TimedCall>, string]>([
   ['single-queue', 'dequeue', { error: 'nothing there' }, 'may-fail'],
   ['single-lock', 'release', {}, 'may-fail'],
   ['keyed-lock', 'acquire', { type: 'info' }, 'proved'],
-  ['keyed-lock', 'acquire', { type: 'info', error: 'timeout', errorKind: 'answer' }, 'proved'],
+  ['keyed-lock', 'acquire', { type: 'info', error: 'damaged', errorKind: 'answer' }, 'proved'],
   ['shop', 'order', { type: 'info' }, 'proved'],
   ['shop', 'order', { refusedBy: 'node', error: 'empty reply' }, 'proved'],
   ['shop', 'order', { error: 'sold out' }, 'may-fail'],

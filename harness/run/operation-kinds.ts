@@ -2,17 +2,8 @@ import type { Op } from '#checker';
 import { maskedText } from '#foundation';
 import { accessOf, type Workload } from '#workloads';
 import type { RunRules } from '../plan/run-rules.ts';
-import { earlierWords } from './earlier-errors.ts';
-import {
-  attemptsMin,
-  extended,
-  type FailureStreak,
-  hasWaited,
-  longOutage,
-  type Outage,
-  outageOf,
-} from './failure-streak.ts';
-import type { Period } from './followers.ts';
+import { hasWordsOfData, isTimeout } from './error-meaning.ts';
+import { attemptsMin, extended, type FailureStreak, longOutage, type Outage, outageOf } from './failure-streak.ts';
 import { KnownObjects } from './known-objects.ts';
 import { isTaking } from './object-access.ts';
 
@@ -43,14 +34,11 @@ type Kind = {
   readonly ofNodes: Map<string, Kind>;
 };
 
-/** `excusedUntilNs`: as in `Outages`. */
-type Moment = Readonly<{ began: Period; isServed: boolean; excusedUntilNs: number }>;
+/** `began`: before the first fault, during the faults, or after the final heal. `excusedUntilNs`: as in `Outages`. */
+type Moment = Readonly<{ began: 'before' | 'during' | 'after'; isServed: boolean; excusedUntilNs: number }>;
 
 /** `answer`: a healthy cluster ends the operation in this way too. `refusal`: it does not. `unclear`: it may. */
 type Failure = 'answer' | 'unclear' | 'refusal';
-
-/** An `acquire` that fails sooner has not waited for its lock. */
-const lockWaitMsMin = 50;
 
 /**
  * Follows each kind of operation of a run, such as `send` and `commit`, and finds those that do not work again after the final heal. Only a
@@ -135,7 +123,7 @@ export class OperationKinds {
     kind.hasWorked ||= isServed;
     kind.wasTried ||= began === 'before';
     if (began === 'before' && !isServed && this.#isUsual(kind, end)) kind.usualErrors.add(this.#wording(end));
-    const failure = isServed ? null : isDue ? 'refusal' : this.#failureOf(part, kind, [invoke, end]);
+    const failure = isServed ? null : isDue ? 'refusal' : this.#failureOf(part, kind, end);
     const works = failure === null || (failure === 'answer' && (mayBeHeld || part.isCustom === true));
     const status = isServed && part.operations[f]?.answersStatus === true ? Number(end.value) : null;
     if (began === 'before' && status !== null) kind.usualStatus = Math.max(kind.usualStatus ?? 0, status);
@@ -176,26 +164,17 @@ export class OperationKinds {
   }
 
   /** Of a custom workload, only the reads and writes of a data model have a known meaning. */
-  #failureOf(part: Workload, { usualErrors }: Kind, [invoke, end]: readonly [Op, Op]): Failure {
-    const { f, type, error = '', errorKind } = end;
+  #failureOf(part: Workload, { usualErrors }: Kind, end: Op): Failure {
+    const { f, type } = end;
     const { holdsLocks = false, isCustom = false, operations } = part;
     // A client may wait for a lock until its time is up.
-    if (holdsLocks && f === 'acquire') {
-      if (errorKind === undefined ? earlierWords.timeout.test(error) : errorKind === 'timeout') return 'answer';
-      const mayHaveWaited = errorKind === 'answer' || errorKind === 'unavailable' || errorKind === 'unknown';
-      if (mayHaveWaited && hasWaited(invoke, end)) return 'answer';
-      if (mayHaveWaited && !mayBeOfData(end) && hasWaited(invoke, end, lockWaitMsMin)) return 'unclear';
-    }
+    if (holdsLocks && f === 'acquire' && isTimeout(end)) return 'answer';
     const isOpaque = isCustom ? operations[f]?.refusedBy !== 'node' : holdsLocks && type === 'fail';
     if (!isOpaque && (type !== 'fail' || !(operations[f]?.refusedBy === 'value' || isTaking(part, f))))
       return 'refusal';
     const isUsual = usualErrors.has(this.#wording(end));
     if (this.#objects === null)
-      return type === 'fail' && (isUsual || earlierWords.ofData.test(error))
-        ? 'answer'
-        : isOpaque
-          ? 'unclear'
-          : 'refusal';
+      return type === 'fail' && (isUsual || hasWordsOfData(end)) ? 'answer' : isOpaque ? 'unclear' : 'refusal';
     if (!mayBeOfData(end)) return isCustom && isUsual ? 'unclear' : 'refusal';
     // The time before the faults may be too short to show how a held lock is refused.
     return isUsual || (!isCustom && usualErrors.size === 0) ? 'answer' : 'unclear';

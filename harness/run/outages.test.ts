@@ -90,32 +90,26 @@ const beforeFaults = {
   'both served': [served('n1'), served('n2')],
   'n2 refused': [served('n1'), ...refused],
   'n2 served and refused': [served('n1'), served('n2'), ...refused],
-  'n2 took only writes': [served('n1'), { ...served('n2'), f: 'write' }, ...refused],
-  'the leader changed': [
-    served('n1'),
-    ...refused,
-    served('n2', 4.1),
-    ...refused.map((call) => ({ ...call, node: 'n1', at: 4.5 })),
-  ],
   'n2 was not asked': [served('n1')],
 };
 
 test.each([
   ['both served', 'answer', 'stuck'],
   ['both served', 'unknown', 'stuck'],
-  ['both served', 'unavailable', 'doubtful'],
   ['both served', 'not-leader', 'a follower'],
   ['n2 refused', 'answer', 'a follower'],
   ['n2 refused', 'closed', 'stuck'],
   ['n2 served and refused', 'answer', 'stuck'],
-  ['n2 took only writes', 'answer', 'a follower'],
-  ['the leader changed', 'unknown', 'a follower'],
-  ['n2 was not asked', 'answer', 'doubtful'],
-  ['n2 was not asked', 'timeout', 'stuck'],
-] as const)('if %s before the faults, n1 with errors of the kind %s is %s, in any words', (before, errorKind, is) => {
-  for (const error of ['damaged', 'moved', 'block 421', 'not the leader', 'timeout', 'connection closed']) {
+  ['n2 was not asked', 'answer', 'stuck'],
+] as const)('if %s before the faults, n1 with errors of the kind %s is %s', (before, errorKind, is) => {
+  for (const error of ['damaged', 'moved', 'block 421', 'not the leader']) {
     const calls = [...beforeFaults[before], served('n2', 12), ...failing('read', [11, 40], { error, errorKind })];
     const silent = outagesOf(calls).silentNodes.get('n1');
-    expect(silent === undefined ? 'a follower' : silent.mayFollow === true ? 'doubtful' : 'stuck').toBe(is);
+    expect(silent === undefined ? 'a follower' : 'stuck').toBe(is);
   }
+});
+
+test.each(['answer', 'unknown'] as const)('followers do not excuse a lost connection of the kind %s', (errorKind) => {
+  const calls = failing('read', [11, 40], { error: 'connection refused', errorKind });
+  expect(outagesOf([...beforeFaults['n2 refused'], ...calls]).silentNodes.has('n1')).toBe(true);
 });

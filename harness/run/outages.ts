@@ -4,8 +4,8 @@ import { clientNodes, movesNodes, type NemesisEvent } from '#nemesis';
 import type { Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type PlanSwitches, runRules } from '../plan/run-rules.ts';
+import { isNotLeader, isUnanswered } from './error-meaning.ts';
 import { extended, type FailureStreak, longOutage, type Outage, oldAddressMs } from './failure-streak.ts';
-import { Followers } from './followers.ts';
 import { keysWritten } from './object-access.ts';
 import { OperationKinds } from './operation-kinds.ts';
 import type { RunWorkload } from './workloads.ts';
@@ -23,8 +23,11 @@ export class Outages {
   readonly #hasFinalReads: boolean;
   readonly #limitErrors: readonly string[];
   readonly #invoked = new Map<number, Op>();
-  readonly #followers = new Followers();
-  #hasFaults = false;
+  /** The nodes that have served an operation at any time. */
+  readonly #served = new Set<string>();
+  readonly #asked = new Set<string>();
+  /** Whether a node had refused everything before the first fault. Then any refusal may mean "not the leader". */
+  #hasFollowers: boolean | undefined;
   readonly #ofNodes = new Map<string, FailureStreak>();
   readonly #silent = new Map<string, Outage>();
   #ofWrites: FailureStreak | undefined;
@@ -68,12 +71,7 @@ export class Outages {
 
   /** The nodes that answered nothing for 20 s. */
   get silentNodes(): ReadonlyMap<string, Outage> {
-    return new Map(
-      [...this.#silent].map(([node, outage]) => [
-        node,
-        this.#followers.mayExplain(outage) ? { ...outage, mayFollow: true } : outage,
-      ]),
-    );
+    return this.#silent;
   }
 
   /** Whether a node has stopped answering less than 20 s ago, and no final read will ask it. */
@@ -85,7 +83,7 @@ export class Outages {
   take(op: Op): void {
     const { process, type, f, timeNs, error = '' } = op;
     if (process === 'nemesis') {
-      this.#hasFaults = true;
+      this.#hasFollowers ??= this.#asked.size > this.#served.size;
       if (f === 'heal-all') this.#healedNs = timeNs;
       if (isMove(op.value as NemesisEvent | null)) this.#excusedUntilNs = timeNs + oldAddressMs * 1e6;
       return;
@@ -100,10 +98,9 @@ export class Outages {
     const { node = '', final = false } = invoke;
     const part = this.#partOf(process);
     const isServed = type === 'ok' || this.#limitErrors.includes(error);
-    const began = invoke.timeNs >= this.#healedNs ? 'after' : this.#hasFaults ? 'during' : 'before';
-    const isRead = part.operations[f]?.access === 'read';
-    const isDue = part.operations[f]?.refusedBy === 'node' && (isRead || !part.hasReads);
-    this.#followers.take(node, op, { began, isDue });
+    const began = invoke.timeNs >= this.#healedNs ? 'after' : this.#hasFollowers === undefined ? 'before' : 'during';
+    this.#asked.add(node);
+    if (type === 'ok') this.#served.add(node);
     if (error === 'interrupted') return;
     this.kinds.take(part, [invoke, op], { began, isServed, excusedUntilNs: this.#excusedUntilNs });
     if (began !== 'after') return;
@@ -116,8 +113,8 @@ export class Outages {
       this.#writtenNs = isServed ? invoke.timeNs : null;
       this.#ofWrites = isServed ? undefined : extended(this.#ofWrites, invoke, op, this.#excusedUntilNs);
     }
-    const isTest = final || isRead || (!this.#hasFinalReads && this.#followers.hasServed(node));
-    if (isServed || this.#followers.isAnswer(invoke, op)) this.#ofNodes.delete(node);
+    const isTest = final || part.operations[f]?.access === 'read' || (!this.#hasFinalReads && this.#served.has(node));
+    if (isServed || isNotLeader(op) || (this.#hasFollowers === true && !isUnanswered(op))) this.#ofNodes.delete(node);
     // An error of another node, to which the client has gone on, says nothing about this one.
     else if (isTest && (canTell || final) && (op.answeredBy ?? node) === node) {
       const streak = extended(this.#ofNodes.get(node), invoke, op, this.#excusedUntilNs);

@@ -21,16 +21,6 @@ const ended = { node: 'n1', status: '', logTail: 'this machine may have been ove
 test.each<[ReasonId, Partial<RunFacts>]>([
   ['unexpectedExit', { unexpectedExits: [ended] }],
   ['outOfMemory', { unexpectedExits: [{ ...ended, exit: { signal: 'SIGKILL', memoryLimitBytes: 1 } }] }],
-  [
-    'maybeFollower',
-    {
-      outages: {
-        withoutWrites: null,
-        isSimulated: true,
-        silentNodes: [{ forMs: 20_000, attempts: 9, nodes: ['n2'], lastError: '', mayFollow: true }],
-      },
-    },
-  ],
   ['maybeOverloaded', { outages: { ...stuck, isSimulated: false }, hostLoad: 99 }],
   ['maybeStuck', { outages: { ...stuck, isSimulated: false }, hostLoad: 99, isFaultLeft: true }],
 ])('the id %s comes from the facts of a run, and reaches its command in any words', (id, facts) => {

@@ -73,7 +73,7 @@ export const healthRows: readonly VerdictRow[] = [
     rule: 'maybeSilentNode',
     verdict: 'unknown',
     isComplaint: true,
-    find: (facts) => silentNodesIn(facts, 'unknown'),
+    find: (facts) => withRecoveryDoubt(silentNodesIn(facts), facts),
   },
   {
     rule: 'maybeLostOperation',

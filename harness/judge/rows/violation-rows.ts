@@ -55,7 +55,7 @@ export const violationRows: readonly VerdictRow[] = [
   {
     rule: 'silentNode',
     verdict: 'invalid',
-    find: (facts) => silentNodesIn(facts, 'invalid'),
+    find: (facts) => (recoveryDoubt(facts) === null ? silentNodesIn(facts) : []),
   },
   {
     rule: 'unreadyRole',

@@ -1,0 +1,26 @@
+import type { Op } from '#checker';
+
+/** The histories of earlier releases have no `errorKind`, and neither have those of the built-in node. */
+type Failed = Readonly<{ error?: string; errorKind?: Op['errorKind'] }>;
+
+/** Whether the node works, and sends the client to another one. */
+export function isNotLeader({ errorKind, error = '' }: Failed): boolean {
+  if (errorKind !== undefined) return errorKind === 'not-leader';
+  return /\b(not|no longer)[\s_-]*(the |a |writable ?)?(leader|primary|master)|\b421\b|\bmoved\b|redirect/i.test(error);
+}
+
+/** Whether a request got no response. A client program, or a proxy in front of the node, may say so only in words. */
+export function isUnanswered({ errorKind, error = '' }: Failed): boolean {
+  if (errorKind === 'timeout' || errorKind === 'closed' || errorKind === 'unsent') return true;
+  return /time.?out|timed out|connect|ECONN|socket|closed/i.test(error);
+}
+
+/** Whether a time limit has ended a request. A server tells of its own limit only in words. */
+export function isTimeout({ errorKind, error = '' }: Failed): boolean {
+  return errorKind === 'timeout' || /time.?out|timed out/i.test(error);
+}
+
+/** The plans of earlier releases know a lost comparison, an empty queue and a held lock by these words. */
+export function hasWordsOfData({ error = '' }: Failed): boolean {
+  return /another value|no value|mismatch|empty|held/i.test(error);
+}
