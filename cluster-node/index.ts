@@ -43,7 +43,7 @@ export {
   type JournalFrame,
   journalFrames,
 } from './journal-codec.ts';
-export { type Bug, bugs, type Mutant, mutants } from './mutants/index.ts';
+export { type Bug, bugs, type Mutant, mutantNamed, mutants } from './mutants/index.ts';
 export { sizes } from './mutants/mutant.ts';
 export { type NodeOptions, type NodeSettings, parseNodeOptions } from './node-options.ts';
 export { hasFastRounds } from './node-quorums.ts';

@@ -6,6 +6,7 @@
  * Invariant: a mutant replaces one rule of the protocol, and nothing else.
  */
 
+import { invariant } from '#foundation';
 import { acceptorMutants } from './acceptor-mutants.ts';
 import { coordinatorMutants } from './coordinator-mutants.ts';
 import { diskMutants } from './disk-mutants.ts';
@@ -34,3 +35,9 @@ const list: readonly Mutant[] = [
 export const mutants: ReadonlyMap<string, Mutant> = new Map(
   [...list].sort((one, other) => one.number - other.number).map((mutant) => [mutant.name, mutant]),
 );
+
+export function mutantNamed(name: string): Mutant {
+  const mutant = mutants.get(name);
+  invariant(mutant !== undefined, 'the mutant exists', { name });
+  return mutant;
+}

@@ -1,6 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { mutants, paxosRules, type Rules } from '#cluster-node';
-import { invariant } from '#foundation';
+import { mutantNamed, paxosRules, type Rules } from '#cluster-node';
 import { type CardinalitySetting, parseSetting } from '#quorums';
 import { type Difference, type ModelState, playBehaviour, replicaBehaviours } from './testing/play-behaviour.ts';
 
@@ -50,7 +49,6 @@ test.each([
   'duplicate-vote',
   'amnesia',
 ])('replicas with the bug %s differ from the specification', (name) => {
-  const mutant = mutants.get(name);
-  invariant(mutant !== undefined, 'the mutant exists', { name });
+  const mutant = mutantNamed(name);
   expect(firstDifference(mutant.rules)).not.toBeNull();
 });

@@ -1,3 +1,4 @@
+import { orElse } from '#foundation';
 import type { FaultKind } from '#interfaces';
 import {
   type FaultPlan,
@@ -105,11 +106,8 @@ function possible(nodes: readonly string[]): readonly FaultAndTarget[] {
 }
 
 function isEntry(text: string, nodes: readonly string[]): boolean {
-  try {
-    return parseFaultSpecs(text, nodes).length > 0;
-  } catch {
-    return false; // the cluster is too small, or the fault takes no target
-  }
+  // It throws if the cluster is too small, or the fault takes no target.
+  return orElse(() => parseFaultSpecs(text, nodes).length > 0, false);
 }
 
 /** Names of zones, and of custom faults, are unknown here. They are only listed if they were planned. */

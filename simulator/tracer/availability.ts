@@ -25,11 +25,7 @@ export function missingForTracer(
 
 /** The folder of the FFI package, which has no dependencies; null: it is not installed. */
 export function ffiFolder(): string | null {
-  try {
-    return dirname(createRequire(import.meta.url).resolve(ffiPackage));
-  } catch {
-    return null;
-  }
+  return orElse(() => dirname(createRequire(import.meta.url).resolve(ffiPackage)), null);
 }
 
 /** Why the supervisor cannot work with the pages of this kernel; null: it can. `smaps`: as in `/proc`. */

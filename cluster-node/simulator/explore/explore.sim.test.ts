@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mutants, paxosRules } from '#cluster-node';
+import { mutantNamed, mutants, paxosRules } from '#cluster-node';
 import { setInvariants } from '#foundation';
 import type { QuorumSystem } from '#quorums';
 import { parseScenario, runScenario, scenarioText } from '../scenario/index.ts';
@@ -39,8 +39,7 @@ function explored(scope: ExploreScope, statesMax = 2_000_000): Exploration {
 }
 
 function broken(name: string, rounds: ExploreScope['rounds']): Exploration {
-  const mutant = mutants.get(name);
-  if (mutant === undefined) throw new RangeError(`unknown mutant ${name}`);
+  const mutant = mutantNamed(name);
   const { system, rules } = mutant;
   return explored({ ...small, system, rules, rounds, crashes: 1, reduces: false });
 }

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Mutant, mutants } from '#cluster-node';
-import { invariant } from '#foundation';
+import { mutantNamed } from '#cluster-node';
 import type { SimViolation } from '../scenario/index.ts';
 import type { Conviction } from './conviction.ts';
 import { type MutantReport, mutantReport, mutantText } from './mutant-report.ts';
@@ -9,12 +8,6 @@ import type { TriedMutant } from './try-mutants.ts';
 const conviction: Conviction = { seed: 3, judge: 'agreement', message: 'two values', events: 77 };
 const seen: Conviction = { ...conviction, judge: 'linearizability' };
 const violation: SimViolation = { judge: 'stall', fingerprint: '', message: 'no progress', atEvent: 9, atMs: 1 };
-
-function mutantNamed(name: string): Mutant {
-  const mutant = mutants.get(name);
-  invariant(mutant !== undefined, 'the mutant exists', { name });
-  return mutant;
-}
 
 function tried(name: string, seeds: number, byEverybody: Conviction | null): TriedMutant {
   return {

@@ -1,4 +1,4 @@
-import { type Mutant, mutants } from '#cluster-node';
+import { mutantNamed } from '#cluster-node';
 import { invariant, SystemClock } from '#foundation';
 import { simulate } from '../hunt/simulate.ts';
 import { type DrawOptions, drawScenario, type SimScenario, type SimViolation } from '../scenario/index.ts';
@@ -96,8 +96,7 @@ function drawnScenarioOf(mutant: string, seed: number): SimScenario {
 const operationsIn = { log: 100, otherwise: 200 } as const;
 
 function settingOf(name: string): DrawOptions {
-  const mutant: Mutant | undefined = mutants.get(name);
-  invariant(mutant !== undefined, 'the mutant exists', { name });
+  const mutant = mutantNamed(name);
   const { system, reads = 'log' } = mutant;
   const operations = reads === 'log' ? operationsIn.log : operationsIn.otherwise;
   return { system, reads, onBrokenPick: 'choose', operations };

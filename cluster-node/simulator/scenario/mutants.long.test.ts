@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type Mutant, mutants } from '#cluster-node';
-import { invariant, setInvariants } from '#foundation';
+import { type Mutant, mutantNamed } from '#cluster-node';
+import { setInvariants } from '#foundation';
 import { drawScenario } from './draw-scenario.ts';
 import { runScenario } from './run-scenario.ts';
 import { convictingJudges, type SimViolation } from './sim-outcome.ts';
@@ -22,12 +22,6 @@ const names = [
   'lease-forgotten',
   'amnesia',
 ];
-
-function mutantNamed(name: string): Mutant {
-  const mutant = mutants.get(name);
-  invariant(mutant !== undefined, 'the mutant exists', { name });
-  return mutant;
-}
 
 /** A broken node may also stop or stall. Only judges that name the broken rule count. */
 function firstConviction({ rules, system, reads = 'log' }: Mutant): SimViolation | null {

@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { mutants } from '#cluster-node';
+import { mutantNamed } from '#cluster-node';
 import { simulate } from '../hunt/simulate.ts';
 import { drawScenario, parseScenario, type SimScenario, scenarioText } from '../scenario/index.ts';
 import { convicting, shrunk } from './testing/shrunk.ts';
 
 describe('shrinking', () => {
   test('returns a minimal scenario that fails again at the same event', async () => {
-    const mutant = mutants.get('no-k2a');
-    if (mutant === undefined) throw new Error('the mutant exists');
+    const mutant = mutantNamed('no-k2a');
     const small = await shrunk(convicting(mutant, 40));
     if (small === null) throw new Error('it fails');
     expect(simulate(parseScenario(JSON.parse(scenarioText(small.scenario))))).toEqual(small.outcome);
@@ -41,8 +40,7 @@ describe('shrinking', () => {
   });
 
   test('returns a failing scenario when interrupted', async () => {
-    const mutant = mutants.get('no-k2a');
-    if (mutant === undefined) throw new Error('the mutant exists');
+    const mutant = mutantNamed('no-k2a');
     const scenario = convicting(mutant, 40);
     const small = await shrunk(scenario, AbortSignal.abort());
     expect(small?.isMinimal).toBe(false);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mutants } from '#cluster-node';
+import { mutantNamed } from '#cluster-node';
 import { SystemClock } from '#foundation';
 import { simulate } from '../hunt/simulate.ts';
 import { directedScenarios } from '../mutants/directed/index.ts';
@@ -7,8 +7,7 @@ import { drawScenario, type SimScenario } from '../scenario/index.ts';
 import { ScenarioTrials, type TrialsRequest } from './trials.ts';
 
 const drawn = (name: string, seed: number): SimScenario => {
-  const mutant = mutants.get(name);
-  if (mutant === undefined) throw new Error(`${name} is no mutant`);
+  const mutant = mutantNamed(name);
   return drawScenario(seed, {
     system: mutant.system,
     reads: mutant.reads ?? 'log',

@@ -1,4 +1,4 @@
-import { type Mutant, mutants, type ReadMode } from '#cluster-node';
+import { type Mutant, mutantNamed, mutants, type ReadMode } from '#cluster-node';
 import { type DrawOptions, protocols, simNodesMax } from '#cluster-node/simulator';
 import { readQuorumSystem } from '#definitions';
 import { oneOf, shellQuoted, UsageError, wholeNumber } from '#foundation';
@@ -49,7 +49,8 @@ export const scenarioFlags: readonly (readonly [name: keyof ScenarioOptions, fla
 
 /** Converts the options for drawing scenarios. @throws UsageError with one line for the first invalid option */
 export function drawOptions(options: ScenarioOptions): DrawOptions {
-  const mutant = options.mutant === undefined ? null : mutantNamed(options.mutant);
+  const mutant =
+    options.mutant === undefined ? null : mutantNamed(oneOf('--mutant', options.mutant, [...mutants.keys()]));
   const onBrokenPick = options.onBrokenPick ?? (mutant === null ? 'stop' : 'choose');
   const reads = options.reads ?? mutant?.reads ?? (mutant === null ? undefined : 'log');
   return {
@@ -82,13 +83,6 @@ export function toFlags(options: ScenarioOptions): string {
 export function firstScenarioFlag(options: ScenarioOptions): string | undefined {
   const found = scenarioFlags.find(([name]) => options[name] !== undefined);
   return found?.[1].split(' ')[0];
-}
-
-function mutantNamed(name: string): Mutant {
-  const known = oneOf('--mutant', name, [...mutants.keys()]);
-  const mutant = mutants.get(known);
-  if (mutant === undefined) throw new UsageError(`--mutant "${name}" is unknown.`);
-  return mutant;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { checkHistory, type HistoryVerdict, type OperationTable } from '#checker';
-import { mutants } from '#cluster-node';
+import { mutantNamed } from '#cluster-node';
 import { drawScenario, simulate } from '#cluster-node/simulator';
 
 /** A simulated run of a broken protocol in which the clients' history of registers is not linearizable. */
@@ -18,8 +18,7 @@ export function convictedRuns(
   mutant: string,
   { count, seedsMax }: Readonly<{ count: number; seedsMax: number }>,
 ): readonly ConvictedRun[] {
-  const broken = mutants.get(mutant);
-  if (broken === undefined) throw new Error(`there is no broken protocol ${mutant}`);
+  const broken = mutantNamed(mutant);
   const { system, reads = 'log' } = broken;
   const operations = reads === 'log' ? operationsIn.log : operationsIn.otherwise;
   const runs: ConvictedRun[] = [];

@@ -1,6 +1,6 @@
-import { counted, textTableRow } from '#foundation';
+import { counted, sum, textTableRow } from '#foundation';
 import { type Explained, explainedLines } from '#harness/report';
-import { type MeasuredHunt, sumOf } from './measure-hunt.ts';
+import { type MeasuredHunt } from './measure-hunt.ts';
 
 /** `name`: of a case, or of a given system. `hasBug` is null for the latter. */
 export type BugHunt = MeasuredHunt & Readonly<{ name: string; hasBug: boolean | null; checkout: string; seed: number }>;
@@ -34,7 +34,7 @@ export function sumLines(hunts: readonly BugHunt[]): readonly string[] {
     ),
   ].map(([checkout, own]) => ({
     text: `${checkout}: found ${own.filter(isInvalid).length} of ${own.length}`,
-    cpuMs: sumOf(own.map(({ cpuMs }) => cpuMs)),
+    cpuMs: sum(own.map(({ cpuMs }) => cpuMs)),
     cut: own.filter(({ isCut }) => isCut).length,
   }));
   const [first] = sums;

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { z } from 'zod';
+import { sum } from '#foundation';
 import type { Explained } from '#harness/report';
 import { childrenCpuMs } from '../children-cpu.ts';
 import { BenchUsageError } from '../options.ts';
@@ -47,7 +48,7 @@ const slownessMax = 20;
 /** A hunt is also stuck if it needs this much time for each run of its limit. */
 const runMsMax = 300_000;
 
-const total = z.record(z.string(), z.number()).transform((counts) => sumOf(Object.values(counts)));
+const total = z.record(z.string(), z.number()).transform((counts) => sum(Object.values(counts)));
 const huntReport = z.object({
   verdict: z.enum(['valid', 'invalid', 'unknown']),
   sentence: z.string(),
@@ -104,14 +105,10 @@ export async function measureHunt({ checkout, cwd, env, args, limit }: HuntOrder
     isCut: limitsCpu ? isInterrupted : wallMs >= limitMs,
     cpuMs,
     wallMs,
-    processMs: { ...own, 'nodes and others': cpuMs - sumOf(Object.values(own)) },
+    processMs: { ...own, 'nodes and others': cpuMs - sum(Object.values(own)) },
   };
 }
 
 export function commandOf(checkout: string): string {
   return join(checkout, 'bin/ballotproof.mjs');
-}
-
-export function sumOf(numbers: readonly number[]): number {
-  return numbers.reduce((sum, one) => sum + one, 0);
 }

@@ -1,10 +1,8 @@
-import { mutants } from '#cluster-node';
-import { invariant } from '#foundation';
+import { mutantNamed } from '#cluster-node';
 import type { VariantRules } from './variant.ts';
 
 /** The wrong `decide` of a mutant of the node. */
 export function decideOf(name: string): Pick<VariantRules, 'decide'> {
-  const mutant = mutants.get(name);
-  invariant(mutant !== undefined, 'the mutant exists', { name });
+  const mutant = mutantNamed(name);
   return { decide: mutant.rules.decide };
 }

@@ -1,9 +1,7 @@
-import { mutants } from '#cluster-node';
-import { invariant } from '#foundation';
+import { mutantNamed } from '#cluster-node';
 
 /** The file name of a mutant's directed scenario in `testdata/directed`. */
 export function directedFile(mutant: string): string {
-  const found = mutants.get(mutant);
-  invariant(found !== undefined, 'the mutant exists', { mutant });
+  const found = mutantNamed(mutant);
   return `${String(found.number).padStart(2, '0')}-${mutant}.json`;
 }

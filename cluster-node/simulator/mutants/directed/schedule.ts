@@ -1,5 +1,4 @@
-import { currentRulesVersion, mutants } from '#cluster-node';
-import { invariant } from '#foundation';
+import { currentRulesVersion, mutantNamed } from '#cluster-node';
 import { nodeNames } from '#quorums';
 import type { MessagePattern, MessageRule, SimFault, SimOperation, SimScenario } from '../../scenario/index.ts';
 
@@ -37,8 +36,7 @@ export function scenarioOf({
   isGarbled = false,
   clockRates = {},
 }: Directed): SimScenario {
-  const found = mutants.get(mutant);
-  invariant(found !== undefined, 'the mutant of the schedule exists', { mutant });
+  const found = mutantNamed(mutant);
   const { system, reads = 'log' } = found;
   const operations = steps.flatMap((step) => step.operations ?? []);
   const nodes = nodeNames(system);

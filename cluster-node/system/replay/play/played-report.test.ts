@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Mutant, mutants } from '#cluster-node';
-import { invariant } from '#foundation';
+import { mutantNamed } from '#cluster-node';
 import { type PlayedMutant, type PlayedRun, playedReport, playedText } from './played-report.ts';
 
 const convicted: PlayedRun = {
@@ -12,12 +11,6 @@ const convicted: PlayedRun = {
 };
 const innocent: PlayedRun = { ...convicted, verdict: 'valid', convictedBy: [], happened: 9 };
 const run = { environment: 'process', durationMs: 1_500 };
-
-function mutantNamed(name: string): Mutant {
-  const mutant = mutants.get(name);
-  invariant(mutant !== undefined, 'the mutant exists', { name });
-  return mutant;
-}
 
 function played(name: string, tries: readonly PlayedRun[], control: PlayedRun | null = innocent): PlayedMutant {
   return { mutant: mutantNamed(name), objection: null, tries, control };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultProtocolOptions, type Mutant, mutants } from '#cluster-node';
+import { defaultProtocolOptions, mutantNamed } from '#cluster-node';
 import {
   convictingJudges,
   drawScenario,
@@ -13,12 +13,6 @@ import { SystemClock } from '#foundation';
 import { isPlayable, playScript } from './play-script.ts';
 import { shrinkForNodes } from './shrink-for-nodes.ts';
 import { simulateAsOnNodes, unseenOnNodes } from './simulate-as-on-nodes.ts';
-
-function mutantNamed(name: string): Mutant {
-  const mutant = mutants.get(name);
-  if (mutant === undefined) throw new Error('the mutant exists');
-  return mutant;
-}
 
 function drawn(name: string, seed: number): SimScenario {
   const { system } = mutantNamed(name);
