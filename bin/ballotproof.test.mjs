@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { projectRoot } from '../dev/scripts/run-program.mjs';
 
 // The command of a package, with a stand-in for the bundle of the real main.
@@ -21,15 +21,13 @@ let root = '';
 let main = '';
 
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'ballotproof-bin-'));
+  root = testFolder('ballotproof-bin-');
   main = join(root, 'dist/cli/main.js');
   cpSync(join(projectRoot, 'bin'), join(root, 'bin'), { recursive: true });
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
   mkdirSync(join(root, 'dist/cli'), { recursive: true });
   writeFileSync(main, standIn);
 });
-
-afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 test.each(['0', '1', '2', '254'])('the exit status is what main answers: %s', async (status) => {
   expect((await ballotproof(status)).status).toBe(Number(status));

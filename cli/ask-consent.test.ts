@@ -1,8 +1,7 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { CannotSimulate, consentFile, consentVariable } from '#harness/environments';
 import { askConsent, type Terminal } from './ask-consent.ts';
 
@@ -10,13 +9,12 @@ const reason = new CannotSimulate('it needs namespaces (unshare: failed. Really)
 let folder = '';
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'consent-'));
+  folder = testFolder('consent-');
   vi.stubEnv('XDG_CONFIG_HOME', folder);
   vi.stubEnv(consentVariable, '');
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(folder, { recursive: true });
 });
 
 function terminal(typed: string, isTTY = true): Terminal & Readonly<{ output: PassThrough }> {

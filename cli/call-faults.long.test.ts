@@ -1,8 +1,8 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { fileTextOrNull } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { identifyProcess } from '../harness/environments/left-overs/index.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
@@ -11,7 +11,7 @@ const renaming = ['--system', join(examples, 'renaming-kv.yaml'), '--environment
 const patience = { timeout: 60_000, interval: 100 };
 
 function startRun(nemesis: string, seconds: number, ...options: readonly string[]) {
-  const store = mkdtempSync(join(tmpdir(), 'ballotproof-calls-'));
+  const store = testFolder('ballotproof-calls-');
   const timing = ['--nemesis-interval', String(seconds / nemesis.split(',').length), '--time-limit', String(seconds)];
   const started = startBallotproof(
     'run',
@@ -29,7 +29,6 @@ function startRun(nemesis: string, seconds: number, ...options: readonly string[
     started.child.kill('SIGKILL');
     await started.ended;
     await startBallotproof('clean', '--store', store).ended;
-    rmSync(store, { recursive: true, force: true });
   });
   return { ...started, store };
 }

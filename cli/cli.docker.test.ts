@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { unwrapped, waitUntil } from '#foundation';
+import { orElse, unwrapped, waitUntil } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { objectsOfDirectory } from '../harness/environments/docker/testing/engine-objects.ts';
 import { type Started, startBallotproof } from './testing/start-ballotproof.ts';
@@ -25,11 +25,8 @@ function owned(): Promise<readonly string[]> {
 async function untilOpsAre(count: number): Promise<void> {
   const history = join(store, 'latest', 'history.jsonl');
   const hasOps = (): boolean => {
-    try {
-      return readFileSync(history, 'utf8').split('\n').length > count;
-    } catch {
-      return false; // the run has not opened its directory yet
-    }
+    // It throws if the run has not opened its directory yet.
+    return orElse(() => readFileSync(history, 'utf8').split('\n').length > count, false);
   };
   expect(await waitUntil(hasOps, { timeoutMs: 120_000, everyMs: 100 })).toBe(true);
 }

@@ -1,8 +1,8 @@
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { packageVersion } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { missingSupervision } from '#harness/environments';
 import { sourceCommit } from '#harness/runner';
 import { StandInEngine } from '../harness/environments/docker/testing/stand-in-engine.ts';
@@ -12,12 +12,11 @@ import { expectOneScreen } from './testing/screen-limits.ts';
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'doctor-'));
+  directory = testFolder('doctor-');
 });
 afterEach(() => {
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
-  rmSync(directory, { recursive: true, force: true });
 });
 
 test('prints the packet filter that works in containers, and finds etcd on architectures that etcd does not support', async () => {

@@ -1,5 +1,4 @@
-import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
@@ -31,10 +30,9 @@ function contentsOf(path: string): readonly string[] {
 test('secrets that nobody has declared are in no file, and the run repeats', {
   tags: ['simulator', 'python3'],
 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-secrets-'));
+  const folder = testFolder('ballotproof-secrets-');
   onTestFinished(() => {
     delete process.env['BALLOTPROOF_SET_TOKEN'];
-    rmSync(folder, { recursive: true, force: true });
   });
   const [store, system] = [join(folder, 'store'), join(folder, 'shop.yaml')];
   writeFileSync(system, definition);

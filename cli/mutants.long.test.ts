@@ -1,21 +1,5 @@
-import { beforeEach, expect, test } from 'vitest';
-import { testFolder } from '#foundation/testing';
-import type { PlayedReport } from '../cluster-node/system/replay/play/played-report.ts';
-import { startBallotproof } from './testing/start-ballotproof.ts';
-
-let store: string;
-beforeEach(() => {
-  store = testFolder('ballotproof-mutants-');
-});
-
-async function playOn(
-  environment: string,
-  only: string,
-): Promise<Readonly<{ status: number | null; report: PlayedReport }>> {
-  const options = ['--environment', environment, '--only', only, '--tries', '5', '--store', store, '--json'];
-  const { status, stdout } = await startBallotproof('mutants', ...options).ended;
-  return { status, report: JSON.parse(stdout) as PlayedReport };
-}
+import { expect, test } from 'vitest';
+import { playOn } from './testing/play-on.ts';
 
 test('the schedule of a mutant, played on processes, exposes it in the history and the journals, and the correct node is not flagged', async () => {
   const { status, report } = await playOn('process', 'no-k2a');

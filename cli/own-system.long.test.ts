@@ -1,18 +1,17 @@
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');
 const secret = 'BALLOTPROOF_TEST_TOKEN';
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'ballotproof-own-system-'));
+  folder = testFolder('ballotproof-own-system-');
 });
 afterEach(() => {
   delete process.env[secret];
-  rmSync(folder, { recursive: true, force: true });
 });
 
 function run(system: string): ReturnType<typeof callBallotproof> {

@@ -1,8 +1,8 @@
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { shellQuoted, unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import type { RunResults } from '../harness/report/write-report.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
@@ -10,11 +10,10 @@ const store = join(import.meta.dirname, 'testing/small-store.mjs');
 const secret = 'BALLOTPROOF_TEST_SECRET';
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'ballotproof-own-process-'));
+  folder = testFolder('ballotproof-own-process-');
 });
 afterEach(() => {
   delete process.env[secret];
-  rmSync(folder, { recursive: true, force: true });
 });
 
 function run(command: string, ...options: readonly string[]): ReturnType<typeof callBallotproof> {

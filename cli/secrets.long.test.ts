@@ -1,8 +1,8 @@
-import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { wholeSummary } from './testing/whole-summary.ts';
 
@@ -27,11 +27,10 @@ for (const environment of ['process', 'docker'] as const) {
   test(`a crashing node leaves no part of a secret: ${environment}`, {
     tags: environment === 'docker' ? ['docker'] : ['python3'],
   }, async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-secrets-'));
+    const folder = testFolder('ballotproof-secrets-');
     vi.stubEnv('SHOP_TOKEN', token);
     onTestFinished(() => {
       vi.unstubAllEnvs();
-      rmSync(folder, { recursive: true, force: true });
     });
     const register = {
       read: 'GET /kv/{key}?token={SHOP_TOKEN}',

@@ -1,20 +1,19 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { callNumber } from '#simulator/tracer/call-numbers';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 let folder = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'simulated-definitions-'));
+  folder = testFolder('simulated-definitions-');
   vi.stubEnv('TMPDIR', folder); // a check with problems keeps its runs there
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 /** A definition whose node runs `start`, a line of Python, and then only reads its clock. The clients keep the data. `keys` are added. */

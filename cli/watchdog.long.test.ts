@@ -1,7 +1,7 @@
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { engineOrThrow } from '../harness/environments/docker/engine.ts';
 import { isFilterAgent } from '../harness/environments/docker/filter-agent.ts';
 import { clustersOfThisHost } from '../harness/environments/docker/index.ts';
@@ -15,14 +15,13 @@ const faults = ['--nemesis', 'pause@n1+partition:isolate@n2', '--nemesis-interva
 
 /** Starts a run and waits until its faults are proved. `pid` is that of the paused node. */
 async function faultyRun(environment: string): Promise<Readonly<{ directory: string; pid: number; kill(): void }>> {
-  const store = mkdtempSync(join(tmpdir(), 'ballotproof-watchdog-'));
+  const store = testFolder('ballotproof-watchdog-');
   const options = ['--environment', environment, '--nodes', '3', '--rate', '5', '--seed', '1', '--store', store];
   const { child, ended } = startBallotproof('run', ...options, ...faults);
   onTestFinished(async () => {
     child.kill('SIGKILL');
     await ended;
     await startBallotproof('clean', '--store', store).ended;
-    rmSync(store, { recursive: true, force: true });
   });
   const history = join(store, 'latest/history.jsonl');
   const proof = (): string | undefined =>

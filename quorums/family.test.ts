@@ -3,6 +3,7 @@ import { type CardinalitySetting, settingText } from './cardinality.ts';
 import { cardinalityFamily } from './family.ts';
 import { fullNodeSet, type NodeSet } from './node-set.ts';
 import { checkSetting } from './requirement.ts';
+import { allSettings } from './testing/all-settings.ts';
 
 test('a set is a quorum if it has at least the configured size', () => {
   const family = cardinalityFamily({ nodes: 5, phase1: 3, classic: 2, fast: 4 });
@@ -39,12 +40,5 @@ function isSafeByEnumeration(setting: CardinalitySetting): boolean {
     (one) =>
       classic.every((other) => (one & other) !== 0) &&
       fast.every((other) => fast.every((third) => (one & other & third) !== 0)),
-  );
-}
-
-function allSettings(nodes: number): CardinalitySetting[] {
-  const sizes = Array.from({ length: nodes }, (_, index) => index + 1);
-  return sizes.flatMap((phase1) =>
-    sizes.flatMap((classic) => [null, ...sizes].map((fast) => ({ nodes, phase1, classic, fast }))),
   );
 }

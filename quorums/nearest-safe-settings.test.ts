@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { type CardinalitySetting, settingText } from './cardinality.ts';
 import { nearestSafeSettings, smallestClassic, smallestFast } from './nearest-safe-settings.ts';
 import { checkSetting } from './requirement.ts';
+import { allSettings } from './testing/all-settings.ts';
 
 test.each([
   // For L = 1, 2, ... the smallest safe R/F.
@@ -54,14 +55,6 @@ test('the result agrees with brute force', () => {
     }
   }
 });
-
-/** Ordered by ascending phase-1 size. */
-function allSettings(nodes: number): CardinalitySetting[] {
-  const sizes = Array.from({ length: nodes }, (_, index) => index + 1);
-  return sizes.flatMap((phase1) =>
-    sizes.flatMap((classic) => [null, ...sizes].map((fast) => ({ nodes, phase1, classic, fast }))),
-  );
-}
 
 function distance(one: CardinalitySetting, other: CardinalitySetting): number {
   const change = (name: 'phase1' | 'classic' | 'fast'): number => Math.abs((one[name] ?? 0) - (other[name] ?? 0));

@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** The clients keep the data, so only the end of the node can fail a run. */
@@ -18,11 +18,10 @@ const definition = (script: string): string => `const values = new Map();
 test('retest runs the old program, although its files have been changed or removed', {
   tags: ['simulator', 'python3'],
 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'retest-'));
+  const folder = testFolder('retest-');
   vi.stubEnv('XDG_CACHE_HOME', join(folder, 'cache'));
   onTestFinished(() => {
     vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true, force: true });
   });
   const [system, script, parts, store] = ['store.mjs', 'node.sh', 'parts', 'store'].map((name) =>
     join(folder, name),

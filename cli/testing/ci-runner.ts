@@ -1,9 +1,8 @@
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { execa, type Subprocess } from 'execa';
-import { onTestFinished } from 'vitest';
 import { parse } from 'yaml';
+import { testFolder } from '#foundation/testing';
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -33,8 +32,7 @@ const scriptWith = (file: string): string => runs.steps.find(({ run }) => run?.i
 
 /** Imitates a runner of GitHub with Ubuntu 24.04, until the test ends. Its `sudo` and `sysctl` are stubs, so this machine is never changed. */
 export function ciRunner(): CiRunner {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-ci-')));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = realpathSync(testFolder('ballotproof-ci-'));
   const project = join(folder, 'project');
   mkdirSync(project);
   const read = (path: string): string => readFileSync(join(folder, path), 'utf8');

@@ -1,9 +1,9 @@
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from 'vitest';
 import { waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
 import { ensureNodeImage } from '../../harness/environments/docker/index.ts';
 import { removeContainer } from '../../harness/environments/docker/remove-cluster.ts';
@@ -69,10 +69,9 @@ export function useComposeRuns(): void {
     await removeContainer((await engineOrThrow()).docker, bystanderName);
   });
   beforeEach(() => {
-    store = mkdtempSync(join(tmpdir(), 'ballotproof-compose-'));
+    store = testFolder('ballotproof-compose-');
   });
   afterEach(() => {
     vi.unstubAllEnvs();
-    rmSync(store, { recursive: true, force: true });
   });
 }

@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach } from 'vitest';
+import { beforeEach } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { callBallotproof } from './call-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
@@ -11,9 +11,8 @@ export let store: string;
 /** Gives each test of a file a new store. */
 export function useStores(): void {
   beforeEach(() => {
-    store = mkdtempSync(join(tmpdir(), 'ballotproof-custom-faults-'));
+    store = testFolder('ballotproof-custom-faults-');
   });
-  afterEach(() => rmSync(store, { recursive: true, force: true }));
 }
 
 export function run(system: string, options: string): ReturnType<typeof callBallotproof> {

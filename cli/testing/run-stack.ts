@@ -1,8 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { onTestFinished } from 'vitest';
 import { unwrapped } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { startBallotproof } from './start-ballotproof.ts';
 
 /** Runs one of the definitions in `definitions/roles/testing`. `options` have spaces between them, and `more` may contain some. */
@@ -11,8 +9,7 @@ export async function runStack(
   options: string,
   ...more: readonly string[]
 ): Promise<Readonly<{ status: number | null; output: string }>> {
-  const store = mkdtempSync(join(tmpdir(), 'roles-'));
-  onTestFinished(() => rmSync(store, { recursive: true }));
+  const store = testFolder('roles-');
   const system = join(import.meta.dirname, '../../definitions/roles/testing', `${definition}.yaml`);
   const usual = ['--system', system, '--store', store, '--seed', '1', '--rate', '10'];
   const { status, stdout, stderr } = await startBallotproof('run', ...usual, ...options.split(' '), ...more).ended;

@@ -1,8 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { onTestFinished } from 'vitest';
 import { paxosTest } from '#cluster-node/system';
+import { testFolder } from '#foundation/testing';
 import { type AskedPaxosRun, preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import type { Judgement } from '../../harness/judge/judge-run.ts';
 import type { RuleResult } from '../../harness/judge/verdict-table.ts';
@@ -18,8 +15,7 @@ export async function simulatedRun(
   scenario: string,
   options: Partial<AskedPaxosRun>,
 ): Promise<Readonly<{ judgement: Judgement; files: RunFiles }>> {
-  const store = mkdtempSync(join(tmpdir(), 'simulated-run-'));
-  onTestFinished(() => rmSync(store, { recursive: true }));
+  const store = testFolder('simulated-run-');
   const plan = preparePaxosRun(scenario, { environment: 'sim', seed: '1', ...options });
   return executeRun(paxosTest(plan), { store, stop: never, abandon: never });
 }

@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { encodeJournalFrame, JournalDamage, splitCompacted } from '../journal-codec.ts';
 import { paxosRules } from '../protocol/rules.ts';
 import { Archive } from './archive.ts';
@@ -13,9 +13,8 @@ import { wholeJournal, wholeTrace } from './whole-files.ts';
 
 let path: string;
 beforeEach(() => {
-  const directory = mkdtempSync(join(tmpdir(), 'ballotproof-archive-'));
+  const directory = testFolder('ballotproof-archive-');
   path = join(directory, 'file');
-  return () => rmSync(directory, { recursive: true });
 });
 
 const large = 'x'.repeat(50_000);

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { testFolder } from '#foundation/testing';
 import { hasCheckPassed } from '#harness/judge';
 import type { Clock } from '#interfaces';
 import { loadText, register } from '../yaml/testing/load-text.ts';
@@ -17,8 +17,7 @@ const at = { name: 'n1', index: 0, address: '127.0.0.1', port: 7000, all: ['n1']
 
 /** Pauses take no time. The time limit of an attempt never ends, unless `isLate`. */
 async function repeated(command: string, { isLate = false, stopsAtPause = false, asked = {} } = {}) {
-  const directory = mkdtempSync(join(tmpdir(), "ballotproof check's-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = testFolder("ballotproof check's-");
   const { finalCheck } = loadText([
     'process: run',
     register,

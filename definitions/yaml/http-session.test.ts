@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { Completion, NodeAddress } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { definedSystem } from '../nodes/defined-system.ts';
@@ -20,8 +20,7 @@ function store({ method, key, body }: Asked, data: Map<string, string>): Answer 
 
 /** Nodes with their own ports, as processes have them. `seen` lists the requests of `perform`, such as `n2 PUT`. */
 async function cluster(yaml: string, ...answers: readonly Node[]) {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-http-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-http-');
   writeFileSync(join(folder, 'kv.yaml'), `process: run\n${yaml}`);
   const definition = loadYamlDefinition(join(folder, 'kv.yaml'));
   const seen: string[] = [];

@@ -1,7 +1,7 @@
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { Children } from './children.ts';
 import { etcdVersion, startEtcdCluster } from './etcd-cluster.ts';
 
@@ -21,14 +21,13 @@ require('node:http').createServer((request, response) => response.end()).listen(
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'etcd-cluster-'));
+  directory = testFolder('etcd-cluster-');
   writeFileSync(join(directory, 'etcd'), standIn);
   chmodSync(join(directory, 'etcd'), 0o755);
   vi.stubEnv('PATH', `${directory}${delimiter}${process.env['PATH'] ?? ''}`);
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(directory, { recursive: true, force: true });
 });
 
 test('etcd also starts on unsupported architectures', async () => {

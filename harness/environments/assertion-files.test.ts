@@ -1,17 +1,7 @@
-import {
-  appendFileSync,
-  closeSync,
-  existsSync,
-  mkdtempSync,
-  openSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-  writeSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, closeSync, existsSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { AssertionFiles, withAssertionVariables } from './assertion-files.ts';
 
 function failure(message: string): string {
@@ -20,12 +10,11 @@ function failure(message: string): string {
 }
 
 function node() {
-  const root = mkdtempSync(join(tmpdir(), 'assertion-files-'));
+  const root = testFolder('assertion-files-');
   const folder = join(root, 'assertions');
   const files = new AssertionFiles({ node: 'n1', folder, secrets: { PASSWORD: 'hunter22' }, isSimulated: false });
   onTestFinished(() => {
     files[Symbol.dispose]();
-    rmSync(root, { recursive: true });
   });
   const variables = withAssertionVariables(folder, { ANTITHESIS_SDK_LOCAL_OUTPUT: '/its/own' });
   /** Like an SDK, it truncates the file, and writes at a position of its own. */

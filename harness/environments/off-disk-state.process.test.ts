@@ -1,7 +1,7 @@
-import { appendFileSync, closeSync, mkdtempSync, openSync, rmSync, statSync, utimesSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, closeSync, openSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { NodeFiles } from './node-files.ts';
 import { OffDiskState } from './off-disk-state.ts';
 
@@ -11,13 +11,12 @@ type Use = Readonly<{ name?: string; flags?: string; isInLayer?: boolean; isOnDi
 /** This process stands for a node that uses a file before and after a power failure. The test sets the times of the file. */
 async function isState(use: Use): Promise<boolean> {
   const { name = 'wal', flags = 'a', isInLayer = false, isOnDisk = false, isWritten = true, isRead = true } = use;
-  const folder = mkdtempSync(join(tmpdir(), 'off-disk-'));
+  const folder = testFolder('off-disk-');
   const path = join(folder, name);
   appendFileSync(path, 'entry');
   const descriptor = openSync(path, flags);
   onTestFinished(() => {
     closeSync(descriptor);
-    rmSync(folder, { recursive: true });
   });
   const state = new OffDiskState({
     processes: async () => [process.pid],

@@ -1,16 +1,15 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { KeptRuns } from './kept-runs.ts';
 import type { NightRecord } from './night.ts';
 import { oldNightsLine, removePassedOfNights } from './old-nights.ts';
 
 let store = '';
 beforeEach(() => {
-  const folder = mkdtempSync(join(tmpdir(), 'kept-runs-'));
+  const folder = testFolder('kept-runs-');
   store = join(folder, 'store');
-  return () => rmSync(folder, { recursive: true });
 });
 
 /** Stores a run of 100 bytes. */

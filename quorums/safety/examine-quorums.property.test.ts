@@ -6,6 +6,7 @@ import { nodeNames, numberedNodes } from '../systems/nodes.ts';
 import { parseQuorumSystem } from '../systems/parse-quorum-system.ts';
 import type { CardinalitySystem, QuorumSystem } from '../systems/system.ts';
 import { systemText } from '../systems/system-text.ts';
+import { allSettings } from '../testing/all-settings.ts';
 import { randomSystem } from '../testing/random-systems.ts';
 import { disjointFastQuorums, examineQuorums } from './examine-quorums.ts';
 import { meetingBySearch } from './meeting-by-search.ts';
@@ -166,10 +167,5 @@ function side(system: QuorumSystem, phase: QuorumPhase): QuorumSide {
 }
 
 function settingsOf(nodes: number): readonly CardinalitySystem[] {
-  const sizes = Array.from({ length: nodes }, (_, index) => index + 1);
-  return sizes.flatMap((phase1) =>
-    sizes.flatMap((classic) =>
-      [null, ...sizes].map((fast) => ({ kind: 'cardinality' as const, nodes, phase1, classic, fast })),
-    ),
-  );
+  return allSettings(nodes).map((setting) => ({ kind: 'cardinality', ...setting }));
 }

@@ -1,7 +1,7 @@
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { architecture, REGISTER } from './architecture/index.ts';
 import { missingForTracer, missingPageSize } from './availability.ts';
 import { placeOf } from './call-arguments.ts';
@@ -14,11 +14,10 @@ import { installFilter } from './seccomp.ts';
 import { readVdso } from './vdso.ts';
 
 test('a launched program stops at the chosen calls, and the tracer can answer in place of the kernel', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'tracer-'));
+  const folder = testFolder('tracer-');
   const output = openSync(join(folder, 'output'), 'w');
   onTestFinished(() => {
     closeSync(output);
-    rmSync(folder, { recursive: true });
   });
   const command = ['sh', '-c', 'echo one; echo two 2>&- || echo "$WORD"'] as const;
   const env = { PATH: '/usr/bin:/bin', WORD: 'failed' };

@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { onTestFinished } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { SystemDefinition } from '../../definition.ts';
 import { loadYamlDefinition } from '../load-yaml-definition.ts';
 
@@ -9,8 +8,7 @@ export const register: string = 'register: { read: "GET /kv/{key}", write: "PUT 
 
 /** Loads the lines as kv.yaml, from a folder that also has `files` until the test ends. */
 export function loadText(lines: readonly string[], files: Readonly<Record<string, string>> = {}): SystemDefinition {
-  const folder = mkdtempSync(join(tmpdir(), 'ballotproof-yaml-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = testFolder('ballotproof-yaml-');
   for (const [name, text] of Object.entries({ ...files, 'kv.yaml': `${lines.join('\n')}\n` }))
     writeFileSync(join(folder, name), text);
   return loadYamlDefinition(join(folder, 'kv.yaml'));

@@ -1,8 +1,8 @@
-import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import {
   ComposeFailure,
   complainAbout,
@@ -14,12 +14,11 @@ import {
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'compose-'));
+  directory = testFolder('compose-');
   vi.stubEnv('PATH', directory);
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(directory, { recursive: true, force: true });
 });
 
 function install(name: string, script: string): void {

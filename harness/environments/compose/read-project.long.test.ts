@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { composeText } from './compose-text.ts';
 import { type ProjectSource, readProject, type UserProject } from './read-project.ts';
 
@@ -28,12 +28,11 @@ function service(name: string): string {
 
 describe('Compose reads', { tags: ['docker', 'compose'] }, () => {
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'read-project-'));
+    folder = testFolder('read-project-');
     for (const variable of ['COMPOSE_FILE', 'COMPOSE_PROFILES']) vi.stubEnv(variable, undefined);
   });
   afterEach(() => {
     vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true, force: true });
   });
 
   test('the override file only beside a single file with a default name', async () => {

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmod, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { chmod, mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import type { Cluster } from '#interfaces';
 import { identifyProcess } from '../left-overs/index.ts';
 import { type Behaviour, standInSystem } from '../testing/stand-in-system.ts';
@@ -22,14 +22,13 @@ const runId = `docker-environment-${process.pid}`;
 let directory = '';
 let clusters: Cluster[] = [];
 
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'docker-environment-'));
+beforeEach(() => {
+  directory = testFolder('docker-environment-');
   clusters = [];
 });
 
 afterEach(async () => {
   for (const cluster of clusters) await cluster[Symbol.asyncDispose]();
-  await rm(directory, { recursive: true, force: true });
 });
 
 describe('a cluster of containers', { tags: ['docker'] }, () => {

@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { packageRoot } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { cachePath } from '../user-cache.ts';
 import { fetchedPackage, koffiPackage, nodePackage } from './linux-package.ts';
 
@@ -16,10 +16,9 @@ test.each([
 });
 
 test('a download that fails is reported in one line, and leaves nothing in the cache', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'linux-package-'));
+  const folder = testFolder('linux-package-');
   onTestFinished(() => {
     vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true });
   });
   writeFileSync(join(folder, 'npm'), '#!/bin/sh\nprintf "ENOTFOUND\\nno network\\nlog\\n" >&2; exit 1\n', {
     mode: 0o755,

@@ -1,20 +1,10 @@
 import { hash } from 'node:crypto';
-import {
-  cpSync,
-  lstatSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { constants, gzipSync, zstdCompressSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { ImageSource } from '#interfaces';
 import { contextDigest } from './context-digest.ts';
 import { exportedImage } from './exported-image.ts';
@@ -23,13 +13,12 @@ import { architectures, type Entry, ociArchive, type Packing, tarOf } from './te
 
 let folder = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'ballotproof-images-'));
+  folder = testFolder('ballotproof-images-');
   vi.stubEnv('XDG_CACHE_HOME', join(folder, 'cache'));
   vi.stubEnv('DOCKER_HOST', `unix://${folder}/no-engine`);
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(folder, { recursive: true });
 });
 
 const { signal } = new AbortController();

@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { identifyProcess, isAlive, type ProcessIdentity } from '../../injectors/process-identity.ts';
 import { ownedFileName, privateFolderOf } from './owned-processes.ts';
 import { removeLeftOvers } from './remove-left-overs.ts';
@@ -18,15 +18,14 @@ let runDirectory = '';
 let strays: number[] = [];
 
 beforeEach(async () => {
-  store = await mkdtemp(join(tmpdir(), 'left-overs-'));
+  store = testFolder('left-overs-');
   runDirectory = join(store, 'register', 'run-1');
   await mkdir(runDirectory, { recursive: true });
   strays = [];
 });
 
-afterEach(async () => {
+afterEach(() => {
   for (const pid of strays) killIfThere(pid);
-  await rm(store, { recursive: true, force: true });
 });
 
 describe('removing leftovers', () => {

@@ -1,10 +1,11 @@
 import { once } from 'node:events';
-import { closeSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { homedir, tmpdir } from 'node:os';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { effectDifference, firstDifference } from '#simulator';
 import { nodes, type Options, programs, type Simulated, simulate } from './testing/simulate.ts';
 
@@ -109,7 +110,7 @@ describe('a simulation', { tags: ['simulator', 'python3'] }, () => {
   });
 
   test('refuses a unix socket of the real machine', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'ballotproof-outside-'));
+    const folder = testFolder('ballotproof-outside-');
     const path = join(folder, 'socket');
     let connections = 0;
     const server = createServer((socket) => {
@@ -118,7 +119,6 @@ describe('a simulation', { tags: ['simulator', 'python3'] }, () => {
     }).listen(path);
     onTestFinished(() => {
       server.close();
-      rmSync(folder, { recursive: true });
     });
     await once(server, 'listening');
     using run = await call(['dial_unix', path]);

@@ -1,7 +1,7 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { type UnpackedVersion, unpackedVersion } from './unpacked-version.ts';
 
 const standIns = {
@@ -17,7 +17,7 @@ const standIns = {
 
 let folder = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'unpacked-version-'));
+  folder = testFolder('unpacked-version-');
   for (const [name, script] of Object.entries(standIns))
     writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   vi.stubEnv('PATH', `${folder}:${process.env['PATH']}`);
@@ -25,7 +25,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(folder, { recursive: true });
 });
 
 function unpack(version: string, announce: (line: string) => void = () => undefined): Promise<UnpackedVersion> {

@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { definedSystem } from '#definitions';
+import { testFolder } from '#foundation/testing';
 import type { Environment } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
@@ -23,11 +23,10 @@ export function nodeContract(
   nodesIn: (folder: string) => Promise<ContractNodes>,
 ): void {
   test.each(['yaml', 'mjs'])(`${driver}: nodes of a .%s definition restart, crash and stop`, async (extension) => {
-    const folder = mkdtempSync(join(tmpdir(), 'node-contract-'));
+    const folder = testFolder('node-contract-');
     vi.stubEnv(secretName, secret);
     onTestFinished(() => {
       vi.unstubAllEnvs();
-      rmSync(folder, { recursive: true, force: true });
     });
     const path = join(folder, `contract.${extension}`);
     writeFileSync(path, (extension === 'yaml' ? yamlText : moduleText)(await nodesIn(folder)));

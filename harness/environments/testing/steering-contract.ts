@@ -1,8 +1,6 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { paxosSystem } from '#cluster-node/system';
+import { testFolder } from '#foundation/testing';
 import type { Cluster, Completion, Endpoint, Environment, HeldMessage, RunContext, Steering } from '#interfaces';
 
 const never = new AbortController().signal;
@@ -16,13 +14,12 @@ export function steeringContract(environment: Environment): void {
   let cluster: Cluster;
   let steering: Steering;
 
-  beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), 'steering-'));
+  beforeEach(() => {
+    directory = testFolder('steering-');
   });
 
   afterEach(async () => {
     await cluster[Symbol.asyncDispose]();
-    await rm(directory, { recursive: true, force: true });
   });
 
   async function start(roundsBy: 'timeouts' | 'request', place: Partial<RunContext>): Promise<void> {

@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { CallRule } from '#interfaces';
 import { signalProcess } from '../../environments/process/spawn-node.ts';
 import { TracedCalls } from './traced-calls.ts';
@@ -15,7 +15,7 @@ const write = 'os.write(file, b"x")';
 
 /** A Python program with threads, as the child of a shell. Only the shell is named to the tracer. */
 async function startWriter() {
-  const directory = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-calls-')));
+  const directory = realpathSync(testFolder('ballotproof-calls-'));
   const data = join(directory, 'data');
   mkdirSync(data);
   const script = join(import.meta.dirname, 'testing/writer.py');
@@ -26,7 +26,6 @@ async function startWriter() {
   onTestFinished(async () => {
     signalProcess(-pid, 'SIGKILL');
     await calls[Symbol.asyncDispose]();
-    rmSync(directory, { recursive: true, force: true });
   });
   const lines = createInterface({ input: shell.stdout })[Symbol.asyncIterator]();
   const answer = async (): Promise<unknown> => (await lines.next()).value;

@@ -1,7 +1,6 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { ActiveFault, ClockMode, ClockSkew, Cluster } from '#interfaces';
 import { ProcessEnvironment } from '../../environments/process/index.ts';
 import { standInSystem } from '../../environments/testing/stand-in-system.ts';
@@ -14,13 +13,12 @@ let directory = '';
 let clusters: Cluster[] = [];
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'clock-fault-'));
+  directory = testFolder('clock-fault-');
   clusters = [];
 });
 
 afterEach(async () => {
   for (const cluster of clusters) await cluster[Symbol.asyncDispose]();
-  rmSync(directory, { recursive: true, force: true });
 });
 
 test('without libfaketime, wall clocks jump until healing, and a wrong rate is refused', async () => {

@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { ActiveFault, ClockMode, ClockSkew, Cluster } from '#interfaces';
 import { DockerEnvironment } from '../../environments/docker/docker-environment.ts';
 import { standInSystem } from '../../environments/testing/stand-in-system.ts';
@@ -14,13 +12,12 @@ describe('clocks in containers', { tags: ['docker'] }, () => {
   let clusters: Cluster[] = [];
 
   beforeEach(() => {
-    directory = mkdtempSync(join(tmpdir(), 'docker-clocks-'));
+    directory = testFolder('docker-clocks-');
     clusters = [];
   });
 
   afterEach(async () => {
     for (const cluster of clusters) await cluster[Symbol.asyncDispose]();
-    rmSync(directory, { recursive: true, force: true });
   });
 
   test('jump and are healed, even after the node was killed, and a sabotaged file is detected', async () => {

@@ -1,9 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { onTestFinished } from 'vitest';
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { Op } from '#checker';
 import { paxosSimulation, paxosSystem, paxosTest } from '#cluster-node/system';
+import { testFolder } from '#foundation/testing';
 import type { Cluster, Endpoint, Environment, Fault, StatusReport } from '#interfaces';
 import { readRun } from '#systems';
 import type { PaxosRunPlan } from '../../../cluster-node/system/plan/paxos-run-plan.ts';
@@ -42,8 +40,7 @@ export async function sabotagedRun(
   asked: AskedPaxosRun,
   sabotage: Sabotage = {},
 ): Promise<Readonly<{ judgement: Judgement; files: RunFiles }>> {
-  const store = mkdtempSync(join(tmpdir(), 'sabotaged-run-'));
-  onTestFinished(() => rmSync(store, { recursive: true, force: true }));
+  const store = testFolder('sabotaged-run-');
   const plan = { ...preparePaxosRun(scenario, { environment: 'sim', ...asked }), ...sabotage.plan };
   const real = await environmentNamed(plan.environment, plan.faultKinds, paxosSimulation);
   const test = { ...paxosTest(plan), system: paxosSystem(sabotage.nodes?.(plan) ?? plan) };

@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { Kubectl } from '../kubectl.ts';
 
 type Created = Readonly<{ kind: string; metadata: Readonly<{ name: string }> }>;
@@ -32,10 +32,9 @@ esac`;
 
 /** Puts a `kubectl` without a cluster on the PATH, until the test ends. */
 export async function mockCluster(forbiddenKind: string = 'none'): Promise<MockCluster> {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-kubectl-')));
+  const folder = realpathSync(testFolder('ballotproof-kubectl-'));
   onTestFinished(() => {
     vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true });
   });
   writeFileSync(join(folder, 'kubectl'), script, { mode: 0o755 });
   writeFileSync(join(folder, 'created'), '');

@@ -1,16 +1,15 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { claimFolder } from './claim-folder.ts';
 
 let folder = '';
 beforeEach(() => {
-  const parent = mkdtempSync(join(tmpdir(), 'claim-folder-'));
+  const parent = testFolder('claim-folder-');
   folder = join(parent, 'night');
   mkdirSync(folder);
-  return () => rmSync(parent, { recursive: true });
 });
 
 function isFree(directory: string): boolean {

@@ -1,16 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 
 /** Puts a shell script on the PATH as `docker` for this test, and returns its folder. The script knows that folder as `$here`. */
 export function standInDocker(script: string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'stand-in-docker-'));
+  const folder = testFolder('stand-in-docker-');
   writeFileSync(join(folder, 'docker'), `#!/bin/sh\nhere='${folder}'\n${script}\n`, { mode: 0o755 });
   vi.stubEnv('PATH', `${folder}${delimiter}${process.env['PATH'] ?? ''}`);
   onTestFinished(() => {
     vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true, force: true });
   });
   return folder;
 }

@@ -1,7 +1,7 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import type { ContextFile } from '../build-image.ts';
 import { condaBuild } from './conda-build.ts';
 
@@ -14,12 +14,11 @@ umask 077
 mkdir -p "$5/bin" "$5/include" && cd "$5" && touch bin/db include/db.h && chmod u+x bin/db && ln -s db bin/alias`;
 
 async function install(version: string, { hasMicromamba = true } = {}) {
-  const folder = mkdtempSync(join(tmpdir(), 'stand-in-micromamba-'));
+  const folder = testFolder('stand-in-micromamba-');
   if (hasMicromamba) writeFileSync(join(folder, 'micromamba'), micromamba, { mode: 0o755 });
   vi.stubEnv('PATH', folder);
   onTestFinished(() => {
     vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true, force: true });
   });
   const files: ContextFile[] = [];
   const problem = await condaBuild({
