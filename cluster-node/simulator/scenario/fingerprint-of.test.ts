@@ -30,42 +30,6 @@ test.each([
     'n2 stopped: a vote never passes the promise {"vote":{"round":3}}',
     'halt: node stopped: a vote never passes the promise …',
   ],
-  [
-    'the sender of a wrong value does not matter',
-    'picking',
-    'n10 sends a no-op in round 2 of n10, instance 5, though ["c2",1,1,"read","x"] may have been chosen below',
-    'picking: a no-op is sent in round #, instance #, though v may have been chosen below',
-  ],
-  [
-    'the sender of a wrong message does not matter',
-    'picking',
-    'n1 sends a 2a of round 1 of n1, after ANY of round 1 of n1, fast',
-    'picking: #a of round #, after ANY of round #',
-  ],
-  [
-    'a wrong decision keeps its stored fingerprint',
-    'agreement',
-    'n1 considers a no-op chosen in instance 4, but ["c2",1,1,"read","x"] is chosen there',
-    'agreement: node takes a no-op for chosen in instance #, but v is chosen there',
-  ],
-  [
-    'a divergence keeps its stored fingerprint',
-    'divergence',
-    'n2 diverges from the other nodes after instance 3, in which it executed a no-op',
-    'divergence: node is in another state than others after instance #, in which it executed a no-op',
-  ],
-  [
-    'a forgotten promise keeps its stored fingerprint',
-    'regression',
-    'n2 restarts with the promise of no round, but had promised round 1 of n1',
-    'regression: node starts again with the promise of round #, and had promised round #',
-  ],
-  [
-    'forgotten votes keep their stored fingerprint',
-    'regression',
-    'n1 restarts with the votes of 0 instances, but had voted in 1',
-    'regression: node starts again with the votes of # instances and had voted in #',
-  ],
   ['fractions are one number', 'agreement', 'asked for at 12.25 ms', 'agreement: asked for at # ms'],
   ['a name inside a longer word is none', 'halt', 'n1 in n100', 'halt: node in n#'],
 ] as const)('%s', (_what, judge, message, fingerprint) => {

@@ -4,14 +4,6 @@ import type { SimJudge } from './sim-outcome.ts';
 const namedRounds =
   /\bround \d+ of (?:[a-z][a-z0-9-]*|\?)(?:, (?:fast|recovery|coordinated recovery)\b)?|\bno round\b/g;
 
-/** Fingerprints are stored and compared. A reworded message needs an entry here: its words, and those of its fingerprint. */
-const storedWords: readonly (readonly [RegExp, string])[] = [
-  [/^node considers (.+?) chosen in instance/, 'node takes $1 for chosen in instance'],
-  [/^node diverges from the other nodes/, 'node is in another state than others'],
-  [/^node restarts with (the promise of round #), but/, 'node starts again with $1, and'],
-  [/^node restarts with (the votes of # instances), but/, 'node starts again with $1 and'],
-];
-
 /**
  * Identifies the kind of a violation. It is equal for runs that fail in the same way with other commands, names,
  * numbers and times. Texts about stalls and histories are too specific, so only their kind counts.
@@ -26,16 +18,7 @@ export function fingerprintOf(judge: SimJudge, message: string, names: readonly 
     .replaceAll(/node \d+/g, 'node')
     .replaceAll(/\{.*\}/g, '…')
     .replaceAll(/\d+(?:\.\d+)?/g, '#');
-  const stored = storedWords.reduce((text, [current, earlier]) => text.replace(current, earlier), words);
-  return `${judge}: ${judge === 'picking' ? withoutSender(stored) : stored}`;
-}
-
-/** Stored fingerprints of picking violations do not begin with the name of the sender. */
-function withoutSender(words: string): string {
-  return words
-    .replace(/^node sends (.+?) in round #, instance #, though/, '$1 is sent in round #, instance #, though')
-    .replace(/^node sends two values/, 'two contents')
-    .replace(/^node sends (?:a )?/, '');
+  return `${judge}: ${words}`;
 }
 
 /** Commands are JSON lists, and transactions contain nested lists. */

@@ -295,14 +295,14 @@ class ScenarioRun {
   }
 
   #violationOf(error: unknown): SimViolation {
-    if (error instanceof OracleViolation) return this.#violation(error.oracle, error.message);
+    if (error instanceof OracleViolation) return this.#violation(error.oracle, error.message, error.storedWords);
     if (error instanceof InvariantViolation || error instanceof JournalDamage)
       return this.#violation('halt', error.message);
     throw error;
   }
 
-  #violation(judge: SimJudge, message: string): SimViolation {
-    const fingerprint = fingerprintOf(judge, message, this.#names);
+  #violation(judge: SimJudge, message: string, stored = message): SimViolation {
+    const fingerprint = fingerprintOf(judge, stored, this.#names);
     return { judge, fingerprint, message, atEvent: this.#cluster.hash.events, atMs: this.#cluster.time.nowMs };
   }
 

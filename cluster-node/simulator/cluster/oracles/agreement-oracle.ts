@@ -78,6 +78,7 @@ export class AgreementOracle {
       'agreement',
       `considers ${valueText(value)} chosen in instance ${instance}, but ${truth}`,
       this.#names[node] ?? String(node),
+      `node takes ${valueText(value)} for chosen in instance #, but ${truth}`,
     );
   }
 

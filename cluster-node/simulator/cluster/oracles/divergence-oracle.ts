@@ -80,6 +80,7 @@ export class DivergenceOracle {
       'divergence',
       `diverges from the other nodes after instance ${instance}, in which it executed ${valueText(value)}`,
       this.#names[node] ?? String(node),
+      `node is in another state than others after instance #, in which it executed ${valueText(value)}`,
     );
   }
 

@@ -1,5 +1,5 @@
 import { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from '#checker';
-import { isRound, type Round, roundOwner, roundStep, roundWords } from '#cluster-node';
+import { isRound, noOp, type Round, roundOwner, roundStep, roundWords } from '#cluster-node';
 import { InstanceWindow } from './instance-window.ts';
 import type { ListedSettings } from './listed-settings.ts';
 import { valueText } from './value-text.ts';
@@ -130,15 +130,24 @@ export class PickingOracle {
       this.#fail(
         round,
         `two values in ${this.#named(round)}, instance ${instance}: ${valueText(before)} and ${valueText(value)}`,
+        `two contents in ${this.#named(round)}, instance #: ${valueText(before)} and ${valueText(value)}`,
       );
     contents.set(instance, value);
     this.#highestSent.set(round, Math.max(instance, this.#highestSent.get(round) ?? 0));
     for (const [open, from] of this.#opened) {
       const isSameOwner = open - roundStep(checked(open)) === round - roundStep(checked(round));
       if (isSameOwner && round < open)
-        this.#fail(round, `a 2a of ${this.#named(round)}, after ANY of ${this.#named(open)}`);
+        this.#fail(
+          round,
+          `a 2a of ${this.#named(round)}, after ANY of ${this.#named(open)}`,
+          `2a of ${this.#named(round)}, after ANY of ${this.#named(open)}`,
+        );
       if (open === round && instance >= from)
-        this.#fail(round, `a 2a of ${this.#named(round)}, in instance ${instance}, which ANY had opened`);
+        this.#fail(
+          round,
+          `a 2a of ${this.#named(round)}, in instance ${instance}, which ANY had opened`,
+          `2a of ${this.#named(round)}, in instance #, which ANY had opened`,
+        );
     }
     this.#judge(round, instance, value, this.#reportsFor(round, instance));
   }
@@ -175,18 +184,11 @@ export class PickingOracle {
       ? this.#possibleBeforeRecovery(round, instance, reports)
       : possiblyChosen(this.#roundsToAsk(round, instance, reports), reports);
     const content = value === null ? 'ANY' : valueText(value);
-    if (possible === 'anything') {
-      this.#fail(
-        round,
-        `${content} in ${this.#named(round)}, instance ${instance}, though anything may have been chosen below`,
-      );
-    }
-    for (const other of possible) {
-      if (other !== value)
-        this.#fail(
-          round,
-          `${content} in ${this.#named(round)}, instance ${instance}, though ${valueText(other)} may have been chosen below`,
-        );
+    for (const other of possible === 'anything' ? [undefined] : possible) {
+      if (other === value) continue;
+      const rest = `in ${this.#named(round)}, instance ${instance}, though ${other === undefined ? 'anything' : valueText(other)} may have been chosen below`;
+      const stored = this.#quorums.numberOf(round) === 0 ? `${content} is sent` : value === noOp ? 'no-op' : content;
+      this.#fail(round, `${content} ${rest}`, `${stored} ${rest}`);
     }
     if (reporters > 0) this.#free = { round, reporters, rounds, oldest };
   }
@@ -291,8 +293,8 @@ export class PickingOracle {
   }
 
   /** The owner of a round is the only node that sends in it. */
-  #fail(round: number, sent: string): never {
-    throw new OracleViolation('picking', `sends ${sent}`, this.#names[roundOwner(checked(round))] ?? '?');
+  #fail(round: number, sent: string, stored = sent): never {
+    throw new OracleViolation('picking', `sends ${sent}`, this.#names[roundOwner(checked(round))] ?? '?', stored);
   }
 }
 

@@ -1,4 +1,4 @@
-import { type JournalRecord, roundWords } from '#cluster-node';
+import { isRound, type JournalRecord, roundWords, settingOf } from '#cluster-node';
 import type { DurableMemory } from './durable-memory.ts';
 import { valueText } from './value-text.ts';
 import { OracleViolation } from './violation.ts';
@@ -18,10 +18,16 @@ export function judgeRegression(
   names: readonly string[],
 ): void {
   const objection = objectionTo(record, memory, names);
-  if (objection !== null) throw new OracleViolation('regression', objection, node);
+  if (objection === null) return;
+  const [words, stored] = typeof objection === 'string' ? [objection] : objection;
+  throw new OracleViolation('regression', words, node, stored);
 }
 
-function objectionTo(record: JournalRecord, memory: DurableMemory, names: readonly string[]): string | null {
+function objectionTo(
+  record: JournalRecord,
+  memory: DurableMemory,
+  names: readonly string[],
+): string | readonly [words: string, stored: string] | null {
   switch (record.kind) {
     case 'began':
       return memory.hasBegun(record.round) ? `begins ${roundWords(record.round, names)}, for the second time` : null;
@@ -37,10 +43,16 @@ function objectionTo(record: JournalRecord, memory: DurableMemory, names: readon
       return memory.isForgotten(record.instance) ? null : objectionToVote(record, memory, names);
     case 'start':
       if (record.promised !== memory.promised) {
-        return `restarts with the promise of ${roundWords(record.promised, names)}, but had promised ${roundWords(memory.promised, names)}`;
+        const [is, was] = [record, memory].map(({ promised }) => roundWords(promised, names));
+        const words = `restarts with the promise of ${is}, but had promised ${was}`;
+        if (isRound(record.promised) && settingOf(record.promised) > 0) return words;
+        return [words, `node starts again with the promise of ${is}, and had promised ${was}`];
       }
       if (record.votes >= memory.votedInstances) return null;
-      return `restarts with the votes of ${record.votes} instances, but had voted in ${memory.votedInstances}`;
+      return [
+        `restarts with the votes of ${record.votes} instances, but had voted in ${memory.votedInstances}`,
+        'node starts again with the votes of # instances and had voted in #',
+      ];
     case 'snapshot':
     case 'chosen':
       return null;

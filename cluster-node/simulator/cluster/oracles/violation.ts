@@ -13,7 +13,7 @@ export type OracleName =
   | 'irreplaceable'
   | 'progress-without-quorum';
 
-/** Stops a simulated run at the event that broke a rule. Stored fingerprints depend on its message; see `fingerprintOf`. */
+/** Stops a simulated run at the event that broke a rule. */
 export class OracleViolation extends Error {
   override readonly name = 'OracleViolation';
   readonly code = 'ORACLE_VIOLATION';
@@ -21,9 +21,12 @@ export class OracleViolation extends Error {
   readonly oracle: OracleName;
   /** The node that broke the rule, if it is a single one. The message starts with it. */
   readonly node: string | undefined;
+  /** What `fingerprintOf` gets (default: the message). Fingerprints are stored, so a reworded message has to keep these words. */
+  readonly storedWords: string;
 
-  constructor(oracle: OracleName, words: string, node?: string) {
+  constructor(oracle: OracleName, words: string, node?: string, storedWords?: string) {
     super(node === undefined ? words : `${node} ${words}`);
+    this.storedWords = storedWords ?? this.message;
     this.node = node;
     this.oracle = oracle;
   }
