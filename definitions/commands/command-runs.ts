@@ -77,7 +77,7 @@ export class CommandRuns<Command extends RunnableCommand> {
   }
 
   /** `why` becomes the error of their operations. */
-  async kill(why: string, { isOverdue = false } = {}): Promise<void> {
+  async kill(why: string, { isOverdue = false }: Readonly<{ isOverdue?: boolean }> = {}): Promise<void> {
     if (isOverdue) this.overdue.push(...this.#runs.keys());
     for (const { stop } of this.#runs.values()) stop.abort(why);
     await this.idle();
