@@ -7,7 +7,7 @@ import { writeWhole } from './write-whole.mjs';
 
 const types = join(projectRoot, 'dist/types');
 
-/** Updates the types of the library in `dist/types`. Ends the process when the sources do not compile. */
+/** Updates the types of the library in `dist/types`. Ends the process when it cannot. It leaves type errors to `npm test`. */
 export function makeDeclarations() {
   const declarations = compile();
   if (declarations === null) process.exit(1);
