@@ -9,8 +9,10 @@ const clusters = { maxWorkers: 4, sequence: { groupOrder: 1 } };
 const config: ViteUserConfig = {
   test: {
     ...commonSettings,
-    // By default one processor is left idle, which on a machine with two doubles the time.
-    maxWorkers: availableParallelism(),
+    globalSetup: 'dev/scripts/set-up-bundles.mjs',
+    setupFiles: 'foundation/testing/set-up-worker.ts',
+    // The extra worker computes while another one waits.
+    maxWorkers: availableParallelism() + 1,
     // To import the sources anew for each of 400 files takes a third of the time. What a test changes for the whole process
     // (assertions, listeners) it has to restore.
     isolate: false,

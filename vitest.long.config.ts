@@ -48,6 +48,16 @@ const paced = [
   'harness/injectors/clock/{clocks-in-containers,patched-clocks}',
 ].map((name) => `${name}.long.test.ts`);
 
+/** Files of `npm test` that multiply their random cases by `inject('effort')`. */
+const thorough = [
+  'checker/history/respelled.property',
+  'checker/linearizability/check-linearizability.property',
+  'cluster-node/simulator/scenario/swarm.sim',
+  'harness/run/scenes',
+  'harness/triage/new-or-old.models',
+  'simulator/disk/page-cache.property',
+].map((name) => `${name}.test.ts`);
+
 const together = [...computing, ...waiting, ...clusters];
 
 /** Tests that take minutes: `npm run test:long`. While some files wait for real nodes, others compute. The rest runs afterwards. */
@@ -56,6 +66,7 @@ const config: ViteUserConfig = {
     ...commonSettings,
     projects: [
       { extends: true, test: { name: 'together', include: together, maxWorkers: 4 } },
+      { extends: true, test: { name: 'thorough', include: thorough, maxWorkers: 4, provide: { effort: 5 } } },
       { extends: true, test: { name: 'paced', include: paced, maxWorkers: 2, sequence: { groupOrder: 1 } } },
       {
         extends: true,

@@ -15,7 +15,7 @@ function start(...args: readonly string[]): Started {
   return startBallotproof(...args, '--store', store);
 }
 
-const run = ['run', '--environment', 'docker', '--nodes', '3', '--seed', '7'];
+const run = ['run', '--environment', 'docker', '--nodes', '3', '--seed', '7', '--rate', '80'];
 
 /** The containers and networks of the run in `store/latest`. */
 function owned(): Promise<readonly string[]> {

@@ -38,7 +38,7 @@ async function untilOpsAre(count: number): Promise<void> {
 }
 
 describe('a run', () => {
-  const asked = ['--nodes', '3', '--seed', '7', '--time-limit', '12', '--nemesis-interval', '4'];
+  const asked = ['--nodes', '3', '--seed', '7', '--rate', '80', '--time-limit', '12', '--nemesis-interval', '4'];
 
   test('of a correct cluster is valid, stores its evidence, and can be checked again', async () => {
     const { status, stdout, stderr } = await run(...asked, '--json');

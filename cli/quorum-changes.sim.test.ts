@@ -4,7 +4,7 @@ import { objections, simulatedRun } from './testing/simulated-run.ts';
 
 test('quorum changes during other faults lose no data, and each change is confirmed', async () => {
   const nemesis = 'quorums,partition,kill,pause';
-  const { judgement } = await simulatedRun('register', { nemesis, nemesisInterval: '2', timeLimit: '16' });
+  const { judgement } = await simulatedRun('register', { nemesis, nemesisInterval: '2', timeLimit: '16', rate: '50' });
   expect(objections(judgement)).toEqual([]);
   const windows = judgement.facts.windows.filter(({ kind }) => kind === 'quorums');
   expect(windows.length).toBeGreaterThanOrEqual(2);

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 
 const isCompiled = import.meta.url.endsWith('.js');
+let startsFromBundles = false;
 
 /** The root of the program's files: the checkout, or `dist`, where each bundle is named after its entry source file. */
 export const programRoot: URL = new URL('..', import.meta.url);
@@ -33,5 +34,12 @@ export function fileAsRun(source: `${string}.ts`): string {
 
 /** The file to run for `source`, a path relative to the project root. `source` must be an entry in `dev/scripts/bundle.mjs`. */
 export function moduleUrl(source: `${string}.ts`): URL {
+  // An `index.ts` is imported and not started, and shares its classes with the caller.
+  if (startsFromBundles && !source.endsWith('/index.ts')) return new URL(`dist/${source.slice(0, -3)}.js`, packageRoot);
   return new URL(fileAsRun(source), programRoot);
+}
+
+/** For tests, which import the sources: lets `moduleUrl` name the bundles, because a thread needs seconds to load its sources. */
+export function startFromBundles(): void {
+  startsFromBundles = true;
 }

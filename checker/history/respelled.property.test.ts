@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
 import { checkHistory } from '../check-history.ts';
 import { ModelError } from '../models/model.ts';
@@ -57,16 +57,17 @@ const isChanged = ({ original, found }: Trial): boolean => found !== original;
 const isRefused = ({ found }: Trial): boolean => found.startsWith('refused');
 
 test('histories with random field names and outcome words get their verdict or a refusal', async () => {
-  const all = await trials(600, {});
+  const all = await trials(120 * inject('effort'), {});
   expect(all.filter((trial) => isChanged(trial) && !isRefused(trial)).slice(0, 1)).toEqual([]);
   // Refusing everything would pass, too.
-  for (const kind of ['valid', 'invalid']) expect(all.filter(({ found }) => found === kind).length).toBeGreaterThan(20);
+  for (const kind of ['valid', 'invalid'])
+    expect(all.filter(({ found }) => found === kind).length).toBeGreaterThan(4 * inject('effort'));
 });
 
 test('common names and words are never refused, whatever harmless fields there are', async () => {
-  expect((await trials(300, { isUsual: true })).filter(isChanged).slice(0, 1)).toEqual([]);
+  expect((await trials(60 * inject('effort'), { isUsual: true })).filter(isChanged).slice(0, 1)).toEqual([]);
 });
 
 test('with the options that map the fields and words, every history gets its verdict', async () => {
-  expect((await trials(300, { isMapped: true })).filter(isChanged).slice(0, 1)).toEqual([]);
+  expect((await trials(60 * inject('effort'), { isMapped: true })).filter(isChanged).slice(0, 1)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { pairOps } from '../history/pair-ops.ts';
 import { defineModel } from '../models/define-model.ts';
 import type { Model } from '../models/model.ts';
@@ -8,7 +8,7 @@ import { type HistoryShape, randomHistory } from '../testing/random-history.ts';
 import { checkLinearizability } from './check-linearizability.ts';
 
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const historyCount = 6_000;
+const historyCount = 1_200 * inject('effort');
 
 /** The register model without its specialized deciders: only the general search checks it, and no order is pruned. */
 const plain: Model<RegisterState, RegisterInput, RegisterValue> = defineModel<

@@ -3,9 +3,10 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { fileTextOrNull } from '#foundation';
+import { fileURLToPath } from 'node:url';
+import { fileTextOrNull, moduleUrl } from '#foundation';
 
-const main = join(import.meta.dirname, '..', 'main.ts');
+const main = fileURLToPath(moduleUrl('cluster-node/main.ts'));
 const listeningMaxMs = 20_000;
 
 export type Ports = Readonly<{ peer: number; client: number; admin: number }>;

@@ -7,6 +7,10 @@ declare module 'vitest' {
   interface ProvidedContext {
     /** For each need of tests, whether this machine lacks it. */
     isMissing: Readonly<Record<string, boolean>>;
+    /** Whether `dist` has the bundles of the current sources. */
+    areBundlesFresh?: boolean;
+    /** The factor for a number of random cases. It is 1, and more in the project `thorough` of the long tests. */
+    effort: number;
   }
 }
 
@@ -40,7 +44,7 @@ export const commonSettings: TestUserConfig = {
   execArgv: ['--no-wasm-code-gc'],
   allowOnly: false,
   tags: needs,
-  provide: { isMissing: Object.fromEntries(needs.map(({ name, skip }) => [name, skip === true])) },
+  provide: { effort: 1, isMissing: Object.fromEntries(needs.map(({ name, skip }) => [name, skip === true])) },
   // These limits only end a test that hangs. They are so long that a slow or busy machine does not reach them.
   testTimeout: 600_000,
   hookTimeout: 600_000,

@@ -111,7 +111,7 @@ describe('coverage of a C program', { tags: ['simulator', 'python3', 'cc'] }, ()
 
   test('breaks the program if the supervisor leaves SIGTRAP as the kernel has reset it', async () => {
     vi.stubEnv('NODE_OPTIONS', `--import=${pathToFileURL(join(programs, '../sabotage.ts')).href}`);
-    vi.stubEnv('BALLOTPROOF_SABOTAGE', 'restoreTrapAction(thread)');
+    vi.stubEnv('BALLOTPROOF_SABOTAGE', 'restoreTrapAction(thread);');
     onTestFinished(() => void vi.stubEnv('BALLOTPROOF_SABOTAGE', undefined));
     using covered = await run('lines', new Coverage());
     expect(covered.logs[0]).toContain('blocked 0');

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { parseSetting } from '#quorums';
 import { checkedClaim } from '../../definitions/claims/claim.ts';
 import { claimFacts } from '../../definitions/claims/claim-facts.ts';
@@ -43,8 +43,8 @@ for (const store of stores) {
   });
 
   test(`a correct ${name} passes`, async () => {
-    const { verdict, scenes } = await playScenes({ ...store, mistake: null, count: 200 });
-    expect([verdict, scenes.length]).toEqual(['valid', 200]);
+    const { verdict, scenes } = await playScenes({ ...store, mistake: null, count: 40 * inject('effort') });
+    expect([verdict, scenes.length]).toEqual(['valid', 40 * inject('effort')]);
   });
 }
 
@@ -67,8 +67,8 @@ test.each<readonly [Protocol, string, Mistake]>([
 
 test('a node that forgets only its own votes fails more than one scene in 125', async () => {
   const store = { protocol: 'register', setting: '3/2/2', mistake: 'forgets its own votes' } as const;
-  const { scenes } = await playScenes({ ...store, count: 2500, goesOn: true });
-  expect(scenes.filter(({ isViolated }) => isViolated).length).toBeGreaterThan(20);
+  const { scenes } = await playScenes({ ...store, count: 500 * inject('effort'), goesOn: true });
+  expect(scenes.filter(({ isViolated }) => isViolated).length).toBeGreaterThan(4 * inject('effort'));
 });
 
 test('a request for a vote can overtake the request for a promise, and the scenes end at the wrong answer', async () => {

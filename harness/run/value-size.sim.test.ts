@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readHistory } from '#checker';
 import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
 
-const short = { nemesis: 'none', timeLimit: '2' };
+const short = { nemesis: 'none', timeLimit: '2', rate: '100' };
 
 test('large values are recorded in the history like small ones', async () => {
   const small = await simulatedRun('register', short);

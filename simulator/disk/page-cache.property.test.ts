@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { type FileContent, inPages, pageBytes, type Range, sectorBytes, wholeFile } from './file-content.ts';
 import { Journal } from './journal.ts';
@@ -175,7 +175,7 @@ test('a power failure leaves only what ext4 can leave', () => {
       const left = play(played, rng.pick(powerLosses(rng)));
       expect(left.history.some((_, end) => canLeave(left, end, false))).toBe(true);
     }),
-    { numRuns: 1000 },
+    { numRuns: 200 * inject('effort') },
   );
 });
 
@@ -185,7 +185,7 @@ test('a total loss leaves only what a sync has covered', () => {
       const left = play(played, totalLoss);
       expect(left.history.some((_, end) => canLeave(left, end, true))).toBe(true);
     }),
-    { numRuns: 1000 },
+    { numRuns: 200 * inject('effort') },
   );
 });
 

@@ -10,7 +10,7 @@ if (isSupervisor && expression !== undefined) {
       const loaded = next(url, context);
       const { source = '' } = loaded;
       const text = typeof source === 'string' ? source : new TextDecoder().decode(source ?? undefined);
-      return text.includes(expression) ? { ...loaded, source: text.replace(expression, '0') } : loaded;
+      return text.includes(expression) ? { ...loaded, source: text.replaceAll(expression, '0') } : loaded;
     },
   });
 }

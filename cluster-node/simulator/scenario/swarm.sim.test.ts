@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, inject, test } from 'vitest';
 import { drawScenario } from './draw-scenario.ts';
 import { protocols } from './draw-system.ts';
 import { runScenario } from './run-scenario.ts';
@@ -10,7 +10,9 @@ describe('a swarm of simulated clusters', () => {
   test.each(['index', 'lease'] as const)(
     'serves linearizable reads by %s, despite clock faults and restarts',
     (reads) => {
-      const outcomes = protocols.flatMap((protocol) => swarm(20, { protocol, reads, operations: 150 }));
+      const outcomes = protocols.flatMap((protocol) =>
+        swarm(4 * inject('effort'), { protocol, reads, operations: 150 }),
+      );
       expect(outcomes.filter(({ violation }) => violation !== null)).toEqual([]);
       expect(total(outcomes, 'lease read') > 0).toBe(reads === 'lease');
     },
@@ -30,12 +32,12 @@ describe('a swarm of simulated clusters', () => {
   });
 
   test('has a violation at 3/2/2/2, where two fast quorums and a phase-1 quorum need not intersect', () => {
-    const judges = swarm(200, { system: unsafe, onBrokenPick: 'choose' }).map(({ violation }) => violation?.judge);
+    const judges = swarm(40, { system: unsafe, onBrokenPick: 'choose' }).map(({ violation }) => violation?.judge);
     expect(judges.some((judge) => judge === 'picking' || judge === 'agreement')).toBe(true);
   });
 
   test('stops with an alarm at 3/2/2/2 when a coordinator does not choose between two values', () => {
-    const violations = swarm(200, { system: unsafe, onBrokenPick: 'stop' }).map(({ violation }) => violation);
+    const violations = swarm(40, { system: unsafe, onBrokenPick: 'stop' }).map(({ violation }) => violation);
     expect(violations.some((violation) => violation?.judge === 'halt' && violation.message.includes('alarm'))).toBe(
       true,
     );

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { programRoot, type Secrets } from '#foundation';
-import { type HostNetworks, homeFolder, type SimulationEnd, type SimulationRequest } from '#simulator';
+import { type HostNetworks, homeFolder, places, type SimulationEnd, type SimulationRequest } from '#simulator';
 import { programSites } from '../../../coverage/index.ts';
 import type { CoverageOption } from '../../../plan/tested-system.ts';
 import { nodeVariables } from '../fixed-variables.ts';
@@ -14,6 +14,9 @@ import { missingSupervision } from '../supervised-environment.ts';
 const testing = join(fileURLToPath(programRoot), 'simulator/testing');
 export const programs: string = join(testing, 'programs');
 export const nodes: readonly string[] = ['n1', 'n2', 'n3'];
+
+/** The flags of a real controller. */
+const oneThread = ['--single-threaded-gc', '--no-concurrent-recompilation', '--no-concurrent-sparkplug'];
 
 export type Simulated = Disposable &
   Readonly<{
@@ -55,6 +58,15 @@ export function python(): string {
   return interpreter;
 }
 
+let bundled: Buffer | undefined;
+
+/** The controller as one file. To load its sources under the supervisor would take longer than most programs run. */
+function controllerCode(): Buffer {
+  const rolldown = fileURLToPath(new URL('node_modules/.bin/rolldown', programRoot));
+  bundled ??= execFileSync(process.execPath, [rolldown, join(testing, 'controller.ts'), '--platform', 'node']);
+  return bundled;
+}
+
 /** Runs a file of `programs` on n1 until it ends. Each node has one port from 20100 on, and the link from n1 to n3 takes 100 ms more. */
 export async function simulate(program: string, options: Options = {}): Promise<Simulated> {
   const {
@@ -75,13 +87,14 @@ export async function simulate(program: string, options: Options = {}): Promise<
   const plan = JSON.stringify([begin, { ...command, env: nodeVariables('n1', command) }]);
   const controller = {
     file: process.execPath,
-    args: ['--single-threaded', join(testing, 'controller.ts'), plan],
+    args: [...oneThread, join(places.run, 'controller.mjs'), plan],
     env: process.env as Record<string, string>,
   };
   const directory = mkdtempSync(join(tmpdir(), 'ballotproof-supervised-'));
   const remove = (): void => rmSync(directory, { recursive: true, force: true });
   const events: unknown[] = [];
   try {
+    writeFileSync(join(directory, 'controller.mjs'), controllerCode());
     const end = await runSupervisor(
       {
         seed,
