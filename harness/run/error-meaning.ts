@@ -9,9 +9,9 @@ export function isNotLeader({ errorKind, error = '' }: Failed): boolean {
   return /\b(not|no longer)[\s_-]*(the |a |writable ?)?(leader|primary|master)|\b421\b|\bmoved\b|redirect/i.test(error);
 }
 
-/** Whether a request got no response. A client program, or a proxy in front of the node, may say so only in words. */
-export function isUnanswered({ errorKind, error = '' }: Failed): boolean {
-  if (errorKind === 'timeout' || errorKind === 'closed' || errorKind === 'unsent') return true;
+/** Whether a request got no response. A client that tells no kind may say so in its own words. */
+export function isUnanswered({ errorKind = 'unknown', error = '' }: Failed): boolean {
+  if (errorKind !== 'unknown') return ['timeout', 'closed', 'unsent'].includes(errorKind);
   return /time.?out|timed out|connect|ECONN|socket|closed/i.test(error);
 }
 

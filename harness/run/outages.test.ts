@@ -102,14 +102,14 @@ test.each([
   ['n2 served and refused', 'answer', 'stuck'],
   ['n2 was not asked', 'answer', 'stuck'],
 ] as const)('if %s before the faults, n1 with errors of the kind %s is %s', (before, errorKind, is) => {
-  for (const error of ['damaged', 'moved', 'block 421', 'not the leader']) {
+  for (const error of ['damaged', 'moved', 'block 421', 'not the leader', 'connect to n2', 'timeout']) {
     const calls = [...beforeFaults[before], served('n2', 12), ...failing('read', [11, 40], { error, errorKind })];
     const silent = outagesOf(calls).silentNodes.get('n1');
     expect(silent === undefined ? 'a follower' : 'stuck').toBe(is);
   }
 });
 
-test.each(['answer', 'unknown'] as const)('followers do not excuse a lost connection of the kind %s', (errorKind) => {
-  const calls = failing('read', [11, 40], { error: 'connection refused', errorKind });
+test('followers do not excuse a lost connection that a client reports only in words', () => {
+  const calls = failing('read', [11, 40], { error: 'connection refused', errorKind: 'unknown' });
   expect(outagesOf([...beforeFaults['n2 refused'], ...calls]).silentNodes.has('n1')).toBe(true);
 });
