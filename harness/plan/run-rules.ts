@@ -1,4 +1,4 @@
-/** How a run is performed and judged. Only this file knows what earlier releases did otherwise. */
+/** How a run is performed and judged. Other code asks these rules, and not the switches of a plan. */
 export type RunRules = Readonly<{
   /** Whether the run keeps state from before each fault and reads it afterwards, and checks that the cluster recovers. */
   keepsState: boolean;
