@@ -3,7 +3,6 @@
  * a report begins with it and a hunt groups by it. This file takes a judgement apart into its violations, and says which are alike.
  */
 
-import { assertionFails } from '#checker';
 import { maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { hasSeveralRoles, roleOfNode } from '#nemesis';
@@ -218,7 +217,8 @@ function messagesOf({ checker, verdict }: NamedVerdict, nodes: readonly string[]
 }
 
 function kindOfVerdict({ checker, verdict: { code = checker } }: NamedVerdict): Kind {
-  if (code === assertionFails) return { kind: checker, family: 'report', place: checker };
+  // The name of the checker decides, because the assertions in the results of earlier releases have no code.
+  if (checker.startsWith('assertion [')) return { kind: checker, family: 'report', place: checker };
   if (code === 'Two leaders') return { kind: code, family: 'leaders' };
   return { kind: ofLostWrites.includes(code) ? 'Lost or stale data' : code, family: 'data' };
 }
