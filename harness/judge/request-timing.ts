@@ -1,8 +1,9 @@
-import { sum } from '#foundation';
 /**
  * Tells the requests that operations cause from those of a timer, such as the pings of a pool. A timer also fires between the operations,
  * which gives the number of operations that it meets by chance. So no protocol has to be known.
  */
+
+import { sum } from '#foundation';
 
 export type Span = Readonly<{ fromMs: number; toMs: number }>;
 
