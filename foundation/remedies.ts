@@ -29,7 +29,8 @@ export const remedies = {
     noProgressAfterHeal:
       'The faults came too fast. Set `--nemesis-interval` to at least the time that your system needs to replace a leader.',
     unreadState: 'Find out why the reads after that fault failed, or raise `--nemesis-interval`.',
-    missingFinalReads: 'Some node did not serve reads at the end. Read its log in `nodes/`.',
+    missingFinalReads:
+      'Some node did not serve reads at the end. Read its log in `nodes/`. A follower needs `notLeader`.',
     cancelled: 'Run it again, and let it end by itself.',
     endedEarly: 'To see what follows, repeat it without `--end-at violation`.',
     fewTransactions: 'Too few transactions succeeded. Raise `--time-limit`, or use milder faults.',

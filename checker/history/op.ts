@@ -47,10 +47,11 @@ export type HistoryEvent = Omit<Op, 'index' | 'timeNs'> & Readonly<{ index?: num
 export type OpType = 'invoke' | 'ok' | 'fail' | 'info';
 
 /** All values of `ErrorKind`. */
-export const errorKinds = ['not-leader', 'answer', 'timeout', 'closed', 'unsent', 'unknown'] as const;
+export const errorKinds = ['not-leader', 'maybe-follower', 'answer', 'timeout', 'closed', 'unsent', 'unknown'] as const;
 
 /**
  * - `not-leader`: the node works, and leaves the request to another one.
+ * - `maybe-follower`: only the words of the error suggest that.
  * - `answer`: any other error that the node has sent.
  * - `timeout`, `closed`, `unsent`: there was no response, because the time was up, the connection ended, or none was made.
  * - `unknown`: the client does not tell.

@@ -129,6 +129,7 @@ test.each([
 
 test.each([
   [{ errorKind: 'not-leader', status: 500 }, 'not-leader'],
+  [{ status: 421, message: 'not the leader' }, 'not-leader'],
   [{ code: '25006' }, 'not-leader'],
   [{ cause: Object.assign(new Error('no'), { syscall: 'read' }) }, 'closed'],
 ])('an error with the fields %j has the kind %s', async (fields, errorKind) => {
@@ -137,8 +138,14 @@ test.each([
 });
 
 test.each([
-  ['not-leader', ['no longer the primary', 'NotLeaderError', 'ERR_NOT_LEADER', 'MOVED 3999 host', 'HTTP Error 421']],
-  ['not-leader', ['the leader has moved', 'redirect to http://10.0.0.2/kv', 'moved to db.internal:7000']],
+  [
+    'maybe-follower',
+    ['no longer the primary', 'NotLeaderError', 'ERR_NOT_LEADER', 'MOVED 3999 host', 'HTTP Error 421'],
+  ],
+  ['maybe-follower', ['the leader has moved', 'redirect to http://10.0.0.2/kv', 'moved to db.internal:7000']],
+  ['maybe-follower', ['moved', 'MOVED 2', '{"error":"redirect"}', '301 Moved Permanently', 'redirect to node 1']],
+  ['maybe-follower', ['421 try another', 'GET /kv: 421', 'it answered 421', 'fetch failed: unexpected redirect']],
+  ['unknown', ['file was moved at store.py:1042', 'master.db was moved', 'store.py:421', 'redirect table is damaged']],
   ['unknown', ['index file was moved', 'block 421', 'too many redirects in the index', 'not a primary key']],
   ['unknown', ['store.go:42: file moved', 'moved 12 blocks']],
 ])('the default of "notLeader" gives the kind %s to %j', async (errorKind, errors) => {

@@ -217,11 +217,11 @@ test.each([
 });
 
 test.each([
-  ['', 'not the leader', 'not-leader'],
-  ['', 'moved to n1', 'not-leader'],
+  ['', 'not the leader', 'maybe-follower'],
+  ['', 'moved to n1', 'maybe-follower'],
   ['', 'the index of n2 was moved', 'answer'],
   ['', 'the backup gave HTTP 421', 'answer'],
-  ['notLeader: 503', 'not the leader', 'not-leader'],
+  ['notLeader: 503', 'not the leader', 'maybe-follower'],
   ['notLeader: []', 'not the leader', 'answer'],
   ['notLeader: { text: standby }', 'not the leader', 'answer'],
 ])('with "%s", the error "%s" has the kind %s, and no other node is asked', async (yaml, text, errorKind) => {

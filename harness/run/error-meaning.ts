@@ -3,9 +3,9 @@ import type { Op } from '#checker';
 /** The histories of earlier releases have no `errorKind`, and neither have those of the built-in node. */
 type Failed = Readonly<{ error?: string; errorKind?: Op['errorKind'] }>;
 
-/** Whether the node works, and sends the client to another one. */
-export function isNotLeader({ errorKind, error = '' }: Failed): boolean {
-  if (errorKind !== undefined) return errorKind === 'not-leader';
+/** Whether the node may work, and send the client to another one. */
+export function mayBeFollower({ errorKind, error = '' }: Failed): boolean {
+  if (errorKind !== undefined) return errorKind === 'not-leader' || errorKind === 'maybe-follower';
   return /\b(not|no longer)[\s_-]*(the |a |writable ?)?(leader|primary|master)|\b421\b|\bmoved\b|redirect/i.test(error);
 }
 

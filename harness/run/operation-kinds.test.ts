@@ -123,6 +123,18 @@ test('a custom operation has to come back through each node, unless only a leade
   expect(lostIn('shop', [{ ...atFirst, answeredBy: 'n2' }, atSecond, ...after])).toEqual([]);
 });
 
+test.each([
+  ['answer', ['order through n2: proved']],
+  ['maybe-follower', ['order through n2: may-follow']],
+  ['not-leader', []],
+] as const)('a node that goes on to refuse with errors of the kind %s loses %j', (errorKind, lost) => {
+  const served = [1, 10.5].flatMap((at) => ['n1', 'n2'].map((node) => ({ at, f: 'order', node })));
+  const refused = failing('order', { type: 'info', node: 'n2', errorKind });
+  expect(lostIn('shop', [...served, ...refused, { at: 31.5, f: 'order', node: 'n1' }])).toEqual(lost);
+  // If all nodes refuse, no leader is left.
+  expect(lostIn('shop', [...served, ...failing('order', { type: 'info', errorKind })])).toEqual(['order: proved']);
+});
+
 test('the success of one kind says nothing about another', () => {
   const writes = { f: 'txn', value: [['append', 'a0', 1]] };
   const reads = { f: 'txn', value: [['r', 'a0', null]] };

@@ -9,10 +9,16 @@ import { isTaking } from './object-access.ts';
 
 /**
  * A kind of operation that does not succeed after all faults have ended. `doubt`: `may-fail`, a healthy cluster may give these answers;
- * `few-attempts`, it was not refused for 20 s through each node; `never-worked`, no client had tried it before the faults.
+ * `few-attempts`, it was not refused for 20 s through each node; `never-worked`, no client had tried it before the faults;
+ * `may-follow`, a single node refuses it in the words of a follower.
  */
 export type LostKind = Outage &
-  Readonly<{ name: string; f: string; request?: string; doubt: 'may-fail' | 'few-attempts' | 'never-worked' | null }>;
+  Readonly<{
+    name: string;
+    f: string;
+    request?: string;
+    doubt: 'may-fail' | 'few-attempts' | 'never-worked' | 'may-follow' | null;
+  }>;
 
 type Kind = {
   readonly name: string;
@@ -78,7 +84,7 @@ export class OperationKinds {
 
   get lost(): readonly LostKind[] {
     return this.#expected.flatMap(
-      (whole) => lossOf(whole, this.#nodes.length) ?? equalNodes(whole).flatMap((kind) => lossOf(kind, 1) ?? []),
+      (whole) => lossOf(whole, this.#nodes.length) ?? equalNodes(whole).flatMap((kind) => lossAtNode(kind) ?? []),
     );
   }
 
@@ -221,6 +227,12 @@ function lossOf({ name, f, hasWorked, isBack, failures, refusals }: Kind, nodeCo
   if (refusals === undefined && failures.attempts < attemptsMin) return null;
   const doubt = refused?.nodes.length === nodeCount ? null : refusals === undefined ? 'may-fail' : 'few-attempts';
   return { ...(refused ?? outageOf(failures)), name, f, doubt: hasWorked ? doubt : 'never-worked' };
+}
+
+/** Words neither show that a node is a follower, nor that it is broken. */
+function lossAtNode(kind: Kind): LostKind | null {
+  const loss = lossOf(kind, 1);
+  return loss?.lastErrorKind === 'maybe-follower' ? { ...loss, doubt: 'may-follow' } : loss;
 }
 
 function mayBeOfData({ type, refusedBy = type === 'fail' ? 'value' : 'node' }: Op): boolean {

@@ -97,6 +97,7 @@ test.each([
   ['both served', 'answer', 'stuck'],
   ['both served', 'unknown', 'stuck'],
   ['both served', 'not-leader', 'a follower'],
+  ['both served', 'maybe-follower', 'a follower'],
   ['n2 refused', 'answer', 'a follower'],
   ['n2 refused', 'closed', 'stuck'],
   ['n2 served and refused', 'answer', 'stuck'],

@@ -4,7 +4,7 @@ import { clientNodes, movesNodes, type NemesisEvent } from '#nemesis';
 import type { Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type PlanSwitches, runRules } from '../plan/run-rules.ts';
-import { isNotLeader, isUnanswered } from './error-meaning.ts';
+import { isUnanswered, mayBeFollower } from './error-meaning.ts';
 import { extended, type FailureStreak, longOutage, type Outage, oldAddressMs } from './failure-streak.ts';
 import { keysWritten } from './object-access.ts';
 import { OperationKinds } from './operation-kinds.ts';
@@ -114,7 +114,7 @@ export class Outages {
       this.#ofWrites = isServed ? undefined : extended(this.#ofWrites, invoke, op, this.#excusedUntilNs);
     }
     const isTest = final || part.operations[f]?.access === 'read' || (!this.#hasFinalReads && this.#served.has(node));
-    if (isServed || isNotLeader(op) || (this.#hasFollowers === true && !isUnanswered(op))) this.#ofNodes.delete(node);
+    if (isServed || mayBeFollower(op) || (this.#hasFollowers === true && !isUnanswered(op))) this.#ofNodes.delete(node);
     // An error of another node, to which the client has gone on, says nothing about this one.
     else if (isTest && (canTell || final) && (op.answeredBy ?? node) === node) {
       const streak = extended(this.#ofNodes.get(node), invoke, op, this.#excusedUntilNs);

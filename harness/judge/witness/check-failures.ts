@@ -42,7 +42,7 @@ export function checkFailures(ops: readonly Op[], definedSystem: string | null):
  * and its mistake must not count against the system.
  */
 function isOfConnection({ errorKind = 'unknown', error = '' }: Op): boolean {
-  if (errorKind !== 'unknown' && errorKind !== 'not-leader') return errorKind !== 'answer';
+  if (!['unknown', 'not-leader', 'maybe-follower'].includes(errorKind)) return errorKind !== 'answer';
   return /timeout|timed out|not connected|connection|client-closed|interrupted/i.test(error);
 }
 
