@@ -39,6 +39,7 @@ export const remedies = {
   'The cluster did not recover': {
     maybeStuck:
       'This may be a real bug, so read the logs in `nodes/`. With `promisesRecovery: true` in the definition, a stuck system is `invalid`.',
+    maybeFollower: 'If it is a follower, declare that with `notLeader`, or with `errorKind` in your own client.',
     maybeOverloaded: 'Run it again on a quiet machine, or with `--environment sim`.',
     notHealed: 'Read the log of the node in `nodes/`. If it is only slow to start, raise `startSeconds`.',
     failingNode:

@@ -25,7 +25,7 @@ const kindDoubts: Readonly<Record<NonNullable<LostKind['doubt']>, string>> = {
   'may-fail': 'a healthy cluster may give these answers too',
   'few-attempts': 'the clients could not try it for 20 s through each node',
   'never-worked': 'no client had tried it before the faults',
-  'may-follow': 'a follower may answer in these words. If yours do, declare that with "notLeader" or "errorKind"',
+  'may-follow': 'a follower may answer in these words',
 };
 
 /** The kinds of operation that do not work again while others do, and that give the run this verdict. */

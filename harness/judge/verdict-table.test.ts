@@ -24,7 +24,7 @@ const clocksThatLied = { greatestSkews: [], leaseReads: null };
 
 const outage = { forMs: 20_400, attempts: 90, nodes: ['n3'], lastError: 'timeout' };
 const noWrite = { withoutWrites: outage, silentNodes: [], isSimulated: false };
-const withoutSends = (doubt: 'may-fail' | null) => ({
+const withoutSends = (doubt: 'may-fail' | 'may-follow' | null) => ({
   ...noWrite,
   withoutWrites: null,
   lostKinds: [{ ...outage, name: 'send', f: 'send', doubt }],
@@ -832,4 +832,10 @@ test.each([false, true])('an unfinished check is a complaint, unless the run was
   const found = findings({ ...factsOfAGoodRun(), isInterrupted, verdicts: [{ checker: 'marks', verdict }] });
   const own = found.find(({ row }) => row === rowOf('undecidedChecker'));
   expect([own?.verdict, own?.isComplaint === true]).toEqual(['unknown', !isInterrupted]);
+});
+
+test('a node that only sounds like a follower leaves the run unknown, with a remedy of its own', () => {
+  expect(findings(factsOfAGoodRun({ outages: withoutSends('may-follow') }))).toMatchObject([
+    { verdict: 'unknown', reasonId: 'maybeFollower' },
+  ]);
 });

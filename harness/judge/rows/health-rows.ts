@@ -80,9 +80,10 @@ export const healthRows: readonly VerdictRow[] = [
     verdict: 'unknown',
     isComplaint: true,
     find: (facts) =>
-      lostKindsIn(facts, 'unknown').map((kind) =>
-        stuckFinding(lostKindSentence(kind, facts), facts, kind.doubt !== null),
-      ),
+      lostKindsIn(facts, 'unknown').map((kind) => ({
+        ...stuckFinding(lostKindSentence(kind, facts), facts, kind.doubt !== null),
+        ...(kind.doubt === 'may-follow' && { reasonId: 'maybeFollower' }),
+      })),
   },
   {
     rule: 'maybeNoWriteDuringFaults',
