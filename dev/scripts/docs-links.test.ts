@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
 import { anchorsOf, type DocumentLink, linksOf, pagesNamedIn } from './docs-links.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -30,8 +31,14 @@ test('links between documents point to an existing file and heading', () => {
 
 // npm alone takes 20 CPU seconds to list the files.
 test('the pages of the package link only to files of the package', () => {
+  // The copy has no bundles, because npm needs up to a minute to sort out those of earlier builds.
+  const copy = testFolder('ballotproof-pages-');
+  const { files }: { files: string[] } = JSON.parse(read('package.json'));
+  const patterns = files.filter((pattern) => !/^!?dist\b/.test(pattern));
+  for (const path of globSync(['package.json', '*.md', 'LICENSE*', ...patterns], { cwd: root }))
+    cpSync(join(root, path), join(copy, path), { recursive: true });
   const listing = execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
-    cwd: root,
+    cwd: copy,
     encoding: 'utf8',
   });
   const packed: readonly string[] = JSON.parse(listing.slice(listing.indexOf('[')))[0].files.map(
