@@ -10,7 +10,7 @@ test('the table has one row for each file of a case', () => {
   expect([...cases, ...shortCases].map(caseFile).toSorted()).toEqual(files.toSorted());
 });
 
-test('the whole suite fits into 135 minutes', () => {
+test('the whole suite fits into 140 minutes', () => {
   expect(plannedSeconds(cases)).toBeLessThanOrEqual(suiteSecondsMax);
 });
 

@@ -18,7 +18,7 @@ type Demands = Readonly<{
 }>;
 
 /** The whole suite has to fit into this time. */
-export const suiteSecondsMax: number = 135 * 60;
+export const suiteSecondsMax: number = 140 * 60;
 
 const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, subject: string])[] = [
   ['antithesis', 'computing', 80, 'a set-up that was written for Antithesis'],
@@ -53,12 +53,7 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['races', 'computing', 60, 'hunts for races between threads'],
   ['roles', 'waiting', 170, 'roles as processes, in Docker and from a Compose file'],
   ['rollout', 'computing', 610, 'whole certificates of safe quorums'],
-  [
-    'same-verdicts',
-    'waiting',
-    1000,
-    'correct and broken services get the same verdicts in Docker and in the simulator',
-  ],
+  ['same-verdicts', 'alone', 1000, 'correct and broken services get the same verdicts in Docker and in the simulator'],
   ['simulated-images', 'computing', 70, 'images and Compose files in the simulator'],
   ['simulated-programs', 'computing', 100, 'programs of many kinds in the simulator'],
   ['simulated-systems', 'computing', 100, 'the bundled systems repeat in the simulator'],
