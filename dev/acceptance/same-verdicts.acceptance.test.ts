@@ -126,7 +126,10 @@ async function answerOf(
   writeFileSync(join(folder.path, 'news.yaml'), JSON.stringify(definition));
   const options = [
     ['--system', join(folder.path, 'news.yaml'), '--store', join(folder.path, 'store')],
-    ['--environment', environment, '--seed', '1', '--rate', '5'],
+    ['--environment', environment, '--seed', '1'],
+    // A valid run needs a read and a write between any two faults, which may be only a second apart. So the clients have to send
+    // enough operations in that time, and must not spend it waiting for an answer that the last fault has lost.
+    faults.length > 1 ? ['--rate', '15', '--op-timeout', '2'] : ['--rate', '5'],
     ['--nemesis', faults.map((fault) => `${fault}@${target}`).join()],
     ['--nemesis-interval', String(windowSeconds), '--time-limit', String(windowSeconds * faults.length)],
   ];
