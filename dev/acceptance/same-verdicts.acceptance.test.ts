@@ -14,7 +14,6 @@ type Service = Readonly<{ target: 'api' | 'hub'; bug?: string; api?: object; has
   Readonly<{ convictedBy?: never; finding?: never } | { convictedBy: readonly [string, ...string[]]; finding: RegExp }>;
 
 const environments = ['sim', 'docker'];
-const windowSeconds = 5;
 
 const kills = ['kill', 'kill:vanish', 'kill:move', 'kill:vanish-move', 'restart', 'crash', 'error'] as const;
 const stuck = /^INVALID: .*after all faults/;
@@ -95,7 +94,7 @@ async function inBoth(faults: readonly string[]): Promise<readonly string[]> {
 }
 
 async function answerOf(
-  { target, bug = 'none', api }: Service,
+  { target, bug = 'none', api, hasEachVariant }: Service,
   faults: readonly string[],
   environment: string,
 ): Promise<string> {
@@ -124,6 +123,8 @@ async function answerOf(
   };
   writeFileSync(join(folder.path, 'compose.yaml'), JSON.stringify(compose));
   writeFileSync(join(folder.path, 'news.yaml'), JSON.stringify(definition));
+  // Many restarts in a row delay the schedule, which then shortens the time in which the service can reconnect.
+  const windowSeconds = hasEachVariant ? 7 : 5;
   const options = [
     ['--system', join(folder.path, 'news.yaml'), '--store', join(folder.path, 'store')],
     ['--environment', environment, '--seed', '1'],
