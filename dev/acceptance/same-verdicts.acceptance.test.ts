@@ -10,7 +10,13 @@ import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
 import { baseImage } from '../../harness/environments/docker/system-image.ts';
 
 /** The faults hit `target`. Each one in `convictedBy` gets a run, whose answer has to match `finding`. All others share a valid run. */
-type Service = Readonly<{ target: 'api' | 'hub'; bug?: string; api?: object; hasEachVariant?: true }> &
+type Service = Readonly<{
+  target: 'api' | 'hub';
+  bug?: string;
+  api?: object;
+  hasEachVariant?: true;
+  windowSeconds?: number;
+}> &
   Readonly<{ convictedBy?: never; finding?: never } | { convictedBy: readonly [string, ...string[]]; finding: RegExp }>;
 
 const environments = ['sim', 'docker'];
@@ -26,7 +32,8 @@ const sysctls = {
 const storingIn = (FOLDERS: string): object => ({ environment: { FOLDERS } });
 
 const services: Readonly<Record<string, Service>> = {
-  correct: { target: 'api', hasEachVariant: true },
+  // Many restarts in a row delay the schedule, which then shortens the time in which the service can reconnect.
+  correct: { target: 'api', hasEachVariant: true, windowSeconds: 7 },
   'correct caller': { target: 'hub' },
   'keepalive by sysctls': { target: 'hub', bug: 'patient', api: { sysctls } },
   'data in each kind of volume': {
@@ -35,7 +42,14 @@ const services: Readonly<Record<string, Service>> = {
   },
   'pid file': { target: 'api', bug: 'pid', convictedBy: kills, finding: /^INVALID: .*another server/ },
   'no keepalive': { target: 'hub', bug: 'deaf', convictedBy: ['kill:vanish', 'kill:vanish-move'], finding: stuck },
-  'keepalive alone': { target: 'hub', bug: 'talkative', convictedBy: ['kill:vanish-move'], finding: stuck },
+  // It notices a restarted hub only when TCP sends its question again, which may be 7 s after the kill.
+  'keepalive alone': {
+    target: 'hub',
+    bug: 'talkative',
+    windowSeconds: 8,
+    convictedBy: ['kill:vanish-move'],
+    finding: stuck,
+  },
   'cached address': { target: 'hub', bug: 'cached', convictedBy: ['kill:move', 'kill:vanish-move'], finding: stuck },
   'one connection': { target: 'hub', bug: 'loyal', convictedBy: [...kills, 'stop', 'recreate'], finding: stuck },
   'data beside the volume': { target: 'api', api: storingIn('/beside'), convictedBy: ['recreate'], finding: lost },
@@ -94,7 +108,7 @@ async function inBoth(faults: readonly string[]): Promise<readonly string[]> {
 }
 
 async function answerOf(
-  { target, bug = 'none', api, hasEachVariant }: Service,
+  { target, bug = 'none', api, windowSeconds = 5 }: Service,
   faults: readonly string[],
   environment: string,
 ): Promise<string> {
@@ -123,8 +137,6 @@ async function answerOf(
   };
   writeFileSync(join(folder.path, 'compose.yaml'), JSON.stringify(compose));
   writeFileSync(join(folder.path, 'news.yaml'), JSON.stringify(definition));
-  // Many restarts in a row delay the schedule, which then shortens the time in which the service can reconnect.
-  const windowSeconds = hasEachVariant ? 7 : 5;
   const options = [
     ['--system', join(folder.path, 'news.yaml'), '--store', join(folder.path, 'store')],
     ['--environment', environment, '--seed', '1'],
