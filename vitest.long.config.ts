@@ -45,7 +45,7 @@ const clusters = ['**/*.{process,docker}.long.test.ts'];
 const paced = [
   'cli/{documented-definitions,long-run,mutants,quorum/break,search/play}',
   'cluster-node/{large-values,system/replay/nodes/broken-protocol}',
-  'harness/injectors/clock/{clocks-in-containers,patched-clocks}',
+  'harness/injectors/clock/{clocks-in-containers,clocks-of-processes,patched-clocks}',
 ].map((name) => `${name}.long.test.ts`);
 
 /** Files of `npm test` that multiply their random cases by `inject('effort')`. */

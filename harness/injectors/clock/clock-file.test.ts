@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -20,21 +20,30 @@ describe('the clock file', () => {
   });
 
   test('always includes a rate, because the library would otherwise keep the previous one', () => {
-    file.turn({ kind: 'offset', offsetMs: -1_250 }, 9_000);
+    file.turn({ kind: 'offset', offsetMs: -1_250 }, () => 9_000);
     expect(content()).toBe('-1.250000 x1\n');
-    file.turn({ kind: 'offset', offsetMs: 0 }, 9_000);
+    file.turn({ kind: 'offset', offsetMs: 0 }, () => 9_000);
     expect(content()).toBe('+0.000000 x1\n');
   });
 
   test('keeps the clock time continuous when the rate changes, including back to 1', () => {
-    file.turn({ kind: 'rate', rate: 1.1 }, 10_100);
+    file.turn({ kind: 'rate', rate: 1.1 }, () => 10_100);
     expect(content()).toBe('-1.000000 x1.1\n');
-    file.turn({ kind: 'rate', rate: 1 }, 14_900);
+    file.turn({ kind: 'rate', rate: 1 }, () => 14_900);
     expect(content()).toBe('+0.500000 x1\n');
   });
 
+  test('has its successor on the disk before the age for a new rate is read', () => {
+    const sizes: number[] = [];
+    file.turn({ kind: 'rate', rate: 0.9 }, () => {
+      sizes.push(statSync(`${file.path}.new`).size);
+      return 900;
+    });
+    expect([sizes, content()]).toEqual([[1], '+0.100000 x0.9\n']);
+  });
+
   test('is the only file in its directory after every change', () => {
-    file.turn({ kind: 'offset', offsetMs: 200 }, 0);
+    file.turn({ kind: 'offset', offsetMs: 200 }, () => 0);
     expect(readdirSync(dirname(file.path))).toEqual(['faketime']);
   });
 });

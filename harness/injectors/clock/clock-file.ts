@@ -28,21 +28,21 @@ export class ClockFile {
     this.#write(this.#setting);
   }
 
-  /** Sets the clocks from now on. `ageMs`: the time since the node's process began. */
-  turn(setting: ClockSetting, ageMs: number): void {
-    this.#write(
-      setting.kind === 'offset'
-        ? { offsetMs: setting.offsetMs, rate: 1 }
-        : changeRate(this.#setting, { rate: setting.rate, ageMs }),
-    );
+  /** Sets the clocks from now on. `ageMs` tells the time since the node's process began. */
+  turn(setting: ClockSetting, ageMs: () => number): void {
+    if (setting.kind === 'offset') return this.#write({ offsetMs: setting.offsetMs, rate: 1 });
+    // A lower rate that takes effect late sets the clocks back. To rename a file that is not yet on a busy disk can take seconds,
+    // so the file gets its place there before the age is read.
+    writeFileSync(`${this.path}.new`, '\n', { flush: true });
+    this.#write(changeRate(this.#setting, { rate: setting.rate, ageMs: ageMs() }), 'r+');
   }
 
-  #write(setting: FileSetting): void {
+  #write(setting: FileSetting, flag: 'w' | 'r+' = 'w'): void {
     this.#setting = setting;
     const { offsetMs, rate } = setting;
     const sign = offsetMs < 0 ? '-' : '+';
     // Without a rate the library would keep the last one.
-    writeFileSync(`${this.path}.new`, `${sign}${(Math.abs(offsetMs) / 1000).toFixed(6)} x${rate}\n`);
+    writeFileSync(`${this.path}.new`, `${sign}${(Math.abs(offsetMs) / 1000).toFixed(6)} x${rate}\n`, { flag });
     renameSync(`${this.path}.new`, this.path);
   }
 }

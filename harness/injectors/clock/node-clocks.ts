@@ -50,7 +50,7 @@ export class NodeClocks {
         `${this.#node} was started without a library that can change its clocks.`,
       );
     }
-    this.#file.turn(setting, performance.now() - this.#beganAtMs);
+    this.#file.turn(setting, () => performance.now() - this.#beganAtMs);
   }
 }
 
