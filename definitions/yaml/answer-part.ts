@@ -1,3 +1,4 @@
+import type { ErrorKind } from '#checker';
 import { orElse } from '#foundation';
 import { jsonWithDigits } from './json-with-digits.ts';
 
@@ -8,8 +9,8 @@ export type HttpAnswer = Readonly<{
   status: number;
   headers: Readonly<Record<string, string | readonly string[] | undefined>>;
   body: string;
-  /** Whether it is the last of too many redirects. */
-  isLoop?: boolean;
+  /** What a redirect means that was not followed. */
+  errorKind?: ErrorKind;
 }>;
 
 export const wholeBody: AnswerPart = { path: [], isBase64: false };

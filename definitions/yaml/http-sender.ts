@@ -1,3 +1,4 @@
+import type { ErrorKind } from '#checker';
 import type { ClusterNode } from '#interfaces';
 import { DefiniteFailure, NotConnected } from '../definition.ts';
 import type { HttpAnswer } from './answer-part.ts';
@@ -41,12 +42,13 @@ type Destination = Pick<HttpRequest, 'host' | 'port' | 'target'>;
 
 /** A redirect that leaves the cluster, and is not followed. */
 export class RedirectedAway extends DefiniteFailure {
-  readonly errorKind = 'not-leader';
+  readonly errorKind: ErrorKind;
   readonly redirect: number;
 
-  constructor(location: string, redirect: number) {
+  constructor(location: string, redirect: number, errorKind: ErrorKind) {
     super(`redirected to "${location}", which is not a node of the cluster`);
     this.redirect = redirect;
+    this.errorKind = errorKind;
   }
 }
 
@@ -136,9 +138,10 @@ export class HttpSender {
       // Servers also answer 302 and 303 after they have performed a write. Only the same request at another node is a clear redirect.
       const isToLeader = isElsewhere && pathOf(next) === pathOf(place);
       const mayBePerformed = kind === 'write' && (status === 303 || (status === 302 && !isToLeader));
-      if (redirect === redirectsMax) return { ...answer, isLoop: true };
-      if (mayBePerformed || (kind === 'own' && (isElsewhere || next === null))) return answer;
-      if (next === null) throw new RedirectedAway(location, status);
+      if (redirect === redirectsMax) return { ...answer, errorKind: 'answer' };
+      const errorKind = redirectKind(location, place);
+      if (mayBePerformed || (kind === 'own' && (isElsewhere || next === null))) return { ...answer, errorKind };
+      if (next === null) throw new RedirectedAway(location, status, errorKind);
       place = next;
     }
   }
@@ -155,6 +158,12 @@ export class HttpSender {
     const found = this.#routes.nodes.find(url.hostname, port);
     return found === null ? null : { host: found.node.address, port: found.port, target };
   }
+}
+
+/** A follower asks for the same request at its leader. Another path may as well be a page about an error. */
+function redirectKind(location: string, { target }: Destination): ErrorKind {
+  const asked = new URL(`http://node${target}`);
+  return URL.parse(location, asked.href)?.pathname === asked.pathname ? 'not-leader' : 'maybe-follower';
 }
 
 function pathOf({ target }: Destination): string {

@@ -217,6 +217,17 @@ test.each([
 });
 
 test.each([
+  [307, 'http://leader.invalid{path}', 'not-leader'],
+  [302, 'http://leader.invalid{path}', 'not-leader'],
+  [307, 'http://status.invalid/outage', 'maybe-follower'],
+  [302, '/setup', 'maybe-follower'],
+  [307, '{path}', 'answer'],
+])('a write that is redirected with %i to %s has an error of the kind %s', async (status, location, errorKind) => {
+  const { perform } = await cluster(plain, ({ path }) => [status, '', { location: location.replace('{path}', path) }]);
+  expect(await perform('write', 1)).toMatchObject({ errorKind });
+});
+
+test.each([
   ['', 'not the leader', 'maybe-follower'],
   ['', 'moved to n1', 'maybe-follower'],
   ['', 'the index of n2 was moved', 'answer'],

@@ -326,7 +326,7 @@ export class HttpSession implements WitnessedSession {
     throw Object.assign(fail.includes(status) ? new DefiniteFailure(text) : new Error(text), {
       status,
       answerText: this.lastAnswer,
-      ...(answer.isLoop === true && { errorKind: 'answer' }),
+      errorKind: answer.errorKind,
       ...(isOfFollower(answer, notLeader) && { errorKind: 'not-leader' }),
     });
   }

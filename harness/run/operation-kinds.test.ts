@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { WorkloadDefinition } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { type TimedCall, timedHistory } from '../judge/testing/timed-history.ts';
@@ -133,6 +133,46 @@ test.each([
   expect(lostIn('shop', [...served, ...refused, { at: 31.5, f: 'order', node: 'n1' }])).toEqual(lost);
   // If all nodes refuse, no leader is left.
   expect(lostIn('shop', [...served, ...failing('order', { type: 'info', errorKind })])).toEqual(['order: proved']);
+});
+
+describe('after two nodes have served an operation', () => {
+  const served = (f: string): readonly TimedCall[] => [
+    ...['n1', 'n2'].map((node) => ({ at: 1, f, node })),
+    ...[10.5, 31.5].map((at) => ({ at, f, node: 'n1' })),
+  ];
+  const answer = { f: 'order', type: 'fail', error: 'sold out', errorKind: 'answer' } as const;
+  const atSecond = failing('order', { ...answer, node: 'n2' });
+
+  test.each<[string, readonly TimedCall[], readonly string[]]>([
+    ['is new', atSecond, ['order through n2: may-fail']],
+    ['came before the faults too', [{ ...answer, at: 2 }, ...atSecond], []],
+    ['later comes from the other node too', [...atSecond, { ...answer, at: 32 }], []],
+    ['lasts for only 5 s', atSecond.slice(0, 6), []],
+    ['is in a history of an earlier release', failing('order', { node: 'n2' }), []],
+    [
+      'interrupts its refusals',
+      [...failing('order', { type: 'info', node: 'n2' }), { ...answer, node: 'n2', at: 20.5 }],
+      ['order through n2: few-attempts'],
+    ],
+  ])('the only answer of one of them %s', (_, calls, lost) => {
+    expect(lostIn('shop', [...served('order'), ...calls])).toEqual(lost);
+  });
+
+  test.each([
+    ['shop', 'order'],
+    ['unique-ids', 'generate'],
+  ])('%s: only a declared follower may go on to refuse it', (workload, f) => {
+    const lostWith = (errorKind: 'maybe-follower' | 'not-leader'): readonly string[] =>
+      lostIn(workload, [...served(f), ...failing(f, { node: 'n2', errorKind })]);
+    expect(lostWith('maybe-follower')).toEqual([`${f} through n2: may-follow`]);
+    expect(lostWith('not-leader')).toEqual([]);
+  });
+
+  test('a last timeout does not accuse a node that sounded like a follower', () => {
+    const refused = failing('order', { type: 'info', node: 'n2', errorKind: 'maybe-follower' });
+    const last = { at: 32, f: 'order', type: 'info', node: 'n2', errorKind: 'timeout' } as const;
+    expect(lostIn('shop', [...served('order'), ...refused, last])).toEqual(['order through n2: may-follow']);
+  });
 });
 
 test('the success of one kind says nothing about another', () => {

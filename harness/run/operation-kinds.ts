@@ -36,7 +36,9 @@ type Kind = {
   /** The failures after the final heal and after its last success, and those of them that no state of the data explains. */
   failures?: FailureStreak | undefined;
   refusals?: FailureStreak | undefined;
-  /** Of a custom operation, the same through each node that served it before the first fault. */
+  /** Whether one of these failures sounded like a follower's. */
+  mayFollow?: boolean;
+  /** Of a workload that is custom or has no final reads, the same through each node that served it before the first fault. */
   readonly ofNodes: Map<string, Kind>;
 };
 
@@ -83,9 +85,7 @@ export class OperationKinds {
   }
 
   get lost(): readonly LostKind[] {
-    return this.#expected.flatMap(
-      (whole) => lossOf(whole, this.#nodes.length) ?? equalNodes(whole).flatMap((kind) => lossAtNode(kind) ?? []),
-    );
+    return this.#expected.flatMap((whole) => lossOf(whole, this.#nodes.length) ?? lossesAtNodes(whole));
   }
 
   /** A kind that only failed before the faults is one that the system does not offer. */
@@ -136,25 +136,35 @@ export class OperationKinds {
     const error = status === null ? null : worseStatus(status, kind);
     if (began === 'after' && error !== null) follow(kind, [invoke, { ...end, error }], 'unclear', excusedUntilNs);
     else if (began === 'after') follow(kind, [invoke, end], works ? null : failure, excusedUntilNs);
-    if (part.isCustom === true && this.#objects !== null) this.#takeAtNode(kind, [invoke, end], moment);
+    if (this.#objects === null) return;
+    if (part.isCustom === true) this.#takeAtNode(kind, [invoke, end], moment);
+    else if (part.kept === undefined && part.holdsLocks !== true)
+      this.#takeAtNode(kind, [invoke, end], moment, 'only of followers');
   }
 
-  /** Only a refusal counts against one node, because a node with another answer works. */
+  /** `errors`: those that count. For a bundled workload without final reads, `Outages` judges all that do not sound like a follower's. */
   #takeAtNode(
-    { name, f, ofNodes }: Kind,
+    { name, f, ofNodes, usualErrors }: Kind,
     [invoke, end]: readonly [Op, Op],
     { began, isServed, excusedUntilNs }: Moment,
+    errors: 'all' | 'only of followers' = 'all',
   ): void {
     const { node = '' } = invoke;
     // The client may have gone on to another node.
     const isOwn = (end.answeredBy ?? node) === node;
     if (began === 'before' && isServed && isOwn && !ofNodes.has(node))
-      ofNodes.set(node, { ...blankKind(`${name} through ${node}`, f), hasWorked: true });
+      ofNodes.set(node, { ...blankKind(`${name} through ${node}`, f), hasWorked: true, isBack: errors !== 'all' });
     const kind = ofNodes.get(node);
-    const isRefused = !isServed && isOwn && !mayBeOfData(end);
-    if (began === 'before' && isRefused) kind?.usualErrors.add(this.#wording(end));
-    if (began === 'after' && kind !== undefined)
-      follow(kind, [invoke, end], isRefused && end.errorKind !== 'not-leader' ? 'refusal' : null, excusedUntilNs);
+    const hasFailed = !isServed && isOwn;
+    if (began === 'before' && hasFailed && !mayBeOfData(end)) kind?.usualErrors.add(this.#wording(end));
+    if (began !== 'after' || kind === undefined) return;
+    const mayFollow = end.errorKind === 'maybe-follower';
+    const counts = hasFailed && (errors === 'all' || mayFollow);
+    const failure = counts ? failureAtNode(end, usualErrors.has(this.#wording(end))) : null;
+    kind.mayFollow = failure !== null && (mayFollow || kind.mayFollow === true);
+    // A node that gives any other answer is not stuck.
+    if (failure === 'unclear') kind.refusals = undefined;
+    follow(kind, [invoke, end], failure, excusedUntilNs);
   }
 
   #kindOf(part: Workload, invoke: Op): Kind {
@@ -229,10 +239,25 @@ function lossOf({ name, f, hasWorked, isBack, failures, refusals }: Kind, nodeCo
   return { ...(refused ?? outageOf(failures)), name, f, doubt: hasWorked ? doubt : 'never-worked' };
 }
 
-/** Words neither show that a node is a follower, nor that it is broken. */
-function lossAtNode(kind: Kind): LostKind | null {
-  const loss = lossOf(kind, 1);
-  return loss?.lastErrorKind === 'maybe-follower' ? { ...loss, doubt: 'may-follow' } : loss;
+/** Null: the node works. `isUsual`: the error also came before the faults. Earlier releases, which have no `errorKind`, count only refusals. */
+function failureAtNode(end: Op, isUsual: boolean): Failure | null {
+  if (end.errorKind === 'not-leader') return null;
+  if (!mayBeOfData(end)) return 'refusal';
+  if (isUsual || end.errorKind === undefined) return null;
+  return end.errorKind === 'maybe-follower' ? 'refusal' : 'unclear';
+}
+
+/** An answer that the data may explain, such as "sold out", only counts against a node if it lasts, and another node does not give it. */
+function lossesAtNodes(whole: Kind): readonly LostKind[] {
+  const nodes = equalNodes(whole);
+  const isAnyServing = nodes.some(({ isBack, failures }) => isBack && failures === undefined);
+  return nodes
+    .filter(({ failures, refusals }) => refusals !== undefined || (isAnyServing && longOutage(failures) !== null))
+    .flatMap((kind) => {
+      const loss = lossOf(kind, 1);
+      // Words neither show that a node is a follower, nor that it is broken.
+      return loss === null ? [] : { ...loss, doubt: kind.mayFollow === true ? 'may-follow' : loss.doubt };
+    });
 }
 
 function mayBeOfData({ type, refusedBy = type === 'fail' ? 'value' : 'node' }: Op): boolean {
