@@ -51,7 +51,7 @@ export const errorKinds = ['not-leader', 'maybe-follower', 'answer', 'timeout', 
 
 /**
  * - `not-leader`: the node works, and leaves the request to another one.
- * - `maybe-follower`: only the words of the error suggest that, or a redirect to another path.
+ * - `maybe-follower`: only the words of the error suggest that, or a redirect that may lead to a page about an error.
  * - `answer`: any other error that the node has sent.
  * - `timeout`, `closed`, `unsent`: there was no response, because the time was up, the connection ended, or none was made.
  * - `unknown`: the client does not tell.

@@ -139,8 +139,10 @@ export class HttpSender {
       const isToLeader = isElsewhere && pathOf(next) === pathOf(place);
       const mayBePerformed = kind === 'write' && (status === 303 || (status === 302 && !isToLeader));
       if (redirect === redirectsMax) return { ...answer, errorKind: 'answer' };
-      const errorKind = redirectKind(location, place);
-      if (mayBePerformed || (kind === 'own' && (isElsewhere || next === null))) return { ...answer, errorKind };
+      const leavesNode = isElsewhere || next === null;
+      // A follower asks for the same request at its leader. Any other place may as well be a page about an error.
+      const errorKind = leavesNode && keepsPath(location, place) ? 'not-leader' : 'maybe-follower';
+      if (mayBePerformed || (kind === 'own' && leavesNode)) return { ...answer, errorKind };
       if (next === null) throw new RedirectedAway(location, status, errorKind);
       place = next;
     }
@@ -160,10 +162,9 @@ export class HttpSender {
   }
 }
 
-/** A follower asks for the same request at its leader. Another path may as well be a page about an error. */
-function redirectKind(location: string, { target }: Destination): ErrorKind {
+function keepsPath(location: string, { target }: Destination): boolean {
   const asked = new URL(`http://node${target}`);
-  return URL.parse(location, asked.href)?.pathname === asked.pathname ? 'not-leader' : 'maybe-follower';
+  return URL.canParse(location, asked.href) && new URL(location, asked).pathname === asked.pathname;
 }
 
 function pathOf({ target }: Destination): string {

@@ -221,6 +221,7 @@ test.each([
   [302, 'http://leader.invalid{path}', 'not-leader'],
   [307, 'http://status.invalid/outage', 'maybe-follower'],
   [302, '/setup', 'maybe-follower'],
+  [302, '{path}?error=1', 'maybe-follower'],
   [307, '{path}', 'answer'],
 ])('a write that is redirected with %i to %s has an error of the kind %s', async (status, location, errorKind) => {
   const { perform } = await cluster(plain, ({ path }) => [status, '', { location: location.replace('{path}', path) }]);

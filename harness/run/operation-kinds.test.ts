@@ -168,10 +168,14 @@ describe('after two nodes have served an operation', () => {
     expect(lostWith('not-leader')).toEqual([]);
   });
 
-  test('a last timeout does not accuse a node that sounded like a follower', () => {
-    const refused = failing('order', { type: 'info', node: 'n2', errorKind: 'maybe-follower' });
-    const last = { at: 32, f: 'order', type: 'info', node: 'n2', errorKind: 'timeout' } as const;
-    expect(lostIn('shop', [...served('order'), ...refused, last])).toEqual(['order through n2: may-follow']);
+  test.each([
+    ['shop', 'order', 'maybe-follower', 'timeout', 32, 'may-follow'],
+    ['shop', 'order', 'answer', 'maybe-follower', 10.7, 'proved'],
+    ['unique-ids', 'generate', 'maybe-follower', 'answer', 20.5, 'may-follow'],
+  ] as const)('%s: if %s ends in %s, one %s at second %d changes nothing', (workload, f, usual, odd, at, doubt) => {
+    const failure = { f, type: 'info', node: 'n2' } as const;
+    const calls = [...served(f), ...failing(f, { ...failure, errorKind: usual }), { ...failure, at, errorKind: odd }];
+    expect(lostIn(workload, calls)).toEqual([`${f} through n2: ${doubt}`]);
   });
 });
 

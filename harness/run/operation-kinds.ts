@@ -36,8 +36,8 @@ type Kind = {
   /** The failures after the final heal and after its last success, and those of them that no state of the data explains. */
   failures?: FailureStreak | undefined;
   refusals?: FailureStreak | undefined;
-  /** Whether one of these failures sounded like a follower's. */
-  mayFollow?: boolean;
+  /** How many of these failures sounded like a follower's. */
+  followerErrors?: number;
   /** Of a workload that is custom or has no final reads, the same through each node that served it before the first fault. */
   readonly ofNodes: Map<string, Kind>;
 };
@@ -159,9 +159,9 @@ export class OperationKinds {
     if (began === 'before' && hasFailed && !mayBeOfData(end)) kind?.usualErrors.add(this.#wording(end));
     if (began !== 'after' || kind === undefined) return;
     const mayFollow = end.errorKind === 'maybe-follower';
-    const counts = hasFailed && (errors === 'all' || mayFollow);
-    const failure = counts ? failureAtNode(end, usualErrors.has(this.#wording(end))) : null;
-    kind.mayFollow = failure !== null && (mayFollow || kind.mayFollow === true);
+    const failure = hasFailed ? failureAtNode(end, usualErrors.has(this.#wording(end))) : null;
+    if (failure !== null && errors !== 'all' && !mayFollow) return;
+    kind.followerErrors = failure === null ? 0 : (kind.followerErrors ?? 0) + Number(mayFollow);
     // A node that gives any other answer is not stuck.
     if (failure === 'unclear') kind.refusals = undefined;
     follow(kind, [invoke, end], failure, excusedUntilNs);
@@ -253,11 +253,15 @@ function lossesAtNodes(whole: Kind): readonly LostKind[] {
   const isAnyServing = nodes.some(({ isBack, failures }) => isBack && failures === undefined);
   return nodes
     .filter(({ failures, refusals }) => refusals !== undefined || (isAnyServing && longOutage(failures) !== null))
-    .flatMap((kind) => {
-      const loss = lossOf(kind, 1);
-      // Words neither show that a node is a follower, nor that it is broken.
-      return loss === null ? [] : { ...loss, doubt: kind.mayFollow === true ? 'may-follow' : loss.doubt };
-    });
+    .flatMap((kind) => lossAtNode(kind) ?? []);
+}
+
+/** Words neither show that a node is a follower, nor that it is broken. A few of them, as from a node that starts, excuse no later errors. */
+function lossAtNode(kind: Kind): LostKind | null {
+  const loss = lossOf(kind, 1);
+  if (loss === null) return null;
+  const mayFollow = loss.lastErrorKind === 'maybe-follower' || 2 * (kind.followerErrors ?? 0) >= loss.attempts;
+  return mayFollow ? { ...loss, doubt: 'may-follow' } : loss;
 }
 
 function mayBeOfData({ type, refusedBy = type === 'fail' ? 'value' : 'node' }: Op): boolean {
