@@ -17,6 +17,8 @@ export type LostKind = Outage &
     name: string;
     f: string;
     request?: string;
+    /** The node that has lost it, if others have not. */
+    node?: string | undefined;
     doubt: 'may-fail' | 'few-attempts' | 'never-worked' | 'may-follow' | null;
   }>;
 
@@ -261,7 +263,7 @@ function lossAtNode(kind: Kind): LostKind | null {
   const loss = lossOf(kind, 1);
   if (loss === null) return null;
   const mayFollow = loss.lastErrorKind === 'maybe-follower' || 2 * (kind.followerErrors ?? 0) >= loss.attempts;
-  return mayFollow ? { ...loss, doubt: 'may-follow' } : loss;
+  return { ...loss, node: loss.nodes[0], doubt: mayFollow ? 'may-follow' : loss.doubt };
 }
 
 function mayBeOfData({ type, refusedBy = type === 'fail' ? 'value' : 'node' }: Op): boolean {

@@ -169,6 +169,22 @@ test('a stuck cluster shows the lines that repeat, and a wait for a lock is no p
   expect(violations).toMatchObject([{ kind: 'stuck', place: null }]);
 });
 
+test('the trouble of one node begins after its own last success, while others go on', () => {
+  const outage = { forMs: 20_000, attempts: 30, nodes: ['n2'], lastError: '' };
+  const lostKinds = [{ ...outage, name: 'write through n2', f: 'write', node: 'n2', doubt: null }];
+  const cause = causeIn({
+    faults: [[2, { kind: 'kill', nodes: ['n2'] }]],
+    answers: [
+      [1, 'n2'],
+      [4, 'n2', 'damaged'],
+      [25, 'n1'],
+      [26, 'n2', 'damaged'],
+    ],
+    outages: { lostKinds, withoutWrites: null, silentNodes: [], isSimulated: true },
+  });
+  expect(JSON.stringify(cause)).toContain('It began between 1.00 s and 4.00 s');
+});
+
 test('the lines of a log count only until the end of a stop', () => {
   const stop = { forMs: 20_000, attempts: 2, nodes: ['n1'], lastError: '', faults: [], doubt: null };
   const lines = (text: string, seconds: readonly number[]) => seconds.map((second) => [second, text] as const);

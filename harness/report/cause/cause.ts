@@ -233,8 +233,10 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
   }
   const [lost] = verdict === 'valid' ? [] : lostKindsIn(facts, verdict);
   const isSilent = silent !== undefined && has('silentNode');
-  if (lost !== undefined && (verdict === 'invalid' || !isSilent))
-    return writeTrouble(lostKindText(lost), course, ({ f, final }) => f === lost.f && final !== true);
+  if (lost !== undefined && (verdict === 'invalid' || !isSilent)) {
+    const isLost = ({ f, final, node }: Op): boolean => f === lost.f && final !== true && node === (lost.node ?? node);
+    return writeTrouble(lostKindText(lost), course, isLost);
+  }
   if (isSilent) return silenceTrouble(silent, course);
   if (stop !== undefined && has('noWriteDuringFaults')) {
     const stopped = course.ops.findIndex(({ f }) => f === 'progress');
