@@ -1,6 +1,7 @@
 /**
  * The engine passes on each name that it does not know, such as that of a killed service. In a closed network nobody would answer, and a
- * correct program would hang for 20 seconds. Some engines would ask the name server of this machine instead.
+ * correct program would hang for 20 seconds. Some engines would ask the name server of this machine instead. Some with the fix for
+ * CVE-2024-29018 ask nobody from a closed network, and at once answer that the lookup has failed.
  */
 import type Docker from 'dockerode';
 import { OperatingError, waitUntil } from '#foundation';

@@ -26,6 +26,15 @@ const end = (word) => { console.log(word); process.exit(); };
 if (!gateway) end("closed");
 net.connect(${port}, Buffer.from(gateway, "hex").reverse().join("."), () => end("open")).on("error", () => end("closed"));`;
 
+/** It passes an unknown name on to the container's name servers, or refuses to do that in a closed network. */
+const engineResolver = '127.0.0.11';
+
+/** Prints the error for an unknown name. It is ETIMEOUT if the engine waits for a silent server, which it does for 4 s. */
+const lookUp = (servers: readonly string[]): string => `
+const resolver = new dns.Resolver({ timeout: 3000, tries: 1 });
+resolver.setServers(${JSON.stringify(servers)});
+resolver.resolve4("gone.invalid", ({ code }) => console.log(code));`;
+
 describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () => {
   test('lead to a server on their gateway if the definition allows it', async () => {
     await using _cluster = await start(true, { web: {} });
@@ -36,10 +45,11 @@ describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () =
     {
       await using cluster = await start(false, { web: { networks: ['back'] }, tool: { network_mode: 'host' } });
       await (await cluster.faults.inject({ kind: 'kill', variant: 'move', nodes: ['web'] }, never)).heal(never);
-      const both = (said: string): readonly object[] => [0, 1].map(() => ({ isInternal: true, said }));
+      const both = (said: unknown): readonly object[] => [0, 1].map(() => ({ isInternal: true, said }));
       expect(await inEachService(dialGateway)).toEqual(both('closed'));
-      const lookUp = 'dns.lookup("gone.invalid", ({ code }) => console.log(code))';
-      expect(await inEachService(() => lookUp)).toEqual(both('ENOTFOUND'));
+      expect(await inEachService((_, nameServers) => lookUp(nameServers))).toEqual(both('ENOTFOUND'));
+      const answer: unknown = expect.stringMatching(/^(ENOTFOUND|ESERVFAIL)$/);
+      expect(await inEachService(() => lookUp([engineResolver]))).toEqual(both(answer));
     }
     expect(await objectsOf(runId)).toEqual([]);
   });
@@ -73,8 +83,10 @@ async function start(reachesOutside: boolean, given: Readonly<Record<string, obj
   return new DockerEnvironment().start({ ...system, prepare: async () => {} }, { runId, directory, seed: 1 }, never);
 }
 
-/** Runs a program in each container. It gets the port of a server at the address of this machine in the container's network. */
-async function inEachService(programOf: (port: number) => string): Promise<readonly object[]> {
+/** Runs a program in each container. It gets the port of a server at the address of this machine in its network, and its name servers. */
+async function inEachService(
+  programOf: (port: number, nameServers: readonly string[]) => string,
+): Promise<readonly object[]> {
   const { docker } = await engineOrThrow();
   const containers = await docker.listContainers({ filters: { label: [label] } });
   return Promise.all(
@@ -84,7 +96,8 @@ async function inEachService(programOf: (port: number) => string): Promise<reado
       expect(host).toBeDefined();
       await using mock = createServer((socket) => socket.destroy()).listen(0, host);
       await once(mock, 'listening');
-      const program = programOf((mock.address() as AddressInfo).port);
+      const { HostConfig } = await docker.getContainer(Id).inspect();
+      const program = programOf((mock.address() as AddressInfo).port, HostConfig.Dns ?? []);
       const said = await runInContainer(docker.getContainer(Id), `node -e '${program}'`, {});
       return { isInternal: Internal, said: said.trim() };
     }),
