@@ -9,7 +9,7 @@ export type HttpAnswer = Readonly<{
   status: number;
   headers: Readonly<Record<string, string | readonly string[] | undefined>>;
   body: string;
-  /** What a redirect means that was not followed. */
+  /** The meaning of a redirect that was not followed. */
   errorKind?: ErrorKind;
 }>;
 

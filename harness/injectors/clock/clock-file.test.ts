@@ -33,7 +33,7 @@ describe('the clock file', () => {
     expect(content()).toBe('+0.500000 x1\n');
   });
 
-  test('has its successor on the disk before the age for a new rate is read', () => {
+  test('creates its next version before it reads the age for a new rate', () => {
     const sizes: number[] = [];
     file.turn({ kind: 'rate', rate: 0.9 }, () => {
       sizes.push(statSync(`${file.path}.new`).size);
