@@ -74,6 +74,16 @@ def test_a_second_thread_can_exec():
         equal(status_of(fork(crowd)), 8)
 
 
+def test_the_exec_of_a_second_thread_can_take_real_time():
+    """The thread has already lost its id while the kernel frees the memory. Some ticks of the watchdog fall into that time."""
+    def large():
+        memory = b'x' * 100_000_000
+        thread(os.execv, '/bin/sh', ['sh', '-c', 'exit 8']).join()
+
+    for _ in range(25):
+        equal(status_of(fork(large)), 8)
+
+
 def test_a_failed_exec_leaves_the_threads():
     other = later(0.1, lambda: None)
     equal(error_of(os.execv, '/no/such/program', ['x']), 'ENOENT')
