@@ -1,13 +1,15 @@
 /** Docker is the judge of the simulator: a service gets the same verdict from both, with each fault. news.py describes the bugs. */
-import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, test, vi } from 'vitest';
+import { describe, vi } from 'vitest';
 import { faultSource, namedFaults } from '#nemesis';
+import { beginOnCalmMachine } from '../../cli/testing/calm-machine.ts';
 import { canPlan, nodeForms, systemOf } from '../../cli/testing/planned-features.ts';
-import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
 import { baseImage } from '../../harness/environments/docker/system-image.ts';
+import { test } from './testing/acceptance-test.ts';
+import { ballotproof } from './testing/ballotproof.ts';
+import type { Shell } from './testing/shell.ts';
 
 /** The faults hit `target`. Each one in `convictedBy` gets a run, whose answer has to match `finding`. All others share a valid run. */
 type Service = Readonly<{
@@ -32,8 +34,9 @@ const sysctls = {
 const storingIn = (FOLDERS: string): object => ({ environment: { FOLDERS } });
 
 const services: Readonly<Record<string, Service>> = {
-  // Many restarts in a row delay the schedule, which then shortens the time in which the service can reconnect.
-  correct: { target: 'api', hasEachVariant: true, windowSeconds: 7 },
+  // Many restarts in a row delay the schedule, which then leaves only a quarter of a window between two faults.
+  // That has to outlast the timeout of an operation, and the second in which the service reconnects.
+  correct: { target: 'api', hasEachVariant: true, windowSeconds: 12 },
   'correct caller': { target: 'hub' },
   'keepalive by sysctls': { target: 'hub', bug: 'patient', api: { sysctls } },
   'data in each kind of volume': {
@@ -75,10 +78,11 @@ const variants = await inBoth(
   }),
 );
 
-// An outage on a busy machine is no proof.
 vi.setConfig({ maxConcurrency: 3 });
 
-describe.concurrent('Docker and the simulator', { tags: ['simulator', 'docker', 'compose'] }, () => {
+// Simulations fill the cores, so none of them runs beside the containers.
+describe.each(environments)('%s', { tags: ['simulator', 'docker', 'compose'] }, (environment) => {
+  if (environment === 'docker') beginOnCalmMachine();
   for (const [name, service] of Object.entries(services)) {
     const { convictedBy = [], finding = /^INVALID/, hasEachVariant } = service;
     const others = (hasEachVariant ? variants : kinds).filter((fault) => !convictedBy.some((one) => one === fault));
@@ -87,9 +91,8 @@ describe.concurrent('Docker and the simulator', { tags: ['simulator', 'docker', 
       ...convictedBy.map((fault) => ({ title: `fails with ${fault}`, faults: [fault], answer: finding })),
     ];
     for (const { title, faults, answer } of cells) {
-      test(`${name}: ${title}`, async ({ expect }) => {
-        for (const environment of environments)
-          expect.soft(await answerOf(service, faults, environment), environment).toMatch(answer);
+      test.concurrent(`${name}: ${title}`, async ({ expect, shell }) => {
+        expect(await answerOf(shell, service, faults, environment)).toMatch(answer);
       });
     }
   }
@@ -108,11 +111,11 @@ async function inBoth(faults: readonly string[]): Promise<readonly string[]> {
 }
 
 async function answerOf(
+  shell: Shell,
   { target, bug = 'none', api, windowSeconds = 5 }: Service,
   faults: readonly string[],
   environment: string,
 ): Promise<string> {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-same-verdicts-'));
   const context = join(import.meta.dirname, '../../cli/testing/news');
   const common = { build: { context, args: { BASE: await baseImage(await engineOrThrow()) } }, ...storingIn('/named') };
   const compose = {
@@ -135,10 +138,10 @@ async function answerOf(
     fail: [500],
     register: { read: 'GET /kv/{key}', write: 'PUT /kv/{key}/{value}' },
   };
-  writeFileSync(join(folder.path, 'compose.yaml'), JSON.stringify(compose));
-  writeFileSync(join(folder.path, 'news.yaml'), JSON.stringify(definition));
+  writeFileSync(join(shell.directory, 'compose.yaml'), JSON.stringify(compose));
+  writeFileSync(join(shell.directory, 'news.yaml'), JSON.stringify(definition));
   const options = [
-    ['--system', join(folder.path, 'news.yaml'), '--store', join(folder.path, 'store')],
+    ['--system', join(shell.directory, 'news.yaml'), '--store', shell.storeDirectory],
     ['--environment', environment, '--seed', '1'],
     // A valid run needs a read and a write between any two faults, which may be only a second apart. So the clients have to send
     // enough operations in that time, and must not spend it waiting for an answer that the last fault has lost.
@@ -146,6 +149,6 @@ async function answerOf(
     ['--nemesis', faults.map((fault) => `${fault}@${target}`).join()],
     ['--nemesis-interval', String(windowSeconds), '--time-limit', String(windowSeconds * faults.length)],
   ];
-  const { stdout, stderr } = await startBallotproof('run', 'register', ...options.flat()).ended;
+  const { stdout, stderr } = await ballotproof(shell, ['run', 'register', ...options.flat()]);
   return stdout || stderr;
 }
