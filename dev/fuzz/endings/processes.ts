@@ -1,20 +1,19 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { orElse } from '#foundation';
 
-/** A living process, with its command line. */
+/** A process, with its command line. That is empty while the process ends, and for a moment during an exec. */
 export type Process = Readonly<{ pid: number; command: string }>;
 
 /** All processes that a case has started, the newest first. Its pid namespace has no others, except this one and its shell. */
 export function processes(): readonly Process[] {
   return readdirSync('/proc')
     .map(Number)
-    .filter((pid) => pid > process.pid)
+    .filter((pid) => pid > 1 && pid !== process.pid)
     .toSorted((one, other) => other - one)
     .map((pid) => ({
       pid,
       command: orElse(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'), '').replaceAll('\0', ' '),
-    }))
-    .filter(({ command }) => command !== '');
+    }));
 }
 
 /** The supervisors of simulations. */
