@@ -47,7 +47,7 @@ export {
   largestFastCrashes,
   toLamport,
 } from './lamport.ts';
-export type { QuorumModel, Rounds, Settable } from './model.ts';
+export type { Picks, QuorumModel, Rounds, Settable } from './model.ts';
 export { nearestSafeSettings, smallestClassic, smallestFast } from './nearest-safe-settings.ts';
 export { nearestSafeSystem } from './nearest-safe-system.ts';
 export { fullNodeSet, type NodeSet, nodeSetNodesMax, nodeSetSize } from './node-set.ts';

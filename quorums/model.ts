@@ -10,10 +10,18 @@ export type Rounds = 'owned' | 'elected';
  */
 export type Settable = 'sizes' | 'weights' | 'members';
 
+/**
+ * How a new leader picks among the values that it hears of from a fast round. `threshold`: a value with at least L + F − N votes, by its
+ * own quorums, or else any value. `most-votes`: the value with the most votes, by its own weights.
+ */
+export type Picks = 'threshold' | 'most-votes';
+
 /** What the software does with its quorums. Safety, the rules that apply, the controls and the steps of a change follow from it. */
 export type QuorumModel = Readonly<{
   /** Absent: not stated. The calculation is then that for owned rounds, and answers warn wherever elections would need more. */
   rounds?: Rounds;
   /** Absent: not stated, so any quorums are passed on to the nodes. */
   settable?: Settable;
+  /** Absent: not stated. If the safety of a change depends on it, answers name the condition. */
+  picks?: Picks;
 }>;

@@ -102,6 +102,10 @@ export const dataKeys: is.Shape = {
         'What an operator can set: the size of each quorum, the weights and groups of which a quorum has more than half, or only the members.',
         'With `weights` or `members`, `needs: majority` can take the place of `quorums`.',
       ),
+      picks: optional(
+        word('threshold', 'most-votes'),
+        'Which value a new leader picks after a fast round: one with at least L + F − N votes, or the one with the most votes.',
+      ),
     }),
     'What your software does with its quorums. It decides which quorums are safe, and how `quorum certify` tests and changes them.',
   ),

@@ -71,6 +71,8 @@ export type DefinitionData = Readonly<{
      * members. With `weights` or `members`, `needs: majority` can take the place of `quorums`.
      */
     settable?: 'sizes' | 'weights' | 'members';
+    /** Which value a new leader picks after a fast round: one with at least L + F − N votes, or the one with the most votes. */
+    picks?: 'threshold' | 'most-votes';
   }>;
   /** How `--nemesis quorum-change` gives the nodes new quorums: by restarting them one by one. */
   changeQuorums?: 'rolling-restart';
