@@ -43,7 +43,7 @@ import { clusterQuorums } from './quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumSettings, quorumsOfRun } from './quorums/declared-quorums.ts';
 import { planChangedNodes } from './quorums/plan-changed-nodes.ts';
 import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
-import { planRollingChange } from './quorums/plan-rolling-change.ts';
+import { asksForScenes, planRollingChange } from './quorums/plan-rolling-change.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { declaresMembers } from './roles/declared-roles.ts';
 import { planRoles } from './roles/plan-roles.ts';
@@ -96,7 +96,7 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
   changeTo: {
     group: 'Faults',
     flag: '--change-to <N/L/R/F or file>',
-    help: 'quorums to which the nodes of a definition change, even in number; makes quorum-change the default fault',
+    help: 'quorums to which the nodes of a definition change, even in number; makes quorum-change the default fault, and quorum:scenes plays on nodes with both',
     defaultText: 'random sizes that can run beside the first',
   },
 };
@@ -338,7 +338,7 @@ function refuseWrongClocks(workloads: readonly string[]): void {
 
 /** A window has two rolling restarts, so it is long. With other faults, the usual number of windows is needed for all of them. */
 function rollingDefaults({ nemesis = '' }: Given): RunRequest {
-  return nemesis.includes(',') ? {} : { nemesis: 'quorum-change', nemesisInterval: '30' };
+  return nemesis.includes(',') || asksForScenes(nemesis) ? {} : { nemesis: 'quorum-change', nemesisInterval: '30' };
 }
 
 /** Registers get new keys in each run. Other workloads would find data from earlier runs in the same containers. */

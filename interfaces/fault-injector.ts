@@ -59,6 +59,8 @@ export type QuorumsFault = Readonly<{
   isLeaderless?: boolean;
   /** Absent: the nodes change their quorums themselves, or an earlier release made the plan. */
   procedure?: ChangeProcedure;
+  /** The one node that restarts with the quorums, and all nodes of these. Absent: the whole cluster changes. */
+  only?: Readonly<{ node: string; members: readonly string[] }>;
 }>;
 
 /** How the nodes of a definition get other quorums. `nodes`: all that run afterwards. */

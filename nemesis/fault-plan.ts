@@ -7,6 +7,7 @@ import type { NamedQuorums } from './quorum/named-quorums.ts';
 import type { QuorumMoment } from './quorum/quorum-moment.ts';
 import { quorumStages } from './quorum/quorum-stages.ts';
 import { scenesOf } from './quorum/variant-scenes.ts';
+import type { MixedSettings } from './scenes/mixed-settings.ts';
 
 /**
  * A fault with all random choices that can be made in advance. Faults on the leader and along quorums get their nodes
@@ -95,6 +96,11 @@ export function plannedNeeds(
 /** Whether a window of the schedule plays scenes. */
 export function playsScenes(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
   return schedule.some(({ plan }, window) => plan.on === 'quorums' && scenesOf(plan, window) !== undefined);
+}
+
+/** The two settings of the scenes of a schedule. Undefined: it has no scenes on mixed nodes. */
+export function mixedSettingsOf(schedule: Parameters<typeof plannedNeeds>[0]): MixedSettings | undefined {
+  return schedule.flatMap(({ plan }) => (plan.on === 'quorums' && plan.scenes?.mixed) || [])[0];
 }
 
 /** Whether a window of the schedule gives nodes old data. */

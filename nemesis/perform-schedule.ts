@@ -17,6 +17,7 @@ import { OverlappingFaults } from './overlapping-faults.ts';
 import { NamedQuorums } from './quorum/named-quorums.ts';
 import { OldDataFault } from './quorum/old-data-fault.ts';
 import { scenesOf } from './quorum/variant-scenes.ts';
+import { mixedQuorums } from './scenes/mixed-settings.ts';
 import type { SceneDraws } from './scenes/scene.ts';
 import { SceneSeries } from './scenes/scene-series.ts';
 import type { SceneClients } from './scenes/scene-stage.ts';
@@ -159,6 +160,7 @@ class Performer {
     const { gate } = cluster;
     invariant(gate !== undefined && clients !== undefined, 'the plan has checked that scenes can be played');
     const isDecided = (): boolean => cluster.unexpectedExits().length > 0;
+    const both = draws.mixed && mixedQuorums(cluster.nodes, draws.mixed);
     const parts = {
       cluster,
       gate,
@@ -166,7 +168,7 @@ class Performer {
       signal,
       isDecided,
       isRealTime: this.#isRealTime,
-      quorums: this.#namedQuorums(),
+      quorums: both?.from.or(both.to) ?? this.#namedQuorums(),
     };
     const series = (this.#series ??= new SceneSeries({ ...parts, hasLeader: isLeaderless !== true }));
     const fault: QuorumFault = { kind: 'quorum', variant: choice.variant, stages: [] };

@@ -37,6 +37,13 @@ describe('the fast example in the simulator', { tags: ['simulator', 'python3'] }
     expect([status, wholeSummary(stdout)]).toEqual([1, expect.stringMatching(/acceptor rules: n\d, line \d+: /)]);
   });
 
+  test('scenes on nodes with two fast quorums convict nodes that pick by a threshold', async () => {
+    const scenes = '--nemesis quorum:scenes --nemesis-interval 2 --time-limit 4 --rate 10';
+    const command = `run register --quorums 5/3/3/5 --change-to 5/3/3/4 ${scenes}`;
+    const { status, stdout } = await simulate(command, wrong['pick by a threshold']);
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/the quorums N=5 L=3 R=3 F=4, and the others .* F=5/)]);
+  });
+
   test('a measurement notices nodes that ignore their classic quorum', async () => {
     const { status, stdout } = await simulate('quorum measure 3/2/2', ['args.quorums["classic"]', '1']);
     expect([status, stdout]).toEqual([

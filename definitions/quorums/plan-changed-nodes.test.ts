@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { prepareRun } from '#harness/plan';
 import type { ProcessStart } from '#interfaces';
+import { mixedSettingsOf } from '#nemesis';
 import { majorityOf } from '#quorums';
 import type { SystemDefinition } from '../definition.ts';
 import { brokenRules } from '../schema/key-rules.ts';
@@ -20,6 +21,7 @@ const members = {
   members: { remove: async () => true },
   quorumModel: { settable: 'members' },
 } as const;
+const scenes = { nemesis: 'quorum:scenes', environment: 'sim' };
 const of = (...nodes: readonly string[]): string => quorumsArgument(majorityOf(nodes));
 
 function open(keys: Partial<SystemDefinition>, asked: object) {
@@ -49,12 +51,21 @@ test('a node keeps its index when a node before it leaves', () => {
   expect(command('n2')).toBe('store 3 n1,n3,n4,n2 n1,n3,n4 /d');
 });
 
+test('scenes get both settings, unless the change has a fault of its own', () => {
+  const mixedIn = (nemesis: string) =>
+    mixedSettingsOf(open(sizes, { ...scenes, quorums: '4/3/3', changeTo: '3/2/2', nemesis }).plan.schedule);
+  expect(mixedIn('quorum:scenes')).toMatchObject({ from: { nodes: 4 }, to: { nodes: 3 }, members: ['n1', 'n2', 'n3'] });
+  expect(mixedIn('quorum:scenes,quorum-change')).toBeUndefined();
+});
+
 test.each([
   ['Change to 4/3/3 first', sizes, { changeTo: '5/3/3' }],
   ['need not share a node', sizes, { quorums: '3/2/3', changeTo: '5/3/4' }],
   ['keep their order', { ...sizes, quorums: of('a', 'b', 'c') }, { changeTo: of('a', 'c') }],
   ['n4 would join and n3 would leave at once', weights, { quorums: '3/2/2', changeTo: of('n1', 'n2', 'n4') }],
   ['adds or removes one node, not 2', members, { quorums: '3/2/2', changeTo: '5/3/3' }],
+  ['scenes need all nodes from the start', sizes, { changeTo: '4/3/3', ...scenes }],
+  ['they need "changeQuorums: rolling-restart"', members, { quorums: '4/3/3', changeTo: '3/2/2', ...scenes }],
   ['name the quorums before and after the change', members, { changeTo: '4/3/3' }],
 ])('a change is refused: %s', (message, keys, asked) => {
   expect(() => open(keys, asked)).toThrow(message);

@@ -33,11 +33,15 @@ export function planRollingChange(
 ): QuorumSystem | null {
   const { changeTo, nemesis = changeTo === undefined ? '' : 'quorum-change' } = asked;
   const word = /(?:^|,)\s*(quorum-change|quorums)\s*(?:,|$)/.exec(nemesis)?.[1];
-  const isAsked = word !== undefined;
+  const isMixed = word === undefined && changeTo !== undefined && asksForScenes(nemesis);
+  const isAsked = word !== undefined || isMixed;
   if (!isAsked && changeTo === undefined) return null;
   const what = changeTo === undefined ? `--nemesis ${word}` : '--change-to';
   requireCapabilities(system, ['quorum-change', 'persistence'], what);
-  if (!isAsked) throw new UsageError('--change-to has no effect without its fault; add quorum-change to --nemesis.');
+  if (!isAsked)
+    throw new UsageError(
+      '--change-to has no effect without its fault; add quorum-change or quorum:scenes to --nemesis.',
+    );
   if (from === null)
     throw new UsageError(
       `${what}: name the quorums before and after the change, such as --quorums 3/2/2 --change-to 4/3/3.`,
@@ -54,7 +58,10 @@ export function planRollingChange(
     throw new UsageError(`${what}: no other sizes can run beside ${systemText(from)}; name quorums with --change-to.`);
   }
   const to = readQuorumSystem(changeTo, what);
-  const objection = unpassable(to, system.name, definition) ?? whyUnchangeable(from, to, definition);
+  const objection =
+    unpassable(to, system.name, definition) ??
+    whyUnchangeable(from, to, definition) ??
+    (isMixed ? whyUnmixable(from, to, definition) : null);
   if (objection !== null) throw new UsageError(`${what}: ${objection}`);
   if (asked.unsafeQuorums !== true) refuseUnsafeChange(from, to, model);
   return to;
@@ -77,6 +84,20 @@ export function whyUnchangeable(from: QuorumSystem, to: QuorumSystem, definition
   const needsOrder = (quorumModelOf(definition).settable ?? 'sizes') === 'sizes' || definition.claims !== undefined;
   if (!needsOrder || before.every((node, place) => node === (after[place] ?? node))) return null;
   return `the nodes ${after.join(', ')} have other places than ${before.join(', ')}; keep their order, and list those that join or leave last.`;
+}
+
+/** Whether a value of `--nemesis` has `quorum:scenes`. */
+export function asksForScenes(nemesis: string): boolean {
+  return /(?:^|,)\s*quorum:scenes\s*(?:,|$)/.test(nemesis);
+}
+
+/** Why scenes cannot give some nodes the quorums `to`; null: they can. */
+function whyUnmixable(from: QuorumSystem, to: QuorumSystem, definition: SystemDefinition): string | null {
+  if (changeMethodOf(definition) !== 'rolling-restart')
+    return 'scenes restart nodes with these quorums, so they need "changeQuorums: rolling-restart"; use --nemesis quorum-change.';
+  return nodeNames(to).length > nodeNames(from).length
+    ? 'scenes need all nodes from the start; give the quorums with more nodes in --quorums, and the others here.'
+    : null;
 }
 
 function refuseUnsafeChange(from: QuorumSystem, to: QuorumSystem, model: QuorumModel): void {

@@ -31,6 +31,7 @@ import { finalPatienceMs, MemberFault } from './member-fault.ts';
 import { MoveFault } from './move-fault.ts';
 import { type NodeFaultParts, nodeNamed } from './node-fault.ts';
 import type { NodeNetworks } from './node-networks.ts';
+import { OneNodeChangeFault } from './one-node-change-fault.ts';
 import { PauseFault } from './pause-fault.ts';
 import { PlaceFault } from './place-fault.ts';
 import { PowerFault } from './power-fault.ts';
@@ -188,6 +189,8 @@ function injectors(
     quorums: (fault, prepare) => {
       const assign = parts.system?.assignQuorums;
       if (assign === undefined) return new QuorumChangeFault({ fault, changer, clock, prepare });
+      if (fault.only !== undefined)
+        return new OneNodeChangeFault({ fault, ...fault.only, node: nodeNamed(fault.only.node, nodes), assign, clock });
       const change = { fault, nodes: parts.nodes, assign, prepare, clock, readyTimeoutMs, membership };
       if (fault.procedure?.member === undefined) return new RollingChangeFault(change);
       invariant(members !== undefined && membership !== undefined, 'the plan has checked that the members can change');

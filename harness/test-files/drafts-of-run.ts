@@ -111,10 +111,11 @@ async function draftsByKind(run: Run, parts: Parts): Promise<DraftsByKind> {
 export function sceneDraft(test: PlannedTest, parts: Parts): Draft | null {
   const { scene, enough } = parts.explained ?? {};
   if (!scene || !enough) return null;
-  const { leader, steps } = scene.script;
+  const { leader, changed, steps } = scene.script;
   const { registers: _registers, ...head } = headOf(test, parts);
   const { 'nemesis-interval': _interval, ...options } = head.options ?? {};
-  return { ...head, options, steps: [], leader, scene: steps.map(writtenSceneStep), rounds: enough.rounds };
+  const cast = { leader, changed: changed && (changed.toSorted().join(' ') || 'nobody') };
+  return { ...head, options, steps: [], ...cast, scene: steps.map(writtenSceneStep), rounds: enough.rounds };
 }
 
 /** A power failure may also hide a bug, because it undoes what a kill leaves behind. So this draft has both forms. None: they are the same. */

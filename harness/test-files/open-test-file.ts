@@ -138,7 +138,8 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
 function refuseMixedKeys(yaml: YamlValue, file: TestFile): void {
   if ((file.steps ?? file.scene) === undefined)
     throw yaml.error('"steps" is missing: the faults in their order, such as "[kill@leader]". Or write a "scene".');
-  if (file.scene === undefined && file.leader !== undefined) throw yaml.at('leader').error('"leader" needs "scene".');
+  for (const key of ['leader', 'changed'] as const)
+    if (file.scene === undefined && file[key] !== undefined) throw yaml.at(key).error(`"${key}" needs "scene".`);
   for (const key of ['steps', 'windows', 'registers'] as const)
     if (file.scene !== undefined && file[key] !== undefined)
       throw yaml.at(key).error(`"scene" and "${key}" cannot be combined; remove one.`);

@@ -11,6 +11,7 @@ export type TestFile = Readonly<{ system: string }> &
   Optional<{
     steps: readonly (string | WrittenStep)[];
     leader: string;
+    changed: string;
     scene: readonly WrittenSceneStep[];
     set: Readonly<Record<string, string>>;
     workload: string;
@@ -134,6 +135,7 @@ export const testFileSchema: is.Schema<TestFile> = is.fields({
     'The faults in their order, such as `[kill@leader]`.',
   ),
   leader: is.optional(is.text, 'The node of `scene` that leads at its beginning (default: the first).'),
+  changed: is.optional(is.text, 'The nodes of `scene` that run with the quorums of the option `change-to`.'),
   scene: is.optional(
     is.items(sceneStepSchema, 1),
     'In place of `steps`: a few operations, and the way of their messages.',

@@ -139,7 +139,8 @@ function readWave({ to, unheard, late, failing, twice, overtakes }: WrittenWave,
   };
 }
 
-function namedNodes(text: string | undefined, among: readonly string[]): readonly string[] {
+/** @throws UsageError */
+export function namedNodes(text: string | undefined, among: readonly string[]): readonly string[] {
   const words = (text ?? '').split(/\s+/).filter((word) => word !== '' && word !== nobody);
   const wrong = words.find((word) => !among.includes(word));
   if (wrong === undefined) return [...new Set(words)];

@@ -35,7 +35,7 @@ export const quorum: FaultSource<QuorumPlan> = {
   traits: { isRepeatable: true, skipsReadBack: true },
   objection: ({ text, target }) =>
     target === null ? null : `a quorum fault chooses its own targets; leave out "@${text.split('@')[1]}"`,
-  deck: (entry, { nodes, quorums, traits }, rng) => {
+  deck: (entry, { nodes, quorums, traits, changeable, changeTarget, kinds }, rng) => {
     const choices = quorumDeck(
       variantsOf(entry, [...quorumVariants, 'old-data'], usualQuorumVariants),
       quorums,
@@ -58,6 +58,11 @@ export const quorum: FaultSource<QuorumPlan> = {
       );
     }
     if (choices === null) return null;
+    // Without its own fault, a change of the quorums is meant for the scenes.
+    const mixed =
+      changeable === null || changeTarget === null || kinds.includes('quorums')
+        ? undefined
+        : { from: changeable, to: changeTarget.to, members: changeTarget.procedure.nodes };
     return {
       deal: () => ({
         draw: (random) => {
@@ -73,7 +78,7 @@ export const quorum: FaultSource<QuorumPlan> = {
             scenes: {
               seed: random.int(0, 2 ** 30),
               ...scenes,
-              ...(plan.choice.variant === 'scenes' && { isAimed: true, hasElections: true }),
+              ...(plan.choice.variant === 'scenes' && { isAimed: true, hasElections: true, ...(mixed && { mixed }) }),
             },
           };
         },

@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import { fullNodeSet, type NodeSet, nodeSetSize, type QuorumFamily } from '#quorums';
+import { eitherFamily, fullNodeSet, type NodeSet, nodeSetSize, type QuorumFamily } from '#quorums';
 import { without } from '../grudge.ts';
 import type { QuorumPath } from './quorum-variant.ts';
 
@@ -18,6 +18,13 @@ export class NamedQuorums {
   /** The nodes that serve clients. */
   get frontNodes(): readonly string[] {
     return this.nodes.slice(0, this.#family.frontNodes);
+  }
+
+  /** The sets that are a quorum here or in `other`, which has the same nodes. */
+  or(other: NamedQuorums): NamedQuorums {
+    const { frontNodes } = this.#family;
+    const family = eitherFamily(this.#family, other.#family);
+    return new NamedQuorums(this.nodes, { ...family, ...(frontNodes !== undefined && { frontNodes }) });
   }
 
   /** Whether the node votes. */

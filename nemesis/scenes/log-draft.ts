@@ -9,7 +9,8 @@ export type Nodes = readonly string[];
 
 /** The steps of a scene for nodes with a leader and a log, while a plot writes them. */
 export class LogDraft {
-  readonly quorums: NamedQuorums;
+  /** On nodes with two settings, a plot replaces them when a node with the other one acts. */
+  quorums: NamedQuorums;
   readonly rng: Rng;
   /** The node that leads at the beginning. */
   readonly leader: string;

@@ -4,6 +4,7 @@ import { Deck } from '../deck.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import { testedRules } from '../rules/tested-rules.ts';
 import { ElectionScenes } from './election-scenes.ts';
+import { MixedScenes } from './mixed-scenes.ts';
 import { type PlayedScene, type Scene, type SceneDraws, swappedScene } from './scene.ts';
 import { SceneBudget } from './scene-budget.ts';
 import { drawSceneOfKind, narrowedKind, type SceneKind, sceneKinds, troublesOf } from './scene-kinds.ts';
@@ -49,9 +50,10 @@ export class SceneSeries {
         ? (this.#budget ??= new SceneBudget(sceneKinds(draws, this.#parts), rng.fork('kinds')))
         : null;
     const elections = draws.hasElections === true ? (this.#elections ??= new ElectionScenes(quorums)) : null;
+    const mixed = draws.mixed && new MixedScenes(this.#stage, draws.mixed, rng.fork('mixed'));
     this.#player.isEager = elections !== null && hasLeader && !quorums.has('fast');
     const draw = (leader: string | null, listed: Scene | undefined): Readonly<{ scene: Scene; kind?: SceneKind }> => {
-      const given = listed ?? elections?.next(leader, draws, rng);
+      const given = listed ?? mixed?.draw(leader) ?? elections?.next(leader, draws, rng);
       if (given) return { scene: given };
       const kind = budget === null ? { trouble: troubles.deal() } : narrowedKind(budget.next(), draws, quorums, rng);
       return { kind, scene: drawSceneOfKind(kind, draws, { quorums, leader, tripsSeen: this.#tripsSeen }, rng) };
@@ -65,9 +67,10 @@ export class SceneSeries {
         const leader = hasLeader ? await this.#player.leader() : null;
         if (hasLeader && leader === null) break;
         const { scene, kind } = draw(leader, draws.listed?.[count % draws.listed.length]);
-        const played = await this.#player.play(
-          leader === null ? scene : swappedScene(scene, scene.leader ?? leader, leader),
-        );
+        const cast = leader === null ? scene : swappedScene(scene, scene.leader ?? leader, leader);
+        const prepared = mixed === undefined ? cast : await mixed.prepared(cast, () => this.#player.leader());
+        if (prepared === null) break;
+        const played = await this.#player.play(prepared);
         this.#learn(played);
         elections?.note(played);
         if (kind !== undefined)
@@ -75,7 +78,7 @@ export class SceneSeries {
         if (played.steps.some(({ waves = [] }) => waves.some(({ heard, goesOn }) => goesOn && heard.length > 0)))
           steered += 1;
         this.isOver = (played.isViolated && draws.goesOn !== true) || isDecided();
-        record(played);
+        record({ ...played, ...(mixed && { quorums: mixed.texts }) });
       }
     } finally {
       clients.end();

@@ -1,10 +1,11 @@
+import type { MixedSettings, Side } from './mixed-settings.ts';
 import type { SceneRequest, Trouble } from './scene-policy.ts';
 
 /**
  * A few operations on a fresh key, and the way of their messages. Plain data. `leader`: the node that leads at its beginning; if another
- * one does, the two swap their parts. Absent: the nodes have no leader.
+ * one does, the two swap their parts. Absent: the nodes have no leader. `changed`: the nodes that run with the quorums of `--change-to`.
  */
-export type Scene = Readonly<{ leader?: string; steps: readonly SceneStep[] }>;
+export type Scene = Readonly<{ leader?: string; changed?: readonly string[]; steps: readonly SceneStep[] }>;
 
 /** The scenes of one window. Plain data. */
 export type SceneDraws = Readonly<{
@@ -19,6 +20,8 @@ export type SceneDraws = Readonly<{
   isAimed?: boolean;
   /** Whether the scenes of election-scenes.ts come between the others, and the player is eager. The plans of earlier releases lack it too. */
   hasElections?: boolean;
+  /** The nodes have two settings, and each drawn scene hands a write from one to the other. Absent: they have one. */
+  mixed?: MixedSettings;
   /** These are played by turns, in place of drawn ones. */
   listed?: readonly Scene[];
   /** Whether further scenes follow one with a wrong answer (default: false). */
@@ -78,6 +81,8 @@ export type Wave = Readonly<{
 export type PlayedScene = Readonly<{
   /** With the true names of the nodes. */
   scene: Scene;
+  /** The quorums of the `changed` nodes (`to`) and of the others, as text. Absent: the nodes have one setting. */
+  quorums?: Readonly<Record<Side, string>>;
   /** Null: the workload has no registers, and chooses its own operations. */
   key: string | null;
   steps: readonly PlayedStep[];
@@ -114,7 +119,7 @@ export type PlayedWave = Readonly<{
 }>;
 
 /** The same scene, in which each node has the name that `nameOf` gives it. */
-export function renamedScene({ leader, steps }: Scene, nameOf: (node: string) => string): Scene {
+export function renamedScene({ leader, changed, steps }: Scene, nameOf: (node: string) => string): Scene {
   const renamedWave = ({ to, unheard, late, failing, ...rest }: Wave): Wave => ({
     to: to.map(nameOf),
     ...(unheard !== undefined && { unheard: unheard.map(nameOf) }),
@@ -133,7 +138,11 @@ export function renamedScene({ leader, steps }: Scene, nameOf: (node: string) =>
       waves: waves.map(renamedWave),
     };
   };
-  return { ...(leader !== undefined && { leader: nameOf(leader) }), steps: steps.map(renamedStep) };
+  return {
+    ...(leader !== undefined && { leader: nameOf(leader) }),
+    ...(changed !== undefined && { changed: changed.map(nameOf) }),
+    steps: steps.map(renamedStep),
+  };
 }
 
 /** The same scene, in which two nodes have swapped their parts. */

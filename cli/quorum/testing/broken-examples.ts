@@ -16,6 +16,11 @@ export const wrongRules: Readonly<Record<'fast-paxos' | 'cas-paxos', Readonly<Re
   'fast-paxos': {
     'pick the commonest value': [' if round == highest', ''],
     'want one vote too many': [commonest, `${commonest} if len(counts) == 1 else NOTHING`],
+    // This is right while all nodes have the same fast quorum.
+    'pick by a threshold': [
+      commonest,
+      'return next((value for value in counts if counts[value] >= PHASE1 + FAST - len(addresses)), next(iter(counts)))',
+    ],
     'forget a promise': ['self.persist(round=round)\n', 'self.promised = round\n'],
   },
   'cas-paxos': {

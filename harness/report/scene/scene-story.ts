@@ -57,8 +57,13 @@ export function sceneStory({ played, operations }: FailedScene): readonly (reado
 
 /** The story for a terminal, with a numbered line for each step. */
 export function sceneLines(scene: FailedScene): readonly string[] {
-  const { leader } = scene.played.scene;
+  const { leader, changed = [] } = scene.played.scene;
+  const { quorums } = scene.played;
+  const have = changed.length === 1 ? 'has' : 'have';
   return [
+    ...(quorums === undefined || changed.length === 0
+      ? []
+      : [`${and.format(changed.toSorted())} ${have} the quorums ${quorums.to}, and the others ${quorums.from}.`]),
     ...(leader === undefined ? [] : [`${leader} is the leader.`]),
     ...sceneStory(scene).map((parts, place) => `${place + 1}. ${parts.map(({ sentence }) => sentence).join(' ')}`),
   ];

@@ -5,6 +5,7 @@ import type { ModelParts } from './play-scenes.ts';
 export type LogMistake =
   | `is one ${'promise' | 'vote' | 'fast vote'} short`
   | `picks ${'the lowest round' | 'any value of a fast round'}`
+  | `picks by a threshold, or else ${'the first' | 'the last' | 'no'} vote`
   | `syncs no ${'promise' | 'vote'}`
   | 'answers before it syncs'
   | 'votes below a promise'
@@ -170,6 +171,12 @@ export class ModelLogNode {
         ({ value }) => value,
       ),
     ];
+    if (this.#mistake?.startsWith('picks by a threshold') === true && groups.length > 1) {
+      const { phase1, fast } = this.#parts.sizes;
+      const kept = groups.find(([, same]) => same.length >= phase1 + fast - this.#parts.acceptors.length);
+      const other = this.#mistake.includes('first') ? groups[0] : groups.at(-1);
+      return kept?.[0] ?? (this.#mistake.includes('no vote') ? undefined : other?.[0]) ?? 'nothing';
+    }
     if (!this.#makes('picks any value of a fast round')) groups.sort(([, one], [, other]) => other.length - one.length);
     return groups[0]?.[0] ?? 'nothing';
   }

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { invariant, seededRng } from '#foundation';
-import type { ActiveFault, Clock, Fault, FaultInjector, Rng } from '#interfaces';
+import type { ActiveFault, Clock, Fault, FaultInjector, QuorumSystem, Rng } from '#interfaces';
 import { HeldMessages } from '#nemesis';
 
 /** `tcp`: each link is a connection, which keeps its order. */
@@ -12,6 +12,8 @@ export class ModelNetwork implements FaultInjector, Pick<Clock, 'nowNs' | 'sleep
   readonly rng: Rng;
   /** Is told each node that has lost its memory, and how. */
   onKill: (node: string, ending: 'kill' | 'power') => void = () => {};
+  /** Is told the quorums of a node before it restarts with them. */
+  onQuorums: (node: string, quorums: QuorumSystem) => void = () => {};
   /** Is called after each event, and before time passes. */
   onEvent: () => void = () => {};
   readonly #transport: Transport;
@@ -85,6 +87,15 @@ export class ModelNetwork implements FaultInjector, Pick<Clock, 'nowNs' | 'sleep
     if (fault.kind === 'pause') {
       for (const node of fault.nodes) this.#paused.set(node, []);
       return { fault, probe, heal: () => this.healAll() };
+    }
+    if (fault.kind === 'quorums' && fault.only !== undefined) {
+      const { node } = fault.only;
+      const restart = async (quorums: QuorumSystem): Promise<void> => {
+        this.onQuorums(node, quorums);
+        await this.inject({ kind: 'kill', nodes: [node] });
+      };
+      await restart(fault.to);
+      return { fault, probe, heal: () => restart(fault.from) };
     }
     invariant(fault.kind === 'kill' || fault.kind === 'power', 'scenes inject no other faults', { fault });
     for (const node of fault.nodes) {

@@ -7,6 +7,7 @@ export type Protocol = 'register' | 'log' | 'fast' | 'window';
 export type Mistake =
   | `picks ${'its own' | 'the first' | 'the last' | 'the lowest' | 'the commonest'} value`
   | 'picks any value of a fast round'
+  | 'picks by a threshold'
   | `is one ${'promise' | 'vote' | 'fast vote'} short`
   | `counts ${'a repeated' | 'an old'} answer`
   | `forgets ${'promises' | 'votes' | 'its own votes' | 'its rounds'}`
@@ -178,6 +179,10 @@ export class ModelNode {
     if (this.#makes('picks the last value')) return votes.at(-1)?.value ?? null;
     if (this.#makes('picks any value of a fast round')) return counted[0]?.value ?? null;
     const groups = [...Map.groupBy(counted, ({ value }) => value)];
+    if (this.#makes('picks by a threshold') && round === 0) {
+      const needed = cells.length + this.#setting.sizes.fast - this.#setting.acceptors.length;
+      return (groups.find(([, same]) => same.length >= needed) ?? groups[0])?.[0] ?? null;
+    }
     return groups.toSorted(([, one], [, other]) => other.length - one.length)[0]?.[0] ?? null;
   }
 

@@ -11,6 +11,8 @@ type Staged = Readonly<{
   count: number;
   goesOn?: boolean;
   setting: string;
+  /** The second setting of scenes on mixed nodes. */
+  changeTo?: string;
   transport?: Transport;
   hasCas?: boolean;
   frontNodes?: number;
@@ -57,8 +59,11 @@ export async function playOn<Node extends Model>(
   const quorums = withFrontNodes(cardinalityFamily(sizes), frontNodes);
   const network = new ModelNetwork(transport, seed);
   const models = new Map<string, Node>();
-  const parts = { acceptors, sizes: { ...sizes, fast: sizes.fast ?? 0 }, network, nodes: models };
-  for (const node of nodes) models.set(node, make(node, parts));
+  const own = new Map(nodes.map((node) => [node, { ...sizes, fast: sizes.fast ?? 0 }]));
+  for (const [node, sizes] of own) models.set(node, make(node, { acceptors, sizes, network, nodes: models }));
+  network.onQuorums = (node, next) =>
+    Object.assign(own.get(node) ?? {}, next, next.kind === 'cardinality' && { fast: next.fast ?? 0 });
+  const systemOf = (text: string) => ({ kind: 'cardinality', ...parseSetting(text) }) as const;
   network.onKill = (node, ending) => models.get(node)?.restart(ending);
   const isLeaderless = [...models.values()].every(({ leads }) => leads === undefined);
 
@@ -95,6 +100,9 @@ export async function playOn<Node extends Model>(
     goesOn,
     isAimed: true,
     hasElections: true,
+    ...(play.changeTo !== undefined && {
+      mixed: { from: systemOf(play.setting), to: systemOf(play.changeTo), members: nodes },
+    }),
     ...play.draws,
   } as const;
   const plan = {

@@ -1,0 +1,21 @@
+import { nodeNames, overNodes, type QuorumSystem } from '#quorums';
+import { quorumsOn } from '../quorum/change-sets.ts';
+import type { NamedQuorums } from '../quorum/named-quorums.ts';
+
+/** The two settings of scenes on mixed nodes. All nodes start with `from`, and the `members` of `to` can get that one. Plain data. */
+export type MixedSettings = Readonly<{ from: QuorumSystem; to: QuorumSystem; members: readonly string[] }>;
+
+/** One of the two settings. */
+export type Side = 'from' | 'to';
+
+/** The quorums of each setting among all `nodes`. Pure. */
+export function mixedQuorums(
+  nodes: readonly string[],
+  { from, to }: MixedSettings,
+): Readonly<Record<Side, NamedQuorums>> {
+  return { from: quorumsOn(nodes, from), to: quorumsOn(nodes, overNodes(to, nodeNames(from))) };
+}
+
+export function otherSide(side: Side): Side {
+  return side === 'from' ? 'to' : 'from';
+}
