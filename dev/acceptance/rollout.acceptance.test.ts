@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { patchedExample, wrongRules } from '../../cli/quorum/testing/broken-examples.ts';
 import { buildVotingStore } from '../../cli/testing/voting-store.ts';
 import { test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
@@ -23,6 +24,22 @@ test('a safe change of the Flexible Paxos example has no objection', { tags: ['s
     0,
     expect.stringMatching(/^NO OBJECTION FOUND: [^]*^Votes: +The votes show [1-9]/m),
   ]);
+});
+
+test('a smaller fast quorum is refused if leaders pick by a threshold, and its scene passes with the most votes', {
+  tags: ['simulator', 'python3'],
+}, async ({ shell }) => {
+  const system = patchedExample('fast-paxos', shell.directory, wrongRules['fast-paxos']['pick by a threshold']);
+  const { status, stdout } = await certify(shell, '5/3/3/4 --today 5/3/3/5 --seed 1', '--system', system);
+  expect([status, stdout]).toEqual([
+    1,
+    expect.stringMatching(/^DO NOT: [^]*fast-pick[^]*^Blame: +The change is to blame/m),
+  ]);
+  const [, scene = ''] = /^After a fix: npx ballotproof retest (\S+)$/m.exec(stdout) ?? [];
+  const retest = async () => (await ballotproof(shell, ['retest', scene, '--store', shell.storeDirectory])).status;
+  expect(await retest()).toBe(1);
+  patchedExample('fast-paxos', shell.directory);
+  expect(await retest()).toBe(0);
 });
 
 test('safe quorums of the built-in node are tested, along with deliberately broken nodes', async ({ shell }) => {

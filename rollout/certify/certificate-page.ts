@@ -47,7 +47,7 @@ ${missingSection(certificate)}
 ${rulesSection(certificate)}
 ${zonesSection(certificate)}
 <h2>Making the change</h2>
-<p>${changeOver} ${certificate.performedChange ?? ''}</p>
+<p>${changeOver} ${certificate.performedChange ?? ''} ${certificate.mixedScenes ?? ''}</p>
 ${measuredSection(certificate)}
 ${throughputSection(certificate)}
 <h2>Proof and margins</h2>

@@ -89,6 +89,8 @@ export type Certificate = Readonly<{
   addedSettings?: readonly string[];
   /** Whether and how the change was performed on the nodes, as a sentence. Absent: no change was asked about. */
   performedChange?: string;
+  /** What the scenes on nodes with today's and the new quorums have put at stake, as sentences. Absent: no such nodes run side by side. */
+  mixedScenes?: string;
   safety: QuorumExamination['safety'];
   /** Why the candidate is unsafe or undecided; null if it is safe. */
   objection: string | null;

@@ -33,6 +33,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
       : [...failureParts(certificate), ...failedRulesParts(certificate.failedRules), ...convictingSceneParts(scene)],
     [
       { label: 'Change', items: performedChange !== undefined && isFinished ? [performedChange] : [] },
+      { label: 'Mixed', items: certificate.mixedScenes !== undefined && isFinished ? [certificate.mixedScenes] : [] },
       {
         label: 'Settings',
         items: addedSettings.length > 0 && trials.length > 0 ? [settingsSentence(addedSettings)] : [],

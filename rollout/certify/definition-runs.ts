@@ -4,6 +4,7 @@ import { traitsOf } from '#harness/plan';
 import { type RunFiles, readObservations, readScenes, readSimulationRecord, runFiles } from '#harness/run';
 import { environmentNamed, removeAllLeftOvers } from '#harness/runner';
 import type { Environment } from '#interfaces';
+import { seenHandOver } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
 import { contradictionText } from '../measure/contradiction-text.ts';
 import { measureCrashes, measureNodes, stopsAtOneCrash } from '../measure/measure-nodes.ts';
@@ -55,7 +56,7 @@ export class DefinitionRuns {
   readonly #request: TestsRequest;
   readonly #environment: Environment;
   /** Scenes count their own seeds, so that they are the same whenever their turn comes. */
-  readonly #seedsUsed = { scenes: 0, others: 0 };
+  readonly #seedsUsed = { scenes: 0, mixed: 0, others: 0 };
   #hiddenFast: ObservedRow | undefined;
 
   /** @throws UsageError if the environment cannot be used */
@@ -105,7 +106,8 @@ export class DefinitionRuns {
   /** Runs a test on a neighbour or on the candidate. `unwanted` ends it early. Null: there is no time for it. */
   async run(test: FaultTest, neighbour: Neighbour | null, unwanted: AbortSignal): Promise<TrialOutcome | null> {
     if (test.isHunt === true) return this.hunts.run(this.#leftMs() - aroundRunMs / 2, unwanted);
-    const seed = this.#nextSeed(test.isScenes === true && neighbour === null ? 'scenes' : 'others');
+    const isScenes = test.isScenes === true && neighbour === null;
+    const seed = this.#nextSeed(isScenes ? 'scenes' : test.mixedQuorums === undefined ? 'others' : 'mixed');
     const { today, signal } = this.#request;
     const outcome = await this.#runOnce(test, neighbour, seed, AbortSignal.any([signal, unwanted]));
     const repeat: Repeat = (quorums, attempt) => {
@@ -142,7 +144,9 @@ export class DefinitionRuns {
       '--seed',
       seed,
     ];
-    const length = test.isScenes === true ? counted(test.windows, 'window') : `${seconds} s`;
+    const { mixedQuorums } = test;
+    const length =
+      test.isScenes === true || mixedQuorums !== undefined ? counted(test.windows, 'window') : `${seconds} s`;
     say(`${neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`}, ${length}`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfTest(args, { store, signal, say }, timeLimitMs);
@@ -153,7 +157,12 @@ export class DefinitionRuns {
       text.replace(/ in .*/, ''),
     );
     const outcome = trialOutcome(result, commandText(args), leaders);
-    if (neighbour !== null || quorums !== candidate || outcome.verdict === 'unknown') return outcome;
+    if (mixedQuorums !== undefined && outcome.verdict === 'valid') {
+      const scenes = await readScenes(runFiles(directory));
+      return { ...outcome, handOvers: scenes.flatMap((played) => seenHandOver(played, mixedQuorums) ?? []) };
+    }
+    if (neighbour !== null || mixedQuorums !== undefined || quorums !== candidate || outcome.verdict === 'unknown')
+      return outcome;
     return { ...outcome, ...(await this.#scenesIn(runFiles(directory), facts.ops.invoked)) };
   }
 
@@ -259,7 +268,7 @@ export class DefinitionRuns {
     return signal.aborted ? 0 : timeLimitMs - nowMs();
   }
 
-  #nextSeed(of: 'scenes' | 'others'): string {
+  #nextSeed(of: 'scenes' | 'mixed' | 'others'): string {
     return String(this.#target.firstSeed + this.#seedsUsed[of]++);
   }
 }

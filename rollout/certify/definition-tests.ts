@@ -26,9 +26,10 @@ import { controlOf, type Evidence, missingEvidence, proofsOf, stagingsOf, trials
 import { failuresIn, measuredFailure } from './failures.ts';
 import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
+import { mixedScenesText, mixingOf } from './mixed-nodes.ts';
 import { notCovered } from './not-covered.ts';
 import { promisedSettings } from './promised-settings.ts';
-import { hasSmallBudget, namedQuorums, planOf, type RunTarget, runsWith } from './run-target.ts';
+import { hasSmallBudget, namedQuorums, planOf, type RunTarget, runsWith, simulatorOf } from './run-target.ts';
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
@@ -149,8 +150,15 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     ...(target.model.rounds !== undefined && { rounds: target.model.rounds }),
     failsPower: can.has('power'),
   };
-  const rules = { hasClaims, setting };
   const simulated = await runs.simulated();
+  const whyNoScenes = playsScenes || simulated !== null ? null : 'they need --environment sim';
+  const isMixed = isChange && request.testsChange && changeMethodOf(definition) !== 'members';
+  const mixedTarget = playsScenes ? target : { ...target, environment: simulatorOf(target) ?? environment };
+  const mixing = isMixed
+    ? mixingOf(mixedTarget, request, whyNoChange === null ? whyNoScenes : 'the change was not performed')
+    : undefined;
+  if (playsScenes && mixing?.test) tests.push(mixing.test);
+  const rules = { hasClaims, setting, mixing };
   await using hunts = runs.hunts;
   const evidence = await gatherEvidence({
     ...rules,
@@ -196,6 +204,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     missing: missingEvidence(evidence, rules),
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
     ...(isChange && { performedChange: performedChange(evidence, whyNoChange, request) }),
+    ...(mixing !== undefined && { mixedScenes: mixedScenesText(mixing, outcomes) }),
     notCovered: notCovered({
       candidate,
       can,
@@ -242,7 +251,7 @@ function blaming(
 
 function performedChange({ tests }: Evidence, whyNot: string | null, { today, candidate }: TestsRequest): string {
   if (whyNot !== null) return `The change was not performed on the nodes: ${whyNot}.`;
-  const runs = tests.flatMap(({ test, runs: own }) => (test.startsWith === undefined ? [] : own));
+  const runs = tests.flatMap(({ test, runs: own }) => (test.faults.includes('quorum-change') ? own : []));
   if (runs.some(({ verdict }) => verdict === 'invalid')) return 'The run that performs the change has failed.';
   const needsOwners = safetySideBySide(today, candidate, { rounds: 'elected' }) !== 'safe';
   return runs.some(({ verdict }) => verdict === 'valid')

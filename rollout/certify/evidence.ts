@@ -5,6 +5,7 @@ import { type Staging, whyNoRivals, whyTooLittle } from '../rules/staged-rules.t
 import type { Control, PathResult, Trial } from './certificate.ts';
 import { isLesserFailure } from './failures.ts';
 import type { FaultTest } from './fault-tests.ts';
+import { type Mixing, missingMixedScenes } from './mixed-nodes.ts';
 import { controlSubject, missingProofs, type Proofs, required, testedEvidence, testSubject } from './proofs.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
@@ -18,8 +19,8 @@ export type Evidence = Readonly<{
   paths: readonly PathResult[];
 }>;
 
-/** Claims have to show the contested picks of the setting. */
-export type EvidenceRules = Readonly<{ hasClaims: boolean; setting: RuleSetting }>;
+/** Claims have to show the contested picks of the setting. `mixing` absent: no nodes with two settings run side by side. */
+export type EvidenceRules = Readonly<{ hasClaims: boolean; setting: RuleSetting; mixing?: Mixing | undefined }>;
 
 /**
  * The violation that convicts a negative control; null: none. If the nodes ignore a smaller phase-2 quorum, too few votes only seem to
@@ -66,6 +67,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
   const unlessCutShort = (why: string | null): string | null => (isCutShort ? null : why);
   const ofStart = fragile.length > 0 ? 'no further tests ran, because one crash stops the writes' : whyNoStart(runs);
   const ofScenes = missingScenes(evidence, rules);
+  const ofMixed = rules.mixing === undefined ? null : missingMixedScenes(rules.mixing, runs);
   const ofPicks = rules.hasClaims ? missingPicks(rules.setting.picks, runs) : null;
   const ofPath = (path: PathResult): WantedProof => required(`path:${path.path}`, whyNotAgreed(path));
   const later = [
@@ -84,6 +86,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
         ),
       ),
     required('scenes', unlessCutShort(ofScenes)),
+    required('mixed scenes', unlessCutShort(ofMixed)),
     required('picks', unlessCutShort(ofPicks)),
     required('paths', unlessCutShort(`there was no time to measure whether the nodes use these quorums; ${moreTime}`)),
     ...paths.filter((path) => !contradicted.includes(path) && path.isHidden !== true).map(ofPath),
@@ -103,6 +106,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
     'a start': ofStart === null,
     'a leader change': hasLeaderChange,
     scenes: ofScenes === null,
+    'mixed scenes': ofMixed === null,
     picks: ofPicks === null,
     paths: paths.length > 0,
     controls: controls.length > 0,

@@ -3,7 +3,7 @@ import { type AnswerPart, type Content, errorLine, htmlList, markup, withShortNa
 import { storedScene } from '#harness/explain';
 import type { RunResults } from '#harness/report';
 import { readJson, readObservations, readPlan, readScenes, runFiles } from '#harness/run';
-import { electedApart, NamedQuorums } from '#nemesis';
+import { electedApart, mixedQuorums, mixedSettingsOf, NamedQuorums, seenHandOver } from '#nemesis';
 import { type QuorumSystem, quorumFamily } from '#quorums';
 import { type NamedRule, namedRules } from '../rules/named-rules.ts';
 import type { Trial } from './certificate.ts';
@@ -32,12 +32,17 @@ export async function failedRules(
     const plan = readPlan(files);
     const { facts } = readJson(files.results) as RunResults;
     const scenes = await readScenes(files);
-    const shown = reduced?.explanation.scene?.shown ?? (await storedScene({ files, plan }, violation));
+    const original = await storedScene({ files, plan }, violation);
+    const shown = reduced?.explanation.scene?.shown ?? original;
+    const settings = mixedSettingsOf(plan.schedule);
+    const both = settings && mixedQuorums(plan.nodes, settings);
     return namedRules({
       verdicts: facts.verdicts,
       scene: shown?.played ?? null,
       isReduced: reduced?.explanation.needs !== undefined,
-      quorums: new NamedQuorums(plan.nodes, quorumFamily(candidate)),
+      // A node that keeps to either setting has done nothing wrong.
+      quorums: both?.from.or(both.to) ?? new NamedQuorums(plan.nodes, quorumFamily(candidate)),
+      handOver: both && original?.played.isViolated ? seenHandOver(original.played, both) : null,
       hasLeader: scenes[0]?.scene.leader !== undefined || (readObservations(files)?.leaders ?? []).length > 0,
       hadRivals: plan.nemesis.includes('quorum:rivals') || scenes.some((one) => electedApart(one) !== null),
     });

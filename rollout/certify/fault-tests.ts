@@ -1,5 +1,6 @@
 import { quorumsArgument } from '#definitions';
 import type { Capability } from '#interfaces';
+import type { NamedQuorums, Side } from '#nemesis';
 import { disjointPhase1Quorums, examineQuorums, type QuorumSystem, usesFastRounds, withoutFast } from '#quorums';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { type PickKind, wantedPicks } from './wanted-picks.ts';
@@ -26,6 +27,8 @@ export type FaultTest = Readonly<{
   isSpare?: boolean;
   /** Whether it plays the drawn scenes, in several runs before all other tests (default: false). */
   isScenes?: boolean;
+  /** The two settings of its scenes. Absent: it plays none on mixed nodes. */
+  mixedQuorums?: Readonly<Record<Side, NamedQuorums>>;
   /** Whether it is the dense hunt (default: false). */
   isHunt?: boolean;
   /** The quorums at the start (default: those under test). */
@@ -165,6 +168,7 @@ export function controlTest({ system }: Neighbour, windowSeconds: number): Fault
 export function withQuorumsOfToday(test: FaultTest, today: QuorumSystem): FaultTest {
   const what = `${test.what}, with today's quorums`;
   if (test.startsWith === undefined) return { ...test, what, startsWith: today };
+  if (test.mixedQuorums !== undefined) return { ...scenesTest, what, windows: test.windows, startsWith: today };
   const faults = ['restart:rolling', 'partition', 'kill'];
   return { what, faults, windows: faults.length, windowSeconds: 10, startsWith: today };
 }

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
-import { expect, test } from 'vitest';
-import { paxosRules } from '#nemesis';
+import { describe, expect, test } from 'vitest';
+import { mixedQuorums, paxosRules } from '#nemesis';
 import type { QuorumModel } from '#quorums';
 import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
 import { ruleSetting } from '../rules/testing/played-scene.ts';
@@ -10,6 +10,7 @@ import { passedText } from './definition-tests.ts';
 import { controlOf, missingEvidence, proofsOf } from './evidence.ts';
 import { denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
+import { type Mixing, splitsWanted } from './mixed-nodes.ts';
 import { failedTrial } from './testing/failed-trial.ts';
 import { sizes } from './testing/sizes.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
@@ -48,6 +49,7 @@ type Nodes = Readonly<{
   isLate?: boolean;
   model?: QuorumModel;
   beside?: Partial<TrialOutcome>;
+  mixing?: Mixing;
 }>;
 
 async function certified({
@@ -66,10 +68,14 @@ async function certified({
   isLate = false,
   beside,
   model,
+  mixing,
 }: Nodes) {
   let [runs, measurements] = [0, 0];
-  const tests = faultTests(sizes(setting), new Set(['persistence', 'leader']), { hasClaims, playsScenes });
-  const rules = { hasClaims, setting: ruleSetting(setting, true) };
+  const tests = [
+    ...faultTests(sizes(setting), new Set(['persistence', 'leader']), { hasClaims, playsScenes }),
+    ...(playsScenes && mixing?.test ? [mixing.test] : []),
+  ];
+  const rules = { hasClaims, setting: ruleSetting(setting, true), mixing };
   const begun: string[] = [];
   const told: string[] = [];
   const evidence = await gatherEvidence({
@@ -402,4 +408,62 @@ test('without a leader and without scenes, no test is named after a moment that 
   const tests = faultTests(sizes('5/3/3'), new Set(['persistence']), { hasClaims: false, playsScenes: false });
   const faults = tests.flatMap((one) => (one.isSpare === true ? [] : one.faults));
   expect(faults.filter((fault) => /tight|contested|promised/.test(fault))).toEqual(['quorum:tight-classic']);
+});
+
+describe('a change of the fast quorum', () => {
+  const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
+  const quorums = mixedQuorums(nodes, { from: sizes('5/3/3/5'), to: sizes('5/3/3/4'), members: nodes });
+  const names = { from: 'old', to: 'new' };
+  const mixed = { what: 'mixed', faults: ['mixed'], windows: 1, windowSeconds: 2, mixedQuorums: quorums };
+  const mixing = (pick: Mixing['pick']): Mixing => ({ names, pick, quorums, test: mixed });
+  const handOvers = (splits: number, back = 1) => ({
+    handOvers: [
+      ...Array.from({ length: back }, () => ({ learner: 'from', isFast: true, isSplit: false }) as const),
+      { learner: 'to', isFast: false, isSplit: false } as const,
+      ...Array.from({ length: splits }, () => ({ learner: 'to', isFast: true, isSplit: true }) as const),
+    ],
+  });
+  const played = (pick: Mixing['pick'], outcome: Partial<TrialOutcome>) =>
+    certified({ playsScenes: true, mixing: mixing(pick), candidate: (one) => (one.what === 'mixed' ? outcome : {}) });
+
+  test('is played until enough leaders have picked between split votes', async () => {
+    const { verdict, begun } = await played('unstated', handOvers(splitsWanted / 3));
+    expect([verdict, begun.filter((one) => one.startsWith('mixed'))]).toEqual([
+      'valid',
+      ['mixed 1', 'mixed 2', 'mixed 2'],
+    ]);
+  });
+
+  test('gets no certificate without such picks, unless the model states the rule', async () => {
+    expect(await played('unstated', handOvers(0))).toMatchObject({
+      verdict: 'unknown',
+      reason: expect.stringContaining('no test has shown how your leaders pick a value'),
+    });
+    const { verdict, begun } = await played('stated', handOvers(0));
+    expect([verdict, begun]).toEqual(['valid', expect.arrayContaining(['mixed 3'])]);
+  });
+
+  test('needs scenes in both directions', async () => {
+    expect(await played('irrelevant', handOvers(0, 0))).toMatchObject({
+      verdict: 'unknown',
+      reason: expect.stringContaining('from a node with the old quorums to one with the new ones'),
+    });
+  });
+
+  test('is refused if a scene fails, whatever the model states', async () => {
+    expect((await played('stated', convicted)).verdict).toBe('invalid');
+  });
+
+  test('can get its scenes from the simulator beside real nodes', async () => {
+    const verdictWith = async (splits: number) =>
+      (await certified({ mixing: mixing('unstated'), beside: handOvers(splits) })).verdict;
+    expect([await verdictWith(splitsWanted), await verdictWith(0)]).toEqual(['valid', 'unknown']);
+  });
+
+  test.each([
+    ['unstated', 'unknown'],
+    ['stated', 'valid'],
+  ] as const)('where no scenes can be played, a rule that is %s makes it %s', async (pick, verdict) => {
+    expect((await certified({ mixing: { names, pick, test: null, whyNot: 'no simulator' } })).verdict).toBe(verdict);
+  });
 });

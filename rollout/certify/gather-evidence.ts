@@ -10,6 +10,7 @@ import {
   trialsOf,
 } from './evidence.ts';
 import { controlTest, type FaultTest, oldDataControl, scenesControl, scenesTest } from './fault-tests.ts';
+import { wantsMixedScenes } from './mixed-nodes.ts';
 import { firstSceneRuns, laterSceneRuns, repeatedSceneWindows, smallShare } from './scene-runs.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
@@ -49,6 +50,8 @@ type Tested = { test: FaultTest; readonly runs: TrialOutcome[]; readonly begun: 
 const roundsDefault = 4;
 /** A slow election may need longer fault windows. They grow by this factor after a run that proved too little, up to the limit. */
 const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
+/** The windows of the runs on mixed nodes. The runs of a batch go side by side, and a further batch follows only if evidence is missing. */
+const mixedBatches = [[1], [2, 2], [3, 3]] as const;
 /** The shares of the budget that scenes get beside real nodes, and with a leader, where the other tests and the controls cost more. */
 const budgetShare = { beside: 1 / 5, withLeader: 3 / 5 } as const;
 
@@ -70,6 +73,8 @@ class Gatherer {
     runs: [],
     begun: [],
   };
+  /** The scenes on mixed nodes, if they are played beside the real ones. */
+  readonly #mixedBeside: Tested | undefined;
   readonly #controls: readonly Readonly<{ neighbour: Neighbour; runs: TrialOutcome[] }>[];
   /** Ends all runs, once the answer is known. */
   readonly #over = new AbortController();
@@ -79,6 +84,9 @@ class Gatherer {
     this.#gathering = gathering;
     this.#tests = gathering.tests.map((test) => ({ test, runs: [], begun: [] }));
     this.#scenes = this.#tests.find(({ test }) => test.isScenes === true);
+    const mixed = gathering.mixing?.test ?? undefined;
+    const isBeside = mixed !== undefined && !gathering.tests.includes(mixed);
+    this.#mixedBeside = isBeside ? { test: { ...mixed, isSpare: true }, runs: [], begun: [] } : undefined;
     this.#controls = gathering.neighbours.map((neighbour) => ({ neighbour, runs: [] }));
   }
 
@@ -93,7 +101,7 @@ class Gatherer {
   }
 
   get #evidence(): Evidence {
-    const beside = this.#beside.runs.length > 0 ? [this.#beside] : [];
+    const beside = [this.#beside, this.#mixedBeside].flatMap((one) => (one?.runs.length ? one : []));
     return { tests: [...this.#tests, ...beside], controls: this.#controls, paths: this.#paths };
   }
 
@@ -109,6 +117,8 @@ class Gatherer {
     const postponed: number[] = [];
     await this.#inLanes(firstSceneRuns, play);
     if (scenes !== undefined && missingScenes(this.#evidence, gathering) !== null) await this.#measureEarly();
+    const mixed = this.#tests.find(({ test }) => test.mixedQuorums !== undefined);
+    if (mixed !== undefined) await this.#playMixed(mixed, (windows) => this.#run(mixed, windows));
     await this.#inLanes(this.#runsAfter(scenes?.runs ?? [], share), async (windows) =>
       gathering.isLate() ? void postponed.push(windows) : play(windows),
     );
@@ -137,20 +147,36 @@ class Gatherer {
     const { runBeside } = this.#gathering;
     if (runBeside === undefined) return;
     let canSimulate = true;
-    const play = async (windows: number): Promise<void> => {
+    const playAs = async (one: Tested, windows: number): Promise<void> => {
       if (!canSimulate) return;
-      const outcome = await runBeside({ ...this.#beside.test, windows }, null, this.#over.signal);
+      const outcome = await runBeside({ ...one.test, windows }, null, this.#over.signal);
       if (outcome === null) return;
       canSimulate = outcome.verdict !== 'failed';
       // Nodes that serve nobody here may need something that the simulator lacks.
       const hasComplained = outcome.complaint !== undefined && outcome.hasServed;
       if (outcome.verdict !== 'valid' && outcome.verdict !== 'invalid' && !hasComplained) return;
       const { picks: _picks, ...rest } = outcome;
-      this.#take(this.#beside, { ...rest, hasServed: false, hasLeaderChange: false });
+      this.#take(one, { ...rest, hasServed: false, hasLeaderChange: false });
     };
+    const play = (windows: number): Promise<void> => playAs(this.#beside, windows);
+    const mixed = this.#mixedBeside;
     await this.#inLanes(firstSceneRuns, play);
+    if (mixed !== undefined) await this.#playMixed(mixed, (windows) => playAs(mixed, windows));
     await this.#inLanes(this.#runsAfter(this.#beside.runs, budgetShare.beside), play);
     if (!this.#isOver()) this.#gathering.afterScenes();
+  }
+
+  /** If the first runs got no verdict, more of the same would not help. */
+  async #playMixed({ runs }: Tested, play: (windows: number) => Promise<void>): Promise<void> {
+    for (const batch of mixedBatches) {
+      await this.#inLanes(batch, play);
+      if (!isDecided(runs) || !this.#wantsMixed(runs)) return;
+    }
+  }
+
+  #wantsMixed(runs: readonly TrialOutcome[]): boolean {
+    const { mixing } = this.#gathering;
+    return mixing !== undefined && wantsMixedScenes(mixing, runs);
   }
 
   /** Returns whether another round could add something. */
@@ -164,10 +190,11 @@ class Gatherer {
     if (isComplete && !gathering.usesAllTime) return false;
     const open = this.#controls.filter((control) => controlOf(control).convicted === 0);
     const due = this.#tests.filter(
-      ({ test: { picks = [], isOfControls, isSpare, isScenes }, runs }) =>
+      ({ test: { picks = [], isOfControls, isSpare, isScenes, mixedQuorums }, runs }) =>
         ((isComplete || !isDecided(runs)) && (isSpare !== true || runs.length > 0)) ||
         (gathering.hasClaims && picks.some((kind) => seen[kind] === 0)) ||
         lacksOrder(picks) ||
+        (round > 1 && mixedQuorums !== undefined && this.#wantsMixed(runs)) ||
         (round > 1 && isOfControls === true && open.length > 0) ||
         (round > 1 && isScenes === true && missingScenes(this.#evidence, gathering) !== null),
     );

@@ -5,6 +5,7 @@ import type { RunResults } from '#harness/report';
 import { type CommandResult, verdictOfResult } from '#harness/subcommand';
 import { evidenceOfRun } from '#harness/verdict';
 import type { NamedVerdict } from '#interfaces';
+import type { HandOver } from '#nemesis';
 import type { Staging } from '../rules/staged-rules.ts';
 import type { Repeat } from './blame.ts';
 import type { Trial } from './certificate.ts';
@@ -22,6 +23,8 @@ export type TrialOutcome = Omit<Trial, 'what'> &
     claims?: Pick<ClaimFacts, 'votersMin' | 'misfit'>;
     /** Absent: it played no scenes, or its history got no verdict. */
     staging?: Staging;
+    /** Absent: it played no scenes on mixed nodes, or its history got no verdict. */
+    handOvers?: readonly HandOver[];
     /** Absent: it played no simulated scenes. */
     cost?: SceneCost;
     /** A violation of safety that does not depend on the declared quorums: in the history, or between the nodes' decisions. */

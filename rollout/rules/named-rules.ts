@@ -1,5 +1,5 @@
 import type { NamedVerdict } from '#interfaces';
-import { paxosRules } from '#nemesis';
+import { type HandOver, otherSide, paxosRules } from '#nemesis';
 import { claimedBreaches } from './claimed-breaches.ts';
 import { forgottenWrite } from './forgotten-write.ts';
 import { sceneSigns } from './scene-signs.ts';
@@ -17,8 +17,11 @@ export type NamedRule = Readonly<{
   cause?: string;
 }>;
 
-/** `scene` null: it did not fail in one. `isReduced`: that is a play of the reduced scene, whose milder forms have passed. */
-export type FailedRun = LedRun & Readonly<{ isReduced: boolean; hasLeader: boolean }>;
+/**
+ * `scene` null: it did not fail in one. `isReduced`: that is a play of the reduced scene, whose milder forms have passed. `handOver`: what
+ * a scene with wrong answers has put at stake on nodes with two settings (default: nothing).
+ */
+export type FailedRun = LedRun & Readonly<{ isReduced: boolean; hasLeader: boolean; handOver?: HandOver | null }>;
 
 const strengths = ['broken', 'breach', 'misconduct', 'trouble', 'indirect', 'none'] as const;
 
@@ -30,6 +33,7 @@ export function namedRules(run: FailedRun): readonly NamedRule[] {
   // A restart or a late message is evidence only if the failure needs it.
   const shown = [
     ...ofClaims(run.verdicts),
+    ...ofHandOver(run),
     ...ofPlay.filter(({ strength }) => strength !== 'trouble' || run.isReduced),
   ];
   const direct = [...ofRivals(run, shown), ...shown].toSorted(strongerFirst);
@@ -77,6 +81,14 @@ function ofScene({ scene: played, isReduced, quorums }: FailedRun): readonly Men
     rules.map((id) => ({ id, strength: kind, reason: `In the ${scene}, ${words}.` })),
   );
   return signs.filter((sign) => signs.find(({ id }) => id === sign.id) === sign);
+}
+
+function ofHandOver({ scene, handOver }: FailedRun): readonly Mention[] {
+  if (scene?.quorums === undefined || handOver?.isSplit !== true) return [];
+  const [learner, leader] = [scene.quorums[handOver.learner], scene.quorums[otherSide(handOver.learner)]];
+  const cause = `a write that was acknowledged with ${learner} got lost under ${leader}`;
+  const reason = `If a leader picks by a threshold, write "picks: threshold" in "quorumModel", and certify says how to change safely.`;
+  return [{ id: 'fast-pick', strength: 'misconduct', reason, cause }];
 }
 
 function ofForgottenWrite({ scene, quorums }: FailedRun): readonly Mention[] {

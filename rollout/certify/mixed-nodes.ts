@@ -1,0 +1,129 @@
+/** What the scenes on nodes with today's and the new quorums have to show. */
+import { quorumsArgument } from '#definitions';
+import { counted, UsageError } from '#foundation';
+import { type HandOver, mixedQuorums, mixedSettingsOf, type NamedQuorums, otherSide, type Side } from '#nemesis';
+import { nodeNames, type QuorumSystem, safetySideBySide } from '#quorums';
+import { type FaultTest, scenesTest } from './fault-tests.ts';
+import { planOf, type RunTarget } from './run-target.ts';
+import type { TrialOutcome } from './trial-outcome.ts';
+
+export type Mixing = Readonly<{
+  /** The words for the setting with which the nodes start, and for the other one. */
+  names: Readonly<Record<Side, string>>;
+  /** Whether the change is safe with only one of the rules by which a leader may pick a value, and whether the model states the rule. */
+  pick: 'irrelevant' | 'stated' | 'unstated';
+}> &
+  (
+    | Readonly<{ test: FaultTest; quorums: Readonly<Record<Side, NamedQuorums>> }>
+    | Readonly<{ test: null; whyNot: string }>
+  );
+
+/** A leader that has lost the chosen value may still take it by chance, in up to two of three scenes. */
+export const splitsWanted = 12;
+
+const sides = ['from', 'to'] as const;
+
+/** `whyNot`: why no scenes can be played on the change, with the remedy; null: they can. */
+export function mixingOf(
+  target: RunTarget,
+  { today, candidate }: Readonly<Record<'today' | 'candidate', QuorumSystem>>,
+  whyNot: string | null,
+): Mixing {
+  const { model } = target;
+  const [byThreshold, byMostVotes] = (['threshold', 'most-votes'] as const).map((picks) =>
+    safetySideBySide(today, candidate, { ...model, picks }),
+  );
+  const pick = byThreshold === byMostVotes ? 'irrelevant' : model.picks === undefined ? 'unstated' : 'stated';
+  // The scenes need all nodes from the start.
+  const grows = nodeNames(candidate).length > nodeNames(today).length;
+  const [from, to] = grows ? [candidate, today] : [today, candidate];
+  const names = grows ? { from: 'new', to: 'old' } : { from: 'old', to: 'new' };
+  if (whyNot !== null) return { names, pick, test: null, whyNot };
+  if (target.workload !== 'register') return { names, pick, test: null, whyNot: 'they need the workload "register"' };
+  try {
+    const changeTo = quorumsArgument(to);
+    const { plan } = planOf(target, from, { nemesis: 'quorum:scenes', changeTo });
+    const settings = mixedSettingsOf(plan.schedule);
+    const quorums = settings && mixedQuorums(plan.nodes, settings);
+    if (quorums === undefined || quorums.from.frontNodes.length < 2)
+      return { names, pick, test: null, whyNot: 'they need two nodes that propose' };
+    const { faults, windows, windowSeconds, stagesSeconds = 0, rate = '' } = scenesTest;
+    const what = 'scenes on nodes with old and new quorums';
+    const test = { what, faults, windows, windowSeconds, stagesSeconds, rate, startsWith: from };
+    return { names, pick, quorums, test: { ...test, flags: ['--change-to', changeTo], mixedQuorums: quorums } };
+  } catch (error) {
+    if (error instanceof UsageError) return { names, pick, test: null, whyNot: error.message.replace(/\.$/, '') };
+    throw error;
+  }
+}
+
+/** Whether further scenes are wanted, also if the certificate could do without them. Pure. */
+export function wantsMixedScenes(mixing: Mixing, runs: readonly TrialOutcome[]): boolean {
+  return mixing.test !== null && (idleSide(runs) ?? thinSide(mixing, runs)) !== undefined;
+}
+
+/** Why the scenes are too little evidence for the change, with the remedy; null: they are enough. Pure. */
+export function missingMixedScenes(mixing: Mixing, runs: readonly TrialOutcome[]): string | null {
+  const state = 'state it as "picks" in "quorumModel"';
+  const untested = 'no test has shown how your leaders pick a value';
+  if (mixing.test === null)
+    return mixing.pick === 'unstated'
+      ? `${untested}; ${state}, or allow scenes on mixed nodes (${mixing.whyNot})`
+      : null;
+  const thin = mixing.pick === 'unstated' ? thinSide(mixing, runs) : undefined;
+  if (thin !== undefined)
+    return `${untested}: ${splitsText(mixing, runs, thin)}, and ${splitsWanted} are needed; give a longer --time-limit, or ${state}`;
+  const idle = idleSide(runs);
+  return idle === undefined
+    ? null
+    : `no scene has handed a write from ${directionText(mixing, idle)}; read the reports of their runs, or give a longer --time-limit`;
+}
+
+/** What the scenes have put at stake, as sentences. Pure. */
+export function mixedScenesText(mixing: Mixing, runs: readonly TrialOutcome[]): string {
+  const ofPick =
+    mixing.pick === 'stated' ? ' So the stated rule for picking a value was not tested across the change.' : '';
+  if (mixing.test === null) return `No scenes were played on mixed nodes: ${mixing.whyNot}.${ofPick}`;
+  const [first, second] = sides.map((side) => handOvers(runs, side).length);
+  const splits = splitSides(mixing).map((side) => splitsText(mixing, runs, side));
+  return [
+    `${counted(first ?? 0, 'scene')} handed a write from ${directionText(mixing, 'from')}, and ${second} the other way.`,
+    ...(splits.length === 0 ? [] : [`Of these, ${splits.join(', and ')}.`]),
+  ].join(' ');
+}
+
+function splitsText({ names }: Mixing, runs: readonly TrialOutcome[], side: Side): string {
+  const count = handOvers(runs, side).filter(({ isSplit }) => isSplit).length;
+  return `${count} made a node with the ${names[otherSide(side)]} quorums pick between split votes`;
+}
+
+function directionText({ names }: Mixing, side: Side): string {
+  return `a node with the ${names[side]} quorums to one with the ${names[otherSide(side)]} ones`;
+}
+
+function idleSide(runs: readonly TrialOutcome[]): Side | undefined {
+  return sides.find((side) => handOvers(runs, side).length === 0);
+}
+
+function thinSide(mixing: Mixing, runs: readonly TrialOutcome[]): Side | undefined {
+  return splitSides(mixing).find(
+    (side) => handOvers(runs, side).filter(({ isSplit }) => isSplit).length < splitsWanted,
+  );
+}
+
+/** The settings whose fast quorums can do without a node that a phase 1 of the other setting counts, if the rule for the pick matters. */
+function splitSides(mixing: Mixing): readonly Side[] {
+  if (mixing.test === null || mixing.pick === 'irrelevant') return [];
+  return sides.filter((side) => {
+    const [own, other] = [mixing.quorums[side], mixing.quorums[otherSide(side)]];
+    const canLose = (node: string): boolean =>
+      own.isAcceptor(node) &&
+      own.hold('fast', own.nodes.toSpliced(own.nodes.indexOf(node), 1)) &&
+      other.smallestWith('leader-change', node, own.nodes) !== null;
+    return own.nodes.some(canLose);
+  });
+}
+
+function handOvers(runs: readonly TrialOutcome[], side: Side): readonly HandOver[] {
+  return runs.flatMap((run) => run.handOvers ?? []).filter(({ learner }) => learner === side);
+}
