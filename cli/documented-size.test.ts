@@ -3,7 +3,7 @@ import { manual } from './testing/documented-definitions.ts';
 
 const isForUsers = (page: string): boolean => /^(?:README\.md|docs\/(?:reference\/)?[^/]+)$/.test(page);
 
-test('the pages for users have at most 72,000 words', () => {
+test('the pages for users have at most 76,000 words', () => {
   const pages = [...manual].filter(([page]) => isForUsers(page));
   const words = pages.flatMap(([, content]) => content.match(/\S+/g) ?? []);
   expect(pages.length).toBeGreaterThan(30);
