@@ -7,7 +7,7 @@
  */
 
 export { assertMeaningful, type CardinalitySetting, QuorumSettingError, settingText } from './cardinality.ts';
-export { changeSteps } from './change/change-steps.ts';
+export { changeSteps, pickNeededBy } from './change/change-steps.ts';
 export {
   availability,
   availabilityOfBothPhases,
@@ -69,7 +69,7 @@ export { examineRounds, type RoundPair, type RoundsExamination } from './safety/
 export { minimalSets } from './safety/minimal-sets.ts';
 export { passThrough } from './safety/pass-through.ts';
 export type { QuorumPhase, QuorumSide } from './safety/quorum-side.ts';
-export { examineSideBySide, type SideBySide, safetySideBySide } from './safety/side-by-side.ts';
+export { examineSideBySide, type MissedPick, type SideBySide, safetySideBySide } from './safety/side-by-side.ts';
 export type { ExaminationLimits } from './safety/smallest-meeting.ts';
 export { whyUnsettable } from './settable.ts';
 export { usesFastRounds, withoutFast } from './systems/fast-rounds.ts';

@@ -12,7 +12,8 @@ export type Settable = 'sizes' | 'weights' | 'members';
 
 /**
  * How a new leader picks among the values that it hears of from a fast round. `threshold`: a value with at least L + F − N votes, by its
- * own quorums, or else any value. `most-votes`: the value with the most votes, by its own weights.
+ * own quorums and with L as the answers that it has, or else any value. Without a fast quorum it has no threshold, and takes any of the
+ * votes. `most-votes`: the value with the most votes, by its own weights.
  */
 export type Picks = 'threshold' | 'most-votes';
 

@@ -3,7 +3,9 @@ import { type CapableSystem, requireCapabilities } from '#harness/plan';
 import { otherQuorums } from '#nemesis';
 import {
   changeSteps,
+  examineSideBySide,
   nodeNames,
+  pickNeededBy,
   type QuorumModel,
   type QuorumSystem,
   quorumObjection,
@@ -47,7 +49,9 @@ export function planRollingChange(
     const fits = (to: QuorumSystem): boolean =>
       unpassable(to, system.name, definition) === null &&
       quorumObjection(to, model) === null &&
-      safetySideBySide(from, to, model) === 'safe';
+      safetySideBySide(from, to, model) === 'safe' &&
+      // A change that nobody has asked for must be safe however the leaders pick.
+      pickNeededBy([from, to], model) === null;
     const found = from.kind === 'cardinality' ? otherQuorums(from, fits) : [];
     const seed = wholeNumber('--seed', asked.seed ?? '0', 0, Number.MAX_SAFE_INTEGER);
     if (found.length > 0) return seededRng(seed).fork('change-to').pick(found);
@@ -81,10 +85,16 @@ export function whyUnchangeable(from: QuorumSystem, to: QuorumSystem, definition
 
 function refuseUnsafeChange(from: QuorumSystem, to: QuorumSystem, model: QuorumModel): void {
   refuseUnsafeQuorums(to, model);
-  if (safetySideBySide(from, to, model) === 'safe') return;
+  const { safety, disjoint, missedPick } = examineSideBySide(from, to, model);
+  if (safety === 'safe') return;
+  const both = `${systemText(from)} and of ${systemText(to)}`;
+  const why =
+    disjoint === null && missedPick !== null
+      ? `among nodes of ${both}, a leader can miss a value that a fast round has chosen`
+      : `quorums of ${both} need not share a node`;
   const [between] = changeSteps(from, to, model) ?? [];
   const isWay = between?.kind === 'cardinality'; // a list of quorums is too long for a message
   throw new UsageError(
-    `--change-to: quorums of ${systemText(from)} and of ${systemText(to)} need not share a node, so a rolling restart can lose writes.${isWay ? ` Change to ${quorumsArgument(between)} first, and let all nodes catch up.` : ''} For a negative control, add --unsafe-quorums.`,
+    `--change-to: ${why}, so a rolling restart can lose writes.${isWay ? ` Change to ${quorumsArgument(between)} first, and let all nodes catch up.` : ''} For a negative control, add --unsafe-quorums.`,
   );
 }

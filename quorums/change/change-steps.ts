@@ -1,9 +1,11 @@
 import { firstWhere } from '#foundation';
-import type { QuorumModel } from '../model.ts';
+import { writesSurvive } from '../costs/writes-survive.ts';
+import type { Picks, QuorumModel } from '../model.ts';
 import { nodeSetNodesMax } from '../node-set.ts';
 import { fitsBetween, passThrough } from '../safety/pass-through.ts';
-import { safetySideBySide } from '../safety/side-by-side.ts';
+import { examineSideBySide, safetySideBySide } from '../safety/side-by-side.ts';
 import { asGroups, isPlainMajority, whyUnsettable } from '../settable.ts';
+import { usesFastRounds, withoutFast } from '../systems/fast-rounds.ts';
 import { majorityOf } from '../systems/groups.ts';
 import { nodeNames } from '../systems/nodes.ts';
 import { nodesOfBoth, overNodesOrNull } from '../systems/over-nodes.ts';
@@ -13,13 +15,55 @@ import { weightsBetween } from './weights-between.ts';
 /**
  * The settings that lead from `today` to a safe `candidate`, which is the last of them. Each is safe, can be set in the model, and may run
  * beside the one before it. Members change one at a time. Otherwise the way has as few steps as the search finds. If the model leaves it
- * open, the steps keep the form of both ends, and are safe for elections too. Null: no way was found.
+ * open, the steps keep the form of both ends, and are safe for elections too, and for both ways to pick a value if that is possible.
+ * `pickNeededBy` names the rule that they need otherwise. Null: no way was found.
  */
 export function changeSteps(
   today: QuorumSystem,
   candidate: QuorumSystem,
   model: QuorumModel = {},
 ): readonly QuorumSystem[] | null {
+  if (![today, candidate].some(usesFastRounds) || safetySideBySide(today, candidate, model) === 'safe')
+    return directSteps(today, candidate, model);
+  if (model.picks !== undefined) return stepsWithFastRounds(today, candidate, model);
+  const ways = (['most-votes', 'threshold'] as const)
+    .map((picks) => stepsWithFastRounds(today, candidate, { ...model, picks }))
+    .filter((way) => way !== null);
+  return ways.find((way) => pickNeededBy([today, ...way], model) === null) ?? ways[0] ?? null;
+}
+
+/** The rule by which leaders have to pick on a safe way through `settings`. Null: nothing depends on a rule that the model leaves open. */
+export function pickNeededBy(settings: readonly QuorumSystem[], model: QuorumModel = {}): Picks | null {
+  if (!settings.some(usesFastRounds)) return null;
+  const needs = settings
+    .slice(1)
+    .map((step, place) => examineSideBySide(settings[place] ?? step, step, model).needsPick);
+  return needs.find((need) => need !== null) ?? null;
+}
+
+/** Fast rounds may be turned off in a first step, and on in a last one. That is done if no other way exists, or survives a crash. */
+function stepsWithFastRounds(
+  today: QuorumSystem,
+  candidate: QuorumSystem,
+  model: QuorumModel,
+): readonly QuorumSystem[] | null {
+  const formsOf = (end: QuorumSystem): readonly QuorumSystem[] =>
+    usesFastRounds(end) && safetySideBySide(end, withoutFast(end), model) === 'safe' ? [end, withoutFast(end)] : [end];
+  const lasts = formsOf(candidate);
+  let fragile: readonly QuorumSystem[] | null = null;
+  for (const first of formsOf(today)) {
+    for (const last of lasts) {
+      const steps = directSteps(first, last, model);
+      if (steps === null) continue;
+      const way = [...(first === today ? [] : [first]), ...steps, ...(last === candidate ? [] : [candidate])];
+      if (way.slice(0, -1).every((step) => writesSurvive(step).leaderCrashed?.survived !== 0)) return way;
+      if (fragile === null || way.length < fragile.length) fragile = way;
+    }
+  }
+  return fragile;
+}
+
+function directSteps(today: QuorumSystem, candidate: QuorumSystem, model: QuorumModel): readonly QuorumSystem[] | null {
   const between = stepsBetween(today, candidate, model);
   if (between === null) return null;
   return [...between, candidate].flatMap((step, place) => [

@@ -15,7 +15,7 @@ export { type DelayTable, delaysBetween, delayTable, geographyOf } from './delay
 export { intersectionSvg } from './intersection-diagram.ts';
 export { listText } from './list-text.ts';
 export { priceOf } from './price.ts';
-export { disjointText, rollingChange, withAnd } from './rolling-change.ts';
+export { disjointText, lossText, missedPickText, pickCondition, rollingChange, withAnd } from './rolling-change.ts';
 export { roundsAnswer, roundsReport } from './rounds-report.ts';
 export { type Preference, type SettingsList, settingsList } from './settings-list.ts';
 export { witnessText } from './witness-text.ts';

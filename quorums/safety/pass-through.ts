@@ -4,7 +4,7 @@ import { nodesOfBoth, overNodesOrNull } from '../systems/over-nodes.ts';
 import type { QuorumSystem, ZoneRule } from '../systems/system.ts';
 import { asListed } from './as-listed.ts';
 import { examineQuorums } from './examine-quorums.ts';
-import { safetySideBySide } from './side-by-side.ts';
+import { examineSideBySide } from './side-by-side.ts';
 
 /**
  * A safe setting that may run beside `today` and beside `candidate`. Its quorums are quorums of both, and it has their kind if
@@ -30,11 +30,14 @@ export function fitsBetween(
   candidate: QuorumSystem,
   model: QuorumModel,
 ): (between: QuorumSystem | null) => boolean {
-  return (between) =>
-    between !== null &&
-    whyUnsettable(between, model) === null &&
-    examineQuorums(between, model).safety === 'safe' &&
-    [today, candidate].every((end) => safetySideBySide(end, between, model) === 'safe');
+  return (between) => {
+    if (between === null || whyUnsettable(between, model) !== null) return false;
+    if (examineQuorums(between, model).safety !== 'safe') return false;
+    const { safety, needsPick } = examineSideBySide(today, between, model);
+    // The leaders pick by the same rule in both changes.
+    const later = { ...model, ...(needsPick !== null && { picks: needsPick }) };
+    return safety === 'safe' && examineSideBySide(candidate, between, later).safety === 'safe';
+  };
 }
 
 /** The larger threshold in each phase; null unless both settings count nodes in the same way. */

@@ -10,6 +10,7 @@ import type { RuleCount } from '../rules/staged-rules.ts';
 import type { AnswerTime } from './answer-time.ts';
 import type { Blame } from './blame.ts';
 import { type Change, changeObjection } from './change-over.ts';
+import { pickWarning } from './change-picks.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
 import type { ComparedCrashes } from './crashes-text.ts';
 import { failedCause, failedRulesSuffix } from './failed-rules.ts';
@@ -199,7 +200,7 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     verdict,
     words: answerWords[verdict],
     reasonId: reasonId && (missing.find(({ why }) => why !== '')?.reasonId ?? reasonId),
-    reason: objections[0] ?? `${raftWarning(certificate)}${lackOf(tested) ?? passedText}`,
+    reason: objections[0] ?? `${conditionsOf(certificate)}${lackOf(tested) ?? passedText}`,
   };
 }
 
@@ -210,8 +211,13 @@ function failureReason({ what, sentence, blame }: Trial, rules: Certificate['fai
   return `${cause === null ? '' : `${cause}; `}a test failed (${what}): ${found}`;
 }
 
-/** Without a stated model, the calculation is that of Paxos. A reader who runs Raft has to learn of that in the first line. */
-function raftWarning({ isNotForRaft = false, change }: Judged): string {
-  if (isNotForRaft) return 'these quorums are not for Raft; ';
-  return change?.isNotForRaft === true && !change.isTodayAssumed ? 'this change is not for Raft; ' : '';
+/** The calculation assumes what the model leaves open, and the reader has to learn of that in the first line. */
+function conditionsOf(certificate: Judged): string {
+  const conditions = [raftWarning(certificate), certificate.change && pickWarning(certificate.change)];
+  return conditions.map((condition) => (condition === null ? '' : `${condition}; `)).join('');
+}
+
+function raftWarning({ isNotForRaft = false, change }: Judged): string | null {
+  if (isNotForRaft) return 'these quorums are not for Raft';
+  return change?.isNotForRaft === true && !change.isTodayAssumed ? 'this change is not for Raft' : null;
 }

@@ -1,8 +1,10 @@
 import { quorumsArgument } from '#definitions';
 import {
   changeSteps,
+  type Picks,
   parseQuorumSystem,
   passThrough,
+  pickNeededBy,
   type QuorumExamination,
   type QuorumModel,
   type QuorumSystem,
@@ -13,6 +15,7 @@ import {
 } from '#quorums';
 import { disjointText, rollingChange } from '#quorums/report';
 import { type StepWords, shortText, wordedSteps } from './change-over-words.ts';
+import { pickSentences, remedyWithoutSteps, unsafeReason } from './change-picks.ts';
 
 export { stepWords } from './change-over-words.ts';
 
@@ -33,6 +36,10 @@ export type Change = Readonly<{
   isNotForRaft: boolean;
   /** The quorums that make the change unsafe, or not for Raft. */
   disjoint: SideBySide['disjoint'];
+  /** The rule by which leaders have to pick, in the change or else in its `steps`. Null: nothing depends on a rule that the model leaves open. */
+  needsPick: Picks | null;
+  /** The pick that makes the change unsafe, or that loses a write without `needsPick`. */
+  missedPick: SideBySide['missedPick'];
   /** A setting that may run beside both. Null: none is needed, or none was found. */
   passThrough: NamedSetting | null;
   /** The settings to roll out, of which the last is the new one. Empty: no safe way was found. */
@@ -73,19 +80,28 @@ export function changeOf(
     ...worded,
     crashesSurvived: writesSurvive(system).leaderCrashed?.survived ?? null,
   }));
-  return { method, isTodayAssumed, sideBySide, ...why, passThrough: between && named(between, passThroughFile), steps };
+  const needsPick = why.needsPick ?? pickNeededBy([today, ...way], model);
+  return {
+    method,
+    isTodayAssumed,
+    sideBySide,
+    ...why,
+    needsPick,
+    passThrough: between && named(between, passThroughFile),
+    steps,
+  };
 }
 
 /** What speaks against the change itself: `invalid` rules it out, and `unknown` leaves it open. Null: nothing. */
 export function changeObjection(change: Change): Readonly<{ verdict: 'invalid' | 'unknown'; reason: string }> | null {
-  const { method, isTodayAssumed, sideBySide, disjoint } = change;
+  const { method, isTodayAssumed, sideBySide } = change;
   if (method === 'log' || isTodayAssumed || sideBySide === 'safe') return null;
-  if (disjoint === null)
-    return { verdict: 'unknown', reason: `whether old and new quorums share a node is undecided. ${remedy(change)}` };
+  if (sideBySide === 'undecided')
+    return { verdict: 'unknown', reason: `whether a rolling restart is safe is undecided. ${remedy(change)}` };
   const byLog = method === 'unknown' ? '. If your nodes agree on new quorums through their log, leave out --today' : '';
   return {
     verdict: 'invalid',
-    reason: `a rolling restart can lose writes, because ${disjointText(disjoint)}. ${remedy(change)}${byLog}`,
+    reason: `${unsafeReason(change)}. ${remedy(change)}${byLog}`,
   };
 }
 
@@ -110,7 +126,10 @@ export function changeFiles({
 /** Advice on making the change, for the page. */
 export function changeOverText(change: Change): string {
   return [
-    sideBySideText(change),
+    // If all quorums meet, the pick of a leader decides.
+    ...(change.disjoint === null && pickSentences(change).length > 0 ? [] : [sideBySideText(change)]),
+    ...pickSentences(change),
+    ...(change.steps.length === 0 ? [`${remedyWithoutSteps(change)}.`] : []),
     ...listed(change.steps).map((line, place) => (place === 0 ? line : `${line}.`)),
     // A value with the votes of an old quorum only is invisible to the phase 1 of a setting two steps later.
     'Before each further change, wait until every node has learned all earlier decisions.',
@@ -140,9 +159,10 @@ function listed(steps: Change['steps']): readonly string[] {
   return [`Go in ${steps.length} steps. Certify each, and let all nodes catch up after it${files}:`, ...lines];
 }
 
-function remedy({ steps }: Change): string {
+function remedy(change: Change): string {
+  const { steps } = change;
   const [first] = steps;
-  if (first === undefined) return 'No setting to pass through was found';
+  if (first === undefined) return remedyWithoutSteps(change);
   const between = steps.length > 2 ? `${steps.length - 1} other settings` : shortText(parseQuorumSystem(first.system));
   return `To be safe, pass through ${between} first`;
 }
