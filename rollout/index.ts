@@ -10,6 +10,15 @@ export { type AnswerTime, answerTime } from './certify/answer-time.ts';
 export { type Certificate, type Control, type Trial } from './certify/certificate.ts';
 export { certifiedText } from './certify/certified-text.ts';
 export { type CertifyOptions, certify } from './certify/certify.ts';
+export {
+  type Change,
+  type ChangeMethod,
+  changeFiles,
+  changeObjection,
+  changeOf,
+  stepLines,
+  stepWords,
+} from './certify/change-over.ts';
 export { commandText } from './certify/command-text.ts';
 export { definitionTests } from './certify/definition-tests.ts';
 export { plainProofs } from './certify/proofs.ts';

@@ -1,8 +1,15 @@
 import { builtInTools, paxos } from '#cluster-node/system';
-import { definitionOptions, type LoadedDefinition, quorumModelOf, type Settled, systemOf } from '#definitions';
+import {
+  changeMethodOf,
+  definitionOptions,
+  type LoadedDefinition,
+  quorumModelOf,
+  type Settled,
+  systemOf,
+} from '#definitions';
 import type { OptionHelp, TestedSystem } from '#harness/plan';
 import type { QuorumModel } from '#quorums';
-import { definitionTests, planMeasurement, type RolloutTools } from '#rollout';
+import { type ChangeMethod, definitionTests, planMeasurement, type RolloutTools } from '#rollout';
 import { controller, loadDefinition } from './load-definition.ts';
 
 /** The options of `run` that some system takes. */
@@ -19,6 +26,8 @@ export type NamedSystem = RolloutTools &
     huntsScenarios: boolean;
     /** What its software does with its quorums. */
     quorumModel: () => Promise<QuorumModel>;
+    /** How its nodes get new quorums. */
+    changeMethod: () => Promise<ChangeMethod>;
   }>;
 
 /** The system that `--system` names. Commands ask it for its tools, and never for its name. */
@@ -28,12 +37,14 @@ export function systemNamed(source: string = paxos.name): NamedSystem {
       ...builtInTools,
       load: async () => paxos,
       quorumModel: async () => ({ rounds: 'owned', settable: 'sizes' }),
+      changeMethod: async () => 'log',
       needsThisMachine: false,
       huntsScenarios: true,
     };
   return {
     load: async (settled) => systemOf(await loadDefinition(source, { settled })),
     quorumModel: async () => quorumModelOf((await loadDefinition(source)).definition),
+    changeMethod: async () => changeMethodOf((await loadDefinition(source)).definition),
     needsThisMachine: true,
     huntsScenarios: false,
     testSource: async (candidate, options) =>

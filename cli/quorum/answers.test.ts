@@ -203,7 +203,7 @@ test.each([
   });
   const { stdout } = await quorum('check', next, '--today', today, '--zones', '2,3', '--latency', delays);
   expect(stdout).toContain(`the loss of ${next === '3' ? 'z1' : 'z2'} stops writes`);
-  expect(stdout).toContain('A rolling restart can lose writes, because n1 and n2');
+  expect(stdout).toContain('UNSAFE: a rolling restart can lose writes, because n1 and n2');
 });
 
 describe('quorum list', () => {

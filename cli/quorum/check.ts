@@ -13,6 +13,7 @@ import {
   roundsReport,
 } from '#quorums/report';
 import { printResult } from '../print.ts';
+import { askedChange } from './asked-change.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { type AskedModel, askedModel, refuseUnsettable } from './asked-model.ts';
 import { type AskedSystem, askedAgain, askedQuorums } from './asked-system.ts';
@@ -30,29 +31,40 @@ const safetyStatus: Readonly<Record<QuorumExamination['safety'], number>> = {
   undecided: exitStatus.unknown,
 };
 
-/** Prints whether quorums are safe, why, and what they cost. Returns 0 for safe, 1 for unsafe and 2 for undecided. */
+/**
+ * Prints whether quorums are safe, why, and what they cost. Returns 0 for safe, 1 for unsafe and 2 for undecided. With `--today` and safe
+ * quorums, that is the verdict on the change.
+ */
 export async function checkCommand(file: string | undefined, options: CheckOptions): Promise<number> {
   const asked = askedQuorums(file, options);
   const model = await askedModel(options, file);
   return 'kind' in asked ? checkSystem(asked, model, file, options) : checkRounds(asked, model, options);
 }
 
-function checkSystem(
+async function checkSystem(
   system: QuorumSystem,
   model: QuorumModel,
   file: string | undefined,
   options: CheckOptions,
-): number {
+): Promise<number> {
   refuseUnsettable(system, model, options);
-  const report = checkReport(system, askedCircumstances(options, [system], model), limitsOf(options));
+  const circumstances = askedCircumstances(options, [system], model);
+  const { today } = circumstances;
+  const report = checkReport(system, circumstances, limitsOf(options));
+  const { change, answer } =
+    today === null || report.safety !== 'safe'
+      ? { change: null, answer: null }
+      : await askedChange({ today, candidate: system, file }, model, options);
   if (options.svg !== undefined) writeSvg(options.svg, intersectionSvg(system, report));
   const text = options.details === true ? checkDetailsText : checkText;
-  printResult(options, report, () => text(system, report, next(system, file, options)));
-  return safetyStatus[report.safety];
+  const objection = answer?.objection ?? null;
+  const result = { ...report, change: change && { ...change, objection } };
+  printResult(options, result, () => text(system, report, next(system, file, options), answer));
+  return objection === null ? safetyStatus[report.safety] : exitStatus[objection.verdict];
 }
 
 function checkRounds(rounds: readonly QuorumSystem[], model: QuorumModel, options: CheckOptions): number {
-  for (const option of ['svg', 'failure', 'zoneFailure', 'latency'] as const) {
+  for (const option of ['svg', 'failure', 'zoneFailure', 'latency', 'today'] as const) {
     if (options[option] !== undefined) {
       const name = option === 'zoneFailure' ? 'zone-failure' : option;
       throw new UsageError(`--${name} needs a single quorum system; this file has one for each round.`);

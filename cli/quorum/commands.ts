@@ -206,7 +206,7 @@ const allSizes = [...rareSizes, '--nodes', '--phase1', '--classic', '--fast'];
 
 const checkHelp: HelpPage = {
   rare: [...rareSizes, '--steps', '--zone-failure', '--today', '--system'],
-  statuses: '0 safe, 1 unsafe, 2 undecided, 254 wrong usage',
+  statuses: '0 safe, 1 unsafe, 2 undecided (with --today: the change), 254 wrong usage',
   moreExamples: [
     'quorum check N=5 L=3 R=3 F=4',
     'quorum check --nodes 10 --eF 2 --eC 4',

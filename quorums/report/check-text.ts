@@ -1,5 +1,6 @@
 import { type AnswerPart, oneScreen, screenSize, textTable, wholeAnswer } from '#foundation';
 import type { QuorumSystem } from '#quorums';
+import { type ChangeAnswer, changeParts } from './change-answer.ts';
 import type { CheckReport, DominatingSetting } from './check-report.ts';
 import { hasLikeNodes } from './circumstances.ts';
 import { raftNote } from './for-raft.ts';
@@ -15,19 +16,25 @@ import { lostHeadline, zonesPart, zonesText } from './zones-text.ts';
 /** The arguments that select the same system for `quorum break` and for `run`. */
 export type NextCommands = Readonly<{ toBreak: string; toRun: string }>;
 
-/** The answer of `quorum check`, on one screen. */
-export function checkText(system: QuorumSystem, report: CheckReport, next: NextCommands): string {
+/** The answer of `quorum check`, on one screen. With `change`, it begins with the verdict on that. */
+export function checkText(
+  system: QuorumSystem,
+  report: CheckReport,
+  next: NextCommands,
+  change: ChangeAnswer | null = null,
+): string {
   const requirements = report.requirements.map((one) => [
     answer(one),
     requirementName[one.name],
     sumsText(system, one) ?? '',
   ]);
   return oneScreen([
-    [{ items: headLines(report) }],
+    change === null ? [] : changeParts(change, report),
+    [{ items: headLines(report, change) }],
     [
       { label: 'Nodes', items: system.kind === 'cardinality' ? [] : [nodesInWords(system)] },
       { label: 'Quorums', items: quorumLines(system), itemsMin: 0 },
-      { label: 'Needed', items: textTable(requirements) },
+      { label: 'Needed', items: textTable(requirements), ...(change !== null && { itemsMin: 0 }) },
       ...partsOfAnswer(system, report),
     ],
     [
@@ -41,29 +48,45 @@ export function checkText(system: QuorumSystem, report: CheckReport, next: NextC
 }
 
 /** The text of `quorum check --details`, with all tables. */
-export function checkDetailsText(system: QuorumSystem, report: CheckReport, next: NextCommands): string {
+export function checkDetailsText(
+  system: QuorumSystem,
+  report: CheckReport,
+  next: NextCommands,
+  change: ChangeAnswer | null = null,
+): string {
   const lines = [
-    ...headLines(report),
+    ...headLines(report, change),
     ...section('Nodes', [nodesInWords(system)]),
     ...section('Quorums', quorumLines(system)),
     ...section('Requirements', requirementLines(system, report)),
     ...sectionsOfAnswer(system, report),
   ];
-  return wholeAnswer([[{ items: lines }], [commandPart(report, next)]]);
+  return wholeAnswer([
+    change === null ? [] : changeParts(change, report),
+    [{ items: lines }],
+    [commandPart(report, next)],
+  ]);
 }
 
-function headLines(report: CheckReport): readonly string[] {
+function headLines(report: CheckReport, change: ChangeAnswer | null): readonly string[] {
   const { price, writesChange, zones, rollingChange } = report;
   return [
-    firstLine(report),
+    change === null
+      ? firstLine(report)
+      : `By themselves, the new quorums are safe: ${namedText(report)}${raftNote(report)}`,
     ...(price === null ? [] : [writesChange?.sentence ?? writesSentence(price)]),
     ...[lostHeadline(zones) ?? []].flat(),
-    ...rollingWarning(rollingChange),
+    ...(change === null ? rollingWarning(rollingChange) : []),
   ];
 }
 
-function firstLine({ safety, text, knownAs, isNotForRaft, rollingChange }: CheckReport): string {
-  const named = `${text}${knownAs.length === 0 ? '' : ` (${knownAs.join('; ')})`}`;
+function namedText({ text, knownAs }: CheckReport): string {
+  return `${text}${knownAs.length === 0 ? '' : ` (${knownAs.join('; ')})`}`;
+}
+
+function firstLine(report: CheckReport): string {
+  const { safety, isNotForRaft, rollingChange } = report;
+  const named = namedText(report);
   if (!isNotForRaft && rollingChange?.isNotForRaft !== true) return `${safety.toUpperCase()}: ${named}`;
   const warning = isNotForRaft ? 'not for Raft' : 'the change is not for Raft';
   const short = `SAFE: ${named}, but ${warning}`;

@@ -12,7 +12,7 @@ export type StepWords =
 /** The words that fit `--system`, and the new and the old quorums as the user named them. @throws UsageError */
 export function stepWords(
   system: string | undefined,
-  named: readonly [candidate: string, today: string | undefined],
+  named: readonly [candidate: string | undefined, today: string | undefined],
 ): StepWords {
   if (system === 'etcd') return { kind: 'etcdctl' };
   const [candidate = null, today = null] = named.map((one) => zooCfgNamed(one)?.entries);

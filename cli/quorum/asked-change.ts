@@ -1,0 +1,33 @@
+import type { QuorumModel, QuorumSystem } from '#quorums';
+import type { ChangeAnswer } from '#quorums/report';
+import type { Change } from '#rollout';
+import { type AskedModel, withImpliedSystem } from './asked-model.ts';
+
+/** The two ends of a change, and the new one as the user named it. */
+type Ends = Readonly<{ today: QuorumSystem; candidate: QuorumSystem; file: string | undefined }>;
+
+/**
+ * The change of `quorum check --today`, as `quorum certify` examines it. `answer` is null for nodes that agree on new quorums through their
+ * log, because they never have two settings at once. The imports take long, so only `--today` loads them.
+ * @throws UsageError
+ */
+export async function askedChange(
+  { today, candidate, file }: Ends,
+  model: QuorumModel,
+  given: AskedModel,
+): Promise<Readonly<{ change: Change; answer: ChangeAnswer | null }>> {
+  const { changeFiles, changeObjection, changeOf, stepLines, stepWords } = await import('#rollout');
+  const { system } = withImpliedSystem(file, given);
+  const method = system === undefined ? 'unknown' : await (await import('#systems')).systemNamed(system).changeMethod();
+  const words = stepWords(system, [file, given.today]);
+  const change = changeOf(today, candidate, { method, isTodayAssumed: false, model, words });
+  if (method === 'log') return { change, answer: null };
+  const steps = stepLines(change);
+  const hasFiles = steps.length > 0 && changeFiles(change).length > 0;
+  const note = hasFiles ? ['"quorum certify" with the same arguments writes the page and the files.'] : [];
+  const { needsPick, isNotForRaft } = change;
+  return {
+    change,
+    answer: { objection: changeObjection(change), needsPick, isNotForRaft, steps: [...steps, ...note] },
+  };
+}
