@@ -6,7 +6,7 @@ import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import { type HandOverPlot, handOverUnderLeader, handOverWithoutLeader } from './hand-over-plots.ts';
 import { LogDraft, type Nodes } from './log-draft.ts';
 import { type MixedSettings, mixedQuorums, otherSide, type Side } from './mixed-settings.ts';
-import { type Scene, swappedScene } from './scene.ts';
+import { type PlayedScene, type Scene, swappedScene } from './scene.ts';
 import type { SceneStage } from './scene-stage.ts';
 
 type Card = Pick<HandOverPlot, 'form' | 'loserPlace'>;
@@ -16,6 +16,8 @@ const fastForms = {
   withLeader: ['leader', 'leader', 'via', 'follower', 'late', 'recovery', 'classic'],
   withoutLeader: ['follower', 'follower', 'classic'],
 } as const;
+const ofFollowers: readonly Card['form'][] = ['follower', 'late', 'recovery'];
+const idle = { writesMin: 2, keptShare: 1 / 4 } as const;
 /** The leader decides the direction, which saves restarts. It has to change its setting if one direction is so many scenes ahead. */
 const leadMax = 3;
 /** A restart may depose the leader, so that the parts have to be dealt again. */
@@ -33,6 +35,7 @@ export class MixedScenes {
   readonly #changed = new Map<string, ActiveFault>();
   /** By the setting that learns of the choice. */
   readonly #counts = { from: 0, to: 0 };
+  readonly #followerWrites = { acknowledged: 0, open: 0 };
   readonly #decks: Partial<Record<Side, Deck<Card>>> = {};
 
   constructor(stage: SceneStage, settings: MixedSettings, rng: Rng) {
@@ -49,7 +52,7 @@ export class MixedScenes {
     const side = this.#nextSide(leader);
     const quorums = this.#quorums[side];
     const plot = {
-      ...this.#deckOf(side, leader !== null).deal(),
+      ...this.#nextCard(side, leader !== null),
       first: this.#castFor(side),
       second: this.#castFor(otherSide(side)),
       secondQuorums: this.#quorums[otherSide(side)],
@@ -86,6 +89,28 @@ export class MixedScenes {
         await this.#switch(node);
       await this.#stage.sleep(settleMs);
     }
+  }
+
+  /** Learns whether a follower acknowledges a fast write without the leader. */
+  note({ scene: { leader, steps }, steps: seen }: PlayedScene): void {
+    const place = steps.findLastIndex((step) => step.kind === 'turn' && step.request === 'write');
+    const write = steps[place];
+    if (
+      write?.kind !== 'turn' ||
+      write.node === leader ||
+      write.stops !== true ||
+      !seen[place]?.waves?.[0]?.heard.length
+    )
+      return;
+    this.#followerWrites[seen[place].outcome === 'ok' ? 'acknowledged' : 'open'] += 1;
+  }
+
+  /** If only the leader counts votes, the forms without it put nothing at stake, so most of them give way. */
+  #nextCard(side: Side, hasLeader: boolean): Card {
+    const card = this.#deckOf(side, hasLeader).deal();
+    const { acknowledged, open } = this.#followerWrites;
+    const isIdle = hasLeader && ofFollowers.includes(card.form) && acknowledged === 0 && open >= idle.writesMin;
+    return isIdle && this.#rng.fraction() >= idle.keptShare ? { ...card, form: 'via' } : card;
   }
 
   #deckOf(side: Side, hasLeader: boolean): Deck<Card> {

@@ -73,6 +73,7 @@ export class SceneSeries {
         const played = await this.#player.play(prepared);
         this.#learn(played);
         elections?.note(played);
+        mixed?.note(played);
         if (kind !== undefined)
           budget?.note(kind, testedRules(played, quorums, this.#hasDatagrams, elections?.electsNoneBehind));
         if (played.steps.some(({ waves = [] }) => waves.some(({ heard, goesOn }) => goesOn && heard.length > 0)))

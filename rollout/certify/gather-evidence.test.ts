@@ -430,7 +430,7 @@ describe('a change of the fast quorum', () => {
     const { verdict, begun } = await played('unstated', handOvers(splitsWanted / 3));
     expect([verdict, begun.filter((one) => one.startsWith('mixed'))]).toEqual([
       'valid',
-      ['mixed 1', 'mixed 2', 'mixed 2'],
+      ['mixed 1', 'mixed 1', 'mixed 1'],
     ]);
   });
 

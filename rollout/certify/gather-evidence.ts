@@ -51,7 +51,7 @@ const roundsDefault = 4;
 /** A slow election may need longer fault windows. They grow by this factor after a run that proved too little, up to the limit. */
 const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
 /** The windows of the runs on mixed nodes. The runs of a batch go side by side, and a further batch follows only if evidence is missing. */
-const mixedBatches = [[1], [2, 2], [3, 3]] as const;
+const mixedBatches = [[1], [1, 1], [2, 2], [3, 3]] as const;
 /** The shares of the budget that scenes get beside real nodes, and with a leader, where the other tests and the controls cost more. */
 const budgetShare = { beside: 1 / 5, withLeader: 3 / 5 } as const;
 
