@@ -55,7 +55,7 @@ test('etcd gets a fourth member without a definition, and with no objection of t
   tags: ['simulator', 'etcd'],
 }, async ({ shell }) => {
   const { stdout } = await certify(shell, '4 --today 3 --system etcd --seed 1');
-  expect(stdout).toMatch(/^NO OBJECTION FOUND: |^Blame: +The change is not to blame/m);
+  expect(stdout).toMatch(/^NO OBJECTION FOUND: /);
   expect(stdout).toContain('convicted a cluster whose nodes got old data');
   expect(stdout).toMatch(/^Change: +The change was performed[^]*^writes, whichever nodes crash +1 +1 +1 +1$/m);
 });

@@ -2,13 +2,14 @@ import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { blameOf, type Repeat } from './blame.ts';
 import { blamedTrials } from './blamed-trials.ts';
+import type { Trial } from './certificate.ts';
 import { failuresIn } from './failures.ts';
 import { failedTrial } from './testing/failed-trial.ts';
 
 const exit = failedTrial(['report', 'an exit']);
 const panic = failedTrial(['report', 'a panic']);
 const staleRead = failedTrial(['data', 'a stale read']);
-const passed = { verdict: 'valid' } as const;
+const passed: Trial = { what: 'a test', command: '', verdict: 'valid', sentence: '' };
 
 /** The share of each answer for a bug that shows in these shares of the runs. */
 async function answers(rates: Readonly<Record<'today' | 'candidate', number>>) {
@@ -75,7 +76,7 @@ test("assumed majorities get one run, and are not called today's quorums", async
   let runs = 0;
   const sentences = [];
   for (const run of [passed, exit]) {
-    const repeat: Repeat = async () => {
+    const repeat: Repeat<Trial> = async () => {
       runs += 1;
       return run;
     };

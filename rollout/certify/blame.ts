@@ -10,12 +10,14 @@ export type Blame = Readonly<{
   sentence: string;
   /** The directory of the run that failed with today's quorums. Absent: there is none. */
   directory?: string;
+  /** Whether the failure is a finding of the software, and no objection to the change (default: false). */
+  isCleared?: boolean;
 }>;
 
 type Run = Pick<Trial, 'verdict' | 'violations' | 'operations' | 'directory'>;
 
 /** Makes the failed test again. `attempt` counts from 0, which has the seed of the failed run. Null: there is no time for it. */
-export type Repeat = (quorums: 'today' | 'candidate', attempt: number) => Promise<Run | null>;
+export type Repeat<Result = Run> = (quorums: 'today' | 'candidate', attempt: number) => Promise<Result | null>;
 
 /**
  * The change is to blame once the new quorums have failed so many times more than they have passed, and today's never. The first failure

@@ -2,46 +2,79 @@ import { type Blame, blameOf, type Repeat, sharedBlame, unknownBlame } from './b
 import type { Trial } from './certificate.ts';
 import { failsAlike, failuresIn, isLesserFailure } from './failures.ts';
 
+type RunOfToday = Pick<Trial, 'verdict' | 'violations' | 'directory'>;
+
 export type Blaming = Readonly<{
   /** The answer for every failure, if no run can add to it; null: runs decide. */
   withoutRuns: Blame | null;
   /** Whether the user did not name today's quorums. Then majorities get a single run, because no change was asked about. */
   isTodayAssumed: boolean;
   /** The runs with today's quorums that were made for other purposes. */
-  runsOfToday: readonly Pick<Trial, 'verdict' | 'violations' | 'directory'>[];
+  runsOfToday: readonly RunOfToday[];
   /** Null: this test cannot be repeated. */
-  repeatOf(failed: Trial): Repeat | null;
+  repeatOf(failed: Trial): Repeat<Trial> | null;
 }>;
 
-/** Says for each kind of failure whether the change is to blame. After wrong data, the other failures get no runs. */
-export async function blamedTrials(trials: readonly Trial[], blaming: Blaming): Promise<readonly Trial[]> {
+/** The comparisons of one certification so far, so that none is made twice. */
+export type Compared = Readonly<{
+  runs: Readonly<Record<'today' | 'candidate', Trial[]>>;
+  blames: Readonly<{ failed: Trial; blame: Blame }>[];
+}>;
+
+export function nothingCompared(): Compared {
+  return { runs: { today: [], candidate: [] }, blames: [] };
+}
+
+/**
+ * Says for each kind of failure whether the change is to blame. After wrong data, the other failures get no runs. The comparison runs the
+ * new quorums too, and each such run with a failure or a complaint is added to the trials.
+ */
+export async function blamedTrials(
+  trials: readonly Trial[],
+  blaming: Blaming,
+  { runs, blames }: Compared = nothingCompared(),
+): Promise<readonly Trial[]> {
   const failures = failuresIn(trials);
-  const runsOfToday = [...blaming.runsOfToday];
   const blameByRuns = async (failed: Trial): Promise<Blame> => {
     const repeat = blaming.repeatOf(failed);
     if (repeat === null) return unknownBlame("this test was not repeated with today's quorums");
     return blameOf(failed, async (quorums, attempt) => {
       if (blaming.isTodayAssumed && attempt > 0) return null;
       const run = await repeat(quorums, attempt);
-      if (run !== null && quorums === 'today') runsOfToday.push(run);
+      if (run !== null) runs[quorums].push(run);
       return run;
     });
   };
-  const seenToday = (failed: Trial): Blame | undefined =>
-    runsOfToday.filter((run) => failsAlike(run, failed)).map(sharedBlame)[0];
-  const blames = new Map<Trial, Blame>();
+  // The runs for a later failure may have shown an earlier one.
+  const knownBlame = (trial: Trial): Blame | undefined =>
+    [...blaming.runsOfToday, ...runs.today].filter((run) => failsAlike(run, trial)).map(sharedBlame)[0] ??
+    blames.find(({ failed }) => failed === trial || (failsAlike(failed, trial) && failsAlike(trial, failed)))?.blame;
   // The test with the most violations may settle the others too.
   const richestFirst = failures.toSorted(
     (one, other) => (other.violations?.length ?? 0) - (one.violations?.length ?? 0),
   );
   for (const failed of failures.every(isLesserFailure) ? richestFirst : failures.slice(0, 1))
-    blames.set(failed, blaming.withoutRuns ?? seenToday(failed) ?? (await blameByRuns(failed)));
-  return trials.map((trial) => {
-    // The runs for a later failure may have shown an earlier one.
-    const blame = seenToday(trial) ?? blames.get(trial);
+    if (knownBlame(failed) === undefined)
+      blames.push({ failed, blame: blaming.withoutRuns ?? (await blameByRuns(failed)) });
+  const added = runs.candidate.filter(({ verdict, complaint }) => verdict === 'invalid' || complaint !== undefined);
+  return [...trials, ...added].map((trial) => {
+    const blame = knownBlame(trial);
     if (blame === undefined) return trial;
-    return { ...trial, blame: blaming.isTodayAssumed ? withoutToday(blame) : blame };
+    return { ...trial, blame: blaming.isTodayAssumed ? withoutToday(blame) : withClearance(blame, trial, runs.today) };
   });
+}
+
+/** Only a run with today's quorums can clear a crash. If those are the new ones, there is no such run, and no change to clear. */
+function withClearance(blame: Blame, trial: Trial, runsOfToday: readonly Trial[]): Blame {
+  if (!isLesserFailure(trial) || !runsOfToday.some((run) => failsAlike(run, trial))) return blame;
+  const stillCounts = (why: string): Blame => ({ ...blame, sentence: `${blame.sentence} It still counts, ${why}.` });
+  const worse = runsOfToday.find((run) => run.verdict === 'invalid' && !isLesserFailure(run));
+  if (worse !== undefined)
+    return stillCounts(`because a run with them had a worse failure: ${worse.sentence.replace(/\.$/, '')}`);
+  if (trial.hasOnlyCrashes !== true) return stillCounts('because only a crash is no objection to a change');
+  if (trial.violations?.some(({ place = null }) => place === null) === true)
+    return stillCounts('because crashes without a stack or a message cannot be told apart');
+  return { ...blame, isCleared: true };
 }
 
 function withoutToday(blame: Blame): Blame {

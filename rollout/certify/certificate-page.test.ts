@@ -10,6 +10,7 @@ import type { Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
 import { certifiedText } from './certified-text.ts';
 import { comparedCrashes } from './crashes-text.ts';
+import { crashedTrial } from './testing/failed-trial.ts';
 import { sizes } from './testing/sizes.ts';
 import { picksSentence } from './wanted-picks.ts';
 
@@ -79,6 +80,17 @@ test('the answer fits one screen and names the untested rules, which the page li
   expect(text).toMatch(/^NO OBJECTION FOUND: all tests passed\.\nIt took long\.\n\nRules: +Scenes have tested 0 of/);
   expect(text).toMatch(/Rules not tested: [^]*^Votes: +No contested pick[^]*^Page: /m);
   expect(certificatePage(tested, answer).match(/not tested:<\/strong>/g)).toHaveLength(rules.length);
+});
+
+test('a finding of the software follows the answer with its command, on the screen and on the page', () => {
+  const blame = { on: 'today', sentence: '', directory: 'old-run', isCleared: true } as const;
+  const trials = [{ ...crashedTrial('a panic'), command: 'run --seed 7', directory: 'new-run', blame }];
+  const tested = { ...certificate, trials, softwareFindings: trials };
+  const answer = { verdict: 'valid', words: 'NO OBJECTION FOUND', reason: 'it passed' } as const;
+  const text = certifiedText({ certificate: tested, answer, page: 'page' });
+  expect(text).toMatch(/^NO OBJECTION FOUND: it passed\.\nFinding: .*a panic\n[^]*^Reproduce: run --seed 7$/m);
+  expect(text).not.toMatch(/Blame|To do/);
+  expect(certificatePage(tested, answer)).toMatch(/<\/header>\s*<h2>Findings of the.*a panic.*old-run.*run --seed 7/s);
 });
 
 test('the first lines of the page say that no contested pick could be seen', () => {

@@ -17,7 +17,7 @@ import type { Answer, Certificate } from './certificate.ts';
 import { convictingSceneSection } from './convicting-scene.ts';
 import { crashesTable } from './crashes-text.ts';
 import { failedRulesSection } from './failed-rules.ts';
-import { failuresSection } from './failure-parts.ts';
+import { failuresSection, softwareFindingsSection } from './failure-parts.ts';
 import { failuresIn, isLesserFailure } from './failures.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
@@ -42,6 +42,7 @@ ${failuresSection(certificate)}
 ${failedRulesSection(certificate.failedRules)}
 ${convictingSceneSection(certificate.scene)}
 ${failed === undefined ? '' : markup`<h2>Reproduce the violation</h2><p class="command"><code>${failed.command}</code></p>`}
+${softwareFindingsSection(certificate)}
 ${comparisonSection(certificate)}
 ${missingSection(certificate)}
 ${rulesSection(certificate)}

@@ -14,7 +14,7 @@ import { pickWarning } from './change-picks.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
 import type { ComparedCrashes } from './crashes-text.ts';
 import { failedCause, failedRulesSuffix } from './failed-rules.ts';
-import { failuresIn, isLesserFailure } from './failures.ts';
+import { failuresIn, isCleared, isLesserFailure } from './failures.ts';
 import type { StatedPhases } from './phases-text.ts';
 import { lackOf, type Proofs, required, testedEvidence } from './proofs.ts';
 
@@ -25,7 +25,7 @@ export type Trial = Readonly<{
   command: string;
   verdict: 'valid' | 'invalid' | 'unknown' | 'failed';
   sentence: string;
-  /** Why it is `unknown`, if the system or its check has complained. Then no other trial makes up for it. Absent: neither has. */
+  /** Why it is `unknown`, or what its crash does not explain, if the system or its check has complained. Then no other trial makes up for it. Absent: neither has. */
   complaint?: string;
   /** The number of decisions that a minimal quorum made and the next leader had to recover from a minimal quorum. Absent: not counted. */
   tight?: Readonly<{ classic: number; fast: number }>;
@@ -33,6 +33,8 @@ export type Trial = Readonly<{
   directory?: string;
   /** What went wrong, the worst first. Absent: nothing, or only `sentence` says it. */
   violations?: readonly Violation[];
+  /** Whether each violation is the end of a node, or the report of a runtime or a sanitizer in its log (default: false). */
+  hasOnlyCrashes?: boolean;
   /** The number of operations that succeeded in a run with violations. */
   operations?: number;
   /** The status with which a node has ended by itself, and without a stack trace. Absent: none has. */
@@ -104,6 +106,8 @@ export type Certificate = Readonly<{
   crashes: ComparedCrashes;
   zones: ZonesKept | null;
   trials: readonly Trial[];
+  /** One of the `trials` for each crash that today's quorums have too. They do not speak against the change. Absent in earlier releases. */
+  softwareFindings?: readonly Trial[];
   /** Null or absent: no test has failed in a scene. */
   scene?: ConvictingScene | null;
   /** The rules of Paxos behind the first failed test. Empty: none can be named. Null or absent: no test on a definition has failed. */
@@ -166,14 +170,15 @@ type Judged = Pick<
 const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: 'NOT ENOUGH EVIDENCE' } as const;
 
 /**
- * The answer to the change request, with the strongest reason. No violation is excused, not even one that the definition lists as known.
- * Pure. `lostText` names the paths that the loss of a zone stops.
+ * The answer to the change request, with the strongest reason. Only a crash that today's quorums have shown too is no objection. A bug
+ * that the definition lists as known is one. Pure. `lostText` names the paths that the loss of a zone stops.
  */
 export function answerOf(certificate: Judged, lostText: string | null): Answer {
   const { safety, objection, trials, proofs, change, isInterrupted, passedText } = certificate;
   const ofChange = change === null ? null : changeObjection(change);
   const { failedRules: rules, doubt } = certificate;
   const [failed] = failuresIn(trials);
+  const ofSoftware = trials.some(isCleared) ? "your software has a bug, with today's quorums too. Apart from it, " : '';
   const objections = [
     ...(safety === 'unsafe' ? [objection ?? 'the quorums are unsafe'] : []),
     ...(ofChange?.verdict === 'invalid' ? [ofChange.reason] : []),
@@ -202,7 +207,7 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     verdict,
     words: answerWords[verdict],
     reasonId: reasonId && (missing.find(({ why }) => why !== '')?.reasonId ?? reasonId),
-    reason: objections[0] ?? `${conditionsOf(certificate)}${lackOf(tested) ?? passedText}`,
+    reason: objections[0] ?? `${conditionsOf(certificate)}${lackOf(tested) ?? ofSoftware + passedText}`,
   };
 }
 

@@ -6,13 +6,14 @@ import { stepLines } from './change-over.ts';
 import { convictingSceneParts, retestPart } from './convicting-scene.ts';
 import { crashesLines } from './crashes-text.ts';
 import { failedRulesParts } from './failed-rules.ts';
-import { failureParts } from './failure-parts.ts';
+import { failureParts, softwareFindingsPart } from './failure-parts.ts';
 import { failuresIn, isLesserFailure } from './failures.ts';
 
 /** The answer with its reason, on one screen. The page has the scenes of each rule, and all tests. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
   const { counterexample, trials, crashes, scene, change, performedChange, doubt, addedSettings = [] } = certificate;
   const [failed] = failuresIn(trials);
+  const shown = failed ?? certificate.softwareFindings?.[0];
   const isFinished = failed === undefined || isLesserFailure(failed);
   const isUnsafe = counterexample.length > 0;
   // Each sentence of a reason begins a line, so that a long one does not lose its advice.
@@ -25,6 +26,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   return oneScreen([
     [
       { items: reason },
+      softwareFindingsPart(certificate),
       { items: change === null ? [] : stepLines(change), isNeverCut: true },
       { label: 'Warning', items: warnings },
     ],
@@ -47,8 +49,8 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
     ],
     [
       toCopy('Page', page),
-      toCopy('Files', failed?.directory),
-      toCopy('Reproduce', failed?.directory && failed.command),
+      toCopy('Files', shown?.directory),
+      toCopy('Reproduce', shown?.directory && shown.command),
       retestPart(scene),
     ],
   ]);

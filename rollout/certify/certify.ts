@@ -24,7 +24,7 @@ import { commandText } from './command-text.ts';
 import { convictingScene } from './convicting-scene.ts';
 import { comparedCrashes } from './crashes-text.ts';
 import { failedRules } from './failed-rules.ts';
-import { failuresIn } from './failures.ts';
+import { failuresIn, softwareFindingsIn } from './failures.ts';
 import { statedPhases } from './phases-text.ts';
 import { required } from './proofs.ts';
 import { recordedTests } from './recorded-tests.ts';
@@ -131,6 +131,7 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
           ? []
           : untestedRules(untested === null ? 'the tests ended early' : 'no tests ran'),
       ...tests,
+      softwareFindings: softwareFindingsIn(tests.trials),
       ...explanation,
       delaysFrom: options.latency ?? null,
       environment,

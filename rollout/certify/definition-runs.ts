@@ -110,7 +110,7 @@ export class DefinitionRuns {
     const seed = this.#nextSeed(isScenes ? 'scenes' : test.mixedQuorums === undefined ? 'others' : 'mixed');
     const { today, signal } = this.#request;
     const outcome = await this.#runOnce(test, neighbour, seed, AbortSignal.any([signal, unwanted]));
-    const repeat: Repeat = (quorums, attempt) => {
+    const repeat: Repeat<TrialOutcome> = (quorums, attempt) => {
       const again = quorums === 'today' ? withQuorumsOfToday(test, today) : test;
       return this.#runOnce(again, null, String(Number(seed) + attempt), signal);
     };

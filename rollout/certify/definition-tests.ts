@@ -18,20 +18,22 @@ import { hiddenFastRow } from '../measure/observe-fast.ts';
 import { testedRulesSentence } from '../rules/rules-text.ts';
 import { ruleCounts } from '../rules/staged-rules.ts';
 import { sharedBlame, unknownBlame } from './blame.ts';
-import { type Blaming, blamedTrials } from './blamed-trials.ts';
+import { type Blaming, blamedTrials, nothingCompared } from './blamed-trials.ts';
 import type { Certificate } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
 import { DefinitionRuns } from './definition-runs.ts';
-import { controlOf, type Evidence, missingEvidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
+import { controlOf, type Evidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
 import { failuresIn, measuredFailure } from './failures.ts';
 import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
 import { mixedScenesText, mixingOf } from './mixed-nodes.ts';
 import { notCovered } from './not-covered.ts';
 import { promisedSettings } from './promised-settings.ts';
+
+import { missingProofs, testedEvidence } from './proofs.ts';
 import { hasSmallBudget, namedQuorums, planOf, type RunTarget, runsWith, simulatorOf } from './run-target.ts';
+
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
-import type { TrialOutcome } from './trial-outcome.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
 import { usualEnvironment } from './usual-environment.ts';
 import { missingOrders, picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
@@ -160,6 +162,12 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   if (playsScenes && mixing?.test) tests.push(mixing.test);
   const rules = { hasClaims, setting, mixing };
   await using hunts = runs.hunts;
+  const compared = nothingCompared();
+  const blamed = ({ tests: all, paths }: Pick<Evidence, 'tests' | 'paths'>): Promise<Tested['trials']> => {
+    const runsOfToday = runs.rows.today.flatMap((row) => (row.isViolation ? measuredFailure(row.measured) : []));
+    const how = { ...blaming(target, request, all), runsOfToday };
+    return blamedTrials([...trialsOf(all), ...failedMeasurements(paths)], how, compared);
+  };
   const evidence = await gatherEvidence({
     ...rules,
     tests: [...tests, ...(whyNoChange === null ? [changeTest(today, candidate)] : []), denseHuntTest],
@@ -176,6 +184,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
       failedMeasurements(paths ?? []).forEach(request.record);
       return paths;
     },
+    ...(isChange && { areCleared: async (soFar: Evidence) => failuresIn(await blamed(soFar)).length === 0 }),
     record: request.record,
     say: request.say,
   });
@@ -183,10 +192,8 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const counts = hasClaims ? picksOf(evidence.tests.flatMap((one) => one.runs)) : null;
   const tested = [...evidence.tests, { test: denseHuntTest, runs: ofStoppedHunt === null ? [] : [ofStoppedHunt] }];
   const outcomes = tested.flatMap((one) => one.runs);
-  const trials = await blamedTrials([...trialsOf(tested), ...failedMeasurements(evidence.paths)], {
-    ...blaming(target, request, outcomes),
-    runsOfToday: runs.rows.today.flatMap((row) => (row.isViolation === true ? measuredFailure(row.measured) : [])),
-  });
+  const trials = await blamed({ tests: tested, paths: evidence.paths });
+  const proofs = proofsOf(evidence, rules);
   // Wrong data has ended the tests early. If today's quorums have it too, the change may still be made, so its price matters.
   const lacksPrice = isChange && evidence.paths.length === 0 && failuresIn(trials)[0]?.blame?.on === 'today';
   const latePaths = (lacksPrice ? await runs.measure(today) : null) ?? [];
@@ -200,10 +207,10 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     controls: evidence.controls.map(controlOf),
     measured: [],
     paths: [...evidence.paths, ...latePaths],
-    proofs: proofsOf(evidence, rules),
-    missing: missingEvidence(evidence, rules),
+    proofs,
+    missing: missingProofs(testedEvidence(proofs, trials)),
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
-    ...(isChange && { performedChange: performedChange(evidence, whyNoChange, request) }),
+    ...(isChange && { performedChange: performedChange(evidence, trials, whyNoChange, request) }),
     ...(mixing !== undefined && { mixedScenes: mixedScenesText(mixing, outcomes) }),
     notCovered: notCovered({
       candidate,
@@ -228,12 +235,8 @@ function failedMeasurements(paths: Tested['paths']): Tested['trials'] {
   );
 }
 
-/** How failed tests are compared with today's quorums. `outcomes`: those of all tests on the new ones. */
-function blaming(
-  target: RunTarget,
-  request: TestsRequest,
-  outcomes: readonly TrialOutcome[],
-): Omit<Blaming, 'runsOfToday'> {
+/** How failed tests are compared with today's quorums. `tests`: all tests on the new ones. */
+function blaming(target: RunTarget, request: TestsRequest, tests: Evidence['tests']): Omit<Blaming, 'runsOfToday'> {
   const { today, candidate, isTodayAssumed, environment, nowMs, signal } = request;
   const endMs = nowMs() + blameMs[traitsOf(environment).isVirtual ? 'simulated' : 'real'];
   const cannotRun = runsWith(target, today) ? null : unknownBlame("the nodes cannot be tested with today's quorums");
@@ -241,18 +244,29 @@ function blaming(
     isTodayAssumed,
     withoutRuns: isSame(today, candidate) ? sharedBlame({}) : cannotRun,
     repeatOf: ({ command }) => {
-      const { repeat } = outcomes.find((outcome) => outcome.command === command) ?? {};
-      if (repeat === undefined) return null;
-      return async (quorums, attempt) =>
-        signal.aborted || (attempt > 0 && nowMs() > endMs) ? null : repeat(quorums, attempt);
+      const { test, runs = [] } = tests.find((one) => one.runs.some((run) => run.command === command)) ?? {};
+      const { repeat } = runs.find((run) => run.command === command) ?? {};
+      if (test === undefined || repeat === undefined) return null;
+      return async (quorums, attempt) => {
+        const run = signal.aborted || (attempt > 0 && nowMs() > endMs) ? null : await repeat(quorums, attempt);
+        const [trial = null] = trialsOf([{ test, runs: run === null ? [] : [run] }]);
+        if (quorums === 'candidate' && trial?.verdict === 'invalid') request.record(trial);
+        return trial;
+      };
     },
   };
 }
 
-function performedChange({ tests }: Evidence, whyNot: string | null, { today, candidate }: TestsRequest): string {
+function performedChange(
+  { tests }: Evidence,
+  trials: Tested['trials'],
+  whyNot: string | null,
+  { today, candidate }: TestsRequest,
+): string {
   if (whyNot !== null) return `The change was not performed on the nodes: ${whyNot}.`;
-  const runs = tests.flatMap(({ test, runs: own }) => (test.faults.includes('quorum-change') ? own : []));
-  if (runs.some(({ verdict }) => verdict === 'invalid')) return 'The run that performs the change has failed.';
+  const ofChange = tests.find(({ test }) => test.faults.includes('quorum-change'));
+  const runs = trials.filter(({ what }) => what === ofChange?.test.what);
+  if (failuresIn(runs).length > 0) return 'The run that performs the change has failed.';
   const needsOwners = safetySideBySide(today, candidate, { rounds: 'elected' }) !== 'safe';
   return runs.some(({ verdict }) => verdict === 'valid')
     ? `The change was performed on the nodes, under faults.${needsOwners ? ' It is not for Raft, and that test can miss two leaders.' : ''}`

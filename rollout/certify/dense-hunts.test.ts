@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { noEvidence } from '#harness/verdict';
-import { denseHuntOf, doubtAbout } from './dense-hunts.ts';
+import { denseHuntOf, doubtAbout, hasOtherFailedRun } from './dense-hunts.ts';
 
 const passed = { ...noEvidence, runs: { passed: 3, failed: 0, inconclusive: 0 } };
 const owing = (subject: string, isRequired = true) => ({
@@ -55,4 +55,13 @@ test('hunts are summed up, and a fault is untried only if none has tried it', ()
 
 test('a hunt without a finished run is left out', () => {
   expect(denseHuntOf([{ ...enough, runs: { valid: 0, unknown: 0, invalid: 0 }, environment: 'sim' }])).toBeNull();
+});
+
+test.each([
+  [['a', 'a'], [], false],
+  [['a', 'b'], [], true],
+  [['a'], [null], true],
+])('findings in the runs %j, and other failures in %j, are of several runs: %s', (found, aside, expected) => {
+  const runsOf = (directories: readonly (string | null)[]) => directories.map((directory) => ({ directory }));
+  expect(hasOtherFailedRun({ failures: runsOf(found), otherFailures: runsOf(aside) })).toBe(expected);
 });

@@ -39,12 +39,13 @@ const timeMinMs = 30_000;
 /** A few episodes. */
 const faultsMin = 10;
 /**
- * A small budget goes to the faults that take nodes out of a quorum. Spread over actions, errors and changes of the members, a few runs
- * would hardly meet the quorums under test.
+ * A small budget goes to the faults that take nodes out of a quorum, or replace them. Spread over actions and errors too, a few runs would
+ * hardly meet the quorums under test.
  */
-const faultsOfQuorums = ['partition', 'kill', 'pause', 'power'];
+const faultsOfQuorums = ['partition', 'kill', 'pause', 'power', 'remove-member', 'replace-member'];
 
 type Hunted = Pick<HuntedSystem, 'runs' | 'tried' | 'untried'> & Readonly<{ environment: string }>;
+type FailedRun = Readonly<{ directory: string | null }>;
 /** `hunted` null: the hunt could not run. */
 type Ended = Readonly<{ hunted: Hunted | null; outcome: TrialOutcome }>;
 
@@ -197,16 +198,17 @@ export class DenseHunts implements AsyncDisposable {
       const report = await huntSystem(target.tested, fixed, place);
       const hunted = { ...report, environment };
       const directory = report.failures[0]?.directory ?? null;
-      if (directory === null) {
-        // Nodes that never pass in the simulator may need something that it lacks, so the real ones decide.
-        const counts = environment === this.#request.environment || report.runs.valid > 0;
-        const complaint = counts ? (report.shown?.evidence.complaint ?? null) : null;
-        const outcome = withoutViolation(doubtAbout(report, target.hasLeader));
-        return { hunted, outcome: { ...outcome, ...(complaint !== null && { complaint }) } };
-      }
-      const repeat: Repeat = (quorums, attempt) =>
+      // Nodes that never pass in the simulator may need something that it lacks, so the real ones decide.
+      const counts = environment === this.#request.environment || report.runs.valid > 0;
+      const complaint = counts ? (report.shown?.evidence.complaint ?? null) : null;
+      const ofRuns = complaint === null ? {} : { complaint };
+      if (directory === null)
+        return { hunted, outcome: { ...withoutViolation(doubtAbout(report, target.hasLeader)), ...ofRuns } };
+      const repeat: Repeat<TrialOutcome> = (quorums, attempt) =>
         this.#repeat(readPlan(runFiles(directory)) as DefinedRunPlan, this.#request[quorums], attempt);
-      return { hunted, outcome: { ...storedOutcome(directory), repeat } };
+      // One outcome stands for the whole hunt, so its crash must not cover up the failure of another run.
+      const ofOthers = hasOtherFailedRun(report) && { hasOnlyCrashes: false };
+      return { hunted, outcome: { ...storedOutcome(directory), ...ofRuns, ...ofOthers, repeat } };
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OperatingError)) throw error;
       return { hunted: null, outcome: withoutViolation(errorLine(error)) };
@@ -217,6 +219,14 @@ export class DenseHunts implements AsyncDisposable {
 function storedOutcome(directory: string): TrialOutcome {
   const results = readJson(runFiles(directory).results) as RunResults;
   return trialOutcome({ kind: 'run', results }, results.reproduce, []);
+}
+
+/** Whether more than one run has failed, such as the second run of a plan. Pure. */
+export function hasOtherFailedRun({
+  failures,
+  otherFailures = [],
+}: Readonly<{ failures: readonly FailedRun[]; otherFailures?: readonly FailedRun[] }>): boolean {
+  return [...failures, ...otherFailures].some(({ directory }) => directory !== failures[0]?.directory);
 }
 
 /**

@@ -77,7 +77,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
     ),
     ...contradicted.filter((path) => !fragile.includes(path)).map(ofPath),
     ...tests
-      // A test that has failed is an objection, and needs no further run.
+      // A test that has failed is an objection. If its crash is cleared, `testedEvidence` asks for a valid run.
       .filter(({ test, runs: own }) => (test.isSpare !== true || own.length > 0) && !own.some(isLesserFailure))
       .map((one) =>
         required(
@@ -133,7 +133,7 @@ export function missingEvidence(evidence: Evidence, rules: EvidenceRules): reado
 
 export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
   return tests.flatMap(({ test: { what }, runs }) =>
-    runs.map(({ command, verdict, sentence, complaint, tight, directory, violations, operations, exitStatus }) => ({
+    runs.map(({ command, verdict, sentence, complaint, tight, directory, violations, operations, ...run }) => ({
       what,
       command,
       verdict,
@@ -143,7 +143,8 @@ export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
       ...(directory !== undefined && { directory }),
       ...(violations !== undefined && { violations }),
       ...(operations !== undefined && { operations }),
-      ...(exitStatus !== undefined && { exitStatus }),
+      ...(run.exitStatus !== undefined && { exitStatus: run.exitStatus }),
+      ...(run.hasOnlyCrashes === true && { hasOnlyCrashes: true }),
     })),
   );
 }

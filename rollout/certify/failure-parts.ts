@@ -17,14 +17,31 @@ export function failureParts(
   ];
 }
 
-/** The same for the page, with every failure in full. */
+/** The crashes that are no objection to the change. They stand below the answer, so that nobody overlooks them. */
+export function softwareFindingsPart({ softwareFindings = [] }: Pick<Certificate, 'softwareFindings'>): AnswerPart {
+  return { label: 'Finding', items: softwareFindings.map(shortFailure), itemsMin: 1 };
+}
+
+export function softwareFindingsSection({ softwareFindings = [] }: Pick<Certificate, 'softwareFindings'>): Content {
+  const items = softwareFindings.map(
+    (one) => markup`${foundText(one)}<p class="command">Reproduce: <code>${one.command}</code></p>`,
+  );
+  return (
+    items.length > 0 &&
+    markup`<h2>Findings of the software</h2><p>Today's quorums have these crashes too, so they are no objection to the change. Fix them or use another version.</p>${htmlList(items)}`
+  );
+}
+
+/** The failed tests for the page, each in full. */
 export function failuresSection({ trials }: Pick<Certificate, 'trials'>): Content {
-  const items = failuresIn(trials).flatMap(({ what, sentence, blame }) =>
-    blame === undefined
-      ? []
-      : markup`<strong>${blame.sentence}</strong> The test of ${what} found: ${sentence}${blame.directory !== undefined && markup`<br>The run with today's quorums is in <code>${blame.directory}</code>.`}`,
+  const items = failuresIn(trials).flatMap((one) =>
+    one.blame === undefined ? [] : markup`<strong>${one.blame.sentence}</strong> ${foundText(one)}`,
   );
   return items.length > 0 && markup`<h2>Is the change to blame?</h2>${htmlList(items)}`;
+}
+
+function foundText({ what, sentence, blame }: Trial): Content {
+  return markup`The test of ${what} found: ${sentence}${blame?.directory !== undefined && markup`<br>The run with today's quorums is in <code>${blame.directory}</code>.`}`;
 }
 
 const blameWords = {

@@ -15,11 +15,25 @@ export function isLesserFailure({ verdict, violations = [] }: Ended): boolean {
   return verdict === 'invalid' && rankOf(violations[0]) >= worstFirst.indexOf('report');
 }
 
+/** Whether a run has failed only by crashes that a run with today's quorums has shown too. */
+export function isCleared({ blame }: Pick<Trial, 'blame'>): boolean {
+  return blame?.isCleared === true;
+}
+
 /**
- * One failed run for each kind of failure, the worst first. A run counts by its worst violation, and a bug that today's quorums have
- * too comes after the others of its family. Pure.
+ * One failed run for each kind of failure that speaks against the change, the worst first. A run counts by its worst violation, and a bug
+ * that today's quorums have too comes after the others of its family. Pure.
  */
 export function failuresIn<Run extends Ended>(runs: readonly Run[]): readonly Run[] {
+  return oneOfEachKind(runs.filter((run) => !isCleared(run)));
+}
+
+/** One failed run for each kind of crash that is cleared. Pure. */
+export function softwareFindingsIn(trials: readonly Trial[]): readonly Trial[] {
+  return oneOfEachKind(trials.filter(isCleared));
+}
+
+function oneOfEachKind<Run extends Ended>(runs: readonly Run[]): readonly Run[] {
   return runs
     .filter(({ verdict }) => verdict === 'invalid')
     .filter((run, place, all) => !all.slice(0, place).some((earlier) => failsAlike(earlier, run)))

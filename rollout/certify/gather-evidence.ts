@@ -38,6 +38,8 @@ export type Gathering = EvidenceRules &
     afterScenes(): void;
     /** Null: there is no time for it. */
     measure(): Promise<readonly PathResult[] | null>;
+    /** Whether today's quorums have all failures so far too, and none of them is an objection. Absent: no change is tested. */
+    areCleared?(evidence: Evidence): Promise<boolean>;
     say(line: string): void;
     /** Gets each test of the candidate before its verdict is announced. */
     record(trial: Trial): void;
@@ -48,6 +50,8 @@ type Tested = { test: FaultTest; readonly runs: TrialOutcome[]; readonly begun: 
 
 /** Without a time limit from the user, missing evidence is sought in this many rounds. */
 const roundsDefault = 4;
+/** A run with a cleared crash is repeated with new seeds, at most this often. */
+const repeatsAfterCrash = 3;
 /** A slow election may need longer fault windows. They grow by this factor after a run that proved too little, up to the limit. */
 const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
 /** The windows of the runs on mixed nodes. The runs of a batch go side by side, and a further batch follows only if evidence is missing. */
@@ -78,6 +82,8 @@ class Gatherer {
   readonly #controls: readonly Readonly<{ neighbour: Neighbour; runs: TrialOutcome[] }>[];
   /** Ends all runs, once the answer is known. */
   readonly #over = new AbortController();
+  /** The runs that a crash has spoiled. `again` makes one of the same length. */
+  readonly #spoiled: Readonly<{ one: Tested; again(): Promise<void> }>[] = [];
   #paths: readonly PathResult[] = [];
 
   constructor(gathering: Gathering) {
@@ -92,6 +98,7 @@ class Gatherer {
 
   async gather(): Promise<Evidence> {
     await this.#together([this.#playBeside(), this.#testAll()]);
+    await this.#repeatSpoiled();
     // Nodes with other quorums overwrite a value that only the declared ones have chosen.
     if (!this.#evidence.tests.some(({ runs }) => runs.some(isOnlyByVotes))) return this.#evidence;
     this.#paths = (await this.#gathering.measure()) ?? this.#paths;
@@ -125,8 +132,11 @@ class Gatherer {
     // The nodes may have a leader that the definition does not name, and that nobody replaces.
     if (!gathering.setting.hasLeader) await this.#measureEarly();
     if (gathering.runBeside === undefined && !this.#isOver()) gathering.afterScenes();
-    for (let round = 1; gathering.usesAllTime || round <= roundsDefault; round += 1)
+    for (let round = 1; gathering.usesAllTime || round <= roundsDefault; round += 1) {
       if (!(await this.#round(round)) || (this.#hasComplaint() && !gathering.usesAllTime)) break;
+      // The rounds may use all the time, so this cannot wait for their end.
+      await this.#repeatSpoiled();
+    }
     // The crashes that the nodes survive are worth knowing, also if the rounds have ended before their turn.
     const hasWrongData = this.#evidence.tests.some(({ runs }) =>
       runs.some((run) => endsTests(run) || isOnlyByVotes(run)),
@@ -156,7 +166,7 @@ class Gatherer {
       const hasComplained = outcome.complaint !== undefined && outcome.hasServed;
       if (outcome.verdict !== 'valid' && outcome.verdict !== 'invalid' && !hasComplained) return;
       const { picks: _picks, ...rest } = outcome;
-      this.#take(one, { ...rest, hasServed: false, hasLeaderChange: false });
+      this.#take(one, { ...rest, hasServed: false, hasLeaderChange: false }, () => playAs(one, windows));
     };
     const play = (windows: number): Promise<void> => playAs(this.#beside, windows);
     const mixed = this.#mixedBeside;
@@ -231,7 +241,7 @@ class Gatherer {
       const outcome = await this.#gathering.run({ ...one.test, windows }, null, this.#over.signal);
       // If two seeds fail side by side, the answer must not depend on which of them is faster.
       if (outcome?.verdict === 'invalid') await Promise.all(earlier);
-      if (outcome !== null) this.#take(one, outcome);
+      if (outcome !== null) this.#take(one, outcome, () => this.#run(one, windows));
     } finally {
       resolve();
     }
@@ -239,12 +249,25 @@ class Gatherer {
     if (this.#tests.flatMap(({ runs }) => runs).length > 1 && !someRun(this.#evidence, 'hasServed')) this.#over.abort();
   }
 
+  /** If a failure is an objection, the answer is known, and no repeat can change it. */
+  async #repeatSpoiled(): Promise<void> {
+    const placeOf = (one: Tested): number => this.#tests.indexOf(one);
+    for (let repeat = 0; this.#spoiled.length > 0; repeat += 1) {
+      const due = this.#spoiled.splice(0).toSorted((first, second) => placeOf(first.one) - placeOf(second.one));
+      if (repeat === repeatsAfterCrash || this.#isOver()) return;
+      if ((await this.#gathering.areCleared?.(this.#evidence)) !== true) return;
+      await this.#inLanes(due, ({ again }) => again());
+    }
+  }
+
   /** A run that was ended early counts only if it has found a violation. */
-  #take({ test, runs }: Tested, outcome: TrialOutcome): void {
+  #take(one: Tested, outcome: TrialOutcome, again: () => Promise<void>): void {
+    const { test, runs } = one;
     if (this.#isOver() && outcome.verdict !== 'invalid') return;
     for (const trial of trialsOf([{ test, runs: [outcome] }])) this.#gathering.record(trial);
     this.#gathering.say(`${test.what}: ${outcome.verdict}`);
     runs.push(outcome);
+    if (outcome.verdict !== 'valid' && runs.some((run) => run.hasOnlyCrashes)) this.#spoiled.push({ one, again });
     if (endsTests(outcome) || isOnlyByVotes(outcome)) this.#over.abort();
   }
 

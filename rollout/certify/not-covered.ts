@@ -54,7 +54,7 @@ export function notCovered(coverage: Coverage): readonly string[] {
       separatesPhases(candidate) &&
       'Writes with only a classic quorum, in a cluster that has left its fast round before the crashes.',
     coverage.hasSmallBudget &&
-      'Faults of disks and links, and the actions of operators: the tests kept to faults that take nodes out of a quorum. "hunt" tries the others.',
+      'Faults of disks and links, and the actions of operators: the tests kept to faults that take nodes out of a quorum or replace them. "hunt" tries the others.',
     'Answer times: they were computed, not measured.',
     'The load of your clients, and faults that last longer than the tests.',
   ].filter((sentence) => sentence !== false);

@@ -12,6 +12,7 @@ import {
   type WantedProof,
 } from '#harness/verdict';
 import type { Control, Trial } from './certificate.ts';
+import { isCleared } from './failures.ts';
 
 /** `wanted` begins with the most basic proof. `shown`: the subjects that the tests have shown, apart from those of valid trials. */
 export type Proofs = Readonly<{ wanted: readonly WantedProof[]; shown: readonly string[] }>;
@@ -65,12 +66,24 @@ export function testedEvidence({ wanted, shown }: Proofs, trials: readonly Trial
     );
   });
   const others = { ...noEvidence, shown: Object.fromEntries(shown.map((subject) => [subject, 1])) };
-  return { wanted, evidence: together([...ofTrials.map(evidenceOfTrial), others]) };
+  const ofCrashed = trials.filter(isCleared).map(passedRunOf);
+  return { wanted: [...wanted, ...ofCrashed], evidence: together([...ofTrials.map(evidenceOfTrial), others]) };
 }
 
-function evidenceOfTrial({ what, verdict, sentence, complaint }: Trial): Evidence {
+/** A crash may have ended its run before the test could show anything. */
+function passedRunOf({ what }: Trial): WantedProof {
+  const why = `no run of ${what} has passed, because of a crash that today's quorums have too; fix it, or certify again with another --seed`;
+  return required(testSubject(what), why, 'behindKnownBug');
+}
+
+function evidenceOfTrial(trial: Trial): Evidence {
+  const { what, verdict, sentence, complaint } = trial;
+  if (isCleared(trial) && complaint === undefined) return noEvidence;
   return evidenceOfVerdict(
-    { verdict: verdict === 'failed' ? 'unknown' : verdict, sentence: `${what}: ${complaint ?? sentence}` },
+    {
+      verdict: verdict === 'failed' || isCleared(trial) ? 'unknown' : verdict,
+      sentence: `${what}: ${complaint ?? sentence}`,
+    },
     { isComplaint: complaint !== undefined, shown: [testSubject(what)] },
   );
 }

@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
+import type { RunResults } from '#harness/report';
 import type { NamedVerdict } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
+import { violationOfKind } from '../../harness/failure/testing/violation-of-kind.ts';
+import { rowOf } from '../../harness/judge/rules.ts';
+import { type MadeRun, madeRun } from '../../harness/verdict/testing/made-run.ts';
 import { sizes } from './testing/sizes.ts';
-import { isOnWayBack, safetyViolations, trialOutcome } from './trial-outcome.ts';
+import { crashesOf, isOnWayBack, safetyViolations, trialOutcome } from './trial-outcome.ts';
 
 const history: NamedVerdict = { checker: 'linearizability', verdict: { kind: 'valid', evidence: [] } };
 
@@ -67,3 +71,33 @@ test.each([
     expect(isOnWayBack({ family, atMs }, [{ kind: 'quorums', outcome: 'effective', endMs: 1000 }])).toBe(expected);
   },
 );
+
+const panic = violationOfKind('a panic', 'report');
+const alarm = { node: 'db', message: 'two values' };
+const assertion: NamedVerdict = { checker: 'assertion [one value]', verdict: { kind: 'invalid', evidence: [] } };
+const undecided: NamedVerdict = { ...history, verdict: { kind: 'unknown', evidence: [] } };
+const ofCheck = {
+  row: rowOf('undecidedChecker'),
+  verdict: 'unknown',
+  sentence: 'it threw',
+  isComplaint: true,
+} as const;
+
+test.each<[string, MadeRun, ReturnType<typeof crashesOf>]>([
+  ['a panic', {}, { hasOnlyCrashes: true }],
+  ['the end of a named process', { facts: { alarms: [{ ...alarm, isGeneric: true }] } }, { hasOnlyCrashes: true }],
+  ['no violation', { violations: [] }, {}],
+  ['a panic and wrong data', { violations: [panic, violationOfKind('lost')] }, {}],
+  ['a panic and a stall', { violations: [panic, violationOfKind('stuck', 'stuck')] }, {}],
+  ['an alarm', { facts: { alarms: [alarm] } }, {}],
+  ['a failed assertion', { facts: { verdicts: [history, assertion] } }, {}],
+  ['a panic and a check that throws', { findings: [ofCheck] }, { hasOnlyCrashes: true, complaint: 'it threw' }],
+  [
+    'a panic and an unchecked history',
+    { facts: { verdicts: [undecided] } },
+    { hasOnlyCrashes: true, complaint: expect.stringContaining('no verdict') },
+  ],
+])('only crashes may be cleared: a run with %s', (_, made, expected) => {
+  const { judgement, violations: symptoms } = madeRun({ violations: [panic], ...made });
+  expect(crashesOf({ ...judgement, symptoms } as RunResults)).toEqual(expected);
+});

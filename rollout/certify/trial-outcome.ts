@@ -32,7 +32,7 @@ export type TrialOutcome = Omit<Trial, 'what'> &
     /** Two values that have the votes of a declared phase-2 quorum. */
     twoChosen: string | null;
     /** Makes the same test again, with today's quorums or the new ones. Absent: it was no run. */
-    repeat?: Repeat;
+    repeat?: Repeat<TrialOutcome>;
   }>;
 
 /** `leaders`: the leaders of the run in their order. Pure. */
@@ -49,6 +49,7 @@ export function trialOutcome(result: CommandResult, command: string, leaders: re
     ...ended,
     ...complaintOf(result),
     ...failureOf(result.results),
+    ...crashesOf(result.results),
     directory,
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
     ...(picks !== undefined && { picks }),
@@ -75,6 +76,26 @@ function failureOf({
     ...(isOnWayBack(worst, facts.windows) && { sentence: `on the way back to today's quorums: ${worst.sentence}` }),
     ...(exit !== undefined && 'code' in exit && !hasStack && { exitStatus: exit.code }),
   };
+}
+
+/**
+ * Empty: the run has no violation, or one that is no crash. An alarm or an assertion of the user may tell of wrong data that no client has
+ * read yet. A stall may come from the quorums, and all stalls look alike. Pure.
+ */
+export function crashesOf(results: RunResults): Pick<Trial, 'hasOnlyCrashes' | 'complaint'> {
+  const { symptoms: violations = [], facts } = results;
+  const hasOnlyCrashes =
+    violations.length > 0 &&
+    violations.every(({ family }) => family === 'report') &&
+    facts.alarms.every(({ isGeneric }) => isGeneric === true) &&
+    facts.verdicts.every(({ verdict }) => verdict.kind !== 'invalid');
+  if (!hasOnlyCrashes) return {};
+  const judgement = { ...results, plan: planWithRoles(results.plan) };
+  const complaint =
+    facts.verdicts[0]?.verdict.kind === 'valid'
+      ? evidenceOfRun({ judgement, violations, ops: [] }).complaint
+      : 'the history of a run with a crash got no verdict';
+  return { hasOnlyCrashes, ...(complaint !== null && { complaint }) };
 }
 
 /** The heal of a change undoes it. A crash there speaks against the rollback. Wrong data may have an earlier cause. Pure. */

@@ -13,3 +13,10 @@ export function failedTrial(...found: readonly (readonly [Violation['family'], s
   }));
   return { what: 'a test', command: '', verdict: 'invalid', sentence: violations[0]?.sentence ?? '', violations };
 }
+
+/** A trial whose only violations are crashes at these places. */
+export function crashedTrial(...places: readonly string[]): Trial {
+  const trial = failedTrial(...places.map((place) => ['report', place] as const));
+  const violations = (trial.violations ?? []).map((one) => ({ ...one, place: one.kind }));
+  return { ...trial, violations, hasOnlyCrashes: true };
+}
