@@ -75,7 +75,7 @@ test.each([
 const panic = violationOfKind('a panic', 'report');
 const alarm = { node: 'db', message: 'two values' };
 const assertion: NamedVerdict = { checker: 'assertion [one value]', verdict: { kind: 'invalid', evidence: [] } };
-const undecided: NamedVerdict = { ...history, verdict: { kind: 'unknown', evidence: [] } };
+const undecided: NamedVerdict = { ...history, verdict: { kind: 'unknown', reasons: [] } };
 const ofCheck = {
   row: rowOf('undecidedChecker'),
   verdict: 'unknown',
