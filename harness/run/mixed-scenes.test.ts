@@ -11,9 +11,10 @@ function play(setting: string, changeTo: string, mistake: LogMistake | null, see
 
 /** For each setting of the node that acknowledges the write, the number of hand-overs and of those with split votes. */
 function counts(scenes: readonly PlayedScene[], setting: string, changeTo: string, frontNodes: readonly string[] = []) {
-  const [from, to] = [setting, changeTo].map((text) => ({ kind: 'cardinality', ...parseSetting(text) }) as const);
-  const nodes = [...frontNodes, ...Array.from({ length: from!.nodes }, (_, place) => `n${place + 1}`)];
-  const quorums = mixedQuorums(nodes, { from: from!, to: to!, members: nodes });
+  const systemOf = (text: string) => ({ kind: 'cardinality', ...parseSetting(text) }) as const;
+  const [from, to] = [systemOf(setting), systemOf(changeTo)];
+  const nodes = [...frontNodes, ...Array.from({ length: from.nodes }, (_, place) => `n${place + 1}`)];
+  const quorums = mixedQuorums(nodes, { from, to, members: nodes });
   const seen = scenes.flatMap((scene) => seenHandOver(scene, quorums) ?? []);
   const of = (side: string) => seen.filter(({ learner }) => learner === side);
   return Object.fromEntries(

@@ -1,5 +1,5 @@
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
-import { otherSide, type Side } from '../scenes/mixed-settings.ts';
+import { type MixedSide, otherSide } from '../scenes/mixed-settings.ts';
 import type { PlayedScene } from '../scenes/scene.ts';
 import { except, meets } from './node-lists.ts';
 import { type Attempt, isMinimal, seenAttempts } from './seen-attempts.ts';
@@ -8,12 +8,12 @@ import { type Attempt, isMinimal, seenAttempts } from './seen-attempts.ts';
  * A node with the setting `learner` has acknowledged a write, and a node with the other setting has then run phase 1 and answered a read.
  * `isSplit`: exactly a fast quorum chose the write, and that phase 1 also heard a vote for another value of the round.
  */
-export type HandOver = Readonly<{ learner: Side; isFast: boolean; isSplit: boolean }>;
+export type HandOver = Readonly<{ learner: MixedSide; isFast: boolean; isSplit: boolean }>;
 
 /** What a scene on nodes with two settings has put at stake. Null: nothing, or that is in doubt. Pure. */
-export function seenHandOver(played: PlayedScene, quorums: Readonly<Record<Side, NamedQuorums>>): HandOver | null {
+export function seenHandOver(played: PlayedScene, quorums: Readonly<Record<MixedSide, NamedQuorums>>): HandOver | null {
   const { leader, changed = [] } = played.scene;
-  const sideOf = (node: string): Side => (changed.includes(node) ? 'to' : 'from');
+  const sideOf = (node: string): MixedSide => (changed.includes(node) ? 'to' : 'from');
   const attempts = { from: seenAttempts(played, quorums.from), to: seenAttempts(played, quorums.to) };
   const place = attempts.from.findLastIndex(({ request, outcome }) => request === 'write' && outcome === 'ok');
   const learner = sideOf(attempts.from[place]?.node ?? '');

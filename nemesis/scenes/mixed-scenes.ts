@@ -5,7 +5,7 @@ import { without } from '../grudge.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import { type HandOverPlot, handOverUnderLeader, handOverWithoutLeader } from './hand-over-plots.ts';
 import { LogDraft, type Nodes } from './log-draft.ts';
-import { type MixedSettings, mixedQuorums, otherSide, type Side } from './mixed-settings.ts';
+import { type MixedSettings, type MixedSide, mixedQuorums, otherSide } from './mixed-settings.ts';
 import { type PlayedScene, type Scene, swappedScene } from './scene.ts';
 import type { SceneStage } from './scene-stage.ts';
 
@@ -29,21 +29,21 @@ const settleMs = 800;
 export class MixedScenes {
   readonly #stage: SceneStage;
   readonly #settings: MixedSettings;
-  readonly #quorums: Readonly<Record<Side, NamedQuorums>>;
+  readonly #quorums: Readonly<Record<MixedSide, NamedQuorums>>;
   readonly #rng: Rng;
   /** The nodes that have the setting `to`. Healing gives each the first one back. */
   readonly #changed = new Map<string, ActiveFault>();
   /** By the setting that learns of the choice. */
   readonly #counts = { from: 0, to: 0 };
   readonly #followerWrites = { acknowledged: 0, open: 0 };
-  readonly #decks: Partial<Record<Side, Deck<Card>>> = {};
+  readonly #decks: Partial<Record<MixedSide, Deck<Card>>> = {};
 
   constructor(stage: SceneStage, settings: MixedSettings, rng: Rng) {
     [this.#stage, this.#settings, this.#rng] = [stage, settings, rng];
     this.#quorums = mixedQuorums(stage.cluster.nodes, settings);
   }
 
-  get texts(): Readonly<Record<Side, string>> {
+  get texts(): Readonly<Record<MixedSide, string>> {
     return { from: systemText(this.#settings.from), to: systemText(this.#settings.to) };
   }
 
@@ -106,14 +106,14 @@ export class MixedScenes {
   }
 
   /** If only the leader counts votes, the forms without it put nothing at stake, so most of them give way. */
-  #nextCard(side: Side, hasLeader: boolean): Card {
+  #nextCard(side: MixedSide, hasLeader: boolean): Card {
     const card = this.#deckOf(side, hasLeader).deal();
     const { acknowledged, open } = this.#followerWrites;
     const isIdle = hasLeader && ofFollowers.includes(card.form) && acknowledged === 0 && open >= idle.writesMin;
     return isIdle && this.#rng.fraction() >= idle.keptShare ? { ...card, form: 'via' } : card;
   }
 
-  #deckOf(side: Side, hasLeader: boolean): Deck<Card> {
+  #deckOf(side: MixedSide, hasLeader: boolean): Deck<Card> {
     const forms = this.#quorums[side].has('fast')
       ? fastForms[hasLeader ? 'withLeader' : 'withoutLeader']
       : ['classic' as const];
@@ -121,14 +121,14 @@ export class MixedScenes {
     return (this.#decks[side] ??= new Deck<Card>(cards, this.#rng.fork(side)));
   }
 
-  #nextSide(leader: string | null): Side {
+  #nextSide(leader: string | null): MixedSide {
     const { from, to } = this.#counts;
     if (leader === null || Math.abs(from - to) >= leadMax) return from <= to ? 'from' : 'to';
     return this.#changed.has(leader) ? 'to' : 'from';
   }
 
   /** The nodes that can have a setting, and first those that have it already. */
-  #castFor(side: Side): Nodes {
+  #castFor(side: MixedSide): Nodes {
     const nodes = this.#rng.shuffled(side === 'to' ? this.#settings.members : this.#stage.cluster.nodes);
     return [true, false].flatMap((has) =>
       nodes.filter((node) => (this.#changed.has(node) === (side === 'to')) === has),

@@ -6,16 +6,16 @@ import type { NamedQuorums } from '../quorum/named-quorums.ts';
 export type MixedSettings = Readonly<{ from: QuorumSystem; to: QuorumSystem; members: readonly string[] }>;
 
 /** One of the two settings. */
-export type Side = 'from' | 'to';
+export type MixedSide = 'from' | 'to';
 
 /** The quorums of each setting among all `nodes`. Pure. */
 export function mixedQuorums(
   nodes: readonly string[],
   { from, to }: MixedSettings,
-): Readonly<Record<Side, NamedQuorums>> {
+): Readonly<Record<MixedSide, NamedQuorums>> {
   return { from: quorumsOn(nodes, from), to: quorumsOn(nodes, overNodes(to, nodeNames(from))) };
 }
 
-export function otherSide(side: Side): Side {
+export function otherSide(side: MixedSide): MixedSide {
   return side === 'from' ? 'to' : 'from';
 }

@@ -1,4 +1,4 @@
-import type { MixedSettings, Side } from './mixed-settings.ts';
+import type { MixedSettings, MixedSide } from './mixed-settings.ts';
 import type { SceneRequest, Trouble } from './scene-policy.ts';
 
 /**
@@ -82,7 +82,7 @@ export type PlayedScene = Readonly<{
   /** With the true names of the nodes. */
   scene: Scene;
   /** The quorums of the `changed` nodes (`to`) and of the others, as text. Absent: the nodes have one setting. */
-  quorums?: Readonly<Record<Side, string>>;
+  quorums?: Readonly<Record<MixedSide, string>>;
   /** Null: the workload has no registers, and chooses its own operations. */
   key: string | null;
   steps: readonly PlayedStep[];

@@ -1,6 +1,6 @@
 import { quorumsArgument } from '#definitions';
 import type { Capability } from '#interfaces';
-import type { NamedQuorums, Side } from '#nemesis';
+import type { MixedSide, NamedQuorums } from '#nemesis';
 import { disjointPhase1Quorums, examineQuorums, type QuorumSystem, usesFastRounds, withoutFast } from '#quorums';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { type PickKind, wantedPicks } from './wanted-picks.ts';
@@ -28,7 +28,7 @@ export type FaultTest = Readonly<{
   /** Whether it plays the drawn scenes, in several runs before all other tests (default: false). */
   isScenes?: boolean;
   /** The two settings of its scenes. Absent: it plays none on mixed nodes. */
-  mixedQuorums?: Readonly<Record<Side, NamedQuorums>>;
+  mixedQuorums?: Readonly<Record<MixedSide, NamedQuorums>>;
   /** Whether it is the dense hunt (default: false). */
   isHunt?: boolean;
   /** The quorums at the start (default: those under test). */

@@ -1,7 +1,7 @@
 /** What the scenes on nodes with today's and the new quorums have to show. */
 import { quorumsArgument } from '#definitions';
 import { counted, UsageError } from '#foundation';
-import { type HandOver, mixedQuorums, mixedSettingsOf, type NamedQuorums, otherSide, type Side } from '#nemesis';
+import { type HandOver, type MixedSide, mixedQuorums, mixedSettingsOf, type NamedQuorums, otherSide } from '#nemesis';
 import { nodeNames, type QuorumSystem, safetySideBySide } from '#quorums';
 import { type FaultTest, scenesTest } from './fault-tests.ts';
 import { planOf, type RunTarget } from './run-target.ts';
@@ -9,12 +9,12 @@ import type { TrialOutcome } from './trial-outcome.ts';
 
 export type Mixing = Readonly<{
   /** The words for the setting with which the nodes start, and for the other one. */
-  names: Readonly<Record<Side, string>>;
+  names: Readonly<Record<MixedSide, string>>;
   /** Whether the change is safe with only one of the rules by which a leader may pick a value, and whether the model states the rule. */
   pick: 'irrelevant' | 'stated' | 'unstated';
 }> &
   (
-    | Readonly<{ test: FaultTest; quorums: Readonly<Record<Side, NamedQuorums>> }>
+    | Readonly<{ test: FaultTest; quorums: Readonly<Record<MixedSide, NamedQuorums>> }>
     | Readonly<{ test: null; whyNot: string }>
   );
 
@@ -92,27 +92,27 @@ export function mixedScenesText(mixing: Mixing, runs: readonly TrialOutcome[]): 
   ].join(' ');
 }
 
-function splitsText({ names }: Mixing, runs: readonly TrialOutcome[], side: Side): string {
+function splitsText({ names }: Mixing, runs: readonly TrialOutcome[], side: MixedSide): string {
   const count = handOvers(runs, side).filter(({ isSplit }) => isSplit).length;
   return `${count} made a node with the ${names[otherSide(side)]} quorums pick between split votes`;
 }
 
-function directionText({ names }: Mixing, side: Side): string {
+function directionText({ names }: Mixing, side: MixedSide): string {
   return `a node with the ${names[side]} quorums to one with the ${names[otherSide(side)]} ones`;
 }
 
-function idleSide(runs: readonly TrialOutcome[]): Side | undefined {
+function idleSide(runs: readonly TrialOutcome[]): MixedSide | undefined {
   return sides.find((side) => handOvers(runs, side).length === 0);
 }
 
-function thinSide(mixing: Mixing, runs: readonly TrialOutcome[]): Side | undefined {
+function thinSide(mixing: Mixing, runs: readonly TrialOutcome[]): MixedSide | undefined {
   return splitSides(mixing).find(
     (side) => handOvers(runs, side).filter(({ isSplit }) => isSplit).length < splitsWanted,
   );
 }
 
 /** The settings whose fast quorums can do without a node that a phase 1 of the other setting counts, if the rule for the pick matters. */
-function splitSides(mixing: Mixing): readonly Side[] {
+function splitSides(mixing: Mixing): readonly MixedSide[] {
   if (mixing.test === null || mixing.pick === 'irrelevant') return [];
   return sides.filter((side) => {
     const [own, other] = [mixing.quorums[side], mixing.quorums[otherSide(side)]];
@@ -124,6 +124,6 @@ function splitSides(mixing: Mixing): readonly Side[] {
   });
 }
 
-function handOvers(runs: readonly TrialOutcome[], side: Side): readonly HandOver[] {
+function handOvers(runs: readonly TrialOutcome[], side: MixedSide): readonly HandOver[] {
   return runs.flatMap((run) => run.handOvers ?? []).filter(({ learner }) => learner === side);
 }
