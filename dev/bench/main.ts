@@ -35,6 +35,8 @@ async function bench(args: readonly string[]): Promise<number> {
   if (args.length === 0 || args.join(' ') === 'start') return measureStart();
   if (args.join(' ') === 'environment') return measured('dev/bench/measure-docker.ts', []);
   if (args.join(' ') === 'collisions') return measured('dev/bench/measure-collisions.ts', []);
+  if (args[0] === 'changes' && !args.includes('--help'))
+    return measured('quorums/testing/sweep-changes.ts', args.slice(1));
   if (args.join(' ') === 'trace') {
     const { benchmarkTracing } = await import('./trace-benchmark.ts');
     return (await benchmarkTracing(console.log)) ? 0 : 1;
