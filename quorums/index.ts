@@ -93,5 +93,6 @@ export type {
 export { systemJson } from './systems/system-json.ts';
 export { systemText } from './systems/system-text.ts';
 export { parseZoneList, type Zone } from './zones.ts';
+export { type MovedServer, movedServers } from './zookeeper/moved-servers.ts';
 export { looksLikeZooCfg, parseZooCfg, type ZooCfg } from './zookeeper/parse-zoo-cfg.ts';
 export { type ZooKeeperSetting, zooKeeperSetting } from './zookeeper/zookeeper-setting.ts';

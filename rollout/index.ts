@@ -19,6 +19,7 @@ export {
   stepLines,
   stepWords,
 } from './certify/change-over.ts';
+export { withChangedHosts } from './certify/changed-hosts.ts';
 export { commandText } from './certify/command-text.ts';
 export { definitionTests } from './certify/definition-tests.ts';
 export { plainProofs } from './certify/proofs.ts';

@@ -16,11 +16,12 @@ export async function askedChange(
   model: QuorumModel,
   given: AskedModel,
 ): Promise<Readonly<{ change: Change; answer: ChangeAnswer | null }>> {
-  const { changeFiles, changeObjection, changeOf, stepLines, stepWords } = await import('#rollout');
+  const { changeFiles, changeObjection, changeOf, stepLines, stepWords, withChangedHosts } = await import('#rollout');
   const { system } = withImpliedSystem(file, given);
   const method = system === undefined ? 'unknown' : await (await import('#systems')).systemNamed(system).changeMethod();
   const words = stepWords(system, [file, given.today]);
-  const change = changeOf(today, candidate, { method, isTodayAssumed: false, model, words });
+  const calculated = changeOf(today, candidate, { method, isTodayAssumed: false, model, words });
+  const change = withChangedHosts(calculated, [file, given.today]);
   if (method === 'log') return { change, answer: null };
   const steps = stepLines(change);
   const hasFiles = steps.length > 0 && changeFiles(change).length > 0;

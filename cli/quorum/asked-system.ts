@@ -49,7 +49,10 @@ export function askedQuorums(file: string | undefined, sizes: AskedSystem): Quor
   const [first] = Object.entries(onlySizes(sizes)).filter(([, size]) => size !== undefined);
   if (first !== undefined) throw new UsageError(`${file} and --${first[0]} cannot be combined; both set the quorums.`);
   if (file.trim() === '') throw new UsageError(`the argument is empty: ${waysToAsk}`);
-  const [spaced] = zooCfgNamed(file)?.spacedKeys ?? [];
+  const zooCfg = zooCfgNamed(file);
+  if (zooCfg?.entries.size === 0)
+    say(`warning: ${file} has no server lines, so it is one standalone server, which counts as server.1`);
+  const [spaced] = zooCfg?.spacedKeys ?? [];
   if (spaced !== undefined)
     say(`warning: ${file}: ZooKeeper may refuse spaces in or after a value, as in ${spaced}; remove them`);
   return readQuorums(file);

@@ -16,7 +16,7 @@ import {
 } from '#quorums';
 
 /**
- * Reads the value of `--quorums`: sizes (`5/3/3/4`, `N=5 L=3 R=3 F=4`), the path of a JSON file or a `zoo.cfg`, or inline JSON that begins with a brace. @throws UsageError for an
+ * Reads the value of `--quorums`: sizes (`5/3/3/4`, `N=5 L=3 R=3 F=4`), the path of a JSON file or a `zoo.cfg`, `ZOO_SERVERS=…`, or inline JSON that begins with a brace. @throws UsageError for an
  * unreadable file or an invalid quorum system
  */
 export function readQuorumSystem(fileOrJson: string, option = '--quorums'): QuorumSystem {
@@ -42,6 +42,7 @@ export function readQuorums(fileOrJson: string): QuorumSystem | readonly QuorumS
 
 /** The `zoo.cfg` that such a value names; null if it is anything else. @throws UsageError */
 export function zooCfgNamed(named: string | undefined): ZooCfg | null {
+  if (named !== undefined && isZooServers(named)) return explained('ZOO_SERVERS', () => zooCfgIn(named, '.'));
   if (named === undefined || !(isFile(named) || isPipe(named))) return null;
   return explained(named, () => zooCfgIn(fileText(named, named), named));
 }
@@ -70,12 +71,16 @@ function isJson(fileOrJson: string): boolean {
   return fileOrJson.trimStart().startsWith('{');
 }
 
+function isZooServers(argument: string): boolean {
+  return argument.startsWith('ZOO_SERVERS=');
+}
+
 function isPerRound(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'system' in value && value.system === 'per-round';
 }
 
 function read<Quorums>(fileOrJson: string, name: string, parse: (value: unknown) => Quorums): Quorums | QuorumSystem {
-  const text = isJson(fileOrJson) ? fileOrJson : fileText(fileOrJson, name);
+  const text = isJson(fileOrJson) || isZooServers(fileOrJson) ? fileOrJson : fileText(fileOrJson, name);
   return explained(name, () => {
     const zooCfg = zooCfgIn(text, fileOrJson);
     if (zooCfg !== null) return zooCfg.system;

@@ -6,7 +6,8 @@ import type { QuorumSystem } from '../systems/system.ts';
 import { systemJson } from '../systems/system-json.ts';
 import { systemText } from '../systems/system-text.ts';
 import { randomGroups } from '../testing/random-systems.ts';
-import { parseZooCfg } from './parse-zoo-cfg.ts';
+import { movedServers } from './moved-servers.ts';
+import { looksLikeZooCfg, parseZooCfg } from './parse-zoo-cfg.ts';
 import { zooKeeperSetting } from './zookeeper-setting.ts';
 
 const three = 'server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n';
@@ -38,6 +39,47 @@ test.each([
   ['dynamicConfigFile=more', 'move it to that file'],
 ])('three servers and %j are refused', (lines, message) => {
   expect(() => read(three + lines)).toThrow(message);
+});
+
+const words = three.trim().replaceAll('\n', ';2181 ');
+
+test.each([
+  ['dataDir=data\nclientPort=2181', 'N=1 L=1 R=1'],
+  [`ZOO_MY_ID=1\nZOO_SERVERS=${words}`, 'N=3 L=2 R=2'],
+  [`export ZOO_SERVERS="${words} \\\n  server.4=d:1:2" # all`, 'N=4 L=3 R=3'],
+  [`a:\n  - 'ZOO_SERVERS=${words}'\nb:\n  ZOO_SERVERS: ${words}`, 'N=3 L=2 R=2'],
+  [`ZOO_SERVERS=${words}\nZOO_CFG_EXTRA=group.1=1:2:3 weight.1=2`, 'weights 2,1,1 L=3 R=3'],
+])('%j is a zoo.cfg with %s', (text, quorums) => {
+  expect([looksLikeZooCfg(text), systemText(read(text))]).toEqual([true, quorums]);
+});
+
+test.each([
+  ['dataDir=data\nstandaloneEnabled=false', 'no server votes'],
+  ['ZOO_SERVERS=', 'line 1, ZOO_SERVERS: "" is no line'],
+  ['\nZOO_SERVERS=a:2888:3888,b:2888:3888', 'line 2, ZOO_SERVERS: "a:2888:3888,b:2888:3888" is no line'],
+  ['\nZOO_SERVERS=server.1=a:2888', 'line 2, server.1: "a:2888" is no address'],
+  [`ZOO_SERVERS: ${words}\n  server.4=d:1:2`, 'server.4 is not in the line of ZOO_SERVERS'],
+  [`ZOO_SERVERS=${words}\nZOO_SERVERS=server.1=a:1:2`, 'it has another value further down'],
+])('%j is refused', (text, message) => {
+  expect(() => read(text)).toThrow(message);
+});
+
+test('other properties are no zoo.cfg', () => {
+  expect(looksLikeZooCfg('broker.id=1\nlog.dirs=/data\n# ZOO_SERVERS=server.1=a:1:2')).toBe(false);
+});
+
+test.each([
+  ['a:1:2', 'b:1:2', true],
+  ['[::1]:1:2', '[::2]:1:2', true],
+  ['a:1:2;b:3', 'b:1:2;b:3', true],
+  ['a:1:2', 'A:3:4;2181', false],
+  ['a:1:2', 'b:1:2|a:1:2', false],
+  ['a:1:2', '0.0.0.0:1:2', false],
+  ['[::]:1:2', 'a:1:2', false],
+  ['a:1:2:observer', 'b:1:2:observer', false],
+])('a server that was %s and is %s has moved: %s', (before, after, hasMoved) => {
+  const entries = (address: string): Map<string, string> => new Map([['server.1', address]]);
+  expect(movedServers(entries(before), entries(after)).length).toBe(Number(hasMoved));
 });
 
 test('an error in a dynamic file names that file', () => {

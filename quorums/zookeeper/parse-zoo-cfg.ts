@@ -3,6 +3,7 @@ import { QuorumSettingError } from '../cardinality.ts';
 import { oneGroup, simplestForm } from '../systems/groups.ts';
 import { assertMeaningfulSystem } from '../systems/meaningful-system.ts';
 import type { GroupSystem, QuorumSystem } from '../systems/system.ts';
+import { hasZooServers, zooProperties } from './image-environment.ts';
 import { javaProperties, type Property } from './java-properties.ts';
 
 /** The quorums of a `zoo.cfg`, in which `server.7` is the node n7. */
@@ -14,17 +15,19 @@ export type ZooCfg = Readonly<{
   spacedKeys: readonly string[];
 }>;
 
-/** Whether a text names the servers of ZooKeeper, or a file that has them. */
+/** Whether a text names the servers of ZooKeeper or a file that has them, or has the keys of a server that stands alone. */
 export function looksLikeZooCfg(text: string): boolean {
-  return [...javaProperties(text).keys()].some((key) => /^server\.\d|^dynamicConfigFile$/.test(key));
+  const keys = [...javaProperties(text).keys()];
+  return hasZooServers(text) || keys.some((key) => /^server\.\d|^(?:dynamicConfigFile|dataDir|clientPort)$/.test(key));
 }
 
 /**
- * Reads the quorums of a `zoo.cfg` or of a dynamic file, as ZooKeeper does. `dynamicText` gets the value of `dynamicConfigFile`.
+ * Reads the quorums of a `zoo.cfg` or of a dynamic file, as ZooKeeper does, or those of `ZOO_SERVERS`. A file without servers is the
+ * one server n1. `dynamicText` gets the value of `dynamicConfigFile`.
  * @throws QuorumSettingError if ZooKeeper would refuse the servers, groups or weights, or if they are no quorum system
  */
 export function parseZooCfg(text: string, dynamicText: (path: string) => string): ZooCfg {
-  const properties = javaProperties(text);
+  const properties = zooProperties(text);
   const oracle = properties.get('oraclePath');
   if (oracle !== undefined) refuse(oracle, 'an oracle lets a minority decide, so these servers have no quorum system');
   const mayStandAlone = properties.get('standaloneEnabled')?.value.trim().toLowerCase() !== 'false';
@@ -51,7 +54,7 @@ function isAboutQuorums({ key }: Property): boolean {
 function quorumsIn(written: readonly Property[], mayStandAlone: boolean): ZooCfg {
   const properties = written.map(withoutSpaces);
   const servers = byId(properties, 'server');
-  const nodes = [...servers.keys()].map(nodeOf);
+  const nodes = (properties.length === 0 && mayStandAlone ? [1] : [...servers.keys()]).map(nodeOf);
   const observers = [...servers].filter(([, server]) => isObserver(server)).map(([id]) => nodeOf(id));
   if (nodes.length === observers.length)
     throw new QuorumSettingError('no server votes; add lines such as server.1=HOST:2888:3888');

@@ -20,6 +20,7 @@ import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { answerWith, type StoredCertificate, storeCertificate } from './certificate-folder.ts';
 import { type Change, changeObjection, changeOf, changeOverText, stepWords } from './change-over.ts';
+import { withChangedHosts } from './changed-hosts.ts';
 import { commandText } from './command-text.ts';
 import { convictingScene } from './convicting-scene.ts';
 import { comparedCrashes } from './crashes-text.ts';
@@ -86,7 +87,7 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
   const isTodayAssumed = circumstances.today === null;
   const words = stepWords(options.system, [file, options.today]);
   const how = { method: source.changeMethod, isTodayAssumed, model: circumstances.model ?? {}, words };
-  const change = isSafe ? changeOf(today, candidate, how) : null;
+  const change = isSafe ? withChangedHosts(changeOf(today, candidate, how), [file, options.today]) : null;
   const ofChange = change === null ? null : changeObjection(change);
   const obstacle = source.obstacle ?? (isTodayAssumed ? null : (source.obstacleFrom?.(today) ?? null));
   const untested = whyUntested(change, obstacle);

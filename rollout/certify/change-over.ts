@@ -1,6 +1,7 @@
 import { quorumsArgument } from '#definitions';
 import {
   changeSteps,
+  type MovedServer,
   type Picks,
   parseQuorumSystem,
   passThrough,
@@ -16,6 +17,7 @@ import {
 import { disjointText, rollingChange } from '#quorums/report';
 import { type StepWords, shortText, wordedSteps } from './change-over-words.ts';
 import { pickSentences, remedyWithoutSteps, unsafeReason } from './change-picks.ts';
+import { withHostsObjection } from './changed-hosts.ts';
 
 export { stepWords } from './change-over-words.ts';
 
@@ -40,6 +42,8 @@ export type Change = Readonly<{
   needsPick: Picks | null;
   /** The pick that makes the change unsafe, or that loses a write without `needsPick`. */
   missedPick: SideBySide['missedPick'];
+  /** The servers whose numbers name other hosts afterwards. Absent: the hosts are unknown. */
+  movedServers?: readonly MovedServer[];
   /** A setting that may run beside both. Null: none is needed, or none was found. */
   passThrough: NamedSetting | null;
   /** The settings to roll out, of which the last is the new one. Empty: no safe way was found. */
@@ -94,6 +98,10 @@ export function changeOf(
 
 /** What speaks against the change itself: `invalid` rules it out, and `unknown` leaves it open. Null: nothing. */
 export function changeObjection(change: Change): Readonly<{ verdict: 'invalid' | 'unknown'; reason: string }> | null {
+  return withHostsObjection(change, quorumsObjection(change));
+}
+
+function quorumsObjection(change: Change): ReturnType<typeof changeObjection> {
   const { method, isTodayAssumed, sideBySide } = change;
   if (method === 'log' || isTodayAssumed || sideBySide === 'safe') return null;
   if (sideBySide === 'undecided')
