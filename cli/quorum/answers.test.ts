@@ -206,6 +206,52 @@ test.each([
   expect(stdout).toContain('UNSAFE: a rolling restart can lose writes, because n1 and n2');
 });
 
+describe('quorum check --today', () => {
+  const written = (name: string, text: string): string => {
+    writeFileSync(join(directory, name), text);
+    return join(directory, name);
+  };
+  const servers = (...hosts: readonly string[]): string =>
+    `ZOO_SERVERS=${hosts.map((host, place) => `server.${place + 1}=${host}:2888:3888;2181`).join(' ')}`;
+
+  test.each([
+    ['5/4/3', '5/3/3', 0, /^SAFE: the change keeps all writes\.\n/],
+    ['5/4/2', '5/3/3', 1, /^UNSAFE: a rolling restart can lose writes, .*\n1\. [^\n]*5\/4\/3/s],
+    ['5/3/3/4', '5/3/3/5', 0, /^SAFE: [^\n]* only if a leader picks the value with the most votes/],
+    ['10/8/3/7', '10/6/5/8', 1, /^UNSAFE: [^\n]* only if a leader picks the value with the most votes/],
+    ['5/2/3', '5/3/3', 1, /^UNSAFE: N=5 L=2 R=3/],
+    [servers('a', 'b', 'c'), servers('0.0.0.0', 'b', 'c'), 0, /^SAFE: /],
+    [servers('a', 'b', 'd'), servers('a', 'b', 'c'), 2, /^UNDECIDED: server.3 now names another host, .*from c to d/s],
+    [servers('a', 'b', 'd', 'e', 'f'), servers('a', 'b', 'c'), 1, /^UNSAFE: .*Also, server.3 now names/s],
+  ])('%s from %s exits with %i', async (next, today, status, words) => {
+    const ended = await quorum('check', next, '--today', today);
+    expect([ended.status, ended.stdout]).toEqual([status, expect.stringMatching(words)]);
+  });
+
+  test('follows the rule that a definition states', async () => {
+    const checked = (picks: string): ReturnType<typeof quorum> => {
+      const keys = `process: run {quorums}\nquorums: 3/2/2/3\nquorumModel: { picks: ${picks} }\n`;
+      const system = written(`${picks}.yaml`, `${keys}register: { read: 'GET /{key}', write: 'PUT /{key} {value}' }`);
+      return quorum('check', '5/3/3/4', '--today', '5/3/3/5', '--system', system);
+    };
+    expect([await checked('most-votes'), await checked('threshold')]).toMatchObject([
+      { status: 0, stdout: expect.stringMatching(/^SAFE: the change keeps all writes\./) },
+      { status: 1, stdout: expect.stringMatching(/^UNSAFE: .*its threshold.*No rolling restart .*Stop the writes/s) },
+    ]);
+  });
+
+  test('takes a zoo.cfg without servers for one server, and adds the change to the JSON', async () => {
+    const today = written('standalone.cfg', 'dataDir=data\nclientPort=2181\n');
+    const { status, stdout, stderr } = await quorum('check', servers('a', 'b', 'c'), '--today', today, '--json');
+    expect([status, stderr]).toEqual([1, expect.stringContaining('one standalone server')]);
+    expect(JSON.parse(stdout)).toMatchObject({
+      safety: 'safe',
+      rollingChange: { safety: 'unsafe' },
+      change: { objection: { verdict: 'invalid' }, disjoint: { today: [['n1']], candidate: [['n2', 'n3']] } },
+    });
+  });
+});
+
 describe('quorum list', () => {
   test('begins with the recommended setting', async () => {
     const { status, stdout } = await quorum('list', '10');

@@ -209,6 +209,7 @@ const checkHelp: HelpPage = {
   statuses: '0 safe, 1 unsafe, 2 undecided (with --today: the change), 254 wrong usage',
   moreExamples: [
     'quorum check N=5 L=3 R=3 F=4',
+    'quorum check 5/4/3 --today 5/3/3',
     'quorum check --nodes 10 --eF 2 --eC 4',
     'quorum check examples/three-zones.json --zone-failure 0.001 --svg zones.svg',
   ],

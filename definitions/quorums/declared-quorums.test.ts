@@ -87,6 +87,20 @@ test('without --change-to, the seed chooses sizes that can run beside the first 
   expect([...chosen].toSorted()).toEqual(['5/3/3 5/3/4', '5/3/3 5/4/3', '5/3/3 5/4/4']);
 });
 
+test('a change that depends on how leaders pick has to be asked for, and a stated threshold refuses it', async () => {
+  const fast = 'process: store {quorums} {data}\nquorums: 4/3/2/4\nchangeQuorums: rolling-restart';
+  const fastAfter = async (yaml: string, asked: object): Promise<string | undefined> =>
+    quorumsOfRun((await open(yaml, asked)).plan.system)
+      .map(quorumsArgument)[1]
+      ?.at(-1);
+  expect(await fastAfter(fast, { changeTo: '4/3/2/3' })).toBe('3');
+  expect(await fastAfter(fast, { nemesis: 'quorum-change' })).toBe('4');
+  expect(await fastAfter(`${fast}\nquorumModel: { picks: most-votes }`, { nemesis: 'quorum-change' })).toBe('3');
+  await expect(fastAfter(`${fast}\nquorumModel: { picks: threshold }`, { changeTo: '4/3/2/3' })).rejects.toThrow(
+    'a leader can miss a value that a fast round has chosen',
+  );
+});
+
 test('quorum faults are planned for declared quorums and for majorities, without kills if the nodes keep no data', async () => {
   const planOf = async (yaml: string) => (await open(yaml, { nemesis: 'quorum' })).plan.schedule[0]?.plan;
   expect(await planOf(sized)).toMatchObject({ on: 'quorums', hidesRounds: true, losesData: true });

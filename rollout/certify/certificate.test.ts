@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Answer, answerOf, type Control, type Trial } from './certificate.ts';
-import { changeOf } from './change-over.ts';
+import { changeOf, changeOverText } from './change-over.ts';
 import { plainProofs } from './proofs.ts';
 import { sizes } from './testing/sizes.ts';
 
@@ -85,6 +85,32 @@ test('without a model, the first words say that quorums or their change are not 
     { verdict: 'valid', reason: expect.stringMatching(/^this change is not for Raft/) },
   ]);
 });
+
+test.each([
+  [
+    {},
+    'rolling-restart',
+    'valid',
+    /^safe only if a leader picks the value with the most votes; /,
+    /same time only if a leader/,
+  ],
+  [{ picks: 'most-votes' }, 'rolling-restart', 'valid', /^the tests found/, /may run at the same time\./],
+  [
+    { picks: 'threshold' },
+    'rolling-restart',
+    'invalid',
+    /than its threshold/,
+    /^Nodes [^.]* must never.*Stop the writes/,
+  ],
+  [{}, 'log', 'valid', /^the tests found/, /same time only if a leader/],
+] as const)(
+  'a smaller fast quorum with the model %j and the method %s is %s',
+  (model, method, verdict, reason, page) => {
+    const change = changeOf(sizes('5/3/3/5'), sizes('5/3/3/4'), { method, isTodayAssumed: false, model });
+    expect(answerTo({ ...good, change }, null)).toMatchObject({ verdict, reason: expect.stringMatching(reason) });
+    expect(changeOverText(change)).toMatch(page);
+  },
+);
 
 test('an inconclusive trial is ignored if another trial of the same test was conclusive', () => {
   const trials = [{ ...trial, verdict: 'unknown' } as const, trial];

@@ -25,7 +25,7 @@ export function pickWarning({ method, isTodayAssumed, sideBySide, needsPick }: C
 }
 
 /** What the page says about the way in which leaders pick. Empty: it does not matter. */
-export function pickSentences({ sideBySide, needsPick, missedPick }: Change): readonly string[] {
+export function pickSentences({ method, sideBySide, needsPick, missedPick }: Change): readonly string[] {
   const miss = missedPick && missedPickText(missedPick);
   if (needsPick === null)
     return miss === null ? [] : [`Nodes with old and new quorums must never run at the same time, because ${miss}.`];
@@ -34,6 +34,6 @@ export function pickSentences({ sideBySide, needsPick, missedPick }: Change): re
   return [
     `${subject} ${pickCondition(needsPick)} after a fast round.`,
     ...(miss === null ? [] : [`Otherwise ${miss}.`]),
-    'State the rule of your software as "picks" in the "quorumModel" of its definition.',
+    ...(method === 'log' ? [] : ['State the rule of your software as "picks" in the "quorumModel" of its definition.']),
   ];
 }
