@@ -20,8 +20,8 @@ test.each<[string, string, Picks | null, string | null, Picks | null]>([
   ['10/6/5/8', '10/8/3/7', 'threshold', null, null],
   ['5/3/3', '5/3/3/4', 'threshold', null, null],
   ['5/3/3/4', '5/4/2/4', 'threshold', '5/4/3/4 5/4/2/4', null],
-  ['3/2/2/3', '5/3/3/5', 'threshold', '3/2/2 4/3/3 5/3/3 5/3/3/5', null],
-  ['3/2/2/3', '5/3/3/5', null, '3/2/2 4/3/3 5/3/3 5/3/3/5', null],
+  ['3/2/2/3', '5/3/3/5', 'threshold', '3/2/2 4/3/3 5/3/3/5', null],
+  ['3/2/2/3', '5/3/3/5', null, '3/2/2 4/3/3 5/3/3/5', null],
 ])('from %s to %s, leaders that pick by %s go through %s and need %s', (from, to, picks, way, needed) => {
   const model = picks === null ? {} : { picks };
   const steps = changeSteps(sizes(from), sizes(to), model);

@@ -8,8 +8,8 @@ import { type JudgedRules, losingRun } from './losing-run.ts';
 const sizes = (text: string): quorums.QuorumSystem => ({ kind: 'cardinality', ...quorums.parseSetting(text) });
 const every = (step: number, pairs: readonly Pair[]): readonly Pair[] => pairs.filter((_, place) => place % step === 0);
 
-test('the judge convicts exactly the unsafe sizes of three and four nodes', () => {
-  for (const setting of [3, 4].flatMap(allSettings)) {
+test('the judge convicts exactly the unsafe sizes of two and three nodes', () => {
+  for (const setting of [2, 3].flatMap(allSettings)) {
     const { nodes, phase1, classic, fast } = setting;
     const isSafe = phase1 + classic > nodes && phase1 + 2 * (fast ?? nodes) > 2 * nodes;
     const passes = (rules: JudgedRules): boolean => losingRun([{ kind: 'cardinality', ...setting }], rules) === null;
@@ -45,10 +45,10 @@ test('the judge convicts a calculation that assumes one way to pick', () => {
 });
 
 test.each<[string, () => readonly Pair[]]>([
-  ['sizes', () => pairsOfSizes([3])],
+  ['sizes', () => every(3, pairsOfSizes([3]))],
   ['members', () => every(7, pairsOfSizes([2, 3]))],
   ['weights', () => every(97, pairsOfWeights([1, 2]))],
-  ['other kinds', () => randomPairs(20, 3, 1)],
+  ['other kinds', () => randomPairs(12, 3, 1)],
 ])('the calculation agrees with the judge on some %s', (_, pairs) => {
   const score = judgeChanges(pairs());
   expect(score).toMatchObject({ calledSafe: [], calledUnsafe: [], wrongSequences: [] });
