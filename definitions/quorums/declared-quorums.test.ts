@@ -113,7 +113,7 @@ test.each([
   [rolling, { changeTo: '5/2/2' }, 'are unsafe'],
   [rolling, { changeTo: '5/3/3' }, 'the nodes already start with'],
   [rolling, { changeTo: '3/2/2' }, 'a rolling restart can lose writes'],
-  [rolling, { changeTo: '5/4/3', nemesis: 'kill' }, 'add quorum-change to --nemesis'],
+  [rolling, { changeTo: '5/4/3', nemesis: 'kill' }, 'add quorum-change or quorum:scenes to --nemesis'],
   [rolling.replace('{data}', ''), { changeTo: '5/4/3' }, 'store keeps nothing on disk'],
   [sized, { nemesis: 'quorum-change' }, 'Add "quorums" and "changeQuorums: rolling-restart"'],
   ['process: store\nchangeQuorums: rolling-restart', {}, 'store.yaml:2: "changeQuorums" needs "quorums"'],

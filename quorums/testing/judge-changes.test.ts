@@ -10,14 +10,14 @@ const every = (step: number, pairs: readonly Pair[]): readonly Pair[] => pairs.f
 
 test('the judge convicts exactly the unsafe sizes of two and three nodes', () => {
   for (const setting of [2, 3].flatMap(allSettings)) {
-    const { nodes, phase1, classic, fast } = setting;
-    const isSafe = phase1 + classic > nodes && phase1 + 2 * (fast ?? nodes) > 2 * nodes;
+    const { nodes: count, phase1, classic, fast } = setting;
+    const isSafe = phase1 + classic > count && phase1 + 2 * (fast ?? count) > 2 * count;
     const passes = (rules: JudgedRules): boolean => losingRun([{ kind: 'cardinality', ...setting }], rules) === null;
     expect([
       setting,
       passes({ rounds: 'owned', picks: 'threshold' }),
       passes({ rounds: 'elected', picks: 'most-votes' }),
-    ]).toEqual([setting, isSafe, isSafe && 2 * phase1 > nodes]);
+    ]).toEqual([setting, isSafe, isSafe && 2 * phase1 > count]);
   }
 });
 
@@ -53,4 +53,22 @@ test.each<[string, () => readonly Pair[]]>([
   const score = judgeChanges(pairs());
   expect(score).toMatchObject({ calledSafe: [], calledUnsafe: [], wrongSequences: [] });
   expect([score.safeVerdicts, score.verdicts - score.safeVerdicts, score.sequences]).not.toContain(0);
+});
+
+const nodes = ['n1', 'n2', 'n3'];
+
+test.each<[string, Pair]>([
+  [
+    'a rival vote that a leader without a threshold never hears',
+    [sizes('2/2/2'), { kind: 'weighted', nodes, weights: [2, 2, 1], phase1: 4, classic: 4, fast: 4 }],
+  ],
+  [
+    'listed quorums in which the most votes can be those of the rival',
+    [
+      { kind: 'explicit', nodes, phase1: [['n1']], classic: [['n1']], fast: [['n1']] },
+      { kind: 'weighted', nodes, weights: [1, 0, 0], phase1: 1, classic: 1, fast: null },
+    ],
+  ],
+])('the calculation agrees with the judge on %s', (_, pair) => {
+  expect(judgeChanges([pair])).toMatchObject({ verdicts: 6, calledSafe: [], calledUnsafe: [], wrongSequences: [] });
 });
