@@ -5,7 +5,7 @@
  *   server INDEX PORT PEER_PORT DATA PEERS QUORUM_JSON      only the weights are read, and a quorum is more than half of them
  *
  * GET /KEY reads, PUT /KEY/VALUE writes, and GET /status has the role and the term. A node that does not lead answers 503.
- * With OWNS_TERMS, each term belongs to one node, as a round of Paxos does. voting-store.ts describes the switches for bugs.
+ * With OWNS_TERMS, each term belongs to one node, as a round of Paxos does. voting-store.ts describes the other switches.
  */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -20,12 +20,12 @@
 #include <unistd.h>
 
 enum { NODES_MAX = 9, FDS_MAX = 256, BATCH_MAX = 64, LOG_MAX = 1 << 20, HEARTBEAT_MS = 100, ELECTION_MS = 400, NONE = -1 };
-enum { ASK, GRANT, APPEND, ACK, REFUSE };
+enum { ASK, GRANT, APPEND, ACK, REFUSE, PRE_ASK, PRE_GRANT, PRE_REFUSE };
 enum { PEER_FD, LISTEN_FD, FIRST_CLIENT };
 
 /* The value of a read is NONE. */
 typedef struct { int term, key, value; } Entry;
-typedef struct { int type, from, term, index, index_term, count; Entry entries[BATCH_MAX]; } Message;
+typedef struct { int type, from, term, index, index_term, attempt, count; Entry entries[BATCH_MAX]; } Message;
 typedef struct { int term, vote, last; Entry entry; unsigned sum; } Record;
 
 static int me, nodes, phase1, classic, weights[NODES_MAX], disk;
@@ -40,6 +40,9 @@ static int term, vote = NONE, last;
 static Entry entries[LOG_MAX];
 /* `voters` has a bit for each node. A follower gets the entries after `sent`, and is known to have those up to `matched`. */
 static int leads, voters, sent[NODES_MAX], matched[NODES_MAX];
+/* `backers` have granted the pre-vote number `attempt`. `active` have answered the leader since its last check. */
+static int backers, attempt, active, first_of_term;
+static long check_ms, lease_ms;
 
 #define EACH_PEER(peer) for (int peer = 0; peer < nodes; peer++) if (peer != me)
 
@@ -75,7 +78,7 @@ static void load(void) {
 static void wait_for_leader(void) { due_ms = now_ms + ELECTION_MS + random() % ELECTION_MS; }
 
 static void tell(int peer, int type, int index) {
-  Message message = {type, me, term, index, entries[index].term};
+  Message message = {type, me, term, index, entries[index].term, attempt};
   while (type == APPEND && message.count < BATCH_MAX && index < last) message.entries[message.count++] = entries[++index];
   size_t size = offsetof(Message, entries) + message.count * sizeof(Entry);
   sendto(fds[PEER_FD].fd, &message, size, 0, (void *)&peers[peer], sizeof *peers);
@@ -88,10 +91,15 @@ static void answer(int client, int status, const char *body) {
   clients[client].index = 0;
 }
 
-static void answer_if_chosen(int client) {
-  int index = clients[client].index, key = entries[index].key, holders = 1 << me;
+static int is_chosen(int index) {
+  int holders = 1 << me;
   EACH_PEER(peer) holders |= (matched[peer] >= index) << peer;
-  if (weight_of(holders) < classic) return;
+  return weight_of(holders) >= classic;
+}
+
+static void answer_if_chosen(int client) {
+  int index = clients[client].index, key = entries[index].key;
+  if (!is_chosen(index)) return;
   while (index > 0 && (entries[index].key != key || entries[index].value == NONE)) index--;
   char body[16] = "null";
   if (index > 0) sprintf(body, "%d", entries[index].value);
@@ -100,24 +108,57 @@ static void answer_if_chosen(int client) {
 
 static void count_vote(int voter) {
   voters |= 1 << voter;
-  if (leads || weight_of(voters) < phase1) return;
-  leads = 1, due_ms = now_ms;
+  if (leads || weight_of(voters) < (ELECTS_BY_MAJORITY ? weight_of(~0) / 2 + 1 : phase1)) return;
+  leads = 1, due_ms = now_ms, active = 0, check_ms = now_ms + ELECTION_MS;
   EACH_PEER(peer) sent[peer] = last, matched[peer] = 0;
+  if (REPORTS_LATE) {
+    entries[first_of_term = ++last] = (Entry){term, NONE, NONE};
+    save();
+  }
   fprintf(stderr, "leads term %d\n", term);
 }
 
-static void follow_term(int newer) {
+static void step_down(void) {
   if (leads) wait_for_leader();
-  term = newer, vote = NONE, leads = voters = 0;
-  save();
+  leads = voters = backers = 0;
   for (int client = FIRST_CLIENT; client < FDS_MAX; client++)
     if (clients[client].index) answer(client, 504, "");
 }
 
-static void on_ask(const Message *ask) {
+static void follow_term(int newer) {
+  term = newer, vote = NONE;
+  save();
+  step_down();
+}
+
+static void stand(void) {
+  do term++;
+  while (OWNS_TERMS && term % nodes != me);
+  vote = me, voters = backers = 0;
+  save();
+  wait_for_leader();
+  count_vote(me);
+  EACH_PEER(peer) tell(peer, ASK, last);
+}
+
+static void count_pre_vote(int backer) {
+  backers |= 1 << backer;
+  if (weight_of(backers) >= phase1) stand();
+}
+
+static int is_behind(const Message *ask) {
   int own_term = entries[last].term;
-  int is_behind = ask->index_term == own_term || COMPARES_LENGTHS ? ask->index < last : ask->index_term < own_term;
-  if (vote != NONE || (is_behind && !IGNORES_LOGS)) return;
+  return ask->index_term == own_term || COMPARES_LENGTHS ? ask->index < last : ask->index_term < own_term;
+}
+
+/* A pre-vote binds nobody, and changes no term. */
+static void on_pre_ask(const Message *ask) {
+  Message reply = {ask->term < term || is_behind(ask) ? PRE_REFUSE : PRE_GRANT, me, term, .attempt = ask->attempt};
+  sendto(fds[PEER_FD].fd, &reply, offsetof(Message, entries), 0, (void *)&peers[ask->from], sizeof *peers);
+}
+
+static void on_ask(const Message *ask) {
+  if (vote != NONE || (is_behind(ask) && !IGNORES_LOGS)) return;
   vote = ask->from;
   save();
   wait_for_leader();
@@ -126,7 +167,7 @@ static void on_ask(const Message *ask) {
 
 static void on_append(const Message *append) {
   int index = append->index;
-  voters = 0;
+  voters = backers = 0, lease_ms = now_ms + ELECTION_MS;
   wait_for_leader();
   if (index > last) return tell(append->from, REFUSE, last);
   if (entries[index].term != append->index_term) return tell(append->from, REFUSE, index - 1);
@@ -142,7 +183,10 @@ static void on_append(const Message *append) {
 static void on_message(const Message *message) {
   int peer = message->from, type = message->type, index = message->index;
   if (peer >= nodes) return;
+  if (IS_LOYAL && (type == ASK || type == PRE_ASK) && (leads || now_ms < lease_ms)) return;
+  if (type == PRE_ASK) return on_pre_ask(message);
   if (message->term > term) follow_term(message->term);
+  if (type == PRE_GRANT && backers && message->attempt == attempt) return count_pre_vote(peer);
   if (message->term < term) {
     if (type == APPEND) tell(peer, REFUSE, last);
     return;
@@ -150,23 +194,26 @@ static void on_message(const Message *message) {
   if (type == ASK) on_ask(message);
   if (type == GRANT && voters) count_vote(peer);
   if (type == APPEND && !leads) on_append(message);
+  if (type == ACK || type == REFUSE) active |= 1 << peer;
   if (type == ACK && leads) sent[peer] = matched[peer] = index > matched[peer] ? index : matched[peer];
   if (type == REFUSE && leads && index < sent[peer]) tell(peer, APPEND, sent[peer] = index);
 }
 
 static void on_timeout(void) {
+  if (PRE_VOTES && leads && now_ms >= check_ms) {
+    if (weight_of(active | 1 << me) < classic) return step_down();
+    active = 0, check_ms = now_ms + ELECTION_MS;
+  }
   if (leads) {
     due_ms = now_ms + HEARTBEAT_MS;
     EACH_PEER(peer) tell(peer, APPEND, sent[peer]);
     return;
   }
-  do term++;
-  while (OWNS_TERMS && term % nodes != me);
-  vote = me, voters = 0;
-  save();
+  if (!PRE_VOTES) return stand();
+  voters = backers = 0, attempt = NUMBERS_ATTEMPTS ? attempt + 1 : term;
   wait_for_leader();
-  count_vote(me);
-  EACH_PEER(peer) tell(peer, ASK, last);
+  EACH_PEER(peer) tell(peer, PRE_ASK, last);
+  count_pre_vote(me);
 }
 
 static void on_client(int client) {
@@ -181,7 +228,7 @@ static void on_client(int client) {
   if (!strstr(text, "\r\n\r\n")) return;
   clients[client].size = 0;
   Entry entry = {term, 0, NONE};
-  sprintf(status, "{\"leader\":%s,\"term\":%d}", leads ? "true" : "false", term);
+  sprintf(status, "{\"leader\":%s,\"term\":%d}", leads && (!REPORTS_LATE || is_chosen(first_of_term)) ? "true" : "false", term);
   if (sscanf(text, "%*s /%d/%d", &entry.key, &entry.value) < 1) return answer(client, 200, status);
   if (!leads || last == LOG_MAX - 1) return answer(client, 503, "");
   entries[clients[client].index = ++last] = entry;

@@ -12,7 +12,23 @@ const switches = {
   forgetsVote: 'FORGETS_VOTE',
   /** A power failure loses entries that a node has acknowledged. */
   neverSyncs: 'NEVER_SYNCS',
+  /** The vote counts a majority, whatever the phase-1 quorum is. A pre-vote still counts that quorum. */
+  electsByMajority: 'ELECTS_BY_MAJORITY',
 } as const;
+
+/** Correct Raft libraries differ in these. */
+const habitSwitches = {
+  /** A node asks for pre-votes before it begins a term, and a leader gives up when it hears no classic quorum. */
+  preVotes: 'PRE_VOTES',
+  /** A pre-vote counts only for the attempt that asked for it. Otherwise it counts for each attempt at the same term. */
+  numbersAttempts: 'NUMBERS_ATTEMPTS',
+  /** A node ignores candidates while it leads or hears a leader. */
+  isLoyal: 'IS_LOYAL',
+  /** A winner adds an empty entry, and reports that it leads only when that entry is chosen. */
+  reportsLate: 'REPORTS_LATE',
+} as const;
+
+export type VotingHabit = keyof typeof habitSwitches;
 
 export type VotingBug = keyof typeof switches;
 
@@ -22,17 +38,19 @@ export type VotingStoreOptions = Readonly<{
   /** With `weights`, the nodes get `{quorums}`, and a quorum is always more than half of the weight (default: sizes). */
   takes?: 'sizes' | 'weights';
   bug?: VotingBug;
+  habits?: readonly VotingHabit[];
   /** Further lines of the definition. */
   lines?: string;
 }>;
 
 /** Builds voting-store.c in `folder`, and returns the path of its definition, whose quorums are 3/2/2. A test needs the tag `cc`. */
 export function buildVotingStore(folder: string, options: VotingStoreOptions = {}): string {
-  const { rounds = 'elected', takes = 'sizes', bug, lines = '' } = options;
+  const { rounds = 'elected', takes = 'sizes', bug, habits = [], lines = '' } = options;
   mkdirSync(folder, { recursive: true });
   const flags = [
     `-DOWNS_TERMS=${Number(rounds === 'owned')}`,
     ...Object.entries(switches).map(([name, macro]) => `-D${macro}=${Number(name === bug)}`),
+    ...Object.entries(habitSwitches).map(([name, macro]) => `-D${macro}=${Number(habits.some((one) => one === name))}`),
   ];
   execFileSync('cc', ['-O1', ...flags, '-o', join(folder, 'server'), join(import.meta.dirname, 'voting-store.c')]);
   const definition = join(folder, 'voting.yaml');
