@@ -271,7 +271,7 @@ int main(int argc, char **argv) {
     struct timespec time;
     clock_gettime(CLOCK_MONOTONIC, &time);
     now_ms = time.tv_sec * 1000 + time.tv_nsec / 1000000;
-    if (due_ms == 0) wait_for_leader();
+    if (due_ms == 0) wait_for_leader(), lease_ms = now_ms + ELECTION_MS;
     Message message;
     if (fds[PEER_FD].revents && recv(fds[PEER_FD].fd, &message, sizeof message, MSG_DONTWAIT) > 0) on_message(&message);
     for (int client = FIRST_CLIENT; client < used; client++) {

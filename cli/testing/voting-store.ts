@@ -22,7 +22,7 @@ const habitSwitches = {
   preVotes: 'PRE_VOTES',
   /** A pre-vote counts only for the attempt that asked for it. Otherwise it counts for each attempt at the same term. */
   numbersAttempts: 'NUMBERS_ATTEMPTS',
-  /** A node ignores candidates while it leads or hears a leader. */
+  /** A node ignores candidates while it leads, hears a leader, or has just started. */
   isLoyal: 'IS_LOYAL',
   /** A winner adds an empty entry, and reports that it leads only when that entry is chosen. */
   reportsLate: 'REPORTS_LATE',

@@ -4,7 +4,7 @@ import type { SceneStep, Wave } from '#nemesis';
 import * as is from '../yaml/schema-values.ts';
 
 export type WrittenSceneStep = Optional<
-  Record<(typeof verbs)[number] | 'via', string> & {
+  Record<(typeof verbs)[number] | 'via' | 'until', string> & {
     waves: readonly (string | WrittenWave)[];
     stops: boolean;
     tears: boolean;
@@ -44,6 +44,7 @@ export const sceneStepSchema: is.Schema<WrittenSceneStep> = is.fields({
   kill: is.optional(is.text, 'The nodes that are killed and start again.'),
   power: is.optional(is.text, 'The nodes that lose their power and start again.'),
   'cut-off': is.optional(is.text, 'The nodes that are cut off until they send something, as a candidate does.'),
+  until: is.optional(is.text, 'With `cut-off`: only these of its nodes have to send something.'),
   alone: is.optional(is.text, 'The nodes that run while all others are paused.'),
   elect: is.optional(is.text, 'Groups that are cut off until each has a leader, such as `n1 n2 / n3 n4`.'),
   writes: is.optional(is.flag, 'With `elect`: each winner gets a write at once.'),
@@ -58,7 +59,8 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
   const [verb, ...more] = verbs.filter((one) => written[one] !== undefined);
   if (verb === undefined || more.length > 0)
     throw new UsageError(`a step of a scene has exactly one of the keys ${verbs.join(', ')}.`);
-  const { via, waves, stops, tears } = written;
+  const { via, waves, stops, tears, until } = written;
+  if (until !== undefined && verb !== 'cut-off') throw new UsageError('only "cut-off" takes "until"; remove it.');
   if (tears !== undefined && verb !== 'power') throw new UsageError('only "power" takes "tears"; remove it.');
   if (verb === 'elect') return readElection(written, cast);
   if (written.writes !== undefined) throw new UsageError('only "elect" takes "writes"; remove it.');
@@ -69,7 +71,11 @@ export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): Scene
   if (!cast.hasLeader && (verb === 'lead' || via !== undefined))
     throw new UsageError('"lead" and "via" need a definition with "leader".');
   if (isFault) {
-    if ((waves ?? via ?? stops) === undefined) return { kind: verb, nodes, ...(tears === true && { tears }) };
+    const details = {
+      ...(tears === true && { tears }),
+      ...(until !== undefined && { until: namedNodes(until, nodes) }),
+    };
+    if ((waves ?? via ?? stops) === undefined) return { kind: verb, nodes, ...details };
     throw new UsageError(`"${verb}" takes no other key; remove them.`);
   }
   if (waves === undefined) {
@@ -94,6 +100,8 @@ export function writtenSceneStep(step: SceneStep): WrittenSceneStep {
   if (step.kind === 'elect')
     return { elect: step.groups.map((group) => group.join(' ')).join(' / '), writes: step.writes };
   if (step.kind === 'power' && step.tears === true) return { power: step.nodes.join(' '), tears: true };
+  if (step.kind === 'cut-off' && step.until !== undefined)
+    return { 'cut-off': step.nodes.join(' '), until: step.until.join(' ') };
   if (step.kind !== 'turn') return { [step.kind === 'free' ? step.request : step.kind]: step.nodes.join(' ') };
   const { node, request, via, stops } = step;
   const text = (nodes: readonly string[]): string => nodes.filter((other) => other !== node).join(' ') || nobody;

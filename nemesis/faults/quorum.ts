@@ -78,7 +78,12 @@ export const quorum: FaultSource<QuorumPlan> = {
             scenes: {
               seed: random.int(0, 2 ** 30),
               ...scenes,
-              ...(plan.choice.variant === 'scenes' && { isAimed: true, hasElections: true, ...(mixed && { mixed }) }),
+              ...(plan.choice.variant === 'scenes' && {
+                isAimed: true,
+                hasElections: true,
+                countsVotes: true,
+                ...(mixed && { mixed }),
+              }),
             },
           };
         },

@@ -1,6 +1,7 @@
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import type { PlayedScene, PlayedStep as Step, Turn, PlayedWave as Wave } from '../scenes/scene.ts';
 import { common, except, type Nodes } from './node-lists.ts';
+import { answeredIn, roundTrips } from './seen-votes.ts';
 
 /** What was seen of a request in one turn, and of the election before it. Each list of nodes begins with those of the proposer. */
 export type Attempt = Readonly<{
@@ -40,9 +41,10 @@ export type Attempt = Readonly<{
 
 /**
  * The attempts of a scene that a successful read has followed. No message is read, so the phases are told from the round trips: the last
- * one of a request brings its votes, and the one before it the promises. What is in doubt stays empty. Pure.
+ * one of a request brings its votes, and the one before it the promises. What is in doubt stays empty. With `mayPreVote` true or
+ * false, a candidate has canvassed nodes only if their votes were at stake. Pure.
  */
-export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readonly Attempt[] {
+export function seenAttempts(played: PlayedScene, quorums: NamedQuorums, mayPreVote?: boolean): readonly Attempt[] {
   if (played.key === null) return [];
   const { leader, steps } = played.scene;
   const attempts: Attempt[] = [];
@@ -69,7 +71,8 @@ export function seenAttempts(played: PlayedScene, quorums: NamedQuorums): readon
     if (step.request === 'lead') {
       const latePromisers = common(asked, heldPromises.get(node) ?? []);
       heldPromises.set(node, outcome === 'ok' ? [] : except(told, asked));
-      const canvassed = canvassedIn(step, seen, quorums);
+      const reached = canvassedIn(step, seen, quorums);
+      const canvassed = mayPreVote === undefined ? reached : askedForVotes(reached, waves, quorums, mayPreVote);
       // After a free talk, the voters may have an entry of the winner, and refuse a rival for that alone.
       const canvassedByRival = hasWinnerTalked ? [] : canvassed;
       since = { ...since, ...(outcome === 'ok' ? { canvassed, canvassedByRival: [] } : { canvassedByRival }) };
@@ -185,6 +188,15 @@ function canvassedIn(turn: Turn, { waves = [], hasTalked }: Step, quorums: Named
   const candidates = except(union([turn.node], ...(hasTalked === true ? turn.waves.map(({ to }) => to) : [])), reached);
   const all = [...candidates, ...reached];
   return candidates.length === 1 && quorums.hold('leader-change', all) ? all : [];
+}
+
+/** A refused pre-vote shows nothing about votes, and neither does a request that all ignore. Only the last node may refuse in silence. */
+function askedForVotes([node]: Nodes, waves: readonly Wave[], quorums: NamedQuorums, mayPreVote: boolean): Nodes {
+  if (node === undefined) return [];
+  const ofVote = roundTrips(node, waves, quorums).slice(Number(mayPreVote)).flat();
+  const asked = union([node], ...ofVote.map(({ reached }) => reached));
+  const isAtStake = quorums.hold('leader-change', asked) && except(asked.slice(1, -1), answeredIn(ofVote)).length === 0;
+  return isAtStake ? asked : [];
 }
 
 function contacts(turn: Turn, { waves = [], hasTalked }: Step): Pick<Attempt, 'told' | 'asked'> {

@@ -4,19 +4,21 @@ import { paxosRules } from './paxos-rules.ts';
 import { seenAttempts } from './seen-attempts.ts';
 import type { Story } from './situations.ts';
 
+/** What the elections of a run have shown. `mayPreVote` absent: as in the plans of earlier releases, each request of a candidate counts. */
+export type ElectionHabits = Readonly<{ electsNoneBehind: boolean; mayPreVote?: boolean | undefined }>;
+
 /**
- * The ids of the rules that a scene has tested, from what was seen of it. `hasDatagrams`: the nodes are known to send some.
- * `electsNoneBehind`: they were seen to elect no node that is behind. Pure.
+ * The ids of the rules that a scene has tested, from what was seen of it. `hasDatagrams`: the nodes are known to send some. Pure.
  */
 export function testedRules(
   played: PlayedScene,
   quorums: NamedQuorums,
   hasDatagrams: boolean,
-  electsNoneBehind = false,
+  { electsNoneBehind, mayPreVote }: ElectionHabits = { electsNoneBehind: false },
 ): readonly string[] {
   const hasLeader = played.scene.leader !== undefined;
   const around = { quorums, hasLeader, isOrdered: hasLeader || !hasDatagrams };
-  const attempts = seenAttempts(played, quorums);
+  const attempts = seenAttempts(played, quorums, mayPreVote);
   const stories = [...attempts.entries()].flatMap(([place, first]) => {
     const later = attempts.slice(place + 1);
     return [[first, ...later] as const, ...(hasLeader ? withoutLateRival([first, ...later]) : [])];

@@ -2,10 +2,12 @@ import type { Rng } from '#interfaces';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import { rivalQuorums } from '../quorum/rival-quorums.ts';
 import { type Candidacy, candidaciesBehind, electsNoneBehind } from '../rules/election-situations.ts';
+import type { ElectionHabits } from '../rules/tested-rules.ts';
 import { electionPlots } from './election-plots.ts';
 import { LogDraft } from './log-draft.ts';
 import { rivalScene } from './rival-scenes.ts';
 import type { PlayedScene, Scene, SceneDraws } from './scene.ts';
+import { VoteScenes } from './vote-scenes.ts';
 
 /** Rivals get the first scenes of a run, and then one of `rivalsEvery`. The plots of elections get one of `plotsEvery`. */
 const shares = { firstRivals: 4, rivalsEvery: 6, plotsEvery: 3 } as const;
@@ -16,16 +18,17 @@ export class ElectionScenes {
   readonly #hasRivals: boolean;
   readonly #candidacies: Candidacy[] = [];
   readonly #counts = { all: 0, rivals: 0, plots: 0 };
+  readonly #votes: VoteScenes | null;
   #winsAtOnce = false;
 
-  constructor(quorums: NamedQuorums) {
+  constructor(quorums: NamedQuorums, { countsVotes = false }: SceneDraws) {
+    this.#votes = countsVotes ? new VoteScenes(quorums) : null;
     this.#quorums = quorums;
     this.#hasRivals = rivalQuorums(quorums) !== null;
   }
 
-  /** Whether the nodes were seen to elect no node that is behind. */
-  get electsNoneBehind(): boolean {
-    return electsNoneBehind(this.#candidacies);
+  get habits(): ElectionHabits {
+    return { electsNoneBehind: electsNoneBehind(this.#candidacies), mayPreVote: this.#votes?.mayPreVote };
   }
 
   /** Null: it is the turn of another kind of scene. */
@@ -34,13 +37,15 @@ export class ElectionScenes {
     const place = counts.all++;
     if (this.#hasRivals && (place < shares.firstRivals || place % shares.rivalsEvery === 0))
       return rivalScene({ quorums, leader, mayRestart: ending !== null, number: counts.rivals++ }, rng);
-    if (leader === null || !this.electsNoneBehind || place % shares.plotsEvery !== 1) return null;
+    if (leader === null) return null;
     const plots = electionPlots(this.#winsAtOnce);
-    const plot = plots[counts.plots++ % plots.length];
+    const isDue = this.habits.electsNoneBehind && place % shares.plotsEvery === 1;
+    const plot = this.#votes?.next(place) ?? (isDue ? plots[counts.plots++ % plots.length] : null);
     return plot?.(new LogDraft({ quorums, leader, ending, trouble: 'none' }, rng)) ?? null;
   }
 
   note(played: PlayedScene): void {
+    this.#votes?.note(played);
     this.#candidacies.push(...candidaciesBehind(played, this.#quorums));
     this.#winsAtOnce ||= played.steps.some(({ outcome, waves = [], hasTalked }, place) => {
       const step = played.scene.steps[place];

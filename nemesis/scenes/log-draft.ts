@@ -73,6 +73,11 @@ export class LogDraft {
     this.#steps.push({ kind: 'cut-off', nodes });
   }
 
+  /** The same, but it lasts only until those of `until` have sent something. Without any, it adds no step. */
+  cutOffUntil(nodes: Nodes, until: Nodes): void {
+    if (until.length > 0) this.#steps.push({ kind: 'cut-off', nodes, until });
+  }
+
   /** The other nodes go on without these for a few election timeouts. */
   wait(missing: Nodes): void {
     for (let turn = 0; turn < policy.delayTimeouts && missing.length > 0; turn += 1) this.cutOff(...missing);

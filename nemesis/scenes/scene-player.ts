@@ -37,6 +37,9 @@ const waitMs = {
 /** A node that is alone gets the time for so many elections, so that its round is above those of the nodes that wake. */
 const lonelyElections = 4;
 
+/** A patient player waits so many hops for the next messages of a candidate. */
+const candidateHops = 4;
+
 /** Each client of a node may have a closed connection. */
 const resendsMax = 3;
 
@@ -47,6 +50,8 @@ export class ScenePlayer {
    * may close the connections of the clients.
    */
   isEager = false;
+  /** Whether it waits for a candidate that syncs its disk between two round trips. */
+  isPatient = false;
   readonly #stage: SceneStage;
   readonly #quorums: NamedQuorums;
   /** The last request of each node in this scene, and the number of the last message before it. */
@@ -107,7 +112,7 @@ export class ScenePlayer {
       case 'free':
         return this.#free(step.nodes, step.request);
       case 'cut-off':
-        return this.#cutOff(step.nodes);
+        return this.#cutOff(step.nodes, step.until);
       case 'alone':
         return this.#leaveAlone(step.nodes);
       case 'kill':
@@ -184,7 +189,7 @@ export class ScenePlayer {
       quorums: this.#quorums,
       after: 0,
       keepsOrder: true,
-      patienceMs: 0,
+      patienceMs: this.isPatient ? candidateHops * stage.hopMs : 0,
       isOver,
     });
     if (leads) await this.#untilSending([turn.node], waitMs.heartbeat);
@@ -209,12 +214,19 @@ export class ScenePlayer {
     return { ...outcomeOf(!leaders.includes(undefined)), winners };
   }
 
-  async #cutOff(nodes: readonly string[]): Promise<StepEnd> {
+  async #cutOff(nodes: readonly string[], until?: readonly string[]): Promise<StepEnd> {
     const stage = this.#stage;
     const startMs = stage.nowMs;
-    this.#hold(without(stage.cluster.nodes, nodes));
+    const others = without(stage.cluster.nodes, nodes);
+    this.#hold(others);
     await stage.sleep(waitMs.askForLeader); // they still answer what they have got
-    const haveSent = await this.#untilSending(nodes, waitMs.election);
+    const haveSent = await this.#untilSending(until ?? nodes, waitMs.election);
+    if (until !== undefined) {
+      const leads = await Promise.all(
+        others.map((node) => this.#quorums.frontNodes.includes(node) && stage.leads(node)),
+      );
+      return { ...outcomeOf(haveSent), isLed: leads.includes(true) };
+    }
     if (haveSent) this.#electionTimesMs.push(stage.nowMs - startMs);
     return outcomeOf(haveSent);
   }

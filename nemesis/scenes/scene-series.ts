@@ -49,9 +49,10 @@ export class SceneSeries {
       draws.isAimed === true
         ? (this.#budget ??= new SceneBudget(sceneKinds(draws, this.#parts), rng.fork('kinds')))
         : null;
-    const elections = draws.hasElections === true ? (this.#elections ??= new ElectionScenes(quorums)) : null;
+    const elections = draws.hasElections === true ? (this.#elections ??= new ElectionScenes(quorums, draws)) : null;
     const mixed = draws.mixed && new MixedScenes(this.#stage, draws.mixed, rng.fork('mixed'));
     this.#player.isEager = elections !== null && hasLeader && !quorums.has('fast');
+    this.#player.isPatient = draws.countsVotes === true;
     const draw = (leader: string | null, listed: Scene | undefined): Readonly<{ scene: Scene; kind?: SceneKind }> => {
       const given = listed ?? mixed?.draw(leader) ?? elections?.next(leader, draws, rng);
       if (given) return { scene: given };
@@ -74,8 +75,7 @@ export class SceneSeries {
         this.#learn(played);
         elections?.note(played);
         mixed?.note(played);
-        if (kind !== undefined)
-          budget?.note(kind, testedRules(played, quorums, this.#hasDatagrams, elections?.electsNoneBehind));
+        if (kind !== undefined) budget?.note(kind, testedRules(played, quorums, this.#hasDatagrams, elections?.habits));
         if (played.steps.some(({ waves = [] }) => waves.some(({ heard, goesOn }) => goesOn && heard.length > 0)))
           steered += 1;
         this.isOver = (played.isViolated && draws.goesOn !== true) || isDecided();

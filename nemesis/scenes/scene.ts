@@ -20,6 +20,8 @@ export type SceneDraws = Readonly<{
   isAimed?: boolean;
   /** Whether the scenes of election-scenes.ts come between the others, and the player is eager. The plans of earlier releases lack it too. */
   hasElections?: boolean;
+  /** Whether the scenes of vote-scenes.ts come between those too, and a slow candidate gets more time. Earlier plans lack it as well. */
+  countsVotes?: boolean;
   /** The nodes have two settings, and each drawn scene hands a write from one to the other. Absent: they have one. */
   mixed?: MixedSettings;
   /** These are played by turns, in place of drawn ones. */
@@ -32,14 +34,20 @@ export type SceneDraws = Readonly<{
  * - `free`: all held messages arrive, and each of the nodes gets the request while nothing is held.
  * - `kill`, `power`: the nodes end, and start again at once. A power failure that `tears` comes while no message is held, and may keep
  *   any part of the unsynced writes. Otherwise it keeps none.
- * - `cut-off`: the others go on without these nodes, until those send something, as a candidate does.
+ * - `cut-off`: the others go on without these nodes, until those send something, as a candidate does. With `until`, it waits only
+ *   for the nodes named there.
  * - `alone`: all other nodes are paused, so that these try ever higher rounds.
  */
 export type SceneStep =
   | Turn
   | Election
   | Readonly<{ kind: 'free'; nodes: readonly string[]; request: SceneRequest }>
-  | Readonly<{ kind: 'kill' | 'power' | 'cut-off' | 'alone'; nodes: readonly string[]; tears?: boolean }>;
+  | Readonly<{
+      kind: 'kill' | 'power' | 'cut-off' | 'alone';
+      nodes: readonly string[];
+      tears?: boolean;
+      until?: readonly string[];
+    }>;
 
 /**
  * Each group talks only within itself until it has a leader. With several groups, these have to be new
@@ -99,6 +107,8 @@ export type PlayedStep = Readonly<{
   waves?: readonly PlayedWave[];
   /** Whether the waves were not enough, so that the nodes of the turn talked freely in the end (default: false). */
   hasTalked?: boolean;
+  /** Only of a `cut-off` with `until`: whether one of the other nodes led at its end. */
+  isLed?: boolean;
 }>;
 
 export type PlayedWave = Readonly<{
@@ -129,7 +139,12 @@ export function renamedScene({ leader, changed, steps }: Scene, nameOf: (node: s
   });
   const renamedStep = (step: SceneStep): SceneStep => {
     if (step.kind === 'elect') return { ...step, groups: step.groups.map((group) => group.map(nameOf)) };
-    if (step.kind !== 'turn') return { ...step, nodes: step.nodes.map(nameOf) };
+    if (step.kind !== 'turn')
+      return {
+        ...step,
+        nodes: step.nodes.map(nameOf),
+        ...(step.kind === 'cut-off' && step.until !== undefined && { until: step.until.map(nameOf) }),
+      };
     const { node, via, waves } = step;
     return {
       ...step,

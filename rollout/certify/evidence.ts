@@ -2,6 +2,7 @@ import { quorumsArgument } from '#definitions';
 import type { WantedProof } from '#harness/verdict';
 import type { RuleSetting } from '../rules/rule-needs.ts';
 import { type Staging, whyNoRivals, whyTooLittle } from '../rules/staged-rules.ts';
+import { whyWinsAreSuspect } from '../rules/suspect-wins.ts';
 import type { Control, PathResult, Trial } from './certificate.ts';
 import { isLesserFailure } from './failures.ts';
 import type { FaultTest } from './fault-tests.ts';
@@ -156,6 +157,8 @@ export function stagingsOf({ tests }: Evidence): readonly Staging[] {
 
 /** Why the scenes are too little evidence, with the remedy; null: they are enough, or scripted tests take their place. */
 export function missingScenes(evidence: Evidence, { setting }: Pick<EvidenceRules, 'setting'>): string | null {
+  const suspicion = whyWinsAreSuspect(stagingsOf(evidence));
+  if (suspicion !== null) return suspicion;
   if (!evidence.tests.some(({ test }) => test.isScenes === true && test.isSpare !== true)) {
     // Scripted faults can miss two leaders of one term, so they do not take the place of those scenes.
     const why = whyNoRivals(stagingsOf(evidence), setting);

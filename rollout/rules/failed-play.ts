@@ -1,4 +1,4 @@
-import type { NamedQuorums, PlayedScene } from '#nemesis';
+import { type NamedQuorums, type PlayedScene, type SeenVotes, seenVotes } from '#nemesis';
 
 type Nodes = readonly string[];
 type Step = PlayedScene['steps'][number];
@@ -10,6 +10,7 @@ export type FailedPlay = Readonly<{
   hasLeader: boolean;
   turns: readonly SeenTurn[];
   restarts: readonly Restart[];
+  votes: SeenVotes;
   /** The places of the first step in which no message is held, and of the last step with a request. */
   firstFree: number;
   lastRequest: number;
@@ -36,7 +37,8 @@ export type SeenTurn = Readonly<{
 export type Restart = Readonly<{ place: number; node: string; loss: 'kill' | 'power' }>;
 
 /** Pure. */
-export function failedPlay({ scene, steps }: PlayedScene, quorums: NamedQuorums): FailedPlay {
+export function failedPlay(played: PlayedScene, quorums: NamedQuorums): FailedPlay {
+  const { scene, steps } = played;
   const [turns, restarts]: [SeenTurn[], Restart[]] = [[], []];
   const leaders = new Set([scene.leader]);
   for (const [place, { outcome, waves = [], hasTalked = false }] of steps.entries()) {
@@ -74,6 +76,7 @@ export function failedPlay({ scene, steps }: PlayedScene, quorums: NamedQuorums)
     hasLeader: scene.leader !== undefined,
     turns,
     restarts,
+    votes: seenVotes(played, quorums),
     firstFree: firstFree === -1 ? scene.steps.length : firstFree,
     lastRequest: scene.steps.findLastIndex((step) => 'request' in step),
   };

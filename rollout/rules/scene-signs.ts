@@ -2,7 +2,7 @@
  * What a scene that failed has to do with each rule. The situations that count as tests describe nodes that keep the rules, and a node
  * that breaks one leaves its situation: it does not refuse, or it goes on with too few answers. So signs ask for less, and only give suspects.
  */
-import type { NamedQuorums, PlayedScene } from '#nemesis';
+import { isSuspect, type NamedQuorums, type PlayedScene } from '#nemesis';
 import { type FailedPlay, failedPlay, type Restart, type SeenTurn } from './failed-play.ts';
 
 /** `misconduct`: a node was seen to do what the rule seems to forbid. `trouble`: a restart, or late or repeated messages. */
@@ -31,6 +31,7 @@ const signs: Readonly<Record<SignKind, readonly Row[]>> = {
       someTurn((turn, play) => hasCopies(turn) && (lacksPromises(turn, play) || lacksVotes(turn, play))),
     ],
     [['phase1-quorum'], 'a proposer goes on with fewer answers than a phase-1 quorum', someTurn(lacksPromises)],
+    [['phase1-quorum'], 'a node leads although no phase-1 quorum has answered its last requests', winsShort],
     [['classic-quorum'], 'a write succeeds with fewer answers than a classic quorum', someTurn(lacksVotes)],
     [['fast-quorum'], 'a write succeeds in one round trip, without a fast quorum', someTurn(lacksFastVotes)],
     [
@@ -93,6 +94,13 @@ function somePair(isSeen: (one: SeenTurn, later: SeenTurn, play: FailedPlay) => 
 function lacksPromises({ request, outcome, asked, trips }: SeenTurn, { hasLeader, quorums }: FailedPlay): boolean {
   const promisers = request === 'lead' ? asked : !hasLeader && trips.at(-2);
   return outcome === 'ok' && Array.isArray(promisers) && !quorums.hold('leader-change', promisers);
+}
+
+/** A node may report that it leads only when a classic quorum has its first entry. Its voters then refuse the old leader. */
+function winsShort({ votes: { wins, oldWrites }, quorums }: FailedPlay): boolean {
+  const mayReportLate = (nodes: readonly string[]): boolean =>
+    quorums.hold('classic', nodes) && !quorums.hold('classic', nodes.slice(0, -1));
+  return wins.some((win) => isSuspect(win) && (oldWrites.includes('accepted') || !mayReportLate(win.answered)));
 }
 
 /** A write that is resumed may only learn that others have got it chosen. */

@@ -4,12 +4,16 @@ import {
   type Candidacy,
   candidaciesBehind,
   electsNoneBehind,
+  joinedVotes,
   lacksFastWrites,
+  mayPreVote,
   type NamedQuorums,
   type PaxosRule,
   type PlayedScene,
   paxosRules,
   rivalQuorums,
+  type SeenVotes,
+  seenVotes,
   testedRules,
   testsRivals,
 } from '#nemesis';
@@ -28,6 +32,8 @@ export type Staging = Readonly<{
   rivals?: number;
   /** How the elections ended for nodes that had missed a write (default: there were none). */
   candidacies?: readonly Candidacy[];
+  /** What the elections have shown about the count of votes (default: nothing). */
+  votes?: SeenVotes;
 }>;
 
 /** `scenes`: how many have tested the rule, by environment. `notTested`: why none has; null: some have. `applies`: to such nodes. */
@@ -73,21 +79,21 @@ export function stagingOf(played: readonly PlayedScene[], quorums: NamedQuorums,
     .filter(({ heard }) => heard.length > 0);
   const repeats = doubled.length === 0 ? null : doubled.some(({ copies }) => copies !== undefined);
   const candidacies = played.flatMap((one) => candidaciesBehind(one, quorums));
+  const votes = joinedVotes(played.map((one) => seenVotes(one, quorums)));
+  const habits = { electsNoneBehind: electsNoneBehind(candidacies), mayPreVote: mayPreVote(votes) };
   // Where two phase-1 quorums need not meet, rivals that ask a common node say nothing about those that do not.
   const doubtful = [
     ...(lacksFastWrites(played, quorums) ? ofFastRounds : []),
-    ...(electsNoneBehind(candidacies) ? ofHoles : []),
+    ...(habits.electsNoneBehind ? ofHoles : []),
     ...(rivalQuorums(quorums) === null ? [] : [ofRivals]),
   ];
   const withRivals = played.filter((one) => testsRivals(one, quorums));
   const scenes = played.map((one) => [
-    ...testedRules(one, quorums, repeats === true, electsNoneBehind(candidacies)).filter(
-      (id) => !doubtful.includes(id),
-    ),
+    ...testedRules(one, quorums, repeats === true, habits).filter((id) => !doubtful.includes(id)),
     ...(withRivals.includes(one) && one.key !== null ? [ofRivals] : []),
   ]);
   const hasRegisters = played.every(({ key }) => key !== null);
-  return { environment, scenes, hasRegisters, repeats, rivals: withRivals.length, candidacies };
+  return { environment, scenes, hasRegisters, repeats, rivals: withRivals.length, candidacies, votes };
 }
 
 /** Each rule with its scenes, or with the reason why it has none. `playsScenes`: in the environment of the certificate. Pure. */

@@ -66,6 +66,7 @@ function inWaves(change: (waves: readonly Wave[]) => readonly Wave[]): Cut {
 
 /** The nodes that a step can do without. */
 function nodesOf(step: SceneStep): readonly string[] {
+  if (step.kind === 'cut-off') return step.nodes.filter((node) => step.until?.includes(node) !== true);
   return 'nodes' in step ? step.nodes : [];
 }
 

@@ -15,7 +15,7 @@ const renamedNodesMax = 13;
 export function scenePlan(plan: RunPlan, listed: readonly Scene[], goesOn = false): RunPlan {
   const [fault] = plan.schedule.flatMap(({ plan: own }) => (own.on === 'quorums' && own.scenes ? own : []));
   invariant(fault?.scenes !== undefined, 'the plan has scenes');
-  const { ending, hasElections, mixed } = fault.scenes;
+  const { ending, hasElections, countsVotes, mixed } = fault.scenes;
   const scenes = {
     seed: 0,
     ending,
@@ -23,6 +23,7 @@ export function scenePlan(plan: RunPlan, listed: readonly Scene[], goesOn = fals
     listed,
     goesOn,
     ...(hasElections === true && { hasElections }),
+    ...(countsVotes === true && { countsVotes }),
     ...(mixed !== undefined && { mixed }),
   };
   const step = {

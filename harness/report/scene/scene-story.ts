@@ -87,14 +87,17 @@ function answerPart({ node, request, answer, begins, ends, isBlamed }: SceneOper
 }
 
 function faultPart(
-  { kind, nodes }: Exclude<SceneStep, { kind: 'turn' | 'free' | 'elect' }>,
+  { kind, nodes, until }: Exclude<SceneStep, { kind: 'turn' | 'free' | 'elect' }>,
   { outcome }: PlayedStep,
 ): StoryPart {
   const who = and.format(nodes);
   const words = {
     kill: ['killed', `A kill restarts ${who}.`],
     power: ['power fails', `A power failure restarts ${who}.`],
-    'cut-off': ['cut off', `The others go on without ${who}.`],
+    'cut-off': [
+      'cut off',
+      `The others go on without ${who}${until === undefined ? '' : `, until a message comes from ${and.format(until)}`}.`,
+    ],
     alone: ['runs alone', `All nodes but ${who} are paused for a while.`],
   } as const;
   const [text, sentence] = words[kind];

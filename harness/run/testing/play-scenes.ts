@@ -100,6 +100,7 @@ export async function playOn<Node extends Model>(
     goesOn,
     isAimed: true,
     hasElections: true,
+    countsVotes: true,
     ...(play.changeTo !== undefined && {
       mixed: { from: systemOf(play.setting), to: systemOf(play.changeTo), members: nodes },
     }),
