@@ -5,7 +5,7 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 const computing = [
   '**/*.sim',
   'checker/**/*',
-  'cli/{disk-faults,documented-cheap-pages,quorum-fault-runs,repeatable-runs,simulated-definitions,transaction-runs}',
+  'cli/{disk-faults,documented-cheap-pages,pre-votes,quorum-fault-runs,repeatable-runs,simulated-definitions,transaction-runs}',
   'cli/{ci-job,disk-bugs,documented-steps,export,logs,maelstrom,marks,node-limits,one-screen,restarted-roles,role-members,stacks}',
   'cli/quorum/simulated-paxos',
   'cli/systems/new',

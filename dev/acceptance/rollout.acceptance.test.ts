@@ -60,6 +60,17 @@ test('etcd gets a fourth member without a definition, and with no objection of t
   expect(stdout).toMatch(/^Change: +The change was performed[^]*^writes, whichever nodes crash +1 +1 +1 +1$/m);
 });
 
+test('a Raft whose vote counts a majority after a correct pre-vote is refused, and its twin is not', {
+  tags: ['simulator', 'cc'],
+}, async ({ shell }) => {
+  const habits = ['preVotes', 'numbersAttempts', 'isLoyal'] as const;
+  const answer = async (system: string) =>
+    (await certify(shell, '5/4/2 --seed 1 --no-explain', '--system', system)).stdout;
+  const broken = buildVotingStore(join(shell.directory, 'broken'), { habits, bug: 'electsByMajority' });
+  expect(await answer(broken)).toMatch(/^DO NOT: [^]*phase1-quorum/);
+  expect(await answer(buildVotingStore(join(shell.directory, 'correct'), { habits }))).toMatch(/^NO OBJECTION FOUND/);
+});
+
 test("wrong data that today's quorums have too is called so, and the crashes are still measured", {
   tags: ['simulator', 'cc'],
 }, async ({ shell }) => {

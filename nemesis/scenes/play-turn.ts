@@ -15,11 +15,15 @@ export type TurnParts = Readonly<{
   patienceMs: number;
   /** Whether the first wave does not wait for new messages (default: false). */
   beginsAtOnce?: boolean;
+  /** Whether a node gets the time to answer all messages that have piled up for it (default: false). */
+  isPatient?: boolean;
   isOver: () => boolean | Promise<boolean>;
 }>;
 
 /** Enough for a few refusals, and for a node that first has to catch up. */
 const wavesMax = 12;
+/** A patient wave waits so many hops for the first answer of a node, and for its last one. */
+const answerHops = { first: 3, last: 8 } as const;
 
 /**
  * Lets the messages of a node through, wave by wave. It reads none of them. A wave ends when the node sends something new, so it gets
@@ -99,7 +103,8 @@ async function playWave(wave: Wave, parts: WaveParts): Promise<Omit<PlayedWave, 
     const isReached = reaches(node);
     if (isReached) {
       reached.push(node);
-      await (fails ? stage.until(hasAnswered, hopMs, 1) : stage.sleep(hopMs));
+      if (fails) await stage.until(hasAnswered, hopMs, 1);
+      else await (parts.isPatient === true ? untilAnswered(node, parts) : stage.sleep(hopMs));
     }
     let answers = passAnswers();
     // A real node is sometimes slower than usual.
@@ -120,6 +125,17 @@ async function playWave(wave: Wave, parts: WaveParts): Promise<Omit<PlayedWave, 
     ...(copies > 0 && { copies }),
     ...(failed.length > 0 && { failed }),
   };
+}
+
+/** The node may have sent requests of its own before, and may sync its disk for each message. So this waits until its answers end. */
+async function untilAnswered(node: string, { stage, senders }: WaveParts): Promise<void> {
+  const newest = (): number => Math.max(...senders.map((sender) => stage.gate.waiting([node]).newest[sender] ?? 0));
+  const atFirst = newest();
+  for (let hop = 1; hop <= answerHops.last; hop += 1) {
+    const before = newest();
+    await stage.sleep(stage.hopMs);
+    if (newest() === before && (before > atFirst || hop >= answerHops.first)) return;
+  }
 }
 
 /** The old answers come first, because the old requests would now be refused. */

@@ -50,7 +50,7 @@ export class ScenePlayer {
    * may close the connections of the clients.
    */
   isEager = false;
-  /** Whether it waits for a candidate that syncs its disk between two round trips. */
+  /** Whether it gives a candidate and its voters the time to sync their disks. */
   isPatient = false;
   readonly #stage: SceneStage;
   readonly #quorums: NamedQuorums;
@@ -190,6 +190,7 @@ export class ScenePlayer {
       after: 0,
       keepsOrder: true,
       patienceMs: this.isPatient ? candidateHops * stage.hopMs : 0,
+      isPatient: this.isPatient,
       isOver,
     });
     if (leads) await this.#untilSending([turn.node], waitMs.heartbeat);

@@ -52,7 +52,7 @@ export class SceneSeries {
     const elections = draws.hasElections === true ? (this.#elections ??= new ElectionScenes(quorums, draws)) : null;
     const mixed = draws.mixed && new MixedScenes(this.#stage, draws.mixed, rng.fork('mixed'));
     this.#player.isEager = elections !== null && hasLeader && !quorums.has('fast');
-    this.#player.isPatient = draws.countsVotes === true;
+    this.#player.isPatient = this.#player.isEager && draws.countsVotes === true;
     const draw = (leader: string | null, listed: Scene | undefined): Readonly<{ scene: Scene; kind?: SceneKind }> => {
       const given = listed ?? mixed?.draw(leader) ?? elections?.next(leader, draws, rng);
       if (given) return { scene: given };

@@ -20,7 +20,7 @@ export type SceneDraws = Readonly<{
   isAimed?: boolean;
   /** Whether the scenes of election-scenes.ts come between the others, and the player is eager. The plans of earlier releases lack it too. */
   hasElections?: boolean;
-  /** Whether the scenes of vote-scenes.ts come between those too, and a slow candidate gets more time. Earlier plans lack it as well. */
+  /** Whether the scenes of vote-scenes.ts come between those too, and elections get more time. Earlier plans lack it as well. */
   countsVotes?: boolean;
   /** The nodes have two settings, and each drawn scene hands a write from one to the other. Absent: they have one. */
   mixed?: MixedSettings;

@@ -1,5 +1,6 @@
 /** Scenes about the number of votes that elect a node. They also work if nodes ask for pre-votes, or refuse candidates while they hear a leader. */
 import { without } from '../grudge.ts';
+import { common, type Nodes } from '../rules/node-lists.ts';
 import { joined } from './draw-quorums.ts';
 import type { LogDraft } from './log-draft.ts';
 import type { Scene } from './scene.ts';
@@ -31,18 +32,14 @@ export function writeBeforeVote(draft: LogDraft, waits: boolean): Scene {
   const voters = draft.quorum(path, [leader], outsiders, promisers.toReversed());
   const keepers = draft.quorum('classic', [leader], outsiders, promisers);
   const knowing = [leader, ...voters];
-  const timingOut = promisers.filter((one) => keepers.includes(one) && quorums.frontNodes.includes(one));
+  const canStand = (nodes: Nodes): Nodes => common(nodes, quorums.frontNodes);
   const away = joined([node], draft.othersThan(leader, ...keepers));
-  draft.cutOff(...away);
+  draft.cutOffUntil(away, canStand(away));
   // A pre-vote may count only until the next timeout of the candidate, so its attempt has to be fresh.
   draft.cutOffUntil(away, [node]);
-  draft.tell(
-    node,
-    'resume',
-    promisers.filter((one) => knowing.includes(one)),
-  );
+  draft.tell(node, 'resume', common(promisers, knowing));
   draft.turn(leader, 'write', [{ to: voters }]);
-  if (waits) draft.cutOffUntil(draft.othersThan(...knowing), without(timingOut, knowing));
+  if (waits) draft.cutOffUntil(draft.othersThan(...knowing), canStand(without(common(promisers, keepers), knowing)));
   draft.lead(node, { to: promisers });
   draft.turn(node, 'read', [{ to: draft.quorum('classic', [node], promisers) }]);
   return draft.endWithReadsAt(node);

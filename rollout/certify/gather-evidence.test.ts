@@ -363,6 +363,15 @@ test('of two runs that fail side by side, the first gives the answer although it
   expect(reason).toMatch(/the first$/);
 });
 
+test('a leader with too few answers is not enough evidence', async () => {
+  const votes = { wins: [{ answered: ['n1', 'n2'], isShort: true, fullTrips: 1 }], oldWrites: [] };
+  const candidate = () => ({ staging: { ...ofScenes.staging, votes } });
+  expect(await certified({ playsScenes: true, candidate })).toMatchObject({
+    verdict: 'unknown',
+    reason: expect.stringMatching(/^n1 became the leader when only n2 had answered/),
+  });
+});
+
 test('idle scenes are not enough evidence', async () => {
   const candidate = () => ({ staging: { ...ofScenes.staging, scenes: [[]] } });
   expect(await certified({ playsScenes: true, candidate })).toMatchObject({

@@ -7,6 +7,7 @@ import { playedScene, ruleSetting } from './testing/played-scene.ts';
 const rivals = 'elect 12/34; read 1 ok 24+; read 3 ok 42+; read 1 ok 24+';
 /** n5 has missed the write and asks n4 and n3, but n3 wins. */
 const losesBehind = 'write 1 ok 23+; wins 354 ok 43/4; read 3 ok 45+';
+const winsAtOnce = 'lead 2 ok 13+';
 
 function staged(sizes: string, ...scenes: readonly string[]): Staging {
   return stagingOf(
@@ -38,7 +39,7 @@ test.each([
   ['phase1-quorum', losesBehind, '43/4', '34/4'],
   ['promise-survives-kill', 'lead 2 ok 13+; kill 3; lead 5 open 43/4; read 2 ok 13+', 'kill 3', 'kill 1'],
 ])('an election tests %s only in its situation', (id, scene, text, replacement) => {
-  const { scenes } = staged('5/3/3', scene, scene.replace(text, replacement), losesBehind);
+  const { scenes } = staged('5/3/3', scene, scene.replace(text, replacement), losesBehind, winsAtOnce);
   expect(scenes.slice(0, 2).map((ids) => ids.includes(id))).toEqual([true, false]);
 });
 

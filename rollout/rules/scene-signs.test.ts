@@ -34,6 +34,8 @@ test.each<Case>([
 
 test.each<Case>([
   ['phase1-quorum', '5/4/2', 'write 1 ok 2+; lead 5 ok 4+; read 5 ok 4+', 'lead 5 ok', 'lead 5 open 23; lead 5 ok'],
+  ['phase1-quorum', '5/4/2', 'write 1 ok 2+; lead 5 ok 432+ 43+; read 5 ok 4+', ' 43+', ' 432+'],
+  ['phase1-quorum', '5/4/2', 'until 5; resume 5 failed 2/; write 1 ok 2+; lead 5 ok 432+ 4+', 'until 5; ', ''],
   ['fast-quorum', '5/3/3/4', 'write 5 open 4; write 1 ok 23+', 'write 5 open 4; ', ''],
   ['deposed-leader', '5/3/3', 'lead 5 ok 43+; write 5 ok 43+; read 1 ok', 'read 1', 'read 2'],
   ['promise-survives-power', '5/3/3', 'lead 5 ok 43+; power 3; write 1 ok 23+', 'power 3', 'power 2'],

@@ -12,12 +12,18 @@ type Drawn = PlayedScene['scene']['steps'][number];
  * reached nodes, and after `/` the heard ones if they differ. `+`: the sender went on. `*`: the answers came twice. After `<` come the
  * senders of late answers, and after `!` the nodes that lost their power. No drawn wave reaches a node, so only what was seen can count.
  * `elect 12/34` has two groups. In `wins 354`, the first node is elected after a free talk with the others.
+ * `until 5` cuts that node off until it sends, and the others keep their leader unless `unled` follows.
  */
 export function playedScene(text: string, leader?: string): PlayedScene {
   const steps = text.split('; ').map((step): readonly [Drawn, Step] => {
     const [word, digits, outcome = 'ok', ...waves] = step.split(' ');
     const [nodes, seen] = [named(digits), { atMs: 0, outcome } as Step];
     if (word === 'kill' || word === 'power' || word === 'alone') return [{ kind: word, nodes }, seen];
+    if (word === 'until')
+      return [
+        { kind: 'cut-off', nodes, until: nodes },
+        { atMs: 0, outcome: 'ok', isLed: outcome === 'ok' },
+      ];
     if (word === 'elect') return [{ kind: word, groups: (digits ?? '').split('/').map((group) => named(group)) }, seen];
     if (word === 'wins') {
       const [node = '', ...to] = nodes;
