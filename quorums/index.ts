@@ -8,6 +8,7 @@
 
 export { assertMeaningful, type CardinalitySetting, QuorumSettingError, settingText } from './cardinality.ts';
 export { changeSteps, pickNeededBy } from './change/change-steps.ts';
+export { type Procedure, type ProcedureStep, procedureSteps } from './change/procedure-steps.ts';
 export {
   availability,
   availabilityOfBothPhases,
@@ -95,4 +96,5 @@ export { systemText } from './systems/system-text.ts';
 export { parseZoneList, type Zone } from './zones.ts';
 export { type MovedServer, movedServers } from './zookeeper/moved-servers.ts';
 export { looksLikeZooCfg, parseZooCfg, type ZooCfg } from './zookeeper/parse-zoo-cfg.ts';
-export { type ZooKeeperSetting, zooKeeperSetting } from './zookeeper/zookeeper-setting.ts';
+export { type ReconfigRequest, reconfigRequest } from './zookeeper/reconfig-request.ts';
+export { serverId, type ZooKeeperSetting, zooKeeperSetting } from './zookeeper/zookeeper-setting.ts';

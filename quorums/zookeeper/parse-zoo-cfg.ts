@@ -13,6 +13,10 @@ export type ZooCfg = Readonly<{
   entries: ReadonlyMap<string, string>;
   /** Those keys with spaces in or after their value. They are ignored here, but ZooKeeper may refuse them. */
   spacedKeys: readonly string[];
+  /** Whether servers that run with this file take `reconfig`. A server that stands alone does not. */
+  allowsReconfig: boolean;
+  /** `standaloneEnabled`, with which `reconfig` has to leave two voters. */
+  mayStandAlone: boolean;
 }>;
 
 /** Whether a text names the servers of ZooKeeper or a file that has them, or has the keys of a server that stands alone. */
@@ -31,15 +35,16 @@ export function parseZooCfg(text: string, dynamicText: (path: string) => string)
   const oracle = properties.get('oraclePath');
   if (oracle !== undefined) refuse(oracle, 'an oracle lets a minority decide, so these servers have no quorum system');
   const mayStandAlone = properties.get('standaloneEnabled')?.value.trim().toLowerCase() !== 'false';
+  const hasReconfig = properties.get('reconfigEnabled')?.value.trim().toLowerCase() === 'true';
   const own = [...properties.values()].filter(isAboutQuorums);
   const dynamic = properties.get('dynamicConfigFile')?.value.trim();
-  if (dynamic === undefined) return quorumsIn(own, mayStandAlone);
+  if (dynamic === undefined) return quorumsIn(own, { mayStandAlone, hasReconfig });
   if (own[0] !== undefined) refuse(own[0], 'ZooKeeper refuses it beside dynamicConfigFile; move it to that file');
   try {
     const listed = [...javaProperties(dynamicText(dynamic)).values()];
     const other = listed.find((property) => !isAboutQuorums(property));
     if (other !== undefined) refuse(other, 'ZooKeeper allows only servers, groups and weights here; remove it');
-    return quorumsIn(listed, mayStandAlone);
+    return quorumsIn(listed, { mayStandAlone, hasReconfig });
   } catch (error) {
     if (!(error instanceof QuorumSettingError)) throw error;
     throw new QuorumSettingError(`dynamicConfigFile ${oneLine(dynamic)}: ${error.message}`);
@@ -51,7 +56,10 @@ function isAboutQuorums({ key }: Property): boolean {
   return /^(?:server\.|group|weight)/.test(key);
 }
 
-function quorumsIn(written: readonly Property[], mayStandAlone: boolean): ZooCfg {
+function quorumsIn(
+  written: readonly Property[],
+  { mayStandAlone, hasReconfig }: Readonly<Record<'mayStandAlone' | 'hasReconfig', boolean>>,
+): ZooCfg {
   const properties = written.map(withoutSpaces);
   const servers = byId(properties, 'server');
   const nodes = (properties.length === 0 && mayStandAlone ? [1] : [...servers.keys()]).map(nodeOf);
@@ -71,6 +79,8 @@ function quorumsIn(written: readonly Property[], mayStandAlone: boolean): ZooCfg
     system: simplestForm(system),
     entries: new Map(properties.map(({ key, value }) => [key, value])),
     spacedKeys: written.filter(({ value }) => /\s/.test(value)).map(({ key }) => key),
+    allowsReconfig: hasReconfig && (nodes.length > 1 || !mayStandAlone),
+    mayStandAlone,
   };
 }
 

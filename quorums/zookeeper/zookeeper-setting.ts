@@ -33,6 +33,11 @@ export function zooKeeperSetting(system: QuorumSystem, cluster?: readonly string
   return { servers, lines };
 }
 
+/** The number of a node as a server of `cluster`. */
+export function serverId(node: string, cluster: readonly string[]): number {
+  return numbering(cluster, 'n')(node);
+}
+
 /** The number that follows `prefix` if all names have one, and else their place, counted from 1. */
 function numbering(names: readonly string[], prefix: string): (name: string) => number {
   const numberIn = (name: string): number => Number.parseInt(name.slice(prefix.length), 10);
