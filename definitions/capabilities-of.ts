@@ -40,7 +40,14 @@ export function capabilitiesOf(
     definition.claims === undefined &&
     isOwn &&
     (!isRemote || changing.every((role) => withData.includes(role)));
-  const canChange = { 'rolling-restart': isOwn, members: changesMembers && !isRemote, unknown: false };
+  const canResize = changesMembers && !isRemote;
+  const canChange = {
+    'rolling-restart': isOwn,
+    members: canResize,
+    learners: canResize,
+    reconfig: isOwn && !isRemote && definition.claims === undefined,
+    unknown: false,
+  };
   const offers: Readonly<Partial<Record<Capability, boolean>>> = {
     process: hasProcess,
     simulation: hasProcess || (canRunInContainers(definition) && definition.containers === undefined),
@@ -48,7 +55,7 @@ export function capabilitiesOf(
     leader: roles.some((role) => role.definition.leader !== undefined),
     quorums: takesQuorums(definition),
     'known-quorums': followsQuorums && (quorums !== undefined || needs === 'majority'),
-    'quorum-change': followsQuorums && takesQuorums(definition) && canChange[changeMethodOf(definition)],
+    'quorum-change': followsQuorums && takesQuorums(definition) && canChange[changeMethodOf(definition, settings)],
     clock: definition.containers === undefined || !hasContainers,
     'clock-rate': isVirtual,
     deduplication: definition.deduplicates === true,

@@ -19,18 +19,19 @@ function withActions(actions: string): SystemDefinition {
   return loadYamlDefinition(join(folder, 'store.yaml'));
 }
 
-type How = Partial<Pick<ActionRequest, 'number' | 'runBeside'>> & Readonly<{ port?: number; timeoutMs?: number }>;
+type How = Partial<Pick<ActionRequest, 'name' | 'member' | 'number' | 'runBeside'>> &
+  Readonly<{ port?: number; timeoutMs?: number }>;
 
-/** Tries the action `act` on n2. */
+/** Tries the action `act`, or another one, on n2. */
 function attempt(definition: Pick<SystemDefinition, 'actions'>, how: How = {}): Promise<void> {
-  const { port = 7000, number = 0, timeoutMs = 20_000, runBeside } = how;
+  const { name = 'act', member, port = 7000, number = 0, timeoutMs = 20_000, runBeside } = how;
   const all = ['n1', 'n2', 'n3'];
-  const node = (name: string): ClusterNode => ({ name, index: all.indexOf(name), address: '127.0.0.1', port, all });
+  const node = (own: string): ClusterNode => ({ name: own, index: all.indexOf(own), address: '127.0.0.1', port, all });
   const secrets = { TOKEN: 'a long secret' };
   const at = { node: 'n2', client: { host: '127.0.0.1', port }, adminPort: null };
   const nodeAt = (): ClusterNode => ({ ...node('n2'), cluster: all.map(node) });
   return attemptAction(
-    { name: 'act', number, at, runBeside },
+    { name, member, number, at, runBeside },
     { definition, settings: secrets, secrets, nodeAt, timeoutMs },
   );
 }
@@ -60,6 +61,18 @@ test('a command runs in the folder of the definition, or else in the container, 
   const runBeside = vi.fn<(script: string) => Promise<string>>(async () => '');
   await attempt(definition, { runBeside });
   expect(runBeside.mock.calls).toEqual([[expect.stringMatching(/^echo n2 7000 "\$\{TOKEN/)]]);
+});
+
+test('each step of a learner has its own request', async () => {
+  const paths: string[] = [];
+  await using server = await storeServer(({ path }) => (paths.push(path) > 0 ? [200, ''] : null));
+  const learner = '{ add: "POST /learn/{other}", promote: "POST /promote/{other}" }';
+  const definition = withActions(
+    `{ promote: POST /action }\nmembers: { remove: "POST /out/{other}", learner: ${learner} }`,
+  );
+  for (const name of ['add-learner', 'promote', 'remove'])
+    await attempt(definition, { port: server.port, name, member: 'n3' });
+  expect(paths).toEqual(['/learn/n3', '/promote/n3', '/out/n3']);
 });
 
 test('a function has failed if it returns false or does not end, and is then told so', async () => {

@@ -1,5 +1,6 @@
 import type {
   Action,
+  ActionAttempt,
   Address,
   ClusterNode,
   CustomFault,
@@ -194,6 +195,11 @@ export type DefinitionFunctions = Readonly<{
   actions?: Readonly<Record<string, Action>>;
   /** How an operator changes the members, for `--nemesis remove-member`, `replace-member` and hunts. */
   members?: Members;
+  /**
+   * How one request gives the running cluster other members and quorums, in the runs that have these `settings`. `perform` finds the new
+   * quorums in the setting `quorums`. Before it, each new node starts with the old ones, of which it is no member. `all` has the nodes of both.
+   */
+  reconfigure?: Readonly<{ perform: ActionAttempt; settings?: Settings }>;
   /** Custom faults, for `--nemesis NAME`. */
   customFaults?: Readonly<Record<string, CustomFault>>;
   /** @deprecated The earlier name of `customFaults`. */

@@ -47,7 +47,7 @@ export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } 
 export { composeSources, projectSources, secretsOfRun } from './nodes/secrets-of-run.ts';
 export { sharedLaunch } from './nodes/shared-launch.ts';
 export { storedSetting } from './nodes/stored-settings.ts';
-export { changeMethodOf } from './quorums/change-method.ts';
+export { changeMethodOf, isProcedure, withImpliedSettings } from './quorums/change-method.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
 export { majorities } from './quorums/majority.ts';
 export { unpassable } from './quorums/plan-declared-quorums.ts';

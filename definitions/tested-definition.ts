@@ -39,6 +39,7 @@ import { defaultSettings, refuseVersion } from './nodes/versions.ts';
 import { withoutSecretWords } from './nodes/without-secret-words.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 import { plannedRules } from './planned-rules.ts';
+import { changeMethodOf, withImpliedSettings } from './quorums/change-method.ts';
 import { clusterQuorums } from './quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumSettings, quorumsOfRun } from './quorums/declared-quorums.ts';
 import { planChangedNodes } from './quorums/plan-changed-nodes.ts';
@@ -217,7 +218,7 @@ function planned(
 ): SystemPlan<DefinedFields> {
   const { needs, alarms = [], workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
   const { lists, ...pace } = load;
-  const set = chosenSettings(given.set ?? [], definition, name);
+  const set = chosenSettings(withImpliedSettings(definition, given.quorums, given.set), definition, name);
   const { isVirtual } = traitsOf(given.environment);
   const form = nodeForm(definition, given.environment, given.image);
   refuseVersion(definition, set, { image: given.image, form, isVirtual });
@@ -236,7 +237,8 @@ function planned(
   const quorums = planDeclaredQuorums(given, { name, can }, definition);
   const context = { asked: given, external, found, form, settings };
   const cluster = planRoles(definition, { ...context, quorums });
-  const changeTo = planRollingChange(given, quorums, { name, can }, definition);
+  const method = changeMethodOf(definition, settings);
+  const changeTo = planRollingChange(given, quorums, { name, can }, definition, method);
   checkCustomWorkloads(name, definition, given.workload);
   refuseOldData(given.workload, { name, definition });
   if (definition.deduplicates === true && Number.parseFloat(given.resend ?? '0') > 0) {
@@ -284,6 +286,7 @@ function planned(
       changeTo !== null && {
         changeableQuorums: quorums,
         ...planChangedNodes(definition, changeTo, {
+          method,
           before: cluster,
           after: planRoles(definition, { ...context, quorums: changeTo }),
         }),

@@ -1,3 +1,4 @@
+import type { QuorumSystem } from '#quorums';
 import type { ClusterNode, NodeAddress } from './system.ts';
 
 /** What an action can use besides its node. */
@@ -32,6 +33,8 @@ export type Members = Readonly<{
   remove: ActionAttempt;
   /** Succeeds when `other` is a member. Absent: a new member joins by itself. */
   add?: ActionAttempt;
+  /** How a change of the quorums lets a member join without a vote, and gives it its vote. `promote` has to fail until it has caught up. */
+  learner?: Readonly<Record<'add' | 'promote', ActionAttempt>>;
   /** The settings of a new member, for all its starts. */
   join?: Readonly<Record<string, string>>;
   /** Whether a new member starts before `add` (default: false). */
@@ -42,8 +45,10 @@ export type Members = Readonly<{
 export type ActionRequest = Readonly<{
   name: string;
   number: number;
-  /** The node that leaves or joins, if `name` is `remove` or `add` of the members. */
+  /** The node that leaves or joins, if `name` is `remove`, `add`, `add-learner` or `promote` of the members. */
   member?: string | undefined;
+  /** The quorums that the cluster is asked for, if `name` is `reconfigure`. */
+  quorums?: QuorumSystem | undefined;
   /** The other node of an action (default: it depends on the number). */
   other?: string | undefined;
   at: NodeAddress;

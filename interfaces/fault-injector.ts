@@ -1,5 +1,5 @@
 import type { Fault } from '#nemesis';
-import type { QuorumSystem } from '#quorums';
+import type { Procedure, QuorumSystem } from '#quorums';
 import type { Place } from './place.ts';
 
 /** It follows from the list of faults, so that a new kind needs no edit here. */
@@ -66,8 +66,10 @@ export type QuorumsFault = Readonly<{
 /** How the nodes of a definition get other quorums. `nodes`: all that run afterwards. */
 export type ChangeProcedure = Readonly<{
   nodes: readonly string[];
-  /** The node that the cluster is asked to add or remove. Absent: the change is a rolling restart. */
+  /** The node that the cluster is asked to add or remove. Absent like `stated`: the change is a rolling restart. */
   member?: string;
+  /** The procedure that the definition states, and the nodes that join or leave in it. */
+  stated?: Readonly<{ name: Procedure; moved: readonly string[] }>;
 }>;
 
 /** Faults that are in force at the same time. */

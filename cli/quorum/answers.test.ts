@@ -305,3 +305,16 @@ describe('a usage error exits with 254 and prints only one line:', () => {
     expect({ status, stdout, lines: stderr.split('\n').length - 1 }).toEqual({ status: 254, stdout: '', lines: 1 });
   });
 });
+
+test.each([
+  [['5', '--today', '3', '--system', 'etcd'], /^ +etcdctl member promote .*\)"$/m],
+  [
+    [join(examples, 'zookeeper/reconfig-5.cfg'), '--today', join(examples, 'zookeeper/reconfig-3.cfg')],
+    /^ +printf .* 'reconfig -add server\.4=[^ ]*,server\.5=.*"\$ZK_SERVERS"$/m,
+  ],
+])('"quorum check %j" prints the procedure, and wraps no command', async (words, command) => {
+  const { status, stdout } = await quorum('check', ...words);
+  expect([status, stdout.split('\n')[0]]).toEqual([0, 'SAFE: the change keeps all writes, in these steps.']);
+  expect(stdout).toMatch(command);
+  expect(stdout).not.toContain('rolling restart');
+});

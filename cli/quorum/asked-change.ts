@@ -14,7 +14,7 @@ type Ends = Readonly<{ today: QuorumSystem; candidate: QuorumSystem; file: strin
 export async function askedChange(
   { today, candidate, file }: Ends,
   model: QuorumModel,
-  given: AskedModel,
+  given: AskedModel & Readonly<{ details?: boolean }>,
 ): Promise<Readonly<{ change: Change; answer: ChangeAnswer | null }>> {
   const { changeFiles, changeObjection, changeOf, stepLines, stepWords, withChangedHosts } = await import('#rollout');
   const { system } = withImpliedSystem(file, given);
@@ -23,12 +23,15 @@ export async function askedChange(
   const calculated = changeOf(today, candidate, { method, isTodayAssumed: false, model, words });
   const change = withChangedHosts(calculated, [file, given.today]);
   if (method === 'log') return { change, answer: null };
-  const steps = stepLines(change);
+  const room =
+    given.details === true ? { linesMax: Number.POSITIVE_INFINITY } : { rest: '--details prints their commands.' };
+  const steps = stepLines(change, room);
   const hasFiles = steps.length > 0 && changeFiles(change).length > 0;
   const note = hasFiles ? ['"quorum certify" with the same arguments writes the page and the files.'] : [];
   const { needsPick, isNotForRaft } = change;
+  const needsSteps = change.start === undefined && steps.length > 0;
   return {
     change,
-    answer: { objection: changeObjection(change), needsPick, isNotForRaft, steps: [...steps, ...note] },
+    answer: { objection: changeObjection(change), needsPick, isNotForRaft, needsSteps, steps: [...steps, ...note] },
   };
 }

@@ -84,7 +84,10 @@ export function definedSystem(given: DefinedSystemParts): System {
   // A rolling restart gives nodes other quorums.
   const assigned = new Map<string, Settings>();
   const members = new Map<string, readonly string[]>();
-  const membersOf = (node: string): readonly string[] | undefined => everyNode && (members.get(node) ?? given.nodes);
+  // After "reconfigure", a node has to reach those that have joined since its start.
+  const knowsAll = everyNode === undefined || changeMethodOf(definition, parts.settings) === 'reconfig';
+  const membersOf = (node: string): readonly string[] | undefined =>
+    knowsAll ? undefined : (members.get(node) ?? given.nodes);
   const assignQuorums = (node: string, next: QuorumSystem, among: readonly string[] = nodes): void => {
     // A node that leaves keeps its setting, because the stop of its container still asks for its command.
     if (!among.includes(node)) return;
@@ -314,7 +317,7 @@ export function definedSystem(given: DefinedSystemParts): System {
       attemptAction(request, {
         ...acting,
         definition: roleOf(request.at.node),
-        ...(request.member !== undefined && { nodeAt: changingAt }),
+        ...((request.member ?? request.quorums) !== undefined && { nodeAt: changingAt }),
       }),
     ...(declaresMembers(definition) && {
       members: {
@@ -326,7 +329,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(upgrade !== null && { upgrade: upgradeOfNodes(parts, upgrade, upgraded) }),
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
     settings: parts.settings,
-    ...(changeMethodOf(definition) !== 'unknown' && { assignQuorums }),
+    ...(changeMethodOf(definition, parts.settings) !== 'unknown' && { assignQuorums }),
     ...(earlier === undefined ? own : withFirstBuild({ first: earlier, own }, upgraded)),
   };
 }

@@ -71,6 +71,27 @@ test.each([
   expect(() => open(keys, asked)).toThrow(message);
 });
 
+const learners = {
+  ...members,
+  members: { ...members.members, learner: { add: async () => true, promote: async () => true } },
+};
+const reconfig = {
+  ...weights,
+  settings: { live: 'no' },
+  reconfigure: { perform: async () => true, settings: { live: 'yes' } },
+};
+
+test.each([
+  [learners, {}, '5', { stated: { name: 'learners', moved: ['n4', 'n5'] } }],
+  [learners, {}, of('n1', 'n2', 'n4'), { stated: { name: 'learners', moved: ['n3', 'n4'] } }],
+  [reconfig, { set: ['live=yes'] }, '5', { stated: { name: 'reconfig', moved: ['n4', 'n5'] } }],
+  [members, {}, '4', { member: 'n4' }],
+  [reconfig, {}, '4', {}],
+])('only a stated procedure takes the place of the usual change, %#', (keys, asked, changeTo, procedure) => {
+  const [step] = open(keys, { quorums: '3', changeTo, ...asked }).plan.schedule;
+  expect(step?.plan).toHaveProperty('fault.procedure', { nodes: expect.any(Array), ...procedure });
+});
+
 test('a model needs quorums, but a module may inherit one that it cannot use', () => {
   expect(brokenRules({ process: 'store', quorumModel: { rounds: 'elected' } })).toMatchObject([
     { acceptedIn: undefined },

@@ -13,7 +13,7 @@ import {
   systemText,
 } from '#quorums';
 import type { SystemDefinition } from '../definition.ts';
-import { changeMethodOf } from './change-method.ts';
+import { type ChangeMethod, isProcedure } from './change-method.ts';
 import { quorumsArgument } from './declared-quorums.ts';
 import { unpassable } from './plan-declared-quorums.ts';
 import { quorumModelOf } from './quorum-model.ts';
@@ -32,6 +32,7 @@ export function planRollingChange(
   from: QuorumSystem | null,
   system: CapableSystem,
   definition: SystemDefinition,
+  method: ChangeMethod,
 ): QuorumSystem | null {
   const { changeTo, nemesis = changeTo === undefined ? '' : 'quorum-change' } = asked;
   const word = /(?:^|,)\s*(quorum-change|quorums)\s*(?:,|$)/.exec(nemesis)?.[1];
@@ -64,25 +65,33 @@ export function planRollingChange(
   const to = readQuorumSystem(changeTo, what);
   const objection =
     unpassable(to, system.name, definition) ??
-    whyUnchangeable(from, to, definition) ??
-    (isMixed ? whyUnmixable(from, to, definition) : null);
+    whyUnchangeable(from, to, definition, method) ??
+    (isMixed ? whyUnmixable(from, to, method) : null);
   if (objection !== null) throw new UsageError(`${what}: ${objection}`);
-  if (asked.unsafeQuorums !== true) refuseUnsafeChange(from, to, model);
+  if (asked.unsafeQuorums === true) return to;
+  refuseUnsafeQuorums(to, model);
+  if (!isProcedure(method)) refuseUnsafeChange(from, to, model);
   return to;
 }
 
 /** Why one run cannot change the nodes of a definition in this way, whether it is safe or not; null: it can. */
-export function whyUnchangeable(from: QuorumSystem, to: QuorumSystem, definition: SystemDefinition): string | null {
+export function whyUnchangeable(
+  from: QuorumSystem,
+  to: QuorumSystem,
+  definition: SystemDefinition,
+  method: ChangeMethod,
+): string | null {
   if (quorumsArgument(from) === quorumsArgument(to)) {
     return `the nodes already start with ${systemText(to)}; name other quorums here or in --quorums.`;
   }
+  if (isProcedure(method)) return null;
   const [before, after] = [nodeNames(from), nodeNames(to)];
   const joining = after.filter((node) => !before.includes(node));
   const leaving = before.filter((node) => !after.includes(node));
   if (joining.length > 0 && leaving.length > 0)
     return `${joining.join(', ')} would join and ${leaving.join(', ')} would leave at once; add nodes in one change, and remove nodes in another.`;
   const count = joining.length + leaving.length;
-  if (changeMethodOf(definition) === 'members' && count !== 1)
+  if (method === 'members' && count !== 1)
     return `a change of members adds or removes one node, not ${count}; make one change for each node.`;
   // Claims, and nodes that take any quorums, may know a node only by its place in the quorums.
   const needsOrder = (quorumModelOf(definition).settable ?? 'sizes') === 'sizes' || definition.claims !== undefined;
@@ -96,8 +105,8 @@ export function asksForScenes(nemesis: string): boolean {
 }
 
 /** Why scenes cannot give some nodes the quorums `to`; null: they can. */
-function whyUnmixable(from: QuorumSystem, to: QuorumSystem, definition: SystemDefinition): string | null {
-  if (changeMethodOf(definition) !== 'rolling-restart')
+function whyUnmixable(from: QuorumSystem, to: QuorumSystem, method: ChangeMethod): string | null {
+  if (method !== 'rolling-restart')
     return 'scenes restart nodes with these quorums, so they need "changeQuorums: rolling-restart"; use --nemesis quorum-change.';
   return nodeNames(to).length > nodeNames(from).length
     ? 'scenes need all nodes from the start; give the quorums with more nodes in --quorums, and the others here.'
@@ -105,7 +114,6 @@ function whyUnmixable(from: QuorumSystem, to: QuorumSystem, definition: SystemDe
 }
 
 function refuseUnsafeChange(from: QuorumSystem, to: QuorumSystem, model: QuorumModel): void {
-  refuseUnsafeQuorums(to, model);
   const { safety, disjoint, missedPick } = examineSideBySide(from, to, model);
   if (safety === 'safe') return;
   const both = `${systemText(from)} and of ${systemText(to)}`;

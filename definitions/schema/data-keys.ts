@@ -276,6 +276,8 @@ export const dataKeys: is.Shape = {
   ),
 };
 
+export const learnerMeaning = 'How a change of the quorums adds a member: first without a vote.';
+
 /** The keys of `members` that are plain data. */
 export const memberData: is.Shape = {
   join: optional(

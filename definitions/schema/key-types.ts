@@ -405,6 +405,10 @@ export type YamlDefinition = DefinitionData &
     members?: Readonly<{
       remove: string | Readonly<{ request?: string; command?: string }>;
       add?: string | Readonly<{ request?: string; command?: string }>;
+      learner?: Readonly<{
+        add: string | Readonly<{ request?: string; command?: string }>;
+        promote: string | Readonly<{ request?: string; command?: string }>;
+      }>;
       join?: Readonly<Record<string, string>>;
       startFirst?: boolean;
     }>;
@@ -469,6 +473,10 @@ export type YamlDefinition = DefinitionData &
           members?: Readonly<{
             remove: string | Readonly<{ request?: string; command?: string }>;
             add?: string | Readonly<{ request?: string; command?: string }>;
+            learner?: Readonly<{
+              add: string | Readonly<{ request?: string; command?: string }>;
+              promote: string | Readonly<{ request?: string; command?: string }>;
+            }>;
             join?: Readonly<Record<string, string>>;
             startFirst?: boolean;
           }>;

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { is, keyName } from '#harness/yaml';
 import type { DefinitionFunctions } from '../definition.ts';
-import { claimsFile, memberData, proposerData } from './data-keys.ts';
+import { claimsFile, learnerMeaning, memberData, proposerData } from './data-keys.ts';
 import { rolesKey } from './role-keys.ts';
 import { unknownKey } from './unknown-key.ts';
 
@@ -32,9 +32,18 @@ const actionKeys = {
 };
 const actions = byName(either(attempt, fields(actionKeys, unknownKey(actionKeys))), '{ compact: compactLog }');
 
+const learnerKeys = {
+  add: required(attempt, 'Adds the node `other` as a learner.'),
+  promote: required(attempt, 'Gives the learner `other` its vote. It has to fail until the learner has caught up.'),
+};
+const reconfigureKeys = {
+  perform: required(attempt, 'Asks the cluster for the quorums in the setting `quorums`. It has to be safe to repeat.'),
+  settings: optional(byName(text, "{ reconfig: 'yes' }"), 'The settings without which the nodes refuse it.'),
+};
 const memberKeys = {
   remove: required(attempt, 'Removes the node `other` from the cluster.'),
   add: optional(attempt, 'Adds the node `other` to the cluster.'),
+  learner: optional(fields(learnerKeys, unknownKey(learnerKeys)), learnerMeaning),
   ...memberData,
 };
 
@@ -172,6 +181,10 @@ const topKeys = {
   members: optional(
     fields(memberKeys, unknownKey(memberKeys)),
     'How a node is removed from the cluster and added again.',
+  ),
+  reconfigure: optional(
+    fields(reconfigureKeys, unknownKey(reconfigureKeys)),
+    'How one request changes all members and quorums. New nodes start before it, with the old quorums.',
   ),
   customFaults: optional(faults, 'Your own faults, for `--nemesis NAME`.'),
   ownFaults: optional(faults, 'The earlier name of `customFaults`.'),

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { is } from '#harness/yaml';
 import { bundledWorkloads, usualAliases } from '#workloads';
 import { spokenSystems } from '../speaks/spoken-systems.ts';
-import { claimsFile, memberData, port, proposerData, proposersMeaning } from './data-keys.ts';
+import { claimsFile, learnerMeaning, memberData, port, proposerData, proposersMeaning } from './data-keys.ts';
 import { headers, leaseKeys, logKeys, registerKeys, request } from './request-keys.ts';
 import { rolesKey, yamlRoleRules } from './role-keys.ts';
 import { unknownKey } from './unknown-key.ts';
@@ -112,9 +112,14 @@ const stepKeys = {
   at: optional(word('leader', 'all', 'others'), 'The nodes at which the step runs (default: the first node).'),
 };
 const step = either(text, fields(stepKeys, unknownKey(stepKeys)));
+const learnerKeys = {
+  add: required(change, 'Adds the node `{other}` as a learner.'),
+  promote: required(change, 'Gives the learner `{other}` its vote. It has to fail until the learner has caught up.'),
+};
 const memberKeys = {
   remove: required(change, 'Removes the node `{other}` from the cluster.'),
   add: optional(change, 'Adds the node `{other}` to the cluster.'),
+  learner: optional(fields(learnerKeys, unknownKey(learnerKeys)), learnerMeaning),
   ...memberData,
 };
 

@@ -39,12 +39,19 @@ export function actionFields(source: YamlSource): Pick<SystemDefinition, 'action
 
 /** @throws UsageError */
 export function membersOf(
-  { remove, add, ...data }: NonNullable<YamlSource['keys']['members']>,
+  { remove, add, learner, ...data }: NonNullable<YamlSource['keys']['members']>,
   source: YamlSource,
 ): Members {
-  const change = (name: string, given: Given): ActionAttempt =>
-    attemptOf(given, source.file.at('members', name), source);
-  return { ...data, remove: change('remove', remove), ...(add !== undefined && { add: change('add', add) }) };
+  const change = (given: Given, ...path: readonly string[]): ActionAttempt =>
+    attemptOf(given, source.file.at('members', ...path), source);
+  return {
+    ...data,
+    remove: change(remove, 'remove'),
+    ...(add !== undefined && { add: change(add, 'add') }),
+    ...(learner !== undefined && {
+      learner: { add: change(learner.add, 'learner', 'add'), promote: change(learner.promote, 'learner', 'promote') },
+    }),
+  };
 }
 
 function attemptOf(given: Given, place: YamlValue, source: YamlSource): ActionAttempt {

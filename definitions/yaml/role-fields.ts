@@ -73,7 +73,8 @@ function sourceOf(name: string, own: YamlRole, whole: YamlSource): YamlSource {
 function isPortless(name: string, own: YamlRole, keys: YamlDefinition): boolean {
   if (own.port !== undefined) return own.port === 'none';
   const isAsked = own.clients === true || Object.keys(keys.roles ?? {}).length === 1;
-  const hasRequest = [own.ready, own.leader, own.members?.remove, own.members?.add].some(
+  const { remove, add, learner } = own.members ?? {};
+  const hasRequest = [own.ready, own.leader, remove, add, learner?.add, learner?.promote].some(
     (one) => one !== undefined && !Object.hasOwn(Object(one), 'command'),
   );
   if (isAsked || hasRequest || own.ports !== undefined) return false;

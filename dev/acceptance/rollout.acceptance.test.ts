@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { unwrapped } from '#foundation';
 import { patchedExample, wrongRules } from '../../cli/quorum/testing/broken-examples.ts';
 import { buildVotingStore } from '../../cli/testing/voting-store.ts';
 import { test } from './testing/acceptance-test.ts';
@@ -51,13 +52,13 @@ test('safe quorums of the built-in node are tested, along with deliberately brok
   expect(controls.filter(({ convicted }) => convicted > 0).length).toBeGreaterThan(3);
 });
 
-test('etcd gets a fourth member without a definition, and with no objection of the change', {
+test('etcd gets five members in one certification without a definition, and with no objection of the change', {
   tags: ['simulator', 'etcd'],
 }, async ({ shell }) => {
-  const { stdout } = await certify(shell, '4 --today 3 --system etcd --seed 1');
-  expect(stdout).toMatch(/^NO OBJECTION FOUND: /);
-  expect(stdout).toContain('convicted a cluster whose nodes got old data');
-  expect(stdout).toMatch(/^Change: +The change was performed[^]*^writes, whichever nodes crash +1 +1 +1 +1$/m);
+  const { stdout } = await certify(shell, '5 --today 3 --system etcd --seed 1');
+  expect(unwrapped(stdout)).toMatch(/^NO OBJECTION FOUND: [^]*in these steps, which we have performed under faults/);
+  expect(unwrapped(stdout)).toContain('convicted a cluster whose nodes got old data');
+  expect(stdout).toMatch(/^ +etcdctl member promote [^]*^writes, whichever nodes crash +1 +1 +2 +2$/m);
 });
 
 test("wrong data that today's quorums have too is called so, and the crashes are still measured", {

@@ -113,7 +113,7 @@ export abstract class DrivenNode {
     return this.ask((at) => this.#parts.system.status(at, timeoutMs));
   }
 
-  async act(name: string, number: number, nodes: Pick<ActionRequest, 'member' | 'other'>): Promise<void> {
+  async act(name: string, number: number, nodes: Pick<ActionRequest, 'member' | 'other' | 'quorums'>): Promise<void> {
     const { system } = this.#parts;
     invariant(system.act !== undefined, 'a run with actions has a system that performs them');
     if (!this.isRunning || (await this.driver.isReachable?.()) === false) throw new Error('it is down');

@@ -40,7 +40,7 @@ export interface FaultyNode {
    */
   kill(graceMs?: number): Promise<void>;
   /** Makes the attempt with this number of an operator action, as in `ActionRequest`. Rejects unless it has succeeded. Absent: it has none. */
-  act?(name: string, number: number, nodes: Pick<ActionRequest, 'member' | 'other'>): Promise<void>;
+  act?(name: string, number: number, nodes: Pick<ActionRequest, 'member' | 'other' | 'quorums'>): Promise<void>;
   /** A power failure is about to kill it. In a simulation its peers may then hear nothing of it until it starts again. */
   unplug?(): Promise<void>;
   /** The ports on which its server accepts connections. Absent: it has none that could outlive it. */

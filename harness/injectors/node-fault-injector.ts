@@ -35,6 +35,7 @@ import { OneNodeChangeFault } from './one-node-change-fault.ts';
 import { PauseFault } from './pause-fault.ts';
 import { PlaceFault } from './place-fault.ts';
 import { PowerFault } from './power-fault.ts';
+import { ProcedureFault } from './procedure-fault.ts';
 import { QuorumChangeFault } from './quorum-change-fault.ts';
 import { QuorumChanger } from './quorum-changer.ts';
 import { RecreateFault } from './recreate-fault.ts';
@@ -192,6 +193,9 @@ function injectors(
       if (fault.only !== undefined)
         return new OneNodeChangeFault({ fault, ...fault.only, node: nodeNamed(fault.only.node, nodes), assign, clock });
       const change = { fault, nodes: parts.nodes, assign, prepare, clock, readyTimeoutMs, membership };
+      const { name: procedure } = fault.procedure?.stated ?? {};
+      if (procedure !== undefined && membership !== undefined)
+        return new ProcedureFault({ ...change, procedure, members, membership, patienceMs: shared.patienceMs });
       if (fault.procedure?.member === undefined) return new RollingChangeFault(change);
       invariant(members !== undefined && membership !== undefined, 'the plan has checked that the members can change');
       return new ResizeFault({ ...change, members, membership, patienceMs: shared.patienceMs });

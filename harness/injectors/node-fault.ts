@@ -29,7 +29,7 @@ export function combineObservations(seen: readonly NodeObservation[]): ProbeResu
   return together(seen.map(({ inForce, ...one }) => ({ ...one, effective: inForce })));
 }
 
-export function nodeNamed(name: string, nodes: readonly FaultyNode[]): FaultyNode {
+export function nodeNamed<Node extends FaultyNode>(name: string, nodes: readonly Node[]): Node {
   const node = nodes.find((candidate) => candidate.node === name);
   invariant(node !== undefined, 'a fault names nodes that exist', { name });
   return node;

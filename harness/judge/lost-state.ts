@@ -39,6 +39,8 @@ function changesIn({ fault, injectedNs: fromNs, healedNs }: FaultWindow): readon
   const untilNs = healedNs ?? Number.POSITIVE_INFINITY;
   if (fault?.kind === 'quorums' && fault.procedure?.member !== undefined)
     return [{ nodes: [fault.procedure.member], fromNs, untilNs }];
+  if (fault?.kind === 'quorums' && fault.procedure?.stated !== undefined)
+    return [{ nodes: fault.procedure.stated.moved, fromNs, untilNs }];
   return partsOfWindow({ fault }).flatMap((part) =>
     changesMembers(part) && 'nodes' in part ? { nodes: part.nodes, fromNs, untilNs } : [],
   );

@@ -1,4 +1,4 @@
-import type { QuorumsFault } from '#interfaces';
+import type { ChangeProcedure, QuorumsFault } from '#interfaces';
 import { nodeNames, quorumObjection } from '#quorums';
 import { FaultPlanError } from '../fault-plan-error.ts';
 import { drawQuorumsFault, quorumChangeDeck } from '../quorum/quorum-change.ts';
@@ -40,7 +40,7 @@ export const quorumChange: FaultType<QuorumsFault> = {
   describe: ({ text, from, during, isRolling = false, procedure }, textOf) => ({
     text: `quorums ${text}`,
     targets: [
-      procedure?.member ?? (isRolling ? 'all nodes, one by one' : 'all nodes'),
+      procedure?.member ?? procedureText(procedure) ?? (isRolling ? 'all nodes, one by one' : 'all nodes'),
       ...(during === null ? [] : [`${isRolling ? 'halfway' : 'initially'} with ${textOf(during)}`]),
     ].join(', '),
     lanes: [{ nodes: nodeNames(from), words: `quorums ${text}` }],
@@ -48,3 +48,8 @@ export const quorumChange: FaultType<QuorumsFault> = {
   }),
   effect: () => ({}), // a safe setting needs no more than all nodes
 };
+
+/** Null: the definition states no procedure. */
+function procedureText({ stated }: Partial<ChangeProcedure> = {}): string | null {
+  return stated === undefined ? null : `${stated.moved.join(', ') || 'all nodes'}, by ${stated.name}`;
+}

@@ -30,7 +30,7 @@ export function checkText(
   ]);
   return oneScreen([
     change === null ? [] : changeParts(change, report),
-    [{ items: headLines(report, change) }],
+    [{ items: headLines(report, change), isNeverCut: change !== null }],
     [
       { label: 'Nodes', items: system.kind === 'cardinality' ? [] : [nodesInWords(system)] },
       { label: 'Quorums', items: quorumLines(system), itemsMin: 0 },

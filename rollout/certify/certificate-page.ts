@@ -21,6 +21,7 @@ import { failuresSection, softwareFindingsSection } from './failure-parts.ts';
 import { failuresIn, isLesserFailure } from './failures.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
+import { runbookSection } from './runbook/runbook-text.ts';
 
 type Cell = string | number;
 
@@ -42,6 +43,7 @@ ${failuresSection(certificate)}
 ${failedRulesSection(certificate.failedRules)}
 ${convictingSceneSection(certificate.scene)}
 ${failed === undefined ? '' : markup`<h2>Reproduce the violation</h2><p class="command"><code>${failed.command}</code></p>`}
+${runbookSection(certificate.change)}
 ${softwareFindingsSection(certificate)}
 ${comparisonSection(certificate)}
 ${missingSection(certificate)}

@@ -92,6 +92,8 @@ export type Certificate = Readonly<{
   addedSettings?: readonly string[];
   /** Whether and how the change was performed on the nodes, as a sentence. Absent: no change was asked about. */
   performedChange?: string;
+  /** Whether a valid run has performed it, and no such run has failed. */
+  isChangePerformed?: boolean;
   /** What the scenes on nodes with today's and the new quorums have put at stake, as sentences. Absent: no such nodes run side by side. */
   mixedScenes?: string;
   safety: QuorumExamination['safety'];

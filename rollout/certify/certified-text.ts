@@ -1,4 +1,5 @@
-import { type AnswerPart, oneScreen, toCopy, withShortNames } from '#foundation';
+import { isProcedure } from '#definitions';
+import { type Answer, type AnswerPart, oneScreen, toCopy, withShortNames } from '#foundation';
 import { testedRulesSentence, weakRulesSentences } from '../rules/rules-text.ts';
 import type { Certificate } from './certificate.ts';
 import type { Certified } from './certify.ts';
@@ -17,24 +18,32 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   const isFinished = failed === undefined || isLesserFailure(failed);
   const isUnsafe = counterexample.length > 0;
   // Each sentence of a reason begins a line, so that a long one does not lose its advice.
-  const reason = withShortNames(`${answer.words}: ${answer.reason}.`).split(/(?<=\.) (?=[A-Z])/);
+  const sentences = withShortNames(`${answer.words}: ${answer.reason}.`).split(/(?<=\.) (?=[A-Z])/);
+  // A procedure keeps to what the makers of the software have planned for, so its steps matter more than the rules of Paxos.
+  const isAboutSteps =
+    answer.verdict === 'valid' && certificate.isChangePerformed === true && isProcedure(change?.method ?? '');
+  const reason = isAboutSteps ? [...sentences.slice(0, 1), sentences.slice(1).join(' ')] : sentences;
   const warnings = [
     ...(crashes.loss === null || isUnsafe ? [] : [crashes.loss]),
     ...warningOf(certificate),
     ...(failed === undefined || doubt === undefined ? [] : [`The results are incomplete, because ${doubt}.`]),
   ];
-  return oneScreen([
+  // Steps that a test has just ruled out would only take the room of its failure.
+  const steps = change === null || (failed !== undefined && answer.verdict === 'invalid') ? [] : stepLines(change);
+  const parts: Answer = [
     [
-      { items: reason },
+      { items: reason, isNeverCut: isAboutSteps },
       softwareFindingsPart(certificate),
-      { items: change === null ? [] : stepLines(change), isNeverCut: true },
+      { items: steps, isToCopy: true, isNeverCut: true },
       { label: 'Warning', items: warnings },
     ],
     failed === undefined
-      ? evidenceParts(certificate, answer.reason)
+      ? isAboutSteps
+        ? []
+        : evidenceParts(certificate, answer.reason)
       : [...failureParts(certificate), ...failedRulesParts(certificate.failedRules), ...convictingSceneParts(scene)],
     [
-      { label: 'Change', items: performedChange !== undefined && isFinished ? [performedChange] : [] },
+      { label: 'Change', items: performedChange !== undefined && isFinished && !isAboutSteps ? [performedChange] : [] },
       { label: 'Mixed', items: certificate.mixedScenes !== undefined && isFinished ? [certificate.mixedScenes] : [] },
       {
         label: 'Settings',
@@ -53,7 +62,9 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
       toCopy('Reproduce', shown?.directory && shown.command),
       retestPart(scene),
     ],
-  ]);
+  ];
+  // A long runbook and a finding do not fit one screen together, and neither may be cut.
+  return oneScreen(parts, isAboutSteps && shown !== undefined ? -steps.length : 0);
 }
 
 function evidenceParts(certificate: Certificate, reason: string): readonly AnswerPart[] {

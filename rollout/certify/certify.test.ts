@@ -5,6 +5,7 @@ import { StoreFull, UsageError } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { usualCircumstances } from '#quorums/report';
 import type { Trial } from './certificate.ts';
+import { certifiedText } from './certified-text.ts';
 import { certify } from './certify.ts';
 import type { TestsRequest } from './test-source.ts';
 import { sizes } from './testing/sizes.ts';
@@ -20,28 +21,34 @@ async function answered(
   store: string,
   act: (request: TestsRequest) => void = () => {},
   file = '3/2/2',
+  byLearners?: Readonly<{ isChangePerformed: boolean; show: (text: string) => void }>,
 ): Promise<string> {
   const nothing = { controls: [], measured: [], paths: [], missing: [], nodes: '', notCovered: [] };
   const { answer } = await certify({
     candidate: sizes(file),
     file,
-    circumstances: usualCircumstances,
-    options: { store: join(root, store) },
+    circumstances: { ...usualCircumstances, ...(byLearners && { today: sizes('3/2/2') }) },
+    options: { store: join(root, store), ...(byLearners && { system: 'etcd' }) },
     source: {
       about: { takesQuorums: true, isBuiltIn: true, controlsIntro: '' },
       passedText: () => 'all held',
-      changeMethod: 'log',
+      changeMethod: byLearners === undefined ? 'log' : 'learners',
       obstacle: null,
       defaultTimeLimit: '1m',
       defaultEnvironment: async () => 'sim',
       perform: async (request) => {
         act(request);
-        return { ...nothing, trials: [passed], proofs: { wanted: [], shown: [] } };
+        return {
+          ...nothing,
+          ...(byLearners && { isChangePerformed: byLearners.isChangePerformed, performedChange: 'How.' }),
+          trials: [passed],
+          proofs: { wanted: [], shown: [] },
+        };
       },
     },
     signal: new AbortController().signal,
     say: () => {},
-    print: () => {},
+    print: (certified) => byLearners?.show(certifiedText(certified)),
   });
   return `${answer.words}: ${answer.reason}`;
 }
@@ -76,3 +83,19 @@ test('a recorded failure is in the answer, or once in that of the same certifica
   expect(await answered('killed')).toBe(red);
   expect(await answered('killed')).toBe(green);
 });
+
+test.each([
+  [true, 'performed under faults'],
+  [false, 'not performed'],
+])(
+  'a procedure is tested although the quorums need not meet, and the answer says if it was performed: %s',
+  async (isChangePerformed, words) => {
+    let screen = '';
+    const show = (text: string): void => void (screen = text);
+    const asksForChange = ({ testsChange }: TestsRequest): void => expect(testsChange).toBe(true);
+    expect(await answered('learners', asksForChange, '5/3/3', { isChangePerformed, show })).toBe(
+      `NO OBJECTION FOUND: in these steps, which we have ${words}. All held`,
+    );
+    expect([screen.includes('etcdctl member promote'), screen.includes('How.')]).toEqual([true, !isChangePerformed]);
+  },
+);

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { storedSetting } from '#definitions';
+import { isProcedure, storedSetting } from '#definitions';
 import { durationMs, oneOf, shellQuoted } from '#foundation';
 import { environmentNames } from '#harness/plan';
 import { AnswerFolder } from '#harness/run';
@@ -142,13 +142,14 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
       changeOver: change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change),
       notCovered: [...notSpecified(options), ...tests.notCovered],
     };
-    const answer = answerOf({ ...certificate, proofs, passedText: source.passedText(certificate) }, lost);
+    const answer = answerOf({ ...certificate, proofs, passedText: passedTextOf(certificate, source) }, lost);
     return { ...certificate, answer };
   };
 
   const startedAt = timeStamp(started);
   using folder = AnswerFolder.create(place, startedAt);
-  const testsChange = !isTodayAssumed && change?.sideBySide === 'safe';
+  const testsChange =
+    !isTodayAssumed && change !== null && (change.sideBySide === 'safe' || isProcedure(change.method));
   const setting = { candidate, today, isTodayAssumed, testsChange, delays: circumstances.delays };
   const time = { startedAt, timeLimitMs, hasTimeLimit: options.timeLimit !== undefined, nowMs };
   const tested =
@@ -164,6 +165,14 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
   const scene = await convictingScene(failures, { system, store, directory, leftMs, signal, say });
   const rules = source.system === undefined ? null : await failedRules(failures, { candidate, reduced: scene, say });
   return answerWith(folder, certificateOf(tested, { scene, failedRules: rules }), request);
+}
+
+/** A procedure is safe only in its steps, so the first line names them. */
+function passedTextOf(certificate: Certificate, source: TestSource): string {
+  const found = source.passedText(certificate);
+  if (!isProcedure(certificate.change?.method ?? '') || certificate.performedChange === undefined) return found;
+  const performed = certificate.isChangePerformed === true ? 'performed under faults' : 'not performed';
+  return `in these steps, which we have ${performed}. ${found.charAt(0).toUpperCase()}${found.slice(1)}`;
 }
 
 /** Certifications that differ only in their seeds and time limits ask the same question. */

@@ -1,16 +1,13 @@
 import { expect, test } from 'vitest';
 import {
   examineQuorums,
-  majorityOf,
   parseQuorumSystem,
-  parseZooCfg,
   passThrough,
   type QuorumSystem,
   safeSettings,
   safetySideBySide,
-  type ZooCfg,
 } from '#quorums';
-import { type Change, changeFiles, changeObjection, changeOf, stepLines } from './change-over.ts';
+import { type Change, changeObjection, changeOf } from './change-over.ts';
 import { sizes } from './testing/sizes.ts';
 
 const rolling = { method: 'rolling-restart', isTodayAssumed: false } as const;
@@ -59,57 +56,6 @@ test.each<[QuorumSystem, QuorumSystem, string]>([
     safetySideBySide(today, between),
     safetySideBySide(between, candidate),
   ]).toEqual(['safe', 'safe', 'safe']);
-});
-
-const servers = (...ids: readonly number[]): string =>
-  ids.map((id) => `server.${id}=zk${id}:2888:3888;2181\n`).join('');
-const read = (text: string): ZooCfg => parseZooCfg(text, () => '');
-
-function zooKeeperChange(texts: readonly [today: string, candidate: string]): Change {
-  const today = read(texts[0]);
-  const candidate = read(texts[1]);
-  const words = { kind: 'zoo.cfg', today: today.entries, candidate: candidate.entries } as const;
-  return changeOf(today.system, candidate.system, {
-    ...rolling,
-    model: { rounds: 'elected', settable: 'weights' },
-    words,
-  });
-}
-
-test('the reason names the nodes, and the steps are lines of a zoo.cfg', () => {
-  const five = servers(1, 2, 3, 4, 5);
-  const change = zooKeeperChange([five, `${five}group.1=1:2:3:4:5\nweight.1=2\nweight.5=0`]);
-  expect([changeObjection(change)?.reason, ...stepLines(change)]).toMatchInlineSnapshot(`
-    [
-      "a rolling restart can lose writes, because n1 and n2 (new) share no node with n3, n4 and n5 (today). To be safe, pass through weights 1,1,1,1,0 L=3 R=3 first",
-      "Go in 2 steps. Certify each, and let all nodes catch up after it. Their files are beside the page:",
-      "1. set group.1=1:2:3:4:5 and weight.5=0 on all servers (step-1.cfg)",
-      "2. set weight.1=2 on all servers (step-2.cfg)",
-    ]
-  `);
-  const files = changeFiles(change);
-  expect(files.map(({ name }) => name)).toEqual(['pass-through.json', 'step-1.cfg', 'step-2.cfg']);
-  expect(read(files[1]?.content ?? '').system).toEqual(parseQuorumSystem(JSON.parse(files[0]?.content ?? '')));
-});
-
-test('a step starts from the lines that the file really has, and keeps its addresses', () => {
-  const today = `${servers(1, 2, 3)}server.7=zk7:2888:3888:observer;2181\ngroup.4=1:2:3\nweight.2=1`;
-  expect(stepLines(zooKeeperChange([today, servers(1, 2, 3, 7, 8)])).slice(1)).toMatchInlineSnapshot(`
-    [
-      "1. set server.7=zk7:2888:3888;2181, and remove group.4 and weight.2 on all servers (step-1.cfg)",
-      "2. start n8 with the new lines, and then set server.8=zk8:2888:3888;2181 on all servers (step-2.cfg)",
-    ]
-  `);
-});
-
-test('etcd replaces a member in two commands', () => {
-  const how = { method: 'members', isTodayAssumed: false, words: { kind: 'etcdctl' } } as const;
-  expect(stepLines(changeOf(sizes('3/2/2'), majorityOf(['n1', 'n2', 'n4']), how)).slice(1)).toMatchInlineSnapshot(`
-    [
-      "1. etcdctl member add n4 --peer-urls=URL, then start n4 with --initial-cluster-state=existing",
-      "2. etcdctl member remove ID, with the ID of n3 from "etcdctl member list" (step-2.json)",
-    ]
-  `);
 });
 
 test('a change that only elections make unsafe is marked, unless the model decides it', () => {

@@ -1,8 +1,9 @@
-import { quorumsArgument } from '#definitions';
+import { isProcedure } from '#definitions';
 import {
   changeSteps,
   type MovedServer,
   type Picks,
+  type Procedure,
   parseQuorumSystem,
   passThrough,
   pickNeededBy,
@@ -12,20 +13,32 @@ import {
   type SideBySide,
   systemJson,
   systemText,
+  whyUnsettable,
   writesSurvive,
 } from '#quorums';
 import { disjointText, rollingChange } from '#quorums/report';
-import { type StepWords, shortText, wordedSteps } from './change-over-words.ts';
 import { pickSentences, remedyWithoutSteps, unsafeReason } from './change-picks.ts';
 import { withHostsObjection } from './changed-hosts.ts';
+import { procedureRunbook } from './runbook/procedure-runbook.ts';
+import { rollingRunbook } from './runbook/rolling-runbook.ts';
+import {
+  type Instruction,
+  type Runbook,
+  type SettingFile,
+  type StepWords,
+  settingName,
+  shortText,
+  type WordedStep,
+} from './runbook/runbook.ts';
 
-export { stepWords } from './change-over-words.ts';
+export { stepWords } from './runbook/runbook.ts';
+export { stepLines } from './runbook/runbook-text.ts';
 
 /**
  * How a system gets new quorums. `log`: its nodes agree on them while they run. `members`: one member joins or leaves at a time. `unknown`:
- * its definition does not say.
+ * its definition does not say. In a `Procedure`, the cluster itself keeps old and new quorums apart.
  */
-export type ChangeMethod = 'log' | 'rolling-restart' | 'members' | 'unknown';
+export type ChangeMethod = 'log' | 'rolling-restart' | 'members' | Procedure | 'unknown';
 
 /** The way from today's quorums to the new ones. */
 export type Change = Readonly<{
@@ -46,21 +59,28 @@ export type Change = Readonly<{
   movedServers?: readonly MovedServer[];
   /** A setting that may run beside both. Null: none is needed, or none was found. */
   passThrough: NamedSetting | null;
-  /** The settings to roll out, of which the last is the new one. Empty: no safe way was found. */
+  /** The runbook. Its last step has the new quorums. Empty: no safe way was found, or a procedure has nothing to do. */
   steps: readonly ChangeStep[];
+  /** The shell variables in the commands of the steps. Absent in the certificates of earlier releases, like `notes`. */
+  variables?: readonly Readonly<{ names: readonly string[]; meaning: string; isForWayBack: boolean }>[];
+  /** What the operator has to know before the first step, as sentences. */
+  notes?: readonly string[];
+  /** Today's setting, for the way back. Absent: the steps are those of a procedure. */
+  start?: NamedSetting;
 }>;
 
-/** `name`: its sizes, or its file beside the page. */
-type NamedSetting = Readonly<{ name: string; text: string; system: object }>;
+type NamedSetting = SettingFile & Readonly<{ text: string; system: object }>;
 
-type ChangeStep = NamedSetting &
+/** A step with the setting that counts after it. The certificates of earlier releases lack the optional fields. */
+export type ChangeStep = NamedSetting &
+  Pick<WordedStep, 'action'> &
+  Partial<Pick<WordedStep, 'commands' | 'waitFor' | 'back'>> &
   Readonly<{
-    /** What the operator does, in the words of the system. */
-    action: string;
-    /** The crashes that writes survive, whichever nodes crash. Null: too expensive to compute. */
+    /** The crashes that writes survive after it, whichever nodes crash. Null: too expensive to compute. */
     crashesSurvived: number | null;
-    /** The content of its file, if that is no JSON. */
-    zooCfg?: string;
+    /** The same while it is under way. A node that restarts has been subtracted, so -1 means that a restart can stop writes. */
+    crashesMeanwhile?: number | null;
+    isRestart?: boolean;
   }>;
 
 /** The file beside the page that holds a setting to pass through, unless it has only sizes. */
@@ -72,28 +92,72 @@ export function changeOf(
   candidate: QuorumSystem,
   how: Pick<Change, 'method' | 'isTodayAssumed'> & Readonly<{ model?: QuorumModel; words?: StepWords }>,
 ): Change {
-  const { method, isTodayAssumed, words = { kind: 'quorums' } } = how;
+  const { isTodayAssumed, words = { kind: 'quorums' } } = how;
+  const method = methodOf(how.method, words, [today, candidate]);
   const model: QuorumModel = { ...(method === 'members' && { settable: 'members' }), ...how.model };
   const { safety: sideBySide, ...why } = rollingChange(today, candidate, model);
+  const calculated = { method, isTodayAssumed, sideBySide, ...why };
+  if (isProcedure(method))
+    return {
+      ...calculated,
+      // These are about nodes that get the two settings one by one.
+      isNotForRaft: false,
+      needsPick: null,
+      missedPick: null,
+      passThrough: null,
+      ...stored(procedureRunbook(method, { today, candidate }, words), today, false),
+    };
   const way = changeSteps(today, candidate, model) ?? [];
   const only = way.length === 2 ? way[0] : undefined;
   const between = sideBySide === 'safe' ? null : (only ?? passThrough(today, candidate, model));
-  const steps = wordedSteps(today, way, words).map(({ system, ...worded }, place) => ({
-    ...named(system, system === between ? passThroughFile : `step-${place + 1}.json`),
-    ...(worded.zooCfg !== undefined && { name: `step-${place + 1}.cfg` }),
-    ...worded,
-    crashesSurvived: writesSurvive(system).leaderCrashed?.survived ?? null,
-  }));
-  const needsPick = why.needsPick ?? pickNeededBy([today, ...way], model);
+  const fileOf = (system: QuorumSystem, place: number): string =>
+    system === between ? passThroughFile : `step-${place + 1}.json`;
+  const changesMembers = method === 'members';
   return {
-    method,
-    isTodayAssumed,
-    sideBySide,
-    ...why,
-    needsPick,
-    passThrough: between && named(between, passThroughFile),
-    steps,
+    ...calculated,
+    needsPick: why.needsPick ?? pickNeededBy([today, ...way], model),
+    passThrough: between && named(between, { name: settingName(between, passThroughFile) }),
+    ...stored(rollingRunbook({ today, settings: way, fileOf, changesMembers }, words), today, !changesMembers),
   };
+}
+
+/** Servers that take `reconfig` write their own files, whatever a definition says. Learners lead only from one majority to another. */
+function methodOf(stated: ChangeMethod, words: StepWords, ends: readonly QuorumSystem[]): ChangeMethod {
+  if (words.kind === 'zoo.cfg' && words.today?.allowsReconfig === true) return 'reconfig';
+  if (stated !== 'learners' && words.kind !== 'etcdctl') return stated;
+  return ends.every((end) => whyUnsettable(end, { settable: 'members' }) === null) ? 'learners' : 'members';
+}
+
+/** The runbook as `certificate.json` has it. */
+function stored(
+  runbook: Runbook,
+  today: QuorumSystem,
+  isRestart: boolean,
+): Pick<Change, 'steps' | 'variables' | 'notes' | 'start'> {
+  const survived = [today, ...runbook.steps.map(({ system }) => system)].map(
+    (system) => writesSurvive(system).leaderCrashed?.survived ?? null,
+  );
+  const steps = runbook.steps.map(({ system, file, ...worded }, place): ChangeStep => {
+    const [before = null, after = null] = survived.slice(place);
+    const crashesMeanwhile = before === null || after === null ? null : Math.min(before, after) - Number(isRestart);
+    return {
+      ...named(system, file ?? { name: settingName(system, '') }),
+      ...worded,
+      crashesSurvived: after,
+      crashesMeanwhile,
+      isRestart,
+    };
+  });
+  const namesIn = (instructions: readonly Instruction[], pattern: RegExp | string): readonly string[] => {
+    if (typeof pattern === 'string') return [pattern];
+    const used = new RegExp(String.raw`(?<=\$\{?)${pattern.source}\b`, 'g');
+    return [...new Set(instructions.flatMap(({ commands }) => commands.join('\n').match(used) ?? []))];
+  };
+  const variables = runbook.variables.flatMap(([pattern, meaning]) => {
+    const names = namesIn([...runbook.steps, ...runbook.steps.map(({ back }) => back)], pattern);
+    return names.length === 0 ? [] : { names, meaning, isForWayBack: namesIn(runbook.steps, pattern).length === 0 };
+  });
+  return { steps, variables, notes: runbook.notes, ...(runbook.today && { start: named(today, runbook.today) }) };
 }
 
 /** What speaks against the change itself: `invalid` rules it out, and `unknown` leaves it open. Null: nothing. */
@@ -103,7 +167,7 @@ export function changeObjection(change: Change): Readonly<{ verdict: 'invalid' |
 
 function quorumsObjection(change: Change): ReturnType<typeof changeObjection> {
   const { method, isTodayAssumed, sideBySide } = change;
-  if (method === 'log' || isTodayAssumed || sideBySide === 'safe') return null;
+  if (method === 'log' || isProcedure(method) || isTodayAssumed || sideBySide === 'safe') return null;
   if (sideBySide === 'undecided')
     return { verdict: 'unknown', reason: `whether a rolling restart is safe is undecided. ${remedy(change)}` };
   const byLog = method === 'unknown' ? '. If your nodes agree on new quorums through their log, leave out --today' : '';
@@ -113,32 +177,34 @@ function quorumsObjection(change: Change): ReturnType<typeof changeObjection> {
   };
 }
 
-/** The steps with a heading, for the screen. Empty if one step is enough, or if the answer is not about the change. */
-export function stepLines({ method, isTodayAssumed, steps }: Change): readonly string[] {
-  return method === 'log' || isTodayAssumed ? [] : listed(steps);
-}
-
-/** The files to write beside the page, with which each step can be certified. */
+/** The files to write beside the page, with which each step can be certified, made and undone. */
 export function changeFiles({
   steps,
+  start,
   passThrough: between,
 }: Change): readonly Readonly<{ name: string; content: string }>[] {
-  const settings: readonly (NamedSetting & Pick<ChangeStep, 'zooCfg'>)[] =
-    between === null ? steps : [between, ...steps];
+  const settings = [between ?? [], steps, steps.length === 0 ? [] : (start ?? [])].flat();
   const files = new Map(
     settings.filter(isFile).map(({ name, system, zooCfg }) => [name, zooCfg ?? `${JSON.stringify(system, null, 2)}\n`]),
   );
   return [...files].map(([name, content]) => ({ name, content }));
 }
 
-/** Advice on making the change, for the page. */
+const procedureTexts: Readonly<Record<Procedure, string>> = {
+  learners:
+    'The cluster agrees on each step through its log, and each step changes one voter at most. So the quorums before and after a step always share a node.',
+  reconfig:
+    'The cluster agrees on the new members through its log, with a quorum of the old ones and one of the new ones. So these quorums need not share a node.',
+};
+
+/** Why the change is made in this way, for the page. */
 export function changeOverText(change: Change): string {
+  if (isProcedure(change.method)) return procedureTexts[change.method];
   return [
     // If all quorums meet, the pick of a leader decides.
     ...(change.disjoint === null && pickSentences(change).length > 0 ? [] : [sideBySideText(change)]),
     ...pickSentences(change),
     ...(change.steps.length === 0 ? [`${remedyWithoutSteps(change)}.`] : []),
-    ...listed(change.steps).map((line, place) => (place === 0 ? line : `${line}.`)),
     // A value with the votes of an old quorum only is invisible to the phase 1 of a setting two steps later.
     'Before each further change, wait until every node has learned all earlier decisions.',
     ...(change.method === 'log' ? ['The built-in node changes its quorums while it runs ("quorum change").'] : []),
@@ -154,19 +220,6 @@ function sideBySideText({ sideBySide, disjoint }: Change): string {
     : `Nodes with old and new quorums may run at the same time only if each round has one owner. The change is not for Raft, because two elections need not meet${why}.`;
 }
 
-function listed(steps: Change['steps']): readonly string[] {
-  if (steps.length < 2) return [];
-  const lines = steps.map((step, place) => {
-    const notes = [
-      ...(isFile(step) ? [step.name] : []),
-      ...(step.crashesSurvived === 0 ? ['one crash or restart can stop writes'] : []),
-    ];
-    return `${place + 1}. ${step.action}${notes.length === 0 ? '' : ` (${notes.join('; ')})`}`;
-  });
-  const files = steps.some(isFile) ? '. Their files are beside the page' : '';
-  return [`Go in ${steps.length} steps. Certify each, and let all nodes catch up after it${files}:`, ...lines];
-}
-
 function remedy(change: Change): string {
   const { steps } = change;
   const [first] = steps;
@@ -175,12 +228,8 @@ function remedy(change: Change): string {
   return `To be safe, pass through ${between} first`;
 }
 
-function named(system: QuorumSystem, file: string): NamedSetting {
-  return {
-    name: system.kind === 'cardinality' ? quorumsArgument(system) : file,
-    text: systemText(system),
-    system: systemJson(system),
-  };
+function named(system: QuorumSystem, file: SettingFile): NamedSetting {
+  return { ...file, text: systemText(system), system: systemJson(system) };
 }
 
 function isFile({ name }: NamedSetting): boolean {

@@ -2,14 +2,18 @@ import { availableParallelism } from 'node:os';
 import {
   capabilitiesOf,
   changeMethodOf,
+  isProcedure,
   type LoadedDefinition,
   quorumModelOf,
   quorumsArgument,
+  type Settings,
   type SystemDefinition,
   systemOf,
   takesQuorums,
   unpassable,
   whyUnchangeable,
+  withImpliedSettings,
+  zooCfgNamed,
 } from '#definitions';
 import { askedSeed, invariant } from '#foundation';
 import { traitsOf } from '#harness/plan';
@@ -21,6 +25,7 @@ import { sharedBlame, unknownBlame } from './blame.ts';
 import { type Blaming, blamedTrials, nothingCompared } from './blamed-trials.ts';
 import type { Certificate } from './certificate.ts';
 import type { CertifyOptions } from './certify.ts';
+import type { ChangeMethod } from './change-over.ts';
 import { DefinitionRuns } from './definition-runs.ts';
 import { controlOf, type Evidence, proofsOf, stagingsOf, trialsOf } from './evidence.ts';
 import { failuresIn, measuredFailure } from './failures.ts';
@@ -58,7 +63,8 @@ export async function definitionTests(
   const firstSeed = askedSeed(options.seed);
   const hasLeader = definition.leader !== undefined;
   const addedSettings = system === null ? [] : promisedSettings(definition, options.set ?? []);
-  const set = [...addedSettings, ...(options.set ?? [])];
+  const set = [...addedSettings, ...withImpliedSettings(definition, options.today, options.set)];
+  const method = changeMethodOf(definition, settingsOf(definition, set));
   const target: RunTarget | null = system && { ...options, set, tested: system, workload, firstSeed, hasLeader, model };
   if (target !== null) planOf(target, candidate, { nemesis: 'none' });
   return {
@@ -71,13 +77,17 @@ export async function definitionTests(
     },
     passedText,
     ...(system !== null && { system }),
-    changeMethod: changeMethodOf(definition),
+    changeMethod: method,
     hasLeader,
     obstacle: obstacleOf(definition, options),
-    obstacleFrom: (today) =>
-      changeMethodOf(definition) === 'unknown' || isSame(today, candidate)
+    obstacleFrom: (today) => {
+      if (isSame(today, candidate)) return null;
+      if (method !== 'reconfig' && zooCfgNamed(options.today)?.allowsReconfig === true)
+        return 'your servers change by "reconfig", and these nodes do not. Leave out --system and --set reconfig, or add "reconfigure" to the definition';
+      return method === 'unknown'
         ? null
-        : (whyUnchangeable(today, candidate, definition)?.replace(/\.$/, '') ?? null),
+        : (whyUnchangeable(today, candidate, definition, method)?.replace(/\.$/, '') ?? null);
+    },
     // On real nodes, the scenes for proposers and their controls take several minutes.
     defaultTimeLimit: '20m',
     drawn: { seed: String(firstSeed) },
@@ -117,11 +127,15 @@ function whyUnchanged(target: RunTarget, definition: SystemDefinition, request: 
   const ofToday = unpassable(today, target.tested.name, definition);
   if (ofToday !== null)
     return `the nodes cannot start with the quorums of --today (${ofToday.replace(/;.*/, '')}). Pass the quorums on with {quorums}`;
-  const can = capabilitiesOf(definition, environment);
+  const can = capabilitiesOf(definition, environment, settingsOf(definition, target.set));
   if (!can.has('quorum-change') || !can.has('persistence'))
     return 'it is tested if the definition has "changeQuorums" and keeps data';
   planOf(target, today, { nemesis: 'none' });
   return runsWith(target, today) ? null : "today's quorums are unsafe, so any test that begins with them may fail";
+}
+
+function settingsOf({ settings }: SystemDefinition, set: readonly string[] = []): Settings {
+  return { ...settings, ...Object.fromEntries(set.map((setting) => setting.split(/=(.*)/s, 2))) };
 }
 
 function isSame(one: QuorumSystem, other: QuorumSystem): boolean {
@@ -130,7 +144,8 @@ function isSame(one: QuorumSystem, other: QuorumSystem): boolean {
 
 async function perform(target: RunTarget, definition: SystemDefinition, request: TestsRequest): Promise<Tested> {
   const { candidate, today, environment } = request;
-  const can = capabilitiesOf(definition, environment);
+  const can = capabilitiesOf(definition, environment, settingsOf(definition, target.set));
+  const method = changeMethodOf(definition, settingsOf(definition, target.set));
   const isChange = !request.isTodayAssumed && !isSame(today, candidate);
   const measuresToday = isChange && runsWith(target, today);
   const whyNoChange = whyUnchanged(target, definition, request);
@@ -154,7 +169,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   };
   const simulated = await runs.simulated();
   const whyNoScenes = playsScenes || simulated !== null ? null : 'they need --environment sim';
-  const isMixed = isChange && request.testsChange && changeMethodOf(definition) !== 'members';
+  const isMixed = isChange && request.testsChange && method !== 'members' && !isProcedure(method);
   const mixedTarget = playsScenes ? target : { ...target, environment: simulatorOf(target) ?? environment };
   const mixing = isMixed
     ? mixingOf(mixedTarget, request, whyNoChange === null ? whyNoScenes : 'the change was not performed')
@@ -210,7 +225,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     proofs,
     missing: missingProofs(testedEvidence(proofs, trials)),
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
-    ...(isChange && { performedChange: performedChange(evidence, trials, whyNoChange, request) }),
+    ...(isChange && performedChange(evidence, trials, whyNoChange, { ...request, method })),
     ...(mixing !== undefined && { mixedScenes: mixedScenesText(mixing, outcomes) }),
     notCovered: notCovered({
       candidate,
@@ -261,14 +276,18 @@ function performedChange(
   { tests }: Evidence,
   trials: Tested['trials'],
   whyNot: string | null,
-  { today, candidate }: TestsRequest,
-): string {
-  if (whyNot !== null) return `The change was not performed on the nodes: ${whyNot}.`;
+  { today, candidate, method }: TestsRequest & Readonly<{ method: ChangeMethod }>,
+): Pick<Tested, 'performedChange' | 'isChangePerformed'> {
+  const unperformed = (sentence: string): Pick<Tested, 'performedChange' | 'isChangePerformed'> => ({
+    performedChange: sentence,
+    isChangePerformed: false,
+  });
+  if (whyNot !== null) return unperformed(`The change was not performed on the nodes: ${whyNot}.`);
   const ofChange = tests.find(({ test }) => test.faults.includes('quorum-change'));
   const runs = trials.filter(({ what }) => what === ofChange?.test.what);
-  if (failuresIn(runs).length > 0) return 'The run that performs the change has failed.';
-  const needsOwners = safetySideBySide(today, candidate, { rounds: 'elected' }) !== 'safe';
-  return runs.some(({ verdict }) => verdict === 'valid')
-    ? `The change was performed on the nodes, under faults.${needsOwners ? ' It is not for Raft, and that test can miss two leaders.' : ''}`
-    : 'No run has shown the change on the nodes.';
+  if (failuresIn(runs).length > 0) return unperformed('The run that performs the change has failed.');
+  if (!runs.some(({ verdict }) => verdict === 'valid')) return unperformed('No run has shown the change on the nodes.');
+  const needsOwners = !isProcedure(method) && safetySideBySide(today, candidate, { rounds: 'elected' }) !== 'safe';
+  const warning = needsOwners ? ' It is not for Raft, and that test can miss two leaders.' : '';
+  return { performedChange: `The change was performed on the nodes, under faults.${warning}`, isChangePerformed: true };
 }

@@ -55,7 +55,12 @@ export type Tested = Pick<
   Certificate,
   'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
 > &
-  Partial<Pick<Certificate, 'contestedPicks' | 'denseHunt' | 'rules' | 'performedChange' | 'mixedScenes' | 'doubt'>> &
+  Partial<
+    Pick<
+      Certificate,
+      'contestedPicks' | 'denseHunt' | 'rules' | 'performedChange' | 'isChangePerformed' | 'mixedScenes' | 'doubt'
+    >
+  > &
   Readonly<{
     proofs: Proofs;
     foundPhases?: FoundPhases | null;

@@ -1,7 +1,7 @@
 import type { ClusterNode, Members } from '#interfaces';
 import { askEtcd, encoded } from './ask-etcd.ts';
 
-type Member = Readonly<{ ID: string; peerURLs: readonly string[] }>;
+type Member = Readonly<{ ID: string; peerURLs: readonly string[]; isLearner?: boolean }>;
 
 /** As in https://etcd.io/docs/v3.5/op-guide/runtime-configuration/. A new member has the name and the address of the old one. */
 export const etcdMembers: Members = {
@@ -12,6 +12,20 @@ export const etcdMembers: Members = {
   add: async (at, _settings, { other }) => {
     if ((await memberOf(at, other)) === undefined)
       await askEtcd(at, 'cluster/member/add', { peerURLs: [peerUrl(other)] });
+  },
+  learner: {
+    add: async (at, _settings, { other }) => {
+      if ((await memberOf(at, other)) === undefined)
+        await askEtcd(at, 'cluster/member/add', { peerURLs: [peerUrl(other)], isLearner: true });
+      return (await memberOf(at, other))?.isLearner === true;
+    },
+    promote: async (at, _settings, { other }) => {
+      const member = await memberOf(at, other);
+      if (member?.isLearner !== true) return member !== undefined;
+      // It answers only when it has applied the entry with which it has announced its start.
+      await askEtcd(other, 'maintenance/status', {}, 500);
+      return askEtcd(at, 'cluster/member/promote', { ID: member.ID });
+    },
   },
   join: { 'cluster-state': 'existing' },
 };

@@ -11,6 +11,16 @@ export const commonLines: readonly string[] = [
   'admin.enableServer=false',
 ];
 
+/** The lines that let any client send `reconfig`, down to a single server. */
+export function reconfigLines({ reconfig }: Settings): readonly string[] {
+  return reconfig === 'yes' ? ['reconfigEnabled=true', 'standaloneEnabled=false', 'skipACL=yes'] : [];
+}
+
+/** With `reconfig`, a server rewrites its file and keeps its members there. So this shell line gives it the file only at its first start. */
+export function keptFile(source: string, kept: string): string {
+  return `[ -s ${kept} ] || { cp ${source} ${kept} && sync ${kept}; }`;
+}
+
 /** With these, a server starts from its log if it has no readable snapshot. The factor should let others catch up from a log of any length, but 3.8.0 rejects one above 1. */
 const fromLogLines = ['snapshot.trust.empty=true', 'snapshotSizeFactor=100000'];
 

@@ -1,4 +1,5 @@
 import { type Answer, DefiniteFailure, TcpConnection } from '#definitions';
+import type { ReconfigRequest } from '#quorums';
 
 /** A node of the tree: its data, and the number of changes so far. */
 export type FoundNode = Readonly<{ data: Buffer; version: number }>;
@@ -24,6 +25,7 @@ const operations = {
   getChildren: 8,
   sync: 9,
   multi: 14,
+  reconfig: 16,
   closeSession: -11,
 } as const;
 const errors = { noNode: -101, badVersion: -103, nodeExists: -110 } as const;
@@ -143,6 +145,14 @@ export class ZooKeeperClient {
   /** Like `sync`, but with a write. That needs a quorum, so a leader that was replaced cannot confirm it. */
   async catchUp(): Promise<void> {
     if (!(await this.set('/', ''))) throw new Error('the root does not exist');
+  }
+
+  /** Changes the servers, if their setting still has this version. */
+  async reconfig({ add, remove, members }: ReconfigRequest, version: bigint): Promise<void> {
+    const lists = [add, remove, members].map((list) => (list === '' ? int(none) : text(list)));
+    const condition = Buffer.alloc(8);
+    condition.writeBigInt64BE(version);
+    await this.#ask(operations.reconfig, [...lists, condition], []);
   }
 
   /** Deletes the session and its ephemeral nodes. */

@@ -2,8 +2,9 @@ import { resolve } from 'node:path';
 import { advertisedAddress, giveUp, listeningPort, requireProgram, type Settings, writeLines } from '#definitions';
 import { scriptQuoted } from '#foundation';
 import type { LocalNode } from '#interfaces';
-import { commonLines, mainClass, snapshotLines, syncLines } from './configuration.ts';
+import { commonLines, keptFile, mainClass, reconfigLines, snapshotLines, syncLines } from './configuration.ts';
 import { ensemble } from './ensemble.ts';
+import { behindProxies, sharedAddress, sharedClientAddress } from './shared-address.ts';
 
 const debianJars = '/usr/share/java';
 /** A small JVM that starts quickly, and takes host names from a file instead of the network. */
@@ -19,13 +20,16 @@ export function zookeeperProcess(at: LocalNode, settings: Settings): string {
     node === at.name
       ? `${ownHost(at)}:${listeningPort(at, 'quorum')}:${listeningPort(at, 'election')}`
       : `${advertisedAddress(at, 'quorum', node)}:${advertisedAddress(at, 'election', node).split(':')[1]}`;
-  const { id, lines } = ensemble(at, settings, server);
+  const isShared = settings['reconfig'] === 'yes';
+  const { id, lines } = ensemble(at, settings, isShared ? (node) => sharedAddress(at, node) : server);
+  const [clientHost, clientPort] = isShared ? sharedClientAddress(at, at.name).split(':') : [at.address, at.port];
   const configuration = [
     ...commonLines,
     ...snapshotLines(settings),
+    ...reconfigLines(settings),
     'dataDir=./zookeeper',
-    `clientPortAddress=${at.address}`,
-    `clientPort=${at.port}`,
+    `clientPortAddress=${clientHost}`,
+    `clientPort=${clientPort}`,
     ...lines,
   ];
   const { check, classPath } = jars === '' ? fromDebian(version !== '') : fromFolder(resolve(jars));
@@ -37,7 +41,8 @@ export function zookeeperProcess(at: LocalNode, settings: Settings): string {
     `echo ${id} >zookeeper/myid`,
     `echo ${at.address} localhost >hosts`,
     ...syncLines(settings, 'zookeeper'),
-    writeLines('zoo.cfg', configuration),
+    writeLines(isShared ? 'first.cfg' : 'zoo.cfg', configuration),
+    ...(isShared ? [keptFile('first.cfg', 'zoo.cfg'), ...behindProxies(at)] : []),
     `exec java ${javaOptions} -cp ${classPath} ${mainClass} ./zoo.cfg`,
   ].join('\n');
 }

@@ -1,10 +1,11 @@
 import { defineSystem, type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
 import type { ClusterNode } from '#interfaces';
-import { commonLines, mainClass, snapshotLines, syncLines } from './configuration.ts';
+import { commonLines, keptFile, mainClass, reconfigLines, snapshotLines, syncLines } from './configuration.ts';
 import { ensemble } from './ensemble.ts';
 import { idSession } from './id-session.ts';
 import { leaseSession } from './lease-session.ts';
+import { reconfigure } from './reconfigure.ts';
 import { registerSession } from './register-session.ts';
 import { setSession } from './set-session.ts';
 import { askServer } from './zookeeper-client.ts';
@@ -23,12 +24,14 @@ export const zookeeper: SystemDefinition = defineSystem({
   // `jars`: the folder with the jars of local processes, instead of Debian's.
   // `snapshot-count`: the greatest number of transactions between two snapshots.
   // `recovery=log`: a server depends on no snapshot, neither to start nor to catch up.
-  settings: { sync: 'no', jars: '', 'snapshot-count': '', deletes: 'no', recovery: 'snapshot' },
+  // `reconfig=yes`: the servers have `reconfigEnabled`, and their quorums change by `reconfig`.
+  settings: { sync: 'no', jars: '', 'snapshot-count': '', deletes: 'no', recovery: 'snapshot', reconfig: 'no' },
   choices: {
     sync: ['yes', 'no', 'write'],
     'snapshot-count': 'number',
     deletes: ['yes', 'no'],
     recovery: ['snapshot', 'log'],
+    reconfig: ['yes', 'no'],
   },
   // ZooKeeper promises a fresh read only after a write.
   // It does not sync all its snapshots, so with `recovery=snapshot`, `power` would end each hunt with a known bug.
@@ -47,6 +50,7 @@ export const zookeeper: SystemDefinition = defineSystem({
     '/etc/zookeeper.cfg': [
       ...commonLines,
       ...snapshotLines(settings),
+      ...reconfigLines(settings),
       `dataDir=${directory}`,
       'clientPort=2181',
       ...ensemble(at, settings, inContainer).lines,
@@ -54,18 +58,20 @@ export const zookeeper: SystemDefinition = defineSystem({
     ].join('\n'),
   }),
   command: (at, settings) => {
-    const { jars = '' } = settings;
+    const { jars = '', reconfig } = settings;
+    const file = reconfig === 'yes' ? `${directory}/zoo.cfg` : '/etc/zookeeper.cfg';
     if (jars !== '')
       throw new UsageError('--set jars does not work in containers; use --environment process, or --image.');
     return [
       `mkdir -p ${directory} && echo ${ensemble(at, settings, inContainer).id} >${directory}/myid`,
       ...syncLines(settings, directory),
+      ...(reconfig === 'yes' ? [keptFile('/etc/zookeeper.cfg', file)] : []),
       // The vendor's archive has its libraries beside its scripts. A distribution has them with those of other programs, among them
       // several loggers. The first one wins, and this one writes to standard error.
       'if script=$(command -v zkServer.sh); then jars="${script%/*}/../lib/*"',
       'else jars="/usr/share/java/slf4j-simple.jar:/usr/share/java/*"; fi',
       'exec java -Xmx256m -Dzookeeper.jmx.log4j.disable=true -cp "${ZOOCFGDIR:-/etc/zookeeper/conf}:$jars" ' +
-        `${mainClass} /etc/zookeeper.cfg`,
+        `${mainClass} ${file}`,
     ].join('\n');
   },
   process: zookeeperProcess,
@@ -76,6 +82,7 @@ export const zookeeper: SystemDefinition = defineSystem({
   needs: 'majority',
   quorumModel: { rounds: 'elected', settable: 'weights' },
   changeQuorums: 'rolling-restart',
+  reconfigure,
   promisesRecovery: true,
   // The servers lag only briefly, so clients must read and write often to see it.
   load: { concurrency: '4n', rate: '2000' },

@@ -1,0 +1,26 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { runTest } from '#api/run';
+import { suiteFolder } from '#foundation/testing';
+import { runFiles } from '../harness/run/run-store.ts';
+
+const folder = suiteFolder('ballotproof-changed-members-');
+
+test('etcd replaces a dead member through a learner', { tags: ['simulator', 'etcd'] }, async () => {
+  const { verdict, directory } = await runTest({
+    system: 'etcd',
+    quorums: '3',
+    changeTo: JSON.stringify({ system: 'weighted', weights: { n1: 1, n2: 1, n4: 1 }, phase1: 2, classic: 2 }),
+    environment: 'sim',
+    store: join(folder, 'store'),
+    timeLimit: 5,
+    nemesisInterval: 5,
+    rate: 4,
+    seed: 1,
+  });
+  expect(verdict).toBe('valid');
+  expect(readFileSync(runFiles(directory).history, 'utf8')).toMatch(
+    /n3 was killed and removed; n4 started as a learner .*; n4 was promoted .*n4 took a write alone/,
+  );
+});
