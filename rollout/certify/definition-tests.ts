@@ -258,12 +258,14 @@ function blaming(target: RunTarget, request: TestsRequest, tests: Evidence['test
   return {
     isTodayAssumed,
     withoutRuns: isSame(today, candidate) ? sharedBlame({}) : cannotRun,
-    repeatOf: ({ command }) => {
+    repeatOf: ({ command, hasOnlyCrashes = false }) => {
       const { test, runs = [] } = tests.find((one) => one.runs.some((run) => run.command === command)) ?? {};
       const { repeat } = runs.find((run) => run.command === command) ?? {};
       if (test === undefined || repeat === undefined) return null;
       return async (quorums, attempt) => {
-        const run = signal.aborted || (attempt > 0 && nowMs() > endMs) ? null : await repeat(quorums, attempt);
+        // For a crash the comparison decides the answer, so it may use the whole time limit.
+        const isLate = attempt > 0 && !hasOnlyCrashes && nowMs() > endMs;
+        const run = signal.aborted || isLate ? null : await repeat(quorums, attempt);
         const [trial = null] = trialsOf([{ test, runs: run === null ? [] : [run] }]);
         if (quorums === 'candidate' && trial?.verdict === 'invalid') request.record(trial);
         return trial;
