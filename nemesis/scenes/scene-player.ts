@@ -224,7 +224,7 @@ export class ScenePlayer {
     const haveSent = await this.#untilSending(until ?? nodes, waitMs.election);
     if (until !== undefined) {
       const leads = await Promise.all(
-        others.map((node) => this.#quorums.frontNodes.includes(node) && stage.leads(node)),
+        others.map(async (node) => this.#quorums.frontNodes.includes(node) && stage.leads(node)),
       );
       return { ...outcomeOf(haveSent), isLed: leads.includes(true) };
     }

@@ -19,7 +19,11 @@ export type RunTarget = Pick<CertifyOptions, 'set' | 'image' | 'environment'> &
   }>;
 
 /** Plans a run with these quorums, safe or not. Starts nothing. @throws UsageError */
-export function planOf(target: RunTarget, quorums: QuorumSystem, more: RunRequest): PlannedTest {
+export function planOf(
+  target: RunTarget,
+  quorums: QuorumSystem,
+  more: RunRequest & Readonly<{ changeTo?: string }>,
+): PlannedTest {
   const [test] = planTests(target.tested, { ...more, ...requestOf(target, quorums) });
   invariant(test !== undefined, 'one run is planned');
   return test;
