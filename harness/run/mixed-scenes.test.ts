@@ -18,7 +18,10 @@ function counts(scenes: readonly PlayedScene[], setting: string, changeTo: strin
   const seen = scenes.flatMap((scene) => seenHandOver(scene, quorums) ?? []);
   const of = (side: string) => seen.filter(({ learner }) => learner === side);
   return Object.fromEntries(
-    ['from', 'to'].map((side) => [side, { all: of(side).length, split: of(side).filter((one) => one.isSplit).length }]),
+    ['from', 'to'].map((side) => [
+      side,
+      { all: of(side).length, split: of(side).filter((one) => one.pick === 'election').length },
+    ]),
   );
 }
 

@@ -5,7 +5,7 @@ import { without } from '../grudge.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 import { type HandOverPlot, handOverUnderLeader, handOverWithoutLeader } from './hand-over-plots.ts';
 import { LogDraft, type Nodes } from './log-draft.ts';
-import { type MixedSettings, type MixedSide, mixedQuorums, otherSide } from './mixed-settings.ts';
+import { asksEveryNode, type MixedSettings, type MixedSide, mixedQuorums, otherSide } from './mixed-settings.ts';
 import { type PlayedScene, type Scene, swappedScene } from './scene.ts';
 import type { SceneStage } from './scene-stage.ts';
 
@@ -105,12 +105,21 @@ export class MixedScenes {
     this.#followerWrites[seen[place].outcome === 'ok' ? 'acknowledged' : 'open'] += 1;
   }
 
-  /** If only the leader counts votes, the forms without it put nothing at stake, so most of them give way. */
+  /** If only the leader counts votes, the forms without it put nothing at stake, so most of them give way. Otherwise they get more. */
   #nextCard(side: MixedSide, hasLeader: boolean): Card {
     const card = this.#deckOf(side, hasLeader).deal();
+    if (!hasLeader || card.form === 'classic') return card;
     const { acknowledged, open } = this.#followerWrites;
-    const isIdle = hasLeader && ofFollowers.includes(card.form) && acknowledged === 0 && open >= idle.writesMin;
-    return isIdle && this.#rng.fraction() >= idle.keptShare ? { ...card, form: 'via' } : card;
+    const isOfFollower = ofFollowers.includes(card.form);
+    if (acknowledged === 0)
+      return isOfFollower && open >= idle.writesMin && this.#rng.fraction() >= idle.keptShare
+        ? { ...card, form: 'via' }
+        : card;
+    const isAlwaysAsked = asksEveryNode(this.#quorums[otherSide(side)]);
+    if (card.form === 'via') return { ...card, form: 'recovery' };
+    if (card.form === 'follower' && isAlwaysAsked) return { ...card, form: 'late' };
+    if (isOfFollower || this.#rng.fraction() < 1 / 2) return card;
+    return { ...card, form: isAlwaysAsked ? 'late' : 'recovery' };
   }
 
   #deckOf(side: MixedSide, hasLeader: boolean): Deck<Card> {

@@ -1,4 +1,5 @@
 import { nodeNames, overNodes, type QuorumSystem } from '#quorums';
+import { without } from '../grudge.ts';
 import { quorumsOn } from '../quorum/change-sets.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
 
@@ -18,4 +19,9 @@ export function mixedQuorums(
 
 export function otherSide(side: MixedSide): MixedSide {
   return side === 'from' ? 'to' : 'from';
+}
+
+/** Whether a phase 1 has to hear every node that serves clients, and so also the one that has acknowledged a write. Pure. */
+export function asksEveryNode(quorums: NamedQuorums): boolean {
+  return quorums.frontNodes.every((node) => !quorums.hold('leader-change', without(quorums.nodes, [node])));
 }

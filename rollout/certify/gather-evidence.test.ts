@@ -427,9 +427,9 @@ describe('a change of the fast quorum', () => {
   const mixing = (pick: Mixing['pick']): Mixing => ({ names, pick, quorums, test: mixed });
   const handOvers = (splits: number, back = 1) => ({
     handOvers: [
-      ...Array.from({ length: back }, () => ({ learner: 'from', isFast: true, isSplit: false }) as const),
-      { learner: 'to', isFast: false, isSplit: false } as const,
-      ...Array.from({ length: splits }, () => ({ learner: 'to', isFast: true, isSplit: true }) as const),
+      ...Array.from({ length: back }, () => ({ learner: 'from', isByFollower: false, pick: null }) as const),
+      { learner: 'to', isByFollower: false, pick: null } as const,
+      ...Array.from({ length: splits }, () => ({ learner: 'to', isByFollower: false, pick: 'election' }) as const),
     ],
   });
   const played = (pick: Mixing['pick'], outcome: Partial<TrialOutcome>) =>
@@ -450,6 +450,18 @@ describe('a change of the fast quorum', () => {
     });
     const { verdict, begun } = await played('stated', handOvers(0));
     expect([verdict, begun]).toEqual(['valid', expect.arrayContaining(['mixed 3'])]);
+  });
+
+  test('needs picks in a recovery too, if followers count votes', async () => {
+    const withRecoveries = (count: number) => ({
+      handOvers: [
+        ...handOvers(splitsWanted).handOvers,
+        { learner: 'to', isByFollower: true, pick: null } as const,
+        ...Array.from({ length: count }, () => ({ learner: 'to', isByFollower: true, pick: 'recovery' }) as const),
+      ],
+    });
+    expect((await played('unstated', withRecoveries(0))).reason).toContain('between split votes in a recovery');
+    expect((await played('unstated', withRecoveries(splitsWanted))).verdict).toBe('valid');
   });
 
   test('needs scenes in both directions', async () => {

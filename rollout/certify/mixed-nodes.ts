@@ -1,7 +1,16 @@
 /** What the scenes on nodes with today's and the new quorums have to show. */
 import { quorumsArgument } from '#definitions';
 import { counted, UsageError } from '#foundation';
-import { type HandOver, type MixedSide, mixedQuorums, mixedSettingsOf, type NamedQuorums, otherSide } from '#nemesis';
+import {
+  asksEveryNode,
+  type HandOver,
+  type MixedSide,
+  mixedQuorums,
+  mixedSettingsOf,
+  type NamedQuorums,
+  otherSide,
+  type SplitPick,
+} from '#nemesis';
 import { nodeNames, type QuorumSystem, safetySideBySide } from '#quorums';
 import { type FaultTest, scenesTest } from './fault-tests.ts';
 import { planOf, type RunTarget } from './run-target.ts';
@@ -20,6 +29,9 @@ export type Mixing = Readonly<{
 
 /** A leader that has lost the chosen value may still take it by chance, in up to two of three scenes. */
 export const splitsWanted = 12;
+
+/** `side`: the setting of the writer. */
+type CountedPicks = Readonly<{ side: MixedSide; pick: SplitPick; count: number }>;
 
 const sides = ['from', 'to'] as const;
 
@@ -59,7 +71,7 @@ export function mixingOf(
 
 /** Whether further scenes are wanted, also if the certificate could do without them. Pure. */
 export function wantsMixedScenes(mixing: Mixing, runs: readonly TrialOutcome[]): boolean {
-  return mixing.test !== null && (idleSide(runs) ?? thinSide(mixing, runs)) !== undefined;
+  return mixing.test !== null && (idleSide(runs) ?? thinPicks(mixing, runs)) !== undefined;
 }
 
 /** Why the scenes are too little evidence for the change, with the remedy; null: they are enough. Pure. */
@@ -70,9 +82,9 @@ export function missingMixedScenes(mixing: Mixing, runs: readonly TrialOutcome[]
     return mixing.pick === 'unstated'
       ? `${untested}; ${state}, or allow scenes on mixed nodes (${mixing.whyNot})`
       : null;
-  const thin = mixing.pick === 'unstated' ? thinSide(mixing, runs) : undefined;
+  const thin = mixing.pick === 'unstated' ? thinPicks(mixing, runs) : undefined;
   if (thin !== undefined)
-    return `${untested}: ${splitsText(mixing, runs, thin)}, and ${splitsWanted} are needed; give a longer --time-limit, or ${state}`;
+    return `${untested}: only ${picksText(mixing, thin)}, and ${splitsWanted} are needed; give a longer --time-limit, or ${state}`;
   const idle = idleSide(runs);
   return idle === undefined
     ? null
@@ -84,17 +96,17 @@ export function mixedScenesText(mixing: Mixing, runs: readonly TrialOutcome[]): 
   const ofPick =
     mixing.pick === 'stated' ? ' So the stated rule for picking a value was not tested across the change.' : '';
   if (mixing.test === null) return `No scenes were played on mixed nodes: ${mixing.whyNot}.${ofPick}`;
-  const [first, second] = sides.map((side) => handOvers(runs, side).length);
-  const splits = splitSides(mixing).map((side) => splitsText(mixing, runs, side));
+  const [first, second] = sides.map((side) => acknowledged(runs, side).length);
+  const splits = wantedPicks(mixing, runs).map((picks) => picksText(mixing, picks));
   return [
     `${counted(first ?? 0, 'scene')} handed a write from ${directionText(mixing, 'from')}, and ${second} the other way.`,
-    ...(splits.length === 0 ? [] : [`Of these, ${splits.join(', and ')}.`]),
+    ...(splits.length === 0 ? [] : [`${splits.join(', and ')}.`]),
   ].join(' ');
 }
 
-function splitsText({ names }: Mixing, runs: readonly TrialOutcome[], side: MixedSide): string {
-  const count = handOvers(runs, side).filter(({ isSplit }) => isSplit).length;
-  return `${count} made a node with the ${names[otherSide(side)]} quorums pick between split votes`;
+function picksText({ names }: Mixing, { side, pick, count }: CountedPicks): string {
+  const where = { election: '', recovery: ' in a recovery', late: ' before the writer knew of its choice' }[pick];
+  return `${counted(count, 'scene')} made a node with the ${names[otherSide(side)]} quorums pick between split votes${where}`;
 }
 
 function directionText({ names }: Mixing, side: MixedSide): string {
@@ -102,13 +114,31 @@ function directionText({ names }: Mixing, side: MixedSide): string {
 }
 
 function idleSide(runs: readonly TrialOutcome[]): MixedSide | undefined {
-  return sides.find((side) => handOvers(runs, side).length === 0);
+  return sides.find((side) => acknowledged(runs, side).length === 0);
 }
 
-function thinSide(mixing: Mixing, runs: readonly TrialOutcome[]): MixedSide | undefined {
-  return splitSides(mixing).find(
-    (side) => handOvers(runs, side).filter(({ isSplit }) => isSplit).length < splitsWanted,
-  );
+function thinPicks(mixing: Mixing, runs: readonly TrialOutcome[]): CountedPicks | undefined {
+  return wantedPicks(mixing, runs).find(({ count }) => count < splitsWanted);
+}
+
+/**
+ * If followers count votes, a leader may also pick without an election, and with other code. If it has to ask every node, the writer may
+ * tell it the choice, unless the votes come late.
+ */
+function wantedPicks(mixing: Mixing, runs: readonly TrialOutcome[]): readonly CountedPicks[] {
+  if (mixing.test === null) return [];
+  const countsVotes = sides.some((side) => handOvers(runs, side).some(({ isByFollower }) => isByFollower));
+  return splitSides(mixing).flatMap((side) => {
+    const ofFollowers: readonly SplitPick[] = asksEveryNode(mixing.quorums[otherSide(side)])
+      ? ['recovery', 'late']
+      : ['recovery'];
+    const picks: readonly SplitPick[] = ['election', ...(countsVotes ? ofFollowers : [])];
+    return picks.map((pick) => ({
+      side,
+      pick,
+      count: handOvers(runs, side).filter((one) => one.pick === pick).length,
+    }));
+  });
 }
 
 /** The settings whose fast quorums can do without a node that a phase 1 of the other setting counts, if the rule for the pick matters. */
@@ -126,4 +156,8 @@ function splitSides(mixing: Mixing): readonly MixedSide[] {
 
 function handOvers(runs: readonly TrialOutcome[], side: MixedSide): readonly HandOver[] {
   return runs.flatMap((run) => run.handOvers ?? []).filter(({ learner }) => learner === side);
+}
+
+function acknowledged(runs: readonly TrialOutcome[], side: MixedSide): readonly HandOver[] {
+  return handOvers(runs, side).filter(({ pick }) => pick !== 'late');
 }

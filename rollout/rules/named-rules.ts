@@ -84,9 +84,9 @@ function ofScene({ scene: played, isReduced, quorums }: FailedRun): readonly Men
 }
 
 function ofHandOver({ scene, handOver }: FailedRun): readonly Mention[] {
-  if (scene?.quorums === undefined || handOver?.isSplit !== true) return [];
+  if (scene?.quorums === undefined || !handOver?.pick) return [];
   const [learner, leader] = [scene.quorums[handOver.learner], scene.quorums[otherSide(handOver.learner)]];
-  const cause = `a write that was acknowledged with ${learner} got lost under ${leader}`;
+  const cause = `a write that was ${handOver.pick === 'late' ? 'chosen' : 'acknowledged'} with ${learner} got lost under ${leader}`;
   const reason = `If a leader picks by a threshold, write "picks: threshold" in "quorumModel", and certify says how to change safely.`;
   return [{ id: 'fast-pick', strength: 'misconduct', reason, cause }];
 }
