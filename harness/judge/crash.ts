@@ -142,6 +142,12 @@ export function crashKey(
   return { words: words.slice(0, wordsMax).join(' '), functions };
 }
 
+/** The line of the source at which it happened, such as `kv.c:250`. Only runs of the same build have equal ones. Null: it is unknown. */
+export function sourceLineOf(crash: Crash): string | null {
+  const { file, line } = blamedFrames(crash)[0] ?? {};
+  return file === undefined || line === undefined ? null : `${file}:${line}`;
+}
+
 /** The names of the innermost functions, without the numbers of closures. Null: they point to no place. */
 export function framesKey(frames: readonly StackFrame[]): string | null {
   const names = frames.slice(0, namingFrames).map(stableName);

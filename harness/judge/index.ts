@@ -8,6 +8,7 @@
 
 export { hasCheckPassed } from './check-output.ts';
 export { connectionFailureIn, crashLineOf, sureCrashLineOf } from './command-crash.ts';
+export { sourceLineOf } from './crash.ts';
 export type { RunOutcome } from './exit-status.ts';
 export { exitStatus, strongestOutcome } from './exit-status.ts';
 export { faultWindows, nemesisEvent } from './fault-windows.ts';

@@ -74,6 +74,9 @@ function withClearance(blame: Blame, trial: Trial, runsOfToday: readonly Trial[]
   if (trial.hasOnlyCrashes !== true) return stillCounts('because only a crash is no objection to a change');
   if (trial.violations?.some(({ place = null }) => place === null) === true)
     return stillCounts('because crashes without a stack or a message cannot be told apart');
+  // One function may have two bugs, and all runs have the same build.
+  const newLine = trial.crashLines?.find((line) => !runsOfToday.some((run) => run.crashLines?.includes(line)));
+  if (newLine !== undefined) return unknownBlame(`today's quorums crash in the same function, but not at ${newLine}`);
   return { ...blame, isCleared: true };
 }
 

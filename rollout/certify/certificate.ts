@@ -35,6 +35,8 @@ export type Trial = Readonly<{
   violations?: readonly Violation[];
   /** Whether each violation is the end of a node, or the report of a runtime or a sanitizer in its log (default: false). */
   hasOnlyCrashes?: boolean;
+  /** The lines of the source at which those crashes happened, as far as their stacks tell (default: none). */
+  crashLines?: readonly string[];
   /** The number of operations that succeeded in a run with violations. */
   operations?: number;
   /** The status with which a node has ended by itself, and without a stack trace. Absent: none has. */

@@ -146,6 +146,7 @@ export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
       ...(operations !== undefined && { operations }),
       ...(run.exitStatus !== undefined && { exitStatus: run.exitStatus }),
       ...(run.hasOnlyCrashes === true && { hasOnlyCrashes: true }),
+      ...(run.crashLines !== undefined && { crashLines: run.crashLines }),
     })),
   );
 }

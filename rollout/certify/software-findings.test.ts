@@ -90,6 +90,15 @@ test.each<[string, Nodes]>([
   expect((await certified({ today: [panic], ...nodes })).answer).toBe(green);
 });
 
+test.each([
+  ['kv.c:250', 'valid'],
+  ['kv.c:275', 'invalid'],
+])("beside a crash of today's quorums at kv.c:250, one in the same function at %s is %s", async (line, verdict) => {
+  const at = (place: string): Trial => ({ ...segfault, crashLines: [place] });
+  const { answer } = await certified({ kills: [at(line)], today: [at('kv.c:250')] });
+  expect(answer === green).toBe(verdict === 'valid');
+});
+
 test.each<[string, Nodes, RegExp]>([
   ['every run of its test crashes', { kills: always(panic) }, /no run of kills has passed, because of a crash/],
   ['its run has a complaint too', { kills: [{ ...panic, complaint: 'a check threw' }] }, /a check threw/],

@@ -1,5 +1,6 @@
 import { type ClaimFacts, type ContestedPicks, firstViolation } from '#definitions';
 import type { Violation } from '#harness/failure';
+import { sourceLineOf } from '#harness/judge';
 import { planWithRoles } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { type CommandResult, verdictOfResult } from '#harness/subcommand';
@@ -82,7 +83,7 @@ function failureOf({
  * Empty: the run has no violation, or one that is no crash. An alarm or an assertion of the user may tell of wrong data that no client has
  * read yet. A stall may come from the quorums, and all stalls look alike. Pure.
  */
-export function crashesOf(results: RunResults): Pick<Trial, 'hasOnlyCrashes' | 'complaint'> {
+export function crashesOf(results: RunResults): Pick<Trial, 'hasOnlyCrashes' | 'crashLines' | 'complaint'> {
   const { symptoms: violations = [], facts } = results;
   const hasOnlyCrashes =
     violations.length > 0 &&
@@ -95,7 +96,9 @@ export function crashesOf(results: RunResults): Pick<Trial, 'hasOnlyCrashes' | '
     facts.verdicts[0]?.verdict.kind === 'valid'
       ? evidenceOfRun({ judgement, violations, ops: [] }).complaint
       : 'the history of a run with a crash got no verdict';
-  return { hasOnlyCrashes, ...(complaint !== null && { complaint }) };
+  const crashes = [...facts.unexpectedExits.flatMap(({ crash }) => crash ?? []), ...(facts.loggedCrashes ?? [])];
+  const crashLines = [...new Set(crashes.flatMap((crash) => sourceLineOf(crash) ?? []))];
+  return { hasOnlyCrashes, ...(crashLines.length > 0 && { crashLines }), ...(complaint !== null && { complaint }) };
 }
 
 /** The heal of a change undoes it. A crash there speaks against the rollback. Wrong data may have an earlier cause. Pure. */
