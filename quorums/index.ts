@@ -94,7 +94,7 @@ export type {
 export { systemJson } from './systems/system-json.ts';
 export { systemText } from './systems/system-text.ts';
 export { parseZoneList, type Zone } from './zones.ts';
-export { type MovedServer, movedServers } from './zookeeper/moved-servers.ts';
+export { type MovedServer, movedServers, reusedAddresses } from './zookeeper/moved-servers.ts';
 export { looksLikeZooCfg, parseZooCfg, type ZooCfg } from './zookeeper/parse-zoo-cfg.ts';
 export { type ReconfigRequest, reconfigRequest } from './zookeeper/reconfig-request.ts';
 export { serverId, type ZooKeeperSetting, zooKeeperSetting } from './zookeeper/zookeeper-setting.ts';

@@ -222,10 +222,26 @@ describe('quorum check --today', () => {
     ['5/2/3', '5/3/3', 1, /^UNSAFE: N=5 L=2 R=3/],
     [servers('a', 'b', 'c'), servers('0.0.0.0', 'b', 'c'), 0, /^SAFE: /],
     [servers('a', 'b', 'd'), servers('a', 'b', 'c'), 2, /^UNDECIDED: server.3 now names another host, .*from c to d/s],
+    [
+      servers('a', 'b', 'c', 'c'),
+      servers('a', 'b', 'c'),
+      2,
+      /^UNDECIDED: server.4 and server.3 cannot both run at c:2888/,
+    ],
     [servers('a', 'b', 'd', 'e', 'f'), servers('a', 'b', 'c'), 1, /^UNSAFE: .*Also, server.3 now names/s],
   ])('%s from %s exits with %i', async (next, today, status, words) => {
     const ended = await quorum('check', next, '--today', today);
     expect([ended.status, ended.stdout]).toEqual([status, expect.stringMatching(words)]);
+  });
+
+  test('prints no reconfig that ZooKeeper would refuse', async () => {
+    const today = written(
+      'live.cfg',
+      `reconfigEnabled=true\n${[1, 2, 3].map((id) => `server.${id}=h${id}:2888:3888;2181\n`).join('')}`,
+    );
+    const same = await quorum('check', today, '--today', today);
+    expect([same.status, same.stdout]).toEqual([0, expect.not.stringContaining('zkCli.sh')]);
+    expect((await quorum('check', '3/3/2', '--today', today)).status).toBe(254);
   });
 
   test('follows the rule that a definition states', async () => {

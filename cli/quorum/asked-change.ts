@@ -1,7 +1,7 @@
 import type { QuorumModel, QuorumSystem } from '#quorums';
 import type { ChangeAnswer } from '#quorums/report';
 import type { Change } from '#rollout';
-import { type AskedModel, withImpliedSystem } from './asked-model.ts';
+import { type AskedModel, refuseUnsettable, withImpliedSystem } from './asked-model.ts';
 
 /** The two ends of a change, and the new one as the user named it. */
 type Ends = Readonly<{ today: QuorumSystem; candidate: QuorumSystem; file: string | undefined }>;
@@ -21,6 +21,8 @@ export async function askedChange(
   const method = system === undefined ? 'unknown' : await (await import('#systems')).systemNamed(system).changeMethod();
   const words = stepWords(system, [file, given.today]);
   const calculated = changeOf(today, candidate, { method, isTodayAssumed: false, model, words });
+  // Its request would be refused.
+  if (calculated.method === 'reconfig') refuseUnsettable(candidate, model, { system: system ?? 'zookeeper' });
   const change = withChangedHosts(calculated, [file, given.today]);
   if (method === 'log') return { change, answer: null };
   const room =

@@ -14,6 +14,7 @@ test.each([
   ['12345', '123', 'remove n5; remove n4'],
   ['123', '124', 'remove n3; learn n4; promote n4'],
   ['123', '145', 'remove n3; learn n4; promote n4; remove n2; learn n5; promote n5'],
+  ['12345', '12367', 'remove n5; remove n4; learn n6; promote n6; learn n7; promote n7'],
   ['1', '2', 'learn n2; promote n2; remove n1'],
   ['123', '123', ''],
 ])('the members %s become %s through learners', (today, candidate, expected) => {

@@ -50,7 +50,7 @@ export function procedureSteps(
 /** With fewer members, the rest would be a single node or none. */
 const removesFirstFrom = 3;
 
-/** A cluster may refuse a new member while an old one is down, so each replaced member leaves before its successor joins. */
+/** A cluster may refuse a new member while an old one is down, so as many members as may be down leave before any joins. */
 function learnerSteps(
   first: readonly string[],
   joining: readonly string[],
@@ -68,11 +68,13 @@ function learnerSteps(
     return [learn, { kind: 'promote', node, after: majorityOf(members) }];
   };
   const left = leaving.toReversed();
+  const downMax = joining.length === 0 ? 0 : Math.floor((first.length - 1) / 2);
+  const early = left.splice(0, downMax).flatMap((node) => remove(node, true));
   const growing = joining.flatMap((node) => [
-    ...(members.length >= removesFirstFrom ? remove(left.shift(), true) : []),
+    ...(members.length >= Math.max(first.length, removesFirstFrom) ? remove(left.shift(), true) : []),
     ...add(node),
   ]);
-  return [...growing, ...left.flatMap((node) => remove(node, false))];
+  return [...early, ...growing, ...left.flatMap((node) => remove(node, false))];
 }
 
 /**

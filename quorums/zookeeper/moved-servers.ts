@@ -24,3 +24,15 @@ function hostsOf(address: string): readonly string[] {
     .map((peer) => /^(?:\[[^\]]*\]|[^:]*)/.exec(peer)?.[0] ?? '')
     .filter((host) => !/^(?:0\.0\.0\.0|\[[0:]+\]|)$/.test(host));
 }
+
+/** The new numbers of `candidate` whose address is that of another server in `today`. Both would have to run there during the change. */
+export function reusedAddresses(today: ZooCfg['entries'], candidate: ZooCfg['entries']): readonly MovedServer[] {
+  const placeOf = (address: string): string =>
+    hostsOf(address).length === 0 ? '' : (/^.*?:\d+(?=:\d)/.exec(address)?.[0] ?? '');
+  const servers = [...today].filter(([key]) => key.startsWith('server.'));
+  return [...candidate].flatMap(([key, address]) => {
+    const to = key.startsWith('server.') && !today.has(key) ? placeOf(address) : '';
+    const [from] = servers.find(([, old]) => to !== '' && placeOf(old) === to) ?? [];
+    return from === undefined ? [] : { key, from, to };
+  });
+}

@@ -57,6 +57,8 @@ export type Change = Readonly<{
   missedPick: SideBySide['missedPick'];
   /** The servers whose numbers name other hosts afterwards. Absent: the hosts are unknown. */
   movedServers?: readonly MovedServer[];
+  /** The new servers (`key`) that have the address (`to`) of an old one (`from`). Absent: no `zoo.cfg` names the addresses. */
+  reusedAddresses?: readonly MovedServer[];
   /** A setting that may run beside both. Null: none is needed, or none was found. */
   passThrough: NamedSetting | null;
   /** The runbook. Its last step has the new quorums. Empty: no safe way was found, or a procedure has nothing to do. */

@@ -15,7 +15,8 @@ export function procedureRunbook(
   { today, candidate }: Readonly<Record<'today' | 'candidate', QuorumSystem>>,
   words: StepWords,
 ): Runbook {
-  const steps = procedureSteps(procedure, today, candidate);
+  const isSame = quorumsArgument(today) === quorumsArgument(candidate);
+  const steps = isSame ? [] : procedureSteps(procedure, today, candidate);
   const isZooKeeper =
     procedure === 'reconfig' &&
     words.kind === 'zoo.cfg' &&

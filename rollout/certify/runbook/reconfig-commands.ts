@@ -75,7 +75,7 @@ function notesOf({ today, candidate }: ZooWords, quorums: QuorumSystem): readonl
   return [
     'Never edit the dynamic file of a running server, because ZooKeeper writes it.',
     candidate?.allowsReconfig === false &&
-      'The new file does not allow "reconfig". Keep that on until the last step is done.',
+      'The new file does not allow "reconfig", which needs reconfigEnabled=true, and standaloneEnabled=false for a single server. Keep that on until the last step is done.',
     moved.length > 0 && `These steps keep today's address of ${withAnd(moved)}. Give a new machine a new number.`,
     nodeNames(quorums).length - observers.length === 1 &&
       today?.mayStandAlone === true &&

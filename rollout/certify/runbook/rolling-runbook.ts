@@ -79,7 +79,7 @@ function zooNotes(stations: readonly Station[], words: Extract<StepWords, { kind
     unknown.size > 0 &&
       `The files are for all servers. Replace ${withAnd([...unknown])} in them with the host that the others dial, which is never 0.0.0.0.`,
     words.candidate?.allowsReconfig === true &&
-      'Today\'s file does not allow "reconfig", so leave reconfigEnabled off until the last step is done. Or turn it on first, with today\'s servers, and ask again with that file.',
+      'Today\'s file does not allow "reconfig", so leave reconfigEnabled off until the last step is done. Or turn it on first, with standaloneEnabled=false for a single server, and ask again with that file.',
   ].filter((note) => note !== false);
 }
 
