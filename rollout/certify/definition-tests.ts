@@ -175,7 +175,8 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     ? mixingOf(mixedTarget, request, whyNoChange === null ? whyNoScenes : 'the change was not performed')
     : undefined;
   if (playsScenes && mixing?.test) tests.push(mixing.test);
-  const rules = { hasClaims, setting, mixing };
+  const whyNoProcedure = isChange && isProcedure(method) ? (whyNoChange ?? undefined) : undefined;
+  const rules = { hasClaims, setting, mixing, whyNoProcedure };
   await using hunts = runs.hunts;
   const compared = nothingCompared();
   const blamed = ({ tests: all, paths }: Pick<Evidence, 'tests' | 'paths'>): Promise<Tested['trials']> => {

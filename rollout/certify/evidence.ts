@@ -21,7 +21,13 @@ export type Evidence = Readonly<{
 }>;
 
 /** Claims have to show the contested picks of the setting. `mixing` absent: no nodes with two settings run side by side. */
-export type EvidenceRules = Readonly<{ hasClaims: boolean; setting: RuleSetting; mixing?: Mixing | undefined }>;
+export type EvidenceRules = Readonly<{
+  hasClaims: boolean;
+  setting: RuleSetting;
+  mixing?: Mixing | undefined;
+  /** Why the steps of a procedure cannot be performed, with the remedy. Absent: they can, or the change has no procedure. */
+  whyNoProcedure?: string | undefined;
+}>;
 
 /**
  * The violation that convicts a negative control; null: none. If the nodes ignore a smaller phase-2 quorum, too few votes only seem to
@@ -87,6 +93,10 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
         ),
       ),
     required('scenes', unlessCutShort(ofScenes)),
+    // The calculation takes a procedure on trust, so only its test speaks for the change.
+    ...(rules.whyNoProcedure === undefined
+      ? []
+      : [required('the procedure', `the steps of the change were not performed: ${rules.whyNoProcedure}`)]),
     required('mixed scenes', unlessCutShort(ofMixed)),
     required('picks', unlessCutShort(ofPicks)),
     required('paths', unlessCutShort(`there was no time to measure whether the nodes use these quorums; ${moreTime}`)),

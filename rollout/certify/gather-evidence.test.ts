@@ -50,6 +50,7 @@ type Nodes = Readonly<{
   model?: QuorumModel;
   beside?: Partial<TrialOutcome>;
   mixing?: Mixing;
+  whyNoProcedure?: string;
 }>;
 
 async function certified({
@@ -69,13 +70,14 @@ async function certified({
   beside,
   model,
   mixing,
+  whyNoProcedure,
 }: Nodes) {
   let [runs, measurements] = [0, 0];
   const tests = [
     ...faultTests(sizes(setting), new Set(['persistence', 'leader']), { hasClaims, playsScenes }),
     ...(playsScenes && mixing?.test ? [mixing.test] : []),
   ];
-  const rules = { hasClaims, setting: ruleSetting(setting, true), mixing };
+  const rules = { hasClaims, setting: ruleSetting(setting, true), mixing, whyNoProcedure };
   const begun: string[] = [];
   const told: string[] = [];
   const evidence = await gatherEvidence({
@@ -419,6 +421,13 @@ test('without a leader and without scenes, no test is named after a moment that 
   expect(faults.filter((fault) => /tight|contested|promised/.test(fault))).toEqual(['quorum:tight-classic']);
 });
 
+test('a procedure that cannot be performed gets no certificate', async () => {
+  expect(await certified({ whyNoProcedure: 'the nodes keep no data' })).toMatchObject({
+    verdict: 'unknown',
+    reason: 'the steps of the change were not performed: the nodes keep no data',
+  });
+});
+
 describe('a change of the fast quorum', () => {
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
   const quorums = mixedQuorums(nodes, { from: sizes('5/3/3/5'), to: sizes('5/3/3/4'), members: nodes });
@@ -462,6 +471,13 @@ describe('a change of the fast quorum', () => {
     });
     expect((await played('unstated', withRecoveries(0))).reason).toContain('between split votes in a recovery');
     expect((await played('unstated', withRecoveries(splitsWanted))).verdict).toBe('valid');
+  });
+
+  test('gets no certificate for an unstated rule if no scene can split the votes', async () => {
+    const whole = mixedQuorums(nodes, { from: sizes('5/3/3/5'), to: sizes('5/3/3'), members: nodes });
+    const unsplit: Mixing = { names, pick: 'unstated', quorums: whole, test: mixed };
+    const { reason } = await certified({ playsScenes: true, mixing: unsplit, candidate: () => handOvers(0) });
+    expect(reason).toContain('no scene can split the votes');
   });
 
   test('needs scenes in both directions', async () => {

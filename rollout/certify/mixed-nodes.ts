@@ -82,6 +82,8 @@ export function missingMixedScenes(mixing: Mixing, runs: readonly TrialOutcome[]
     return mixing.pick === 'unstated'
       ? `${untested}; ${state}, or allow scenes on mixed nodes (${mixing.whyNot})`
       : null;
+  if (mixing.pick === 'unstated' && splitSides(mixing).length === 0)
+    return `${untested}, because no scene can split the votes of these quorums; ${state}`;
   const thin = mixing.pick === 'unstated' ? thinPicks(mixing, runs) : undefined;
   if (thin !== undefined)
     return `${untested}: only ${picksText(mixing, thin)}, and ${splitsWanted} are needed; give a longer --time-limit, or ${state}`;
