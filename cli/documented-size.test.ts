@@ -2,12 +2,16 @@ import { expect, test } from 'vitest';
 import { manual } from './testing/documented-definitions.ts';
 
 const isForUsers = (page: string): boolean => /^(?:README\.md|docs\/(?:reference\/)?[^/]+)$/.test(page);
+const isForContributors = (page: string): boolean => page.startsWith('docs/contributing/');
 
-test('the pages for users have at most 76,000 words', () => {
-  const pages = [...manual].filter(([page]) => isForUsers(page));
+test.each([
+  { readers: 'users', isTheirs: isForUsers, pagesMin: 31, wordsMax: 76_000 },
+  { readers: 'contributors', isTheirs: isForContributors, pagesMin: 15, wordsMax: 40_000 },
+])('the pages for $readers have at most $wordsMax words', ({ isTheirs, pagesMin, wordsMax }) => {
+  const pages = [...manual].filter(([page]) => isTheirs(page));
   const words = pages.flatMap(([, content]) => content.match(/\S+/g) ?? []);
-  expect(pages.length).toBeGreaterThan(30);
-  expect(words.length, 'CONTRIBUTING.md says where a rule belongs, if not in a guide').toBeLessThanOrEqual(76_000);
+  expect(pages.length).toBeGreaterThanOrEqual(pagesMin);
+  expect(words.length, 'CONTRIBUTING.md says where a rule belongs, if not on a page').toBeLessThanOrEqual(wordsMax);
 });
 
 test('the glossary has at most 45 words', () => {
