@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { manual } from './testing/documented-definitions.ts';
-import { documentedSteps } from './testing/documented-steps.ts';
+import { codeBlocks, documentedSteps } from './testing/documented-steps.ts';
 
 /** The only other page directly in `docs` is the index. */
 const isGuide = (page: string): boolean => /^docs\/(?!README\.md)[^/]+$/.test(page);
@@ -28,4 +28,13 @@ test('in a guide, each block of Ballotproof commands is followed by its output',
   expect(unexcused, 'put a "text" block directly after the commands').toEqual([]);
   const unused = exceptions.filter((exception) => !bare.some((block) => excuses(exception, block)));
   expect(unused, 'remove these exceptions').toEqual([]);
+});
+
+test('no block of commands in the README is exempt from its test', () => {
+  const readme = manual.get('README.md') ?? '';
+  const shown = codeBlocks(readme).filter(({ language }) => !['text', 'yaml'].includes(language));
+  const tested = documentedSteps('README.md', readme).flatMap((step) =>
+    step.kind === 'script' && !step.isNotRun && !step.isVarying ? step.place : [],
+  );
+  expect(tested).toEqual(shown.map(({ line }) => `README.md:${line}`));
 });

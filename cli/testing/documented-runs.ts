@@ -7,6 +7,7 @@ import { findCompose } from '../../harness/environments/compose/index.ts';
 import { imageId } from '../../harness/environments/docker/build-image.ts';
 import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
 import { baseImages } from '../../harness/environments/docker/node-image.ts';
+import { makeFreshCheckout } from './documented-checkout.ts';
 import { makeExampleProject, manual } from './documented-definitions.ts';
 import type { Printout } from './documented-renewal.ts';
 import { expectSample, renewal, renewSamples } from './documented-samples.ts';
@@ -41,7 +42,10 @@ export function documentedRuns(
     const content = manual.get(page) ?? '';
     const steps = stepsToRun(page, renewal === 'all' ? content.replaceAll('<!-- not run:', '<!--') : content);
     context.expect(steps, 'the page has commands to run').not.toEqual([]);
-    const { printouts } = await expectSteps(steps, context, { isRepeated: repeatedPages.includes(page) });
+    const { printouts } = await expectSteps(steps, context, {
+      isRepeated: repeatedPages.includes(page),
+      isLiteral: page === 'README.md',
+    });
     renewSamples(
       page,
       printouts.filter(({ script }) => !script.isNotRun),
@@ -52,28 +56,31 @@ export function documentedRuns(
     context.skip(lacks('docker') && environment === 'docker', 'docker');
     const options = '--nodes 3 --nemesis kill --time-limit 8 --nemesis-interval 4 --seed 7';
     const command = `npx ballotproof run register --environment ${environment} ${options}`;
-    await expectRun({ command, status: 0 }, newTerminal(context), true);
+    await expectRun({ command, status: 0 }, newTerminal(context, false), true);
   });
 }
 
 /** The shell of a reader. `home` stands for `~`, and `exports` has the `export` commands so far. */
-type Terminal = { cwd: string; exports: string } & Readonly<{ home: string; context: TestContext }>;
+type Terminal = { cwd: string; exports: string } & Readonly<{ home: string; isLiteral: boolean; context: TestContext }>;
 
 /**
  * Takes the steps in a fresh copy of `examples/systems`. A wrong exit status ends the test; each wrong sample output is reported. If the machine
  * cannot run a script, the test takes the other steps and then counts as skipped. Returns the last directory, and all that was printed.
+ *
+ * With `isLiteral`, it begins in the root of a fresh checkout instead, saves no file, and changes no command.
  */
 export async function expectSteps(
   steps: readonly Step[],
   context: TestContext,
-  { isRepeated = false }: Readonly<{ isRepeated?: boolean }> = {},
+  { isRepeated = false, isLiteral = false }: Readonly<{ isRepeated?: boolean; isLiteral?: boolean }> = {},
 ): Promise<Readonly<{ cwd: string; printed: string; printouts: readonly Printout[] }>> {
-  const terminal = newTerminal(context);
+  const terminal = newTerminal(context, isLiteral);
   const printouts: Printout[] = [];
   let skipped: string | null = null;
   let missing: string | null = null;
   for (const step of steps) {
     if (step.kind === 'file') {
+      if (isLiteral) continue;
       const path = resolve(terminal.cwd, step.name.replace(/^~/, terminal.home));
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, withOwnProjectName(step.text));
@@ -89,13 +96,18 @@ export async function expectSteps(
   return { cwd: terminal.cwd, printed: printouts.map(({ printed }) => printed).join(''), printouts };
 }
 
-function newTerminal(context: TestContext): Terminal {
+function newTerminal(context: TestContext, isLiteral: boolean): Terminal {
   const home = mkdtempSync(join(tmpdir(), 'ballotproof-manual-'));
   context.onTestFinished(() => rmSync(home, { recursive: true, force: true }));
   const cwd = join(home, 'project');
+  if (isLiteral) {
+    makeFreshCheckout(cwd);
+    // npx leaves a link to each checkout in its cache.
+    return { cwd, exports: `export npm_config_cache=${home}/.npm\n`, home, isLiteral, context };
+  }
   makeExampleProject(cwd);
   for (const name of ['examples', 'testdata']) symlinkSync(join(root, name), join(cwd, name));
-  return { cwd, exports: '', home, context };
+  return { cwd, exports: '', home, isLiteral, context };
 }
 
 /** A need of the script that this machine lacks; null: it can run the script. */
@@ -107,6 +119,7 @@ function missingFor(script: Script): string | null {
     ...(text.match(/(?<=--system )(?:etcd|redis|zookeeper|nats)\b|^cc\b/gm) ?? []),
     ...(/python3|--system \S*\//.test(text) ? ['python3'] : []),
     ...(text.includes('payouts.yaml') ? ['postgresql', 'simulator'] : []),
+    ...(text.includes('short-night.yaml') ? ['python3', 'simulator'] : []),
     ...(isSimulated && text.includes('--system') ? ['simulator'] : []),
     ...(!isSimulated && text.includes('+power') ? ['disks', 'tracing'] : []),
   ];
@@ -119,7 +132,7 @@ async function expectScript(script: Script, terminal: Terminal, isRepeated: bool
     const command = withOwnProjectName(shown).replaceAll(' ~', ` ${terminal.home}`);
     if (script.definition !== null && command.startsWith('npx ballotproof run ')) {
       const repeatsExactly = command.includes('--environment sim') && command.includes('--seed ');
-      const run = repeatsExactly || renewal !== null ? command : `${command} ${shorter}`;
+      const run = terminal.isLiteral || repeatsExactly || renewal !== null ? command : `${command} ${shorter}`;
       printed += await expectRun({ command: run, status }, terminal, isRepeated);
     } else if (command.startsWith('cd ')) changeDirectory(command.slice('cd '.length), terminal);
     else if (command.startsWith('export ')) terminal.exports += `${command}\n`;
@@ -133,9 +146,9 @@ async function expectScript(script: Script, terminal: Terminal, isRepeated: bool
   return printout;
 }
 
-/** The project stands for `examples/systems` already, and no test may write into the checkout. */
+/** The example project stands for `examples/systems` already, and no test may write into the checkout. */
 function changeDirectory(path: string, terminal: Terminal): void {
-  if (!/^examples\/systems\/?$/.test(path)) terminal.cwd = resolve(terminal.cwd, path);
+  if (terminal.isLiteral || !/^examples\/systems\/?$/.test(path)) terminal.cwd = resolve(terminal.cwd, path);
   terminal.context.expect(existsSync(terminal.cwd), `cd ${path}`).toBe(true);
 }
 
@@ -149,11 +162,8 @@ function withOwnProjectName(text: string): string {
  * tests beside it, `shrink` needs more time than a page gives it.
  */
 async function adapted(command: string, terminal: Terminal): Promise<string> {
+  if (terminal.isLiteral) return command;
   if (command.startsWith('docker compose ')) return withInstalledCompose(command, terminal);
-  if (command === 'npm start') {
-    const options = `--environment sim --time-limit 30 --rate 20 --seed 1 --store ${terminal.cwd}/store`;
-    return `npm start --prefix ${root} -- ${options}`;
-  }
   return command
     .replace(/^npm run /, `npm --prefix ${root} run `)
     .replace(/^(npm install .*) \.$/, `$1 ${root}`)
