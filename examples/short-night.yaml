@@ -1,4 +1,4 @@
 # A short nightly run of a store with a bug. Start it in the root of the checkout.
 time-limit: 1m
 tests:
-  - run register --system examples/systems/cached-kv.yaml --environment sim --nemesis partition --nemesis-interval 2 --time-limit 8 --rate 20
+  - run register --system examples/systems/cached-kv.yaml --environment sim --nemesis partition:isolate@n1 --nemesis-interval 4 --time-limit 12 --rate 20
