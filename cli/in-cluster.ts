@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { OperatingError } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { type ClusterAccess, runInCluster } from '#harness/remote';
-import type { RunResults } from '#harness/report';
-import { readJson, runFiles } from '#harness/run';
+import { hasResults, resultsAsWritten } from '#harness/report';
+import { runFiles } from '#harness/run';
 import { type CommandMessage, sendResult } from '#harness/subcommand';
 import type { System } from '#interfaces';
 import { imagesOfFindings } from './findings.ts';
@@ -37,10 +37,11 @@ export async function inCluster(
     const failure = ['run', 'hunt', 'replay'].includes(parts.command.name()) ? failures.find(existsSync) : undefined;
     if (failure !== undefined) {
       say(`${sentence}\nINVALID: a run had failed before that: ${failure}`);
-      await sendResult({
-        kind: 'run',
-        results: { ...(readJson(runFiles(failure).results) as RunResults), directory: failure },
-      });
+      await sendResult(
+        hasResults(runFiles(failure))
+          ? { kind: 'run', results: { ...resultsAsWritten(runFiles(failure)), directory: failure } }
+          : { kind: 'empty-hunt', verdict: 'invalid', sentence },
+      );
       return exitStatus.invalid;
     }
     say(`UNKNOWN: ${sentence}`);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { shellQuoted, unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import type { RunResults } from '../harness/report/write-report.ts';
+import type { RunResults } from '#harness/report';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const store = join(import.meta.dirname, 'testing/small-store.mjs');

@@ -3,8 +3,8 @@ import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import type { RunResults } from '#harness/report';
 import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
-import type { RunResults } from '../harness/report/write-report.ts';
 import { expectOneScreen } from './testing/screen-limits.ts';
 
 const bin = join(import.meta.dirname, '../bin/ballotproof.mjs');

@@ -2,10 +2,10 @@ import { realpathSync } from 'node:fs';
 import type { DefinedRunPlan } from '#definitions';
 import { orElse, UsageError } from '#foundation';
 import { knownBugs } from '#harness/failure';
-import type { Judgement } from '#harness/judge';
 import { failedAssertions, type RepeatableRun } from '#harness/lab';
+import { partialResults } from '#harness/report';
 import type { ChangedSystem } from '#harness/retest';
-import { type RunFiles, readJson, refuseOtherArchitecture, runFiles } from '#harness/run';
+import { type RunFiles, refuseOtherArchitecture, runFiles } from '#harness/run';
 import { isSupervised } from '#harness/runner';
 import { plannedSystem, storedSource } from './load-definition.ts';
 import { readRun } from './read-run.ts';
@@ -55,7 +55,7 @@ export async function retestedSystems(
 }
 
 function storedFailure(files: RunFiles): StoredFailure {
-  const { alarms = [], verdicts = [] } = (readJson(files.results) as Partial<Judgement> | undefined)?.facts ?? {};
+  const { alarms = [], verdicts = [] } = partialResults(files).facts ?? {};
   return {
     alarms,
     assertions: failedAssertions(files),

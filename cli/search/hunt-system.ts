@@ -13,8 +13,8 @@ import {
 import { exitStatus } from '#harness/judge';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
 import { huntOnWorkers, ownersHunt } from '#harness/remote';
-import type { RunResults } from '#harness/report';
-import { readJson, runFiles } from '#harness/run';
+import { hasResults, resultsAsWritten } from '#harness/report';
+import { runFiles } from '#harness/run';
 import { isWorker, memoryFolder, memoryStart, recordFindings, sendResult } from '#harness/subcommand';
 import { withTestFiles } from '#harness/test-files';
 import type { BaselineSystem } from '#harness/triage';
@@ -180,9 +180,9 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   });
   if (report.shown !== undefined) await sendResult({ kind: 'evidence', ...report.shown });
   await sendResult(
-    directory === null
+    directory === null || !hasResults(runFiles(directory))
       ? { kind: 'empty-hunt', verdict, sentence }
-      : { kind: 'run', results: readJson(runFiles(directory).results) as RunResults },
+      : { kind: 'run', results: resultsAsWritten(runFiles(directory)) },
   );
   return exitStatus[verdict];
 }

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import type { findRun } from '#cluster-node/system';
 import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/environments';
@@ -14,6 +13,7 @@ import {
   replayUntil,
   stoppedReplayText,
 } from '#harness/replay';
+import { hasResults } from '#harness/report';
 import { findAgain, foundAgainText, usualFindingTries } from '#harness/retest';
 import { otherArchitecture, refuseOtherArchitecture, writeJson } from '#harness/run';
 import { shrinkPlan, shrunkPlanText } from '#harness/shrink';
@@ -61,7 +61,7 @@ export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions
     say('a core may hold secrets in a form that cannot be masked, so do not pass it on');
   if (stopping !== null) return replayUntilCommand(run, options);
   const architecture = otherArchitecture(run.files);
-  const isSearch = architecture !== null && existsSync(run.files.results) && (await storedFailure(run.files)) !== null;
+  const isSearch = architecture !== null && hasResults(run.files) && (await storedFailure(run.files)) !== null;
   const place = placeOf({ ...(run.isSupervised && { tries: String(isSearch ? usualFindingTries : 1) }), ...options });
   using runner = terminalRunner(options.store, {
     stopping: 'stopping: the finished tries are the result',

@@ -2,8 +2,8 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import type { RunResults } from '#harness/report';
 import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
-import type { RunResults } from '../../harness/report/write-report.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ballotproof-as-in-docker-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,8 +1,9 @@
-import { accessSync, constants, existsSync } from 'node:fs';
+import { accessSync, constants } from 'node:fs';
 import { orElse } from '#foundation';
 import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
 import type { SideFailures } from '../lab/side-failures.ts';
 import { type Explained, explanationLine, readExplained } from '../report/explained.ts';
+import { hasResults } from '../report/stored-results.ts';
 import { runFiles } from '../run/run-store.ts';
 import { type ExplainRequest, explainFailure } from './explain-failure.ts';
 
@@ -14,7 +15,7 @@ export async function explainStored(
 ): Promise<Readonly<{ explained: Explained; isNew: boolean }> | null> {
   const stored = readExplained(run.files);
   const result = stored?.directories.result ?? null;
-  if (stored?.gap === null && result !== null && existsSync(runFiles(result).results))
+  if (stored?.gap === null && result !== null && hasResults(runFiles(result)))
     return { explained: stored, isNew: false };
   const violations = await storedViolations(run.files);
   const violation = violations.find(({ kind }) => kind === stored?.kind) ?? violations[0];

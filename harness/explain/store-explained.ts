@@ -2,7 +2,7 @@ import { renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { pairOps } from '#checker';
 import { writeFoundPlan } from '../lab/found-plan.ts';
-import { type RepeatableRun } from '../lab/repeatable-run.ts';
+import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { rawCapture } from '../replay/replay-messages.ts';
 import { type Explained, writeExplained } from '../report/explained.ts';
 import { messagesOf } from '../report/messages/messages.ts';
@@ -11,7 +11,8 @@ import { type Row, timelineOf } from '../report/messages/timeline.ts';
 import { twinsOf, withoutSharedHold } from '../report/messages/twins.ts';
 import { runRecords } from '../report/run-records.ts';
 import { writeIndex } from '../report/store-index.ts';
-import { readResults, writeReport } from '../report/write-report.ts';
+import { readResults } from '../report/stored-results.ts';
+import { rewriteReport } from '../report/write-report.ts';
 import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
 
 /** `difference`: the sentence about the passing twin; null: there is none. `isOwnPage`: whether the explained run gets it too. */
@@ -49,8 +50,7 @@ export async function storeExplained(
       writeExplained(files, explained);
       writeFoundPlan(files, { files: original, plan });
     }
-    const judged = readResults(files);
-    await writeReport({ files, profile: (await open(judged.plan)).profile }, judged, judged.commit);
+    await rewriteReport({ files, profile: (await open(readResults(files).plan)).profile });
     // An index lists only the runs that have a page.
     if (directory !== original.directory) writeIndex(dirname(dirname(directory)));
   }

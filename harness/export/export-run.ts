@@ -7,11 +7,12 @@ import { anomalyName } from '../failure/anomaly-name.ts';
 import type { Told } from '../failure/violation.ts';
 import { gistOfLine } from '../judge/first-error-line.ts';
 import type { JudgedRun } from '../judge/judge-run.ts';
-import { type RepeatableRun } from '../lab/repeatable-run.ts';
+import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { tallyText } from '../lab/tally.ts';
 import { quoted } from '../report/cause/server-errors.ts';
 import { reproduceLine } from '../report/reproduce-line.ts';
 import { blamedOperations } from '../report/run-records.ts';
+import { resultsPath } from '../report/stored-results.ts';
 import { neededWindows, writeReport } from '../report/write-report.ts';
 import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
@@ -149,9 +150,9 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
 
 /** The texts name the stage. */
 function addReports(stage: Stage, files: RunFiles, clean: Replacer): void {
-  const { results, summary, report, violation, messages } = files;
+  const { summary, report, violation, messages } = files;
   const paths = [
-    results,
+    resultsPath(files),
     summary,
     ...Object.values(report),
     ...Object.values(violation),

@@ -5,7 +5,7 @@ import type { Cause } from '../report/cause/cause.ts';
 import { quoted } from '../report/cause/server-errors.ts';
 import { explainedParts } from '../report/explained.ts';
 import { isTooLongToPrint } from '../report/reproduce-line.ts';
-import type { RunResults } from '../report/write-report.ts';
+import type { RunResults } from '../report/stored-results.ts';
 import { architectureOf, onPath, type SimulationRecord } from '../run/simulation-record.ts';
 import { archived } from './cleaners.ts';
 import { type Content, otherFiles } from './contents.ts';

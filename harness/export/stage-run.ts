@@ -1,20 +1,12 @@
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import {
-  fileTextOrNull,
-  packageRoot,
-  type Secrets,
-  shellQuoted,
-  standInVariables,
-  UsageError,
-  withoutStandIns,
-} from '#foundation';
-import { type RepeatableRun } from '../lab/repeatable-run.ts';
+import { fileTextOrNull, packageRoot, type Secrets, standInVariables, UsageError, withoutStandIns } from '#foundation';
+import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { loggedNodes, type RunPlan, storedPlan } from '../plan/run-plan.ts';
-import { readResults } from '../report/write-report.ts';
+import { type RunResults, resultsAsWritten, resultsPath } from '../report/stored-results.ts';
 import { type DefinitionPaths, definitionPlace } from '../run/definition-place.ts';
 import { credential } from '../run/keep-scripts.ts';
-import { type RunFiles } from '../run/run-store.ts';
+import type { RunFiles } from '../run/run-store.ts';
 import { readSimulationRecord, type SimulationRecord } from '../run/simulation-record.ts';
 import { readObservations } from '../run/stored-run.ts';
 import { cleanedRecord } from './cleaned-record.ts';
@@ -31,7 +23,7 @@ export type StagedRun = Readonly<{
   /** The name of the system, and the value of `--system` that loads it from the stage. */
   system: string;
   source: string;
-  results: ReturnType<typeof readResults>;
+  results: RunResults & Readonly<{ plan: RunPlan }>;
   record: SimulationRecord | null;
   missing: readonly InputFile[];
   hasProject: boolean;
@@ -45,8 +37,8 @@ export type StagedRun = Readonly<{
 /** Copies a run of a definition to the stage, with all that a replay needs and may get. @throws UsageError, OperatingError */
 export async function stageRun(stage: Stage, run: RepeatableRun, account: Account): Promise<StagedRun> {
   const { files, plan } = run;
-  refuseIncomplete(files);
-  const stored = readResults(files);
+  refuseLinks(files);
+  const stored = resultsAsWritten(files);
   const record = readSimulationRecord(files);
   const { system, profile } = await run.open(plan);
   const { secrets = {} } = system;
@@ -126,11 +118,10 @@ async function filesOfRealRun(
 }
 
 /** @throws UsageError */
-function refuseIncomplete({ directory, plan, history, results, observations, simulation }: RunFiles): void {
-  const statusOf = (path: string) => lstatSync(path, { throwIfNoEntry: false });
-  if (statusOf(results) === undefined)
-    throw new UsageError(`${directory} has no verdict yet; run "ballotproof check ${shellQuoted(directory)}" first.`);
-  const link = [plan, history, results, observations, simulation].find((path) => statusOf(path)?.isFile() === false);
+function refuseLinks(files: RunFiles): void {
+  const { plan, history, observations, simulation } = files;
+  const paths = [plan, history, resultsPath(files), observations, simulation];
+  const link = paths.find((path) => lstatSync(path, { throwIfNoEntry: false })?.isFile() === false);
   if (link !== undefined)
     throw new UsageError(`${link} is not a regular file, and export follows no links. Replace it with a copy.`);
 }

@@ -16,7 +16,7 @@ import type { LoggedCrash } from '../judge/read-crashes.ts';
 import { type RuleId, ruleOf } from '../judge/rules.ts';
 import { messageWords, stableWords, withoutHexLetters } from '../judge/stable-words.ts';
 import { findingsOfRule, type RuleResult } from '../judge/verdict-table.ts';
-import { type Violation } from './violation.ts';
+import type { Violation } from './violation.ts';
 
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
 
@@ -217,7 +217,7 @@ function messagesOf({ checker, verdict }: NamedVerdict, nodes: readonly string[]
 }
 
 function kindOfVerdict({ checker, verdict: { code = checker } }: NamedVerdict): Kind {
-  // The name of the checker decides, because the assertions in the results of earlier releases have no code.
+  // The name of the checker decides, because a report is written again from the results as they are, which may lack the code.
   if (checker.startsWith('assertion [')) return { kind: checker, family: 'report', place: checker };
   if (code === 'Two leaders') return { kind: code, family: 'leaders' };
   return { kind: ofLostWrites.includes(code) ? 'Lost or stale data' : code, family: 'data' };

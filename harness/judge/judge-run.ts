@@ -35,7 +35,7 @@ export type Judgement = Readonly<{
   verdict: VerdictKind;
   exitStatus: number;
   findings: readonly RuleResult[];
-  /** The subjects that were seen at work. Results of earlier releases lack them. */
+  /** The subjects that were seen at work. */
   proved: readonly string[];
   evidence: readonly string[];
   plan: RunPlan;

@@ -1,13 +1,11 @@
-import { isObject, shellQuoted, UsageError } from '#foundation';
 import { isDamagedStart, type Violation, type WantedViolation } from '../failure/violation.ts';
-import { type RunPlan } from '../plan/run-plan.ts';
-import { type PlannedTest } from '../plan/tested-system.ts';
+import type { RunPlan } from '../plan/run-plan.ts';
+import type { PlannedTest } from '../plan/tested-system.ts';
 import { causeOf } from '../report/cause/cause.ts';
 import { readExplained } from '../report/explained.ts';
-import { withEarlierExit } from '../report/failure-words.ts';
 import { runRecords } from '../report/run-records.ts';
-import { readResults } from '../report/write-report.ts';
-import { type RunFiles, readJson } from '../run/run-store.ts';
+import { readResults } from '../report/stored-results.ts';
+import type { RunFiles } from '../run/run-store.ts';
 import type { Resize } from './smaller-plans.ts';
 
 /** A stored run, and its system for this plan and for others like it. */
@@ -40,12 +38,8 @@ export async function storedFailure(
 
 /** The violations of a stored run, the earliest first. @throws UsageError if the run has no verdict */
 export async function storedViolations(files: RunFiles): Promise<readonly Violation[]> {
-  const { results, directory } = files;
-  const stored = readJson(results);
-  if (!isObject(stored) || !Array.isArray(stored['findings']))
-    throw new UsageError(`${directory} has no verdict yet; run "ballotproof check ${shellQuoted(directory)}" first.`);
   const judged = readResults(files);
-  if (judged.symptoms !== undefined || judged.verdict !== 'invalid') return judged.symptoms?.map(withEarlierExit) ?? [];
+  if (judged.symptoms !== undefined || judged.verdict !== 'invalid') return judged.symptoms ?? [];
   // The first releases stored no violations, and recorded too little for a place.
   const { ops, logs } = await runRecords(files, judged);
   const { violations } = causeOf(judged, { ops, logs, needed: null });

@@ -1,8 +1,7 @@
 import { policy } from '#nemesis';
-import { type Judgement } from '../judge/judge-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
+import { readResults } from '../report/stored-results.ts';
 import type { RunFiles } from '../run/run-store.ts';
-import { readJson } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 
 /**
@@ -32,6 +31,6 @@ export function simulationCost(files: RunFiles | null): number {
 }
 
 /** The operations in the history of a judged run, with its warm-up and its final reads. */
-export function operationCount({ results }: RunFiles): number {
-  return (readJson(results) as Judgement).facts.ops.invoked;
+export function operationCount(files: RunFiles): number {
+  return readResults(files).facts.ops.invoked;
 }

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { type Op, readHistory } from '#checker';
 import { type MedianInterval, oneScreen, screenTable, textTable, toCopy, UsageError } from '#foundation';
 import { compareRuns } from '../report/compare-runs.ts';
-import type { RunResults } from '../report/write-report.ts';
-import { readJson, runFiles } from '../run/run-store.ts';
+import { partialResults } from '../report/stored-results.ts';
+import { runFiles } from '../run/run-store.ts';
 import type { NightSummary } from './night.ts';
 import { readNight } from './night-files.ts';
 import { testedSystems } from './tested-systems.ts';
@@ -62,7 +62,7 @@ async function storedRun(directory: string): Promise<Readonly<{ ops: readonly Op
   if (!existsSync(files.history))
     throw new UsageError(`${directory} is not a run; specify a directory such as store/latest.`);
   const { ops } = await readHistory(files.history);
-  return { ops, verdict: (readJson(files.results) as RunResults | undefined)?.verdict ?? 'not judged' };
+  return { ops, verdict: partialResults(files).verdict ?? 'not judged' };
 }
 
 function intervalText({ median, low, high }: MedianInterval, unit: string): string {

@@ -9,9 +9,9 @@ import { makeFolder, orElse } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import { ownedFileName } from '../environments/left-overs/owned-processes.ts';
 import { addToIndex } from '../report/store-index.ts';
-import type { RunResults } from '../report/write-report.ts';
+import { type RunResults, readResults } from '../report/stored-results.ts';
 import { makeStore } from '../run/make-store.ts';
-import { pointLatest, readJson, runFiles } from '../run/run-store.ts';
+import { pointLatest, runFiles } from '../run/run-store.ts';
 import { refused } from './refused.ts';
 
 type Entry = Extract extends AsyncIterable<infer Part> ? Part : never;
@@ -77,7 +77,7 @@ export class ReceivedRuns {
   /** Adds the runs to the lists of the store. Call it once, after the last copy. */
   list(): void {
     for (const directory of this.#runs()) {
-      const results = (): RunResults => readJson(runFiles(directory).results) as RunResults;
+      const results = (): RunResults => readResults(runFiles(directory));
       // A run that was interrupted has no results.
       orElse(() => addToIndex(dirname(dirname(directory)), { ...results(), directory }), undefined);
     }

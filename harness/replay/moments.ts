@@ -5,15 +5,15 @@ import { join } from 'node:path';
 import { type Operation, pairOps, readHistory } from '#checker';
 import { durationMs, UsageError } from '#foundation';
 import type { SearchContext } from '../lab/plan-search.ts';
-import { type RepeatableRun } from '../lab/repeatable-run.ts';
+import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { loggedNodes } from '../plan/run-plan.ts';
 import { answerOf, messagesOf } from '../report/messages/messages.ts';
 import { readCapture } from '../report/messages/read-capture.ts';
 import { blamedOperations } from '../report/run-records.ts';
-import type { RunResults } from '../report/write-report.ts';
+import { partialResults } from '../report/stored-results.ts';
 import { LogLines } from '../run/log-lines.ts';
 import { runDifference } from '../run/run-difference.ts';
-import { type RunFiles, readJson } from '../run/run-store.ts';
+import type { RunFiles } from '../run/run-store.ts';
 import type { EarlyEnd } from '../runner/supervise-run.ts';
 import { withCapture } from './replay-messages.ts';
 
@@ -91,9 +91,9 @@ function wantedAnswers(
   const position = until === undefined ? null : positionIn(until);
   if (until !== undefined && position === null)
     throw new UsageError('--core answer takes only --until op=NUMBER. For another moment, use --core NODE.');
-  const results = readJson(files.results) as RunResults | undefined;
+  const { facts } = partialResults(files);
   const positions =
-    position === null ? (results === undefined ? new Set() : blamedOperations(results)) : new Set([position]);
+    position === null ? (facts === undefined ? new Set() : blamedOperations({ facts })) : new Set([position]);
   const wanted = operations.filter(
     ({ invokeIndex, completeIndex }) => positions.has(invokeIndex) || positions.has(completeIndex ?? -1),
   );

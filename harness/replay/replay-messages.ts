@@ -3,13 +3,14 @@ import { join } from 'node:path';
 import { orElse } from '#foundation';
 import { triesFolder } from '../environments/left-overs/index.ts';
 import type { SearchContext } from '../lab/plan-search.ts';
-import { type RepeatableRun } from '../lab/repeatable-run.ts';
+import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import type { PlannedTest } from '../plan/tested-system.ts';
 import { simulatedWith } from '../plan/tested-system.ts';
 import { removeRun } from '../report/remove-run.ts';
-import { readResults, writeReport } from '../report/write-report.ts';
+import { partialResults } from '../report/stored-results.ts';
+import { rewriteReport } from '../report/write-report.ts';
 import { runDifference } from '../run/run-difference.ts';
-import { type RunFiles, readJson, runFiles } from '../run/run-store.ts';
+import { type RunFiles, runFiles } from '../run/run-store.ts';
 import { type ReplayedSimulation, replaySimulation } from './replay-simulation.ts';
 
 /** The files that show the messages of a run. */
@@ -35,7 +36,7 @@ export async function replayMessages(
   const directory = replayed.runs.at(-1)?.directory ?? null;
   if (directory === null) return replayed;
   const isWritable = orElse(() => accessSync(run.files.directory, constants.W_OK) === undefined, false);
-  const hasReport = readJson(run.files.results) !== undefined;
+  const hasReport = partialResults(run.files).verdict !== undefined;
   const target = replayed.isSame && isWritable && hasReport ? run.files : runFiles(directory);
   return { ...replayed, messages: await addCapture(directory, { ...run, files: target }, aroundMs) };
 }
@@ -77,7 +78,6 @@ async function addCapture(
 ): Promise<MessageFiles> {
   copyFileSync(join(from, rawName), files.messages.capture);
   rmSync(join(from, rawName));
-  const judged = readResults(files);
-  await writeReport({ files, profile: (await open(plan)).profile }, judged, judged.commit, aroundMs);
+  await rewriteReport({ files, profile: (await open(plan)).profile }, aroundMs);
   return { page: files.report.html, text: files.messages.text, packets: files.messages.packets };
 }

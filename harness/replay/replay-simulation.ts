@@ -2,11 +2,12 @@ import { existsSync } from 'node:fs';
 import { strongestVerdict, type VerdictKind } from '#checker';
 import { architectureText, counted, oneScreen, withShortNames } from '#foundation';
 import { Laboratory } from '../lab/laboratory.ts';
-import { type SearchContext } from '../lab/plan-search.ts';
+import type { SearchContext } from '../lab/plan-search.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import type { Attempt } from '../lab/search.ts';
 import { tallyOf } from '../lab/tally.ts';
 import { loggedNodes } from '../plan/run-plan.ts';
+import { hasResults, partialResults } from '../report/stored-results.ts';
 import { otherArchitecture } from '../run/other-architecture.ts';
 import {
   changedInputs,
@@ -40,7 +41,7 @@ export async function replaySimulation(
 ): Promise<ReplayedSimulation> {
   const other = otherArchitecture(files);
   const isComparable = other === null && isWholeSimulation(files);
-  const wanted = existsSync(files.results) ? await storedFailure(files) : null;
+  const wanted = hasResults(files) ? await storedFailure(files) : null;
   // The nodes may not even start without them.
   const missing = missingSecrets(readSimulationRecord(files) ?? {}, secretDigests((await open(plan)).system.secrets));
   if (missing.length > 0) runner.say(`the stored run had the secret ${missing.join(', ')}, which is not set now`);
@@ -58,7 +59,7 @@ export async function replaySimulation(
     if (!isComparable) break;
     comparison = {
       difference: runDifference(files, again.files, loggedNodes(plan)),
-      changed: changedInputs(files, again.files, commit),
+      changed: changedInputs(files, again.files, commit, partialResults(files).commit),
     };
   }
   const verdicts = runs.map(({ verdict }): VerdictKind => verdict);

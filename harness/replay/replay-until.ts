@@ -4,7 +4,8 @@ import { oneScreen, orElse, shellQuoted, suggestion, toCopy, UsageError, withSho
 import type { Core } from '#simulator';
 import { NodeFiles } from '../environments/node-files.ts';
 import type { SearchContext } from '../lab/plan-search.ts';
-import { type RepeatableRun } from '../lab/repeatable-run.ts';
+import type { RepeatableRun } from '../lab/repeatable-run.ts';
+import { partialResults } from '../report/stored-results.ts';
 import { beginningDifference, changedInputs } from '../run/run-difference.ts';
 import { createRun } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
@@ -81,7 +82,7 @@ export async function replayUntil(
     const { reason, inspected } = await superviseRun(run, { ...test, ...signals, observe: () => undefined }, moment);
     const difference = beginningDifference(stored.files, files, plan.nodes);
     if (reason.kind !== 'until' && difference === null) throw missed;
-    const changed = changedInputs(stored.files, files, await sourceCommit());
+    const changed = changedInputs(stored.files, files, await sourceCommit(), partialResults(stored.files).commit);
     kept = [basename(files.history), basename(files.nodes), 'cores'];
     return {
       version: 1,

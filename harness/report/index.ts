@@ -12,6 +12,6 @@ export { fileCheckAnswer } from './file-check-answer.ts';
 export { explainedList } from './page/explained-section.ts';
 export { RunProgress } from './run-progress.ts';
 export { sceneSvg } from './scene/scene-svg.ts';
+export { hasResults, partialResults, type RunResults, readResults, resultsAsWritten } from './stored-results.ts';
 export { effectiveFaults } from './tested-parts.ts';
-export type { RunResults } from './write-report.ts';
 export { writeReport } from './write-report.ts';

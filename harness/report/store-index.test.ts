@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
 import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
 import { addToIndex, writeIndex } from './store-index.ts';
-import type { RunResults } from './write-report.ts';
+import type { RunResults } from './stored-results.ts';
 
 let store = '';
 beforeEach(() => {

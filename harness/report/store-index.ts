@@ -19,7 +19,7 @@ import {
 import { writeEssential } from '../run/reserved-room.ts';
 import { readCache, writeCache } from './index-cache.ts';
 import { appendRun, type IndexedRun, latestRuns, runListPath, runsShownMax } from './run-list.ts';
-import type { RunResults } from './write-report.ts';
+import type { RunResults } from './stored-results.ts';
 
 /** A hunt or a night in the index: the content of `listed.json` in its folder. `word`: its own word for the verdict. Pages are relative to the store. */
 export type IndexedJob = Readonly<{

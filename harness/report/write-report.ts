@@ -1,19 +1,18 @@
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { type ExplanationForms, explanationForms, type Op } from '#checker';
-import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull, type ReasonId } from '#foundation';
+import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull } from '#foundation';
 import type { SystemDrawing } from '#interfaces';
-import { type Told, type Violation } from '../failure/violation.ts';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';
-import { planWithRoles, type StoredPlan, storedPlan } from '../plan/run-plan.ts';
+import { planWithRoles, storedPlan } from '../plan/run-plan.ts';
 import { nodeFiles } from '../run/run-observations.ts';
-import { type RunFiles, readJson, replaceFile, runFiles, writeJson } from '../run/run-store.ts';
+import { type RunFiles, readJson, replaceFile, runFiles } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
 import type { BuildsCompared } from './builds-compared.ts';
 import { type Cause, causeOf } from './cause/cause.ts';
-import { type Explained, readExplained } from './explained.ts';
+import { readExplained } from './explained.ts';
 import type { Twins } from './messages/twins.ts';
 import { writeMessages } from './messages/write-messages.ts';
 import { explainedList } from './page/explained-section.ts';
@@ -24,31 +23,8 @@ import { runAnswer } from './run-answer.ts';
 import { runRecords } from './run-records.ts';
 import { sceneSvg } from './scene/scene-svg.ts';
 import { pageLink } from './store-index.ts';
+import { hasResults, type RunResults, resultsAsWritten, writeResults } from './stored-results.ts';
 import { summaryText } from './summary.ts';
-
-/** The content of `results.json` and the output of `--json`. */
-export type RunResults = Readonly<{
-  version: 1;
-  sentence: string;
-  exitWords?: Told['exitWords'];
-  /** Why it is `unknown`. */
-  reasonId?: ReasonId | undefined;
-  directory: string;
-  commit: string | null;
-  reproduce: string;
-  /** The violations, the earliest first. Absent: there are none, or an earlier release made the run. */
-  symptoms?: readonly Violation[];
-  /** Absent: no experiments were made. */
-  explanation?: Explained;
-  plan: StoredPlan;
-}> &
-  Omit<Judgement, 'plan'>;
-
-/** The results of a stored run, with a whole plan. */
-export function readResults(files: RunFiles): RunResults & Judgement {
-  const results = readJson(files.results) as RunResults;
-  return { ...results, plan: planWithRoles(results.plan) };
-}
 
 /** `answer`: the run on one screen. */
 export type WrittenReport = Readonly<{ results: RunResults; cause: Cause; answer: () => Answer }>;
@@ -123,15 +99,21 @@ export async function writeReport(
     if (scene !== undefined) writeFileSync(files.scene.svg, sceneSvg(scene).text);
   }
   const parts = { directory, reproduce, cause, explained, page: files.report.html, violation };
-  writeJson(files.results, results);
+  writeResults(files, results);
   replaceFile(files.summary, summaryText(judgement, parts));
   return { results, cause, answer: () => runAnswer(judgement, parts) };
 }
 
+/** Writes the report of a stored run again, with the judgement and the commit that it has. */
+export async function rewriteReport(run: Pick<JudgedRun, 'files' | 'profile'>, aroundMs?: number): Promise<void> {
+  const stored = resultsAsWritten(run.files);
+  await writeReport(run, { ...stored, plan: planWithRoles(stored.plan) }, stored.commit, aroundMs);
+}
+
 /** Null: it is the same run, or is gone. */
 function linkBetween(from: string, to: string, text: string): Content {
-  const { results, report } = runFiles(to);
-  return from === to || !existsSync(results) ? null : pageLink(relative(from, report.html), text);
+  const files = runFiles(to);
+  return from === to || !hasResults(files) ? null : pageLink(relative(from, files.report.html), text);
 }
 
 /** The instance at fault as a picture; null: no instance has a violation, or the system draws none. */

@@ -5,7 +5,7 @@ import type { Place } from '#interfaces';
 import type { Told } from '../failure/violation.ts';
 import { Laboratory } from '../lab/laboratory.ts';
 import { laterSeed } from '../lab/later-seed.ts';
-import { type SearchContext } from '../lab/plan-search.ts';
+import type { SearchContext } from '../lab/plan-search.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import { placeKey } from '../lab/retest-demands.ts';
 import type { Attempt } from '../lab/search.ts';
@@ -23,11 +23,11 @@ import {
 } from '../replay/replay-simulation.ts';
 import { codePart, otherFailuresParts, runParts, shortLine, verdictParts } from '../report/answer-parts.ts';
 import { readShortPlan } from '../report/explained.ts';
-import { failureWords, withEarlierExit } from '../report/failure-words.ts';
+import { failureWords } from '../report/failure-words.ts';
 import { removeRun } from '../report/remove-run.ts';
-import type { RunResults } from '../report/write-report.ts';
+import { readResults } from '../report/stored-results.ts';
 import { readPlaces } from '../run/reached-places.ts';
-import { readJson, runFiles } from '../run/run-store.ts';
+import { runFiles } from '../run/run-store.ts';
 import { hasPlaces, withLocalPlaces } from './local-places.ts';
 import { type NamedPlan, planBeforeShrinking, retestPlans } from './retest-plans.ts';
 
@@ -93,7 +93,7 @@ export async function findAgain(run: RepeatableRun, architecture: string, place:
   const tally = tallyOf(attempts, wanted);
   const { repeats, ...comparison } =
     found === null ? { repeats: null, difference: null, changed: [] } : await secondRun(run, found, place);
-  const original = withEarlierExit(readJson(run.files.results) as RunResults);
+  const original = readResults(run.files);
   return {
     version: 1,
     verdict: tally.same + tally.other > 0 ? 'invalid' : 'unknown',

@@ -11,7 +11,6 @@ function simulated(log: string, record: object = {}): RunFiles {
   onTestFinished(() => rmSync(files.directory, { recursive: true }));
   const machine = { kernel: '6.1', node: 'v24' };
   writeJson(files.simulation, { version: 1, hash: 'a', files: { '/bin/kv': '1' }, variables: {}, machine, ...record });
-  writeJson(files.results, { commit: 'abc' });
   writeFileSync(files.trace, gzipSync(''));
   mkdirSync(join(files.nodes, 'n1'), { recursive: true });
   writeFileSync(join(files.nodes, 'n1', 'node.log'), log);
@@ -51,7 +50,7 @@ test('twins are compared only up to a time', async () => {
 
 test('every input that differs is named', () => {
   const now = { files: { '/bin/kv': '2' }, variables: { CLASSPATH: '1' }, machine: { kernel: '6.2', node: 'v24' } };
-  expect(changedInputs(simulated(''), simulated('', now), 'def')).toEqual([
+  expect(changedInputs(simulated(''), simulated('', now), 'def', 'abc')).toEqual([
     'the file /bin/kv has changed',
     'the variable CLASSPATH was set only in the new run',
     'the kernel was 6.1, and is 6.2',

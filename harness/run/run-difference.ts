@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, isAbsolute, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { readHistory } from '#checker';
-import { fileTextOrNull, invariant, isObject, OperatingError } from '#foundation';
+import { fileTextOrNull, invariant, OperatingError } from '#foundation';
 import { firstDifference, relocatedPath } from '#simulator';
 import { programsOf } from './kept-programs.ts';
 import { LogLines } from './log-lines.ts';
@@ -68,12 +68,15 @@ export async function isSameBefore(
   return partedNs >= ms * 1e6 && isDeepStrictEqual(await beginningOf(one), await beginningOf(other));
 }
 
-/** The inputs besides the plan in which two simulated runs differ, in words. `commit`: that of `other`. */
-export function changedInputs(one: RunFiles, other: RunFiles, commit: string | null): readonly string[] {
+/** The inputs besides the plan in which two simulated runs differ, in words. `commit` is that of `other`, and `storedCommit` that of `one`. */
+export function changedInputs(
+  one: RunFiles,
+  other: RunFiles,
+  commit: string | null,
+  storedCommit: string | null = commit,
+): readonly string[] {
   const before = recordOf(one);
   const now = recordOf(other);
-  const results = readJson(one.results);
-  const storedCommit = isObject(results) ? results['commit'] : commit;
   const versions = [
     ['the kernel', before.machine.kernel, now.machine.kernel],
     ['the processor', before.machine.processor, now.machine.processor],

@@ -36,8 +36,8 @@ test('an unwritable store causes a clear error', () => {
 });
 
 test('a missing file reads as undefined, and a corrupt one throws an error that names it', () => {
-  const { results } = runFiles(storeDirectory);
-  expect(readJson(results)).toBeUndefined();
-  writeFileSync(results, '{');
-  expect(() => readJson(results)).toThrow(`${results} is not JSON.`);
+  const { plan } = runFiles(storeDirectory);
+  expect(readJson(plan)).toBeUndefined();
+  writeFileSync(plan, '{');
+  expect(() => readJson(plan)).toThrow(`${plan} is not JSON.`);
 });

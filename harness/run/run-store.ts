@@ -4,7 +4,7 @@ import { fileTextOrNull, makeFolder, OperatingError, type Secrets, withStandIns 
 import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
 import { makeStore } from './make-store.ts';
 
-/** The files of a run. Paths are absolute. */
+/** The files of a run, apart from its results, which have their own reader. Paths are absolute. */
 export type RunFiles = Readonly<{
   directory: string;
   plan: string;
@@ -12,7 +12,6 @@ export type RunFiles = Readonly<{
   /** Only in a run that has lost a node. */
   loss: string;
   observations: string;
-  results: string;
   summary: string;
   /** Only in the result of `shrink`: which faults are needed. */
   shrink: string;
@@ -63,7 +62,6 @@ export function runFiles(directory: string): RunFiles {
     history: inside('history.jsonl'),
     loss: inside('loss.json'),
     observations: inside('observations.json'),
-    results: inside('results.json'),
     summary: inside('summary.txt'),
     shrink: inside('shrink.json'),
     explanation: inside('explanation.json'),

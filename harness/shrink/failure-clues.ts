@@ -2,9 +2,9 @@ import { pairOps, readHistory } from '#checker';
 import type { ListedOp } from '#workloads';
 import { leaderOfSpan } from '../judge/earlier-releases.ts';
 import { faultWindows } from '../judge/fault-windows.ts';
-import type { Judgement } from '../judge/judge-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { type RunFiles, readJson } from '../run/run-store.ts';
+import { readResults } from '../report/stored-results.ts';
+import type { RunFiles } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
 
 /** An operation of a history, as a plan lists it. `isBlamed`: the explanation of the violation has it. */
@@ -27,7 +27,7 @@ export type FailureClues = Readonly<{
 /** Reads the clues from a failing run of `plan`. */
 export async function failureClues(files: RunFiles, plan: RunPlan): Promise<FailureClues> {
   const { ops } = await readHistory(files.history);
-  const { facts } = readJson(files.results) as Judgement;
+  const { facts } = readResults(files);
   const [explanation] = facts.verdicts.flatMap(({ verdict }) => verdict.explanations ?? []);
   const explained = explanation?.kind === 'transactions' ? explanation.transactions : (explanation?.operations ?? []);
   const blamed = new Set(explained.map(({ invokeIndex }) => invokeIndex));

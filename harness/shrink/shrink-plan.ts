@@ -19,10 +19,10 @@ import type { RunPlan } from '../plan/run-plan.ts';
 import { addMessages, type MessageFiles } from '../replay/replay-messages.ts';
 import { shortLine } from '../report/answer-parts.ts';
 import { type Explained, writeExplained } from '../report/explained.ts';
-import { withEarlierExit } from '../report/failure-words.ts';
-import { type RunResults, readResults, writeReport } from '../report/write-report.ts';
+import { hasResults, readResults } from '../report/stored-results.ts';
+import { rewriteReport } from '../report/write-report.ts';
 import { refuseOtherArchitecture } from '../run/other-architecture.ts';
-import { type RunFiles, readJson, runFiles, writeJson } from '../run/run-store.ts';
+import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
 import { timeStamp } from '../run/time-stamp.ts';
@@ -118,7 +118,7 @@ export async function shrinkPlan(
   const first: RunPlan = { ...(start.directory === run.files.directory ? run.plan : readPlan(start)), isEdited: true };
   // The program may have changed since a stored explanation, so the result of that has to fail again.
   if (asked?.isNew === true && start.directory !== run.files.directory) {
-    const { verdict, sentence, exitWords } = readJson(start.results) as RunResults;
+    const { verdict, sentence, exitWords } = readResults(start);
     trials.adopt(first, {
       verdict,
       sentence,
@@ -135,9 +135,9 @@ export async function shrinkPlan(
     ? await shrinkSimulation({ ...run, files: start, plan: first }, { trials, workers, keep })
     : await shrinkCase(first, { search, trials, leftMs, keep });
   const { directory = null, sentence = '', exitWords } = trials.failureOf(one) ?? {};
-  const original = readJson(run.files.results) as RunResults;
+  const original = readResults(run.files);
   const was = anomalyName(original);
-  const is = directory === null ? was : anomalyName(readJson(runFiles(directory).results) as RunResults);
+  const is = directory === null ? was : anomalyName(readResults(runFiles(directory)));
   pointTo(directory, link);
   const faults =
     directory === null ? [] : await keptFaults(one, runFiles(directory), trials, Math.min(controlsMax, search.tries));
@@ -148,7 +148,7 @@ export async function shrinkPlan(
     version: 1,
     from: run.files.directory,
     fromSentence: original.sentence,
-    fromExitWords: withEarlierExit(original).exitWords,
+    fromExitWords: original.exitWords,
     ...(was !== is && isSameViolation(stored, wanted) && { anomalies: [was, is] }),
     before,
     after: sizeOf(one),
@@ -169,9 +169,8 @@ export async function shrinkPlan(
   // Its trigger is a step of the original, but what is enough holds here too.
   if (explanation !== null && directory !== run.files.directory) writeExplained(files, explanation);
   // The page and the summary say which faults are needed.
-  const judged = readResults(files);
   const { profile } = await run.open(one);
-  await writeReport({ files, profile }, judged, judged.commit);
+  await rewriteReport({ files, profile });
   if (!run.isSupervised || runner.stop.aborted) return result;
   const messages = await addMessages({ ...run, files, plan: one }, place);
   return messages === null ? result : { ...result, messages };
@@ -181,7 +180,7 @@ export async function shrinkPlan(
 function startOf({ files, plan }: RepeatableRun, explanation: Explained | null): RunFiles {
   const { result, failingTwin } = explanation?.directories ?? {};
   const isNoLarger = (other: RunFiles): boolean =>
-    existsSync(other.results) && faultTexts(readPlan(other), other).size <= faultTexts(plan, files).size;
+    hasResults(other) && faultTexts(readPlan(other), other).size <= faultTexts(plan, files).size;
   return [result, failingTwin].flatMap((directory) => (directory ? runFiles(directory) : [])).find(isNoLarger) ?? files;
 }
 
@@ -214,7 +213,7 @@ function faultTexts({ schedule, when }: RunPlan, files: RunFiles): ReadonlyMap<n
     return new Map(
       schedule.flatMap(({ plan, isMuted }, place) => (isMuted === true ? [] : [[place, faultText(plan)]])),
     );
-  const { windows } = (readJson(files.results) as RunResults).facts;
+  const { windows } = readResults(files).facts;
   return new Map(windows.map(({ number, text, targets }) => [number - 1, `${text} (${targets})`]));
 }
 

@@ -1,8 +1,8 @@
 import { WorkerLost } from '#foundation';
 import type { SystemProfile, SystemVersion } from '#interfaces';
 import type { SentFinding } from '../failure/sent-finding.ts';
-import { type RunOutcome } from '../judge/exit-status.ts';
-import { type RunResults } from '../report/write-report.ts';
+import type { RunOutcome } from '../judge/exit-status.ts';
+import type { RunResults } from '../report/stored-results.ts';
 import type { CommandEvidence } from '../verdict/verdict-of.ts';
 
 /** What a command sends to the process that started it with `resultOfCommand`. `error`: it reached no verdict. */

@@ -4,6 +4,7 @@ import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-ru
 import type { ExplainedFailure } from '../explain/explain-failure.ts';
 import type { Standing } from '../failure/sent-finding.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
+import { resultsPath } from '../report/stored-results.ts';
 import { readJson, runFiles, writeJson } from '../run/run-store.ts';
 import type { Comparisons } from './comparisons.ts';
 import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
@@ -32,7 +33,7 @@ test('wrong data behind a new finding gets its own standing if it needs a finger
 /** A triage whose baseline gives the `standings` in turn, and a stored run with a lost write. */
 function withBaseline(...standings: Standing['is'][]): Readonly<{ triage: Triage; run: TriagedRun }> {
   const run = { directory: storedRun(), violations: [violationOfKind('lost')] };
-  writeJson(runFiles(run.directory).results, {
+  writeJson(resultsPath(runFiles(run.directory)), {
     version: 1,
     plan: readJson(runFiles(run.directory).plan),
     verdict: 'invalid',

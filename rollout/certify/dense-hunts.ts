@@ -5,8 +5,8 @@ import { counted, errorLine, OperatingError, UsageError } from '#foundation';
 import type { SentFinding } from '#harness/failure';
 import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/hunt';
 import { traitsOf } from '#harness/plan';
-import type { RunResults } from '#harness/report';
-import { readJson, readPlan, runFiles } from '#harness/run';
+import { resultsAsWritten } from '#harness/report';
+import { readPlan, runFiles } from '#harness/run';
 import { runAndReport, type TestRunner } from '#harness/runner';
 import { isTurnSubject, noEvidence, together } from '#harness/verdict';
 import { type QuorumSystem, systemJson, systemText } from '#quorums';
@@ -217,7 +217,7 @@ export class DenseHunts implements AsyncDisposable {
 }
 
 function storedOutcome(directory: string): TrialOutcome {
-  const results = readJson(runFiles(directory).results) as RunResults;
+  const results = resultsAsWritten(runFiles(directory));
   return trialOutcome({ kind: 'run', results }, results.reproduce, []);
 }
 

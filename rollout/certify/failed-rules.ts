@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { type AnswerPart, type Content, errorLine, htmlList, markup, withShortNames } from '#foundation';
 import { storedScene } from '#harness/explain';
-import type { RunResults } from '#harness/report';
-import { readJson, readObservations, readPlan, readScenes, runFiles } from '#harness/run';
+import { readResults } from '#harness/report';
+import { readObservations, readPlan, readScenes, runFiles } from '#harness/run';
 import { electedApart, mixedQuorums, mixedSettingsOf, NamedQuorums, seenHandOver } from '#nemesis';
 import { type QuorumSystem, quorumFamily } from '#quorums';
 import { type NamedRule, namedRules } from '../rules/named-rules.ts';
@@ -30,7 +30,7 @@ export async function failedRules(
   try {
     const files = runFiles(failed.directory);
     const plan = readPlan(files);
-    const { facts } = readJson(files.results) as RunResults;
+    const { facts } = readResults(files);
     const scenes = await readScenes(files);
     const original = await storedScene({ files, plan }, violation);
     const shown = reduced?.explanation.scene?.shown ?? original;

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { z } from 'zod';
-import type { RunResults } from '#harness/report';
+import { partialResults } from '#harness/report';
 import { readJson, runFiles } from '#harness/run';
 import { childrenCpuMs } from '../children-cpu.ts';
 import { BenchUsageError, count, parsed } from '../options.ts';
@@ -138,9 +138,8 @@ async function witness(store: BrokenStore, flags: readonly string[]): Promise<An
   if (!existsSync(file))
     return { isConvicted: false, words: 'NO WITNESS', reason: 'write one, or use --keep-witnesses' };
   const [{ sentence, directory }] = retested.parse(await resultOf(['retest', file, '--workers', '1', ...flags])).files;
-  const results =
-    directory === null ? undefined : (readJson(runFiles(resolve(directory)).results) as RunResults | undefined);
-  const isConvicted = results?.facts.verdicts[0]?.verdict.kind === 'invalid';
+  const facts = directory === null ? undefined : partialResults(runFiles(directory)).facts;
+  const isConvicted = facts?.verdicts[0]?.verdict.kind === 'invalid';
   return { isConvicted, words: isConvicted ? 'wrong answer' : 'NO WRONG ANSWER', reason: sentence };
 }
 

@@ -6,7 +6,7 @@ import { traitsOf } from '../../plan/environment-traits.ts';
 import type { Explained } from '../../report/explained.ts';
 import { runRecords } from '../../report/run-records.ts';
 import { type FailedScene, failedScene } from '../../report/scene/failed-scene.ts';
-import { readResults } from '../../report/write-report.ts';
+import { readResults } from '../../report/stored-results.ts';
 import { avoidedScenes } from '../avoidance.ts';
 import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain-failure.ts';
 import { storeExplained } from '../store-explained.ts';

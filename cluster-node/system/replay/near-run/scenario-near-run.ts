@@ -1,7 +1,8 @@
 import { readHistory } from '#checker';
 import { isObject, itemsOf, OperatingError, UsageError } from '#foundation';
-import { type Judgement, rowOf } from '#harness/judge';
-import { readJson, readPlan, runFiles, workloadOf } from '#harness/run';
+import { rowOf } from '#harness/judge';
+import { partialResults } from '#harness/report';
+import { readPlan, runFiles, workloadOf } from '#harness/run';
 import type { Clock } from '#interfaces';
 import { withCurrentFields } from '../../plan/with-current-fields.ts';
 import { type FailingScenario, findFailingScenario } from './find-failing-scenario.ts';
@@ -39,7 +40,7 @@ export async function scenarioNearRun(request: NearRunRequest): Promise<FailingS
       `${directory} was played from a scenario; shrink that scenario instead ("messages" in plan.json).`,
     );
   }
-  const { findings, facts } = (readJson(files.results) ?? {}) as Partial<Judgement>;
+  const { findings, facts } = partialResults(files);
   if (!itemsOf(findings).some((one) => isObject(one) && convictingRows.has(one['row']))) {
     throw new UsageError(
       `nothing to shrink: no checker found a violation in ${directory}, and no node raised an alarm. Run "check" to check it again.`,

@@ -50,7 +50,7 @@ test('a run of a broken protocol replays with that protocol, and shrinks to a fe
 
   // A run with a node alarm can be shrunk too. A run without any violation cannot.
   const shrinkWith = async (findings: readonly object[]): Promise<readonly [number | null, string]> => {
-    writeFileSync(files.results, JSON.stringify({ findings }));
+    writeFileSync(`${files.directory}/results.json`, JSON.stringify({ findings }));
     const ended = await startBallotproof('shrink', files.directory, '--store', store).ended;
     return [ended.status, ended.stderr];
   };

@@ -1,0 +1,83 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { assertionFails } from '#checker';
+import { isObject, type ReasonId, shellQuoted, UsageError } from '#foundation';
+import type { NamedVerdict } from '#interfaces';
+import type { Told, Violation } from '../failure/violation.ts';
+import type { Judgement } from '../judge/judge-run.ts';
+import { planWithRoles, type StoredPlan } from '../plan/run-plan.ts';
+import { type RunFiles, readJson, writeJson } from '../run/run-store.ts';
+import type { Explained } from './explained.ts';
+import { withEarlierExit } from './failure-words.ts';
+
+/** The content of `results.json` and the output of `--json`. */
+export type RunResults = Readonly<{
+  version: 1;
+  sentence: string;
+  exitWords?: Told['exitWords'];
+  /** Why it is `unknown`. */
+  reasonId?: ReasonId | undefined;
+  directory: string;
+  commit: string | null;
+  reproduce: string;
+  /** The violations, the earliest first. Absent: there are none, or an earlier release made the run. */
+  symptoms?: readonly Violation[];
+  /** Absent: no experiments were made. */
+  explanation?: Explained;
+  plan: StoredPlan;
+}> &
+  Omit<Judgement, 'plan'>;
+
+/** The results of a run of any release, in today's form. @throws like `resultsAsWritten` */
+export function readResults(files: RunFiles): RunResults & Judgement {
+  return upgraded(resultsAsWritten(files)) as RunResults & Judgement;
+}
+
+/** Like `readResults`, for a file that may be missing or incomplete. @throws OperatingError RUN_UNREADABLE */
+export function partialResults(files: RunFiles): Partial<RunResults & Judgement> {
+  const stored = readJson(resultsPath(files));
+  return isObject(stored) ? upgraded(stored) : {};
+}
+
+/**
+ * The results without the upgrade, only for writing them again or passing them on.
+ * @throws UsageError if the run has no verdict, OperatingError RUN_UNREADABLE
+ */
+export function resultsAsWritten(files: RunFiles): RunResults {
+  const { directory } = files;
+  const stored = readJson(resultsPath(files));
+  if (isObject(stored) && Array.isArray(stored['findings'])) return stored as RunResults;
+  throw new UsageError(`${directory} has no verdict yet; run "ballotproof check ${shellQuoted(directory)}" first.`);
+}
+
+export function hasResults(files: RunFiles): boolean {
+  return existsSync(resultsPath(files));
+}
+
+export function writeResults(files: RunFiles, results: RunResults): void {
+  writeJson(resultsPath(files), results);
+}
+
+/** Only `export` needs the path, to pack the file. */
+export function resultsPath({ directory }: RunFiles): string {
+  return join(directory, 'results.json');
+}
+
+/** Adds only what follows from the file itself. A release that recorded no proofs has none to show. */
+function upgraded({ plan, facts, symptoms, ...rest }: Partial<RunResults>): Partial<RunResults & Judgement> {
+  return {
+    proved: [],
+    ...(rest.sentence === undefined ? rest : withEarlierExit({ ...rest, sentence: rest.sentence })),
+    ...(plan?.nodes && { plan: planWithRoles(plan) }),
+    ...(facts && {
+      facts: Array.isArray(facts.verdicts) ? { ...facts, verdicts: facts.verdicts.map(withCode) } : facts,
+    }),
+    ...(Array.isArray(symptoms) && { symptoms: symptoms.map(withEarlierExit<Violation>) }),
+  };
+}
+
+/** Earlier releases marked a failed assertion only by the name of its checker. */
+function withCode(named: NamedVerdict): NamedVerdict {
+  const { checker, verdict } = named;
+  return checker.startsWith('assertion [') ? { ...named, verdict: { code: assertionFails, ...verdict } } : named;
+}
