@@ -3,7 +3,6 @@ import { seededRng } from '#foundation';
 import type { SystemProfile } from '#interfaces';
 import { clientNodes, leaderNodes } from '#nemesis';
 import { loggedNodes, type RunPlan } from '../plan/run-plan.ts';
-import { runRules } from '../plan/run-rules.ts';
 import { judgeHistory } from '../run/judge-history.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import type { RunFiles } from '../run/run-store.ts';
@@ -155,7 +154,7 @@ async function judgeClients(
   limits: JudgingLimits,
 ): Promise<ClientsJudgement> {
   const byModel = withoutCost(await judgeHistory(ops, workload, { explain: true, ...limits }));
-  const seeksLoss = runRules(plan).keepsState && byModel.kind !== 'invalid';
+  const seeksLoss = workload.runRules.keepsState && byModel.kind !== 'invalid';
   const clientsView =
     (seeksLoss ? lostState(ops, workload, { mayLag: profile.agreeMs !== undefined }) : null) ?? byModel;
   // In an invalid history a planted violation proves nothing about the checker.

@@ -1,5 +1,4 @@
 import { accessOf } from '#workloads';
-import { runRules } from '../plan/run-rules.ts';
 import { deniedAnswers } from './denied-answers.ts';
 import type { GatheredRun } from './gather-facts.ts';
 import { restartLoops } from './restart-loops.ts';
@@ -16,7 +15,7 @@ export function stackFacts(run: GatheredRun): Pick<RunFacts, 'deniedWith' | 'rol
   if (activity === undefined) return denial;
   const course = runCourse(ops);
   const roles = roleFacts(plan.roles, course, activity);
-  const loops = runRules(plan).unjudged.includes('loops') ? [] : restartLoops(course, activity);
+  const loops = run.workload.runRules.unjudged.includes('loops') ? [] : restartLoops(course, activity);
   return {
     ...denial,
     roles,

@@ -2,7 +2,7 @@ import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { stagger, until, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { runRules } from '../plan/run-rules.ts';
+import type { RunRules } from '../plan/run-rules.ts';
 import { recoveryMs } from './failure-streak.ts';
 import { interpret } from './interpret.ts';
 import { keysWritten } from './object-access.ts';
@@ -35,7 +35,7 @@ export async function tryFinalWrites(
   const { clock } = cluster;
   const nodes = clientNodes(cluster);
   const startNs = clock.nowNs();
-  const isEachKindTried = triesEachKind(plan);
+  const isEachKindTried = triesEachKind(plan, rules);
   let writes = 0;
   const hasWrites = workload.parts.some(isJudged);
   let hasWritten = !hasWrites;
@@ -114,6 +114,6 @@ export async function tryFinalWrites(
 }
 
 /** Whether a run tries each kind of operation again after the faults. A list of operations has no room for more. */
-export function triesEachKind(plan: RunPlan): boolean {
-  return runRules(plan).recovery === 'each kind' && plan.operations === undefined && plan.ratePerSecond !== 0;
+export function triesEachKind(plan: RunPlan, rules: RunRules): boolean {
+  return rules.recovery === 'each kind' && plan.operations === undefined && plan.ratePerSecond !== 0;
 }

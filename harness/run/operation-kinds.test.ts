@@ -15,7 +15,7 @@ const custom = {
 
 /** The faults last from second 5 to second 10. */
 function kindsOf(workload: string, calls: readonly TimedCall[], judgesRefusals = true): OperationKinds {
-  const outages = new Outages({ ...equalNodes(['n1', 'n2']), judgesRefusals }, workloadOf({ workload }, custom), {});
+  const outages = new Outages(equalNodes(['n1', 'n2']), workloadOf({ workload, judgesRefusals }, custom), {});
   for (const op of timedHistory(calls, [[5, 10]])) outages.take(op);
   return outages.kinds;
 }
@@ -69,7 +69,7 @@ test.each([
   [30, false],
   [40, true],
 ])('failures until %i s after a move are an outage: %s', (seconds, isOutage) => {
-  const outages = new Outages({ ...equalNodes(['n1']), judgesRefusals: true }, workloadOf({ workload: 'log' }, {}), {});
+  const outages = new Outages(equalNodes(['n1']), workloadOf({ workload: 'log', judgesRefusals: true }, {}), {});
   const fault = { kind: 'kill', variant: 'move', nodes: ['db'] };
   const value = { phase: 'probe', window: 0, when: 'injected', fault, effective: true, evidence: '' };
   const calls = Array.from({ length: seconds }, (_, at): TimedCall => ({ at: 10.5 + at, f: 'send', type: 'fail' }));

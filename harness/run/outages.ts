@@ -3,7 +3,6 @@ import type { SystemProfile } from '#interfaces';
 import { clientNodes, movesNodes, type NemesisEvent } from '#nemesis';
 import type { Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { type PlanSwitches, runRules } from '../plan/run-rules.ts';
 import { isUnanswered, mayBeFollower } from './error-meaning.ts';
 import { extended, type FailureStreak, longOutage, type Outage, oldAddressMs } from './failure-streak.ts';
 import { keysWritten } from './object-access.ts';
@@ -37,12 +36,12 @@ export class Outages {
   #earlier: Outage | null = null;
 
   constructor(
-    plan: Pick<RunPlan, 'nodes' | 'roles'> & PlanSwitches,
-    { parts, partOf }: Pick<RunWorkload, 'parts' | 'partOf'>,
+    plan: Pick<RunPlan, 'nodes' | 'roles'>,
+    { parts, partOf, runRules }: Pick<RunWorkload, 'parts' | 'partOf' | 'runRules'>,
     { limitErrors = [] }: Pick<SystemProfile, 'limitErrors'>,
   ) {
     const nodes = clientNodes(plan);
-    this.kinds = new OperationKinds(nodes, { isMixed: parts.length > 1, refusals: runRules(plan).refusals });
+    this.kinds = new OperationKinds(nodes, { isMixed: parts.length > 1, refusals: runRules.refusals });
     this.#limitErrors = limitErrors;
     this.#nodeCount = nodes.length;
     this.#partOf = partOf;

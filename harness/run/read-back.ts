@@ -12,7 +12,7 @@ import type {
 import { clientNodes, faultTraits, isStack, largestGroup, type NemesisEvent } from '#nemesis';
 import { retirement, type Workload } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { runRules } from '../plan/run-rules.ts';
+import type { RunRules } from '../plan/run-rules.ts';
 import { Keeper, type Round } from './keeper.ts';
 import { keysWritten } from './object-access.ts';
 import { slowness } from './slowness.ts';
@@ -168,8 +168,8 @@ export class ReadBack {
 }
 
 /** Whether a run keeps state. A list of operations and a played scenario have no room for more operations. */
-export function readsBack(plan: RunPlan, { script }: Pick<SystemProfile, 'script'>): boolean {
-  return runRules(plan).keepsState && plan.operations === undefined && script === undefined;
+export function readsBack(plan: RunPlan, { script }: Pick<SystemProfile, 'script'>, rules: RunRules): boolean {
+  return rules.keepsState && plan.operations === undefined && script === undefined;
 }
 
 function mayRestart(fault: WindowFault): boolean {

@@ -6,7 +6,7 @@ import { needsFinalRead } from '#workloads';
 import { NodeListeners } from '../environments/node-listeners.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { type RunRules, runRules } from '../plan/run-rules.ts';
+import type { RunRules } from '../plan/run-rules.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';
 import { isImpatient } from './is-impatient.ts';
@@ -55,7 +55,7 @@ export class RunStage implements AsyncDisposable {
 
   constructor({ run, plan, profile, workload, cluster, quorums, observe, secrets }: RunStageOptions) {
     this.plan = plan;
-    this.rules = runRules(plan);
+    this.rules = workload.runRules;
     this.cluster = cluster;
     this.quorums = quorums;
     this.workload = workload;
@@ -64,7 +64,9 @@ export class RunStage implements AsyncDisposable {
       plan.warmUpMs === undefined || plan.operations !== undefined ? null : new WarmUp(plan, workload, profile);
     this.receipts = profile.receipts === undefined ? null : new Receipts();
     const homeOf = (process: number): string => this.clients.home({ process });
-    this.readBack = readsBack(plan, profile) ? new ReadBack(plan, workload, { homeOf, rng: this.rng }) : null;
+    this.readBack = readsBack(plan, profile, this.rules)
+      ? new ReadBack(plan, workload, { homeOf, rng: this.rng })
+      : null;
     this.outages = this.readBack === null ? null : new Outages(plan, workload, profile);
     this.#ending = workload.ending;
     const hasScenes = playsScenes(plan.schedule);

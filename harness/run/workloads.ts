@@ -14,7 +14,7 @@ import {
   type Workload,
 } from '#workloads';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { type PlanSwitches, runRules } from '../plan/run-rules.ts';
+import { type PlanSwitches, type RunRules, runRules } from '../plan/run-rules.ts';
 import { judgeHistory } from './judge-history.ts';
 import { sampleOf } from './sample-of.ts';
 
@@ -22,6 +22,8 @@ import { sampleOf } from './sample-of.ts';
 export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'plantings' | 'ending'> &
   Readonly<{
     parts: readonly Workload[];
+    /** The rules of the release that has made the plan. The run and its judge take them from here. */
+    runRules: RunRules;
     /** A process that replaces another belongs to the same workload. */
     partOf(process: number): Workload;
     /** Gives the operations of another generator their workloads and rules. */
@@ -56,10 +58,11 @@ export function workloadOf(
   plan: PlannedWorkload,
   custom: Readonly<Record<string, WorkloadDefinition>> = {},
 ): RunWorkload {
+  const rules = runRules(plan);
+  const { finalReadPauseMs, finalReadsMax, readsOfBatch } = rules;
   const names = plan.workload.split(',');
   const parts = names.map((name) => partNamed(name, plan, custom[name]));
   const { concurrency = parts.length } = plan;
-  const { finalReadPauseMs, finalReadsMax, readsOfBatch } = runRules(plan);
   const retries = { pauseMs: finalReadPauseMs, backsOff: plan.when !== undefined };
   const placeOf = (process: number): number => (process % concurrency) % parts.length;
   const partOf = (process: number): Workload => parts[placeOf(process)] as Workload;
@@ -74,6 +77,7 @@ export function workloadOf(
   };
   return {
     parts,
+    runRules: rules,
     partOf,
     generator: (options) =>
       together((part) =>

@@ -49,7 +49,8 @@ export class LiveRun implements AsyncDisposable {
     const { plan, system, profile, stop, abandon } = execution;
     this.execution = execution;
     this.cluster = cluster;
-    this.checked = { plan, cluster, directory: run.files.directory, signal: AbortSignal.any([stop, abandon]) };
+    const signal = AbortSignal.any([stop, abandon]);
+    this.checked = { plan, rules: workload.runRules, cluster, directory: run.files.directory, signal };
     this.reports = reports;
     if (reports !== null) reports.nowMs = () => cluster.clock.nowNs() / 1e6;
     this.samples = reports === null || system.digest === undefined ? null : new DigestSamples(cluster);

@@ -3,6 +3,7 @@ import type { Op } from '#checker';
 import type { CommandEnd, System } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { judgeFinalCheck } from '../judge/judge-final-check.ts';
+import { type PlanSwitches, runRules } from '../plan/run-rules.ts';
 import { workloadOf } from '../run/workloads.ts';
 import { type CheckedCluster, runFinalCheck, runFirstCheck } from './run-final-check.ts';
 
@@ -28,7 +29,7 @@ const piped =
   (check: Check): Check =>
   (seen) => ({ ...check(seen), exit: { code: 0 } });
 
-type Setting = Readonly<{ kept?: readonly number[]; plan?: Partial<CheckedCluster['plan']> }>;
+type Setting = Readonly<{ kept?: readonly number[]; plan?: Partial<CheckedCluster['plan']> & PlanSwitches }>;
 
 /** The verdict of a run in which the store ends with the values `kept`, and the names of all calls. */
 async function judged(check: Check, { kept = written, plan = {} }: Setting = {}) {
@@ -47,7 +48,8 @@ async function judged(check: Check, { kept = written, plan = {} }: Setting = {})
   const nodes = ['n1'];
   const clock = { wallMs: () => 0, nowNs: () => nowMs * 1e6, sleep: async (ms: number) => void (nowMs += ms) };
   const parts: CheckedCluster = {
-    plan: { environment: 'sim', nodes, testsCheck: true, ...plan },
+    plan: { environment: 'sim', nodes, ...plan },
+    rules: runRules({ testsCheck: true, ...plan }),
     cluster: {
       ...equalNodes(nodes),
       clock,

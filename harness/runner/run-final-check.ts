@@ -10,7 +10,7 @@ import { accessOf } from '#workloads';
 import { hasCheckPassed, hasEndedWell, linesOf, newLineOf } from '../judge/check-output.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { type PlanSwitches, runRules } from '../plan/run-rules.ts';
+import type { RunRules } from '../plan/run-rules.ts';
 import type { RunWorkload } from '../run/workloads.ts';
 import { sabotagedHistories } from './sabotaged-histories.ts';
 
@@ -18,7 +18,8 @@ type FinalCheck = NonNullable<System['finalCheck']>;
 
 /** `directory`: of the run. */
 export type CheckedCluster = Readonly<{
-  plan: Pick<RunPlan, 'environment' | 'nodes' | 'sabotagesCheck' | 'isEdited'> & PlanSwitches;
+  plan: Pick<RunPlan, 'environment' | 'nodes' | 'sabotagesCheck' | 'isEdited'>;
+  rules: RunRules;
   cluster: Pick<Cluster, 'addressOf' | 'clock' | 'nodes' | 'roles'>;
   directory: string;
   signal: AbortSignal;
@@ -42,7 +43,7 @@ const cutShort = { skipped: 'the run was cut short' } as const;
 
 /** Runs the check with an empty history before the first operation, until it passes or its time is up. Null: it has no result. */
 export async function runFirstCheck(check: FinalCheck, parts: CheckedCluster): Promise<CommandEnd | null> {
-  const { checkTest } = runRules(parts.plan);
+  const { checkTest } = parts.rules;
   if (checkTest === 'never') return null;
   const isPatient = checkTest === 'until it passes';
   return (await attemptsOf(check, parts, { trial: 'first', ops: [], isPatient }))?.last ?? null;
@@ -61,7 +62,7 @@ export async function runFinalCheck(check: FinalCheck, parts: FinalCheckParts): 
   // The work of a node that is down stays undone, also in a correct system.
   if (!parts.isReady || cluster.addressOf === undefined) return { skipped: 'a node was not ready after the faults' };
   let seen = await attemptsOf(check, parts, { ops });
-  if (seen === null || runRules(plan).checkTest === 'never') return seen ?? cutShort;
+  if (seen === null || parts.rules.checkTest === 'never') return seen ?? cutShort;
   if (!isPass(seen)) return { ...seen, test: { first } };
 
   const trial: Trial = (name, given) => attemptsOf(check, parts, { trial: name, ops: given });
@@ -119,11 +120,11 @@ async function sabotageOf(trial: Trial, sabotaged: Sabotaged): Promise<CheckTest
 /** Null: the run was cut short, or no program can reach its nodes. */
 async function attemptsOf(
   check: FinalCheck,
-  { plan, cluster, directory, signal }: CheckedCluster,
+  { rules, cluster, directory, signal }: CheckedCluster,
   asked: Readonly<{ ops: readonly Op[]; trial?: string; isPatient?: boolean }>,
 ): Promise<CheckAttempts | null> {
   const at = cluster.addressOf?.(clientNodes(cluster)[0] ?? '');
-  const hasPassed = runRules(plan).checkTest === 'never' ? hasEndedWell : hasCheckPassed;
+  const hasPassed = rules.checkTest === 'never' ? hasEndedWell : hasCheckPassed;
   return at === undefined ? null : check.run(at, { ...asked, directory, clock: cluster.clock, signal, hasPassed });
 }
 
