@@ -1,10 +1,10 @@
 import type { ProbeKey } from '#checker';
-import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import { hiddenSecrets, type Secrets } from '#foundation';
 import { localReadWorkload } from '#harness/run';
-import type { ClusterNode, LocalNode, NodeAddress, NodesInRoles, Receipt, StateDigest, System } from '#interfaces';
-import { leaderNodes, peersOf } from '#nemesis';
+import type { ClusterNode, NodeAddress, NodesInRoles, Receipt, StateDigest, System } from '#interfaces';
+import { leaderNodes } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
-import { marksName, usualAliases } from '#workloads';
+import { usualAliases } from '#workloads';
 import { definedClaims } from '../claims/defined-claims.ts';
 import { LeaseHandles } from '../clients/lease-handles.ts';
 import { SessionEndpoint, textOf, within } from '../clients/session-endpoint.ts';
@@ -18,23 +18,19 @@ import { changeMethodOf } from '../quorums/change-method.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
 import { declaresMembers } from '../roles/declared-roles.ts';
-import { listens } from '../roles/listens.ts';
-import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
-import { roleSteps } from '../roles/role-steps.ts';
+import { declaredRoleOf } from '../roles/node-roles.ts';
 import { customWorkloadsOf, finalCheckOf } from '../workload-definition.ts';
-import { amongMembers } from './among-members.ts';
 import { type DefinedUpgrade, upgradeOfNodes } from './defined-upgrade.ts';
-import { failedStart } from './failed-start.ts';
 import { withFirstBuild } from './first-build.ts';
-import { DefinedFirstSteps } from './first-steps.ts';
-import { inContainer } from './named-ports.ts';
-import { NodeDirectory } from './node-directory.ts';
+import { type NextStarts, nextStarts } from './next-starts.ts';
 import { canRunInContainers, hasPrograms } from './node-origins.ts';
+import { type NodePlaces, nodePlaces } from './node-places.ts';
 import { containerSetup, processSetup } from './node-setups.ts';
-import { digestOf, statusOf, tryRequest } from './own-state.ts';
+import { digestOf, statusOf } from './own-state.ts';
 import { possibleImages } from './possible-images.ts';
 import { ProbeErrors } from './probe-errors.ts';
 import { readSecrets } from './secrets.ts';
+import { startUp } from './start-up.ts';
 import { tearsNoWrites } from './tears-no-writes.ts';
 import { imageSource } from './versions.ts';
 
@@ -66,166 +62,36 @@ export type DefinedSystemParts = NodesInRoles &
     firstBuild?: Readonly<{ definition: SystemDefinition; settings: Settings }> | undefined;
   }>;
 
-const readyTimeoutMs = 3_000;
-const startSecondsDefault = 60;
+/** What the steps of `definedSystem` share. Unlike those of `parts`, its `settings` have the declared secrets, which are the `variables`. */
+export type SystemState = NodePlaces &
+  Pick<DefinedSystemParts, 'name' | 'definition' | 'settings'> &
+  Readonly<{
+    parts: DefinedSystemParts;
+    next: NextStarts;
+    rules: PlannedRules;
+    variables: Settings;
+    secrets: Secrets;
+    hidesAfterJudging: boolean;
+    roleOf: (node: string) => SystemDefinition;
+    servesClients: (address: NodeAddress) => boolean;
+    askDigest: (address: NodeAddress) => Promise<StateDigest>;
+    explain: (error: unknown) => string;
+  }>;
+
 const logMegabytesDefault = 256;
 
 /** A system as the harness runs it, from its definition and the settings of a run. @throws UsageError when a secret is not set */
 export function definedSystem(given: DefinedSystemParts): System {
-  const { quorums = null, upgrade = null, rules = plannedRules({}), everyNode, changeTo, firstBuild } = given;
-  const parts = { ...given, ...everyNode, settings: { ...given.settings, ...quorumSettings(quorums) } };
-  const { name, definition, nodes, roles } = parts;
-  const roleOf = (node: string): SystemDefinition => declaredRoleOf(parts, node).definition;
-  const [firstWorkload = ''] = parts.workload.split(',');
-  const variables = readSecrets(name, definition);
-  const secrets = { ...parts.secrets, ...variables };
-  const hidesAfterJudging = rules.hidesAfterJudging && Object.keys(secrets).length > 0;
-  const settings = { ...parts.settings, ...variables };
-  // A rolling restart gives nodes other quorums.
-  const assigned = new Map<string, Settings>();
-  const members = new Map<string, readonly string[]>();
-  // After "reconfigure", a node has to reach those that have joined since its start.
-  const knowsAll = everyNode === undefined || changeMethodOf(definition, parts.settings) === 'reconfig';
-  const membersOf = (node: string): readonly string[] | undefined =>
-    knowsAll ? undefined : (members.get(node) ?? given.nodes);
-  const assignQuorums = (node: string, next: QuorumSystem, among: readonly string[] = nodes): void => {
-    // A node that leaves keeps its setting, because the stop of its container still asks for its command.
-    if (!among.includes(node)) return;
-    assigned.set(node, { ...given.settings, ...quorumSettings(next) });
-    members.set(node, among);
-  };
-  // The container and the first data of a node are prepared before it joins.
-  for (const node of nodes) if (changeTo !== undefined && !given.nodes.includes(node)) assignQuorums(node, changeTo);
-  const joined = new Set<string>();
-  const upgraded = new Set<string>();
-  const chosenOf = (node: string): Settings => ({
-    ...(assigned.get(node) ?? parts.settings),
-    ...(joined.has(node) && roleOf(node).members?.join),
-    ...(upgraded.has(node) && upgrade?.settings),
-  });
-  const assignJoin = (node: string): void => {
-    joined.add(node);
-    // A cluster of upgraded members may refuse an older one.
-    if (peersOf(parts, node).some((peer) => upgraded.has(peer))) upgraded.add(node);
-  };
-  // Processes are told these addresses when they start.
-  const started = new Map<string, LocalNode>();
-  const startedAs = (node: ClusterNode): ClusterNode =>
-    started.get(node.name) ?? inContainer({ ...node, all: nodes }, definition.ports);
-  const asMember = (node: ClusterNode): ClusterNode => amongMembers(node, membersOf(node.name));
-  const actingAt = (address: NodeAddress): ClusterNode => {
-    const node = at(address);
-    return { ...node, advertised: startedAs(node).advertised ?? {} };
-  };
-  // The member that joins or leaves needs an address.
-  const changingAt = (address: NodeAddress): ClusterNode => ({
-    ...actingAt(address),
-    cluster: amongAll(address).cluster ?? [],
-  });
-  const explain = (error: unknown): string => hiddenSecrets(textOf(error), secrets);
-  let removal = new AbortController();
-  const finalCheck = finalCheckOf(definition, parts.workload);
-  const at = (address: NodeAddress): ClusterNode => asMember(amongAll(address));
-  const amongAll = (address: NodeAddress): ClusterNode => {
-    const { node, client, hasGivenPort, cluster, adminPort: _, ...known } = address;
-    // Drivers connect to localhost when they get no address.
-    if (client.host === '') throw new Error(`${node} has no address`);
-    const place = {
-      name: node,
-      index: nodes.indexOf(node),
-      address: client.host,
-      ...(definition.ports !== undefined && { namedPorts: definition.ports }),
-      ...known,
-      ...(hasGivenPort === true && { port: client.port }),
-      ...(cluster !== undefined && { cluster: cluster.filter((other) => other.client.host !== '').map(amongAll) }),
-      ...(definition.startsPrograms === true && { removed: removal.signal }),
-      all: nodes,
-    };
-    // A node may get clients at a new address before anybody has asked whether it is ready.
-    for (const other of place.cluster ?? [])
-      for (const known of [directory, definition.routes?.nodes]) known?.follow(other);
-    return inRole(place, parts);
-  };
-  const refusals = new Map<string, string>();
-  const onlyConnected = new Map<string, boolean>();
-  // The nodes enter their own addresses, when they are asked whether they are ready. The addresses of the clients are looked up in it.
-  const directory = new NodeDirectory();
-  const receiptOf = ({ exchange: { reached, isPassedOn, answers } }: WitnessedSession): Receipt => ({
-    node: reached === null ? null : (directory.at(reached.host, reached.port)?.name ?? reached.host),
-    isPassedOn,
-    answers,
-  });
-  const { digest, localRead } = definition;
-  const mayLead = leaderNodes(parts);
-  const servesClients = ({ node }: NodeAddress): boolean => declaredRoleOf(parts, node).servesClients;
-  const probeErrors = new ProbeErrors(explain);
-  const declared = new Set<ProbeKey>(
-    (['leader', 'digest', 'localRead'] as const).filter((key) =>
-      [definition, ...mayLead.map(roleOf)].some((role) => role[key] !== undefined),
-    ),
-  );
-  const open = async (address: NodeAddress, workload: string): Promise<WitnessedSession> => {
-    // A session may outlive a change of the members, and a new one may lead.
-    const session = await openSession({ definition, probeErrors }, workload, amongAll(address), {
-      ...chosenOf(address.node),
-      ...variables,
-    });
-    if (session.hasRevisions === true) declared.add('revision');
-    return session;
-  };
-  const askDigest = async (address: NodeAddress): Promise<StateDigest> =>
-    digestOf(await digest?.(at(address), settings), secrets);
-  const handles = 'leases' in customWorkloadsOf(definition) ? {} : { handles: new LeaseHandles() };
-  const startMs = (definition.startSeconds ?? startSecondsDefault) * 1000;
-  const acting = { definition, settings, secrets, nodeAt: actingAt };
-  const isLeading = async (address: NodeAddress): Promise<boolean> =>
-    roleOf(address.node)
-      .leader?.(at(address), settings)
-      .then(Boolean, () => false) ?? false;
-  const stepping = {
-    ...acting,
-    timeoutMs: startMs,
-    startedAs: (node: ClusterNode) => asMember(startedAs(node)),
-    leads: isLeading,
-  };
-  const firstSteps = new DefinedFirstSteps({
-    ...stepping,
-    steps: definition.firstSteps?.steps ?? [],
-    isFor: ({ node }) => !declaredRoleOf(parts, node).isAuxiliary,
-  });
-  const ofRoles = roleSteps(definition, stepping, (role, first) =>
-    prepareAt(at(first), { ...parts, definition: role }, secrets),
-  );
-  const readyOf = (node: string): SystemDefinition['ready'] => {
-    const role = declaredRoleOf(parts, node);
-    if (ofRoles.get(role.name)?.arePending === true) return (place) => listens(place, role.own.port);
-    const isPending = firstSteps.arePending && role.servesClients;
-    return (isPending ? definition.firstSteps?.listens : undefined) ?? role.definition.ready;
-  };
-  const setupsOf = (build: DefinedSystemParts, settingsOf: typeof chosenOf): Pick<System, 'container' | 'process'> => {
-    const next = { chosenOf: settingsOf, membersOf };
-    const hasImage =
-      canRunInContainers(build.definition) || imageSource(build.definition, build.settings, null) !== null;
-    const container = hasImage ? containerSetup(build, secrets, next) : null;
-    const runsProgram = hasPrograms(build.definition) && given.runsImage !== true;
-    return {
-      ...(container !== null && { container }),
-      ...(runsProgram && { process: processSetup(build, secrets, next, (at) => started.set(at.name, at)) }),
-    };
-  };
-  const own = setupsOf(parts, chosenOf);
-  const earlier =
-    firstBuild &&
-    setupsOf({ ...parts, ...firstBuild, image: null }, () => ({ ...firstBuild.settings, ...quorumSettings(quorums) }));
+  const state = systemState(given);
+  const { parts, name, definition, secrets, hidesAfterJudging } = state;
+  const setups = nodeSetups(state);
   return {
     name,
-    nodes,
-    roles,
-    ...(everyNode !== undefined && { firstMembers: { nodes: given.nodes, roles: given.roles } }),
-    quorums: clusterQuorums(given, quorums, definition.needs),
-    readyTimeoutMs: startMs,
-    ...(definition.firstSteps !== undefined && { firstSteps }),
-    ...(ofRoles.size > 0 && { roleSteps: ofRoles }),
+    nodes: parts.nodes,
+    roles: parts.roles,
+    settings: parts.settings,
+    ...(given.everyNode !== undefined && { firstMembers: { nodes: given.nodes, roles: given.roles } }),
+    quorums: clusterQuorums(given, given.quorums ?? null, definition.needs),
     ...(definition.memoryMegabytes !== undefined && { memoryBytes: definition.memoryMegabytes * 2 ** 20 }),
     needsFolderSync: definition.needsFolderSync === true,
     startsSynced: definition.spoken !== undefined,
@@ -237,42 +103,82 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(hidesAfterJudging && { hidesAfterJudging, allowedAssertions: definition.allowedAssertions ?? [] }),
     hidesClocks: true,
     possibleImages: () => possibleImages(definition, parts.settings, parts.image),
+    ...(parts.portOf !== undefined && { portOf: parts.portOf }),
     ...definedClaims(definition, parts, secrets),
-    prepare: async (first, signal) => {
-      await prepareAt({ ...at(first), ...(definition.spoken && signal && { removed: signal }) }, parts, secrets);
-      if (parts.workload.split(',').includes(marksName))
-        await definition.pasted?.prove(at({ ...first, ...first.cluster?.find(servesClients) }), signal);
-      const failed = (key: string): string => `${name}: "${key}" failed at ${first.node}`;
-      if (digest !== undefined) await tryRequest(failed('digest'), () => askDigest(first), secrets);
-      if (localRead !== undefined)
-        await tryRequest(failed('localRead'), async () => localRead(at(first), settings, 'ready'), secrets);
-    },
-    failedStart: (failure) => failedStart({ ...failure, system: name, refusal: refusals.get(failure.node) ?? null }),
-    connect: (address) =>
-      new SessionEndpoint(address.node, (asked = firstWorkload) => open(address, asked), {
-        secrets,
-        receiptOf,
-        ...handles,
-        deniedWithOf: ({ deniedWith }: WitnessedSession) => deniedWith,
-        ...(rules.namesFailedNode && { lastTriedOf: ({ lastTried }: WitnessedSession) => lastTried }),
-        declaresFollowers: definition.declaresFollowers === true,
-        nodeCalled: (said) => directory.called(said)?.name ?? null,
-      }),
-    isReady: async (address) => {
-      try {
-        directory.add(at(address));
-        const ready = readyOf(address.node);
-        const answer = await within(ready.call(definition, at(address), settings), readyTimeoutMs);
-        onlyConnected.set(address.node, answer === 'listening');
-        if (answer) return true;
-        refusals.set(address.node, '"ready" was not true');
-      } catch (error) {
-        refusals.set(address.node, explain(error));
-      }
-      return false;
-    },
-    hasOnlyConnected: (node) => onlyConnected.get(node) === true,
-    refusal: (node) => refusals.get(node) ?? null,
+    ...startUp(state),
+    ...probesAndClients(state),
+    ...checkAtEnd(state),
+    ...ownFaults(state),
+    ...setups,
+  };
+}
+
+function systemState(given: DefinedSystemParts): SystemState {
+  const { name, definition, quorums = null, rules = plannedRules({}), everyNode } = given;
+  const parts = { ...given, ...everyNode, settings: { ...given.settings, ...quorumSettings(quorums) } };
+  const variables = readSecrets(name, definition);
+  const secrets = { ...parts.secrets, ...variables };
+  const settings = { ...parts.settings, ...variables };
+  const next = nextStarts(given, parts);
+  const places = nodePlaces(parts, next);
+  const { digest } = definition;
+  return {
+    ...places,
+    name,
+    definition,
+    settings,
+    parts,
+    next,
+    rules,
+    variables,
+    secrets,
+    hidesAfterJudging: rules.hidesAfterJudging && Object.keys(secrets).length > 0,
+    roleOf: (node) => declaredRoleOf(parts, node).definition,
+    servesClients: ({ node }) => declaredRoleOf(parts, node).servesClients,
+    askDigest: async (address) => digestOf(await digest?.(places.at(address), settings), secrets),
+    explain: (error) => hiddenSecrets(textOf(error), secrets),
+  };
+}
+
+function nodeSetups({ parts, secrets, next, started }: SystemState): Pick<System, 'container' | 'process' | 'upgrade'> {
+  const { firstBuild, quorums = null } = parts;
+  const setupsOf = (build: DefinedSystemParts, starts: NextStarts): Pick<System, 'container' | 'process'> => {
+    const hasImage =
+      canRunInContainers(build.definition) || imageSource(build.definition, build.settings, null) !== null;
+    const container = hasImage ? containerSetup(build, secrets, starts) : null;
+    const runsProgram = hasPrograms(build.definition) && parts.runsImage !== true;
+    return {
+      ...(container !== null && { container }),
+      ...(runsProgram && { process: processSetup(build, secrets, starts, (at) => started.set(at.name, at)) }),
+    };
+  };
+  const own = setupsOf(parts, next);
+  if (firstBuild === undefined) return own;
+  const chosenOf = (): Settings => ({ ...firstBuild.settings, ...quorumSettings(quorums) });
+  const first = setupsOf({ ...parts, ...firstBuild, image: null }, { ...next, chosenOf });
+  return withFirstBuild({ first, own }, next.upgraded);
+}
+
+function probesAndClients(state: SystemState): Pick<System, 'connect' | 'status' | 'digest' | 'probes' | 'endProbes'> {
+  const { parts, definition, settings, variables, next, roleOf, at, amongAll, servesClients, askDigest } = state;
+  const mayLead = leaderNodes(parts);
+  const probeErrors = new ProbeErrors(state.explain);
+  const declared = new Set<ProbeKey>(
+    (['leader', 'digest', 'localRead'] as const).filter((key) =>
+      [definition, ...mayLead.map(roleOf)].some((role) => role[key] !== undefined),
+    ),
+  );
+  const open = async (address: NodeAddress, workload: string): Promise<WitnessedSession> => {
+    // A session may outlive a change of the members, and a new one may lead.
+    const session = await openSession({ definition, probeErrors }, workload, amongAll(address), {
+      ...next.chosenOf(address.node),
+      ...variables,
+    });
+    if (session.hasRevisions === true) declared.add('revision');
+    return session;
+  };
+  return {
+    connect: connector(state, open),
     status: async (address, timeoutMs) => {
       const { node } = address;
       const { leader } = roleOf(node);
@@ -285,40 +191,59 @@ export function definedSystem(given: DefinedSystemParts): System {
           () => null,
         );
     },
-    ...(digest !== undefined && {
+    ...(definition.digest !== undefined && {
       digest: async (address, timeoutMs) =>
         servesClients(address)
           ? probeErrors.watch('digest', address.node, () => within(askDigest(address), timeoutMs)).catch(() => null)
           : null,
     }),
     probes: () => ({ declared: [...declared], errors: probeErrors.all }),
-    endProbes: () => {
-      removal.abort();
-      removal = new AbortController();
+    endProbes: state.endProbes,
+  };
+}
+
+function connector(
+  { parts, definition, secrets, rules, directory }: SystemState,
+  open: (address: NodeAddress, workload: string) => Promise<WitnessedSession>,
+): System['connect'] {
+  const [firstWorkload = ''] = parts.workload.split(',');
+  const handles = 'leases' in customWorkloadsOf(definition) ? {} : { handles: new LeaseHandles() };
+  const receiptOf = ({ exchange: { reached, isPassedOn, answers } }: WitnessedSession): Receipt => ({
+    node: reached === null ? null : (directory.at(reached.host, reached.port)?.name ?? reached.host),
+    isPassedOn,
+    answers,
+  });
+  return (address) =>
+    new SessionEndpoint(address.node, (asked = firstWorkload) => open(address, asked), {
+      secrets,
+      receiptOf,
+      ...handles,
+      deniedWithOf: ({ deniedWith }: WitnessedSession) => deniedWith,
+      ...(rules.namesFailedNode && { lastTriedOf: ({ lastTried }: WitnessedSession) => lastTried }),
+      declaresFollowers: definition.declaresFollowers === true,
+      nodeCalled: (said) => directory.called(said)?.name ?? null,
+    });
+}
+
+function checkAtEnd({ parts, settings, secrets, hidesAfterJudging, at }: SystemState): Pick<System, 'finalCheck'> {
+  const check = finalCheckOf(parts.definition, parts.workload);
+  if (check === null) return {};
+  const run: NonNullable<System['finalCheck']>['run'] = (address, request) =>
+    repeatCheck(
+      { ...check, secrets, hidesAfterJudging, scriptOf: (history) => check.script(at(address), settings, history) },
+      request,
+    );
+  return { finalCheck: { workload: check.workload, withinMs: check.withinMs, run } };
+}
+
+function ownFaults(state: SystemState): Pick<System, 'act' | 'members' | 'upgrade' | 'customFaults' | 'assignQuorums'> {
+  const { parts, definition, settings, secrets, rules, roleOf, actingAt, changingAt } = state;
+  const { assignJoin, assignQuorums, upgraded } = state.next;
+  return {
+    act: (request) => {
+      const nodeAt = (request.member ?? request.quorums) === undefined ? actingAt : changingAt;
+      return attemptAction(request, { definition: roleOf(request.at.node), settings, secrets, nodeAt });
     },
-    ...(finalCheck !== null && {
-      finalCheck: {
-        workload: finalCheck.workload,
-        withinMs: finalCheck.withinMs,
-        run: (address, request) =>
-          repeatCheck(
-            {
-              ...finalCheck,
-              secrets,
-              hidesAfterJudging,
-              scriptOf: (history) => finalCheck.script(at(address), settings, history),
-            },
-            request,
-          ),
-      },
-    }),
-    ...(parts.portOf !== undefined && { portOf: parts.portOf }),
-    act: (request) =>
-      attemptAction(request, {
-        ...acting,
-        definition: roleOf(request.at.node),
-        ...((request.member ?? request.quorums) !== undefined && { nodeAt: changingAt }),
-      }),
     ...(declaresMembers(definition) && {
       members: {
         startsFirst: (node) => roleOf(node).members?.startFirst === true,
@@ -326,11 +251,9 @@ export function definedSystem(given: DefinedSystemParts): System {
         assignJoin,
       },
     }),
-    ...(upgrade !== null && { upgrade: upgradeOfNodes(parts, upgrade, upgraded) }),
+    ...(parts.upgrade && { upgrade: upgradeOfNodes(parts, parts.upgrade, upgraded) }),
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),
-    settings: parts.settings,
     ...(changeMethodOf(definition, parts.settings) !== 'unknown' && { assignQuorums }),
-    ...(earlier === undefined ? own : withFirstBuild({ first: earlier, own }, upgraded)),
   };
 }
 
@@ -355,19 +278,4 @@ async function openSession(
   const open = workloads[workload] ?? Object.entries(workloads).find(([name]) => usualAliases[name] === workload)?.[1];
   if (open === undefined) throw new Error(`there is no client for ${workload}`);
   return witnessed(await open(at, settings), given);
-}
-
-/** @throws UsageError when the definition cannot prepare the node */
-async function prepareAt(
-  first: ClusterNode,
-  { name, definition: { prepare }, settings }: DefinedSystemParts,
-  secrets: Secrets,
-): Promise<void> {
-  if (prepare === undefined) return;
-  try {
-    await prepare(first, { ...settings, ...declaredSecrets(secrets) });
-  } catch (error) {
-    const why = hiddenSecrets(textOf(error), secrets);
-    throw new UsageError(error instanceof UsageError ? why : `${name}: "prepare" failed at ${first.name}: ${why}`);
-  }
 }

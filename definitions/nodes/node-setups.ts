@@ -11,14 +11,9 @@ import { inFolder } from './in-folder.ts';
 import { localNode } from './local-node.ts';
 import { inContainer } from './named-ports.ts';
 import { launchScript, localLaunchScript, localProcesses } from './named-processes.ts';
+import type { NextStarts } from './next-starts.ts';
 import { externalNodes } from './node-origins.ts';
 import { secretMarks, secretVariables, withSecretValues, withSecretVariables } from './secrets.ts';
-
-/** The settings of a node at its next start, and the nodes that it is told of; undefined: all. */
-type NextStarts = Readonly<{
-  chosenOf: (node: string) => Settings;
-  membersOf: (node: string) => readonly string[] | undefined;
-}>;
 
 /** How the nodes run in containers; null: they cannot. */
 export function containerSetup(

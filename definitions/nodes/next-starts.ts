@@ -1,0 +1,51 @@
+import type { System } from '#interfaces';
+import { peersOf } from '#nemesis';
+import type { QuorumSystem } from '#quorums';
+import type { Settings } from '../definition.ts';
+import { changeMethodOf } from '../quorums/change-method.ts';
+import { quorumSettings } from '../quorums/declared-quorums.ts';
+import { declaredRoleOf } from '../roles/node-roles.ts';
+import type { DefinedSystemParts } from './defined-system.ts';
+
+/** The settings of each node at its next start, which faults change. */
+export type NextStarts = Readonly<{
+  chosenOf: (node: string) => Settings;
+  /** The nodes that it is told of; undefined: all. */
+  membersOf: (node: string) => readonly string[] | undefined;
+  assignQuorums: NonNullable<System['assignQuorums']>;
+  assignJoin: (node: string) => void;
+  upgraded: Set<string>;
+}>;
+
+/** `given` has only the first members. `parts` has every node, and the settings of the first quorums. */
+export function nextStarts(given: DefinedSystemParts, parts: DefinedSystemParts): NextStarts {
+  const { definition, nodes, everyNode, changeTo, upgrade } = parts;
+  // A rolling restart gives nodes other quorums.
+  const assigned = new Map<string, Settings>();
+  const members = new Map<string, readonly string[]>();
+  // After "reconfigure", a node has to reach those that have joined since its start.
+  const knowsAll = everyNode === undefined || changeMethodOf(definition, parts.settings) === 'reconfig';
+  const membersOf = (node: string): readonly string[] | undefined =>
+    knowsAll ? undefined : (members.get(node) ?? given.nodes);
+  const assignQuorums = (node: string, next: QuorumSystem, among: readonly string[] = nodes): void => {
+    // A node that leaves keeps its setting, because the stop of its container still asks for its command.
+    if (!among.includes(node)) return;
+    assigned.set(node, { ...given.settings, ...quorumSettings(next) });
+    members.set(node, among);
+  };
+  // The container and the first data of a node are prepared before it joins.
+  for (const node of nodes) if (changeTo !== undefined && !given.nodes.includes(node)) assignQuorums(node, changeTo);
+  const joined = new Set<string>();
+  const upgraded = new Set<string>();
+  const chosenOf = (node: string): Settings => ({
+    ...(assigned.get(node) ?? parts.settings),
+    ...(joined.has(node) && declaredRoleOf(parts, node).definition.members?.join),
+    ...(upgraded.has(node) && upgrade?.settings),
+  });
+  const assignJoin = (node: string): void => {
+    joined.add(node);
+    // A cluster of upgraded members may refuse an older one.
+    if (peersOf(parts, node).some((peer) => upgraded.has(peer))) upgraded.add(node);
+  };
+  return { chosenOf, membersOf, assignQuorums, assignJoin, upgraded };
+}

@@ -1,0 +1,101 @@
+import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import type { ClusterNode, NodeAddress, System } from '#interfaces';
+import { marksName } from '#workloads';
+import { textOf, within } from '../clients/session-endpoint.ts';
+import type { SystemDefinition } from '../definition.ts';
+import { listens } from '../roles/listens.ts';
+import { declaredRoleOf } from '../roles/node-roles.ts';
+import { roleSteps } from '../roles/role-steps.ts';
+import type { DefinedSystemParts, SystemState } from './defined-system.ts';
+import { failedStart } from './failed-start.ts';
+import { DefinedFirstSteps } from './first-steps.ts';
+import { tryRequest } from './own-state.ts';
+
+const readyTimeoutMs = 3_000;
+const startSecondsDefault = 60;
+
+type Readiness = Pick<System, 'isReady' | 'hasOnlyConnected' | 'refusal' | 'failedStart'>;
+type StartUp = Readiness & Pick<System, 'readyTimeoutMs' | 'firstSteps' | 'roleSteps' | 'prepare'>;
+
+/** How started nodes become a cluster that serves clients. */
+export function startUp(state: SystemState): StartUp {
+  const { parts, definition, settings, secrets, roleOf, at, actingAt, startedAs } = state;
+  const startMs = (definition.startSeconds ?? startSecondsDefault) * 1000;
+  const isLeading = async (address: NodeAddress): Promise<boolean> =>
+    roleOf(address.node)
+      .leader?.(at(address), settings)
+      .then(Boolean, () => false) ?? false;
+  const stepping = { definition, settings, secrets, nodeAt: actingAt, timeoutMs: startMs, startedAs, leads: isLeading };
+  const firstSteps = new DefinedFirstSteps({
+    ...stepping,
+    steps: definition.firstSteps?.steps ?? [],
+    isFor: ({ node }) => !declaredRoleOf(parts, node).isAuxiliary,
+  });
+  const ofRoles = roleSteps(definition, stepping, (role, first) =>
+    prepareAt(at(first), { ...parts, definition: role }, secrets),
+  );
+  const readyOf = (node: string): SystemDefinition['ready'] => {
+    const role = declaredRoleOf(parts, node);
+    if (ofRoles.get(role.name)?.arePending === true) return (place) => listens(place, role.own.port);
+    const isPending = firstSteps.arePending && role.servesClients;
+    return (isPending ? definition.firstSteps?.listens : undefined) ?? role.definition.ready;
+  };
+  return {
+    readyTimeoutMs: startMs,
+    ...(definition.firstSteps !== undefined && { firstSteps }),
+    ...(ofRoles.size > 0 && { roleSteps: ofRoles }),
+    ...readiness(state, readyOf),
+    prepare: (first, signal) => prepareCluster(state, first, signal),
+  };
+}
+
+function readiness(state: SystemState, readyOf: (node: string) => SystemDefinition['ready']): Readiness {
+  const { name, definition, settings, at, directory, explain } = state;
+  const refusals = new Map<string, string>();
+  const onlyConnected = new Map<string, boolean>();
+  return {
+    isReady: async (address) => {
+      try {
+        directory.add(at(address));
+        const ready = readyOf(address.node);
+        const answer = await within(ready.call(definition, at(address), settings), readyTimeoutMs);
+        onlyConnected.set(address.node, answer === 'listening');
+        if (answer) return true;
+        refusals.set(address.node, '"ready" was not true');
+      } catch (error) {
+        refusals.set(address.node, explain(error));
+      }
+      return false;
+    },
+    hasOnlyConnected: (node) => onlyConnected.get(node) === true,
+    refusal: (node) => refusals.get(node) ?? null,
+    failedStart: (failure) => failedStart({ ...failure, system: name, refusal: refusals.get(failure.node) ?? null }),
+  };
+}
+
+async function prepareCluster(state: SystemState, first: NodeAddress, signal?: AbortSignal): Promise<void> {
+  const { parts, name, definition, settings, secrets, at, servesClients, askDigest } = state;
+  const { digest, localRead } = definition;
+  await prepareAt({ ...at(first), ...(definition.spoken && signal && { removed: signal }) }, parts, secrets);
+  if (parts.workload.split(',').includes(marksName))
+    await definition.pasted?.prove(at({ ...first, ...first.cluster?.find(servesClients) }), signal);
+  const failed = (key: string): string => `${name}: "${key}" failed at ${first.node}`;
+  if (digest !== undefined) await tryRequest(failed('digest'), () => askDigest(first), secrets);
+  if (localRead !== undefined)
+    await tryRequest(failed('localRead'), async () => localRead(at(first), settings, 'ready'), secrets);
+}
+
+/** @throws UsageError when the definition cannot prepare the node */
+async function prepareAt(
+  first: ClusterNode,
+  { name, definition: { prepare }, settings }: DefinedSystemParts,
+  secrets: Secrets,
+): Promise<void> {
+  if (prepare === undefined) return;
+  try {
+    await prepare(first, { ...settings, ...declaredSecrets(secrets) });
+  } catch (error) {
+    const why = hiddenSecrets(textOf(error), secrets);
+    throw new UsageError(error instanceof UsageError ? why : `${name}: "prepare" failed at ${first.name}: ${why}`);
+  }
+}
