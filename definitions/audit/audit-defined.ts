@@ -41,6 +41,7 @@ export async function auditDefined(
       : []),
     ...(system.claims === undefined ? ['protocol claims'] : []),
   ];
+  const silence = `Not checked, because ${name} does not report them: ${silentAbout.join(', ')}.`;
   const declared = declaredQuorums(system);
   // A leader has a log. A short run of it may have as few instances as keys.
   const keys = hasLeader ? 0 : new Set(ops.flatMap(({ key }) => key ?? [])).size;
@@ -60,7 +61,7 @@ export async function auditDefined(
     hasDigests: false,
     countsLeaseReads: false,
     witness: null,
-    notJudged: [`Not checked, because ${name} does not report them: ${silentAbout.join(', ')}.`, ...claims.notJudged],
+    notJudged: silentAbout.length === 0 ? claims.notJudged : [silence, ...claims.notJudged],
   };
 }
 

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { equalNodes } from '#nemesis';
+import { type AuditedPlan, auditDefined } from './audit-defined.ts';
+
+test.each([
+  [true, []],
+  [false, ['Not checked, because kv does not report them: its leader, state digests.']],
+])('if it is %s that a system reports everything, the notes on that are %j', async (reports, notes) => {
+  const system = { name: 'kv', source: 'kv.yaml', set: {}, image: null, needs: null, alarms: [] };
+  const plan: AuditedPlan = {
+    ...equalNodes(['n1', 'n2', 'n3']),
+    environment: 'sim',
+    nemesis: 'none',
+    faultKinds: [],
+    schedule: [],
+    system: { ...system, hasLeader: reports, hasDigest: reports, claims: { file: null } },
+  };
+  const { notJudged } = await auditDefined(plan, [], []);
+  expect(notJudged.filter((note) => note.includes('does not report them'))).toEqual(notes);
+});
