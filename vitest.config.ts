@@ -10,7 +10,6 @@ const config: ViteUserConfig = {
   test: {
     ...commonSettings,
     globalSetup: 'dev/scripts/set-up-bundles.mjs',
-    setupFiles: 'foundation/testing/set-up-worker.ts',
     // The extra worker computes while another one waits.
     maxWorkers: availableParallelism() + 1,
     // To import the sources anew for each of 400 files takes a third of the time. What a test changes for the whole process
@@ -27,8 +26,7 @@ const config: ViteUserConfig = {
         },
       },
       { extends: true, test: { name: 'sim', include: ['**/*.sim.test.ts'] } },
-      { extends: true, test: { name: 'process', include: ['**/*.process.test.ts'], ...clusters } },
-      { extends: true, test: { name: 'docker', include: ['**/*.docker.test.ts'], ...clusters } },
+      { extends: true, test: { name: 'process', include: ['**/*.{process,docker}.test.ts'], ...clusters } },
     ],
   },
 };

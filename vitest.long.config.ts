@@ -3,7 +3,6 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 
 /** Files that start no real node and have no time budget, so that the load of the machine cannot change their results. */
 const computing = [
-  '**/*.sim',
   'checker/**/*',
   'cli/{disk-faults,documented-cheap-pages,pre-votes,quorum-fault-runs,repeatable-runs,simulated-definitions,transaction-runs}',
   'cli/{ci-job,disk-bugs,documented-steps,export,logs,maelstrom,marks,node-limits,one-screen,restarted-roles,role-members,stacks}',
@@ -38,7 +37,10 @@ const waiting = [
   'harness/judge/{defined-systems,sabotaged-processes}',
 ].map((name) => `${name}.long.test.ts`);
 
-/** Files like those of the projects `process` and `docker` that are too slow for `npm test`. */
+/** Files like those of the projects `unit` and `sim` that are too slow for `npm test`. They share worker processes, as they would there. */
+const units = ['**/*.{unit,property,sim}.long.test.ts'];
+
+/** The same for the project `process`. As a project of their own they run beside each other, and not beside computing files. */
 const clusters = ['**/*.{process,docker}.long.test.ts'];
 
 /** Files whose real nodes have to keep their timing. They bear one neighbour of their kind, but no busy machine. */
@@ -52,28 +54,39 @@ const paced = [
 const thorough = [
   'checker/history/respelled.property',
   'checker/linearizability/check-linearizability.property',
-  'cluster-node/simulator/scenario/swarm.sim',
-  'harness/run/scenes',
   'harness/triage/new-or-old.models',
   'simulator/disk/page-cache.property',
 ].map((name) => `${name}.test.ts`);
 
-const together = [...computing, ...waiting, ...clusters];
+const together = [...computing, ...waiting];
 
 /** Tests that take minutes: `npm run test:long`. While some files wait for real nodes, others compute. The rest runs afterwards. */
 const config: ViteUserConfig = {
   test: {
     ...commonSettings,
+    globalSetup: 'dev/scripts/set-up-bundles.mjs',
     projects: [
-      { extends: true, test: { name: 'together', include: together, maxWorkers: 4 } },
-      { extends: true, test: { name: 'thorough', include: thorough, maxWorkers: 4, provide: { effort: 5 } } },
+      { extends: true, test: { name: 'clusters', include: clusters, maxWorkers: 4 } },
+      { extends: true, test: { name: 'together', include: together, exclude: [...units, ...clusters], maxWorkers: 4 } },
+      {
+        extends: true,
+        test: {
+          name: 'units',
+          include: [...units, ...thorough],
+          isolate: false,
+          maxWorkers: 4,
+          provide: { effort: 5 },
+        },
+      },
       { extends: true, test: { name: 'paced', include: paced, maxWorkers: 2, sequence: { groupOrder: 1 } } },
       {
         extends: true,
         test: {
           name: 'alone',
           include: ['**/*.long.test.ts'],
-          exclude: [...together, ...paced],
+          exclude: [...clusters, ...together, ...units, ...paced],
+          // These files also show that threads and processes can start from the sources.
+          provide: { startsFromSources: true },
           maxWorkers: 1,
           sequence: { groupOrder: 2 },
         },

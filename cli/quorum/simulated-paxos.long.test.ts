@@ -53,7 +53,7 @@ describe('the fast example in the simulator', { tags: ['simulator', 'python3'] }
   });
 });
 
-// harness/run/scenes.test.ts has many more mistakes, in a model.
+// harness/run/scenes.unit.long.test.ts has many more mistakes, in a model.
 test('without a leader, a client and the claims convict nodes that pick the lowest round', {
   tags: ['simulator', 'python3'],
 }, async () => {

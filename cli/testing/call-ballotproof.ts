@@ -1,3 +1,4 @@
+import { channel } from 'node:diagnostics_channel';
 import { main } from '../main.ts';
 import type { Ended } from './start-ballotproof.ts';
 
@@ -9,7 +10,10 @@ export async function callBallotproof(...args: readonly string[]): Promise<Ended
   using stdout = captured(process.stdout);
   using stderr = captured(process.stderr);
   const status = await main(args);
-  return { status, stdout: stdout.text(), stderr: stderr.text() };
+  const ended = { status, stdout: stdout.text(), stderr: stderr.text() };
+  // The evidence of a failed test has this command too.
+  channel('test-command').publish({ ...ended, line: `ballotproof ${args.join(' ')}`, status: `status ${status}` });
+  return ended;
 }
 
 function captured(output: Pick<NodeJS.WriteStream, 'write'>): Disposable & Readonly<{ text: () => string }> {

@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { testFolder } from '#foundation/testing';
 
-// cli/ci-job.test.ts and cli/ci-job.long.test.ts run the script that these files call.
+// cli/ci-job.unit.long.test.ts and cli/ci-job.long.test.ts run the script that these files call.
 
 type Step = Readonly<{
   id?: string;

@@ -15,11 +15,12 @@ const allowedSkips: readonly RegExp[] = [
 ];
 
 const slowFilesMax = 10;
+const explainedFailuresMax = 20;
 
 /**
- * Records the time of each file, and lists the slowest files and what skipped tests need. Closes a run with the line `N passed, N failed`
- * (`, N skipped` if any), after everything else. When `BALLOTPROOF_TEST_COUNTS` names a file, the counts go there as JSON instead, for a
- * caller that prints more.
+ * Records the time of each file, and prints the evidence of failed tests, the slowest files and what skipped tests need. Closes a run with
+ * the line `N passed, N failed` (`, N skipped` if any), after everything else. When `BALLOTPROOF_TEST_COUNTS` names a file, the counts go there as
+ * JSON instead, for a caller that prints more.
  */
 export default class ClosingLineReporter implements Reporter {
   onTestModuleEnd(module: TestModule): void {
@@ -32,6 +33,7 @@ export default class ClosingLineReporter implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly unknown[]): void {
+    printEvidence(modules);
     if (modules.length > 1) printSlowest(modules);
     printRemedies(modules);
     const counts = testCounts(modules, unhandledErrors.length);
@@ -45,6 +47,14 @@ export default class ClosingLineReporter implements Reporter {
 /** For example `12 passed, 1 failed`. */
 function closingLine({ passed, failed, skipped }: TestCounts): string {
   return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+}
+
+function printEvidence(modules: readonly TestModule[]): void {
+  const failed = modules.flatMap((module) => [module, ...module.children.allTests('failed')]);
+  for (const one of failed.filter((each) => each.meta().evidence).slice(0, explainedFailuresMax)) {
+    const name = one.type === 'test' ? `${one.module.relativeModuleId} > ${one.fullName}` : one.relativeModuleId;
+    console.log(`Evidence of ${name}:\n${one.meta().evidence}\n`);
+  }
 }
 
 function printSlowest(modules: readonly TestModule[]): void {

@@ -9,8 +9,14 @@ declare module 'vitest' {
     isMissing: Readonly<Record<string, boolean>>;
     /** Whether `dist` has the bundles of the current sources. */
     areBundlesFresh?: boolean;
-    /** The factor for a number of random cases. It is 1, and more in the project `thorough` of the long tests. */
+    /** Whether threads and helper processes do without the bundles. */
+    startsFromSources?: boolean;
+    /** The factor for a number of random cases. It is 1, and more in the project `units` of the long tests. */
     effort: number;
+  }
+  interface TaskMeta {
+    /** The commands, seeds and logs of a failed test or hook. */
+    evidence?: string;
   }
 }
 
@@ -34,6 +40,7 @@ export const commonSettings: TestUserConfig = {
   root,
   exclude: ['**/node_modules/**', 'store/**', 'dist/**'],
   reporters: ['default', './dev/scripts/closing-line-reporter.ts'],
+  setupFiles: 'foundation/testing/set-up-worker.ts',
   sequence: { sequencer: SlowestFirst },
   // Threads start no faster here, and only a process may take signals.
   pool: 'forks',

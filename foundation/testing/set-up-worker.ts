@@ -1,9 +1,29 @@
-/** Runs before each file of `npm test`. The long tests do without it, so they show that threads and processes start from sources too. */
+/** Runs before each test file. */
 import { flushCompileCache } from 'node:module';
-import { beforeAll, inject } from 'vitest';
+import { afterAll, beforeAll, beforeEach, inject, type RunnerTask } from 'vitest';
 import { startFromBundles } from '../file-as-run.ts';
+import { markEvidence, testEvidence } from './test-evidence.ts';
 
-if (inject('areBundlesFresh')) startFromBundles();
+if (inject('areBundlesFresh') && !inject('startsFromSources')) startFromBundles();
 
 // Node saves compiled sources only when a process ends. Until then, the other workers would compile them again.
 beforeAll(() => flushCompileCache());
+
+beforeEach(({ task, onTestFinished }) => {
+  const forgetTest = markEvidence();
+  onTestFinished(() => {
+    if (task.result?.state === 'fail') task.meta.evidence = testEvidence();
+    if (!task.concurrent) forgetTest();
+  });
+});
+
+const forgetFile = markEvidence();
+// oxlint-disable-next-line no-empty-pattern -- Vitest reads the names of fixtures from this pattern.
+afterAll(({}, file) => {
+  if (hasFailedHook(file)) file.meta.evidence = testEvidence();
+  forgetFile();
+});
+
+function hasFailedHook(task: RunnerTask): boolean {
+  return task.type === 'suite' && (task.result?.errors !== undefined || task.tasks.some(hasFailedHook));
+}

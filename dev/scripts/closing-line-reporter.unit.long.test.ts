@@ -63,6 +63,43 @@ test('a missing need skips its tests and their hooks, and the run ends with the 
   expect([...lines.slice(-2), status]).toEqual(['  saw (2 tests): buy a saw', '1 passed, 0 failed, 2 skipped', 0]);
 });
 
+test('a failed test or hook shows its commands, its seed and the end of its logs, although its folder is gone', async () => {
+  const setupFiles = join(projectRoot, 'foundation/testing/set-up-worker.ts');
+  const settings = {
+    setupFiles,
+    isolate: false,
+    maxWorkers: 1,
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+  };
+  writeFileSync(join(root, 'vitest.config.mjs'), `export default ${JSON.stringify({ test: settings })};`);
+  const script = `echo '{"seed":'$1} > plan.json; mkdir n1; seq $1 > n1/node.log; echo out $1; echo error $1 >&2; exit 3`;
+  writeFileSync(join(root, 'run.sh'), script);
+  const start = `import { execFile } from 'node:child_process'; import { mkdtempDisposableSync } from 'node:fs';
+    import { beforeAll, describe, test } from 'vitest';
+    async function run(seed) {
+      using folder = mkdtempDisposableSync(import.meta.dirname + '/run-');
+      await new Promise((end) => execFile('sh', ['../run.sh', seed], { cwd: folder.path }, end));
+      if (seed > 1) throw new Error('bad');
+    }`;
+  writeFileSync(join(root, 'a.test.mjs'), `${start} test('good', () => run(1)); test('bad', () => run(5000));`);
+  writeFileSync(
+    join(root, 'b.test.mjs'),
+    `${start} describe('s', () => { beforeAll(() => run(7000)); test('t', () => {}); });`,
+  );
+  const { lines } = await vitestRun();
+  for (const [name, seed] of [
+    ['a.test.mjs > bad', 5000],
+    ['b.test.mjs', 7000],
+  ] as const) {
+    expect(lines.join('\n')).toContain(
+      `${name}:\n$ sh ../run.sh ${seed} (status 3)\n  | out ${seed}\n  | error ${seed}\nSeed ${seed}:`,
+    );
+    expect(lines).toContain(`  | ${seed}`);
+    expect(lines).not.toContain(`  | ${seed - 100}`);
+  }
+  expect(lines.at(-1)).toBe('1 passed, 2 failed, 1 skipped');
+});
+
 function vitestRun(skips = ''): Promise<{ lines: string[]; status: number | null }> {
   const reporter = join(import.meta.dirname, 'closing-line-reporter.ts');
   const env = { ...process.env, BALLOTPROOF_SKIPS: skips, BALLOTPROOF_TEST_COUNTS: undefined };
