@@ -19,7 +19,14 @@ console.log(`Changed files: ${changed.length}. Test files to run: ${chosen.lengt
 
 const failed: string[] = [];
 const paths = chosen.map((file) => join(root, file));
-await Promise.all([checkSources(), check('tests', 'vitest run --maxWorkers 1 --reporter minimal', paths)]);
+await Promise.all([
+  checkSources(),
+  check(
+    'tests',
+    'vitest run --maxWorkers 1 --reporter minimal --reporter ./dev/scripts/closing-line-reporter.ts',
+    paths,
+  ),
+]);
 
 if (leftOut.length > 0) console.log('These tests are near the change, and were left out for their time:');
 for (const file of leftOut.slice(0, namesMax)) console.log(`  ${commandFor(file)}`);
@@ -46,8 +53,12 @@ async function check(name: string, command: string, files: readonly string[]): P
   const options = { cwd: root, env: { GOMAXPROCS: '1', GOGC: '200' }, all: true, reject: false } as const;
   const result = await execa(program, [...args, ...files], options);
   console.log(`${name}: ${result.failed ? 'failed' : 'passed'} after ${Math.round(result.durationMs / 1000)} s`);
-  if (result.failed || name === 'tests') console.log(result.all || result.shortMessage);
   if (result.failed) failed.push(name);
+  // Of tests that passed, only the skips and the totals are shown.
+  const shown = result.failed
+    ? result.all || result.shortMessage
+    : /^(Tests were skipped|\d+ passed,)[^]*/m.exec(result.stdout)?.[0];
+  if (shown !== undefined) console.log(shown);
 }
 
 function filesAt(word: string): string[] {
