@@ -48,9 +48,10 @@ function runsIn(folder) {
   }
 }
 
+/** The summary of a run begins with its verdict. */
 function hasPassed(run) {
   try {
-    return JSON.parse(readFileSync(join(run, 'results.json'), 'utf8')).verdict === 'valid';
+    return readFileSync(join(run, 'summary.txt'), 'utf8').startsWith('VALID');
   } catch {
     return false;
   }

@@ -150,7 +150,7 @@ test.each([
   write('project/store/hunts/1/hunt.html', '');
   for (const verdict of ['valid', 'invalid']) {
     write(`project/store/tries/${verdict}/plan.json`, verdict === large ? randomBytes(100_000).toString('hex') : '');
-    write(`project/store/tries/${verdict}/results.json`, JSON.stringify({ verdict }));
+    write(`project/store/tries/${verdict}/summary.txt`, `${verdict.toUpperCase()}: …`);
   }
   const { summary, outputs } = await job('hunt');
   expect(summary).toContain(`It lacks ${lacks}`);

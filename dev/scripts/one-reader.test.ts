@@ -14,8 +14,7 @@ function filesWith(text: string): readonly string[] {
 }
 
 test('only the reader names the file of results', () => {
-  // The last step of the GitHub action runs on the Node of the runner, and so imports none of our sources.
-  expect(filesWith('results.json')).toEqual(['ci-archive.mjs', 'stored-results.ts']);
+  expect(filesWith('results.json')).toEqual(['stored-results.ts']);
 });
 
 test('only the code that packs a run gets the path of that file', () => {
