@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
 import type { TestedSystem } from '#harness/plan';
 import { planTests } from '#harness/runner';
+import { storedPlan } from '../harness/plan/run-plan.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { canPlan, cellOf, nodeForms, type Setup } from './testing/planned-features.ts';
 
@@ -63,7 +64,7 @@ async function works(example: string, setup: Setup, system: TestedSystem): Promi
 /** The stored run has only a plan. So a command that accepts its system stops at the next missing file, or at its options. */
 async function takesStoredRun(command: string, system: TestedSystem, environment: string): Promise<boolean> {
   const [planned] = planTests(system, { environment, seed: '1', nemesis: 'none', timeLimit: '100ms' });
-  writeFileSync(join(directory, 'plan.json'), JSON.stringify(planned?.plan));
+  writeFileSync(join(directory, 'plan.json'), JSON.stringify(planned && storedPlan(planned.plan)));
   const isBuiltIn = system.name === 'paxos';
   const { stderr } = await callBallotproof(
     command,

@@ -15,7 +15,7 @@ const faultMeanings: Readonly<Partial<Record<string, string>>> = {
 
 /** What is about to happen. */
 export function introLines(plan: RunPlan): readonly string[] {
-  const faults = plan.schedule.length === 0 ? '' : ', while Ballotproof injects faults';
+  const faults = plan.schedule.steps.length === 0 ? '' : ', while Ballotproof injects faults';
   return [
     `This run tests ${storeText(plan)}.`,
     `For ${spanText(plan.timeLimitMs)}, clients send requests${faults}. Then it checks every answer.`,

@@ -48,7 +48,7 @@ export function definedProfile(
         {
           ...system,
           roles: (plan.everyNode ?? plan).roles,
-          faults: plan.schedule.flatMap((step) => plannedWords(step.plan)),
+          faults: plan.schedule.steps.flatMap((step) => plannedWords(step.plan)),
         },
         node,
       ),

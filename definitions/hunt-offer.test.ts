@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
 import { type FixedOptions, likelyCombinations } from '#harness/hunt';
 import { prepareRun } from '#harness/plan';
+import type { FaultStep } from '#nemesis';
 import type { SystemDefinition } from './definition.ts';
 import { testedDefinition } from './tested-definition.ts';
 import { loadYamlDefinition } from './yaml/load-yaml-definition.ts';
@@ -90,7 +91,7 @@ test('actions are drawn unless they are left out, and no stop is where no kill i
   const { kinds, plans } = drawn({ data: ['/data'], leader: async () => true, actions, hunt }, {}, 4);
   expect(kinds).toEqual(['compact', 'partition', 'step-down']);
   const stepsDown = plans
-    .flatMap(({ schedule }) => schedule)
+    .flatMap<FaultStep>(({ schedule }) => schedule.steps)
     .filter(({ plan }) => 'name' in plan && plan.name === 'step-down');
   expect(stepsDown.length).toBeGreaterThan(0);
   expect(JSON.stringify(plans)).not.toContain('"name":"step-down","nodes"');
@@ -164,6 +165,7 @@ test.each([
 
 test('without quorums, the way to change them does not alter a hunt', () => {
   const weighted = { data: ['/data'], needs: 'majority', quorumModel: { settable: 'weights' } } as const;
-  const schedules = (added: Partial<SystemDefinition>) => drawn(added, {}, 3).plans.map(({ schedule }) => schedule);
+  const schedules = (added: Partial<SystemDefinition>) =>
+    drawn(added, {}, 3).plans.map(({ schedule }) => schedule.steps);
   expect(schedules({ ...weighted, changeQuorums: 'rolling-restart' })).toEqual(schedules(weighted));
 });

@@ -43,7 +43,7 @@ describe('a partition with two sides', () => {
     const system = programs.plan({ environment: 'sim' }, 'register');
     const setting = { ...system, system, zones: undefined, hasWindows: true, round: 0, rng: seededRng(1) };
     const read = [step, { fault: `partition@${target.replace(/[,+]/, ' ')}` }].map((one) => stepFault(one, setting));
-    const faults = [...plan.schedule, ...dense.schedule, ...read].flatMap(({ plan: one }) =>
+    const faults = [...plan.schedule.steps, ...dense.schedule.steps, ...read].flatMap(({ plan: one }) =>
       one.on === 'nodes' ? one.fault : [],
     );
     expect([...new Set(faults.map(cutText))]).toEqual([expected]);
@@ -81,7 +81,7 @@ describe('a partition with two sides', () => {
 describe('the variants of a kill', () => {
   test('come only by name, and have sorts of their own', () => {
     const sorts = (nemesis: string): readonly string[] => [
-      ...new Set(planned(images, nemesis, { when: 'any' }).schedule.flatMap(({ plan }) => triggerSorts(plan))),
+      ...new Set(planned(images, nemesis, { when: 'any' }).schedule.steps.flatMap(({ plan }) => triggerSorts(plan))),
     ];
     expect(['kill', 'kill:vanish', 'kill:move'].map(sorts)).toEqual([
       ['restart'],

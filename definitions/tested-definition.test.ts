@@ -97,7 +97,7 @@ describe('externally defined nodes', () => {
   test('keep their names, and the reproduce command omits --nodes', () => {
     const planned = plan({ nemesis: 'kill@api-2' });
     expect(planned.nodes).toEqual(['api-1', 'api-2', 'api-3']);
-    expect(planned.schedule[0]?.plan).toMatchObject({ fault: { kind: 'kill', nodes: ['api-2'] } });
+    expect(planned.schedule.steps[0]?.plan).toMatchObject({ fault: { kind: 'kill', nodes: ['api-2'] } });
     expect(lineOf(planned)).not.toContain('--nodes');
   });
 
@@ -119,13 +119,13 @@ describe('externally defined nodes', () => {
 test('the first partition cuts a node off completely', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const { schedule } = planned('register', { seed: String(seed), nodes: '3', nemesis: 'partition' });
-    expect(schedule[0]?.plan).toMatchObject({ fault: { variant: 'isolate' } });
+    expect(schedule.steps[0]?.plan).toMatchObject({ fault: { variant: 'isolate' } });
   }
 });
 
 test('a fault can hit one process of a node', () => {
   const { schedule } = planned('register', { nodes: '3', nemesis: 'kill@agent:n2' });
-  expect(schedule[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'kill@agent', nodes: ['n2'] } });
+  expect(schedule.steps[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'kill@agent', nodes: ['n2'] } });
 });
 
 test('each node has a patient and an impatient register client, even after their processes are replaced', () => {
@@ -145,7 +145,7 @@ test.each(['customFaults', 'ownFaults'])(
     };
     const tested = testedDefinition({ ...database, definition: { ...database.definition, [key]: { hide: fault } } });
     const plan = prepareRun('register', { seed: '7', nemesis: 'hide' }, tested);
-    expect(plan.schedule[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'hide', nodes: ['n1'] } });
+    expect(plan.schedule.steps[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'hide', nodes: ['n1'] } });
     expect(tested.open(plan).system.customFaults?.['hide']).toBe(fault);
   },
 );

@@ -159,7 +159,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
         };
       // Only a run with an upgrade fetches its version.
       const hasUpgrade =
-        !('upgrade' in customFaultsOf(definition)) && /\bupgrade\b/.test(JSON.stringify(plan.schedule));
+        !('upgrade' in customFaultsOf(definition)) && /\bupgrade\b/.test(JSON.stringify(plan.schedule.steps));
       return {
         plan,
         system: definedSystem({

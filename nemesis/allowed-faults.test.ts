@@ -5,9 +5,10 @@ import { hitLinks, hitNodes } from './allowed-faults.ts';
 import { renamedFault, trueNames } from './dense/anchor.ts';
 import { parseWhen } from './dense/cue.ts';
 import { faultOnLeader } from './fault-plan.ts';
+import type { FaultStep } from './fault-schedule.ts';
 import { parseFaultSpecs } from './fault-spec.ts';
 import { roleOfNode } from './roles.ts';
-import { type FaultStep, planSchedule } from './schedule.ts';
+import { planSchedule } from './schedule.ts';
 
 const roles: readonly Role[] = [
   { name: 'api', nodes: ['api1', 'api2'], servesClients: true, isDataless: true },

@@ -1,9 +1,9 @@
 import { errorMessage, InvariantViolation, OperatingError } from '#foundation';
 import type { ActiveFault, Cluster, Fault, Recorder, WindowFault } from '#interfaces';
 import { faultName } from './fault-plan.ts';
+import type { FaultStep } from './fault-schedule.ts';
 import { absentFault, withoutStrike } from './muted-fault.ts';
 import type { NemesisEvent } from './nemesis-event.ts';
-import type { FaultStep } from './schedule.ts';
 
 /** The fault of a window, in force. */
 export type WindowActive = Pick<ActiveFault, 'probe' | 'heal' | 'repairs' | 'struck'> &

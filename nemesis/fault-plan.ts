@@ -1,12 +1,12 @@
 import { invariant } from '#foundation';
 import type { Capability, Fault, FaultKind, OverlapFault, QuorumFault } from '#interfaces';
 import { faultSource, faultType, type LeaderPlan, type SingleKind } from './fault-kinds.ts';
+import type { Schedule } from './fault-schedule.ts';
 import type { FaultEnding, OnNodes } from './faults/fault-type.ts';
 import type { QuorumPlan } from './faults/quorum.ts';
 import type { NamedQuorums } from './quorum/named-quorums.ts';
 import type { QuorumMoment } from './quorum/quorum-moment.ts';
 import { quorumStages } from './quorum/quorum-stages.ts';
-import { scenesOf } from './quorum/variant-scenes.ts';
 import type { MixedSettings } from './scenes/mixed-settings.ts';
 
 /**
@@ -85,37 +85,30 @@ function singleKind(plan: SinglePlan | QuorumPlan): SingleKind {
 }
 
 /** The capabilities that the faults of a schedule need. */
-export function plannedNeeds(
-  schedule: readonly Readonly<{ plan: FaultPlan; replaced?: FaultPlan }>[],
-): ReadonlySet<Capability> {
-  const plans = schedule.flatMap(({ plan, replaced }) => (replaced === undefined ? [plan] : [plan, replaced]));
+export function plannedNeeds({ steps }: Schedule): ReadonlySet<Capability> {
+  const plans = steps.flatMap(({ plan, replaced }) => (replaced === undefined ? [plan] : [plan, replaced]));
   const kinds = plans.flatMap((plan) => [...kindsIn(plan), ...endingsIn(plan)]);
   return new Set(kinds.flatMap((kind) => faultSource(kind).needs));
 }
 
-/** Whether a window of the schedule plays scenes. */
-export function playsScenes(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
-  return schedule.some(({ plan }, window) => plan.on === 'quorums' && scenesOf(plan, window) !== undefined);
-}
-
 /** The two settings of the scenes of a schedule. Undefined: it has no scenes on mixed nodes. */
-export function mixedSettingsOf(schedule: Parameters<typeof plannedNeeds>[0]): MixedSettings | undefined {
-  return schedule.flatMap(({ plan }) => (plan.on === 'quorums' && plan.scenes?.mixed) || [])[0];
+export function mixedSettingsOf({ steps }: Schedule): MixedSettings | undefined {
+  return steps.flatMap(({ plan }) => (plan.on === 'quorums' && plan.scenes?.mixed) || [])[0];
 }
 
 /** Whether a window of the schedule gives nodes old data. */
-export function givesOldData(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
-  return schedule.some(({ plan }) => plan.on === 'quorums' && plan.choice.variant === 'old-data');
+export function givesOldData({ steps }: Schedule): boolean {
+  return steps.some(({ plan }) => plan.on === 'quorums' && plan.choice.variant === 'old-data');
 }
 
 /** Whether a fault of the schedule waits for a read of a file. */
-export function hitsReads(schedule: Parameters<typeof plannedNeeds>[0]): boolean {
+export function hitsReads({ steps }: Schedule): boolean {
   const hits = (plan: FaultPlan): boolean => {
     if (plan.on === 'overlap') return plan.parts.some(hits);
     const fault = plan.on === 'nodes' ? plan.fault : plan;
     return 'rules' in fault && fault.rules.some(({ call }) => call === 'read');
   };
-  return schedule.some(({ plan, replaced = plan }) => hits(plan) || hits(replaced));
+  return steps.some(({ plan, replaced = plan }) => hits(plan) || hits(replaced));
 }
 
 /** The kills and power failures with which the scenes and the faults at system calls in `plan` end their nodes. */

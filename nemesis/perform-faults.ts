@@ -1,11 +1,10 @@
 import { type DensePerformance, performDense } from './dense/perform-dense.ts';
+import type { Schedule } from './fault-schedule.ts';
 import { performSchedule, type SchedulePerformance } from './perform-schedule.ts';
-import type { FaultStep } from './schedule.ts';
 
-/** The part of a run's plan that the nemesis performs. `when`: the value of `--when`; absent: each fault has a window of its own. */
+/** The part of a run's plan that the nemesis performs. */
 export type PlannedFaults = Readonly<{
-  schedule: readonly FaultStep[];
-  when?: string;
+  schedule: Schedule;
   timeLimitMs: number;
   nemesisIntervalMs: number;
   opTimeoutMs: number;
@@ -25,15 +24,16 @@ const patience = { afterStartMs: 10_000, intervals: 20 } as const;
 
 /** Performs the faults of a plan, in windows or densely, and heals all of them at the end. @throws InvariantViolation of an injector */
 export function performFaults(
-  { schedule, when, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs, isComparable }: PlannedFaults,
+  { schedule, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs, isComparable }: PlannedFaults,
   { isVirtual, judgesProgress = false, ...given }: FaultSurroundings,
 ): Promise<void> {
   const { ended } = given;
   // An early end is a calm that lasts. Unlike an abort, it lets each fault be probed and healed.
   const surroundings = ended === undefined ? given : { ...given, calm: () => ended };
-  if (when === undefined) return performSchedule({ ...surroundings, schedule, isRealTime: !isVirtual });
+  if (schedule.kind !== 'dense')
+    return performSchedule({ ...surroundings, schedule: schedule.steps, isRealTime: !isVirtual });
   const probeMs = isVirtual ? probeMsMax.simulated : probeMsMax.real;
-  const givesUpOnRenames = isVirtual && when === 'any';
+  const givesUpOnRenames = isVirtual && schedule.when === 'any';
   const {
     quorums,
     readyTimeoutMs,
@@ -48,5 +48,5 @@ export function performFaults(
   );
   const progress = judgesProgress && quorums ? { quorums, patienceMs } : undefined;
   const timing = { intervalMs, timeLimitMs, probeMs, givesUpOnRenames, ignoresLog: isComparable === true };
-  return performDense({ ...surroundings, ...timing, schedule, writes, burst, progress });
+  return performDense({ ...surroundings, ...timing, schedule: schedule.steps, writes, burst, progress });
 }

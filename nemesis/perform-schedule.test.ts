@@ -1,10 +1,10 @@
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import type { Op } from '#checker';
 import type { Recorder } from '#interfaces';
 import { type QuorumFamily, quorumFamily } from '#quorums';
+import { type FaultStep, scheduleOf } from './fault-schedule.ts';
 import type { NemesisEvent } from './nemesis-event.ts';
 import { performSchedule } from './perform-schedule.ts';
-import type { FaultStep } from './schedule.ts';
 import { cardinalityQuorums } from './testing/cardinality-quorums.ts';
 import { type Sabotage, SimClock, SimCluster, SimInjector } from './testing/sim-cluster.ts';
 
@@ -211,8 +211,10 @@ async function perform(trial: {
       return ops[ops.length - 1] as Op;
     },
   };
+  const schedule = scheduleOf(trial.schedule);
+  assert(schedule.kind !== 'dense');
   await performSchedule({
-    schedule: trial.schedule,
+    schedule: schedule.steps,
     cluster,
     recorder,
     quorums: trial.quorums ?? null,

@@ -10,6 +10,7 @@ import {
   overlapOnLeader,
   plannedKind,
 } from './fault-plan.ts';
+import type { WindowStep } from './fault-schedule.ts';
 import type { QuorumPlan } from './faults/quorum.ts';
 import { findLeader } from './find-leader.ts';
 import { absentFault } from './muted-fault.ts';
@@ -21,7 +22,6 @@ import { mixedQuorums } from './scenes/mixed-settings.ts';
 import type { SceneDraws } from './scenes/scene.ts';
 import { SceneSeries } from './scenes/scene-series.ts';
 import type { SceneClients } from './scenes/scene-stage.ts';
-import type { FaultStep } from './schedule.ts';
 import { StagedFault } from './staged-fault.ts';
 
 const findLeaderTimeoutMs = 2_000;
@@ -37,7 +37,7 @@ const overlapGaps = 6;
 type Found = Readonly<{ fault: WindowFault; target: string | null; leader?: string }>;
 
 export type SchedulePerformance = Readonly<{
-  schedule: readonly FaultStep[];
+  schedule: readonly WindowStep[];
   cluster: Cluster;
   /** The quorums of the cluster, for faults along quorums. null or absent: the schedule has none. */
   quorums?: QuorumFamily | null;
@@ -69,7 +69,7 @@ export async function performSchedule(performance: SchedulePerformance): Promise
 }
 
 class Performer {
-  readonly #schedule: readonly FaultStep[];
+  readonly #schedule: readonly WindowStep[];
   readonly #cluster: Cluster;
   readonly #quorums: QuorumFamily | null;
   readonly #actions: FaultActions;
@@ -129,7 +129,7 @@ class Performer {
     }
   }
 
-  async #performStep(window: number, step: FaultStep, startNs: number): Promise<void> {
+  async #performStep(window: number, step: WindowStep, startNs: number): Promise<void> {
     if (step.plan.on === 'quorums') {
       const draws = this.#cluster.gate === undefined ? step.plan.scenes : scenesOf(step.plan, window);
       if (draws !== undefined) return step.isMuted === true ? undefined : this.#playScenes(window, step.plan, draws);
@@ -252,7 +252,7 @@ class Performer {
   async #inject(
     window: number,
     { fault, leader }: Found,
-    { healAfterMs, plan, isMuted = false }: FaultStep,
+    { healAfterMs, plan, isMuted = false }: WindowStep,
   ): Promise<WindowActive | null> {
     const withSuccessor = (successor: string): QuorumFault | null =>
       plan.on === 'quorums' && leader !== undefined

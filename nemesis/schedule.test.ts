@@ -4,8 +4,9 @@ import { seededRng } from '#foundation';
 import type { ClockMode } from '#interfaces';
 import { parseWhen } from './dense/cue.ts';
 import { type FaultPlan, faultOnLeader, kindsIn, plannedWords } from './fault-plan.ts';
+import type { FaultStep } from './fault-schedule.ts';
 import { parseFaultSpecs } from './fault-spec.ts';
-import { type FaultStep, planSchedule } from './schedule.ts';
+import { planSchedule } from './schedule.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 

@@ -38,8 +38,8 @@ const opened = (text: string): Promise<OpenTestFile> =>
   openTestFile(join(folder, 't.yaml'), { load: loadSystem, text });
 
 /** Everything about the faults that a file has to keep. */
-function essence({ schedule, nodes, roles, when }: RunPlan, count: number): unknown {
-  return schedule
+function essence({ schedule, nodes, roles }: RunPlan, count: number): unknown {
+  return schedule.steps
     .slice(0, count)
     .map(({ plan, aim, cue, atMs, healAfterMs, burst, hitWithinMs, untilWrites }, index) => ({
       atMs,
@@ -47,7 +47,7 @@ function essence({ schedule, nodes, roles, when }: RunPlan, count: number): unkn
       burst,
       hitWithinMs,
       untilWrites,
-      cue: index > schedule.findIndex(({ isOpening }) => isOpening) && cue,
+      cue: index > schedule.steps.findIndex(({ isOpening }) => isOpening) && cue,
       aim: plan.on === 'leader' ? 'leader' : aim,
       faults: (plan.on === 'overlap' ? plan.parts : [plan]).map((part) => {
         if (part.on === 'quorums') return part.choice.variant;
@@ -55,7 +55,8 @@ function essence({ schedule, nodes, roles, when }: RunPlan, count: number): unkn
           part.on === 'leader'
             ? faultOnLeader(part, nodes, leaderNodes({ nodes, roles }, part.role)[0] ?? '')
             : part.fault;
-        const links = 'grudge' in fault ? fault.grudge : 'links' in fault && when !== undefined ? fault.links : {};
+        const links =
+          'grudge' in fault ? fault.grudge : 'links' in fault && schedule.kind === 'dense' ? fault.links : {};
         return [
           fault.kind,
           'variant' in fault && !('grudge' in fault) && fault.variant,
@@ -86,8 +87,13 @@ test.each([
     { ...options, environment: 'sim', seed: '3' },
     await loadSystem(definition),
   );
-  const { length } = plan.schedule;
-  const file = { system: 'kv.yaml', windows: plan.when === undefined, steps: writtenSteps(plan, length), rounds: 1 };
+  const { length } = plan.schedule.steps;
+  const file = {
+    system: 'kv.yaml',
+    windows: plan.schedule.kind !== 'dense',
+    steps: writtenSteps(plan, length),
+    rounds: 1,
+  };
   const again = (await opened(testFileText(file))).plan(9).plan;
   expect(essence(again, length)).toEqual(essence(plan, length));
 });
@@ -96,7 +102,7 @@ test('targets follow the leader, node1 changes with the round, and a name stays'
   const file = await opened('system: kv.yaml\nrounds: 2\nsteps: [kill@follower2, pause@node1, power@n3]');
   const on = (node: string) => ({ plan: { fault: { nodes: [node] } } });
   const first = { ...on('n3'), aim: 'leader', isOpening: true, cue: { on: 'write' } };
-  expect(file.plan(1).plan.schedule).toMatchObject([first, on('n1'), on('n3'), first, on('n2'), on('n3')]);
+  expect(file.plan(1).plan.schedule.steps).toMatchObject([first, on('n1'), on('n3'), first, on('n2'), on('n3')]);
 });
 
 test('a step takes over the aim of an empty step before it', () => {
@@ -157,8 +163,13 @@ test.each([
   { nemesis: 'partition,kill,power,partition@api>db,pause@lock:leader', timeLimit: '400' },
 ])('with roles, the written steps of $nemesis give the same faults again', async (options) => {
   const plan = await shopPlan(options);
-  const { length } = plan.schedule;
-  const file = { system: 'shop.yml', windows: plan.when === undefined, steps: writtenSteps(plan, length), rounds: 1 };
+  const { length } = plan.schedule.steps;
+  const file = {
+    system: 'shop.yml',
+    windows: plan.schedule.kind !== 'dense',
+    steps: writtenSteps(plan, length),
+    rounds: 1,
+  };
   const again = (await opened(testFileText(file))).plan(9).plan;
   const faults = (of: RunPlan) => (essence(of, length) as { faults: unknown }[]).map((step) => step.faults);
   expect(faults(again)).toEqual(faults(plan));
@@ -175,7 +186,7 @@ test('a role is another of its nodes in each round, and "by" limits an event to 
   const steps = '[kill@api, { fault: power@that, when: sync, by: lock }, pause@other1]';
   const { schedule } = (await opened(`{ system: shop.yml, rounds: 2, steps: ${steps} }`)).plan(1).plan;
   const on = (node: string) => ({ plan: { fault: { nodes: [node] } } });
-  expect(schedule.slice(0, 4)).toMatchObject([
+  expect(schedule.steps.slice(0, 4)).toMatchObject([
     on('api1'),
     { ...on('lock1'), standIn: 'lock1', cue: { among: ['lock1', 'lock2'] } },
     { ...on('lock2'), standIn: 'lock1' },
@@ -198,7 +209,7 @@ test.each([
   ['{ fault: "partition@api>db", for: 5s }', 0],
 ])('the first step %s begins %d ms after a write', async (step, afterMs) => {
   const { schedule } = (await opened(`{ system: shop.yml, steps: [${step}] }`)).plan(1).plan;
-  expect(schedule[0]?.cue).toMatchObject({ on: 'write', afterMs });
+  expect(schedule.steps[0]?.cue).toMatchObject({ on: 'write', afterMs });
 });
 
 /** The text with its comments, after a check that they change no step. */

@@ -63,7 +63,7 @@ test('a hunt without options finds a stale read in a dense run, which repeats', 
   expect([hunt.status, hunt.stdout]).toEqual([1, expect.stringMatching(/^Reproduce: npx ballotproof .{1,590}$/m)]);
   const replay = await call('replay', join(store, 'latest'));
   expect(replay.stdout).toMatch(/^INVALID: the same run: /);
-  expect(readPlan(runFiles(join(store, 'latest'))).when).toBe('any');
+  expect(readPlan(runFiles(join(store, 'latest'))).schedule).toMatchObject({ kind: 'dense', when: 'any' });
 });
 
 test('a hunt keeps three nodes if five do not start', { tags: ['simulator', 'python3'] }, async () => {

@@ -6,7 +6,7 @@ import { templatesFolder } from './test-commands.ts';
 
 /** `performFaults` resolves when all are healed. `signal` ends the run early. */
 export type PlainRun = Readonly<{
-  plan: Pick<RunPlan, 'timeLimitMs' | 'schedule' | 'nodes' | 'when'>;
+  plan: Pick<RunPlan, 'timeLimitMs' | 'schedule' | 'nodes'>;
   performFaults: () => Promise<void>;
   clock: Clock;
   signal: AbortSignal;
@@ -26,7 +26,7 @@ export async function runWithoutTemplate(
   const { output, all } = services;
   const { timeLimitMs, schedule, nodes } = plan;
   const sleep = (ms: number): Promise<void> => clock.sleep(ms, signal).catch(() => undefined);
-  const firstFaultMs = schedule[0]?.atMs ?? 0;
+  const firstFaultMs = schedule.steps[0]?.atMs ?? 0;
   const atStart = all.filter(({ end }) => end === null);
   const [{ faultsBegin, running }, late] = await Promise.all([
     sleep(firstFaultMs).then(() => ({ faultsBegin: output.mark(), running: all.filter(({ end }) => end === null) })),
@@ -39,14 +39,14 @@ export async function runWithoutTemplate(
   // A run of a hunt may be too short for any assertion. Then it is only `unknown`.
   const { assertions, assertionGaps } = output.collect();
   const isSilent = assertions.length + assertionGaps.length === 0 && !services.hasCrash();
-  if (isSilent && plan.when === undefined && !signal.aborted) {
+  if (isSilent && plan.schedule.kind !== 'dense' && !signal.aborted) {
     throw new UsageError(
       `no service has a test command, and none reported an assertion. Put a command into ${templatesFolder}/NAME/ of an image or a volume, such as parallel_driver_write. If a service is the workload, give it assertions, or raise --time-limit.`,
     );
   }
 
   // The assertions of a server may hold while the workload hangs. So those of the spared services count, if they have any.
-  const hasFaults = schedule.length > 0;
+  const hasFaults = schedule.steps.length > 0;
   const asserting = output.heldSince(new Map());
   const spared = (hasFaults ? atStart : all).filter(({ name }) => asserting.includes(name) && !nodes.includes(name));
   const watched = (spared.length > 0 ? spared : all).map(({ name }) => name);

@@ -31,7 +31,7 @@ export async function auditDefined(
 ): Promise<SystemAudit> {
   const { system } = plan;
   const { name, needs, hasLeader } = system;
-  const faults = plan.schedule.flatMap((step) => plannedWords(step.plan));
+  const faults = plan.schedule.steps.flatMap((step) => plannedWords(step.plan));
   const logs = await auditLogs(files, { ...system, roles: (plan.everyNode ?? plan).roles, faults, ops, secrets });
   const silentAbout = [
     ...(hasLeader ? [] : ['its leader']),
@@ -82,7 +82,8 @@ export async function auditDefinedClaims(
     );
   }
   const { file } = system.claims;
-  if (file !== null && schedule.some((step) => plannedWords(step.plan).some((word) => /^(?:disk|error)/.test(word)))) {
+  const faults = schedule.steps.flatMap((step) => plannedWords(step.plan));
+  if (file !== null && faults.some((word) => /^(?:disk|error)/.test(word))) {
     return unchecked([
       `Votes were not checked, because disk faults may have damaged ${file}. Write claims to the log instead.`,
     ]);

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { invariant, seededRng, UsageError } from '#foundation';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import type { Capability } from '#interfaces';
-import { equalNodes, playsScenes } from '#nemesis';
+import { equalNodes, withSteps } from '#nemesis';
 import type { SystemDefinition } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { majorities } from '../quorums/majority.ts';
@@ -97,13 +97,13 @@ function revised({
   warmUpMs: _warmUp,
   ...plan
 }: RunPlan): RunPlan {
-  const { schedule, when, nemesisIntervalMs, register, concurrency, nodes } = plan;
-  const quarterMs = when === undefined ? Math.floor(nemesisIntervalMs / 4) : 0;
+  const { schedule, nemesisIntervalMs, register, concurrency, nodes } = plan;
+  const quarterMs = schedule.kind === 'dense' ? 0 : Math.floor(nemesisIntervalMs / 4);
   const isLate = eventual.includes(plan.workload) && seededRng(plan.seed).fork('last fault').fraction() < 0.5;
-  const shiftMs = (place: number): number => (isLate && place === schedule.length - 1 ? 2 : 1) * quarterMs;
+  const shiftMs = (place: number): number => (isLate && place === schedule.steps.length - 1 ? 2 : 1) * quarterMs;
+  const shifted = schedule.steps.map((step, place) => ({ ...step, atMs: step.atMs + shiftMs(place) }));
   return {
-    ...plan,
-    schedule: schedule.map((step, place) => ({ ...step, atMs: step.atMs + shiftMs(place) })),
+    ...withSteps(plan, shifted),
     register: { ...register, keysInUse: Math.max(1, Math.floor(concurrency / (2 * nodes.length))) },
   };
 }
@@ -121,7 +121,7 @@ function opened(loaded: LoadedDefinition, plan: DefinedRunPlan): PlannedTest {
     profile: maelstromProfile(plan, profile),
     system: {
       ...system,
-      ...(playsScenes(plan.schedule) && { quorums: majorities(plan.nodes.length) }),
+      ...(plan.schedule.kind === 'scenes' && { quorums: majorities(plan.nodes.length) }),
       process: { ...system.process, router: (place) => nodes.open(place) },
       prepare: () => nodes.prepare(),
       failedStart: (failure) => nodes.failedStart(failure),

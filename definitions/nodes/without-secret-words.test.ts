@@ -10,9 +10,12 @@ test.each([
 ])('a plan that waits for "%s" is stored with "%s"', (before, after) => {
   const planOf = (words: string) =>
     ({
-      when: `write,answer=api>db:${words}`,
-      schedule: [{ cue: { on: 'answer', text: `api>db:${words}` } }],
-      episodes: `answer:kill:api:db:${words.replaceAll(' ', '+')}`,
+      schedule: {
+        kind: 'dense',
+        when: `write,answer=api>db:${words}`,
+        steps: [{ cue: { on: 'answer', text: `api>db:${words}` } }],
+        episodes: `answer:kill:api:db:${words.replaceAll(' ', '+')}`,
+      },
     }) as unknown as RunPlan;
   expect(withoutSecretWords(planOf(before), { PASSWORD: 'open-sesame' })).toEqual(planOf(after));
 });

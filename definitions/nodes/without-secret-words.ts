@@ -6,7 +6,7 @@ const request = /^(answer:(?:[^:]+:){3}|[^>:]+>[^>:]+:)(.+)$/s;
 
 /** Earlier releases named a request by its first words, so their plans and test files may have a password. Such a name ends before it here. */
 export function withoutSecretWords<Plan extends RunPlan>(plan: Plan, secrets: Secrets): Plan {
-  if (!plan.schedule.some(({ cue }) => cue?.on === 'answer')) return plan;
+  if (!plan.schedule.steps.some(({ cue }) => cue?.on === 'answer')) return plan;
   const cut = (entry: string): string => {
     const [, head, tail = ''] = request.exec(entry) ?? [];
     const words = tail.split(/(?=[ +])/);

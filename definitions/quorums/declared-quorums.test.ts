@@ -71,7 +71,7 @@ test('a rolling change gives a node the quorums of --change-to, and the plan rec
   const { plan, system, profile, command } = await open(rolling, { changeTo: '5/4/3' });
   const [, next] = quorumsOfRun(plan.system);
   expect(profile.title).toBe('store, N=5 L=3 R=3 changing to N=5 L=4 R=3');
-  expect(plan.schedule[0]?.plan).toMatchObject({ fault: { kind: 'quorums', to: next, isRolling: true } });
+  expect(plan.schedule.steps[0]?.plan).toMatchObject({ fault: { kind: 'quorums', to: next, isRolling: true } });
   if (next !== undefined) system.assignQuorums?.('n2', next);
   expect(command()).toMatch(/store 3 3 \/d$/);
   if (next !== undefined) system.assignQuorums?.('n1', next);
@@ -102,7 +102,7 @@ test('a change that depends on how leaders pick has to be asked for, and a state
 });
 
 test('quorum faults are planned for declared quorums and for majorities, without kills if the nodes keep no data', async () => {
-  const planOf = async (yaml: string) => (await open(yaml, { nemesis: 'quorum' })).plan.schedule[0]?.plan;
+  const planOf = async (yaml: string) => (await open(yaml, { nemesis: 'quorum' })).plan.schedule.steps[0]?.plan;
   expect(await planOf(sized)).toMatchObject({ on: 'quorums', hidesRounds: true, losesData: true });
   expect(await planOf('process: store {data}\nneeds: majority')).not.toHaveProperty('losesData');
 });

@@ -88,7 +88,7 @@ test.each([
   [members, {}, '4', { member: 'n4' }],
   [reconfig, {}, '4', {}],
 ])('only a stated procedure takes the place of the usual change, %#', (keys, asked, changeTo, procedure) => {
-  const [step] = open(keys, { quorums: '3', changeTo, ...asked }).plan.schedule;
+  const [step] = open(keys, { quorums: '3', changeTo, ...asked }).plan.schedule.steps;
   expect(step?.plan).toHaveProperty('fault.procedure', { nodes: expect.any(Array), ...procedure });
 });
 

@@ -104,7 +104,7 @@ test.each([
 ])('with "proposers", %s hits %j', (nemesis, nodes) => {
   const lines = ['nodes: 1', 'process: vote {port} {data}', 'proposers: { process: "ask {port}" }'];
   const { plan } = opened([...lines, 'actions: { compact: POST /compact }'], { nemesis });
-  expect(plan.schedule[0]?.plan).toMatchObject({ fault: { nodes } });
+  expect(plan.schedule.steps[0]?.plan).toMatchObject({ fault: { nodes } });
 });
 
 test('a role with quorums has their number of nodes, and gets the faults along them', () => {
@@ -132,7 +132,7 @@ const withMembers = [
 
 test.each([{}, { when: 'any' }])('with %j, only the role with "members" gets their changes', (asked) => {
   const { plan } = opened(withMembers, { nemesis: 'remove-member,replace-member', timeLimit: '200', ...asked });
-  const hit = plan.schedule.flatMap((step) =>
+  const hit = plan.schedule.steps.flatMap((step) =>
     step.plan.on === 'nodes' ? hitNodes(step.plan.fault) : step.plan.on === 'leader' ? `${step.plan.role}:leader` : [],
   );
   expect(new Set(hit.map((name) => name.replace(/\d$/, '')))).toEqual(new Set(['db', 'db:leader']));

@@ -73,7 +73,7 @@ export function mildestPlan({ milder, withKills }: TriggerAnswers): RunPlan | un
 
 /** The sorts of each step up to the trigger, in the mildest run that fails. */
 function keptSorts(answers: TriggerAnswers): readonly (readonly string[])[] {
-  const steps = (answers.last?.kept ?? []).flatMap(({ index }) => mildestPlan(answers)?.schedule[index] ?? []);
+  const steps = (answers.last?.kept ?? []).flatMap(({ index }) => mildestPlan(answers)?.schedule.steps[index] ?? []);
   return steps.map(({ plan }) => triggerSorts(plan));
 }
 
@@ -82,9 +82,11 @@ export function isDataLossNeeded(answers: Answers, found: Failed): boolean | nul
   const { stored, fresh, short } = answers;
   const mildest = fresh?.best?.run.plan ?? mildestPlan(stored);
   const harsh =
-    stored.last?.failing.plan.schedule ?? found.steps.flatMap(({ index }) => found.plan.schedule[index] ?? []);
+    stored.last?.failing.plan.schedule.steps ??
+    found.steps.flatMap(({ index }) => found.plan.schedule.steps[index] ?? []);
   if (mildest === undefined || !harsh.some(losesData)) return null;
-  if ([mildest, short?.milder?.failing.plan].some((plan) => plan?.schedule.some(losesData) === false)) return false;
+  if ([mildest, short?.milder?.failing.plan].some((plan) => plan?.schedule.steps.some(losesData) === false))
+    return false;
   const isShownByTwin = stored.milder?.needsDataLoss === true && !isCoincidence(answers);
   return isShownByTwin || fresh?.needsDataLoss === true ? true : null;
 }

@@ -8,7 +8,10 @@ import { densePlan, faultsOf, on } from './testing/model-laboratory.ts';
 /** The last of the faults is the trigger. */
 function learned(...faults: readonly Fault[]): Avoided {
   const { schedule, nodes } = densePlan(faults);
-  return avoidedOf({ step: schedule.at(-1) as FaultStep, place: null, enough: schedule }, equalNodes(nodes));
+  return avoidedOf(
+    { step: schedule.steps.at(-1) as FaultStep, place: null, enough: schedule.steps },
+    equalNodes(nodes),
+  );
 }
 
 const left = (avoided: Avoided, ...faults: readonly Fault[]) => faultsOf(avoiding(densePlan(faults), [avoided]));

@@ -96,7 +96,7 @@ export function widened({ trigger: { roles: _roles, ...trigger } }: Avoided): Av
 
 /** The plan with those steps muted that look like one of the triggers. Pure. */
 export function avoiding(plan: RunPlan, avoided: readonly Avoided[]): RunPlan {
-  const all = plan.schedule.map((step) => traitsOf(step, plan));
+  const all = plan.schedule.steps.map((step) => traitsOf(step, plan));
   const isMuted = (index: number): boolean =>
     avoided.some(({ trigger, context }) => {
       const own = all[index];
@@ -115,7 +115,7 @@ export function avoiding(plan: RunPlan, avoided: readonly Avoided[]): RunPlan {
 /** The plan that holds no thread in these functions. It is the same object if it holds none there anyway. Pure. */
 export function withoutHoldsIn(plan: RunPlan, functions: 'all' | readonly string[]): RunPlan {
   const { races, holds, schedule } = plan;
-  const stalls = schedule.map((step) => step.isMuted !== true && holdsThreads(step.plan));
+  const stalls = schedule.steps.map((step) => step.isMuted !== true && holdsThreads(step.plan));
   if (races === undefined && !stalls.includes(true)) return plan;
   if (functions === 'all') return withMuted(withoutRaces(plan), (index) => stalls[index] === true);
   if (functions.every((name) => holds?.without?.includes(name))) return plan;

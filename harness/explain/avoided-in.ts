@@ -16,7 +16,7 @@ export function avoidedIn(answers: Answers, { trigger, needsDataLoss, racing }: 
   const index = (trigger?.window ?? 0) - 1;
   const own =
     (trigger?.isOfShortRun ? undefined : round?.steps.find((one) => one.index === index)?.step) ??
-    milder.failing.plan.schedule[index];
+    milder.failing.plan.schedule.steps[index];
   // The trigger may only bring to light what an earlier power failure has done.
   const planned = (needsDataLoss === true ? live.findLast(losesData) : undefined) ?? own ?? live.at(-1);
   if (planned === undefined) return null;

@@ -32,14 +32,14 @@ export function begunSteps(ops: readonly Op[], { schedule }: Pick<RunPlan, 'sche
     const index = number - 1;
     const { anchor = null, leader = null } = injections.get(index) ?? {};
     if (fault === null) return [];
-    const waits = schedule[index]?.strikeWithinMs !== undefined && outcome === 'effective';
+    const waits = schedule.steps[index]?.strikeWithinMs !== undefined && outcome === 'effective';
     return [
       {
         index,
         fault,
         window,
         anchor,
-        leader: 'rules' in fault ? null : (leader ?? (schedule[index]?.aim === 'leader' ? anchor : null)),
+        leader: 'rules' in fault ? null : (leader ?? (schedule.steps[index]?.aim === 'leader' ? anchor : null)),
         isIdle: 'rules' in fault && outcome === 'idle',
         effectMs: (waits ? startNs : injectedNs) / 1e6,
       },

@@ -1,6 +1,6 @@
 import { seededRng } from '#foundation';
 import type { Place } from '#interfaces';
-import { type FaultPlan, type FaultStep, onExposed, peersOf, placeFault, triggerSorts } from '#nemesis';
+import { type FaultPlan, type FaultStep, onExposed, peersOf, placeFault, triggerSorts, withSteps } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import type { BegunStep } from './begun-steps.ts';
 import { lastEpisodes, type Round } from './fresh-plans.ts';
@@ -17,10 +17,10 @@ export function candidateRounds(
   kept: readonly BegunStep[],
   struck: Readonly<{ step: BegunStep; call: StruckCall | null }> | null,
 ): readonly Round[] {
-  const schedule = inHitRoles({ ...plan, schedule: plan.schedule.map(onAllItsNodes) }, kept);
-  const all = earlierEpisodes.map((earlier) => lastEpisodes({ ...plan, schedule }, kept, earlier));
+  const steps = inHitRoles(withSteps(plan, plan.schedule.steps.map(onAllItsNodes)), kept);
+  const all = earlierEpisodes.map((earlier) => lastEpisodes(withSteps(plan, steps), kept, earlier));
   const rounds = all.filter((round, at) => round.live.length !== all[at - 1]?.live.length);
-  if (struck === null || struck.call === null || plan.when === undefined) return rounds;
+  if (struck === null || struck.call === null || plan.schedule.kind !== 'dense') return rounds;
   const { step, call } = struck;
   const [rule] = 'rules' in step.fault ? step.fault.rules : [];
   const isExact = rule !== undefined && (rule.place !== undefined || rule.files !== null);

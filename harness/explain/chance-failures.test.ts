@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { expect, test } from 'vitest';
+import { withSteps } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { unanswered } from './answers.ts';
 import { conclusion } from './conclusion.ts';
@@ -11,8 +12,13 @@ const chance = 0.15;
 
 /** The run fails after each step with that chance, also after a muted one. Any change of a step changes the luck of all later ones. */
 async function chanceRun(plan: RunPlan): Promise<Experiment> {
-  const all = stepsOf({ ...plan, schedule: plan.schedule.map(({ isMuted: _muted, ...step }) => step) });
-  const isLive = ({ index }: (typeof all)[number]): boolean => plan.schedule[index]?.isMuted !== true;
+  const all = stepsOf(
+    withSteps(
+      plan,
+      plan.schedule.steps.map(({ isMuted: _muted, ...step }) => step),
+    ),
+  );
+  const isLive = ({ index }: (typeof all)[number]): boolean => plan.schedule.steps[index]?.isMuted !== true;
   let luck = String(plan.seed);
   const at = all.findIndex((step) => {
     luck = hash('sha1', `${luck} ${isLive(step) && step.fault.kind}`);

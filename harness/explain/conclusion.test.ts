@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { withSteps } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type Answers, unanswered } from './answers.ts';
 import { avoiding } from './avoidance.ts';
@@ -34,7 +35,12 @@ test('the loss of data is not called needless while an earlier step still has it
 test('a hunt does not learn an event that never came', async () => {
   const plain = densePlan([on('kill', 'n1')]);
   const cue = { on: 'rename', nth: 1, withinMs: 70, afterMs: 0 } as const;
-  const { avoided } = await concluded({ ...plain, schedule: plain.schedule.map((step) => ({ ...step, cue })) });
+  const { avoided } = await concluded(
+    withSteps(
+      plain,
+      plain.schedule.steps.map((step) => ({ ...step, cue })),
+    ),
+  );
   expect(avoided && faultsOf(avoiding(plain, [avoided]))).toEqual([]);
 });
 

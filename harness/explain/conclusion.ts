@@ -171,7 +171,7 @@ function sparedFaults(answers: Answers, { steps }: Failed): readonly Spared[] {
 
 function episodesOf({ schedule }: RunPlan, indexes: readonly number[]): readonly string[] {
   const names = indexes.map(
-    (index) => schedule.findLast(({ episode }, at) => at <= index && episode !== undefined)?.episode,
+    (index) => schedule.steps.findLast(({ episode }, at) => at <= index && episode !== undefined)?.episode,
   );
   return [...new Set(names.filter((name) => name !== undefined))];
 }

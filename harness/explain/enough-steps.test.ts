@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { withSteps } from '#nemesis';
 import { withHarshestFaults } from '../lab/edit-plan.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { EnoughSteps } from './enough-steps.ts';
@@ -17,7 +18,7 @@ const has = (plan: RunPlan, ...kinds: readonly string[]): boolean =>
 async function searched(fails: (plan: RunPlan) => boolean, { budget = 100, found = stored } = {}) {
   const lab = modelLaboratory((plan) => (fails(plan) ? 'fails' : 'passes'), budget);
   const rounds = [0, 1].map((earlier) => lastEpisodes(found, stepsOf(found), earlier));
-  const search = new EnoughSteps({ stored: found, rounds, last: found.schedule.length - 1, lab });
+  const search = new EnoughSteps({ stored: found, rounds, last: found.schedule.steps.length - 1, lab });
   await search.find();
   await search.measure();
   return { search, plans: lab.plans };
@@ -66,7 +67,7 @@ test('keeps near its budget', async () => {
 
 test('a run that only tries to drop steps has few repetitions', async () => {
   const { plans } = await searched((plan) => has(plan, 'kill'));
-  expect(plans.slice(0, 2).map(({ schedule }) => schedule.length / 3)).toEqual([8, 3]);
+  expect(plans.slice(0, 2).map(({ schedule }) => schedule.steps.length / 3)).toEqual([8, 3]);
 });
 
 test('a rare failure that needs no fault is tried without faults more than once', async () => {
@@ -96,8 +97,11 @@ test.each([
 ] as const)('names an event only if it came and is needed: $event, $needsWait', async ({ event, needsWait, words }) => {
   const plain = densePlan([on('kill', 'n1')]);
   const cued = { cue: { on: event, nth: 1, withinMs: 70, afterMs: 0 }, aim: 'cue' } as const;
-  const found = { ...plain, schedule: plain.schedule.map((step) => ({ ...step, ...cued })) };
-  const waits = ({ schedule }: RunPlan): boolean => schedule.some(({ cue }) => cue?.on === event);
+  const found = withSteps(
+    plain,
+    plain.schedule.steps.map((step) => ({ ...step, ...cued })),
+  );
+  const waits = ({ schedule }: RunPlan): boolean => schedule.steps.some(({ cue }) => cue?.on === event);
   const { best } = (await searched((plan) => has(plan, 'kill') && (waits(plan) || !needsWait), { found })).search;
   expect(best && [roundWords(best.round, found).map((one) => one.words), waits(best.run.plan)]).toEqual([
     [words],

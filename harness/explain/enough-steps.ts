@@ -202,7 +202,7 @@ export class EnoughSteps {
     const twin = count === 0 && isFirst && isOwnTwin(cheapest) ? cheapest : null;
     const { plan, rounds } = freshPlan(stored, round, twin?.plan.seed ?? this.#seed(calmRuns.firstSeed + count), most);
     // A shorter time limit could change the run before that step.
-    const calm = withMuted(twin === null ? plan : endingWith(twin.plan, plan.schedule.length - 1), () => true);
+    const calm = withMuted(twin === null ? plan : endingWith(twin.plan, plan.schedule.steps.length - 1), () => true);
     const run = await lab.run(calm, 'a fresh cluster without any fault', {
       keepsMessages: true,
       failing: odds.rare,
@@ -291,7 +291,7 @@ function withoutText(live: readonly number[], dropped: readonly number[]): strin
 
 /** The share of its schedule that a run had behind it when its last step before the violation began. */
 function shareBeforeFailure(run: Failed): number {
-  return (likelySteps(courseOf(run)).at(-1)?.index ?? 0) / run.plan.schedule.length;
+  return (likelySteps(courseOf(run)).at(-1)?.index ?? 0) / run.plan.schedule.steps.length;
 }
 
 /** A run that cannot be its own failing twin has to be made again. */

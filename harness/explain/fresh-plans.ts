@@ -2,7 +2,7 @@
  * Removing an early step of a run shifts everything after it, so nearly every step looks needed. These plans avoid that: they take only
  * the last episodes of a run, and repeat them in a fresh cluster, so that the timing of no single round matters.
  */
-import { type CueOutcome, type FaultStep, policy } from '#nemesis';
+import { type CueOutcome, episodeStarts, type FaultStep, policy } from '#nemesis';
 import { withWindows } from '../lab/edit-plan.ts';
 import { isRepeatable, repeatedWindows, rotated } from '../lab/repeated-steps.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -21,18 +21,16 @@ const repeats = { most: 8, least: 3, steps: 32, ofWindows: 3 } as const;
 const recoveryIntervals = 6;
 
 /** The episode of the last of the `kept` steps, with those that began before it took effect, and with `earlier` more before them. */
-export function lastEpisodes({ schedule, when }: RunPlan, kept: readonly BegunStep[], earlier: number): Round {
-  const starts = [...schedule.keys()].filter(
-    (index) => index === 0 || when === undefined || schedule[index]?.isOpening === true,
-  );
+export function lastEpisodes({ schedule }: RunPlan, kept: readonly BegunStep[], earlier: number): Round {
+  const starts = episodeStarts(schedule);
   const episodeOf = (index: number): number => starts.findLastIndex((start) => start <= index);
   const used = [...new Set(kept.map(({ index }) => episodeOf(index)))].toSorted((one, other) => one - other);
   const chosen = used.slice(Math.max(0, used.indexOf(episodeOf(kept.at(-1)?.index ?? 0)) - earlier));
   const live = kept.filter(({ index }) => chosen.includes(episodeOf(index)));
   const timesNs = live.flatMap(({ window }) => [window.injectedNs, window.endNs]);
   return {
-    steps: [...schedule.entries()].flatMap(([index, step]) => {
-      const gapMs = step.atMs - (schedule[index - 1]?.atMs ?? 0);
+    steps: [...schedule.steps.entries()].flatMap(([index, step]) => {
+      const gapMs = step.atMs - (schedule.steps[index - 1]?.atMs ?? 0);
       return chosen.includes(episodeOf(index)) ? { index, step: { ...step, atMs: gapMs } } : [];
     }),
     live: live.map(({ index }) => index),
@@ -77,7 +75,7 @@ export function freshPlan(
 ): Readonly<{ plan: RunPlan; rounds: number }> {
   const base = { ...stored, seed, isEdited: true };
   const steps = performedSteps(round);
-  if (stored.when === undefined) {
+  if (stored.schedule.kind !== 'dense') {
     const { nemesisIntervalMs: intervalMs } = stored;
     const windows = liveSteps(round).map((step, at) => ({ ...step, atMs: at * intervalMs }));
     const once = { ...withWindows(base, windows), timeLimitMs: windows.length * intervalMs };
@@ -86,23 +84,22 @@ export function freshPlan(
   }
   const rounds = Math.min(most, repeats.most, Math.max(repeats.least, Math.floor(repeats.steps / steps.length)));
   let atMs = 0;
-  const schedule = Array.from({ length: rounds }, (_, number) =>
+  const repeated = Array.from({ length: rounds }, (_, number) =>
     steps.map((step, at): FaultStep => {
       atMs += step.atMs;
       return { ...rotated(at === 0 ? afterRecovery(step, stored) : step, stored, number), atMs };
     }),
   );
   const timeLimitMs = Math.ceil(rounds * 2 * (round.spanMs + recoveryIntervals * stored.nemesisIntervalMs));
-  return { plan: { ...withWindows(base, schedule.flat()), timeLimitMs }, rounds };
+  return { plan: { ...withWindows(base, repeated.flat()), timeLimitMs }, rounds };
 }
 
 /** Most failures of a busy run do not need its operations, which make each experiment several times as dear. Races do. Other plans stay the same object. */
 export function withUsualLoad(plan: RunPlan): RunPlan {
-  const { ratePerSecond, nemesisIntervalMs, when } = plan;
+  const { ratePerSecond, nemesisIntervalMs, schedule } = plan;
   const usual = Math.ceil((Math.max(...policy.clients.opsPerInterval) * 1000) / nemesisIntervalMs);
-  return when === undefined || plan.races !== undefined || ratePerSecond === 'max' || ratePerSecond <= 2 * usual
-    ? plan
-    : { ...plan, ratePerSecond: usual };
+  const isBusy = ratePerSecond !== 'max' && ratePerSecond > 2 * usual;
+  return schedule.kind === 'dense' && plan.races === undefined && isBusy ? { ...plan, ratePerSecond: usual } : plan;
 }
 
 /** A round begins when the cluster has recovered from the one before. */

@@ -16,8 +16,8 @@ import type { BegunStep } from './begun-steps.ts';
  * another program, and the step would then test something else. Pure.
  */
 export function inHitRoles(plan: RunPlan, begun: readonly BegunStep[]): readonly FaultStep[] {
-  if (!hasSeveralRoles(plan)) return plan.schedule;
-  return plan.schedule.map((step, index) => {
+  if (!hasSeveralRoles(plan)) return plan.schedule.steps;
+  return plan.schedule.steps.map((step, index) => {
     const { anchor = null, fault } = begun.find((one) => one.index === index) ?? {};
     const aimed = anchor === null ? step : atRoleOf(anchor, step, plan);
     if (fault === undefined || !('rules' in fault)) return aimed;

@@ -106,7 +106,7 @@ export function guesses(course: StoredSteps): readonly [StoredSteps, ...StoredSt
   const steps = likelySteps(course);
   const next = steps.find(({ effectMs }) => effectMs >= (course.intactMs ?? 0));
   if (next === undefined || next === steps[0]) return [course];
-  const end = course.plan.schedule.findIndex(({ isOpening }, at) => at > next.index && isOpening === true);
+  const end = course.plan.schedule.steps.findIndex(({ isOpening }, at) => at > next.index && isOpening === true);
   const timesMs = steps.filter(({ index }) => index < end).map(({ window }) => window.injectedNs / 1e6);
   const early = { ...course, signMs: Math.max(...timesMs) };
   return end >= 0 && likelySteps(early).length <= steps.length - sparedStepsMin ? [early, course] : [course];
@@ -137,7 +137,7 @@ function untilSign(course: StoredSteps): RunPlan {
 /** The run may have failed while it waited for its next episode, so its twins wait for that too. */
 function untilNextEpisode({ plan, steps }: Failed): RunPlan {
   const last = Math.max(-1, ...steps.map(({ index }) => index));
-  const next = plan.schedule.findIndex(({ isOpening }, at) => at > last && isOpening === true);
+  const next = plan.schedule.steps.findIndex(({ isOpening }, at) => at > last && isOpening === true);
   return endingWith(plan, Math.max(last, next));
 }
 

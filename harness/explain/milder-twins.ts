@@ -61,7 +61,7 @@ export async function milderTwins(
   let nearest: MilderTwins['nearest'] = null;
   const [twins, notNeeded]: [Twin[], Milder[]] = [[], []];
   for (const candidatesOf of respects) {
-    const step = failing.plan.schedule[index];
+    const step = failing.plan.schedule.steps[index];
     invariant(step !== undefined, 'a trigger is a step of its plan', { index });
     const nameOf = trueNames(first.plan, step, first.steps.find((one) => one.index === index)?.anchor ?? null);
     const roleOf: RoleOf = (node) => roleOfNode(first.plan, nameOf(node))?.name;

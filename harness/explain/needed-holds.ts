@@ -3,7 +3,7 @@
  * is needed. A race becomes much more likely when threads are held only at its site, and that tells it from a mere shift of the timing.
  */
 import { counted } from '#foundation';
-import { policy } from '#nemesis';
+import { policy, scheduleOf } from '#nemesis';
 import { varied, withFirstHolds, withoutRaces } from '../lab/edit-plan.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type Experiment, type Experimenter, type Failed, odds, type Passed } from './experimenter.ts';
@@ -165,13 +165,13 @@ export class NeededHolds {
 }
 
 function untilSign({ plan, violation: { atMs } }: Failed): RunPlan {
-  if (plan.schedule.length > 0 || atMs === null) return plan;
+  if (plan.schedule.steps.length > 0 || atMs === null) return plan;
   return { ...plan, timeLimitMs: Math.min(plan.timeLimitMs, Math.ceil(atMs + afterSignMs)) };
 }
 
 /** Whether a plan has a fault that is no hold. */
 export function hasOtherFaults({ schedule }: RunPlan): boolean {
-  return schedule.some(({ plan, isMuted }) => {
+  return schedule.steps.some(({ plan, isMuted }) => {
     const fault = plan.on === 'nodes' ? plan.fault : plan;
     return isMuted !== true && !('kind' in fault && fault.kind === 'stall' && fault.variant === 'code');
   });
@@ -179,9 +179,8 @@ export function hasOtherFaults({ schedule }: RunPlan): boolean {
 
 /** The same clients without any step, and busy enough to meet each other. */
 export function calmPlan(plan: RunPlan): RunPlan {
-  const { when: _when, episodes: _episodes, ...rest } = plan;
   const { timeLimitMs, rate } = policy.races.calm;
-  if (plan.schedule.length === 0) return plan;
+  if (plan.schedule.steps.length === 0) return plan;
   const ratePerSecond = plan.ratePerSecond === 'max' ? 'max' : Math.max(plan.ratePerSecond, rate);
-  return { ...varied(rest, []), timeLimitMs, ratePerSecond };
+  return { ...varied(plan, []), schedule: scheduleOf([]), timeLimitMs, ratePerSecond };
 }

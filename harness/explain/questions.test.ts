@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { withSteps } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { explainedLines } from '../report/explained.ts';
 import { unanswered } from './answers.ts';
@@ -18,8 +19,8 @@ const budget = 100;
 
 /** A run ends at its first kill. */
 async function modelRun(plan: RunPlan, fails: boolean): Promise<Experiment> {
-  const schedule = plan.schedule.map(({ isMuted: _muted, ...step }) => step);
-  const all = stepsOf({ ...plan, schedule }).filter(({ index }) => plan.schedule[index]?.isMuted !== true);
+  const schedule = plan.schedule.steps.map(({ isMuted: _muted, ...step }) => step);
+  const all = stepsOf(withSteps(plan, schedule)).filter(({ index }) => plan.schedule.steps[index]?.isMuted !== true);
   const steps = all.slice(0, all.findIndex(({ fault }) => fault.kind === 'kill') + 1);
   const run = await modelLaboratory(() => (fails ? 'fails' : 'passes')).run(plan, '');
   return run.outcome === 'fails' ? { ...run, steps } : run;
@@ -112,7 +113,7 @@ test('a measured run is the failing twin, and a short run without faults is the 
     'those faults with seed N',
     'a fresh cluster without any fault',
   ]);
-  expect(plans.at(-1)?.schedule.findIndex(({ isCut }) => isCut)).toBe(5 * 3);
+  expect(plans.at(-1)?.schedule.steps.findIndex(({ isCut }) => isCut)).toBe(5 * 3);
 });
 
 test('a failure that needs no fault is called so', async () => {

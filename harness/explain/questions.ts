@@ -90,7 +90,7 @@ export function shortcut({ found, suspected, newRound }: Questions, lab: Experim
   if (suspected !== undefined || violation.isAtStart === true || plan.operations !== undefined) return null;
   // A user's check runs only at the end, so a fresh cluster would cost all its rounds, and its message would be about another operation.
   if (violation.isCustom === true) return null;
-  if (last === undefined || (plan.when === undefined && cost < long.starts * policy.cost.start)) return null;
+  if (last === undefined || (plan.schedule.kind !== 'dense' && cost < long.starts * policy.cost.start)) return null;
   const short = candidateRounds(plan, steps, null).filter(
     ({ live }) => live.length <= likelySteps(courseOf(found)).length * long.share,
   );
@@ -130,8 +130,8 @@ async function askOfWholeRun(questions: Questions, answers: Answers, exact: Expe
   };
   const askWithKills = async (): Promise<void> => {
     const { plan: twin } = milder.failing;
-    if (milder.needsDataLoss || !canSpareData(twin.schedule, twin)) return;
-    const kills = varied(twin, twin.schedule.map(withoutDataLoss));
+    if (milder.needsDataLoss || !canSpareData(twin.schedule.steps, twin)) return;
+    const kills = varied(twin, twin.schedule.steps.map(withoutDataLoss));
     stored.withKills = await lab.run(kills, 'with kills in place of all power failures', { failing: odds.likely });
   };
   const candidates = (): readonly Round[] =>

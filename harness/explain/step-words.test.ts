@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '#interfaces';
-import { aimedGrudge, type FaultStep, hitLinks, hitNodes } from '#nemesis';
+import { aimedGrudge, type FaultStep, hitLinks, hitNodes, withSteps } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { earlierOrder } from '../report/earlier-explanation.ts';
 import { stepInstruction } from '../report/step-instruction.ts';
@@ -21,7 +21,10 @@ const nodes = roles.flatMap((role) => role.nodes);
 
 function shop(faults: readonly Fault[], fields: Partial<FaultStep> = {}): RunPlan {
   const plan = densePlan(faults);
-  return { ...plan, nodes, roles, schedule: plan.schedule.map((step) => ({ ...step, ...fields })) };
+  return withSteps(
+    { ...plan, nodes, roles },
+    plan.schedule.steps.map((step) => ({ ...step, ...fields })),
+  );
 }
 
 function wordsOf(plan: RunPlan, anchor: string | null = null): readonly string[] {
@@ -74,6 +77,6 @@ test('repeated and avoided steps stay within their role', () => {
   const plan = shop([on('kill', 'api2'), on('kill', 'worker')]);
   const fresh = freshPlan(plan, lastEpisodes(plan, stepsOf(plan), 0), 1, 2).plan;
   expect(faultsOf(fresh).flatMap(hitNodes)).toEqual(['api2', 'worker', 'api1', 'worker']);
-  const avoided = avoidedOf({ step: plan.schedule[0] as FaultStep, place: null, enough: [] }, plan);
+  const avoided = avoidedOf({ step: plan.schedule.steps[0] as FaultStep, place: null, enough: [] }, plan);
   expect(faultsOf(avoiding(fresh, [avoided])).flatMap(hitNodes)).toEqual(['worker', 'worker']);
 });

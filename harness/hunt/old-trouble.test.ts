@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
+import { storedPlan } from '../plan/run-plan.ts';
 import { runFiles, writeJson } from '../run/run-store.ts';
 import type { BaselineTrial } from '../triage/baseline.ts';
 import { evidenceOfRun, untestedText, verdictOf } from '../verdict/index.ts';
@@ -13,7 +14,7 @@ import type { HuntedPlan } from './runs/hunt-runs.ts';
 /** The verdict of a hunt whose definition has the action `compact`, and what it has not tested. `isOld`: the baseline does no better. */
 async function answerOf(runs: readonly MadeRun[], isOld: boolean): Promise<string> {
   const directory = testFolder('ballotproof-old-trouble-');
-  writeJson(runFiles(directory).plan, preparePaxosRun('register', { seed: '7', nodes: '3' }));
+  writeJson(runFiles(directory).plan, storedPlan(preparePaxosRun('register', { seed: '7', nodes: '3' })));
   const kinds = ['kill', 'compact'];
   const proofs = new HuntProofs({ kinds, listed: [], asked: [], workloads: ['register'] });
   const judged = madeRun({ [isOld ? 'idle' : 'struck']: ['compact'] });

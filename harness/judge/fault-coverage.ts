@@ -42,7 +42,7 @@ export function faultCoverage(
   windows: readonly Pick<WindowFacts, 'number' | 'outcome'>[],
 ): readonly FaultCoverage[] {
   const outcomeOf = new Map(windows.map(({ number, outcome }) => [number, outcome]));
-  const planned = schedule.flatMap(({ plan, isFallback, isInFirstStart }, index) => {
+  const planned = schedule.steps.flatMap(({ plan, isFallback, isInFirstStart }, index) => {
     const outcome = outcomeOf.get(index + 1) ?? 'skipped';
     return (isFallback ?? isInFirstStart) === true && outcome === 'skipped'
       ? []
@@ -73,7 +73,7 @@ export function faultCoverage(
 
 /** Such faults have other variants than `--nemesis`. */
 function isOnlyAtPlaces(kind: FaultKind, schedule: RunPlan['schedule']): boolean {
-  const own = schedule.flatMap(({ plan }) =>
+  const own = schedule.steps.flatMap(({ plan }) =>
     plannedKind(plan) === kind ? [plan.on === 'nodes' ? plan.fault : plan] : [],
   );
   return own.length > 0 && own.every((fault) => 'rules' in fault && fault.rules[0]?.place !== undefined);

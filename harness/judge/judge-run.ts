@@ -115,7 +115,7 @@ export async function judgeRun({ files, plan, profile, truth }: JudgedRun, limit
   });
   const { calm, roles, schedule } = plan;
   const rulesOf: CalmRun['rulesOf'] = ({ process, f }) => workload.partOf(Number(process)).operations[f];
-  const isCalm = calm !== undefined && schedule.length === 0 && observations?.isInterrupted === false;
+  const isCalm = calm !== undefined && schedule.steps.length === 0 && observations?.isInterrupted === false;
   const seen: RunFacts = {
     ...withCrashes(gathered, ofNodes, simulation?.crashes ?? []),
     ...(isCalm && {

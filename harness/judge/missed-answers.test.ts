@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { scheduleOf } from '#nemesis';
 import { missedAnswers } from './missed-answers.ts';
 
 const nodes = ['api1', 'db'];
@@ -21,13 +22,13 @@ test.each([
   ['answer=api>db, answer=api>db:update', ['answer=api>db:update']],
   ['answer=db>api', ['answer=db>api']],
 ])('--when %s misses %j', (when, missed) => {
-  expect(missedAnswers({ when, nodes, roles }, ops)).toEqual(missed);
+  expect(missedAnswers({ schedule: scheduleOf([], { when }), nodes, roles }, ops)).toEqual(missed);
 });
 
 test('a fault on another node of the role that has asked does not count', () => {
   const both = ['api1', 'api2'];
   const plan = {
-    when: 'answer=api>db',
+    schedule: scheduleOf([], { when: 'answer=api>db' }),
     nodes: [...both, 'db'],
     roles: roles.with(0, { name: 'api', nodes: both, servesClients: true }),
   };
@@ -37,5 +38,5 @@ test('a fault on another node of the role that has asked does not count', () => 
 });
 
 test('the plain event is missed if no request was answered', () => {
-  expect(missedAnswers({ when: 'answer', nodes, roles }, [])).toEqual(['answer']);
+  expect(missedAnswers({ schedule: scheduleOf([], { when: 'answer' }), nodes, roles }, [])).toEqual(['answer']);
 });

@@ -1,12 +1,14 @@
 import type { Op } from '#checker';
-import { hasMissedCaller, isWantedExchange, parseExchange } from '#nemesis';
+import { awaitedEvents, hasMissedCaller, isWantedExchange, parseExchange } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { nemesisEvent } from './fault-windows.ts';
 
 /** The entries of `--when` that name an answer which no fault has met. Their faults came at other moments. */
-export function missedAnswers(plan: Pick<RunPlan, 'when' | 'nodes' | 'roles'>, ops: readonly Op[]): readonly string[] {
-  const entries = new Set(plan.when?.split(',').map((entry) => entry.trim()));
-  return [...entries].filter((entry) => {
+export function missedAnswers(
+  plan: Pick<RunPlan, 'schedule' | 'nodes' | 'roles'>,
+  ops: readonly Op[],
+): readonly string[] {
+  return awaitedEvents(plan.schedule).filter((entry) => {
     if (!/^answer(=|$)/.test(entry)) return false;
     const wanted = parseExchange(entry.slice('answer='.length));
     return !ops.some((op) => {

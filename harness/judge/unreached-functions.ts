@@ -6,8 +6,8 @@ import { nemesisEvent } from './fault-windows.ts';
 /** A function of `--when` that no fault has met. `needsCall`: the faults have waited only for its calls to the disk. */
 export type UnreachedFunction = Readonly<{ name: string; needsCall: boolean }>;
 
-export function unreachedFunctions({ when }: Pick<RunPlan, 'when'>, ops: readonly Op[]): readonly UnreachedFunction[] {
-  const names = namedFunctions(when ?? '');
+export function unreachedFunctions(plan: Pick<RunPlan, 'schedule'>, ops: readonly Op[]): readonly UnreachedFunction[] {
+  const names = namedFunctions(plan.schedule);
   const waits = (names.length === 0 ? [] : ops).flatMap((op) => {
     const event = nemesisEvent(op);
     if (event?.phase === 'inject' && event.cue?.name !== undefined)

@@ -11,14 +11,15 @@ import {
   namesIn,
   plannedKind,
   plannedWords,
+  stepsBeforeCut,
+  withSteps,
 } from '#nemesis';
 import type { Hold } from '#simulator';
 import type { RunPlan } from '../plan/run-plan.ts';
 
 /** The plan with other fault windows. The judge demands every requested fault, so the request changes too. */
-export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunPlan {
-  const cut = schedule.findIndex(({ isCut }) => isCut === true);
-  const live = schedule.slice(0, cut < 0 ? undefined : cut).filter(({ isMuted }) => isMuted !== true);
+export function withWindows(plan: RunPlan, steps: readonly FaultStep[]): RunPlan {
+  const live = stepsBeforeCut(steps).filter(({ isMuted }) => isMuted !== true);
   const kinds = new Set(live.flatMap((step) => kindsIn(step.plan)));
   // The variants of quorum faults say which tight events are demanded.
   const entries = namedFaults
@@ -27,8 +28,7 @@ export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunP
       kind === 'quorum' ? plan.nemesis.split(',').filter((entry) => /^\s*quorum(:|\s*$)/.test(entry)) : [word],
     );
   return {
-    ...plan,
-    schedule,
+    ...withSteps(plan, steps),
     nemesis: entries.join(',') || 'none',
     faultKinds: [...new Set(live.map((step) => plannedKind(step.plan)))],
     ...(plan.declaredFaults !== undefined && {
@@ -40,13 +40,13 @@ export function withWindows(plan: RunPlan, schedule: readonly FaultStep[]): RunP
 
 /** The plan in which these steps, by their index, inject nothing. Removing a step instead would also change the run before it. */
 export function withMuted(plan: RunPlan, isMuted: (index: number) => boolean): RunPlan {
-  const steps = plan.schedule.map((step, index): FaultStep => (isMuted(index) ? { ...step, isMuted: true } : step));
+  const steps = plan.schedule.steps.map((step, index) => (isMuted(index) ? { ...step, isMuted: true } : step));
   return varied(plan, steps);
 }
 
 /** The plan whose drawn scenes have none of these sorts of trigger. It is the same object if they have none anyway. */
 export function withoutSceneSorts(plan: RunPlan, sorts: readonly string[]): RunPlan {
-  const steps = plan.schedule.map((step): FaultStep => {
+  const steps = plan.schedule.steps.map((step): FaultStep => {
     const { plan: fault } = step;
     if (
       fault.on !== 'quorums' ||
@@ -59,12 +59,12 @@ export function withoutSceneSorts(plan: RunPlan, sorts: readonly string[]): RunP
     const scenes = drawsWithout(fault.scenes, sorts);
     return JSON.stringify(scenes) === JSON.stringify(fault.scenes) ? step : { ...step, plan: { ...fault, scenes } };
   });
-  return steps.every((step, index) => step === plan.schedule[index]) ? plan : varied(plan, steps);
+  return steps.every((step, index) => step === plan.schedule.steps[index]) ? plan : varied(plan, steps);
 }
 
 /** The plan in which a step has another fault. */
 export function withReplaced(plan: RunPlan, index: number, fault: FaultPlan): RunPlan {
-  const steps = plan.schedule.map(
+  const steps = plan.schedule.steps.map(
     (step, at): FaultStep => (at === index ? { ...step, plan: fault, replaced: step.replaced ?? step.plan } : step),
   );
   return varied(plan, steps);
@@ -72,21 +72,24 @@ export function withReplaced(plan: RunPlan, index: number, fault: FaultPlan): Ru
 
 /** The plan in which each step has the fault again that a milder one has replaced. It is the same object if there is none. */
 export function withHarshestFaults(plan: RunPlan): RunPlan {
-  if (plan.schedule.every(({ replaced }) => replaced === undefined)) return plan;
-  return varied(
-    plan,
-    plan.schedule.map(({ replaced, ...step }) => ({ ...step, plan: replaced ?? step.plan })),
-  );
+  if (plan.schedule.steps.every(({ replaced }) => replaced === undefined)) return plan;
+  const steps = plan.schedule.steps.map(({ replaced, ...step }) => ({ ...step, plan: replaced ?? step.plan }));
+  return varied(plan, steps);
 }
 
 /** The dense plan that ends with the episode of a step. Other plans are short, and stay as they are. */
 export function endingWith(plan: RunPlan, index: number): RunPlan {
-  const cut =
-    plan.when === undefined ? -1 : plan.schedule.findIndex((step, at) => at > index && step.isOpening === true);
-  return varied(
-    plan,
-    plan.schedule.map((step, at): FaultStep => (at === cut ? { ...step, isCut: true } : step)),
-  );
+  const cut = plan.schedule.steps.findIndex((step, at) => at > index && step.isOpening === true);
+  const steps = plan.schedule.steps.map((step, at): FaultStep => (at === cut ? { ...step, isCut: true } : step));
+  return varied(plan, steps);
+}
+
+/** The plan in which the run and each window take half the time. */
+export function twiceAsFast(plan: RunPlan): RunPlan {
+  const { schedule, timeLimitMs, nemesisIntervalMs } = plan;
+  const half = (ms: number): number => Math.round(ms / 2);
+  const steps = schedule.steps.map((step) => ({ ...step, atMs: half(step.atMs), healAfterMs: half(step.healAfterMs) }));
+  return { ...withSteps(plan, steps), timeLimitMs: half(timeLimitMs), nemesisIntervalMs: half(nemesisIntervalMs) };
 }
 
 /** The plan without `--races`. Its keys and processors stay. It is the same object if it has none. */
@@ -102,14 +105,14 @@ export function withFirstHolds(plan: RunPlan, kept: readonly Hold[]): RunPlan {
 }
 
 /** The judge demands only the faults that are left. The nodes keep their kind of clock, because that is set at their start. */
-export function varied(plan: RunPlan, schedule: readonly FaultStep[]): RunPlan {
-  return { ...withWindows(plan, schedule), clock: plan.clock, isEdited: true };
+export function varied(plan: RunPlan, steps: readonly FaultStep[]): RunPlan {
+  return { ...withWindows(plan, steps), clock: plan.clock, isEdited: true };
 }
 
 /** The plan without one window. All others keep their times, and in a dense schedule their episodes, anchors and ends. */
 export function withoutWindow(plan: RunPlan, place: number): RunPlan {
-  const { aim, episode } = plan.schedule[place] ?? {};
-  const steps = plan.schedule.map((step, at): FaultStep => {
+  const { aim, episode } = plan.schedule.steps[place] ?? {};
+  const steps = plan.schedule.steps.map((step, at): FaultStep => {
     const { untilStep = 0 } = step;
     if (at < place && at + untilStep > place) return { ...step, untilStep: untilStep - 1 };
     if (at !== place + 1) return step;
@@ -126,7 +129,7 @@ export function withoutWindow(plan: RunPlan, place: number): RunPlan {
 /** The plan in which faults on the leader hit the nodes that they hit in `events`. Quorum faults follow the leader as before. */
 export function withHitTargets(plan: RunPlan, events: readonly NemesisEvent[]): RunPlan {
   const leaders = new Map(events.flatMap((event) => (event.phase === 'inject' ? [[event.window, event.leader]] : [])));
-  const schedule = plan.schedule.map((step, window): FaultStep => {
+  const steps = plan.schedule.steps.map((step, window): FaultStep => {
     const leader = leaders.get(window);
     if (leader === undefined || step.plan.on === 'quorums') return step;
     const hit = (part: SinglePlan): SinglePlan =>
@@ -136,8 +139,8 @@ export function withHitTargets(plan: RunPlan, events: readonly NemesisEvent[]): 
     const { plan: fault } = step;
     return { ...step, plan: fault.on === 'overlap' ? { on: 'overlap', parts: fault.parts.map(hit) } : hit(fault) };
   });
-  const isSame = schedule.every((step, window) => step === plan.schedule[window]);
-  return isSame ? plan : { ...plan, schedule, isEdited: true };
+  const isSame = steps.every((step, window) => step === plan.schedule.steps[window]);
+  return isSame ? plan : { ...withSteps(plan, steps), isEdited: true };
 }
 
 type SinglePlan = Extract<FaultPlan, { on: 'overlap' }>['parts'][number];
@@ -156,5 +159,5 @@ export function faultText(plan: FaultPlan): string {
 
 /** The names of the faults of the muted steps. */
 export function mutedNames({ schedule }: RunPlan): readonly string[] {
-  return schedule.flatMap((step) => (step.isMuted === true ? namesIn(step.plan) : []));
+  return schedule.steps.flatMap((step) => (step.isMuted === true ? namesIn(step.plan) : []));
 }

@@ -9,13 +9,13 @@ export function isRepeatable({ plan }: FaultStep): boolean {
 
 /** The plan with its schedule several times in a row, on other nodes in each round. */
 export function repeatedWindows(plan: RunPlan, rounds: number): RunPlan {
-  const { schedule, timeLimitMs, nemesisIntervalMs, when } = plan;
-  const isDense = when !== undefined;
+  const { schedule, timeLimitMs, nemesisIntervalMs } = plan;
+  const isDense = schedule.kind === 'dense';
   // In a dense schedule, the time before an episode counts from the last heal.
-  const endMs = Math.max(...schedule.map(({ atMs, healAfterMs }) => atMs + (isDense ? 0 : healAfterMs)));
+  const endMs = Math.max(...schedule.steps.map(({ atMs, healAfterMs }) => atMs + (isDense ? 0 : healAfterMs)));
   const roundMs = isDense ? endMs + nemesisIntervalMs : Math.max(timeLimitMs, endMs + Math.ceil(nemesisIntervalMs / 2));
   const steps = Array.from({ length: rounds }, (_, round) =>
-    schedule.map((step, index) => ({
+    schedule.steps.map((step, index) => ({
       ...rotated(step, plan, round),
       atMs: step.atMs + round * roundMs,
       ...(isDense && index === 0 && { isOpening: true }),

@@ -28,7 +28,7 @@ test('no smaller plan requests a fault that it lacks, or has a window after its 
   expect(plans.length).toBeGreaterThan(20);
   for (const { one } of plans) {
     expect(checkSchedule([], one, { isWhole: false })).toEqual([]);
-    expect(one.schedule.filter(({ atMs, healAfterMs }) => atMs + 2 * healAfterMs > one.timeLimitMs)).toEqual([]);
+    expect(one.schedule.steps.filter(({ atMs, healAfterMs }) => atMs + 2 * healAfterMs > one.timeLimitMs)).toEqual([]);
   }
 });
 
@@ -36,7 +36,7 @@ test('a fault on the leader is aimed at the node that it hit, unless it found no
   const plan = planOf('kill@leader', '20');
   const fault = { kind: 'kill', nodes: ['n3'] } as const;
   const hit = withHitTargets(plan, [{ phase: 'inject', window: 1, fault, target: 'leader', leader: 'n3' }]);
-  expect(hit.schedule.map((step) => faultText(step.plan))).toEqual(['kill on the leader', 'kill n3']);
+  expect(hit.schedule.steps.map((step) => faultText(step.plan))).toEqual(['kill on the leader', 'kill n3']);
   expect(hit.isEdited).toBe(true);
   expect(withHitTargets(plan, [])).toBe(plan);
 });

@@ -1,8 +1,7 @@
 import { counted } from '#foundation';
-import type { FaultPlan, FaultStep } from '#nemesis';
-import { hasSeveralRoles } from '#nemesis';
+import { type FaultPlan, type FaultStep, hasSeveralRoles, withSteps } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
-import { faultText, withoutWindow, withWindows } from './edit-plan.ts';
+import { faultText, twiceAsFast, withoutWindow, withWindows } from './edit-plan.ts';
 import type { Smaller } from './search.ts';
 
 /** The plan of the same system on its first `count` nodes, with the same faults; null: the system cannot have that size. */
@@ -26,25 +25,25 @@ export function* smallerPlans(plan: RunPlan, resize: Resize): Plans {
 }
 
 export function* fewerFaults(plan: RunPlan): Plans {
-  const { schedule } = plan;
-  const count = schedule.length;
+  const windows: readonly FaultStep[] = plan.schedule.steps;
+  const count = windows.length;
   if (count === 0) return;
   yield { change: 'without faults', one: withWindows(plan, []) };
   const named = (step: FaultStep, index: number): string => `window ${index + 1} of ${count}, ${faultText(step.plan)}`;
   const middle = Math.ceil(count / 2);
-  const halves = (count < 4 ? [] : [schedule.slice(0, middle), schedule.slice(middle)]).map((steps, half) => ({
+  const halves = (count < 4 ? [] : [windows.slice(0, middle), windows.slice(middle)]).map((steps, half) => ({
     change: `only the ${half === 0 ? 'first' : 'last'} ${steps.length} of ${count} windows`,
     one: closedUp(plan, steps),
   }));
-  const singles = (count < 2 ? [] : schedule).map((step, index) => ({
+  const singles = (count < 2 ? [] : windows).map((step, index) => ({
     change: `only ${named(step, index)}`,
     one: closedUp(plan, [step]),
   }));
   yield* count > singleWindowsMax ? [...halves, ...singles] : [...singles, ...halves];
-  for (const [index, step] of [...schedule.entries()].toReversed()) {
+  for (const [index, step] of [...windows.entries()].toReversed()) {
     if (count > 1) yield { change: `without ${named(step, index)}`, one: withoutWindow(plan, index) };
     for (const part of step.plan.on === 'overlap' ? step.plan.parts : []) {
-      const one = withWindows(plan, schedule.with(index, { ...step, plan: part }));
+      const one = withWindows(plan, windows.with(index, { ...step, plan: part }));
       yield { change: `${faultText(part)} instead of ${named(step, index)}`, one };
     }
   }
@@ -59,7 +58,7 @@ export function closedUp(plan: RunPlan, steps: readonly FaultStep[]): RunPlan {
 
 function* lessTime(plan: RunPlan): Plans {
   const { schedule, timeLimitMs, nemesisIntervalMs: intervalMs } = plan;
-  const last = schedule.at(-1);
+  const last = schedule.steps.at(-1);
   if (last === undefined) {
     for (const divisor of [8, 2]) {
       const shortMs = Math.max(timeLimitMinMs, Math.floor(timeLimitMs / divisor / 1000) * 1000);
@@ -67,23 +66,14 @@ function* lessTime(plan: RunPlan): Plans {
     }
     return;
   }
-  const closed = closedUp(plan, schedule);
+  const closed = closedUp(plan, schedule.steps);
   if (closed.timeLimitMs < timeLimitMs) yield { change: `${closed.timeLimitMs / 1000} s, without gaps`, one: closed };
   const endMs = last.atMs + intervalMs;
   if (endMs + intervalMs <= timeLimitMs) {
     yield { change: `end after ${endMs / 1000} s`, one: { ...plan, timeLimitMs: endMs } };
   }
   if (intervalMs / 2 < intervalMinMs) return;
-  const half = (ms: number): number => Math.round(ms / 2);
-  yield {
-    change: `windows of ${half(intervalMs) / 1000} s`,
-    one: {
-      ...plan,
-      timeLimitMs: half(timeLimitMs),
-      nemesisIntervalMs: half(intervalMs),
-      schedule: schedule.map((step) => ({ ...step, atMs: half(step.atMs), healAfterMs: half(step.healAfterMs) })),
-    },
-  };
+  yield { change: `windows of ${Math.round(intervalMs / 2) / 1000} s`, one: twiceAsFast(plan) };
 }
 
 function* fewerClients(plan: RunPlan): Plans {
@@ -113,15 +103,15 @@ function* fewerKeys(plan: RunPlan): Plans {
 export function* fewerNodes(plan: RunPlan, resize: Resize): Plans {
   const { nodes, schedule, zones, linkDelaysMs } = plan;
   if (zones !== undefined || linkDelaysMs !== undefined || hasSeveralRoles(plan)) return;
-  const least = schedule.length === 0 ? 1 : 2;
+  const least = schedule.steps.length === 0 ? 1 : 2;
   for (const count of new Set([least, nodes.length - 2, nodes.length - 1])) {
     if (count < least || count >= nodes.length) continue;
-    const steps = schedule.flatMap(({ replaced, ...step }) => {
+    const steps = schedule.steps.flatMap(({ replaced, ...step }) => {
       const fault = withoutNodes(step.plan, nodes.slice(count));
       const harsher = replaced && withoutNodes(replaced, nodes.slice(count));
       return fault === null ? [] : [{ ...step, plan: fault, ...(harsher && { replaced: harsher }) }];
     });
-    const one = steps.length === schedule.length ? resize({ ...plan, schedule: steps }, count) : null;
+    const one = steps.length === schedule.steps.length ? resize(withSteps(plan, steps), count) : null;
     if (one !== null) yield { change: counted(count, 'node'), one };
   }
 }

@@ -3,6 +3,7 @@ import type { ClockMode } from '#interfaces';
 import {
   type CutPort,
   clockModeFor,
+  type DenseOptions,
   type FaultNames,
   FaultPlanError,
   faultName,
@@ -14,6 +15,7 @@ import {
   partsOf,
   plannedKind,
   planSchedule,
+  scheduleOf,
   type When,
 } from '#nemesis';
 import { requireCapabilities } from './capabilities.ts';
@@ -21,20 +23,18 @@ import { traitsOf } from './environment-traits.ts';
 import type { RunPlan } from './run-plan.ts';
 import type { SystemPlan } from './tested-system.ts';
 
-export type FaultRequest = Pick<
-  RunPlan,
-  'seed' | 'timeLimitMs' | 'nemesisIntervalMs' | 'when' | 'episodes' | 'environment'
-> &
+export type FaultRequest = Pick<RunPlan, 'seed' | 'timeLimitMs' | 'nemesisIntervalMs' | 'environment'> &
+  DenseOptions &
   Readonly<{ zones: NonNullable<FaultNames['zones']>; askedClock: ClockMode | null }>;
 
 /** Draws the schedule of the faults that `--nemesis` names. @throws UsageError */
 export function planFaults(
   text: string,
   system: SystemPlan<unknown>,
-  { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed, when, episodes, environment }: FaultRequest,
+  { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed, environment, ...dense }: FaultRequest,
 ): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule' | 'declaredFaults'> {
   const { nodes, roles, quorums, can, customFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
-  const events = when === undefined ? null : askedEvents(when, system, environment);
+  const events = dense.when === undefined ? null : askedEvents(dense.when, system, environment);
   try {
     const specs = parseFaultSpecs(text, nodes, {
       ...(system.rollsBack === true && { usualVariants: { upgrade: 'rollback' } }),
@@ -59,7 +59,7 @@ export function planFaults(
     const actionsForPlaces = Object.keys(actions).flatMap((name) =>
       parseFaultSpecs(name, nodes, { actions, roles }).flatMap(partsOf),
     );
-    const schedule = planSchedule({
+    const steps = planSchedule({
       ...(can.has('supervision') && { actionsForPlaces }),
       nodes,
       roles,
@@ -78,13 +78,14 @@ export function planFaults(
       isolatesFirst: seeksStaleReads,
       hasLeader: can.has('leader'),
       timeLimitMs,
-      when: events && { ...events, ...askedEpisodes(episodes, specs.flatMap(partsOf)) },
+      when: events && { ...events, ...askedEpisodes(dense.episodes, specs.flatMap(partsOf)) },
       specs,
       intervalMs,
       clockMode: clock,
       rng: seededRng(seed).fork('schedule'),
     });
-    const certain = schedule.filter(({ isInFirstStart }) => isInFirstStart !== true);
+    const schedule = scheduleOf(steps, dense);
+    const certain = steps.filter(({ isInFirstStart }) => isInFirstStart !== true);
     const kinds = events === null ? specs.map(({ kind }) => kind) : certain.map(({ plan }) => plannedKind(plan));
     const declared = specs.flatMap(partsOf).filter(({ kind }) => isDeclared(kind));
     return { clock, faultKinds: [...new Set(kinds)], declaredFaults: [...new Set(declared.map(faultName))], schedule };

@@ -70,14 +70,17 @@ export function prepareRun<Asked, Own extends object>(
     request,
     read: (name) => runOptions[name].parse(request[name] ?? runOptions[name].default ?? '', context),
   };
-  const fields: OptionFields[OptionName][] = Object.keys(runOptions).map((name) => context.read(name as OptionName));
+  // `nemesis` reads these two options, and puts them into the schedule.
+  const names = Object.keys(runOptions).filter((name) => name !== 'when' && name !== 'episodes');
+  const fields: OptionFields[OptionName][] = names.map((name) => context.read(name as OptionName));
   const plan: RunPlan & Own = Object.assign(
     { version: 1, scenario: preset.name, nodes: system.nodes, roles: system.roles },
     system.own,
     ...fields,
   );
   // The simulated built-in node needs no warm-up: its clients are known to work, and it starts at once.
-  const warmsUp = system.triesClients === true || (!traitsOf(plan.environment).isVirtual && plan.schedule.length > 0);
+  const warmsUp =
+    system.triesClients === true || (!traitsOf(plan.environment).isVirtual && plan.schedule.steps.length > 0);
   const whole = {
     ...plan,
     ...(namedRoles(system).length > 0 && { watchesRoles: true }),

@@ -1,7 +1,7 @@
 import type { Delivery } from '#checker';
 import type { Branch } from '#foundation';
 import type { AppendOptions, NodesInRoles, Role } from '#interfaces';
-import { equalNodes, namedRoles } from '#nemesis';
+import { type DenseOptions, equalNodes, type FaultStep, namedRoles, scheduleOf } from '#nemesis';
 import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
 import type { OptionFields } from './run-options.ts';
@@ -15,7 +15,7 @@ export const appendDefaults: AppendOptions = { keysInUse: 10, appendsPerKey: 128
  * tested system has. Most fields come from the options: see `OptionFields`.
  */
 export type RunPlan = Readonly<
-  AllOf<OptionFields[keyof OptionFields]> &
+  AllOf<OptionFields[Exclude<keyof OptionFields, keyof DenseOptions>]> &
     PlanSwitches & {
       version: 1;
       /** The name of the preset. */
@@ -31,8 +31,6 @@ export type RunPlan = Readonly<
       operations?: readonly ListedOp[];
       /** Whether the second client of each node gives up early (default: false). */
       hasImpatientClients?: boolean;
-      /** Whether the faults end as soon as a node does not come back from one. Absent: the schedule goes on. */
-      endsAtLostNode?: boolean;
       /** Whether a cluster that is shown to take no write after the faults gets no final reads. Only experiments have it (default: false). */
       endsAtOutage?: boolean;
       /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */
@@ -60,8 +58,9 @@ export function withoutEarlyEnd({ endsAtViolation: _ends, endsAtOutage: _outage,
   return plan;
 }
 
-/** A plan in files and in JSON output. It leaves out the role of equal nodes, as earlier releases do. */
-export type StoredPlan = Omit<RunPlan, 'roles'> & Partial<Pick<RunPlan, 'roles'>>;
+/** A plan in files and in JSON output. As in earlier releases, its schedule is a list of steps, and it leaves out the role of equal nodes. */
+export type StoredPlan = Omit<RunPlan, 'roles' | 'schedule'> & Partial<Pick<RunPlan, 'roles'>> & StoredSchedule;
+type StoredSchedule = Readonly<{ schedule: readonly FaultStep[] }> & DenseOptions;
 
 /** All nodes that have a log: also those that only a change of the quorums starts. */
 export function loggedNodes({ nodes, everyNode }: Pick<RunPlan, 'nodes' | 'everyNode'>): readonly string[] {
@@ -69,12 +68,17 @@ export function loggedNodes({ nodes, everyNode }: Pick<RunPlan, 'nodes' | 'every
 }
 
 export function planWithRoles(stored: StoredPlan): RunPlan {
-  return { ...stored, roles: stored.roles ?? equalNodes(stored.nodes).roles };
+  const { when: _when, episodes: _episodes, ...plan } = stored;
+  return { ...plan, schedule: scheduleOf(plan.schedule, stored), roles: plan.roles ?? equalNodes(plan.nodes).roles };
 }
 
 export function storedPlan(plan: RunPlan): StoredPlan {
-  const { roles: _roles, ...ofEqualNodes } = plan;
-  return namedRoles(plan).length === 0 ? ofEqualNodes : plan;
+  const { kind: _kind, steps, ...dense } = plan.schedule;
+  const fields = Object.entries(plan).flatMap(([key, value]): readonly [string, unknown][] => {
+    if (key === 'schedule') return Object.entries({ schedule: steps, ...dense });
+    return key === 'roles' && namedRoles(plan).length === 0 ? [] : [[key, value]];
+  });
+  return Object.fromEntries(fields) as StoredPlan;
 }
 
 /** The intersection of the members of a union. */

@@ -24,6 +24,8 @@ export type RunRules = Readonly<{
   backsOffAfter: readonly ('lost node' | 'dead node')[];
   /** Whether prepared statements have names, at which faults can aim. */
   namesStatements: boolean;
+  /** Whether the faults end as soon as a node does not come back from one. */
+  endsAtLostNode: boolean;
 }>;
 
 const todaysRules: RunRules = {
@@ -39,6 +41,7 @@ const todaysRules: RunRules = {
   localReadsMax: Number.POSITIVE_INFINITY,
   backsOffAfter: ['lost node', 'dead node'],
   namesStatements: true,
+  endsAtLostNode: true,
 };
 
 type Switch =
@@ -48,6 +51,7 @@ type Switch =
   | 'sparesDeadNodes'
   | 'watchesRoles'
   | 'testsCheck'
+  | 'endsAtLostNode'
   | 'judgesRefusals'
   | 'triesEachKind'
   | 'readsBack';
@@ -68,6 +72,7 @@ const withoutSwitch: Readonly<Record<Switch, (rules: RunRules) => Partial<RunRul
   sparesDeadNodes: () => ({ backsOffAfter: ['lost node'] }),
   watchesRoles: ({ unjudged }) => ({ unjudged: [...unjudged, 'activity'] }),
   testsCheck: () => ({ checkTest: 'never' }),
+  endsAtLostNode: () => ({ endsAtLostNode: false }),
   judgesRefusals: ({ unrecorded }) => ({ refusals: 'words', unrecorded: [...unrecorded, 'refusedBy'] }),
   triesEachKind: () => ({ recovery: 'any write' }),
   readsBack: () => ({ keepsState: false, finalReadPauseMs: 0 }),

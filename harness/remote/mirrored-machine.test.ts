@@ -2,6 +2,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { scheduleOf } from '#nemesis';
 import type { SystemDefinition } from '../../definitions/definition.ts';
 import { testedDefinition } from '../../definitions/tested-definition.ts';
 import { Combinations, type FixedOptions } from '../hunt/draws/combinations.ts';
@@ -83,7 +84,7 @@ test('a worker gets a file that the same run reads on this machine, and no other
 });
 
 test('a worker gets the files of the baseline, also for a plan that an experiment has edited', async () => {
-  const edited = { ...onBaseline(plan), schedule: [], isEdited: true };
+  const edited = { ...onBaseline(plan), schedule: scheduleOf([]), isEdited: true };
   for (const asked of [onBaseline(plan), asSent(edited)]) {
     const { ask, ran, library, files } = await machine();
     expect([await ask(library, asked), files.hasSent(library)]).toEqual([true, true]);
@@ -100,7 +101,7 @@ test.for<readonly [string, object]>([
   ['another definition', withSystem({ source: 'other.mjs' })],
   ['real processes', { environment: 'process' }],
   ['a file of delays', { linkDelayMs: './private' }],
-  ['another schedule', { schedule: [] }],
+  ['another schedule', { schedule: scheduleOf([]) }],
   ['nothing', { nemesis: null, register: null }],
 ])('the plan of a worker with %s is refused', async ([, change]) => {
   const { ask, ran, secret, files } = await machine();

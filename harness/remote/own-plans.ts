@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { isObject, orElse } from '#foundation';
-import { type FaultChoice, parseEpisodes, printFault } from '#nemesis';
+import { denseOptions, type FaultChoice, parseEpisodes, printFault } from '#nemesis';
 import { avoidedSchema } from '../explain/avoidance.ts';
 import { Combinations, type FixedOptions } from '../hunt/draws/combinations.ts';
 import type { Combination } from '../hunt/runs/combination.ts';
@@ -117,18 +117,8 @@ export class HuntPlans {
 
   /** The combination that gives this plan, if there is one. The options of the user replace its fields later. */
   #drawsIn(plan: RunPlan): Readonly<Record<string, unknown>> {
-    const {
-      seed,
-      workload,
-      nemesis,
-      nodes,
-      episodes,
-      timeLimitMs,
-      linkDelayMs,
-      opTimeoutMs,
-      ratePerSecond,
-      concurrency,
-    } = plan;
+    const { seed, workload, nemesis, nodes, timeLimitMs, linkDelayMs, opTimeoutMs, ratePerSecond, concurrency } = plan;
+    const { episodes } = denseOptions(plan.schedule);
     // A baseline has only some of the drawn settings. If it has the tested checks, those have all.
     const system = systemOf(plan);
     const { set: own } = isObject(system['checksOf']) ? system['checksOf'] : system;
@@ -146,7 +136,7 @@ export class HuntPlans {
       linkDelayMs,
       opTimeoutMs,
       faults: isDrawn ? nemesis.split(',').map((entry) => offered?.get(entry)) : [],
-      isDense: plan.when !== undefined,
+      isDense: plan.schedule.kind === 'dense',
       episodes: episodes === undefined ? undefined : parseEpisodes(episodes, null),
       intervalMs: plan.nemesisIntervalMs,
       nodes: this.#sizes.find((size) => size === nodes.length),

@@ -30,8 +30,8 @@ export async function replayPlan(run: RepeatableRun, place: SearchContext): Prom
   const { ops } = await readHistory(run.files.history);
   const events = ops.flatMap((op) => nemesisEvent(op) ?? []);
   const plan = run.plan.isEdited === true ? run.plan : withHitTargets(run.plan, events);
-  for (const [window, step] of plan.schedule.entries()) {
-    if (step === run.plan.schedule[window]) continue;
+  for (const [window, step] of plan.schedule.steps.entries()) {
+    if (step === run.plan.schedule.steps[window]) continue;
     say(`window ${window + 1} hits the node that was the leader in the stored run: ${faultText(step.plan)}`);
   }
   using lab = new Laboratory(place);

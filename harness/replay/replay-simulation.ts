@@ -86,9 +86,9 @@ export function isOfOtherVersion(files: RunFiles): boolean {
   const record = readSimulationRecord(files);
   if (record === null) return false;
   // Drawn scenes have replaced the scripted ones, whose choices had a rival.
-  if (readPlan(files).schedule.some(({ plan }) => plan.on === 'quorums' && 'rival' in plan.choice)) return true;
+  if (readPlan(files).schedule.steps.some(({ plan }) => plan.on === 'quorums' && 'rival' in plan.choice)) return true;
   // Model 5 changed only how dense runs find the leader. A run of model 6 is repeated with its own rules. Model 8 changed few runs.
-  const isUnchanged = modelOf(record) >= 6 || (modelOf(record) === 4 && readPlan(files).when === undefined);
+  const isUnchanged = modelOf(record) >= 6 || (modelOf(record) === 4 && readPlan(files).schedule.kind !== 'dense');
   return modelOf(record) > simulationModel || !isUnchanged;
 }
 

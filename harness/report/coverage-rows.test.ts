@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { FaultStep } from '#nemesis';
+import { type FaultStep, scheduleOf } from '#nemesis';
 import { faultCoverage } from '../judge/fault-coverage.ts';
 import { coverageRows, neverHappened } from './coverage-rows.ts';
 
@@ -18,7 +18,7 @@ const schedule: readonly FaultStep[] = [
 ];
 
 test('the table shows the outcomes for each fault and target, and which never occurred', () => {
-  const coverage = faultCoverage({ schedule, nodes, nemesis: 'kill,partition:bridge' }, [
+  const coverage = faultCoverage({ schedule: scheduleOf(schedule), nodes, nemesis: 'kill,partition:bridge' }, [
     { number: 1, outcome: 'effective' },
     { number: 2, outcome: 'not-effective' },
     { number: 3, outcome: 'no-target' },
@@ -44,6 +44,8 @@ test('no target is called missing if the faults name none', () => {
     aim: 'leader',
     plan: { on: 'nodes', target: null, fault: { kind: 'kill', nodes: ['n1'] } },
   };
-  const coverage = faultCoverage({ schedule: [aimed], nodes, nemesis: 'kill' }, [{ number: 1, outcome: 'effective' }]);
+  const coverage = faultCoverage({ schedule: scheduleOf([aimed], { when: 'any' }), nodes, nemesis: 'kill' }, [
+    { number: 1, outcome: 'effective' },
+  ]);
   expect(neverHappened(coverage).join()).not.toContain('Targets never hit');
 });

@@ -45,7 +45,7 @@ export type RunResults = Readonly<{
   Omit<Judgement, 'plan'>;
 
 /** The results of a stored run, with a whole plan. */
-export function readResults(files: RunFiles): RunResults & Judgement {
+export function readResults(files: RunFiles): Omit<RunResults, 'plan'> & Judgement {
   const results = readJson(files.results) as RunResults;
   return { ...results, plan: planWithRoles(results.plan) };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { DiskCall, NamedPlaces, Place } from '#interfaces';
-import { placeFault, placeRuleOf } from '#nemesis';
+import { placeFault, placeRuleOf, scheduleOf } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { type KnownPlaces, withLocalPlaces } from './local-places.ts';
 
@@ -15,7 +15,8 @@ function chosen(place: Place | NamedPlaces, known: Partial<KnownPlaces>): readon
   const schedule = [{ atMs: 0, healAfterMs: 1, plan: placeFault(place, 'crash-before', ['n1'], seededRng(1)) }];
   const all = { stored: [], local: [], hasStruck: () => false, ...known };
   return [0, 1, 2].map((turn) => {
-    const plan = withLocalPlaces({ schedule } as unknown as RunPlan, all, turn).schedule[0]?.plan;
+    const plan = withLocalPlaces({ schedule: scheduleOf(schedule) } as unknown as RunPlan, all, turn).schedule.steps[0]
+      ?.plan;
     return plan?.on === 'nodes' ? placeRuleOf(plan.fault)?.place : null;
   });
 }

@@ -3,7 +3,7 @@
  * that the local build does not have. It then waits for the same call to the same file, with the most similar stack.
  */
 import type { NamedPlaces, Place } from '#interfaces';
-import { type FaultStep, isNamed, printPlace } from '#nemesis';
+import { isNamed, printPlace, type Schedule } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 
 type AnyPlace = Place | NamedPlaces;
@@ -25,7 +25,7 @@ export function withLocalPlaces(plan: RunPlan, known: KnownPlaces, turn: number)
     const choices = localPlaces(value as AnyPlace, known);
     return choices[turn % choices.length];
   };
-  return { ...plan, schedule: JSON.parse(JSON.stringify(plan.schedule), replaced) as readonly FaultStep[] };
+  return { ...plan, schedule: JSON.parse(JSON.stringify(plan.schedule), replaced) as Schedule };
 }
 
 /** Whether a fault of the plan waits at a place. */

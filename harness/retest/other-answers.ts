@@ -1,4 +1,4 @@
-import { exchangeText, type FaultStep, parseExchange } from '#nemesis';
+import { exchangeText, type FaultStep, parseExchange, stepsBeforeCut } from '#nemesis';
 import { varied } from '../lab/edit-plan.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 
@@ -12,8 +12,8 @@ const gapMs = 1000;
  * change the words for which a fault waits. Null: the plan has no such fault.
  */
 export function atOtherAnswers({ operations: _operations, ...stored }: RunPlan): RunPlan | null {
-  const cut = stored.schedule.findIndex(({ isCut }) => isCut === true);
-  const steps = stored.schedule.slice(0, cut < 0 ? undefined : cut).flatMap((step) => {
+  if (stored.schedule.kind !== 'dense') return null;
+  const steps = stepsBeforeCut(stored.schedule.steps).flatMap((step) => {
     const { plan, healAfterMs, cue, aim, standIn, isMuted } = step;
     const exchange = cue?.on === 'answer' && isMuted !== true ? parseExchange(cue.text ?? '') : null;
     if (cue === undefined || exchange === null) return [];
@@ -28,5 +28,5 @@ export function atOtherAnswers({ operations: _operations, ...stored }: RunPlan):
     .map((step, at): FaultStep => ({ ...step, atMs: (at + 1) * gapMs, isOpening: true }));
   // The second gap is for the wait.
   const timeLimitMs = Math.ceil(schedule.reduce((sum, { healAfterMs }) => sum + healAfterMs + 2 * gapMs, 0));
-  return { ...varied(stored, schedule), when: 'any', timeLimitMs };
+  return { ...varied({ ...stored, schedule: { ...stored.schedule, when: 'any' } }, schedule), timeLimitMs };
 }

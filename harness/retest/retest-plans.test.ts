@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { withSteps } from '#nemesis';
 import { densePlan, faultsOf, on } from '../explain/testing/model-laboratory.ts';
 import { withMuted, withReplaced } from '../lab/edit-plan.ts';
 import { harsherRuns } from './retest-plans.ts';
@@ -19,8 +20,8 @@ test('a fix of a mild twin also gets its harshest fault, and the run that was fo
 
 test('a fault at an answer also strikes at the other requests of its caller', () => {
   const cue = { on: 'answer', text: 'n1>n2:insert into orders', nth: 1, withinMs: 5000, afterMs: 0 } as const;
-  const schedule = found.schedule.map((step, at) => ({ ...step, cue, isMuted: at > 0 }));
-  const steps = harsherRuns({ ...found, schedule }, null).at(-1)?.plan.schedule ?? [];
+  const schedule = found.schedule.steps.map((step, at) => ({ ...step, cue, isMuted: at > 0 }));
+  const steps = harsherRuns(withSteps(found, schedule), null).at(-1)?.plan.schedule.steps ?? [];
   expect(new Set(steps.map((step) => step.cue?.text))).toEqual(new Set(['n1>n2']));
   expect(new Set(steps.map((step) => step.plan))).toEqual(new Set([schedule[0]?.plan]));
   expect(new Set(steps.map((step) => step.cue?.nth)).size).toBe(8);

@@ -27,7 +27,8 @@ export function retestPlans(stored: RunPlan, original: RunPlan | null): readonly
   const { operations, ...drawn } = stored;
   const { ratePerSecond } = original ?? stored;
   const { schedule, nodes } = stored;
-  const canRepeat = schedule.length > 0 && schedule.length <= repeatedStepsMax && schedule.every(isRepeatable);
+  const canRepeat =
+    schedule.steps.length > 0 && schedule.steps.length <= repeatedStepsMax && schedule.steps.every(isRepeatable);
   const rounds = Math.min(roundsMax, Math.max(3, nodes.length));
   const wider = canRepeat
     ? [

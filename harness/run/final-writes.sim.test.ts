@@ -6,6 +6,7 @@ import { paxosTest } from '#cluster-node/system';
 import { testFolder } from '#foundation/testing';
 import { prepareRun } from '#harness/plan';
 import type { Attempt } from '#interfaces';
+import { scheduleOf } from '#nemesis';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { testedDefinition } from '../../definitions/tested-definition.ts';
 import { loadYamlDefinition } from '../../definitions/yaml/load-yaml-definition.ts';
@@ -16,7 +17,7 @@ const short = { environment: 'sim', seed: '1', nodes: '3', nemesis: 'none', time
 
 test.each([
   ['windows', {}, 1000],
-  ['a dense schedule', { when: 'any', nemesisIntervalMs: 100 }, 500],
+  ['a dense schedule', { schedule: scheduleOf([], { when: 'any' }), nemesisIntervalMs: 100 }, 500],
 ])('if writes are refused after %s, they are tried through each node for 20 s', async (_, plan, opsMax) => {
   const { judgement } = await sabotagedRun('register', short, {
     plan,
@@ -59,7 +60,7 @@ function refusingRun(
 
 test.each([
   ['windows', {}],
-  ['a dense schedule', { when: 'any', nemesisIntervalMs: 100 }],
+  ['a dense schedule', { schedule: scheduleOf([], { when: 'any' }), nemesisIntervalMs: 100 }],
 ])('if only cas is refused after %s, it is tried through each node for 20 s', async (_, plan) => {
   const { judgement } = await refusingRun(({ f }) => f === 'cas', plan);
   expect(judgement.findings[0]).toMatchObject({

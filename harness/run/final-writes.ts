@@ -84,7 +84,7 @@ export async function tryFinalWrites(
       // Only these writes count in an outage, and a long gap between them would end it.
       const isTelling = part.operations[next.op.f]?.refusedBy !== 'value';
       if (
-        plan.when !== undefined &&
+        plan.schedule.kind === 'dense' &&
         isTelling &&
         !(hasWritten && open.length > 0) &&
         ++tellingWrites >= writesEach * nodes.length

@@ -52,7 +52,7 @@ export class ReadBack {
     this.#partOf = workload.partOf;
     this.#homeOf = homeOf;
     this.#rng = rng;
-    const keepsState = plan.schedule.length > 0;
+    const keepsState = plan.schedule.steps.length > 0;
     const parts = workload.parts.filter(({ kept }) => keepsState && kept !== undefined);
     const habits = { slowness: slowness(plan), mayCache: isStack(plan) };
     this.#keepers = new Map(parts.map((part) => [part, new Keeper(part, clientNodes(plan), habits)]));
@@ -122,7 +122,7 @@ export class ReadBack {
         const retired = keeper.keep();
         if (retired !== null) this.ops.update(retirement(retired), { nowNs, free: [], rng: this.#rng });
         keeper.begin(null);
-      } else if (this.#plan.when !== undefined) {
+      } else if (this.#plan.schedule.kind === 'dense') {
         // Faults are many, so only the nodes that were away or may have forgotten something are asked.
         if (
           event.phase === 'heal' &&
@@ -130,12 +130,12 @@ export class ReadBack {
         )
           keeper.begin(once, 'nodes' in event.fault ? event.fault.nodes : undefined);
       } else if (event.phase === 'probe' && event.when === 'injected' && mayRestart(event.fault)) {
-        const lengthMs = this.#plan.schedule[event.window]?.healAfterMs ?? 0;
+        const lengthMs = this.#plan.schedule.steps[event.window]?.healAfterMs ?? 0;
         // A workload without reads has reads that are expensive, or that destroy what they read.
         keeper.begin(hasReads ? { everyMs: Math.max(duringFault.everyMsMin, lengthMs / duringFault.reads) } : once);
       } else if (event.phase === 'heal' || (event.phase === 'healing' && mayRestart(event.fault))) keeper.begin(once);
     }
-    if (event.phase === 'inject' && this.#plan.when !== undefined) {
+    if (event.phase === 'inject' && this.#plan.schedule.kind === 'dense') {
       const { fault, window } = event;
       const { nodes, roles } = this.#plan;
       const others =

@@ -1,7 +1,6 @@
 import type { Op } from '#checker';
 import { branchingRng, type Secrets } from '#foundation';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
-import { playsScenes } from '#nemesis';
 import { needsFinalRead } from '#workloads';
 import { NodeListeners } from '../environments/node-listeners.ts';
 import { traitsOf } from '../plan/environment-traits.ts';
@@ -67,14 +66,14 @@ export class RunStage implements AsyncDisposable {
     this.readBack = readsBack(plan, profile) ? new ReadBack(plan, workload, { homeOf, rng: this.rng }) : null;
     this.outages = this.readBack === null ? null : new Outages(plan, workload, profile);
     this.#ending = workload.ending;
-    const hasScenes = playsScenes(plan.schedule);
+    const hasScenes = plan.schedule.kind === 'scenes';
     const take: OpObserver = (op) => {
       if (!hasScenes || needsFinalRead(op)) for (const key of this.workload.keysOf(op)) this.#keys.add(key);
       this.#ending = this.#ending?.update(op, { nowNs: op.timeNs, free: [], rng: this.rng });
       this.warmUp?.take(op);
       this.readBack?.take(op);
       this.outages?.take(op);
-      if (plan.when !== undefined) this.#tellWrite(op);
+      if (plan.schedule.kind === 'dense') this.#tellWrite(op);
       observe({ kind: 'op', op });
     };
     this.recorder = new FileRecorder(
@@ -97,7 +96,7 @@ export class RunStage implements AsyncDisposable {
       resendFraction,
       opTimeoutMs,
       isImpatient: (process) => isImpatient(process, plan),
-      ...(plan.when !== undefined && { impatientMs: plan.nemesisIntervalMs }),
+      ...(plan.schedule.kind === 'dense' && { impatientMs: plan.nemesisIntervalMs }),
       findsOtherNodes: plan.ratePerSecond === 'max',
       ...(valueBytes !== undefined && { valueBytes }),
       ...(plan.pipeline !== undefined && { clientOf: (process) => clientOfProcess(process, plan) }),

@@ -17,7 +17,7 @@ const open = () => openRun({ storeDirectory, plan, startedAt: '20261122T014915' 
 test('a run is stored with its plan under its scenario, time and seed, and is linked as latest', () => {
   const { files } = open();
   expect(files.directory).toBe(join(storeDirectory, 'register', '20261122T014915-7'));
-  expect(readJson(files.plan)).toEqual({ ...plan, roles: undefined });
+  expect(readJson(files.plan)).toEqual({ ...plan, schedule: plan.schedule.steps, roles: undefined });
   expect(readPlan(files)).toEqual(plan);
   expect(realpathSync(join(storeDirectory, 'latest'))).toBe(files.directory);
   expect(readlinkSync(join(storeDirectory, 'latest'))).toBe('register/20261122T014915-7');

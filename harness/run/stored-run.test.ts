@@ -2,9 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
+import { scheduleOf } from '#nemesis';
 import { readRun } from '#systems';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { withCurrentFields } from '../../cluster-node/system/plan/with-current-fields.ts';
+import { storedPlan } from '../plan/run-plan.ts';
 import { runFiles, writeJson } from './run-store.ts';
 import { readObservations, readPlan } from './stored-run.ts';
 
@@ -17,14 +19,23 @@ test.each([undefined, { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 } as c
   'a plan with the quorums %o is read back unchanged',
   (quorums) => {
     const plan = preparePaxosRun('register', { seed: '7', quorums });
-    writeJson(runFiles(directory).plan, plan);
+    writeJson(runFiles(directory).plan, storedPlan(plan));
     expect(readRun(runFiles(directory)).plan).toEqual(plan);
   },
 );
 
+test('a dense plan is stored with a list of steps and its options, as in earlier releases', () => {
+  const options = { when: 'any', episodes: 'chase' };
+  const windows = preparePaxosRun('register', { seed: '7', nemesis: 'kill' });
+  const plan = { ...windows, schedule: scheduleOf(windows.schedule.steps, options) };
+  expect(storedPlan(plan)).toEqual({ ...plan, ...options, schedule: plan.schedule.steps, roles: undefined });
+  writeJson(runFiles(directory).plan, storedPlan(plan));
+  expect(readPlan(runFiles(directory))).toEqual(plan);
+});
+
 test('an old plan without a quorum kind is read with cardinality quorums and no message steering', () => {
   const { messages, ...plan } = preparePaxosRun('register', { seed: '7' });
-  writeJson(runFiles(directory).plan, { ...plan, quorums: { nodes: 5, phase1: 3, classic: 3, fast: 4 } });
+  writeJson(runFiles(directory).plan, { ...storedPlan(plan), quorums: { nodes: 5, phase1: 3, classic: 3, fast: 4 } });
   expect(readRun(runFiles(directory)).plan).toEqual({ ...plan, messages });
   expect(messages).toBeNull();
 });
@@ -35,7 +46,7 @@ test('a message schedule in an old plan is read as the equivalent scenario', () 
   ) as { system: { system: string } };
   const { system: kind, ...sizes } = schedule.system;
   const plan = preparePaxosRun('register', { seed: '7' });
-  writeJson(runFiles(directory).plan, { ...plan, messages: { ...schedule, system: { kind, ...sizes } } });
+  writeJson(runFiles(directory).plan, { ...storedPlan(plan), messages: { ...schedule, system: { kind, ...sizes } } });
   const { messages } = withCurrentFields(readPlan(runFiles(directory)));
   expect(messages).toMatchObject({
     version: 1,

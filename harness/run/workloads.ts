@@ -41,7 +41,7 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
 /** The part of a plan and of its system that determines the workload. */
 export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
   PlanSwitches &
-  Partial<Pick<RunPlan, 'concurrency' | 'roles' | 'when' | 'delivery'> & Pick<SystemProfile, 'workloadAliases'>>;
+  Partial<Pick<RunPlan, 'concurrency' | 'roles' | 'schedule' | 'delivery'> & Pick<SystemProfile, 'workloadAliases'>>;
 
 /** The workload of a plan, as its system offers it. */
 export async function workloadOfRun(
@@ -60,7 +60,7 @@ export function workloadOf(
   const parts = names.map((name) => partNamed(name, plan, custom[name]));
   const { concurrency = parts.length } = plan;
   const { finalReadPauseMs, finalReadsMax, readsOfBatch } = runRules(plan);
-  const retries = { pauseMs: finalReadPauseMs, backsOff: plan.when !== undefined };
+  const retries = { pauseMs: finalReadPauseMs, backsOff: plan.schedule?.kind === 'dense' };
   const placeOf = (process: number): number => (process % concurrency) % parts.length;
   const partOf = (process: number): Workload => parts[placeOf(process)] as Workload;
   const only = parts.length === 1 ? parts[0] : undefined;

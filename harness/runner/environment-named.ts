@@ -77,5 +77,5 @@ export function refuseMissingFaults(
 
 /** The faults that the run's environment must support. */
 export function faultsOfPlan({ schedule }: Pick<RunPlan, 'schedule'>): readonly string[] {
-  return [...new Set(schedule.flatMap(({ plan }) => plannedWords(plan)))];
+  return [...new Set(schedule.steps.flatMap(({ plan }) => plannedWords(plan)))];
 }

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import type { Cluster } from '#interfaces';
-import { givesOldData, namedRoles, playsScenes } from '#nemesis';
+import { givesOldData, namedRoles } from '#nemesis';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import { DigestSamples } from '../run/digest-samples.ts';
 import type { FirstStart } from '../run/first-start.ts';
@@ -55,7 +55,8 @@ export class LiveRun implements AsyncDisposable {
     this.samples = reports === null || system.digest === undefined ? null : new DigestSamples(cluster);
     this.usedKeys = profile.oracles?.hasLocalReads === true ? new UsedKeys(workload) : null;
     // Scenes are checked one by one anyway, and say themselves when they end.
-    const mayEndEarly = plan.endsAtViolation === true && !playsScenes(plan.schedule) && !givesOldData(plan.schedule);
+    const mayEndEarly =
+      plan.endsAtViolation === true && plan.schedule.kind !== 'scenes' && !givesOldData(plan.schedule);
     this.violations =
       mayEndEarly && reports !== null ? new ViolationWatch({ plan, profile, cluster, workload, reports }) : null;
     const { quorums, secrets } = system;
@@ -68,7 +69,7 @@ export class LiveRun implements AsyncDisposable {
   /** Whether the run is `invalid` whatever follows, and may therefore hurry to its end. */
   isDecided(): boolean {
     if (this.lostWriteMs !== null) return true;
-    const mayHurry = this.execution.plan.when !== undefined || this.violations?.seen.aborted === true;
+    const mayHurry = this.execution.plan.schedule.kind === 'dense' || this.violations?.seen.aborted === true;
     return mayHurry && this.reports !== null && isConvicted(this.cluster, this.reports);
   }
 

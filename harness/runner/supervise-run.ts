@@ -186,7 +186,7 @@ async function simulate(
       fileTimes: stored === null || hasNewImages ? undefined : (stored.fileTimes ?? {}),
       logBytes: system.logBytes,
       leaderLog: profile.oracles?.leaderLog,
-      restsIdleMonitors: (plan.when ?? plan.races ?? plan.processors) !== undefined,
+      restsIdleMonitors: plan.schedule.kind === 'dense' || (plan.races ?? plan.processors) !== undefined,
       processors: plan.processors,
       isComparable: plan.isComparable,
       tracesEffects: plan.tracesEffects ?? plan.isComparable,
@@ -214,7 +214,7 @@ async function simulate(
         listsExchanges: isStack(plan),
       }),
       // A new build may have lost a function. Then the run is only `unknown`.
-      ...(repeats === undefined && { namedFunctions: namedFunctions(plan.when ?? '') }),
+      ...(repeats === undefined && { namedFunctions: namedFunctions(plan.schedule) }),
       ...(coverage !== undefined && { coverage: { nodes: system.nodes, file: basename(files.coverage) } }),
       trace: basename(files.trace),
       controller: {

@@ -7,6 +7,7 @@ import { testFolder } from '#foundation/testing';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { knownVariable } from '../failure/adapters/known-today.ts';
 import type { HuntedSystem } from '../hunt/index.ts';
+import { storedPlan } from '../plan/run-plan.ts';
 import { runFiles } from '../run/run-store.ts';
 import { readSimulationRecord } from '../run/simulation-record.ts';
 import { readPlan } from '../run/stored-run.ts';
@@ -63,7 +64,10 @@ describe('a run that goes on after a crash', { tags: ['simulator'] }, () => {
     const { ops } = await readHistory(runFiles(run.directory).history);
     expect(ops.filter(({ final, type }) => final === true && type === 'invoke').length).toBeLessThan(150);
 
-    writeFileSync(runFiles(run.directory).plan, JSON.stringify({ ...run.plan, sparesDeadNodes: undefined }));
+    writeFileSync(
+      runFiles(run.directory).plan,
+      JSON.stringify({ ...storedPlan(run.plan), sparesDeadNodes: undefined }),
+    );
     expect((await call(`replay ${run.directory}`)).stdout).toContain('not a repetition');
   });
 });

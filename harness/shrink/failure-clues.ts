@@ -48,7 +48,7 @@ export async function failureClues(files: RunFiles, plan: RunPlan): Promise<Fail
   const window = windows.findLast(({ injectedNs }) => injectedNs <= violationNs) ?? windows[0];
   const suspect = (window?.number ?? 1) - 1;
   const injectedMs = (window?.injectedNs ?? 0) / 1e6;
-  const scheduleMs = injectedMs - startMs - (plan.schedule[suspect]?.atMs ?? 0);
+  const scheduleMs = injectedMs - startMs - (plan.schedule.steps[suspect]?.atMs ?? 0);
   const isPlanned = window === undefined || plan.operations !== undefined;
   const endsNs = pairOps(ops).flatMap(({ invokeIndex, invokeNs, completeNs }) =>
     blamed.has(invokeIndex) ? [completeNs ?? invokeNs] : [],

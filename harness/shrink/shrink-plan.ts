@@ -209,10 +209,10 @@ async function keptFaults(
 }
 
 /** By the place in the schedule. A dense plan has more faults than its run, and does not name their true nodes. */
-function faultTexts({ schedule, when }: RunPlan, files: RunFiles): ReadonlyMap<number, string> {
-  if (when === undefined)
+function faultTexts({ schedule }: RunPlan, files: RunFiles): ReadonlyMap<number, string> {
+  if (schedule.kind !== 'dense')
     return new Map(
-      schedule.flatMap(({ plan, isMuted }, place) => (isMuted === true ? [] : [[place, faultText(plan)]])),
+      schedule.steps.flatMap(({ plan, isMuted }, place) => (isMuted === true ? [] : [[place, faultText(plan)]])),
     );
   const { windows } = (readJson(files.results) as RunResults).facts;
   return new Map(windows.map(({ number, text, targets }) => [number - 1, `${text} (${targets})`]));
@@ -229,11 +229,13 @@ function pointTo(directory: string | null, link: string): void {
 /** `isExact`: each run of the plan has the operations of `files`. */
 function sizeText(plan: RunPlan, files: RunFiles, isExact: boolean): string {
   const faults = faultTexts(plan, files).size;
-  const { when, timeLimitMs, concurrency, pipeline = 1, workload, nodes } = plan;
+  const { schedule, timeLimitMs, concurrency, pipeline = 1, workload, nodes } = plan;
   const holds = readSimulationRecord(files)?.holds?.count ?? 0;
   const keys = workload === 'register' || workload === 'append' ? [counted(plan[workload].keysInUse, 'key')] : [];
   return [
-    ...(when === undefined ? [counted(faults, 'fault window'), `${timeLimitMs / 1000} s`] : [counted(faults, 'fault')]),
+    ...(schedule.kind === 'dense'
+      ? [counted(faults, 'fault')]
+      : [counted(faults, 'fault window'), `${timeLimitMs / 1000} s`]),
     ...(holds > 0 ? [counted(holds, 'thread delay')] : []),
     ...(plan.operations === undefined ? [counted(concurrency / pipeline, 'client'), ...keys] : []),
     ...(isExact ? [counted(operationCount(files), 'operation')] : []),

@@ -46,7 +46,7 @@ export async function shrinkSimulation(
       const directory = trials.failureOf(one)?.directory ?? null;
       const files = directory === null ? null : runFiles(directory);
       // A run that ends sooner may have to repeat its final reads many times.
-      const mayGrow = one.schedule.length < best.one.schedule.length || one.operations === undefined;
+      const mayGrow = one.schedule.steps.length < best.one.schedule.steps.length || one.operations === undefined;
       if (files !== null && (mayGrow || operationCount(files) <= operationCount(best.files))) return { one, files };
       if (trials.isOver) break;
       rejected.add(change);

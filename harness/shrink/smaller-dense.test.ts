@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { preparePaxosRun } from '#cluster-node/system';
-import type { FaultStep } from '#nemesis';
+import { type FaultStep, scheduleOf } from '#nemesis';
 import { withoutWindow } from '../lab/edit-plan.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { smallerDense } from './smaller-dense.ts';
@@ -14,22 +14,28 @@ const schedule = Array.from({ length: 15 }, (_, at): FaultStep => {
       : ({ aim: 'same' } as const);
   return { atMs: at * 100, healAfterMs: 500, plan: kill, ...own };
 });
-const plan: RunPlan = { ...preparePaxosRun('register', { seed: '1' }), when: 'any', schedule };
+const plan: RunPlan = {
+  ...preparePaxosRun('register', { seed: '1' }),
+  schedule: scheduleOf(schedule, { when: 'any' }),
+};
 
 test('a dense run first ends after the episode of the violation, with the same seed', () => {
   const [first, second] = smallerDense(plan, [4]);
-  expect([first?.one.schedule, second?.one.schedule]).toEqual([schedule.slice(0, 6), schedule.slice(0, 9)]);
+  expect([first?.one.schedule.steps, second?.one.schedule.steps]).toEqual([schedule.slice(0, 6), schedule.slice(0, 9)]);
   expect(first?.one.seed).toBe(1);
 });
 
 test('a violation that shows only at the end is looked for in the first episodes, before any other seed', () => {
   const [first, second] = smallerDense(plan, [14]);
-  expect([first?.one.schedule, second?.one.schedule]).toEqual([schedule.slice(0, 9), schedule.slice(0, 12)]);
+  expect([first?.one.schedule.steps, second?.one.schedule.steps]).toEqual([
+    schedule.slice(0, 9),
+    schedule.slice(0, 12),
+  ]);
 });
 
 test('the last episode runs alone, at the start, with many seeds', () => {
-  const alone = [...smallerDense(plan, [14])].filter(({ one }) => one.schedule.length === 3);
-  expect(alone[0]?.one.schedule).toEqual(schedule.slice(0, 3));
+  const alone = [...smallerDense(plan, [14])].filter(({ one }) => one.schedule.steps.length === 3);
+  expect(alone[0]?.one.schedule.steps).toEqual(schedule.slice(0, 3));
   expect(new Set(alone.map(({ one }) => one.seed)).size).toBeGreaterThan(20);
 });
 
@@ -42,11 +48,11 @@ test('single faults are dropped before the seeds of the last episode are used up
 });
 
 test('without one fault, the others keep their anchors and their ends', () => {
-  expect(withoutWindow(plan, 0).schedule[0]).toMatchObject({
+  expect(withoutWindow(plan, 0).schedule.steps[0]).toMatchObject({
     atMs: 100,
     aim: 'leader',
     isOpening: true,
     episode: 'chase',
   });
-  expect(withoutWindow(plan, 1).schedule[0]).toMatchObject({ untilStep: 1 });
+  expect(withoutWindow(plan, 1).schedule.steps[0]).toMatchObject({ untilStep: 1 });
 });

@@ -1,4 +1,4 @@
-import type { FaultStep } from '#nemesis';
+import { episodeStarts, type FaultStep } from '#nemesis';
 import { faultText, withoutWindow, withWindows } from '../lab/edit-plan.ts';
 import type { Smaller } from '../lab/search.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -17,13 +17,13 @@ const startInFaults = 5;
  */
 export function* smallerDense(plan: RunPlan, blamed: readonly number[]): Plans {
   const { schedule } = plan;
-  const count = schedule.length;
+  const count = schedule.steps.length;
   if (count === 0) return;
-  const starts = [...schedule.keys()].filter((index) => index === 0 || schedule[index]?.isOpening === true);
+  const starts = episodeStarts(schedule);
   // The effect of an episode may show only in the next one.
   const ends = blamed.flatMap((index) => starts.filter((start) => start > index).slice(0, 2));
   for (const end of new Set([...ends.toSorted((one, other) => one - other), ...halvingEnds(starts)])) {
-    yield { change: `only the first ${end} of ${count} faults`, one: withWindows(plan, schedule.slice(0, end)) };
+    yield { change: `only the first ${end} of ${count} faults`, one: withWindows(plan, schedule.steps.slice(0, end)) };
   }
   const tails = [
     [starts.at(-1), seeds.ofEpisode],
@@ -33,7 +33,7 @@ export function* smallerDense(plan: RunPlan, blamed: readonly number[]): Plans {
   const ofTails = tails
     .filter(([start = 0], index) => start > 0 && tails.findIndex(([other]) => other === start) === index)
     .map(([start = 0, tries]) =>
-      withSeeds(`only the last ${count - start} of ${count} faults`, alone(plan, schedule.slice(start)), tries),
+      withSeeds(`only the last ${count - start} of ${count} faults`, alone(plan, schedule.steps.slice(start)), tries),
     );
   yield* takingTurns([...ofTails, withoutEach(plan)]);
 }
@@ -41,9 +41,9 @@ export function* smallerDense(plan: RunPlan, blamed: readonly number[]): Plans {
 /** The last faults come first, and with the same seed, because the run stays the same up to the missing one. */
 function* withoutEach(plan: RunPlan): Plans {
   const { schedule } = plan;
-  for (let more = 0; more < (schedule.length === 1 ? 1 : seeds.ofStep); more++) {
-    for (const [index, step] of [...schedule.entries()].toReversed()) {
-      const change = `without fault ${index + 1} of ${schedule.length}, ${faultText(step.plan)}`;
+  for (let more = 0; more < (schedule.steps.length === 1 ? 1 : seeds.ofStep); more++) {
+    for (const [index, step] of [...schedule.steps.entries()].toReversed()) {
+      const change = `without fault ${index + 1} of ${schedule.steps.length}, ${faultText(step.plan)}`;
       yield withSeed(change, withoutWindow(plan, index), more);
     }
   }
@@ -55,7 +55,7 @@ function* takingTurns(ways: readonly Plans[]): Plans {
     const next = plans.next();
     return next.done === true
       ? []
-      : [{ plans, next: next.value, spent: spent + next.value.one.schedule.length + startInFaults }];
+      : [{ plans, next: next.value, spent: spent + next.value.one.schedule.steps.length + startInFaults }];
   };
   let waiting = ways.flatMap((way) => advance(way[Symbol.iterator](), 0));
   for (;;) {

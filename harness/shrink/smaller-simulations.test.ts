@@ -23,7 +23,7 @@ const clues: SimulationClues = {
 test('the window of the violation moves to the start, where it hits the first leader if it had hit a later one', () => {
   const [first] = smallerSimulations(planOf('30'), clues);
   expect(first?.change).toBe('only window 3 of 3, kill n2');
-  expect(first?.one).toMatchObject({ timeLimitMs: 10_000, schedule: [{ atMs: 0 }] });
+  expect(first?.one).toMatchObject({ timeLimitMs: 10_000, schedule: { steps: [{ atMs: 0 }] } });
 });
 
 test('the first list has the operations of the violation, at their times', () => {

@@ -1,7 +1,7 @@
 import { counted } from '#foundation';
-import { peersOf, renamedStep } from '#nemesis';
+import { type FaultStep, peersOf, renamedStep } from '#nemesis';
 import type { ListedOp } from '#workloads';
-import { faultText, withoutRaces, withoutWindow, withWindows } from '../lab/edit-plan.ts';
+import { faultText, twiceAsFast, withoutRaces, withoutWindow, withWindows } from '../lab/edit-plan.ts';
 import type { Smaller } from '../lab/search.ts';
 import { closedUp, fewerFaults, fewerNodes, type Resize, smallerPlans } from '../lab/smaller-plans.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -32,9 +32,9 @@ export function* smallerSimulations(plan: RunPlan, clues: SimulationClues): Plan
   yield* withoutMuted(plan);
   if (plan.races !== undefined) yield { change: 'without thread delays', one: withoutRaces(plan) };
   if (operations !== undefined) return yield* smallerLists({ ...plan, operations }, clues);
-  const isDense = plan.when !== undefined;
+  const isDense = plan.schedule.kind === 'dense';
   if (isDense) yield* smallerDense(plan, clues.blamedWindows);
-  const suspect = schedule.length > 1 && !isDense ? onlySuspect(plan, clues) : null;
+  const suspect = schedule.steps.length > 1 && !isDense ? onlySuspect(plan, clues) : null;
   if (suspect !== null) {
     yield suspect;
     yield* fewerFaults(plan);
@@ -53,9 +53,9 @@ export function* smallerSimulations(plan: RunPlan, clues: SimulationClues): Plan
 
 /** The plan of an explanation has muted steps, which still take time and bring writes. */
 function* withoutMuted(plan: RunPlan): Plans {
-  const cut = plan.schedule.findIndex(({ isCut }) => isCut === true);
-  const whole = cut < 0 ? plan : withWindows(plan, plan.schedule.slice(0, cut));
-  const muted = whole.schedule.flatMap(({ isMuted }, index) => (isMuted === true ? index : []));
+  const cut = plan.schedule.steps.findIndex(({ isCut }) => isCut === true);
+  const whole = cut < 0 ? plan : withWindows(plan, plan.schedule.steps.slice(0, cut));
+  const muted = whole.schedule.steps.flatMap(({ isMuted }, index) => (isMuted === true ? index : []));
   const change = `without the ${counted(muted.length, 'muted step')}`;
   if (muted.length > 0) yield { change, one: muted.reduceRight(withoutWindow, whole) };
   if (cut >= 0) yield { change: 'without the steps after the end', one: whole };
@@ -63,13 +63,13 @@ function* withoutMuted(plan: RunPlan): Plans {
 
 /** The same seed elects the same first leader, so that node takes the role of the one that led when the window began. */
 function onlySuspect(plan: RunPlan, { suspect, leaders }: FailureClues): Smaller<RunPlan> | null {
-  const step = plan.schedule[suspect];
+  const step = plan.schedule.steps[suspect];
   if (step === undefined) return null;
   const [one = '', other = ''] = leaders ?? [];
   const moved = !peersOf(plan, one).includes(other)
     ? step
     : renamedStep(step, (node) => (node === one ? other : node === other ? one : node));
-  const change = `only window ${suspect + 1} of ${plan.schedule.length}, ${faultText(moved.plan)}`;
+  const change = `only window ${suspect + 1} of ${plan.schedule.steps.length}, ${faultText(moved.plan)}`;
   return { change, one: closedUp(plan, [moved]) };
 }
 
@@ -97,10 +97,11 @@ function* listsOfViolation(plan: RunPlan, { issued, warmUpMs }: FailureClues): P
 }
 
 function* smallerLists(plan: ListedPlan, clues: SimulationClues): Plans {
-  const { schedule, operations } = plan;
-  if (schedule.length > 0) yield { change: 'without faults', one: withWindows(plan, []) };
+  const { operations } = plan;
+  const steps: readonly FaultStep[] = plan.schedule.steps;
+  if (steps.length > 0) yield { change: 'without faults', one: withWindows(plan, []) };
   yield* listsOfViolation(plan, clues);
-  if (plan.when === undefined) yield* lessListedTime(plan);
+  if (plan.schedule.kind !== 'dense') yield* lessListedTime(plan);
   const { length } = operations;
   for (let size = length <= 4 ? 1 : Math.ceil(length / 2); size * partsMax >= length; size = Math.floor(size / 2)) {
     if (size === 0) break;
@@ -113,11 +114,11 @@ function* smallerLists(plan: ListedPlan, clues: SimulationClues): Plans {
     if (operations.every(({ node }) => smaller.one.nodes.includes(node))) yield smaller;
   }
   // With fewer operations, a fault may no longer be needed.
-  for (const [index, step] of schedule.entries()) {
+  for (const [index, step] of steps.entries()) {
     const named = `${faultText(step.plan)}, with ${counted(length, 'operation')}`;
-    yield { change: `without window ${index + 1} of ${schedule.length}, ${named}`, one: withoutWindow(plan, index) };
+    yield { change: `without window ${index + 1} of ${steps.length}, ${named}`, one: withoutWindow(plan, index) };
     for (const part of step.plan.on === 'overlap' ? step.plan.parts : []) {
-      const one = withWindows(plan, schedule.with(index, { ...step, plan: part }));
+      const one = withWindows(plan, steps.with(index, { ...step, plan: part }));
       yield { change: `${faultText(part)} instead of ${named}`, one };
     }
   }
@@ -125,18 +126,15 @@ function* smallerLists(plan: ListedPlan, clues: SimulationClues): Plans {
 
 function* lessListedTime(plan: ListedPlan): Plans {
   const { schedule, operations, timeLimitMs, nemesisIntervalMs, warmUpMs = 0 } = plan;
-  const ends = [...schedule.map((step) => step.atMs + step.healAfterMs), (operations.at(-1)?.atMs ?? 0) - warmUpMs];
-  const endMs = Math.ceil(Math.max(0, ...ends) / marginMs + 1) * marginMs;
+  const ends = schedule.steps.map((step) => step.atMs + step.healAfterMs);
+  const endMs = Math.ceil(Math.max(0, ...ends, (operations.at(-1)?.atMs ?? 0) - warmUpMs) / marginMs + 1) * marginMs;
   if (endMs < timeLimitMs) yield { change: `end after ${endMs / 1000} s`, one: { ...plan, timeLimitMs: endMs } };
   if (Math.min(timeLimitMs, nemesisIntervalMs) / 2 < intervalMinMs) return;
   const half = (ms: number): number => Math.round(ms / 2);
   yield {
     change: `${half(timeLimitMs) / 1000} s, with everything twice as fast`,
     one: {
-      ...plan,
-      timeLimitMs: half(timeLimitMs),
-      nemesisIntervalMs: half(nemesisIntervalMs),
-      schedule: schedule.map((step) => ({ ...step, atMs: half(step.atMs), healAfterMs: half(step.healAfterMs) })),
+      ...twiceAsFast(plan),
       operations: operations.map((op) => ({ ...op, atMs: Math.min(op.atMs, half(warmUpMs + op.atMs)) })),
     },
   };

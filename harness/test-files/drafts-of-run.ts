@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { readHistory } from '#checker';
 import { orElse, UsageError } from '#foundation';
+import { withSteps } from '#nemesis';
 import { calmPlan, hasOtherFaults } from '../explain/needed-holds.ts';
 import { faultWindows } from '../judge/fault-windows.ts';
 import { withHarshestFaults, withoutRaces } from '../lab/edit-plan.ts';
@@ -73,7 +74,7 @@ async function draftsByKind(run: Run, parts: Parts): Promise<DraftsByKind> {
     if (of.races !== undefined && !hasOtherFaults(of)) return [await calm(calmPlan(of))];
     const head = await headFor(of);
     const steps = writtenSteps(of, count);
-    const windows = of.when === undefined || undefined;
+    const windows = of.schedule.kind !== 'dense' || undefined;
     return [withoutEmptySteps(steps), steps].flatMap((own) =>
       own.length === 0 ? [] : { ...head, windows, steps: own, rounds },
     );
@@ -81,7 +82,7 @@ async function draftsByKind(run: Run, parts: Parts): Promise<DraftsByKind> {
   const rounds = explained?.enough?.rounds ?? 1;
   const [harshest = [], [mildest] = []] = await Promise.all(
     [harshestShortPlan(files, plan), readShortPlan(files, plan)].map(async (short) =>
-      short === null ? [] : drafts(short, Math.ceil(short.schedule.length / rounds), rounds),
+      short === null ? [] : drafts(short, Math.ceil(short.schedule.steps.length / rounds), rounds),
     ),
   );
   const twin = explained?.directories.failingTwin ?? null;
@@ -89,8 +90,8 @@ async function draftsByKind(run: Run, parts: Parts): Promise<DraftsByKind> {
     twin !== null && existsSync(runFiles(twin).plan) && explained?.needsNoFault !== true ? runFiles(twin) : files;
   const begun = new Set(faultWindows((await readHistory(whole.history)).ops).map(({ number }) => number - 1));
   const harsh = withHarshestFaults(readPlan(whole));
-  const last = Math.max(-1, ...[...begun].filter((index) => harsh.schedule[index]?.isLastTry !== true));
-  const schedule = harsh.schedule.filter(
+  const last = Math.max(-1, ...[...begun].filter((index) => harsh.schedule.steps[index]?.isLastTry !== true));
+  const schedule = harsh.schedule.steps.filter(
     (step, index) => begun.has(index) || (index < last && step.isMuted === true && step.isInFirstStart !== true),
   );
   const isCalm = explained?.needsNoFault === true || (schedule.length === 0 && harsh.races === undefined);
@@ -100,7 +101,7 @@ async function draftsByKind(run: Run, parts: Parts): Promise<DraftsByKind> {
     harshest,
     both: withBoth(harshest[0], mildest),
     whole: await drafts(
-      { ...harsh, schedule },
+      withSteps(harsh, schedule),
       schedule.length,
       Math.min(usual.rounds, Math.ceil(stepsOfRun / schedule.length)),
     ),

@@ -51,7 +51,7 @@ function stepLines(
 
 /** The words come from the file itself, because it may have harsher or fewer faults than the explanation. */
 export function instructions(plan: RunPlan, count: number, kind: string | undefined): readonly string[] {
-  const steps = plan.schedule.slice(0, count).map((step, index) => ({ index, step }));
+  const steps = plan.schedule.steps.slice(0, count).map((step, index) => ({ index, step }));
   const live = steps.flatMap(({ index, step }) => (step.isMuted === true ? [] : index));
   const orders = roundWords({ steps, live, spanMs: 0 }, plan, 0);
   return steps.map(({ index }) => {

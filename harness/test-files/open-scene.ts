@@ -26,7 +26,7 @@ export function openScene(
   const mixed = changeTarget && {
     changed: at(yaml.at('changed'), () => namedNodes(changed, changeTarget.procedure.nodes)),
   };
-  const [ending] = base.schedule.map(({ plan }) => (plan.on === 'quorums' ? plan.scenes?.ending : null));
+  const [ending] = base.schedule.steps.map(({ plan }) => (plan.on === 'quorums' ? plan.scenes?.ending : null));
   const steps = written.map((one, index) => {
     const where = yaml.at('scene', index);
     const step = at(where, () => readSceneStep(one, cast));

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { orElse, seededRng, UsageError } from '#foundation';
-import { type FaultStep, isDeclared, kindsIn, namesIn } from '#nemesis';
+import { denseOptions, type FaultStep, isDeclared, kindsIn, namesIn, scheduleOf } from '#nemesis';
 import { withWindows } from '../lab/edit-plan.ts';
 import { prepareRun } from '../plan/prepare-run.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
@@ -91,6 +91,8 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
     zones: file.options?.['zones'],
     count: steps.length,
   };
+  const isDense = steps.length > 0 && !hasWindows;
+  const empty = scheduleOf([], { ...denseOptions(base.schedule), ...(isDense && { when: 'any' }) });
 
   const plan: OpenTestFile['plan'] = (seed, places) => {
     const rng = seededRng(seed).fork('test file');
@@ -119,8 +121,8 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
     );
     const nemesis = steps.map(({ fault }) => fault).join();
     const whole: RunPlan = {
-      ...withWindows({ ...base, nemesis, clock, declaredFaults: [...new Set(declared)] }, schedule),
-      ...(steps.length > 0 && { timeLimitMs: Math.ceil(limitMs), ...(!hasWindows && { when: 'any' }) }),
+      ...withWindows({ ...base, schedule: empty, nemesis, clock, declaredFaults: [...new Set(declared)] }, schedule),
+      ...(steps.length > 0 && { timeLimitMs: Math.ceil(limitMs) }),
       // With `races`, the seed decides the usual number of keys.
       register: { ...(base.races === undefined ? base : prepared(seed)).register, ...keys },
       seed,

@@ -28,13 +28,13 @@ export function stepMisses(
   const windows = new Map(faultWindows(ops).map((window) => [window.number - 1, window]));
   const missOf = ({ fault, when, at }: WrittenStep, place: number): Miss | null | undefined => {
     const [injection, window] = [injections.get(place), windows.get(place)];
-    if (fault !== noFault && plan.schedule[place]?.isMuted === true)
+    if (fault !== noFault && plan.schedule.steps[place]?.isMuted === true)
       return { of: 'start', why: 'it was left out, because it provokes a known bug' };
     if (injection === undefined) return window && { of: 'target', why: window.evidence };
     if (when !== undefined && injection.cue?.node === null)
       return { of: 'event', why: `its event "${when}" did not come` };
     if (fault === noFault || window === undefined) return null;
-    const { aim, cue } = plan.schedule[place] ?? {};
+    const { aim, cue } = plan.schedule.steps[place] ?? {};
     const [seen, wanted] = [injection.cue?.exchange, parseExchange(cue?.text ?? '')];
     if (
       aim === undefined &&

@@ -59,7 +59,7 @@ export function stepFault(step: WrittenStep, setting: FaultSetting): StepFault {
       askedClock: null,
     },
   );
-  const drawn = schedule[0]?.plan;
+  const drawn = schedule.steps[0]?.plan;
   invariant(drawn !== undefined, 'an entry has a window');
   const used = new Set<string>();
   const finished = (plan: SinglePlan, at: number): SinglePlan => {

@@ -21,7 +21,7 @@ import { noFault, usual, type WrittenStep } from './test-file.ts';
 
 /** The first steps of a plan, as a test file has them. Choices without a key, such as the speed of a slow link, are drawn again. Pure. */
 export function writtenSteps(plan: RunPlan, count: number): readonly WrittenStep[] {
-  const all = plan.schedule.slice(0, count).map(withImpliedCallee);
+  const all = plan.schedule.steps.slice(0, count).map(withImpliedCallee);
   const named = new Set<string>();
   const steps = stepsWith(all, plan, (node) => {
     named.add(node);
@@ -73,7 +73,7 @@ function stepsWith(
       return word === node ? nameOf(node) : word;
     };
     const written = step.isMuted === true ? { fault: noFault } : writtenFault(step.plan, plan, wordOf);
-    if (plan.when === undefined) return { ...written, for: step.healAfterMs };
+    if (plan.schedule.kind !== 'dense') return { ...written, for: step.healAfterMs };
     const { cue, burst, hitWithinMs, strikeWithinMs = hitWithinMs, untilStep = steps.length } = step;
     const implied = aimOf(
       wordsOf(`${written.fault.split('@')[1] ?? ''} ${written.other ?? ''}`).filter((word) => !isName(word, plan)),

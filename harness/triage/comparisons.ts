@@ -136,7 +136,7 @@ export class Comparisons {
   async #firstPlans(suspect: Suspect): Promise<readonly PairPlan[]> {
     const { run, violation } = suspect;
     if (traitsOf(run.plan.environment).isVirtual) return pairPlans(await failedRun(run, violation), suspect);
-    return [wholePlan(run.plan, run.plan.when === undefined)];
+    return [wholePlan(run.plan, run.plan.schedule.kind !== 'dense')];
   }
 
   async #explained(suspect: Suspect): Promise<PairPlan | null> {

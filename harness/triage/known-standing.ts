@@ -36,7 +36,7 @@ export async function knownStanding(suspect: Suspect, entries: readonly KnownEnt
     return { is: 'new', evidence: `its trigger is ${own}, and that of the known finding is ${known}` };
 
   // A run shows only the first violation of a kind, so the known one may have hidden another.
-  const avoided = run.plan.schedule.map(
+  const avoided = run.plan.schedule.steps.map(
     ({ plan, isMuted }) => isMuted !== true && tellingSorts(triggerSorts(plan)).some((sort) => listed.includes(sort)),
   );
   const muted = avoided.includes(true) ? withMuted(run.plan, (index) => avoided[index] === true) : run.plan;

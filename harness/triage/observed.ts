@@ -75,7 +75,7 @@ export function troubleIn({ complaint, doubt }: Pick<Evidence, 'complaint' | 'do
 function courseIn(ops: readonly Op[], plan: RunPlan, violations: readonly Violation[]): Course {
   const begun = begunSteps(ops, plan).map((step) => ({
     ...step,
-    isLastTry: plan.schedule[step.index]?.isLastTry === true,
+    isLastTry: plan.schedule.steps[step.index]?.isLastTry === true,
   }));
   const steps = begun.filter(({ isIdle }) => !isIdle);
   const symptoms = violations.map((violation) => {
@@ -85,7 +85,7 @@ function courseIn(ops: readonly Op[], plan: RunPlan, violations: readonly Violat
     return { ...violation, onset, fault: last === undefined ? null : faultName(last.fault), isTrouble: false };
   });
   const entries = steps.flatMap(({ index, window }): readonly NamedPlaces[] => {
-    const { on, text } = plan.schedule[index]?.cue ?? {};
+    const { on, text } = plan.schedule.steps[index]?.cue ?? {};
     return on === 'function' && text !== undefined && window.cue !== undefined ? [{ kind: 'entry', name: text }] : [];
   });
   return { symptoms, struck: [...steps.flatMap(({ fault }) => placeRuleOf(fault)?.place ?? []), ...entries] };

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
+import { scheduleOf } from '#nemesis';
 import type { Failed } from '../explain/experimenter.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { pairPlans, wholePlan } from './pair-plans.ts';
 
-const fields: Partial<RunPlan> = { seed: 1, schedule: [], nemesisIntervalMs: 1000 };
+const fields: Partial<RunPlan> = { seed: 1, schedule: scheduleOf([]), nemesisIntervalMs: 1000 };
 const plan = fields as RunPlan;
 
 test('a failure without faults has one series, whose runs have new seeds and may excuse it', () => {
@@ -14,7 +15,8 @@ test('a failure without faults has one series, whose runs have new seeds and may
 });
 
 test('the steps after a cut cost nothing', () => {
-  const costOf = (...schedule: readonly object[]): number => wholePlan({ ...plan, schedule } as RunPlan, false).cost;
+  const costOf = (...steps: readonly object[]): number =>
+    wholePlan({ ...plan, schedule: { kind: 'dense', when: 'any', steps } } as RunPlan, false).cost;
   expect(costOf({}, { isCut: true }, {})).toBe(costOf({}));
   expect(costOf({}, {}, {})).toBe(costOf({}) + 2);
 });

@@ -1,5 +1,6 @@
 /** The plans that a comparison runs on both builds. The run that has found a failure was selected for failing, so they all have other seeds. */
 
+import { stepsBeforeCut } from '#nemesis';
 import { candidateRounds } from '../explain/candidate-rounds.ts';
 import type { Failed } from '../explain/experimenter.ts';
 import type { ExplainedFailure } from '../explain/explain-failure.ts';
@@ -41,9 +42,9 @@ export function pairPlans(found: Failed, { canExplain }: Readonly<{ canExplain: 
     .toSorted((one, other) => other - one)[0];
   if (last === undefined) return [wholePlan(endingWith(plan, 0), true)];
   // A plan with windows has only a few faults.
-  const whole = untilFailure(plan, last, plan.when === undefined && !canExplain);
+  const whole = untilFailure(plan, last, plan.schedule.kind !== 'dense' && !canExplain);
   // Only an explanation names the functions of a race. Scenes are reduced in their own way.
-  const hasRounds = plan.races === undefined && plan.schedule.every((step) => step.plan.on !== 'quorums');
+  const hasRounds = plan.races === undefined && plan.schedule.steps.every((step) => step.plan.on !== 'quorums');
   if (steps.length === 0 || !hasRounds) return [whole];
   const rounds = withWaits(candidateRounds(plan, steps, null), found).map(asHappened);
   const repeated = rounds.map((round, at) => ({
@@ -66,18 +67,17 @@ function untilFailure(plan: RunPlan, last: number, mayExcuse: boolean): PairPlan
   return freshSeries(mayExcuse, (earlier) => {
     const passes = earlier.filter((step) => step === null).length;
     const end = last + passes * laterSteps;
-    return plan.when === undefined ? withMuted(plan, (index) => index > end) : endingWith(plan, end);
+    return plan.schedule.kind === 'dense' ? endingWith(plan, end) : withMuted(plan, (index) => index > end);
   });
 }
 
 function freshSeries(mayExcuse: boolean, planAfter: (earlier: readonly (number | null)[]) => RunPlan): PairPlan {
   const { schedule } = planAfter([]);
-  const cut = schedule.findIndex(({ isCut }) => isCut === true);
   return {
     sort: 'fresh',
     mayExcuse,
     takesKin: true,
-    cost: stepsOfStart + (cut === -1 ? schedule.length : cut),
+    cost: stepsOfStart + stepsBeforeCut(schedule.steps).length,
     planOf: (seed, earlier) => ({ ...planAfter(earlier), seed, isEdited: true }),
   };
 }
@@ -87,7 +87,7 @@ export function explainedPlan({ violation, run }: Suspect, { explained }: Explai
   const plan = withoutEarlyEnd(
     withPortableHolds(readPlan(runFiles(explained.directories.result ?? run.files.directory))),
   );
-  const isReduced = explained.enough !== null || explained.needsNoFault || plan.when === undefined;
+  const isReduced = explained.enough !== null || explained.needsNoFault || plan.schedule.kind !== 'dense';
   return {
     ...wholePlan(plan, isReduced),
     sort: 'explained',

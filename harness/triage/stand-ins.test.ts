@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import type { DiskCall, Place } from '#interfaces';
-import { type FaultStep, placeFault, placeRuleOf } from '#nemesis';
+import { type FaultStep, placeFault, placeRuleOf, scheduleOf } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 import { isLacking, type PlacesOfBuilds, withStandIns } from './stand-ins.ts';
 
@@ -16,8 +16,8 @@ const places: PlacesOfBuilds = {
 
 function placeOnBaseline(place: Place): unknown {
   const step: Partial<FaultStep> = { plan: placeFault(place, 'crash-before', ['n1'], seededRng(1)) };
-  const plan: Partial<RunPlan> = { schedule: [step as FaultStep] };
-  const [own] = withStandIns(plan as RunPlan, isLacking(place, places) ? [place] : [], places, 0).schedule;
+  const plan: Partial<RunPlan> = { schedule: scheduleOf([step as FaultStep], { when: 'any' }) };
+  const [own] = withStandIns(plan as RunPlan, isLacking(place, places) ? [place] : [], places, 0).schedule.steps;
   return own?.plan.on === 'nodes' && placeRuleOf(own.plan.fault)?.place;
 }
 
@@ -32,8 +32,11 @@ test.each<[string, Place, Place]>([
 });
 
 test('a fault that follows a renamed function follows the old one on the baseline', () => {
-  const step: Partial<FaultStep> = { cue: { on: 'function', text: 'rewrite', nth: 1, withinMs: 1, afterMs: 0 } };
-  const plan: Partial<RunPlan> = { schedule: [step as FaultStep] };
+  const step: Partial<FaultStep> = {
+    plan: placeFault(append, 'crash-before', ['n1'], seededRng(1)),
+    cue: { on: 'function', text: 'rewrite', nth: 1, withinMs: 1, afterMs: 0 },
+  };
+  const plan: Partial<RunPlan> = { schedule: scheduleOf([step as FaultStep], { when: 'any' }) };
   const { schedule } = withStandIns(plan as RunPlan, [{ kind: 'entry', name: 'rewrite' }], places, 0);
-  expect(schedule[0]?.cue?.text).toBe('compact');
+  expect(schedule.steps[0]?.cue?.text).toBe('compact');
 });

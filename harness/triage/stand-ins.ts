@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { NamedPlaces, Place } from '#interfaces';
-import { type FaultStep, isNamed, printPlace } from '#nemesis';
+import { type FaultStep, isNamed, printPlace, withSteps } from '#nemesis';
 import type { RunPlan } from '../plan/run-plan.ts';
 
 export type AnyPlace = Place | NamedPlaces;
@@ -46,8 +46,8 @@ export function withStandIns(
     const isLost = cue?.on === 'function' && lacking.some((one) => 'name' in one && one.name === cue.text);
     return isLost && text !== undefined ? { ...step, cue: { ...cue, text } } : step;
   };
-  const schedule = JSON.parse(JSON.stringify(plan.schedule), replaced) as readonly FaultStep[];
-  return { ...plan, schedule: schedule.map(withCue), isEdited: true };
+  const steps = JSON.parse(JSON.stringify(plan.schedule.steps), replaced) as readonly FaultStep[];
+  return { ...withSteps(plan, steps.map(withCue)), isEdited: true };
 }
 
 /** The code of a new function was in one that is gone, or else in one that has changed. */

@@ -4,13 +4,14 @@ import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-ru
 import type { ExplainedFailure } from '../explain/explain-failure.ts';
 import type { Standing } from '../failure/sent-finding.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
+import { storedPlan } from '../plan/run-plan.ts';
 import { readJson, runFiles, writeJson } from '../run/run-store.ts';
 import type { Comparisons } from './comparisons.ts';
 import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
 
 function storedRun(): string {
   const directory = testFolder('ballotproof-triage-');
-  writeJson(runFiles(directory).plan, preparePaxosRun('register', { seed: '7', nodes: '3' }));
+  writeJson(runFiles(directory).plan, storedPlan(preparePaxosRun('register', { seed: '7', nodes: '3' })));
   return directory;
 }
 

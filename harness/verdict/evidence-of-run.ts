@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
 import type { ReasonId } from '#foundation';
 import type { AuditFinding } from '#interfaces';
-import { type FaultStep, faultName, hitNodes, namesIn } from '#nemesis';
+import { type FaultStep, faultName, hitNodes, namesIn, type Schedule } from '#nemesis';
 import type { Violation } from '../failure/violation.ts';
 import { faultWindows, nemesisEvent, partsOfWindow } from '../judge/fault-windows.ts';
 import { finalChecker, noDataText } from '../judge/judge-final-check.ts';
@@ -164,7 +164,7 @@ function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaul
   const struck = proved.flatMap(partsOfWindow);
   const injected = new Set(windows.flatMap(({ names }) => names));
   const effective = new Set(struck.map(faultName));
-  const muted = plan.schedule.filter(({ isMuted }) => isMuted === true);
+  const muted = plan.schedule.steps.filter(({ isMuted }) => isMuted === true);
   const hasHolds = (simulation?.holds?.count ?? 0) > 0;
   return {
     tried: [...injected, ...reachedMuted(ops, plan.schedule).flatMap((step) => namesIn(step.plan))],
@@ -179,13 +179,15 @@ function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaul
         ),
       ),
       // A failure may have ended the run before its faults.
-      ...plan.schedule.flatMap((step) => (step.isMuted === true ? [] : namesIn(step.plan).map(faultSubject))),
+      ...plan.schedule.steps.flatMap((step) => (step.isMuted === true ? [] : namesIn(step.plan).map(faultSubject))),
       ...(hasHolds ? [heldThreads] : []),
     ],
     left: muted.flatMap((step) => namesIn(step.plan).flatMap((name) => chosenSubjects(name, victimsOf(step), plan))),
     subjects: [
       ...proved.flatMap((window) =>
-        partsOfWindow(window).flatMap((fault) => subjectsOfFault(fault, plan, plan.schedule[window.number - 1]?.plan)),
+        partsOfWindow(window).flatMap((fault) =>
+          subjectsOfFault(fault, plan, plan.schedule.steps[window.number - 1]?.plan),
+        ),
       ),
       ...(hasHolds ? [heldThreads] : []),
       ...(hasHolds || struck.length > 0 ? [anyFault] : []),
@@ -194,9 +196,9 @@ function faultsOf({ judgement: { plan, facts }, ops }: EvidenceSources): RunFaul
 }
 
 /** The muted steps that the run has got to. It would have injected them, and would have had no time for the others either. */
-function reachedMuted(ops: readonly Op[], schedule: readonly FaultStep[]): readonly FaultStep[] {
+function reachedMuted(ops: readonly Op[], schedule: Schedule): readonly FaultStep[] {
   const events = ops.map(nemesisEvent).flatMap((one) => (one?.phase === 'muted' ? one.event : []));
-  return events.flatMap((event) => ('window' in event ? (schedule[event.window] ?? []) : []));
+  return events.flatMap((event) => ('window' in event ? (schedule.steps[event.window] ?? []) : []));
 }
 
 /** Empty: they are only known when the step is performed. */

@@ -32,7 +32,7 @@ function lacking(definition: SystemDefinition, nemesis: string, when?: string): 
   } catch {
     return null;
   }
-  const shown = plan.schedule.flatMap((step) =>
+  const shown = plan.schedule.steps.flatMap((step) =>
     (step.plan.on === 'overlap' ? step.plan.parts : [step.plan]).flatMap((part) => {
       if (part.on === 'quorums') return [];
       const fault = part.on === 'leader' ? faultOnLeader(part, plan.nodes, plan.nodes.at(-1) ?? '') : part.fault;

@@ -1,7 +1,7 @@
 import type { Exchange, NodesInRoles, WindowFault } from '#interfaces';
 import { hitLinks, hitNodes, isAround } from '../allowed-faults.ts';
+import type { FaultStep } from '../fault-schedule.ts';
 import { hasSeveralRoles, peersOf, roleOfNode } from '../roles.ts';
-import type { FaultStep } from '../schedule.ts';
 import { nodesCalled, parseExchange } from './answers.ts';
 import type { Cue } from './cue.ts';
 

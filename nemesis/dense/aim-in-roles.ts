@@ -1,8 +1,8 @@
 import type { NodesInRoles } from '#interfaces';
 import { hazardOf, isAround } from '../allowed-faults.ts';
 import { usualVictims } from '../exposed-nodes.ts';
+import type { FaultStep } from '../fault-schedule.ts';
 import { hasSeveralRoles } from '../roles.ts';
-import type { FaultStep } from '../schedule.ts';
 import type { Move } from './episodes.ts';
 
 /**

@@ -3,10 +3,10 @@ import { isAllowed, onExposed } from '../allowed-faults.ts';
 import { faultSource } from '../fault-kinds.ts';
 import { type FaultPlan, plannedKind } from '../fault-plan.ts';
 import { FaultPlanError } from '../fault-plan-error.ts';
+import type { FaultStep } from '../fault-schedule.ts';
 import type { SingleSpec } from '../fault-spec.ts';
 import type { ClusterShape } from '../faults/fault-type.ts';
 import { type PlaceOutcome, placeFault } from '../place-fault.ts';
-import type { FaultStep } from '../schedule.ts';
 import type { When } from './cue.ts';
 
 export type NamedPlacesRequest = Readonly<{

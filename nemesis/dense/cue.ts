@@ -1,6 +1,7 @@
 import { suggestion } from '#foundation';
 import type { Exchange, NodesInRoles } from '#interfaces';
 import { FaultPlanError } from '../fault-plan-error.ts';
+import type { Schedule } from '../fault-schedule.ts';
 import { nodesCalled, parseExchange } from './answers.ts';
 import type { EpisodeEntry } from './episode-list.ts';
 
@@ -83,7 +84,12 @@ export function parseWhen(
   return { events, isMixed: entries.includes('any') };
 }
 
-/** The functions that a valid value of `--when` names. */
-export function namedFunctions(when: string): readonly string[] {
-  return [...new Set(when.split(',').flatMap((entry) => /^function=(.+)$/s.exec(entry.trim())?.[1] ?? []))];
+/** The entries of `--when`. */
+export function awaitedEvents(schedule: Schedule): readonly string[] {
+  return schedule.kind === 'dense' ? [...new Set(schedule.when.split(',').map((entry) => entry.trim()))] : [];
+}
+
+/** The functions that `--when` names. */
+export function namedFunctions(schedule: Schedule): readonly string[] {
+  return awaitedEvents(schedule).flatMap((entry) => /^function=(.+)$/s.exec(entry)?.[1] ?? []);
 }

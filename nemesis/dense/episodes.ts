@@ -5,9 +5,9 @@
  */
 import { InvariantViolation } from '#foundation';
 import { namesIn, type SinglePlan } from '../fault-plan.ts';
+import type { FaultStep } from '../fault-schedule.ts';
 import { without } from '../grudge.ts';
 import { policy } from '../policy.ts';
-import type { FaultStep } from '../schedule.ts';
 import type { Cue } from './cue.ts';
 import { familyOf, isRemoving } from './families.ts';
 import type { FaultDraws } from './fault-draws.ts';

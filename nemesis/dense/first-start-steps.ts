@@ -3,9 +3,9 @@ import { exposedNodes } from '../exposed-nodes.ts';
 import { faultTraits } from '../fault-kinds.ts';
 import type { FaultPlan } from '../fault-plan.ts';
 import { FaultPlanError } from '../fault-plan-error.ts';
+import type { FaultStep } from '../fault-schedule.ts';
 import { placeFault, placeRuleOf } from '../place-fault.ts';
 import { policy } from '../policy.ts';
-import type { FaultStep } from '../schedule.ts';
 import { firstChangeOf, firstStartName } from './episode-list.ts';
 import type { DenseRequest } from './plan-dense.ts';
 

@@ -3,14 +3,14 @@ import { seededRng } from '#foundation';
 import type { Clock, Cluster, NodeEvent, NodeEvents, Recorder } from '#interfaces';
 import { cardinalityFamily } from '#quorums';
 import { describeFault } from '../describe-fault.ts';
+import type { DenseStep } from '../fault-schedule.ts';
 import type { NemesisEvent } from '../nemesis-event.ts';
 import { placeFault } from '../place-fault.ts';
-import type { FaultStep } from '../schedule.ts';
 import { SimCluster, SimInjector } from '../testing/sim-cluster.ts';
 import type { Cue } from './cue.ts';
 import { type DensePerformance, performDense } from './perform-dense.ts';
 
-const on = (kind: 'kill' | 'pause', node: string, more: Partial<FaultStep> = {}): FaultStep => ({
+const on = (kind: 'kill' | 'pause', node: string, more: Partial<DenseStep> = {}): DenseStep => ({
   atMs: 0,
   healAfterMs: 500,
   plan: { on: 'nodes', target: null, fault: { kind, nodes: [node] } },
@@ -198,7 +198,7 @@ type Trial = Partial<Pick<DensePerformance, 'progress' | 'burst'>> &
 
 /** The injections and heals, with their times. The nodes name no rounds. */
 async function perform(
-  schedule: readonly FaultStep[],
+  schedule: readonly DenseStep[],
   { events = [], leads = () => false, strike, ...more }: Trial = {},
 ) {
   vi.useRealTimers();

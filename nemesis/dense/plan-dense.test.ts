@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { cardinalityFamily } from '#quorums';
 import { plannedKind, plannedWords } from '../fault-plan.ts';
+import type { FaultStep } from '../fault-schedule.ts';
 import { parseFaultSpecs } from '../fault-spec.ts';
-import { type FaultStep, planSchedule } from '../schedule.ts';
+import { planSchedule } from '../schedule.ts';
 import { parseWhen } from './cue.ts';
 
 function planned(

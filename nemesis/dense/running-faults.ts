@@ -2,9 +2,9 @@ import type { ActiveFault, Cluster, Fault, NodeEvent, NodeEvents } from '#interf
 import { hitNodes } from '../allowed-faults.ts';
 import type { FaultActions } from '../fault-actions.ts';
 import { faultType } from '../fault-kinds.ts';
+import type { DenseStep } from '../fault-schedule.ts';
 import { changesMembers } from '../faults/changes-members.ts';
 import { placeRuleOf } from '../place-fault.ts';
-import type { FaultStep } from '../schedule.ts';
 import { largestGroup } from './connected-quorum.ts';
 import type { ProgressWatch } from './progress-watch.ts';
 import type { WritePump } from './write-pump.ts';
@@ -47,7 +47,7 @@ export class RunningFaults {
   }
 
   /** `isHit`: whether it has hit while the schedule waited for that; null: it did not wait. */
-  add(window: number, active: ActiveFault, step: FaultStep, isHit: boolean | null): void {
+  add(window: number, active: ActiveFault, step: DenseStep, isHit: boolean | null): void {
     const ended = new AbortController();
     const healed = this.#live(window, active, { step, ended, isHit })
       .catch((error: unknown) => void (this.failure ??= { error }))
@@ -168,7 +168,7 @@ export class RunningFaults {
   }
 }
 
-type Life = Readonly<{ step: FaultStep; ended: AbortController; isHit: boolean | null }>;
+type Life = Readonly<{ step: DenseStep; ended: AbortController; isHit: boolean | null }>;
 
 /** Whether it is a fault at a place that has struck nobody so far. */
 function isWaiting(fault: Fault): boolean {

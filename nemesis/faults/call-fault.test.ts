@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { plannedNeeds, plannedWords } from '../fault-plan.ts';
+import { type FaultStep, scheduleOf } from '../fault-schedule.ts';
 import { parseFaultSpecs } from '../fault-spec.ts';
-import { type FaultStep, planSchedule } from '../schedule.ts';
+import { planSchedule } from '../schedule.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
 
@@ -40,8 +41,8 @@ test('a kill of another node is an ordinary overlap', () => {
 });
 
 test('only a crash with a power failure needs disks', () => {
-  expect([...plannedNeeds(schedule('crash'))]).toEqual(['calls']);
-  expect([...plannedNeeds(schedule('power@leader+crash'))]).toEqual(['calls', 'disks', 'data']);
+  expect([...plannedNeeds(scheduleOf(schedule('crash')))]).toEqual(['calls']);
+  expect([...plannedNeeds(scheduleOf(schedule('power@leader+crash')))]).toEqual(['calls', 'disks', 'data']);
 });
 
 test.each([

@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { seededRng } from '#foundation';
 import { parseWhen, type When } from '../dense/cue.ts';
 import { faultOnLeader } from '../fault-plan.ts';
+import type { FaultStep } from '../fault-schedule.ts';
 import { parseFaultSpecs } from '../fault-spec.ts';
 import { grudgeLinks } from '../grudge.ts';
-import { type FaultStep, planSchedule } from '../schedule.ts';
+import { planSchedule } from '../schedule.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
 

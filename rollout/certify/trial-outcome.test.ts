@@ -5,6 +5,7 @@ import { quorumFamily } from '#quorums';
 import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
 import { violationOfKind } from '../../harness/failure/testing/violation-of-kind.ts';
 import { rowOf } from '../../harness/judge/rules.ts';
+import { storedPlan } from '../../harness/plan/run-plan.ts';
 import { type MadeRun, madeRun } from '../../harness/verdict/testing/made-run.ts';
 import { sizes } from './testing/sizes.ts';
 import { crashesOf, isOnWayBack, safetyViolations, trialOutcome } from './trial-outcome.ts';
@@ -99,5 +100,5 @@ test.each<[string, MadeRun, ReturnType<typeof crashesOf>]>([
   ],
 ])('only crashes may be cleared: a run with %s', (_, made, expected) => {
   const { judgement, violations: symptoms } = madeRun({ violations: [panic], ...made });
-  expect(crashesOf({ ...judgement, symptoms } as RunResults)).toEqual(expected);
+  expect(crashesOf({ ...judgement, plan: storedPlan(judgement.plan), symptoms } as RunResults)).toEqual(expected);
 });

@@ -39,7 +39,7 @@ export async function auditPaxos(
     quorumChanges: { count: settings.changes, decided: areKnown ? settings.decidedWithOthers(paxos.traces) : 0 },
   };
   const quorumText = systemText(plan.quorums);
-  const isShortened = plan.schedule.some((step) => plannedWords(step.plan).includes('disk:short'));
+  const isShortened = plan.schedule.steps.some((step) => plannedWords(step.plan).includes('disk:short'));
   // without the quorums of a round, its votes cannot be judged
   const claimed = areKnown && !isShortened ? claimedRun(plan.nodes, settings, paxos) : null;
   const verdicts = [...(claimed === null ? [] : claimVerdicts(claimed)), ...(agreed === null ? [] : [agreed])].map(

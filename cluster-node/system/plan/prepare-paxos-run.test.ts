@@ -21,7 +21,7 @@ describe('a run without options', () => {
       faultKinds: ['partition', 'kill', 'pause'],
       resendFraction: 0.1,
     });
-    expect(schedule).toHaveLength(6);
+    expect(schedule.steps).toHaveLength(6);
   });
 
   test('gets the same plan for the same seed, and a different plan for a different seed', () => {
@@ -60,7 +60,7 @@ test('the clock mode is derived from the faults unless it is set explicitly', ()
   expect(plan({ nemesis: 'clock:rate' }).clock).toBe('rate');
   const asked = plan({ nemesis: 'clock', clock: 'rate' });
   expect(asked.clock).toBe('rate');
-  expect(asked.schedule.every(({ plan }) => JSON.stringify(plan).includes('"variant":"rate"'))).toBe(true);
+  expect(asked.schedule.steps.every(({ plan }) => JSON.stringify(plan).includes('"variant":"rate"'))).toBe(true);
 });
 
 describe('a quorum system', () => {
@@ -73,7 +73,7 @@ describe('a quorum system', () => {
     expect(plan({ quorums: fast, protocol: 'fast' })).toMatchObject({ protocol: 'fast', quorums: fast });
     expect(plan({ quorums: classic, protocol: 'classic' })).toMatchObject({ protocol: 'classic', quorums: classic });
     expect(plan({ quorums: classic, concurrency: '3n' }).concurrency).toBe(6);
-    expect(plan({ quorums: classic, nemesis: 'kill@b' }).schedule).not.toEqual([]);
+    expect(plan({ quorums: classic, nemesis: 'kill@b' }).schedule.steps).not.toEqual([]);
   });
 
   test.each<[Partial<AskedPaxosRun>, string]>([

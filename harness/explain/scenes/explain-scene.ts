@@ -1,5 +1,5 @@
 import { counted } from '#foundation';
-import { playsScenes, type Scene, sceneSorts, tellingSorts } from '#nemesis';
+import { type Scene, sceneSorts, tellingSorts } from '#nemesis';
 import type { Violation } from '../../failure/violation.ts';
 import { Laboratory, type LaboratoryContext } from '../../lab/laboratory.ts';
 import { traitsOf } from '../../plan/environment-traits.ts';
@@ -117,7 +117,7 @@ export async function storedScene(
   { files, plan }: Pick<FailingRun, 'files' | 'plan'>,
   violation: Violation,
 ): Promise<FailedScene | null> {
-  if (!playsScenes(plan.schedule)) return null;
+  if (plan.schedule.kind !== 'scenes') return null;
   return failedScene(violation, await runRecords(files, readResults(files)), plan.nodes);
 }
 

@@ -24,9 +24,12 @@ test.each([
   const drawn: Partial<RunPlan> = {
     ...inOneRole(['n1']),
     nemesis: 'quorum:scenes',
-    schedule: [{ atMs: 0, healAfterMs: 1, plan: { on: 'quorums', choice: { variant: 'scenes' }, order: [], scenes } }],
+    schedule: {
+      kind: 'scenes',
+      steps: [{ atMs: 0, healAfterMs: 1, plan: { on: 'quorums', choice: { variant: 'scenes' }, order: [], scenes } }],
+    },
   };
-  const [step] = avoiding(drawn as RunPlan, [avoidedScenes(['network', sort])]).schedule;
+  const [step] = avoiding(drawn as RunPlan, [avoidedScenes(['network', sort])]).schedule.steps;
   expect(step).toMatchObject(wanted);
   expect(/troubles(?!.*repeats)/.test(JSON.stringify(step))).toBe(sort === 'link');
   expect(step?.isMuted === true).toBe(sort === 'network');

@@ -13,7 +13,7 @@ const renamedNodesMax = 13;
 
 /** The plan that plays only these scenes, once each. `plan` has to have a window of scenes. `goesOn`: as in `SceneDraws`. */
 export function scenePlan(plan: RunPlan, listed: readonly Scene[], goesOn = false): RunPlan {
-  const [fault] = plan.schedule.flatMap(({ plan: own }) => (own.on === 'quorums' && own.scenes ? own : []));
+  const [fault] = plan.schedule.steps.flatMap(({ plan: own }) => (own.on === 'quorums' && own.scenes ? own : []));
   invariant(fault?.scenes !== undefined, 'the plan has scenes');
   const { ending, hasElections, countsVotes, mixed } = fault.scenes;
   const scenes = {

@@ -1,7 +1,7 @@
 /** A laboratory without a simulator. A rule of the test says which plans fail. */
 import { preparePaxosRun } from '#cluster-node/system';
 import type { Fault } from '#interfaces';
-import type { FaultStep } from '#nemesis';
+import { type FaultStep, scheduleOf, stepsBeforeCut } from '#nemesis';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import { runFiles } from '../../run/run-store.ts';
 import type { BegunStep } from '../begun-steps.ts';
@@ -22,7 +22,7 @@ export function modelLaboratory(
     run: async (plan) => {
       plans.push(plan);
       const waits = new Map(
-        plan.schedule.flatMap(({ cue }, index) =>
+        plan.schedule.steps.flatMap(({ cue }, index) =>
           cue === undefined ? [] : [[index, { on: cue.on, node: cue.on === 'rename' ? null : 'n1', waitedMs: 70 }]],
         ),
       );
@@ -45,7 +45,7 @@ export function densePlan(...episodes: readonly (readonly Fault[])[]): RunPlan {
     faults.map((fault, at) => ({ plan: { on: 'nodes', target: null, fault } as const, isOpening: at === 0 })),
   );
   const schedule = steps.map((step, at): FaultStep => ({ ...step, atMs: 1000 * (at + 1), healAfterMs: 500 }));
-  return { ...preparePaxosRun('register', { seed: '1', nodes: '3' }), when: 'any', schedule };
+  return { ...preparePaxosRun('register', { seed: '1', nodes: '3' }), schedule: scheduleOf(schedule, { when: 'any' }) };
 }
 
 /** The steps of a run in which everything went as planned. */
@@ -59,10 +59,9 @@ export function stepsOf(plan: RunPlan): readonly BegunStep[] {
 
 /** The faults that a run of the plan would inject. */
 export function faultsOf({ schedule }: RunPlan): readonly Fault[] {
-  const cut = schedule.findIndex(({ isCut }) => isCut === true);
-  return schedule
-    .slice(0, cut < 0 ? undefined : cut)
-    .flatMap(({ plan, isMuted }) => (isMuted !== true && plan.on === 'nodes' ? plan.fault : []));
+  return stepsBeforeCut(schedule.steps).flatMap(({ plan, isMuted }) =>
+    isMuted !== true && plan.on === 'nodes' ? plan.fault : [],
+  );
 }
 
 export function on(kind: 'kill' | 'pause' | 'stop' | 'power', ...nodes: readonly string[]): Fault {

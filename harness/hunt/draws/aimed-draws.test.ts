@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Place, ReachedPlace } from '#interfaces';
-import { namesIn, printPlace } from '#nemesis';
+import { type FaultStep, namesIn, printPlace } from '#nemesis';
 import type { SystemDefinition } from '../../../definitions/definition.ts';
 import { testedDefinition } from '../../../definitions/tested-definition.ts';
 import { ChangeTable } from '../memory/change-table.ts';
@@ -64,7 +64,7 @@ function added(given: FixedOptions, runsMax: number | null = null) {
       draws.count(one);
     }
   }
-  return { runs, steps: runs.flatMap((one) => combinations.plan(one).schedule) };
+  return { runs, steps: runs.flatMap<FaultStep>((one) => combinations.plan(one).schedule.steps) };
 }
 
 test('a call belongs to the change if it lies beneath it or follows it, and not if it only shares its wrappers', () => {
@@ -111,7 +111,7 @@ test('a step meets a follower that has missed writes, and a rest delays the next
   const system = testedDefinition({ name: 'kv', source: 'kv', definition });
   const given = { environment: 'sim', nemesis: 'kill,link', when: 'any', episodes: 'lagging>link,rest,chase,end' };
   const one = { seed: 1, workload: 'register', set: [], faults: [], intervalMs: 1000, isDense: true };
-  const [away, step, next] = new Combinations(system, given, null).plan(one).schedule;
+  const [away, step, next] = new Combinations(system, given, null).plan(one).schedule.steps;
   expect([away, step].map((own) => own && namesIn(own.plan))).toEqual([['kill'], ['link']]);
   expect(away?.burst?.writes).toBeGreaterThan(1);
   expect(away?.healAfterMs).toBeGreaterThan((step?.atMs ?? 0) + 1000);

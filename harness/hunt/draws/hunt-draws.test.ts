@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { namesIn } from '#nemesis';
+import { denseOptions, namesIn } from '#nemesis';
 import type { SystemDefinition } from '../../../definitions/definition.ts';
 import { testedDefinition } from '../../../definitions/tested-definition.ts';
 import type { RunCost } from '../../lab/run-cost.ts';
@@ -42,11 +42,11 @@ function plansAfter(
   draws.dense.learn({ failoversMs, whole: 0, workCost: 40_000, nodeStartCost: 0, nodeIntervals: 100, ...cost });
   const plans = Array.from({ length: 12 }, (_, seed) => {
     const plan = combinations.plan(draws.draw(seed + 1));
-    if (plan.when === undefined && plan.nemesis.includes('starve'))
+    if (plan.schedule.kind !== 'dense' && plan.nemesis.includes('starve'))
       untried = untried.filter((name) => !['restart', 'starve', 'quorum'].includes(name));
     return plan;
   });
-  return { plans, dense: plans.filter(({ when }) => when !== undefined) };
+  return { plans, dense: plans.filter(({ schedule }) => schedule.kind === 'dense') };
 }
 
 test('most runs are dense, at the pace of the system, and each has its own faults, load and size', () => {
@@ -69,7 +69,9 @@ test('a dear system gets short runs, and one whose nodes are dear to start gets 
     Math.max(...denseAfter({ workCost }).map(({ timeLimitMs }) => timeLimitMs));
   expect(longestMs(20_000)).toBeGreaterThan(4 * longestMs(200_000));
   const restartShare = (nodeStartCost: number): number => {
-    const names = denseAfter({ nodeStartCost }).flatMap(({ episodes = '' }) => episodes.split(','));
+    const names = denseAfter({ nodeStartCost }).flatMap(({ schedule }) =>
+      (denseOptions(schedule).episodes ?? '').split(','),
+    );
     return names.filter((name) => /outages|down/.test(name)).length / names.length;
   };
   expect(restartShare(40_000)).toBeLessThan(restartShare(0) / 2);
@@ -88,12 +90,12 @@ test('the workload that checks every write comes first, and most often', () => {
 });
 
 test('a window outlasts a slow change of leader', () => {
-  const windows = plansAfter([13_000]).plans.filter(({ when }) => when === undefined);
+  const windows = plansAfter([13_000]).plans.filter(({ schedule }) => schedule.kind !== 'dense');
   expect(windows.map(({ nemesisIntervalMs }) => nemesisIntervalMs)).toEqual([26_000]);
 });
 
 test('the first run with windows has the faults that dense runs lack', () => {
-  expect(plansAfter([200]).plans.find(({ when }) => when === undefined)?.nemesis).toMatch(/^starve:cpu/);
+  expect(plansAfter([200]).plans.find(({ schedule }) => schedule.kind !== 'dense')?.nemesis).toMatch(/^starve:cpu/);
 });
 
 test('the first run with windows has every such kind, so that a short hunt tries all', () => {
@@ -102,7 +104,7 @@ test('the first run with windows has every such kind, so that a short hunt tries
     {},
     { needs: 'majority', data: ['/data'], process: ({ data }) => `exec store ${data}` },
   );
-  expect(plans.find(({ when }) => when === undefined)?.nemesis).toBe('restart,starve:cpu,quorum');
+  expect(plans.find(({ schedule }) => schedule.kind !== 'dense')?.nemesis).toBe('restart,starve:cpu,quorum');
 });
 
 test.each([
@@ -118,7 +120,7 @@ test.each([
 test('each dense run has the kinds that are still untried, and begins with them', () => {
   const { dense } = plansAfter([200], {}, {}, ['pause', 'link', 'starve']);
   const firstFaults = dense.map(({ schedule }) =>
-    schedule
+    schedule.steps
       .slice(0, 2)
       .flatMap(({ plan }) => namesIn(plan))
       .join(),

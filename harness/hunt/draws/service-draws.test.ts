@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeFault } from '#nemesis';
+import { describeFault, type FaultStep } from '#nemesis';
 import type { SystemDefinition } from '../../../definitions/definition.ts';
 import { testedDefinition } from '../../../definitions/tested-definition.ts';
 import { HuntMemory } from '../memory/hunt-memory.ts';
@@ -42,7 +42,7 @@ function servicePlans(given: FixedOptions = {}, more: Partial<SystemDefinition> 
 }
 
 const episodesOf = (plans: ReturnType<typeof servicePlans>): readonly (readonly string[])[] =>
-  plans.map(({ schedule }) => schedule.flatMap(({ episode }) => episode ?? []));
+  plans.map(({ schedule }) => schedule.steps.flatMap(({ episode }) => episode ?? []));
 
 test('each callee gets a run that ends when it has vanished, then its answers do, and chatter comes last', () => {
   const runs = episodesOf(servicePlans());
@@ -58,7 +58,7 @@ test('each callee gets a run that ends when it has vanished, then its answers do
 });
 
 test('a failure of a callee follows the node that answers', () => {
-  const hang = servicePlans()[0]?.schedule.find(({ episode }) => episode === 'callee:hang:api:db');
+  const hang = servicePlans()[0]?.schedule.steps.find(({ episode }) => episode === 'callee:hang:api:db');
   expect(hang).toMatchObject({ aim: 'cue', cue: { text: 'api>db', isOfCallee: true, among: ['db1', 'db2'] } });
 });
 
@@ -70,7 +70,9 @@ test('on real nodes the definition gives the pairs, and no fault waits for an an
       .flat()
       .filter((name) => !/^callee:\w+:api:db$/.test(name)),
   ).toEqual([]);
-  expect(plans.flatMap(({ schedule }) => schedule).filter(({ cue }) => cue?.on === 'answer')).toEqual([]);
+  expect(plans.flatMap<FaultStep>(({ schedule }) => schedule.steps).filter(({ cue }) => cue?.on === 'answer')).toEqual(
+    [],
+  );
 });
 
 test.each<[FixedOptions, readonly string[], readonly string[]]>([
@@ -105,7 +107,7 @@ function composeHunt(environment: string, seed: number, without: readonly string
     say: () => {},
   });
   const first = [draws.draw(seed), draws.draw(seed + 1)].filter(({ sort }) => sort === 'services').slice(0, 1);
-  const steps = first.flatMap((one) => combinations.plan(one).schedule);
+  const steps = first.flatMap<FaultStep>((one) => combinations.plan(one).schedule.steps);
   return {
     combinations,
     faults: steps.flatMap(({ plan }) => (plan.on === 'nodes' ? describeFault(plan.fault).text : [])),

@@ -39,8 +39,8 @@ test.each([{}, { nemesis: 'pause' }])(
     expect(plans.some(({ register }) => register.hasCas === false)).toBe(true);
     for (const one of varied) {
       const { valueBytes: _size, omitted: _omitted, ...usual } = one;
-      expect(combinations.plan(one).schedule).toEqual(combinations.plan(usual).schedule);
-      expect(combinations.calmPlan(one).schedule).toEqual([]);
+      expect(combinations.plan(one).schedule.steps).toEqual(combinations.plan(usual).schedule.steps);
+      expect(combinations.calmPlan(one).schedule.steps).toEqual([]);
     }
   },
 );

@@ -1,5 +1,6 @@
 /** The plans of the runs with which a hunt with a baseline begins. */
 
+import { withSteps } from '#nemesis';
 import { firstRequests } from '../../judge/disturbances.ts';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { Combinations } from '../draws/combinations.ts';
@@ -33,19 +34,14 @@ export function restartPlan(combinations: Combinations, fault: 'kill' | 'stop'):
   const { afterMs, window, rate } = restart;
   const options = { nemesis: `${fault}@all`, timeLimit: window, nemesisInterval: window, rate };
   const plan = combinations.calmPlan(openingChoice(combinations), options);
-  const schedule = plan.schedule.map((step) => ({ ...step, atMs: step.atMs + afterMs }));
-  return { ...plan, schedule, timeLimitMs: plan.timeLimitMs + afterMs, isEdited: true };
+  const steps = plan.schedule.steps.map((step) => ({ ...step, atMs: step.atMs + afterMs }));
+  return { ...withSteps(plan, steps), timeLimitMs: plan.timeLimitMs + afterMs, isEdited: true };
 }
 
 /** The nodes begin as `firstBuild`, and an upgrade takes the place of the restart in `plan`. */
 export function upgradePlan(plan: RunPlan, firstBuild: NonNullable<RunPlan['firstBuild']>): RunPlan {
   const fault = { kind: 'upgrade', variant: 'keep', nodes: plan.nodes } as const;
-  return {
-    ...plan,
-    firstBuild,
-    nemesis: 'upgrade',
-    faultKinds: ['upgrade'],
-    declaredFaults: ['upgrade'],
-    schedule: plan.schedule.map((step) => ({ ...step, plan: { on: 'nodes', target: null, fault } })),
-  };
+  const steps = plan.schedule.steps.map((step) => ({ ...step, plan: { on: 'nodes', target: null, fault } as const }));
+  const upgrades = { nemesis: 'upgrade', faultKinds: ['upgrade'], declaredFaults: ['upgrade'] } as const;
+  return { ...withSteps(plan, steps), firstBuild, ...upgrades };
 }

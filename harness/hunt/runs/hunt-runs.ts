@@ -154,10 +154,10 @@ export class HuntRuns {
     const isOver = (): boolean => runner.stop.aborted || deadline.aborted || unwanted.aborted;
     if (isOver()) return null;
     let hasBreakpoints = false;
-    const change = plan.when === undefined ? null : coverage?.change;
+    const change = plan.schedule.kind === 'dense' ? coverage?.change : null;
     const hasFunctions = plan.seed % policy.places.functionsEvery === 0;
     const covered = (option: CoverageOption): SimulationOptions => ({
-      listsPlaces: plan.when !== undefined && { hasFunctions, beneath: [...(change?.hosts ?? [])] },
+      listsPlaces: plan.schedule.kind === 'dense' && { hasFunctions, beneath: [...(change?.hosts ?? [])] },
       coverage: async (...asked) => {
         const answer = await option(...asked);
         hasBreakpoints ||= answer.addresses.length > 0;
@@ -234,7 +234,7 @@ export async function planAttempt(attempt: Attempt, { judgement, results, files 
     injected: facts.windows.flatMap(({ names }) => names),
     muted: mutedNames(plan),
     cost: runCost(files, plan, { restarts: tried.recoveries, lastNs: ops.at(-1)?.timeNs ?? 0 }),
-    ...(plan.when !== undefined && { performed: performedFaults(ops, plan) }),
+    ...(plan.schedule.kind === 'dense' && { performed: performedFaults(ops, plan) }),
   };
 }
 

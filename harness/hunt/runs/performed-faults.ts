@@ -20,7 +20,7 @@ export function performedFaults(ops: readonly Op[], plan: Pick<RunPlan, 'schedul
   const { schedule, roles } = plan;
   const leastMs = policy.pace[isStack({ roles }) ? 'ofStackMsMin' : 'withoutLeaderMsMin'];
   const windows = faultWindows(ops);
-  const stepOf = ({ number }: FaultWindow) => schedule[number - 1];
+  const stepOf = ({ number }: FaultWindow) => schedule.steps[number - 1];
   const isAim = ({ fault }: FaultWindow): boolean => fault !== null && placeRuleOf(fault) !== null;
   const planned = windows.filter((window) => stepOf(window)?.isLastTry !== true);
   const steps = planned.filter((window) => !isAim(window));
@@ -73,16 +73,16 @@ function isExact(place: Readonly<{ kind: string }>): place is Place {
 function failoversMs(ops: readonly Op[], schedule: RunPlan['schedule'], leastMs: number): RunStatistics['failoversMs'] {
   const waits = ops.map(nemesisEvent).flatMap((event) => {
     if (event?.phase !== 'inject' || event.cue === undefined) return [];
-    const [before, step] = [schedule[event.window - 1], schedule[event.window]];
+    const [before, step] = [schedule.steps[event.window - 1], schedule.steps[event.window]];
     return before?.untilStep === 1 && before.aim === step?.aim ? { before, ...event.cue } : [];
   });
   // The others see at once that a process has ended, and the timeouts after a silent removal are what sets the pace.
   const isSilent = ({ plan }: FaultStep): boolean => faultTraits(plannedKind(plan)).uses?.includes('absence') === true;
-  const timed = waits.filter(({ before }) => isSilent(before) || !schedule.some(isSilent));
+  const timed = waits.filter(({ before }) => isSilent(before) || !schedule.steps.some(isSilent));
   // Only at the start of an episode is the rest of the cluster healthy.
   const elections = timed.filter(({ on, before }) => on === 'leader-change' && before.isOpening === true);
   const writes = timed.filter(({ on, before, node }) => on === 'write' && before.aim === 'cue' && node !== null);
-  if (schedule.some(({ aim }) => aim === 'leader'))
+  if (schedule.steps.some(({ aim }) => aim === 'leader'))
     return elections.map(({ node, waitedMs }) => (node === null ? null : waitedMs));
   // The system may have a leader that it does not report, and only the longest wait shows that.
   return writes.length === 0 ? [] : [Math.max(leastMs, ...writes.map(({ waitedMs }) => waitedMs))];

@@ -6,6 +6,7 @@ import type { Cluster, Endpoint, Environment, Fault, StatusReport } from '#inter
 import { readRun } from '#systems';
 import type { PaxosRunPlan } from '../../../cluster-node/system/plan/paxos-run-plan.ts';
 import { type AskedPaxosRun, preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
+import type { StoredPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
 import { type RunFiles, readJson, writeJson } from '../../run/run-store.ts';
 import { environmentNamed } from '../../runner/environment-named.ts';
@@ -52,11 +53,13 @@ export async function sabotagedRun(
   });
 }
 
+type StoredPaxosPlan = StoredPlan & Omit<PaxosRunPlan, keyof StoredPlan>;
+
 /** Simulates the files of a broken harness. Absent parts stay unchanged. */
 export type Forgery = Readonly<{
   ops?: (ops: readonly Op[]) => readonly Op[];
   observations?: (observations: RunObservations) => RunObservations;
-  plan?: (plan: PaxosRunPlan) => PaxosRunPlan;
+  plan?: (plan: StoredPaxosPlan) => StoredPaxosPlan;
 }>;
 
 /** Changes the files of a run, judges it, and restores them. */
@@ -72,7 +75,7 @@ export async function judgeForged(files: RunFiles, forgery: Forgery): Promise<Ju
     writeFileSync(files.history, `${changed.join('\n')}\n`);
     const observations = readJson(files.observations) as RunObservations;
     writeJson(files.observations, forgery.observations?.(observations) ?? observations);
-    const plan = readJson(files.plan) as PaxosRunPlan;
+    const plan = readJson(files.plan) as StoredPaxosPlan;
     writeJson(files.plan, forgery.plan?.(plan) ?? plan);
     return await judgeRun(readRun(files), { timeLimitMs: 60_000, signal: never });
   } finally {

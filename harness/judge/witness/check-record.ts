@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import type { SystemProfile } from '#interfaces';
-import { playsScenes } from '#nemesis';
+import { withSteps } from '#nemesis';
 import { needsFinalRead } from '#workloads';
 import type { RunPlan } from '../../plan/run-plan.ts';
 import type { RunObservations } from '../../run/run-observations.ts';
@@ -33,13 +33,10 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
   const isPlayed = profile.script !== undefined;
   const isWhole = observations?.isInterrupted === false && observations.isRefused !== true;
   const { waives = [] } = profile;
+  const ofAnyLength = plan.schedule.steps.map((step) => ({ ...step, healAfterMs: 0 }));
   const ofSchedule = (): readonly string[] =>
     waives.includes('whole-schedule') || observations?.endedEarlyMs !== undefined
-      ? checkSchedule(
-          ops,
-          { ...plan, schedule: plan.schedule.map((step) => ({ ...step, healAfterMs: 0 })) },
-          { isWhole: false },
-        )
+      ? checkSchedule(ops, withSteps(plan, ofAnyLength), { isWhole: false })
       : checkSchedule(ops, plan, { isWhole });
   if (waives.includes('operations')) return ofSchedule();
   return [
@@ -61,7 +58,7 @@ export function omittedReads({ plan, profile, ops, observations }: HarnessFiles)
   if (final === null || observations?.isInterrupted === true || profile.waives?.includes('operations') === true)
     return [];
   return checkFinalReadCount(
-    playsScenes(plan.schedule) ? ops.filter(needsFinalRead) : ops,
+    plan.schedule.kind === 'scenes' ? ops.filter(needsFinalRead) : ops,
     withFullNames(plan, profile),
     final,
   );

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
-import type { FaultStep } from '#nemesis';
-import { equalNodes } from '#nemesis';
+import { equalNodes, type FaultStep, scheduleOf } from '#nemesis';
 import { checkSchedule } from './check-schedule.ts';
 
 const step: FaultStep = {
@@ -11,11 +10,10 @@ const step: FaultStep = {
   plan: { on: 'nodes', target: null, fault: { kind: 'kill', nodes: ['n1'] } },
 };
 const plan = {
-  schedule: [step, step],
+  schedule: scheduleOf([step, step], { when: 'any' }),
   nemesis: 'kill',
   faultKinds: ['kill'],
   ...equalNodes(['n1', 'n2', 'n3']),
-  when: 'any',
 } as const;
 
 /** The contradictions in a dense run with one kill, which was aimed at n2. */

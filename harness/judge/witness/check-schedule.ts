@@ -18,31 +18,30 @@ export function checkSchedule(
     faultKinds,
     nodes,
     roles,
-    when,
     endsAtLostNode = false,
-  }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes' | 'roles' | 'when' | 'endsAtLostNode'>,
+  }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes' | 'roles' | 'endsAtLostNode'>,
   { isWhole }: Readonly<{ isWhole: boolean }>,
 ): readonly string[] {
   const events = ops.flatMap(({ process, value, timeNs }) =>
     process === 'nemesis' ? [{ ...(value as NemesisEvent), atMs: timeNs / 1e6 }] : [],
   );
   const byWindow = Map.groupBy(events, (event) => ('window' in event ? event.window : null));
-  const windows = schedule.map(
+  const windows = schedule.steps.map(
     (step, place): Window => ({
       step,
       number: place + 1,
       events: byWindow.get(place) ?? [],
     }),
   );
-  if (when !== undefined) return checkDense(windows, { nodes, roles });
+  if (schedule.kind === 'dense') return checkDense(windows, { nodes, roles });
   const endsSchedule = (event: NemesisEvent): boolean =>
     event.phase === 'scene'
       ? event.isLast === true
       : endsAtLostNode && event.phase === 'failed' && event.step === 'heal' && event.isUnready === true;
   const last = windows.find((window) => window.events.some(endsSchedule));
   const isDue = ({ number }: Window): boolean => isWhole && number <= (last?.number ?? number);
-  const kinds = new Set<string>(schedule.flatMap(({ plan }) => kindsOf(plan)));
-  const own = new Set(schedule.flatMap(({ plan }) => ownNamesOf(plan)));
+  const kinds = new Set<string>(schedule.steps.flatMap(({ plan }) => kindsOf(plan)));
+  const own = new Set(schedule.steps.flatMap(({ plan }) => ownNamesOf(plan)));
   const asked = nemesis
     .split(/[,+]/)
     .map((entry) => entry.trim().split(/[:=]/)[0] ?? '')

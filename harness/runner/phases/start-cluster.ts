@@ -1,5 +1,5 @@
 import type { Cluster } from '#interfaces';
-import { plannedNeeds, playsScenes } from '#nemesis';
+import { plannedNeeds } from '#nemesis';
 import type { FirstStart } from '../../run/first-start.ts';
 import type { StoredRun } from '../../run/run-store.ts';
 import { faultsOfPlan } from '../environment-named.ts';
@@ -22,12 +22,12 @@ export function startCluster(
     faults: faultsOfPlan(plan),
     clockMode,
     firstStartFaults,
-    intervalMs: plan.when === undefined ? undefined : plan.nemesisIntervalMs,
+    intervalMs: plan.schedule.kind === 'dense' ? plan.nemesisIntervalMs : undefined,
     linkDelayMs,
     ...(linkDelaysMs !== undefined && { linkDelaysMs }),
     steered: profile.script !== undefined,
     hasOwnDisks: needs.has('disks'),
-    hasScenes: playsScenes(plan.schedule),
+    hasScenes: plan.schedule.kind === 'scenes',
     hasBadLinks: needs.has('bad-links'),
   };
   return environment.start(system, place, signal);

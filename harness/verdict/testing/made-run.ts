@@ -46,7 +46,11 @@ export function madeRun(made: MadeRun): EvidenceSources {
   const judgement = {
     findings: all.map((one) => ({ row: '', exitStatus: 0, ...one })),
     proved: [...proved, ...faults.slice(0, struck.length).map((fault) => `fault:${nameOf(fault)}`)],
-    plan: { ...equalNodes(nodes), schedule, ...(hasRoles === true && { roles }) } as unknown as RunPlan,
+    plan: {
+      ...equalNodes(nodes),
+      schedule: { kind: 'windows', steps: schedule },
+      ...(hasRoles === true && { roles }),
+    } as unknown as RunPlan,
     facts: factsOfAGoodRun({ windows, ...facts }),
   };
   return { judgement, violations, ops };

@@ -1,5 +1,5 @@
 import type { ClockMode, CollectedNode, HarnessRecord, SystemWitness } from '#interfaces';
-import { type FaultStep, plannedNeeds } from '#nemesis';
+import { plannedNeeds, type Schedule } from '#nemesis';
 import { usesFastRounds } from '#quorums';
 import { asTransaction } from '../../data-types.ts';
 import type { PaxosFiles } from '../../paxos-files.ts';
@@ -25,7 +25,7 @@ export type WitnessedPlan = PaxosSettings &
   Partial<Pick<PaxosPlan, 'messages'>> &
   Readonly<{
     clock: ClockMode | null;
-    schedule: readonly FaultStep[];
+    schedule: Schedule;
     workload?: string;
     resendFraction?: number;
     concurrency?: number;
