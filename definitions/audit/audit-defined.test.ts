@@ -12,7 +12,7 @@ test.each([
     environment: 'sim',
     nemesis: 'none',
     faultKinds: [],
-    schedule: [],
+    schedule: { kind: 'windows', steps: [] },
     system: { ...system, hasLeader: reports, hasDigest: reports, claims: { file: null } },
   };
   const { notJudged } = await auditDefined(plan, [], []);

@@ -23,7 +23,7 @@ export type StagedRun = Readonly<{
   /** The name of the system, and the value of `--system` that loads it from the stage. */
   system: string;
   source: string;
-  results: RunResults & Readonly<{ plan: RunPlan }>;
+  results: Omit<RunResults, 'plan'> & Readonly<{ plan: RunPlan }>;
   record: SimulationRecord | null;
   missing: readonly InputFile[];
   hasProject: boolean;

@@ -5,7 +5,7 @@ import { isObject, type ReasonId, shellQuoted, UsageError } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import type { Told, Violation } from '../failure/violation.ts';
 import type { Judgement } from '../judge/judge-run.ts';
-import { planWithRoles, type StoredPlan } from '../plan/run-plan.ts';
+import { planOfStored, type StoredPlan } from '../plan/run-plan.ts';
 import { type RunFiles, readJson, writeJson } from '../run/run-store.ts';
 import type { Explained } from './explained.ts';
 import { withEarlierExit } from './failure-words.ts';
@@ -28,13 +28,15 @@ export type RunResults = Readonly<{
 }> &
   Omit<Judgement, 'plan'>;
 
+type UpgradedResults = Omit<RunResults, 'plan'> & Judgement;
+
 /** The results of a run of any release, in today's form. @throws like `resultsAsWritten` */
-export function readResults(files: RunFiles): RunResults & Judgement {
-  return upgraded(resultsAsWritten(files)) as RunResults & Judgement;
+export function readResults(files: RunFiles): UpgradedResults {
+  return upgraded(resultsAsWritten(files)) as UpgradedResults;
 }
 
 /** Like `readResults`, for a file that may be missing or incomplete. @throws OperatingError RUN_UNREADABLE */
-export function partialResults(files: RunFiles): Partial<RunResults & Judgement> {
+export function partialResults(files: RunFiles): Partial<UpgradedResults> {
   const stored = readJson(resultsPath(files));
   return isObject(stored) ? upgraded(stored) : {};
 }
@@ -64,11 +66,11 @@ export function resultsPath({ directory }: RunFiles): string {
 }
 
 /** Adds only what follows from the file itself. A release that recorded no proofs has none to show. */
-function upgraded({ plan, facts, symptoms, ...rest }: Partial<RunResults>): Partial<RunResults & Judgement> {
+function upgraded({ plan, facts, symptoms, ...rest }: Partial<RunResults>): Partial<UpgradedResults> {
   return {
     proved: [],
     ...(rest.sentence === undefined ? rest : withEarlierExit({ ...rest, sentence: rest.sentence })),
-    ...(plan?.nodes && { plan: planWithRoles(plan) }),
+    ...(plan?.nodes && Array.isArray(plan.schedule) && { plan: planOfStored(plan) }),
     ...(facts && {
       facts: Array.isArray(facts.verdicts) ? { ...facts, verdicts: facts.verdicts.map(withCode) } : facts,
     }),

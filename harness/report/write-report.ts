@@ -6,7 +6,7 @@ import type { SystemDrawing } from '#interfaces';
 import { nemesisEvent } from '../judge/fault-windows.ts';
 import type { JudgedRun, Judgement } from '../judge/judge-run.ts';
 import { nemesisLines } from '../judge/nemesis-lines.ts';
-import { planWithRoles, storedPlan } from '../plan/run-plan.ts';
+import { planOfStored, storedPlan } from '../plan/run-plan.ts';
 import { nodeFiles } from '../run/run-observations.ts';
 import { type RunFiles, readJson, replaceFile, runFiles } from '../run/run-store.ts';
 import { readObservations } from '../run/stored-run.ts';
@@ -107,7 +107,7 @@ export async function writeReport(
 /** Writes the report of a stored run again, with the judgement and the commit that it has. */
 export async function rewriteReport(run: Pick<JudgedRun, 'files' | 'profile'>, aroundMs?: number): Promise<void> {
   const stored = resultsAsWritten(run.files);
-  await writeReport(run, { ...stored, plan: planWithRoles(stored.plan) }, stored.commit, aroundMs);
+  await writeReport(run, { ...stored, plan: planOfStored(stored.plan) }, stored.commit, aroundMs);
 }
 
 /** Null: it is the same run, or is gone. */

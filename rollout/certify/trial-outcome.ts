@@ -1,7 +1,7 @@
 import { type ClaimFacts, type ContestedPicks, firstViolation } from '#definitions';
 import type { Violation } from '#harness/failure';
 import { sourceLineOf } from '#harness/judge';
-import { planWithRoles } from '#harness/plan';
+import { planOfStored } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { type CommandResult, verdictOfResult } from '#harness/subcommand';
 import { evidenceOfRun } from '#harness/verdict';
@@ -91,7 +91,7 @@ export function crashesOf(results: RunResults): Pick<Trial, 'hasOnlyCrashes' | '
     facts.alarms.every(({ isGeneric }) => isGeneric === true) &&
     facts.verdicts.every(({ verdict }) => verdict.kind !== 'invalid');
   if (!hasOnlyCrashes) return {};
-  const judgement = { ...results, plan: planWithRoles(results.plan) };
+  const judgement = { ...results, plan: planOfStored(results.plan) };
   const complaint =
     facts.verdicts[0]?.verdict.kind === 'valid'
       ? evidenceOfRun({ judgement, violations, ops: [] }).complaint
@@ -113,7 +113,7 @@ export function isOnWayBack(
 /** Empty: the command was no run, or neither the system nor its check has complained in it. Pure. */
 export function complaintOf(result: CommandResult): Pick<Trial, 'complaint'> {
   if (result.kind !== 'run' || result.results.verdict !== 'unknown') return {};
-  const judgement = { ...result.results, plan: planWithRoles(result.results.plan) };
+  const judgement = { ...result.results, plan: planOfStored(result.results.plan) };
   const { complaint } = evidenceOfRun({ judgement, violations: [], ops: [] });
   return complaint === null ? {} : { complaint };
 }
