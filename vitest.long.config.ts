@@ -15,12 +15,12 @@ const computing = [
   'definitions/roles/role-runs',
   'dev/bench/bugs/bugs-benchmark',
   'harness/coverage/go-lines',
-  'harness/environments/compose/read-project',
-  'harness/environments/simulated/{container-life,crashes-and-limits,native-comparison,supervise-with-once,system-calls}',
+  'harness/cluster/compose/read-project',
+  'harness/cluster/simulated/{container-life,crashes-and-limits,native-comparison,supervise-with-once,system-calls}',
   'harness/judge/{forged-files,sabotaged-harness}',
-  'harness/{report,hunt/report}/page/*',
+  'harness/{report,search/hunt/report}/page/*',
   'harness/run/data-bugs',
-  'harness/runner/violation-watch',
+  'harness/run/watchers/violation-watch',
 ].map((name) => `${name}.long.test.ts`);
 
 /** Files whose real nodes mostly wait. They measure no speed, and need no leftovers of a killed run, which any other run removes. */
@@ -31,9 +31,9 @@ const waiting = [
   'cluster-node/specification/check-records',
   'definitions/nodes/named-processes',
   'definitions/yaml/{prepare-field,program-client}',
-  'harness/environments/compose/external-cluster',
-  'harness/environments/docker/{own-image,reach-containers,revival,relay/relayed-links}',
-  'harness/environments/simulated/lost-peers',
+  'harness/cluster/compose/external-cluster',
+  'harness/cluster/docker/{own-image,reach-containers,revival,relay/relayed-links}',
+  'harness/cluster/simulated/lost-peers',
   'harness/judge/{defined-systems,sabotaged-processes}',
 ].map((name) => `${name}.long.test.ts`);
 
@@ -47,14 +47,14 @@ const clusters = ['**/*.{process,docker}.long.test.ts'];
 const paced = [
   'cli/{documented-definitions,long-run,mutants,quorum/break,search/play}',
   'cluster-node/{large-values,system/replay/nodes/broken-protocol}',
-  'harness/injectors/clock/{clocks-in-containers,clocks-of-processes,patched-clocks}',
+  'harness/cluster/injectors/clock/{clocks-in-containers,clocks-of-processes,patched-clocks}',
 ].map((name) => `${name}.long.test.ts`);
 
 /** Files of `npm test` that multiply their random cases by `inject('effort')`. */
 const thorough = [
   'checker/history/respelled.property',
   'checker/linearizability/check-linearizability.property',
-  'harness/triage/new-or-old.models',
+  'harness/search/triage/new-or-old.models',
   'simulator/disk/page-cache.property',
 ].map((name) => `${name}.test.ts`);
 

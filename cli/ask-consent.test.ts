@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { CannotSimulate, consentFile, consentVariable } from '#harness/environments';
+import { CannotSimulate, consentFile, consentVariable } from '#harness/cluster';
 import { askConsent, type Terminal } from './ask-consent.ts';
 
 const reason = new CannotSimulate('it needs namespaces (unshare: failed. Really). On Ubuntu, permit them; or else.');

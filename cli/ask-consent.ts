@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline/promises';
 import { errorLine, UsageError } from '#foundation';
-import { type CannotSimulate, consent, consentFile, consentVariable, rememberConsent } from '#harness/environments';
+import { type CannotSimulate, consent, consentFile, consentVariable, rememberConsent } from '#harness/cluster';
 import { say } from './print.ts';
 
 export type Terminal = Readonly<{

@@ -1,9 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { fileTextOrNull } from '#foundation';
+import { fileTextOrNull, identifyProcess } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { identifyProcess } from '../harness/environments/left-overs/index.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../examples/systems');

@@ -1,6 +1,6 @@
 import { remedyPart } from '#foundation';
-import type { ReportedRun } from '#harness/runner';
-import { evidenceOfVerdict, verdictOf } from '#harness/verdict';
+import { evidenceOfVerdict, verdictOf } from '#harness/judge';
+import type { ReportedRun } from '#harness/run';
 
 const sentence = 'the run was cancelled before its time limit. All guarantees held until then.';
 

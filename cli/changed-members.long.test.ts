@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runTest } from '#api/run';
 import { suiteFolder } from '#foundation/testing';
-import { runFiles } from '../harness/run/run-store.ts';
+import { runFiles } from '#harness/stored';
 
 const folder = suiteFolder('ballotproof-changed-members-');
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runTest } from '#api/run';
 import { suiteFolder } from '#foundation/testing';
-import { runFiles } from '../harness/run/run-store.ts';
+import { runFiles } from '#harness/stored';
 import { buildVotingStore } from './testing/voting-store.ts';
 
 describe('a rolling restart that adds nodes to an electing store', { tags: ['simulator', 'cc'] }, () => {

@@ -4,7 +4,7 @@ import { strongestVerdict, type VerdictKind } from '#checker';
 import { type CheckedClaims, checkClaims, quorumsArgument } from '#definitions';
 import { oneScreen, type ReasonId, shellQuoted, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { runFiles } from '#harness/run';
+import { runFiles } from '#harness/stored';
 import { examineQuorums, type QuorumSystem } from '#quorums';
 import { readRun } from '#systems';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';

@@ -10,8 +10,9 @@ import {
 } from '#checker';
 import { durationMs, jsonOrNull, oneOf, oneScreen, sizeBytes, UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { assertWritable, fileCheckAnswer, writeExplanation } from '#harness/report';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';
+import { assertWritable, writeExplanation } from './explanation-files.ts';
+import { fileCheckAnswer } from './file-check-answer.ts';
 import { clearLine, printResult } from './print.ts';
 
 /** The unparsed options. */

@@ -1,8 +1,8 @@
 import { oneScreen, UsageError } from '#foundation';
 import { judgeRun } from '#harness/judge';
 import { writeReport } from '#harness/report';
-import { runFiles } from '#harness/run';
-import { sourceCommit } from '#harness/runner';
+import { sourceCommit } from '#harness/run';
+import { runFiles } from '#harness/stored';
 import { readRun } from '#systems';
 import { type HistoryCommandOptions, historyFlags } from './check-history-file.ts';
 

@@ -1,7 +1,6 @@
-import { engineWithVirtualRuns } from '#harness/environments';
+import { engineWithVirtualRuns, findLeftOvers, removeAllLeftOvers } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
 import { removePassedOfNights } from '#harness/nightly';
-import { findLeftOvers, removeAllLeftOvers } from '#harness/runner';
 import { inController } from './in-controller.ts';
 
 /** Cleans up after killed runs. Live runs are not touched. Returns 255 if something could not be removed. */

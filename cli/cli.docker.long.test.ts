@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { orElse, unwrapped, waitUntil } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { objectsOfDirectory } from '../harness/environments/docker/testing/engine-objects.ts';
+import { objectsOfDirectory } from '../harness/cluster/docker/testing/engine-objects.ts';
 import { type Started, startBallotproof } from './testing/start-ballotproof.ts';
 
 let store: string;

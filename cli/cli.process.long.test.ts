@@ -1,9 +1,8 @@
 import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { unwrapped } from '#foundation';
+import { isAlive, unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { isAlive } from '../harness/environments/left-overs/index.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { type Ended, type Started, startBallotproof } from './testing/start-ballotproof.ts';
 import { wholeSummary } from './testing/whole-summary.ts';

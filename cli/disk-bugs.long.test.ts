@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
-import { python } from '../harness/environments/simulated/testing/simulate.ts';
+import { python } from '../harness/cluster/simulated/testing/simulate.ts';
 
 const firstStart = 'crash --when any --episodes first-start --time-limit 1';
 const windows = (faults: string, count: number): string => `${faults} --nemesis-interval 3 --time-limit ${3 * count}`;

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { python } from '../harness/environments/simulated/testing/simulate.ts';
+import { python } from '../harness/cluster/simulated/testing/simulate.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
-const store = join(import.meta.dirname, '../harness/injectors/testing/log_store.py');
+const store = join(import.meta.dirname, '../harness/cluster/injectors/testing/log_store.py');
 
 async function summaryOf(nemesis: string, flaw: string): Promise<string> {
   const folder = testFolder('ballotproof-disk-faults-');

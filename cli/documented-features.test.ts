@@ -2,9 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import type { TestedSystem } from '#harness/plan';
-import { planTests } from '#harness/runner';
-import { storedPlan } from '../harness/plan/run-plan.ts';
+import { storedPlan, type TestedSystem } from '#harness/plan';
+import { planTests } from '#harness/run';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 import { canPlan, cellOf, nodeForms, type Setup } from './testing/planned-features.ts';
 

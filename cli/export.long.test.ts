@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import type { ExportedRun } from '#harness/export';
+import type { ExportedRun } from '#harness/search/testing';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const top = realpathSync(suiteFolder('ballotproof-report-'));

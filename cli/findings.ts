@@ -9,9 +9,9 @@ import {
   VersionUnavailable,
   wholeNumber,
 } from '#foundation';
+import { removeAllLeftOvers } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
-import { removeAllLeftOvers } from '#harness/runner';
 import type { ImageSource } from '#interfaces';
 import {
   type FindingReport,

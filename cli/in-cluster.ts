@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { OperatingError } from '#foundation';
+import { type ClusterAccess, runInCluster } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
-import { type ClusterAccess, runInCluster } from '#harness/remote';
 import { hasResults, resultsAsWritten } from '#harness/report';
-import { runFiles } from '#harness/run';
-import { type CommandMessage, sendResult } from '#harness/subcommand';
+import { type CommandMessage, sendResult } from '#harness/run';
+import { runFiles } from '#harness/stored';
 import type { System } from '#interfaces';
 import { imagesOfFindings } from './findings.ts';
 import { Interrupts } from './interrupts.ts';

@@ -3,8 +3,8 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { engineOrThrow, runInController } from '#harness/environments';
-import { sendsResultsVariable } from '../harness/subcommand/command-result.ts';
+import { engineOrThrow, runInController } from '#harness/cluster';
+import { sendsResultsVariable } from '#harness/run/testing';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 /** Two subnets that no other run uses. */

@@ -1,7 +1,6 @@
 import type { NoRoute } from '#foundation';
-import { CannotSimulate, type Engine, engineOrThrow, runInController } from '#harness/environments';
-import { removeAllLeftOvers } from '#harness/runner';
-import { type CommandMessage, sendResult } from '#harness/subcommand';
+import { CannotSimulate, type Engine, engineOrThrow, removeAllLeftOvers, runInController } from '#harness/cluster';
+import { type CommandMessage, sendResult } from '#harness/run';
 import { askConsent } from './ask-consent.ts';
 import { storeDefault } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';

@@ -4,7 +4,7 @@ import { type Answer, counted, remedyPart, shellQuoted, spanText, toCopy } from 
 import type { Judgement } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import { effectiveFaults } from '#harness/report';
-import type { ReportedRun } from '#harness/runner';
+import type { ReportedRun } from '#harness/run';
 
 const faultMeanings: Readonly<Partial<Record<string, string>>> = {
   partition: 'some nodes could not reach the others for a while',

@@ -12,7 +12,7 @@ import {
 } from '#foundation';
 import { exitStatus } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
-import { endingMarks, sendError, sendsResults } from '#harness/subcommand';
+import { endingMarks, sendError, sendsResults } from '#harness/run';
 import { addWhenNamed } from './add-when-named.ts';
 import { announceBuiltIn, withdrawNotice } from './built-in-notice.ts';
 import { CommandGuard } from './guard/command-guard.ts';
@@ -55,13 +55,13 @@ export async function main(argv: readonly string[]): Promise<number> {
     command = named;
     refuseUnusedCluster(program, named);
     if (program.getOptionValue('privileged') === true)
-      process.env[(await import('#harness/environments')).consentVariable] = 'yes';
+      process.env[(await import('#harness/cluster')).consentVariable] = 'yes';
     const name = commandName(named);
     const guard = guardOf(name, named.opts());
     if (guard !== null) guards.use(guard);
     if (slowCommands.test(name)) {
       progress.use(showProgress(name));
-      progress.defer(async () => (await import('#harness/environments')).endIdleSupervisors());
+      progress.defer(async () => (await import('#harness/cluster')).endIdleSupervisors());
     }
     await announceBuiltIn(named);
   });
@@ -74,7 +74,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     })();
     await parsed.catch(async (error: unknown) => {
       if (!(error instanceof NoRoute)) throw error;
-      const { OutsideOfCluster } = await import('#harness/environments');
+      const { OutsideOfCluster } = await import('#harness/cluster');
       if (error instanceof OutsideOfCluster) {
         const { inCluster } = await import('./in-cluster.ts');
         status = await inCluster(argv, { place: clusterAccess(program), system: error.system, store, command });

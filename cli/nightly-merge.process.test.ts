@@ -2,11 +2,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import { summarizeNight } from '../harness/nightly/classify.ts';
-import type { NightRecord, NightSummary } from '../harness/nightly/night.ts';
-import { NightFiles } from '../harness/nightly/night-files.ts';
-import { parseShard, testsOfShard } from '../harness/nightly/shards.ts';
-import { readSuite } from '../harness/nightly/suite.ts';
+import type { NightSummary } from '#harness/nightly';
+import {
+  NightFiles,
+  type NightRecord,
+  parseShard,
+  readSuite,
+  summarizeNight,
+  testsOfShard,
+} from '#harness/nightly/testing';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const folder = suiteFolder('ballotproof-nights-');

@@ -2,9 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import { summarizeNight } from '../harness/nightly/classify.ts';
-import { NightFiles } from '../harness/nightly/night-files.ts';
-import { readSuite } from '../harness/nightly/suite.ts';
+import { NightFiles, readSuite, summarizeNight } from '#harness/nightly/testing';
 import { refuseWrongCommands } from './refuse-wrong-commands.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 

@@ -2,17 +2,19 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { askedWorkers, UsageError } from '#foundation';
+import type { ClusterAccess } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
 import {
   mergeNights,
   type NightlyOptions,
   type NightSummary,
+  nightOnWorkers,
   nightScreen,
   nightVerdicts,
   runNight,
 } from '#harness/nightly';
-import { type ClusterAccess, nightOnWorkers, type Trial } from '#harness/remote';
-import { runFiles } from '#harness/run';
+import type { Trial } from '#harness/search';
+import { runFiles } from '#harness/stored';
 import { repeatableRun } from '#systems';
 import { type HelpPage, withHelp } from './help-page.ts';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';

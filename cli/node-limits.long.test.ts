@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
+import { programs, python } from '../harness/cluster/simulated/testing/simulate.ts';
 
 const bin = join(import.meta.dirname, '../bin/ballotproof.mjs');
 const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };

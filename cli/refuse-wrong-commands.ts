@@ -1,13 +1,12 @@
 import { type Command, CommanderError } from 'commander';
 import { type HuntOptions, planHunt } from '#cluster-node/system';
 import { errorLine, NoRoute, UsageError } from '#foundation';
-import { moveEarlyToSimulate } from '#harness/environments';
+import { environmentNamed, faultsOfPlan, moveEarlyToSimulate } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
-import { type Suite, type SuiteTest } from '#harness/nightly';
+import type { Suite, SuiteTest } from '#harness/nightly';
 import { asksForVirtualTime, type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
-import { huntTrials, type Trial } from '#harness/remote';
-import { environmentNamed, faultsOfPlan } from '#harness/runner';
-import { commandWords } from '#harness/subcommand';
+import { commandWords } from '#harness/run';
+import { huntTrials, type Trial } from '#harness/search';
 import { loadSystem, needsLook, openTestFiles, systemNamed } from '#systems';
 import { choosesBuiltIn, sayFirst } from './built-in-notice.ts';
 import { lookPlace } from './look-place.ts';

@@ -1,14 +1,36 @@
 import { readHistory } from '#checker';
 import { counted, errorLine, NoRoute, oneLine, oneScreen, UsageError, withShortNames } from '#foundation';
-import { knownBugs, knownFindings, type SentFinding, withEntry } from '#harness/failure';
-import { exitStatus, type RunOutcome, strongestOutcome } from '#harness/judge';
+import {
+  askedFaults,
+  evidenceOfCommand,
+  evidenceOfVerdict,
+  exitStatus,
+  hinderedIn,
+  knownBugs,
+  knownFindings,
+  type RunOutcome,
+  type SentFinding,
+  strongestOutcome,
+  together,
+  verdictOf,
+  withEntry,
+} from '#harness/judge';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
-import type { RunFiles } from '#harness/run';
-import { planTests, prepareTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/runner';
-import { isCancelled, recordFindings, sendError, sendResult, sendsResults } from '#harness/subcommand';
-import { findingsOfRun, unsortedFindings } from '#harness/triage';
-import { askedFaults, evidenceOfCommand, evidenceOfVerdict, hinderedIn, together, verdictOf } from '#harness/verdict';
+import {
+  isCancelled,
+  planTests,
+  prepareTests,
+  type ReportedRun,
+  recordFindings,
+  sendError,
+  sendResult,
+  sendsResults,
+  type TestRequest,
+  type TestRunner,
+} from '#harness/run';
+import { findingsOfRun, unsortedFindings } from '#harness/search';
+import type { RunFiles } from '#harness/stored';
 import { cancelledRun } from './cancelled-run.ts';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { introAnswer, introLines } from './intro.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sentenceWords } from '#cluster-node/simulator';
-import { fingerprintOfSentence } from '../harness/failure/fingerprint.ts';
+import { fingerprintOfSentence } from '#harness/judge';
 
 test('violations of one kind have the same fingerprint, regardless of command, node and time', () => {
   const objection = (node: string, command: readonly unknown[], atS: string): string =>

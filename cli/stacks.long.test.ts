@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { RunResults } from '#harness/report';
-import { programs, python } from '../harness/environments/simulated/testing/simulate.ts';
+import { programs, python } from '../harness/cluster/simulated/testing/simulate.ts';
 import { expectOneScreen } from './testing/screen-limits.ts';
 
 const bin = join(import.meta.dirname, '../bin/ballotproof.mjs');

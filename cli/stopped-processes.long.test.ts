@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
-import { python } from '../harness/environments/simulated/testing/simulate.ts';
+import { python } from '../harness/cluster/simulated/testing/simulate.ts';
 
 const server = (bug: string): string =>
   `${python()} -S ${join(import.meta.dirname, 'testing/file-store.py')} {port} {data} ${bug}`;

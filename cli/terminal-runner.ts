@@ -1,12 +1,11 @@
-import { keepFailingRun } from '#harness/environments';
-import { withOwnersFiles } from '#harness/lab';
-import { RunProgress } from '#harness/report';
-import type { RunEvent } from '#harness/run';
-import { runAndReport, type TestRunner } from '#harness/runner';
-import { isWorker, sendVersion } from '#harness/subcommand';
+import { keepFailingRun } from '#harness/cluster';
+import { isWorker, runAndReport, sendVersion, type TestRunner } from '#harness/run';
+import { withOwnersFiles } from '#harness/search';
+import type { RunEvent } from '#harness/stored';
 import { CommandGuard } from './guard/command-guard.ts';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
+import { RunProgress } from './progress/run-progress.ts';
 import { commandProgress, logOnly, logStep, sayEvent } from './progress/show-progress.ts';
 
 /** Performs runs with their progress on the terminal. Until it is disposed, Ctrl-C ends them. `isQuiet`: a log gets no lines about the phases of a run. */

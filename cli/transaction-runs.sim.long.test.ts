@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { checkFile } from '#checker';
+import { judgeRun } from '#harness/judge';
+import { verdictSentence } from '#harness/report/testing';
 import { readRun } from '#systems';
-import { judgeRun } from '../harness/judge/judge-run.ts';
-import { verdictSentence } from '../harness/report/cause/verdict-sentence.ts';
 import { transactionRun as run } from './testing/transaction-run.ts';
 
 const never = new AbortController().signal;

@@ -1,8 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { buildImage } from '../harness/environments/docker/build-image.ts';
-import { engineOrThrow } from '../harness/environments/docker/engine.ts';
-import { systemImage } from '../harness/environments/docker/system-image.ts';
+import { engineOrThrow } from '#harness/cluster';
+import { buildImage, systemImage } from '#harness/cluster/testing';
 import { callBallotproof } from './testing/call-ballotproof.ts';
 
 function temporaryStore(): string {

@@ -1,11 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import { endIdleSupervisors } from '#harness/environments';
-import { prepareTests, runAndReport } from '#harness/runner';
+import { endIdleSupervisors } from '#harness/cluster';
+import { prepareTests, runAndReport } from '#harness/run';
+import { readSimulationRecord, runFiles } from '#harness/stored';
 import { loadSystem } from '#systems';
-import { runFiles } from '../harness/run/run-store.ts';
-import { readSimulationRecord } from '../harness/run/simulation-record.ts';
 import { tinyRun } from './testing/tiny-runs.ts';
 import { type TinyStore, tinyStore } from './testing/tiny-store.ts';
 

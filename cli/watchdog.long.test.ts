@@ -1,12 +1,10 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { readProcessStat } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { engineOrThrow } from '../harness/environments/docker/engine.ts';
-import { isFilterAgent } from '../harness/environments/docker/filter-agent.ts';
-import { clustersOfThisHost } from '../harness/environments/docker/index.ts';
-import { runInContainer } from '../harness/environments/docker/run-in-container.ts';
-import { readProcessStat } from '../harness/environments/left-overs/index.ts';
+import { engineOrThrow } from '#harness/cluster';
+import { clustersOfThisHost, isFilterAgent, runInContainer } from '#harness/cluster/testing';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 const patience = { timeout: 60_000, interval: 200 };

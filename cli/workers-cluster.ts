@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { oneOf, UsageError } from '#foundation';
-import type { ClusterAccess } from '#harness/remote';
+import type { ClusterAccess } from '#harness/cluster';
 
 export const onOption = [
   '--on <place>',

@@ -1,5 +1,4 @@
-import { type FoundNode, missingTunnels } from '#harness/environments';
-import { missingDisks } from '#harness/injectors';
+import { type FoundNode, missingDisks, missingTunnels } from '#harness/cluster';
 import { traitsOf } from '#harness/plan';
 import type { Capability } from '#interfaces';
 import type { Settings, SystemDefinition } from './definition.ts';

@@ -1,4 +1,4 @@
-import { SupervisedEnvironment } from '#harness/environments';
+import { SupervisedEnvironment } from '#harness/cluster';
 import type { GivenOption, SystemProfile } from '#interfaces';
 import { plannedWords, votingNodes } from '#nemesis';
 import { usualAliases } from '#workloads';

@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { seededRng } from '#foundation';
-import type { FoundNode } from '#harness/environments';
+import type { FoundNode } from '#harness/cluster';
 import { prepareRun, type RunPlan } from '#harness/plan';
+import { stepFault, writtenSteps } from '#harness/search/testing';
 import { exposedNodes, type Fault, hitLinks, triggerSorts } from '#nemesis';
-import { stepFault } from '../harness/test-files/step-fault.ts';
-import { writtenSteps } from '../harness/test-files/written-steps.ts';
 import type { SystemDefinition } from './definition.ts';
 import { type TestedDefinition, testedDefinition } from './tested-definition.ts';
 

@@ -1,4 +1,4 @@
-import { externalNodeNames } from '#harness/environments';
+import { externalNodeNames } from '#harness/cluster';
 import type { TestedSystem } from '#harness/plan';
 import { externalNodes } from './nodes/node-origins.ts';
 import { readSecrets } from './nodes/secrets.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '#foundation';
 import { type AskedRun, prepareRun } from '#harness/plan';
-import { reproduceLine } from '../harness/report/reproduce-line.ts';
-import { isImpatient } from '../harness/run/is-impatient.ts';
+import { reproduceLine } from '#harness/report';
+import { isImpatient } from '#harness/run/testing';
 import { definedProfile } from './defined-profile.ts';
 import type { LoadedDefinition } from './definition-file.ts';
 import {

@@ -1,9 +1,8 @@
 import { oneOf, type Secrets, suggestion, UsageError, wholeNumber } from '#foundation';
-import { type FoundNode } from '#harness/environments';
-import { knownBugOf } from '#harness/failure';
+import { type FoundNode, imageIn } from '#harness/cluster';
+import { knownBugOf } from '#harness/judge';
 import {
   type AskedRun,
-  imageIn,
   type OptionHelp,
   type RunPlan,
   type RunRequest,
@@ -12,8 +11,8 @@ import {
   startDateFor,
   type TestedSystem,
   traitsOf,
+  warnOnce,
 } from '#harness/plan';
-import { warnOnce } from '#harness/yaml';
 import { systemJson } from '#quorums';
 import { bundledWorkloads, marksName, usualAliases } from '#workloads';
 import { logPatternText } from './audit/log-pattern.ts';

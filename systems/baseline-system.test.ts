@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { DefinedRunPlan } from '#definitions';
 import { testFolder } from '#foundation/testing';
-import { likelyCombinations } from '#harness/hunt';
+import { likelyCombinations } from '#harness/search';
 import { baselineSystem } from './baseline-system.ts';
 import { loadSystem } from './load-system.ts';
 

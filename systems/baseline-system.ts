@@ -15,7 +15,7 @@ import {
 } from '#definitions';
 import { UsageError } from '#foundation';
 import type { RunPlan, TestedSystem } from '#harness/plan';
-import type { BaselineSystem } from '#harness/triage';
+import type { BaselineSystem } from '#harness/search';
 import { loadDefinition } from './load-definition.ts';
 import { systemNamed } from './load-system.ts';
 

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { likelyCombinations } from '#harness/hunt';
+import { likelyCombinations } from '#harness/search';
 import { baselineSystem } from './baseline-system.ts';
 import { loadSystem } from './load-system.ts';
 

@@ -1,5 +1,5 @@
 import { definitionIn, type SystemDefinition } from '#definitions';
-import { bundledYaml } from '#harness/run';
+import { bundledYaml } from '#harness/stored';
 
 /** The bundled systems, by the name that `--system` takes. Each is loaded when it is used. */
 export const knownSystems: Readonly<Record<string, () => Promise<SystemDefinition>>> = {

@@ -14,7 +14,7 @@ import {
   withChecksOf,
 } from '#definitions';
 import { moduleUrl, nearestWord, type Secrets, UsageError } from '#foundation';
-import { findDefinition, type RunFiles } from '#harness/run';
+import { findDefinition, type RunFiles } from '#harness/stored';
 import { knownSystems } from './known-systems.ts';
 import { spokenDefinition } from './spoken-definition.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { planTests } from '#harness/runner';
+import { planTests } from '#harness/run';
 import type { LocalNode } from '#interfaces';
 import type { Settings } from '../definitions/definition.ts';
 import { loadDefinition } from './load-definition.ts';

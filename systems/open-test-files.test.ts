@@ -3,13 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
 import { prepareRun, type RunPlan } from '#harness/plan';
-import { retestCommands } from '#harness/subcommand';
-import { type OpenTestFile, openTestFile } from '#harness/test-files';
+import { retestCommands } from '#harness/run';
+import { type OpenTestFile, openTestFile } from '#harness/search';
+import { type Draft, testFileText, withoutEmptySteps, writtenSteps } from '#harness/search/testing';
 import { faultOnLeader, grudgeLinks, leaderNodes } from '#nemesis';
 import { longCrash, longExplained, longFunction, toldCrash } from '../harness/report/testing/long-failure.ts';
-import type { Draft } from '../harness/test-files/drafts-of-run.ts';
-import { testFileText } from '../harness/test-files/test-file-text.ts';
-import { withoutEmptySteps, writtenSteps } from '../harness/test-files/written-steps.ts';
 import { loadSystem } from './load-system.ts';
 
 const folder = suiteFolder('ballotproof-test-files-');

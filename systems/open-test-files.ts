@@ -1,7 +1,7 @@
 import type { LookPlace } from '#definitions';
 import { UsageError } from '#foundation';
 import type { TestedSystem } from '#harness/plan';
-import type { OpenTestFile } from '#harness/test-files';
+import type { OpenTestFile } from '#harness/search';
 import { systemNamed } from './load-system.ts';
 import type { SystemChange } from './retested-systems.ts';
 import { settledKeys } from './settled-keys.ts';
@@ -12,7 +12,7 @@ export async function openTestFiles(
   change: SystemChange,
   place?: LookPlace,
 ): Promise<readonly OpenTestFile[]> {
-  const { openTestFile } = await import('#harness/test-files'); // few commands need it
+  const { openTestFile } = await import('#harness/search'); // few commands need it
   const files: OpenTestFile[] = [];
   const looks = new Map<string, ReturnType<typeof settledKeys>>();
   const load = async (source: string): Promise<TestedSystem> => {

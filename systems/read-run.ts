@@ -11,8 +11,8 @@ import {
   storedOwnWorkload,
 } from '#definitions';
 import type { JudgedRun } from '#harness/judge';
-import type { RepeatableRun } from '#harness/lab';
-import { type RunFiles, readPlan, runFiles } from '#harness/run';
+import type { RepeatableRun } from '#harness/search';
+import { type RunFiles, readPlan, runFiles } from '#harness/stored';
 import type { QuorumSystem } from '#quorums';
 import { marksDefinition, marksName } from '#workloads';
 import { controller, loadDefinition, storedSource } from './load-definition.ts';

@@ -1,10 +1,10 @@
 /** Stored runs as `replay` and `shrink` take them. `read-run.ts` loads this file on demand, so that `check` starts without the planner. */
 
 import type { DefinedRunPlan } from '#definitions';
+import { isSupervised } from '#harness/cluster';
 import type { JudgedRun } from '#harness/judge';
-import type { RepeatableRun } from '#harness/lab';
 import { type RunPlan, simulatedWith, type TestedSystem } from '#harness/plan';
-import { isSupervised } from '#harness/runner';
+import type { RepeatableRun } from '#harness/search';
 import { firstNodes } from '#nemesis';
 import { plannedSystem, storedSource } from './load-definition.ts';
 import { loadSystem } from './load-system.ts';

@@ -1,12 +1,11 @@
 import { realpathSync } from 'node:fs';
 import type { DefinedRunPlan } from '#definitions';
 import { orElse, UsageError } from '#foundation';
-import { knownBugs } from '#harness/failure';
-import { failedAssertions, type RepeatableRun } from '#harness/lab';
+import { isSupervised } from '#harness/cluster';
+import { knownBugs } from '#harness/judge';
 import { partialResults } from '#harness/report';
-import type { ChangedSystem } from '#harness/retest';
-import { type RunFiles, refuseOtherArchitecture, runFiles } from '#harness/run';
-import { isSupervised } from '#harness/runner';
+import { type ChangedSystem, failedAssertions, type RepeatableRun, refuseOtherArchitecture } from '#harness/search';
+import { type RunFiles, runFiles } from '#harness/stored';
 import { plannedSystem, storedSource } from './load-definition.ts';
 import { readRun } from './read-run.ts';
 import { repeatableDefinedRun } from './repeatable-runs.ts';

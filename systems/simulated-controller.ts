@@ -6,8 +6,9 @@
 import { setFlagsFromString } from 'node:v8';
 import { type DefinedRunPlan, loadYamlReader, watchCluster, workOfSetUp } from '#definitions';
 import { orElse } from '#foundation';
-import { controlSimulation, linkToSupervisor, type SupervisorLink } from '#harness/runner';
+import { controlSimulation } from '#harness/run';
 import { observeCluster } from '#rollout';
+import { linkToSupervisor, type SupervisorLink } from '#simulator';
 import { plannedSystem } from './load-definition.ts';
 
 const isInSupervisor = process.pid === 1;

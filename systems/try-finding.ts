@@ -10,8 +10,9 @@ import {
   VersionUnavailable,
   withShortNames,
 } from '#foundation';
+import { NotSimulated } from '#harness/cluster';
 import { type PlannedTest, traitsOf } from '#harness/plan';
-import { NotSimulated, planTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/runner';
+import { planTests, type ReportedRun, type TestRequest, type TestRunner } from '#harness/run';
 import type { ImageSource } from '#interfaces';
 import { outcomeText } from './finding-report.ts';
 import { findingArguments, findingFile, findingOptions } from './findings.ts';
@@ -123,7 +124,7 @@ async function tryOnce(finding: PublishedBug, isControl: boolean, run: () => Pro
 }
 
 async function runFile(test: FindingTest, context: Readonly<{ runner: TestRunner; store: string }>): Promise<Ended> {
-  const { runTestFile } = await import('#harness/test-files'); // few commands need it
+  const { runTestFile } = await import('#harness/search'); // few commands need it
   const [file] = await openTestFiles([test.path], { set: test.set });
   invariant(file !== undefined, 'a finding has its file');
   const seed = randomInt(2 ** 31);

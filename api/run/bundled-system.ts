@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { SystemDefinition } from '#definitions';
 import { oneOf, UsageError } from '#foundation';
-import { bundledYaml } from '#harness/run';
+import { bundledYaml } from '#harness/stored';
 import { knownSystems, loadDefinition } from '#systems';
 
 /** The names that `bundledSystem` takes. */

@@ -2,8 +2,8 @@ import { checkedDefinition, type SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
 import { asksForVirtualTime, type RunRequest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
-import type { RunEvent } from '#harness/run';
-import { prepareTests, runAndReport } from '#harness/runner';
+import { prepareTests, runAndReport } from '#harness/run';
+import type { RunEvent } from '#harness/stored';
 import { loadSystem, settledKeys } from '#systems';
 
 /** The options of `ballotproof run`, in camel case: `timeLimit: '2m'` or `timeLimit: 120`. Those of a system, such as `reads`, work too. */

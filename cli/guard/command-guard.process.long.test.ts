@@ -2,7 +2,7 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { orElse } from '#foundation';
-import { endingMarks } from '#harness/subcommand';
+import { endingMarks } from '#harness/run';
 import { watchedCommand } from '../testing/watched-command.ts';
 
 const calm = '--nemesis none --rate 10 --seed 1 --time-limit 3600';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { RunProgress } from '#harness/report';
 import { CommandProgress } from './command-progress.ts';
+import { RunProgress } from './run-progress.ts';
 
 function runAt(seconds: number): Parameters<CommandProgress['begin']>[0] {
   const progress = new RunProgress();

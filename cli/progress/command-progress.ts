@@ -1,8 +1,8 @@
 import type { VerdictKind } from '#checker';
 import { counted, oneLine, screenSize, spanText, withShortNames } from '#foundation';
 import type { RunPlan } from '#harness/plan';
-import type { RunProgress } from '#harness/report';
-import type { JobProgress } from '#harness/runner';
+import type { JobProgress } from '#harness/run';
+import type { RunProgress } from './run-progress.ts';
 
 type ShownRun = Readonly<{ plan: Pick<RunPlan, 'environment' | 'timeLimitMs' | 'seed'>; progress: RunProgress }>;
 

@@ -16,9 +16,9 @@ import {
   targetsText,
 } from '#cluster-node/system';
 import { askedSeed, oneOf, SystemClock, UsageError, wholeNumber } from '#foundation';
+import { defaultEnvironment, removeAllLeftOvers } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
 import { asksForVirtualTime } from '#harness/plan';
-import { defaultEnvironment, removeAllLeftOvers } from '#harness/runner';
 import { disjointPhase1Quorums } from '#quorums';
 import { Interrupts } from '../interrupts.ts';
 import { printResult, say } from '../print.ts';

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { waitUntil } from '#foundation';
 import { testFolder } from '#foundation/testing';
+import { adminPortsOf } from '#harness/cluster';
 import type { RunResults } from '#harness/report';
 import { runningCluster } from '../../cluster-node/system/measure/running-cluster.ts';
-import { adminPortsOf } from '../../harness/environments/admin-ports.ts';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 

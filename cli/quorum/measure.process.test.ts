@@ -1,9 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { waitUntil } from '#foundation';
+import { isAlive, waitUntil } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { isAlive } from '../../harness/environments/left-overs/index.ts';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 

@@ -1,5 +1,5 @@
+import { timeStamp } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { timeStamp } from '#harness/runner';
 import { zonesKept } from '#quorums/report';
 import { measuredText } from '#rollout';
 import { systemNamed } from '#systems';

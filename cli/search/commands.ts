@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { findRun, huntDefaults, type ReplayOptions, replay, rowsDefault, scenarioFlags } from '#cluster-node/system';
 import { UsageError } from '#foundation';
 import { exitStatus } from '#harness/judge';
-import { usualFindingTries } from '#harness/retest';
+import { usualFindingTries } from '#harness/search';
 import { sayFirst } from '../built-in-notice.ts';
 import { type HelpPage, withHelp } from '../help-page.ts';
 import { builtInHeading, exampleHunt, jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';

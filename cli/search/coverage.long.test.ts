@@ -3,7 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import type { HuntedSystem } from '#harness/hunt';
+import type { HuntedSystem } from '#harness/search';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const folder = suiteFolder('ballotproof-coverage-');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import type { StoppedReplay } from '../../harness/replay/replay-until.ts';
+import type { StoppedReplay } from '#harness/search/testing';
 import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
 import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
 

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { readHistory } from '#checker';
 import { shellQuoted, unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { readPlan, runFiles } from '#harness/run';
-import type { HuntedSystem } from '../../harness/hunt/report/hunt-report.ts';
+import type { HuntedSystem } from '#harness/search';
+import { readPlan, runFiles } from '#harness/stored';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';
 

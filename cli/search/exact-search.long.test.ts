@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readHistory } from '#checker';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { runFiles } from '#harness/run';
+import { runFiles } from '#harness/stored';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 // documented-steps.long.test.ts shrinks the same store, as the tutorial does.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import type { HuntedSystem } from '#harness/hunt';
+import type { HuntedSystem } from '#harness/search';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const source = join(import.meta.dirname, '../testing/compacting-store.c');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { runDirectories } from '#harness/environments';
+import { runDirectories } from '#harness/cluster';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** A small store whose definition offers `mode`. `lazy` nodes answer with stale values. */

@@ -1,23 +1,23 @@
 import { type Command, Option } from 'commander';
 import { definitionOptions, type Settled, setUpOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, UsageError, visibleText, wholeNumber } from '#foundation';
-import { expectedFinding, knownBugs, withEntry } from '#harness/failure';
+import { exitStatus, expectedFinding, knownBugs, withEntry } from '#harness/judge';
+import { asksForVirtualTime, runOptions } from '#harness/plan';
+import { hasResults, resultsAsWritten } from '#harness/report';
+import { isWorker, memoryFolder, memoryStart, recordFindings, sendResult } from '#harness/run';
 import {
+  type BaselineSystem,
   type FixedOptions,
   type HuntContext,
   type HuntedSystem,
+  huntOnWorkers,
   huntScreen,
   huntSystem,
   likelyCombinations,
-} from '#harness/hunt';
-import { exitStatus } from '#harness/judge';
-import { asksForVirtualTime, runOptions } from '#harness/plan';
-import { huntOnWorkers, ownersHunt } from '#harness/remote';
-import { hasResults, resultsAsWritten } from '#harness/report';
-import { runFiles } from '#harness/run';
-import { isWorker, memoryFolder, memoryStart, recordFindings, sendResult } from '#harness/subcommand';
-import { withTestFiles } from '#harness/test-files';
-import type { BaselineSystem } from '#harness/triage';
+  ownersHunt,
+  withTestFiles,
+} from '#harness/search';
+import { runFiles } from '#harness/stored';
 import { baselineSystem, knownSystems, needsLook, settledKeys, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';

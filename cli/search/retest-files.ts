@@ -1,8 +1,7 @@
 import { errorLine, OperatingError, oneLine } from '#foundation';
-import { moveEarlyToSimulate } from '#harness/environments';
-import { knownBugs, knownFindings, withEntry } from '#harness/failure';
-import { exitStatus } from '#harness/judge';
-import { recordFindings, sendResult, sendVersion } from '#harness/subcommand';
+import { moveEarlyToSimulate } from '#harness/cluster';
+import { exitStatus, knownBugs, knownFindings, withEntry } from '#harness/judge';
+import { recordFindings, sendResult, sendVersion } from '#harness/run';
 import {
   measureReach,
   type OpenTestFile,
@@ -10,7 +9,7 @@ import {
   type TestedFile,
   testedFilesSummary,
   testedFilesText,
-} from '#harness/test-files';
+} from '#harness/search';
 import { openTestFiles, type SystemChange } from '#systems';
 import { lookPlace } from '../look-place.ts';
 import { printResult } from '../print.ts';

@@ -2,9 +2,8 @@ import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { StoreFull } from '#foundation';
-import type { HuntedSystem } from '#harness/hunt';
-import { runAndReport, type TestRunner } from '#harness/runner';
-import { withTestFiles } from '#harness/test-files';
+import { runAndReport, type TestRunner } from '#harness/run';
+import { type HuntedSystem, withTestFiles } from '#harness/search';
 import { loadSystem } from '#systems';
 import { type CompactingStore, compactingStore } from '../testing/compacting-store.ts';
 

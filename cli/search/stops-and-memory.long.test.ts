@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { shellQuoted, unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import type { HuntedSystem } from '#harness/hunt';
+import type { HuntedSystem } from '#harness/search';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 const server = shellQuoted(join(import.meta.dirname, '../../examples/systems/my-kv/server.py'));

@@ -1,23 +1,29 @@
 import type { findRun } from '#cluster-node/system';
 import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
-import { moveEarlyToSimulate } from '#harness/environments';
+import { moveEarlyToSimulate } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
-import { type RepeatableRun, storedFailure } from '#harness/lab';
+import { hasResults } from '#harness/report';
 import {
+  findAgain,
+  foundAgainText,
   messageLines,
+  otherArchitecture,
+  type RepeatableRun,
+  refuseOtherArchitecture,
   replayedPlanText,
   replayedSimulationText,
   replayMessages,
   replayPlan,
   replaySimulation,
   replayUntil,
+  shrinkPlan,
+  shrunkPlanText,
   stoppedReplayText,
-} from '#harness/replay';
-import { hasResults } from '#harness/report';
-import { findAgain, foundAgainText, usualFindingTries } from '#harness/retest';
-import { otherArchitecture, refuseOtherArchitecture, writeJson } from '#harness/run';
-import { shrinkPlan, shrunkPlanText } from '#harness/shrink';
-import { writeSceneTest } from '#harness/test-files';
+  storedFailure,
+  usualFindingTries,
+  writeSceneTest,
+} from '#harness/search';
+import { writeJson } from '#harness/stored';
 import { loadSystem, repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';

@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { declaresMembers, type LoadedDefinition, storedSetting, testedDefinition } from '#definitions';
-import { counted, NodeLost, shellQuoted, toCopy, UsageError } from '#foundation';
+import { counted, NodeLost, shellQuoted, timeStamp, toCopy, UsageError } from '#foundation';
+import { clusterOptions, environmentNamed } from '#harness/cluster';
 import {
   type CheckFinding,
   calmCheckOptions,
@@ -13,11 +14,10 @@ import {
   simulationCheckOptions,
   TrialRuns,
 } from '#harness/doctor';
-import { clusterOptions } from '#harness/environments';
-import { exitStatus } from '#harness/judge';
+import { exitStatus, workloadOfRun } from '#harness/judge';
 import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
-import { maskData, newDirectory, workloadOfRun } from '#harness/run';
-import { environmentNamed, planTests, timeStamp } from '#harness/runner';
+import { planTests } from '#harness/run';
+import { maskData, newDirectory } from '#harness/stored';
 import { loadDefinition, loadSystem, settledKeys } from '#systems';
 import { CommandGuard } from '../guard/command-guard.ts';
 import { storeDefault } from '../help-texts.ts';

@@ -14,7 +14,7 @@ import {
   withFields,
 } from '#definitions';
 import { fileTextOrNull, orElse, shellQuoted, UsageError } from '#foundation';
-import { type ComposeFile, listedMappings, listedPorts } from '#harness/environments';
+import { type ComposeFile, listedMappings, listedPorts } from '#harness/cluster';
 
 /** The values of `--write` and `--read`. */
 export type GivenLines = Readonly<{ write?: string | undefined; read?: string | undefined }>;

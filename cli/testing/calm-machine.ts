@@ -1,7 +1,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { beforeAll } from 'vitest';
 import { waitUntil } from '#foundation';
-import { hostLoadUsual } from '../../harness/judge/stuck-cluster.ts';
+import { hostLoadUsual } from '#harness/judge/testing';
 
 const calmingMs = 120_000;
 

@@ -4,13 +4,12 @@ import type Docker from 'dockerode';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from 'vitest';
 import { waitUntil } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
-import { ensureNodeImage } from '../../harness/environments/docker/index.ts';
-import { removeContainer } from '../../harness/environments/docker/remove-cluster.ts';
-import { objectsOfDirectory } from '../../harness/environments/docker/testing/engine-objects.ts';
+import { engineOrThrow } from '#harness/cluster';
+import { ensureNodeImage, removeContainer } from '#harness/cluster/testing';
+import { objectsOfDirectory } from '../../harness/cluster/docker/testing/engine-objects.ts';
 import { type Started, startBallotproof } from './start-ballotproof.ts';
 
-export const folder: string = join(import.meta.dirname, '../../harness/environments/compose/testing');
+export const folder: string = join(import.meta.dirname, '../../harness/cluster/compose/testing');
 export const definition: string = join(folder, 'three-nodes.yaml');
 const bystanderName = `ballotproof-bystander-${process.pid}`;
 

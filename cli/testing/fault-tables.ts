@@ -1,8 +1,8 @@
 /** The tables of docs/reference/faults.md. Each fault states its own meaning, and the planners of `run` and `hunt` give all other cells. */
 
 import type { SystemDefinition } from '#definitions';
+import { Combinations } from '#harness/search/testing';
 import { faultSource, namedFaults, printFault, type SingleSpec } from '#nemesis';
-import { Combinations } from '../../harness/hunt/draws/combinations.ts';
 import { canPlan, cellOf, nodeForms, optionalKeys, type Setup, systemOf } from './planned-features.ts';
 
 /** A row of the first table. `entries`: the faults that it stands for, as in `--nemesis`. `name`: that of its kind in the second table. */

@@ -1,13 +1,9 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { TestTagDefinition } from 'vitest/config';
+import { findCompose, missingDisks, missingSupervision, missingTracing } from '#harness/cluster';
+import { findEngine, findFaketimeLibrary, isEngine } from '#harness/cluster/testing';
 import { type ArchitectureName, toolFor } from '#simulator/testing';
-import { findCompose } from '../../harness/environments/compose/index.ts';
-import { findEngine, isEngine } from '../../harness/environments/docker/engine.ts';
-import { missingSupervision } from '../../harness/environments/simulated/supervised-environment.ts';
-import { missingTracing } from '../../harness/injectors/calls/index.ts';
-import { findFaketimeLibrary } from '../../harness/injectors/clock/faketime.ts';
-import { missingDisks } from '../../harness/injectors/disk/index.ts';
 import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
 
 /** How to get something that this machine lacks; null: the machine has it. */

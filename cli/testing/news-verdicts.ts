@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
-import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
-import { baseImage } from '../../harness/environments/docker/system-image.ts';
+import { engineOrThrow } from '#harness/cluster';
+import { baseImage } from '#harness/cluster/testing';
 
 export type Row = readonly [bug: string, nemesis: string, verdict: RegExp];
 

@@ -2,11 +2,12 @@
 
 import type { SystemDefinition } from '#definitions';
 import { UsageError } from '#foundation';
+import { environmentNamed, faultsOfPlan } from '#harness/cluster';
+import { missingClockPatch } from '#harness/cluster/testing';
 import { type TestedSystem, traitsOf } from '#harness/plan';
-import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
+import { planTests } from '#harness/run';
 import { loadSystem } from '#systems';
 import { testedDefinition } from '../../definitions/tested-definition.ts';
-import { missingClockPatch } from '../../harness/injectors/clock/index.ts';
 
 /** `nodes`: the keys of a definition that say how its nodes run; null: the built-in node. */
 export type Setup = Readonly<{ environment: string; nodes: Partial<SystemDefinition> | null }>;

@@ -1,10 +1,9 @@
 import { paxosTest } from '#cluster-node/system';
 import { testFolder } from '#foundation/testing';
+import type { Judgement, RuleResult } from '#harness/judge';
+import { executeRun } from '#harness/run/testing';
+import type { RunFiles } from '#harness/stored';
 import { type AskedPaxosRun, preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
-import type { Judgement } from '../../harness/judge/judge-run.ts';
-import type { RuleResult } from '../../harness/judge/verdict-table.ts';
-import type { RunFiles } from '../../harness/run/run-store.ts';
-import { executeRun } from '../../harness/runner/execute-run.ts';
 
 const never = new AbortController().signal;
 /** Findings about the machine that runs the simulator, not about the simulated system. */

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { runTest, type TestOptions } from '#api/run';
-import { runFiles } from '../../harness/run/run-store.ts';
-import { readSimulationRecord, type SimulationRecord } from '../../harness/run/simulation-record.ts';
+import { readSimulationRecord, runFiles, type SimulationRecord } from '#harness/stored';
 import type { TinyStore } from './tiny-store.ts';
 
 const faults = [

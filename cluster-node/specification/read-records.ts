@@ -8,7 +8,7 @@ import {
   wholeTrace,
 } from '#cluster-node';
 import { isObject, jsonOrNull, OperatingError, UsageError } from '#foundation';
-import { nodeFiles, readObservations, runFiles } from '#harness/run';
+import { nodeFiles, readObservations, runFiles } from '#harness/stored';
 import type { CollectedNode } from '#interfaces';
 import type { CardinalitySetting } from '#quorums';
 import { readRun } from '#systems';

@@ -1,5 +1,5 @@
 import { askedSeed, UsageError } from '#foundation';
-import { defaultEnvironment, environmentNamed, removeAllLeftOvers } from '#harness/runner';
+import { defaultEnvironment, environmentNamed, removeAllLeftOvers } from '#harness/cluster';
 import type { RolloutTools } from '#rollout';
 import { builtInTests } from './certify/built-in-tests.ts';
 import { measureQuorums } from './measure/measure-quorums.ts';

@@ -1,4 +1,4 @@
-import type { FoundNode } from '#harness/environments';
+import type { FoundNode } from '#harness/cluster';
 import type { Role } from '#interfaces';
 import { equalNodes, targetWords } from '#nemesis';
 

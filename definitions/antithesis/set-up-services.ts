@@ -1,5 +1,5 @@
 import { UsageError, waitUntil } from '#foundation';
-import { exitText, NodeFiles } from '#harness/environments';
+import { exitText, NodeFiles } from '#harness/cluster';
 import type { Exit, RunningService, ServiceHooks } from '#interfaces';
 import { SdkOutput } from './sdk-output.ts';
 import { StopFaults } from './stop-faults.ts';

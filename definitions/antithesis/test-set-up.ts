@@ -1,7 +1,7 @@
 import { seededRng } from '#foundation';
-import { assertionRecords, exitText } from '#harness/environments';
-import { FileRecorder, type RunObservations, relativeTo, type StoredRun, writeJson } from '#harness/run';
-import { type RunExecution, startCluster } from '#harness/runner';
+import { assertionRecords, exitText } from '#harness/cluster';
+import { FileRecorder, type RunExecution, startCluster } from '#harness/run';
+import { type RunObservations, relativeTo, type StoredRun, writeJson } from '#harness/stored';
 import type { Cluster, FaultInjector, RunningService, SeenSetUp, UnexpectedExit } from '#interfaces';
 import { performFaults } from '#nemesis';
 import { CommandRuns } from '../commands/command-runs.ts';

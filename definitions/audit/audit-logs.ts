@@ -1,6 +1,6 @@
 import { busError, crashReader, type Op, runtimeError, type SeenLeader } from '#checker';
 import { isCutLog, type Secrets } from '#foundation';
-import { mayFailMappedFiles } from '#harness/environments';
+import { mayFailMappedFiles } from '#harness/cluster';
 import type { AuditFinding, CollectedNode, NodesInRoles, SystemAudit } from '#interfaces';
 import { processEndAlarm } from '../nodes/named-processes.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';

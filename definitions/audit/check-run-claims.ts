@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import { nodeFiles, type RunFiles, readObservations } from '#harness/run';
+import { nodeFiles, type RunFiles, readObservations } from '#harness/stored';
 import type { NamedVerdict } from '#interfaces';
 import { votingNodes } from '#nemesis';
 import { nodeNames, type QuorumSystem } from '#quorums';

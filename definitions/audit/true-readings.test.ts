@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { hiddenLog, type Secrets, writtenLines } from '#foundation';
 import { testFolder } from '#foundation/testing';
+import { NodeLog } from '#harness/cluster/testing';
 import type { CollectedNode } from '#interfaces';
-import { NodeLog } from '../../harness/environments/node-log.ts';
 import { auditLogs, type LoggedRun } from './audit-logs.ts';
 
 /** Each part is written by itself. `audit` without secrets is what `check` does. */

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { hiddenNotesOf, type Secrets, type WrittenLines, writtenLines } from '#foundation';
-import { readJson, writeJson } from '#harness/run';
+import { readJson, writeJson } from '#harness/stored';
 import type { LineTaker } from './for-each-line.ts';
 
 type Place = Parameters<LineTaker>[1];

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Op, pairOps } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
-import { opHider } from '#harness/run';
+import { opHider } from '#harness/stored';
 import type { CheckAttempts, CommandEnd, FinalCheckRequest } from '#interfaces';
 import { CommandRuns, outputFolder, type RunnableCommand } from './command-runs.ts';
 import { runScript } from './run-script.ts';

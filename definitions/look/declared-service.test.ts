@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import type { ComposeFile, ComposeService } from '#harness/environments';
+import type { ComposeFile, ComposeService } from '#harness/cluster';
 import { type DeclaredService, declaredServices } from './declared-service.ts';
 
 const folder = suiteFolder('ballotproof-declared-');

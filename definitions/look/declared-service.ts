@@ -1,5 +1,5 @@
 import { fileTextOrNull } from '#foundation';
-import { type FoundNode, listedMappings, namedServices, type UserProject } from '#harness/environments';
+import { type FoundNode, listedMappings, namedServices, type UserProject } from '#harness/cluster';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { type HealthRequest, healthRequest } from './health-request.ts';
 import { passedPaths } from './passed-paths.ts';

@@ -11,7 +11,7 @@ import {
   mountOf,
   restartRule,
   serviceSettings,
-} from '#harness/environments';
+} from '#harness/cluster';
 
 /** A service of a Compose file, as far as the file and its Dockerfile tell. No image is looked at, because it may not exist yet. */
 export type StackService = Readonly<{

@@ -1,4 +1,4 @@
-import type { FoundNode } from '#harness/environments';
+import type { FoundNode } from '#harness/cluster';
 import type { Settings } from '../definition.ts';
 import type { DeclaredRole } from '../roles/declared-roles.ts';
 import { sampleAddress, sampleLaunch } from './sample-launch.ts';

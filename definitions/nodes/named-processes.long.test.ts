@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { fileTextOrNull, unwrapped } from '#foundation';
 import { type Ended, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
-import { python } from '../../harness/environments/simulated/testing/simulate.ts';
+import { python } from '../../harness/cluster/simulated/testing/simulate.ts';
 
 const store = join(import.meta.dirname, '../../cli/testing/slot-store.py');
 

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { fileTextOrNull, isObject, jsonOrNull, orElse, type Secrets } from '#foundation';
-import { type ProjectSource, readProject } from '#harness/environments';
+import { type ProjectSource, readProject } from '#harness/cluster';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';

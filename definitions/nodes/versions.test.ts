@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planTests } from '#harness/runner';
+import { planTests } from '#harness/run';
 import { defineSystem, type SystemDefinition } from '../definition.ts';
 import { checkedDefinition } from '../schema/checked-definition.ts';
 import { testedDefinition } from '../tested-definition.ts';

@@ -1,5 +1,5 @@
 import { UsageError, wholeNumber } from '#foundation';
-import type { FoundNode } from '#harness/environments';
+import type { FoundNode } from '#harness/cluster';
 import type { NodeForm } from '#harness/plan';
 import type { NodesInRoles, Role } from '#interfaces';
 import { clientsSender, equalNodes, equalRole, membersMin } from '#nemesis';

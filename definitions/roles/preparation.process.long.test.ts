@@ -1,10 +1,9 @@
 import { existsSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { UsageError } from '#foundation';
+import { readProcessStat, UsageError } from '#foundation';
+import { ProcessEnvironment } from '#harness/cluster/testing';
 import { prepareRun } from '#harness/plan';
-import { readProcessStat } from '../../harness/environments/left-overs/index.ts';
-import { ProcessEnvironment } from '../../harness/environments/process/index.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { checkedDefinition } from '../schema/checked-definition.ts';
 import { testedDefinition } from '../tested-definition.ts';

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { prepareRun } from '#harness/plan';
+import { reproduceLine } from '#harness/report';
 import type { StartInContainer } from '#interfaces';
-import { reproduceLine } from '../../harness/report/reproduce-line.ts';
 import { type DefinitionOptions, testedDefinition } from '../tested-definition.ts';
 import { loadText, register } from '../yaml/testing/load-text.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { FoundNode } from '#harness/environments';
+import type { FoundNode } from '#harness/cluster';
 import { prepareRun } from '#harness/plan';
 import { testedDefinition } from '../tested-definition.ts';
 import { loadText, register } from '../yaml/testing/load-text.ts';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
-import { python } from '../../harness/environments/simulated/testing/simulate.ts';
+import { python } from '../../harness/cluster/simulated/testing/simulate.ts';
 
 const folder = suiteFolder('ballotproof-roles-');
 

@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { UsageError } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
-import { bundledYaml } from '#harness/run';
+import { bundledYaml } from '#harness/stored';
 import { knownSystems } from '../../systems/known-systems.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { loadYamlDefinition } from '../yaml/load-yaml-definition.ts';
@@ -121,7 +121,7 @@ test('a warning is given once, also if a child process loads the definition agai
         '--input-type=module',
         '-e',
         inChild,
-        join(import.meta.dirname, '../../harness/yaml/adapters/warn-once.ts'),
+        join(import.meta.dirname, '../../harness/plan/yaml/adapters/warn-once.ts'),
         message,
       ],
       { encoding: 'utf8', timeout: 120_000 },

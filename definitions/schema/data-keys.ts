@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { decimalNumber } from '#foundation';
-import { knownBugSchema } from '#harness/failure';
-import { is, keyName } from '#harness/yaml';
+import { knownBugSchema } from '#harness/judge';
+import { is, keyName } from '#harness/plan';
 
 const { byName, either, fields, flag, items, list, optional, required, seconds, text, textLike, wholeNumber, word } =
   is;

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { testFileSchema } from '#harness/test-files';
-import { suiteSchema } from '../../harness/nightly/suite.ts';
+import { suiteSchema } from '#harness/nightly/testing';
+import { testFileSchema } from '#harness/search/testing';
 import { yamlSchema } from './definition-schema.ts';
 import { origins } from './key-rules.ts';
 import { partOf, publishedSchema } from './testing/json-schema.ts';

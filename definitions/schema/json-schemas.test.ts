@@ -5,9 +5,9 @@ import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { isObject } from '#foundation';
+import { suiteSchema } from '#harness/nightly/testing';
+import { YamlValue } from '#harness/plan';
 import { parseQuorumSystem, parseRoundFamilies } from '#quorums';
-import { suiteSchema } from '../../harness/nightly/suite.ts';
-import { YamlValue } from '../../harness/yaml/yaml-value.ts';
 import { yamlSchema } from './definition-schema.ts';
 
 const root = join(import.meta.dirname, '../..');

@@ -1,5 +1,5 @@
 import { suggestion } from '#foundation';
-import type { Problem } from '#harness/yaml';
+import type { Problem } from '#harness/plan';
 import { kindOfWord } from '#nemesis';
 import { logPatternObjection, logPatternText } from '../audit/log-pattern.ts';
 import type { Settings } from '../definition.ts';

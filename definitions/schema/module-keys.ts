@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { is, keyName } from '#harness/yaml';
+import { is, keyName } from '#harness/plan';
 import type { DefinitionFunctions } from '../definition.ts';
 import { claimsFile, learnerMeaning, memberData, proposerData } from './data-keys.ts';
 import { rolesKey } from './role-keys.ts';

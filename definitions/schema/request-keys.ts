@@ -1,4 +1,4 @@
-import { is } from '#harness/yaml';
+import { is } from '#harness/plan';
 
 const { byName, either, fields, optional, required, text } = is;
 

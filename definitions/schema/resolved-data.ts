@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { UsageError } from '#foundation';
-import { imageIn } from '#harness/plan';
+import { imageIn } from '#harness/cluster';
 import { checkedQuorums } from '../quorums/declared-quorums.ts';
 import { dataKeys } from './data-keys.ts';
 import { isExternal } from './is-external.ts';

@@ -1,4 +1,4 @@
-import { is } from '#harness/yaml';
+import { is } from '#harness/plan';
 import { dataKeys } from './data-keys.ts';
 import { unknownKey } from './unknown-key.ts';
 

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { is } from '#harness/yaml';
+import { is } from '#harness/plan';
 import { bundledWorkloads, usualAliases } from '#workloads';
 import { spokenSystems } from '../speaks/spoken-systems.ts';
 import { claimsFile, learnerMeaning, memberData, port, proposerData, proposersMeaning } from './data-keys.ts';

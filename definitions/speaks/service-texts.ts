@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import { orElse } from '#foundation';
-import { imageSettings, mountOf, serviceSettings, storedFiles, type UserProject } from '#harness/environments';
+import { imageSettings, mountOf, serviceSettings, storedFiles, type UserProject } from '#harness/cluster';
 import { smallText } from '../nodes/secrets-of-run.ts';
 import type { ServiceTexts } from './server-settings.ts';
 

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { invariant, type Secrets } from '#foundation';
-import { externalNodeNames, mountOf, readProject } from '#harness/environments';
+import { externalNodeNames, mountOf, readProject } from '#harness/cluster';
 import type { SystemDefinition } from '../definition.ts';
 import { externalNodes } from '../nodes/node-origins.ts';
 import { readSecrets } from '../nodes/secrets.ts';

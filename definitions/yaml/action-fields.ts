@@ -1,4 +1,4 @@
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import type { Action, ActionAttempt, ClusterNode, Members } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';

@@ -1,5 +1,4 @@
-import type { YamlValue } from '#harness/yaml';
-import { warnOnce } from '#harness/yaml';
+import { warnOnce, type YamlValue } from '#harness/plan';
 import { quorumPlaceholders } from '../quorums/declared-quorums.ts';
 import { malformedIn, placeholderObjection, placeholdersIn } from './template.ts';
 

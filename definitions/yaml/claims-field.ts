@@ -1,5 +1,5 @@
 import { errorMessage, suggestion } from '#foundation';
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import type { Claim } from '../claims/claim.ts';
 import type { SystemDefinition } from '../definition.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';

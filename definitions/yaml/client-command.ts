@@ -1,5 +1,5 @@
 import { orElse } from '#foundation';
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import type { ClusterNode } from '#interfaces';
 import type { Settings } from '../definition.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';

@@ -1,5 +1,5 @@
 import { isObject } from '#foundation';
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import type { Rng } from '#interfaces';
 import { filled, type Placeholders } from './template.ts';
 

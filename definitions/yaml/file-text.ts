@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 
 /** The text of a file that `value` names. `path` is relative to `folder`. @throws UsageError at the line of `value` */
 export function fileText(value: YamlValue, folder: string, path: string): string {

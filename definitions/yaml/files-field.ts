@@ -1,5 +1,4 @@
-import type { YamlValue } from '#harness/yaml';
-import { warnOnce } from '#harness/yaml';
+import { warnOnce, type YamlValue } from '#harness/plan';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { fileText } from './file-text.ts';
 import type { YamlSource } from './node-fields.ts';

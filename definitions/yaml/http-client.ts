@@ -1,4 +1,4 @@
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import type { ClusterNode } from '#interfaces';
 import type { Settings } from '../definition.ts';
 import { secretsAmong } from '../nodes/secrets.ts';

@@ -1,5 +1,5 @@
 import { basename, dirname, resolve } from 'node:path';
-import { textIn, warnOnce, YamlValue } from '#harness/yaml';
+import { textIn, warnOnce, YamlValue } from '#harness/plan';
 import type { SystemDefinition } from '../definition.ts';
 import { type Settled, withSettled } from '../look/settled.ts';
 import { loadKeptSecrets } from '../marks/kept-secrets.ts';

@@ -1,7 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import type { YamlValue } from '#harness/yaml';
-import { warnOnce } from '#harness/yaml';
+import { warnOnce, type YamlValue } from '#harness/plan';
 import type { ClusterNode, StartOccasion } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';

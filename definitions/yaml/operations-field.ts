@@ -1,5 +1,5 @@
 import { scriptQuoted } from '#foundation';
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import type { OperationRules, WorkloadDefinition } from '#interfaces';
 import { checkByCommand } from '#workloads';
 import type { SystemDefinition } from '../definition.ts';

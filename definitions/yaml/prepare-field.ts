@@ -1,5 +1,5 @@
 import { scriptQuoted } from '#foundation';
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import type { ClusterNode } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { FirstStep } from '../nodes/first-steps.ts';

@@ -1,7 +1,7 @@
 import { suggestion } from '#foundation';
-import { exitText } from '#harness/environments';
+import { exitText } from '#harness/cluster';
 import { connectionFailureIn, crashLineOf, sureCrashLineOf } from '#harness/judge';
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import type { ClusterNode } from '#interfaces';
 import { runScript } from '../commands/run-script.ts';
 import type { Settings } from '../definition.ts';

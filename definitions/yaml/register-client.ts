@@ -1,5 +1,4 @@
-import type { YamlValue } from '#harness/yaml';
-import { warnOnce } from '#harness/yaml';
+import { warnOnce, type YamlValue } from '#harness/plan';
 import type { SystemDefinition } from '../definition.ts';
 import { parseAnswerPart } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import { textOf } from '../clients/session-endpoint.ts';
 import { fileText } from './file-text.ts';
 

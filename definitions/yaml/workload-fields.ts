@@ -1,4 +1,4 @@
-import type { YamlValue } from '#harness/yaml';
+import type { YamlValue } from '#harness/plan';
 import type { YamlRequest } from '../schema/key-types.ts';
 import { type AnswerPart, parseAnswerPart } from './answer-part.ts';
 import { HttpLeases } from './http-leases.ts';

@@ -1,8 +1,8 @@
 import { describe, expect } from 'vitest';
 import type { RunResults } from '#cli';
+import { DockerEnvironment } from '#harness/cluster';
 import { expectBreakShown } from '../../cli/quorum/testing/shown-break.ts';
-import { DockerEnvironment } from '../../harness/environments/docker/docker-environment.ts';
-import { steeringContract } from '../../harness/environments/testing/steering-contract.ts';
+import { steeringContract } from '../../harness/cluster/testing/steering-contract.ts';
 import { test } from './testing/acceptance-test.ts';
 import { ballotproof, expectJson } from './testing/ballotproof.ts';
 

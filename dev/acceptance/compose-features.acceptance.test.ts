@@ -1,11 +1,10 @@
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { DockerEnvironment, engineOrThrow } from '#harness/cluster';
+import { ensureNodeImage, unlessRefused } from '#harness/cluster/testing';
 import { folder, owned, startRun, store, useComposeRuns } from '../../cli/testing/compose-runs.ts';
-import { DockerEnvironment } from '../../harness/environments/docker/docker-environment.ts';
-import { engineOrThrow, unlessRefused } from '../../harness/environments/docker/engine.ts';
-import { ensureNodeImage } from '../../harness/environments/docker/node-image.ts';
-import { contractServer, nodeContract, secretName } from '../../harness/environments/testing/node-contract.ts';
+import { contractServer, nodeContract, secretName } from '../../harness/cluster/testing/node-contract.ts';
 
 describe('the nodes of a Compose file', { tags: ['docker', 'compose'] }, () => {
   useComposeRuns();

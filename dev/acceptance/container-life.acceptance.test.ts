@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
-import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
-import { baseImage } from '../../harness/environments/docker/system-image.ts';
-import { sysctls, twoLives } from '../../harness/environments/simulated/testing/container-life.ts';
-import { programs } from '../../harness/environments/simulated/testing/simulate.ts';
+import { engineOrThrow } from '#harness/cluster';
+import { baseImage } from '#harness/cluster/testing';
+import { sysctls, twoLives } from '../../harness/cluster/simulated/testing/container-life.ts';
+import { programs } from '../../harness/cluster/simulated/testing/simulate.ts';
 
 const withPython = join(import.meta.dirname, '../../examples/systems/my-kv');
 

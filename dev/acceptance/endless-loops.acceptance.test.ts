@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { watchedCommand } from '../../cli/testing/watched-command.ts';
-import { simulate } from '../../harness/environments/simulated/testing/simulate.ts';
+import { simulate } from '../../harness/cluster/simulated/testing/simulate.ts';
 
 const patience = { timeout: 90_000 };
 const calm = '--nemesis none --rate 10 --seed 1';

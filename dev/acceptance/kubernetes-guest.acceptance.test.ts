@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { roleRules } from '../../harness/remote/rights.ts';
+import { roleRules } from '#harness/cluster/testing';
 import { useCluster } from './kubernetes-cluster.ts';
 
 // Ballotproof needs only its Role, touches only its own objects, and leaves nothing.

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '#foundation';
-import type { HuntedSystem } from '#harness/hunt';
 import type { NightSummary } from '#harness/nightly';
+import type { HuntedSystem } from '#harness/search';
 import { tinyStore } from '../../cli/testing/tiny-store.ts';
 import { useCluster } from './kubernetes-cluster.ts';
 

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { engineOrThrow } from '#harness/environments';
-import { rootsVolume } from '../../harness/environments/docker/controller/simulating-container.ts';
+import { engineOrThrow } from '#harness/cluster';
+import { rootsVolume } from '#harness/cluster/testing';
 
 // This is no Mac. It is a package without the optional packages for Linux, whose command believes that it runs on macOS. So it downloads
 // what the container needs, and treats the engine as one in a virtual machine.

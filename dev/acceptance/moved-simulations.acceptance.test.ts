@@ -14,8 +14,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { engineOrThrow } from '#harness/environments';
-import { asUser } from '../../harness/environments/docker/controller/simulating-container.ts';
+import { engineOrThrow } from '#harness/cluster';
+import { asUser } from '#harness/cluster/testing';
 
 // The user `nobody` may use the engine, but cannot simulate: the kernel gives no user namespace to a process under `chroot`. Its new root is
 // a copy of the old one in a private mount namespace, so the machine is not changed. The case needs root.

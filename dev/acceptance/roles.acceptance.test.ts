@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { engineOrThrow } from '#harness/cluster';
+import { baseImage } from '#harness/cluster/testing';
 import { runStack } from '../../cli/testing/run-stack.ts';
-import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
-import { baseImage } from '../../harness/environments/docker/system-image.ts';
 
 const faults = '--nemesis kill@worker,pause@worker,partition:isolate@db --nemesis-interval 6 --time-limit 18';
 

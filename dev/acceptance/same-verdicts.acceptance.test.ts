@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, vi } from 'vitest';
+import { engineOrThrow } from '#harness/cluster';
+import { baseImage } from '#harness/cluster/testing';
 import { faultSource, namedFaults } from '#nemesis';
 import { beginOnCalmMachine } from '../../cli/testing/calm-machine.ts';
 import { canPlan, nodeForms, systemOf } from '../../cli/testing/planned-features.ts';
-import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
-import { baseImage } from '../../harness/environments/docker/system-image.ts';
 import { test } from './testing/acceptance-test.ts';
 import { ballotproof } from './testing/ballotproof.ts';
 import type { Shell } from './testing/shell.ts';

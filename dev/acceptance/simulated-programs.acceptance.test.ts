@@ -8,7 +8,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fileTextOrNull, unwrapped } from '#foundation';
 import { type Ended, type Started, startBallotproof } from '../../cli/testing/start-ballotproof.ts';
 import { wholeSummary } from '../../cli/testing/whole-summary.ts';
-import { programs, python } from '../../harness/environments/simulated/testing/simulate.ts';
+import { programs, python } from '../../harness/cluster/simulated/testing/simulate.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
 const register = { read: 'GET /{key}', write: 'PUT /{key} {value}' };

@@ -2,9 +2,9 @@ import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { engineOrThrow } from '#harness/cluster';
+import { baseImage } from '#harness/cluster/testing';
 import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
-import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
-import { baseImage } from '../../harness/environments/docker/system-image.ts';
 
 const password = 'open-5e8a-sesame';
 const login = '--requirepass $$(cat /run/secrets/login) --masterauth $$(cat /run/secrets/login)';

@@ -1,8 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { engineOrThrow } from '#harness/cluster';
+import { buildImage, systemImage } from '#harness/cluster/testing';
 import { kept, run, store, useStores } from '../../cli/testing/container-runs.ts';
-import { buildImage } from '../../harness/environments/docker/build-image.ts';
-import { engineOrThrow } from '../../harness/environments/docker/engine.ts';
-import { systemImage } from '../../harness/environments/docker/system-image.ts';
 
 useStores();
 

@@ -3,7 +3,7 @@ import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { leaderAmong, paxosSystem, preparePaxosRun } from '#cluster-node/system';
 import { medianInterval, textTable } from '#foundation';
-import { environmentNamed } from '#harness/runner';
+import { environmentNamed } from '#harness/cluster';
 import type { Cluster, Endpoint } from '#interfaces';
 
 // `npm run bench -- collisions`: how long colliding writes wait on processes, with quorums 10/8/3/7 and three followers down.

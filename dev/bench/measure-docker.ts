@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { paxosSystem, preparePaxosRun } from '#cluster-node/system';
 import { OperatingError } from '#foundation';
-import { DockerEnvironment } from '#harness/environments';
+import { DockerEnvironment } from '#harness/cluster';
 import type { Cluster } from '#interfaces';
 
 // `npm run bench -- environment`: measures the time to start, partition and remove a cluster of containers, with the image

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { readSimulationRecord, runFiles } from '#harness/run';
+import { readSimulationRecord, runFiles } from '#harness/stored';
 import { etcdVersion } from './etcd-cluster.ts';
 import { BenchUsageError, count, optionValues, positive } from './options.ts';
 import { temporaryDirectory } from './temporary-directory.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { medianInterval, textTableRow } from '#foundation';
-import { missingTracing, TracedCalls } from '#harness/injectors';
+import { missingTracing, TracedCalls } from '#harness/cluster';
 import type { CallKind } from '#interfaces';
 import { Children } from './children.ts';
 import { type EtcdCluster, etcdVersion, startEtcdCluster } from './etcd-cluster.ts';

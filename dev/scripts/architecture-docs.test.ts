@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { forbiddenImports, harnessLayers } from './import-directions.ts';
+import { forbiddenImports, harnessParts } from './import-directions.ts';
 
 const root = join(import.meta.dirname, '../..');
 const page = readFileSync(join(root, 'docs/contributing/architecture.md'), 'utf8');
@@ -39,7 +39,7 @@ const faces: Readonly<Record<string, string>> = { harness: 'harness/plan', api: 
 
 function mayImport(folder: string, statement: string): boolean {
   // Some imports are allowed only in one subfolder. The page lists them below the table.
-  const inside: Readonly<Record<string, string>> = { checker: 'claims' };
+  const inside: Readonly<Record<string, string>> = { checker: 'claims', harness: 'plan' };
   const file = [folder, inside[folder], 'a.ts'].filter((part) => part !== undefined).join('/');
   return forbiddenImports(file, `${statement}\n`).length === 0;
 }
@@ -76,8 +76,8 @@ test('every folder that the page describes exists', () => {
   expect(rows.filter(({ folder }) => !existsSync(join(root, folder)))).toEqual([]);
 });
 
-test('the page lists the layers of harness in their order', () => {
-  expect(tableBelow('| layer |').flatMap(([layer = '']) => named(layer))).toEqual(harnessLayers);
+test('the page lists the parts of harness in their order', () => {
+  expect(tableBelow('| part |').flatMap(([part = '']) => named(part))).toEqual(harnessParts);
 });
 
 test('each step of a run links to files that declare the functions which it names', () => {

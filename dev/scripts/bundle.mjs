@@ -33,7 +33,7 @@ export const entryGroups = [
     'cli/main.ts',
     'cluster-node/simulator/hunt/hunt-seed.ts',
     'cluster-node/simulator/mutants/mutant-task.ts',
-    'harness/environments/watchdog/main.ts',
+    'harness/cluster/watchdog/main.ts',
   ],
   library,
   // Every check starts this thread, and one file loads faster than many chunks.
@@ -41,15 +41,15 @@ export const entryGroups = [
   // The thread that kills a command which hangs.
   ['cli/guard/guard-thread.ts'],
   // The tracer of a node, which starts in the middle of a run.
-  ['harness/injectors/calls/main.ts'],
+  ['harness/cluster/injectors/calls/main.ts'],
   // The supervisor of a simulated run, and the controller that runs under it.
   ['simulator/main.ts'],
   ['systems/simulated-controller.ts'],
   // These are copied into containers, so each must be a single file.
   ['cluster-node/main.ts'],
-  ['harness/environments/docker/holder/agent.ts'],
-  ['harness/environments/docker/holder/pod-agent.ts'],
-  ['harness/injectors/clock/agent/main.ts'],
+  ['harness/cluster/docker/holder/agent.ts'],
+  ['harness/cluster/docker/holder/pod-agent.ts'],
+  ['harness/cluster/injectors/clock/agent/main.ts'],
   // These are embedded in a page.
   ['harness/report/page/browser.ts'],
   ['harness/report/page/log-browser.ts'],

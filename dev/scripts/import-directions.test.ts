@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { forbiddenImports, harnessLayers, importsOf } from './import-directions.ts';
+import { forbiddenImports, harnessParts, importsOf } from './import-directions.ts';
 
 const root = join(import.meta.dirname, '../..');
 
@@ -42,14 +42,16 @@ test.each([
   ['harness/judge/judge-run.ts', `import { generateRegisters } from '#checker/testing';`],
   ['harness/run/a.ts', `export { paxos } from '../../cluster-node/system/paxos.ts';`],
   ['harness/run/a.ts', `import { judgeRun } from '../judge/judge-run.ts';`],
-  ['harness/run/a.ts', `import { judgeRun } from '#harness/judge';`],
-  ['harness/explain/a.ts', `import { huntSystem } from '../hunt/hunt-system.ts';`],
-  ['harness/hunt/memory/a.ts', `import { HuntDraws } from '../draws/hunt-draws.ts';`],
-  ['harness/hunt/report/a.ts', `import type { HuntContext } from '../hunt-system.ts';`],
+  ['harness/run/a.test.ts', `import { judgeRun } from '../judge/judge-run.ts';`],
+  ['harness/run/a.ts', `import { rules } from '#harness/judge/testing';`],
+  ['harness/stored/a.ts', `import { judgeRun } from '#harness/judge';`],
+  ['harness/search/explain/a.ts', `import { huntSystem } from '../hunt/hunt-system.ts';`],
+  ['harness/search/hunt/memory/a.ts', `import { HuntDraws } from '../draws/hunt-draws.ts';`],
+  ['harness/search/hunt/report/a.ts', `import type { HuntContext } from '../hunt-system.ts';`],
   ['harness/new/a.ts', `import { presets } from '../plan/presets.ts';`],
   ['interfaces/a.ts', `export type { SystemDefinition } from '#systems';`],
   ['workloads/a.ts', `export { paxosTest } from '#systems';`],
-  ...harnessLayers.flatMap((part) =>
+  ...harnessParts.flatMap((part) =>
     ['#cluster-node', '#cluster-node/simulator', '#systems', '#definitions', '#cli', '#api/run'].map(
       (face): [string, string] => [`harness/${part}/a.ts`, `import type { A } from '${face}';`],
     ),

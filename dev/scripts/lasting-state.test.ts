@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
 /** The code that runs in a warm supervisor: its own, and most of an inner controller. */
-const folders = `simulator nemesis workloads definitions/clients definitions/nodes definitions/yaml harness/run
-  harness/environments/simulated`.split(/\s+/);
+const folders = `simulator nemesis workloads definitions/clients definitions/nodes definitions/yaml harness/stored
+  harness/cluster/simulated`.split(/\s+/);
 
 /** A variable of a module or a class, or a collection that begins empty. A weak one forgets a run with its keys. */
 const state =
@@ -15,10 +15,10 @@ const harmless = {
   'definitions/clients/request-id.ts clients': 'a definition with {requestId} has a traced controller',
   'definitions/clients/request-id.ts singleRequests': 'the same',
   'definitions/yaml/key-number.ts others': 'a definition with |number has a traced controller',
-  'harness/environments/simulated/namespaces.ts found': 'only the command uses it',
-  'harness/environments/simulated/supervisor-process.ts ending': 'the same',
-  'harness/environments/simulated/supervisor-process.ts idle': 'the same',
-  'harness/environments/simulated/unpacked-version.ts underWay': 'the same',
+  'harness/cluster/simulated/namespaces.ts found': 'only the command uses it',
+  'harness/cluster/simulated/supervisor-process.ts ending': 'the same',
+  'harness/cluster/simulated/supervisor-process.ts idle': 'the same',
+  'harness/cluster/simulated/unpacked-version.ts underWay': 'the same',
   'simulator/inner/inner-controller.ts current': 'it is null between runs',
   'simulator/inner/load-inner-program.ts areReplaced': 'the replacements have no state',
   'simulator/linux.ts polled': 'each poll fills it',

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
-const exclude = ['**/node_modules/**', 'store/**', 'dist/**', '**/*.test.*', '**/testing/**'];
+const exclude = ['**/node_modules/**', 'store/**', 'dist/**', '**/*.test.*', '**/testing/**', '**/index.ts'];
 const sources = globSync('**/*.{ts,mjs}', { cwd: root, exclude }).map((path) => ({
   name: basename(path),
   code: readFileSync(join(root, path), 'utf8').replaceAll(/^ *(\/?\*|\/\/).*/gm, ''),

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { open, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import { cachePath, madeFolder } from '../environments/user-cache.ts';
+import { cachePath, madeFolder } from '#foundation';
 import type { ProgramBlocks } from './blocks.ts';
 import { programBlocks } from './program-blocks.ts';
 

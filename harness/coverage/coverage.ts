@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { errorMessage, fileHash, fileTextOrNull, makeFolder, orElse } from '#foundation';
+import type { CoverageOption } from '#harness/plan';
+import type { RunFiles } from '#harness/stored';
 import { lastAtMost, type NewProgram, type ReachedProgram } from '#simulator';
-import type { CoverageOption } from '../plan/tested-system.ts';
-import type { RunFiles } from '../run/run-store.ts';
 import { NotCoverable, type ProgramBlocks } from './blocks.ts';
 import { cachedBlocks, cachedList } from './cached-blocks.ts';
 import type { Change } from './change/change.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { programFunctions } from '#simulator';
-import { programs } from '../environments/simulated/testing/simulate.ts';
+import { programs } from '../cluster/simulated/testing/simulate.ts';
 import { programBlocks } from './program-blocks.ts';
 import { SourceLines } from './source-lines.ts';
 import { coveredRun } from './testing/covered-run.ts';

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { SITE } from '#simulator';
 import { type ArchitectureName, toolFor } from '#simulator/testing';
 import { architectures } from '#simulator/tracer/architecture';
-import { programs } from '../environments/simulated/testing/simulate.ts';
+import { programs } from '../cluster/simulated/testing/simulate.ts';
 import { functionSites } from './function-sites.ts';
 
 /** Builds `source` with `command`. The result has the traits of the sites of each function, such as `beforeSync+store afterSync`. */

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { programFunctions } from '#simulator';
-import { programs } from '../environments/simulated/testing/simulate.ts';
+import { programs } from '../cluster/simulated/testing/simulate.ts';
 import { coveredRun } from './testing/covered-run.ts';
 
 describe('a Go program', { tags: ['simulator', 'python3', 'go'], timeout: 300_000 }, () => {

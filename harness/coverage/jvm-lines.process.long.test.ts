@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { compiledLedger } from '../environments/simulated/testing/ledger.ts';
-import { programs, simulate } from '../environments/simulated/testing/simulate.ts';
-import { runFiles } from '../run/run-store.ts';
+import { runFiles } from '#harness/stored';
+import { compiledLedger } from '../cluster/simulated/testing/ledger.ts';
+import { programs, simulate } from '../cluster/simulated/testing/simulate.ts';
 import { Coverage } from './coverage.ts';
 import { coverageLines } from './coverage-report.ts';
 

@@ -1,6 +1,6 @@
 import { fileHash } from '#foundation';
+import type { CoverageOption } from '#harness/plan';
 import { lastAtMost } from '#simulator';
-import type { CoverageOption } from '../plan/tested-system.ts';
 import type { Blocks } from './blocks.ts';
 import { cachedBlocks } from './cached-blocks.ts';
 import { interpreters } from './coverage.ts';

@@ -1,9 +1,8 @@
 import { readHistory } from '#checker';
 import { UsageError } from '#foundation';
-import { faultSubject } from '../judge/proofs.ts';
-import { askedRate, type RunRequest } from '../plan/run-options.ts';
-import type { PlannedTest } from '../plan/tested-system.ts';
-import type { ReportedRun } from '../runner/run-and-report.ts';
+import { faultSubject } from '#harness/judge';
+import { askedRate, type PlannedTest, type RunRequest } from '#harness/plan';
+import type { ReportedRun } from '#harness/run';
 import { answersFinding, type CheckFinding, operationFindings } from './check-findings.ts';
 import type { TrialRuns } from './trial-runs.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { judgeFinalCheck } from '#harness/judge';
 import type { Completion } from '#interfaces';
-import { judgeFinalCheck } from '../judge/judge-final-check.ts';
 import { cutFinding, finalCheckProblems, operationFindings } from './check-findings.ts';
 
 const op = (f: string, type: Op['type'], error?: string): Op => ({

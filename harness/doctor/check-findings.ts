@@ -1,8 +1,6 @@
 import type { Op } from '#checker';
+import { finalChecker, noDataText, type RunFacts, restartSentence } from '#harness/judge';
 import { checkByCommand } from '#workloads';
-import { finalChecker, noDataText } from '../judge/judge-final-check.ts';
-import { restartSentence } from '../judge/node-exits.ts';
-import type { RunFacts } from '../judge/run-facts.ts';
 import type { CutOutcome } from './cut-request.ts';
 
 /** A line of the report. `skipped`: something could not be tried. `unseen`: it was tried, and not seen at work. */

@@ -1,13 +1,11 @@
 import { readHistory } from '#checker';
 import { invariant, visibleText } from '#foundation';
+import { NotSimulated } from '#harness/cluster';
+import { isEffective, type RunFacts, type WindowFacts } from '#harness/judge';
+import type { PlannedTest, RunRequest } from '#harness/plan';
+import { type RunDifference, runDifference } from '#harness/search';
 import type { NodesInRoles } from '#interfaces';
 import { exposedNodes } from '#nemesis';
-import type { RunFacts, WindowFacts } from '../judge/run-facts.ts';
-import { isEffective } from '../judge/window-outcomes.ts';
-import type { RunRequest } from '../plan/run-options.ts';
-import type { PlannedTest } from '../plan/tested-system.ts';
-import { type RunDifference, runDifference } from '../run/run-difference.ts';
-import { NotSimulated } from '../runner/supervise-run.ts';
 import type { PlanTrial } from './check-declarations.ts';
 import {
   answersFinding,

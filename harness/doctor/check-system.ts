@@ -1,22 +1,23 @@
 import type { Op } from '#checker';
 import { cutSecrets, errorMessage, hiddenSecrets, seededRng } from '#foundation';
+import {
+  hiddenFinalCheck,
+  judgeFinalCheck,
+  judgeHistory,
+  nodeFailures,
+  type RunWorkload,
+  refusalIn,
+  runFinalCheck,
+  runFirstCheck,
+} from '#harness/judge';
+import type { PlannedTest } from '#harness/plan';
+import { Clients, interpret, together, WarmUp } from '#harness/run';
+import { valueSecrets } from '#harness/stored';
 import type { Cluster, Environment, Generator, Recorder } from '#interfaces';
 import { clientNodes, exposedNodes } from '#nemesis';
 import { checkByCommand, stagger, until } from '#workloads';
-import { hiddenFinalCheck } from '../judge/hidden-final-check.ts';
-import { judgeFinalCheck } from '../judge/judge-final-check.ts';
-import type { PlannedTest } from '../plan/tested-system.ts';
-import { Clients } from '../run/clients.ts';
-import { interpret } from '../run/interpret.ts';
-import { judgeHistory, refusalIn } from '../run/judge-history.ts';
-import { valueSecrets } from '../run/op-hider.ts';
-import { together } from '../run/together.ts';
-import { WarmUp } from '../run/warm-up.ts';
-import type { RunWorkload } from '../run/workloads.ts';
-import { runFinalCheck, runFirstCheck } from '../runner/run-final-check.ts';
 import { type CheckFinding, cutFinding, operationFindings, restartFindings } from './check-findings.ts';
 import { cutRequest } from './cut-request.ts';
-import { nodeFailures } from './node-failures.ts';
 
 export type SystemCheck = Readonly<{
   test: PlannedTest;

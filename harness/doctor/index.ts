@@ -8,9 +8,6 @@
 
 export { calmCheckOptions, checkDeclarations, checkRate, type Declarations } from './check-declarations.ts';
 export type { CheckFinding } from './check-findings.ts';
-export { checkMachine, type Requirement } from './check-machine.ts';
 export { checkSimulation, simulationCheckOptions } from './check-simulation.ts';
 export { checkSystem } from './check-system.ts';
-export { nodeFailures } from './node-failures.ts';
-export { SteadyLoad } from './steady-load.ts';
 export { TrialRuns } from './trial-runs.ts';

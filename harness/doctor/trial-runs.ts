@@ -1,9 +1,7 @@
 import { join } from 'node:path';
-import { finalChecker, vainSabotage } from '../judge/judge-final-check.ts';
-import { checkSubject, faultSubject, subjectText } from '../judge/proofs.ts';
-import type { PlannedTest } from '../plan/tested-system.ts';
-import type { ReportedRun } from '../runner/run-and-report.ts';
-import type { TestRunner } from '../runner/test-runner.ts';
+import { checkSubject, faultSubject, finalChecker, subjectText, vainSabotage } from '#harness/judge';
+import type { PlannedTest } from '#harness/plan';
+import type { ReportedRun, TestRunner } from '#harness/run';
 import type { CheckFinding } from './check-findings.ts';
 
 /** The ordinary runs of `systems check`. It shows their violations, and what none of them has seen at work. */

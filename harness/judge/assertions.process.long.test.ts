@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
+import { executeRun } from '#harness/run/testing';
 import { sdkLibrary } from '#simulator';
 import { planRuns } from '../../cli/run.ts';
-import { programs } from '../environments/simulated/testing/simulate.ts';
-import { executeRun } from '../runner/execute-run.ts';
+import { programs } from '../cluster/simulated/testing/simulate.ts';
 
 const never = new AbortController().signal;
 const server = [process.execPath, join(import.meta.dirname, 'testing/telling-store.mjs')].map(shellQuoted).join(' ');

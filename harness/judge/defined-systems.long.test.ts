@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
 import { testFolder } from '#foundation/testing';
+import { environmentNamed } from '#harness/cluster';
+import { executeRun } from '#harness/run/testing';
 import type { Endpoint, System } from '#interfaces';
 import { planRuns } from '../../cli/run.ts';
-import { environmentNamed } from '../runner/environment-named.ts';
-import { executeRun } from '../runner/execute-run.ts';
 import { type Sabotage, sabotaged } from './testing/sabotaged-run.ts';
 
 const never = new AbortController().signal;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ComposeFile, ComposeService } from '../environments/compose/compose-file.ts';
-import { ignoredSettings } from '../environments/simulated/ignored-settings.ts';
-import type { RunPlan } from '../plan/run-plan.ts';
-import { causeOf } from '../report/cause/cause.ts';
+import type { ComposeFile, ComposeService } from '#harness/cluster';
+import { ignoredSettings } from '#harness/cluster/testing';
+import type { RunPlan } from '#harness/plan';
+import { causeOf } from '#harness/report';
 import { discountIgnored } from './discount-ignored.ts';
 import type { FaultWindow } from './fault-windows.ts';
 import { finalVerdict } from './final-verdict.ts';

@@ -1,6 +1,6 @@
+import type { IgnoredSetting } from '#harness/cluster';
 import type { NamedVerdict } from '#interfaces';
 import { faultTraits, hitNodes } from '#nemesis';
-import type { IgnoredSetting } from '../environments/simulated/ignored-settings.ts';
 import { exitStatus } from './exit-status.ts';
 import { type FaultWindow, partsOfWindow } from './fault-windows.ts';
 import { exitSentence } from './node-exits.ts';

@@ -2,10 +2,9 @@
 
 import type { Op } from '#checker';
 import { counted, orElse } from '#foundation';
+import { LogLines, type RunObservations } from '#harness/stored';
 import type { CollectedNode, OperationRules, Role } from '#interfaces';
 import { places } from '#simulator';
-import { LogLines } from '../run/log-lines.ts';
-import type { RunObservations } from '../run/run-observations.ts';
 import { crashOf } from './crash.ts';
 import { firstErrorLine, gistOfLine, messageAt } from './first-error-line.ts';
 

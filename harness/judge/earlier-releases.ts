@@ -1,8 +1,7 @@
 /** Earlier releases stored some facts only as sentences. No other code may decide anything by reading a sentence of ours. */
 
+import type { LeaderSpan, RunObservations } from '#harness/stored';
 import type { AuditFinding, UnexpectedExit } from '#interfaces';
-import type { LeaderSpan } from '../run/leader-spans.ts';
-import type { RunObservations } from '../run/run-observations.ts';
 
 /** Adds `exit` from the sentence `status`. */
 export function withExitOfEarlierRelease(stored: Omit<UnexpectedExit, 'atNs'>): Omit<UnexpectedExit, 'atNs'> {

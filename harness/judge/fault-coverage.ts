@@ -1,4 +1,5 @@
 import { orElse } from '#foundation';
+import type { RunPlan } from '#harness/plan';
 import type { FaultKind } from '#interfaces';
 import {
   type FaultPlan,
@@ -10,7 +11,6 @@ import {
   plannedKind,
   targetWords,
 } from '#nemesis';
-import type { RunPlan } from '../plan/run-plan.ts';
 import type { WindowFacts } from './run-facts.ts';
 
 /** How often one fault hit one kind of target, and with which effect. All zero: it never happened. */

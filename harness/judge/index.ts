@@ -1,18 +1,128 @@
 /**
- * Turns the files of a run into facts, and the facts into a verdict. docs/contributing/evidence.md explains the rules.
+ * Turns the files of a run into facts, and the facts into a verdict.
  *
  * Entry point: `judgeRun`; the folder `rows` has every reason for `invalid` and `unknown`.
  *
  * Invariant: the same files give the same verdict, and a check that saw nothing has not passed.
+ *
+ * - `witness` derives the record a second time, so it must not reuse the code that it checks.
+ * - `failure` tells which violations are the same. No identity depends on a sentence of a report, so that reports can be reworded.
+ * - `verdict` has `verdictOf`, which decides whether a command with many runs ends green. Only evidence meets a demand. An excuse takes a
+ *   violation off the red list, and does nothing else.
  */
 
-export { hasCheckPassed } from './check-output.ts';
+export {
+  type BuildDifference,
+  type BuildEffect,
+  buildDifference,
+  type FirstDifference,
+  isWhollySame,
+} from './build-difference.ts';
 export { connectionFailureIn, crashLineOf, sureCrashLineOf } from './command-crash.ts';
-export { sourceLineOf } from './crash.ts';
-export type { RunOutcome } from './exit-status.ts';
-export { exitStatus, strongestOutcome } from './exit-status.ts';
-export { faultWindows, nemesisEvent } from './fault-windows.ts';
-export type { JudgedRun, Judgement } from './judge-run.ts';
-export { judgeRun } from './judge-run.ts';
+export {
+  crashFrames,
+  crashKey,
+  crashOf,
+  crashPlace,
+  crashText,
+  sanitizerText,
+  sourceLineOf,
+  stackText,
+} from './crash.ts';
+export { firstRequests } from './disturbances.ts';
+export { isInLog, leaderOfSpan } from './earlier-releases.ts';
+export { exitStatus, type RunOutcome, strongestOutcome } from './exit-status.ts';
+export {
+  expectedFinding,
+  expectsVariable,
+  knownBugs,
+  knownFindings,
+  knownVariable,
+} from './failure/adapters/known-today.ts';
+export { fingerprintOf, fingerprintOfSentence, systemOfPlan } from './failure/fingerprint.ts';
+export { isExpired, knownBugOf, knownBugSchema, knownEntryLine, knownEntryText } from './failure/known-bug.ts';
+export {
+  entriesFor,
+  exactNeeds,
+  fingerprintToList,
+  hasTrigger,
+  type KnownEntry,
+  noFault,
+  plainSort,
+  triggerOf,
+} from './failure/known-findings.ts';
+export { type SentFinding, type Standing, sentFinding, withEntry } from './failure/sent-finding.ts';
+export { isReportOf, type JudgedViolations, splitJudgement } from './failure/split-judgement.ts';
+export {
+  failureKey,
+  isDamagedStart,
+  isSameViolation,
+  mayFollow,
+  saysLittle,
+  type Told,
+  type Violation,
+  type WantedViolation,
+} from './failure/violation.ts';
+export type { FaultCoverage } from './fault-coverage.ts';
+export {
+  eventTexts,
+  type FaultWindow,
+  faultWindows,
+  mayOnlyRead,
+  nemesisEvent,
+  partsOfWindow,
+} from './fault-windows.ts';
+export { firstErrorLine, gistOfLine, isLowLevel } from './first-error-line.ts';
+export { hiddenFinalCheck } from './hidden-final-check.ts';
+export { finalChecker, judgeFinalCheck, noDataText, vainSabotage } from './judge-final-check.ts';
+export { judgeHistory, questionAbout, refusalIn } from './judge-history.ts';
+export { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from './judge-run.ts';
+export { lostState } from './lost-state.ts';
 export { nemesisLines } from './nemesis-lines.ts';
-export { rowOf, ruleOf } from './rules.ts';
+export { isCrash, restartSentence } from './node-exits.ts';
+export { nodeFailures } from './node-failures.ts';
+export { isTaking, keysWritten, onlyObject, valuesRead } from './object-access.ts';
+export { hasOldData, oldDataNote } from './old-data.ts';
+export { recoveryMs } from './outages/failure-streak.ts';
+export { OperationKinds } from './outages/operation-kinds.ts';
+export { isJudged, Outages, writesEach } from './outages/outages.ts';
+export { checkSubject, faultSubject, isCheck, subjectText, verdictAmongMany, verdictOfShortRun } from './proofs.ts';
+export type { LoggedCrash } from './read-crashes.ts';
+export { mayStillLoop } from './restart-loops.ts';
+export { roleFacts, runCourse } from './role-facts.ts';
+export { roleReach } from './role-reach.ts';
+export { type RuleId, reasonIdOf, rowOf, ruleOf } from './rules.ts';
+export type { ClockFacts, RunFacts, SimulationFacts, WindowFacts } from './run-facts.ts';
+export { type CheckedCluster, runFinalCheck, runFirstCheck } from './run-final-check.ts';
+export { firstStopNotes, stopSentences } from './stop-notes.ts';
+export { lostKindsIn, lostKindText } from './stuck-cluster.ts';
+export { TrueValues } from './true-values.ts';
+export { askedFaults, proofOfAnyFault, proofsOfAsked } from './verdict/asked-faults.ts';
+export { type Evidence, hinderedIn, noEvidence, together, type WantedProof } from './verdict/evidence.ts';
+export { evidenceOfCommand } from './verdict/evidence-of-command.ts';
+export { evidenceOfRun, evidenceOfVerdict } from './verdict/evidence-of-run.ts';
+export { anyFault, effectSubject, heldThreads, isTurnSubject, partSubject, turnSubject } from './verdict/subjects.ts';
+export {
+  type CommandEvidence,
+  type CommandVerdict,
+  type CountedFinding,
+  commandsTogether,
+  countedFinding,
+  doubtFields,
+  storedDoubts,
+  verdictOf,
+} from './verdict/verdict-of.ts';
+export {
+  doubtedProofs,
+  doubtHeadline,
+  doubtText,
+  type Headline,
+  headlineText,
+  type Untested,
+  untestedOf,
+  untestedPhrase,
+  untestedText,
+} from './verdict/verdict-text.ts';
+export type { RuleResult } from './verdict-table.ts';
+export { isEffective } from './window-outcomes.ts';
+export { type RunWorkload, workloadOf, workloadOfRun } from './workloads.ts';

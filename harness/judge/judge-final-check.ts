@@ -1,7 +1,7 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { counted, type ReasonId } from '#foundation';
+import { exitText } from '#harness/cluster';
 import type { CheckTest, CommandEnd, NamedVerdict, SeenFinalCheck } from '#interfaces';
-import { exitText } from '../environments/exit.ts';
 import { hasEndedWell, lineLengthMax, linesOf, naming, newLineOf } from './check-output.ts';
 import { crashLineOf } from './command-crash.ts';
 import { healingProblems } from './fault-windows.ts';

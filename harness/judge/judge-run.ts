@@ -1,14 +1,9 @@
 import { type HistoryVerdict, type Op, type OperationSummary, readHistory, type VerdictKind } from '#checker';
 import { seededRng } from '#foundation';
+import { loggedNodes, type RunPlan } from '#harness/plan';
+import { nodeFiles, type RunFiles, readLoss, readObservations, readSimulationRecord } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
 import { clientNodes, leaderNodes } from '#nemesis';
-import { loggedNodes, type RunPlan } from '../plan/run-plan.ts';
-import { judgeHistory } from '../run/judge-history.ts';
-import { nodeFiles } from '../run/run-observations.ts';
-import type { RunFiles } from '../run/run-store.ts';
-import { readSimulationRecord } from '../run/simulation-record.ts';
-import { readLoss, readObservations } from '../run/stored-run.ts';
-import { type RunWorkload, workloadOfRun } from '../run/workloads.ts';
 import { discountIgnored } from './discount-ignored.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
 import { type CalmRun, disturbances } from './disturbances.ts';
@@ -18,6 +13,7 @@ import { faultWindows } from './fault-windows.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
 import { judgeFinalCheck } from './judge-final-check.ts';
+import { judgeHistory } from './judge-history.ts';
 import { judgeRecords } from './judge-records.ts';
 import { lostState } from './lost-state.ts';
 import { provedSubjects } from './proofs.ts';
@@ -28,6 +24,7 @@ import { runSelfTests } from './self-tests.ts';
 import { type ClientsJudgement, judgeTrueValues, type TrueValues } from './true-values.ts';
 import { findings, type RuleResult } from './verdict-table.ts';
 import { checkRecord, omittedReads } from './witness/check-record.ts';
+import { type RunWorkload, workloadOfRun } from './workloads.ts';
 
 /** The verdict on a run. `findings`: every rule that applied; `evidence`: what the run has shown, in sentences. */
 export type Judgement = Readonly<{

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { judgeHistory } from '../run/judge-history.ts';
-import { workloadOf } from '../run/workloads.ts';
+import { judgeHistory } from './judge-history.ts';
 import { lostState } from './lost-state.ts';
 import { type TimedCall, timedHistory } from './testing/timed-history.ts';
+import { workloadOf } from './workloads.ts';
 
 /** With a fault from second 5 to second 8. */
 function anomaly(workload: string, calls: readonly TimedCall[], mayLag = false): string | undefined {

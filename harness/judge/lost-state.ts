@@ -1,9 +1,9 @@
 import { type HistoryVerdict, type Op, type Operation, pairOps } from '#checker';
 import { changesMembers } from '#nemesis';
 import type { Workload } from '#workloads';
-import { keysWritten, onlyObject, valuesRead } from '../run/object-access.ts';
-import type { RunWorkload } from '../run/workloads.ts';
 import { type FaultWindow, faultWindows, partsOfWindow } from './fault-windows.ts';
+import { keysWritten, onlyObject, valuesRead } from './object-access.ts';
+import type { RunWorkload } from './workloads.ts';
 
 /** `faultsNs`: the start of each fault. `mayLag`: the replicas need time to agree, so only final reads count. */
 type Conditions = Readonly<{ faultsNs: readonly number[]; mayLag: boolean; changes: readonly Change[] }>;

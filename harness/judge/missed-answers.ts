@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
+import type { RunPlan } from '#harness/plan';
 import { awaitedEvents, hasMissedCaller, isWantedExchange, parseExchange } from '#nemesis';
-import type { RunPlan } from '../plan/run-plan.ts';
 import { nemesisEvent } from './fault-windows.ts';
 
 /** The entries of `--when` that name an answer which no fault has met. Their faults came at other moments. */

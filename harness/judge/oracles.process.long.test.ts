@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shellQuoted } from '#foundation';
 import { testFolder } from '#foundation/testing';
+import { failedCheck } from '#harness/report/testing';
+import { executeRun } from '#harness/run/testing';
 import { planRuns } from '../../cli/run.ts';
-import { failedCheck } from '../failure/failed-check.ts';
-import { executeRun } from '../runner/execute-run.ts';
 import type { Judgement } from './judge-run.ts';
 
 const never = new AbortController().signal;

@@ -1,7 +1,7 @@
 import { orElse } from '#foundation';
+import { LogLines } from '#harness/stored';
 import type { CollectedNode } from '#interfaces';
 import type { CrashStack } from '#simulator';
-import { LogLines } from '../run/log-lines.ts';
 import { type Crash, crashKey, crashOf, sanitizerText, shellStatus } from './crash.ts';
 import { loggedTrace, traceLinesMax } from './logged-trace.ts';
 import type { RunFacts } from './run-facts.ts';

@@ -1,6 +1,6 @@
 import type { NodeActivity, SeenActivity } from '#interfaces';
-import { attemptsMin, recoveryMs } from '../run/failure-streak.ts';
 import { crashOf } from './crash.ts';
+import { attemptsMin, recoveryMs } from './outages/failure-streak.ts';
 import { medianMs, type Span } from './request-timing.ts';
 import { lastingMs, type RunCourse } from './role-facts.ts';
 import type { RunFacts } from './run-facts.ts';

@@ -3,8 +3,8 @@
 import type { Op } from '#checker';
 import type { NodeActivity, Role, SeenActivity } from '#interfaces';
 import { faultTraits, hitNodes } from '#nemesis';
-import { recoveryMs } from '../run/failure-streak.ts';
 import { faultWindows, partsOfWindow } from './fault-windows.ts';
+import { recoveryMs } from './outages/failure-streak.ts';
 
 /**
  * `unseen`: the run cannot tell. `quiet`: it has not worked, and may have had no reason to. `never`: it has not worked. `stopped`: it worked

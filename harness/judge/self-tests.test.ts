@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { checkInWorker, type Op } from '#checker';
 import { seededRng } from '#foundation';
-import { workloadOf } from '../run/workloads.ts';
 import { runSelfTests } from './self-tests.ts';
+import { workloadOf } from './workloads.ts';
 
 const limits = { timeLimitMs: 20_000, signal: new AbortController().signal };
 

@@ -1,8 +1,8 @@
 import type { Op, Planting } from '#checker';
 import type { Rng } from '#interfaces';
-import { judgeHistory } from '../run/judge-history.ts';
-import type { RunWorkload } from '../run/workloads.ts';
+import { judgeHistory } from './judge-history.ts';
 import type { SelfTestFacts } from './run-facts.ts';
+import type { RunWorkload } from './workloads.ts';
 
 export type SelfTesting = Readonly<{
   workload: Pick<RunWorkload, 'plantings' | 'check'>;

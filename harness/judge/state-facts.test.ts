@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { pairOps } from '#checker';
-import { workloadOf } from '../run/workloads.ts';
 import { faultWindows } from './fault-windows.ts';
 import { stateFacts } from './state-facts.ts';
 import { type TimedCall, timedHistory } from './testing/timed-history.ts';
+import { workloadOf } from './workloads.ts';
 
 const on = (f: string, at: number, more: Partial<TimedCall> = {}): TimedCall => ({
   f,

@@ -1,9 +1,9 @@
 import type { Operation } from '#checker';
 import type { Workload } from '#workloads';
-import { keysWritten, valuesRead } from '../run/object-access.ts';
-import type { RunWorkload } from '../run/workloads.ts';
 import type { FaultWindow } from './fault-windows.ts';
+import { keysWritten, valuesRead } from './object-access.ts';
 import type { StateFacts } from './run-facts.ts';
+import type { RunWorkload } from './workloads.ts';
 
 /** The life of some state: when it was written, when the last read began that could show its loss, and when it was taken out. */
 type Spans = readonly Readonly<{ writtenNs: number; readNs: number; goneNs: number }>[];

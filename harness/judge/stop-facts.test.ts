@@ -3,8 +3,8 @@ import { type Op, pairOps } from '#checker';
 import type { Fault } from '#interfaces';
 import type { NemesisEvent } from '#nemesis';
 import { cardinalityFamily } from '#quorums';
-import { workloadOf } from '../run/workloads.ts';
 import { type Stop, stopFacts } from './stop-facts.ts';
+import { workloadOf } from './workloads.ts';
 
 type Line = Omit<Op, 'index'>;
 

@@ -1,11 +1,11 @@
 import type { Op, Operation } from '#checker';
 import type { Fault, QuorumFamily } from '#interfaces';
 import { changesMembers, describeFault, neededNodes } from '#nemesis';
-import type { Outage } from '../run/failure-streak.ts';
-import { keysWritten } from '../run/object-access.ts';
-import { isJudged } from '../run/outages.ts';
-import type { RunWorkload } from '../run/workloads.ts';
 import { type FaultWindow, faultWindows, nemesisEvent, partsOfWindow } from './fault-windows.ts';
+import { keysWritten } from './object-access.ts';
+import type { Outage } from './outages/failure-streak.ts';
+import { isJudged } from './outages/outages.ts';
+import type { RunWorkload } from './workloads.ts';
 
 /**
  * A connected quorum, the `nodes`, that took no write while the `faults` stayed as they were. `doubt`: `few-writes`, the clients did not try

@@ -1,7 +1,7 @@
 import { counted } from '#foundation';
-import { isTimeout } from '../run/error-meaning.ts';
-import { type Outage, recoveryMs } from '../run/failure-streak.ts';
-import type { LostKind } from '../run/operation-kinds.ts';
+import { isTimeout } from './outages/error-meaning.ts';
+import { type Outage, recoveryMs } from './outages/failure-streak.ts';
+import type { LostKind } from './outages/operation-kinds.ts';
 import type { Shortfall } from './proofs.ts';
 import type { RunFacts } from './run-facts.ts';
 

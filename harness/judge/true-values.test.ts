@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Op } from '#checker';
-import { opHider } from '../run/op-hider.ts';
+import { opHider } from '#harness/stored';
 import { hiddenFinalCheck } from './hidden-final-check.ts';
 import { judgeFinalCheck } from './judge-final-check.ts';
 import { type ClientsJudgement, judgeTrueValues, TrueValues } from './true-values.ts';

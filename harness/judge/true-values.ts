@@ -3,8 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HistoryVerdict, Op } from '#checker';
 import { cutSecrets, hiddenSecrets, isObject, orElse, type Secrets } from '#foundation';
-import { opHider, valueSecrets } from '../run/op-hider.ts';
-import { type RunFiles, readJson, writeJson } from '../run/run-store.ts';
+import { opHider, type RunFiles, readJson, valueSecrets, writeJson } from '#harness/stored';
 import type { RunFacts } from './run-facts.ts';
 
 /** The values of a run that its history has in another form. They are only in memory. */

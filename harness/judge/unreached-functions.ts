@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
+import type { RunPlan } from '#harness/plan';
 import { namedFunctions, placeRuleOf } from '#nemesis';
-import type { RunPlan } from '../plan/run-plan.ts';
 import { nemesisEvent } from './fault-windows.ts';
 
 /** A function of `--when` that no fault has met. `needsCall`: the faults have waited only for its calls to the disk. */

@@ -1,5 +1,5 @@
 import { durationIn } from '#foundation';
-import { commandWords } from '../subcommand/command-words.ts';
+import { commandWords } from '#harness/run';
 import type { SuiteTest } from './suite.ts';
 
 /** The overhead of a run: startup, final reads and judging. */

@@ -1,10 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
-import { fingerprintOfSentence } from '../failure/fingerprint.ts';
-import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
-import type { WantedProof } from '../verdict/evidence.ts';
-import { evidenceOfRun } from '../verdict/evidence-of-run.ts';
-import { type MadeRun, madeRun } from '../verdict/testing/made-run.ts';
+import { evidenceOfRun, fingerprintOfSentence, type WantedProof } from '#harness/judge';
+import { violationOfKind } from '../judge/failure/testing/violation-of-kind.ts';
+import { type MadeRun, madeRun } from '../judge/verdict/testing/made-run.ts';
 import { type NightResults, summarizeNight } from './classify.ts';
 import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
 import { junitXml, summaryMarkdown } from './night-reports.ts';

@@ -1,11 +1,18 @@
 import { counted, type Reason, type ReasonId } from '#foundation';
+import {
+  doubtFields,
+  doubtHeadline,
+  type Headline,
+  hasTrigger,
+  headlineText,
+  isExpired,
+  noEvidence,
+  partSubject,
+  untestedOf,
+  untestedText,
+  verdictOf,
+} from '#harness/judge';
 import type { KnownBug } from '#interfaces';
-import { isExpired } from '../failure/known-bug.ts';
-import { hasTrigger } from '../failure/known-findings.ts';
-import { noEvidence } from '../verdict/evidence.ts';
-import { partSubject } from '../verdict/subjects.ts';
-import { doubtFields, verdictOf } from '../verdict/verdict-of.ts';
-import { doubtHeadline, type Headline, headlineText, untestedOf, untestedText } from '../verdict/verdict-text.ts';
 import {
   findingRecords,
   isDetected,

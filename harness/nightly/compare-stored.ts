@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { type Op, readHistory } from '#checker';
 import { type MedianInterval, oneScreen, screenTable, textTable, toCopy, UsageError } from '#foundation';
-import { compareRuns } from '../report/compare-runs.ts';
-import { partialResults } from '../report/stored-results.ts';
-import { runFiles } from '../run/run-store.ts';
+import { partialResults } from '#harness/report';
+import { runFiles } from '#harness/stored';
+import { compareRuns } from './compare-runs.ts';
 import type { NightSummary } from './night.ts';
 import { readNight } from './night-files.ts';
 import { testedSystems } from './tested-systems.ts';

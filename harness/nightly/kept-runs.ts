@@ -1,7 +1,7 @@
 import { lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '#foundation';
-import { removeRuns } from '../report/remove-run.ts';
+import { removeRuns } from '#harness/report';
 import type { NightRecord } from './night.ts';
 
 type RecordedRun = Pick<NightRecord, 'directory' | 'verdict' | 'fingerprint' | 'morePassed' | 'page'>;

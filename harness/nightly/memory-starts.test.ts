@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import type { CommandOutcome } from '../subcommand/run-command.ts';
+import type { CommandOutcome } from '#harness/run';
 import { MemoryStarts } from './memory-starts.ts';
 import type { NightRecord } from './night.ts';
 

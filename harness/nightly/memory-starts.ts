@@ -1,8 +1,7 @@
 import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder, orElse } from '#foundation';
-import { memoryFolder } from '../subcommand/memory-start.ts';
-import type { CommandOutcome } from '../subcommand/run-command.ts';
+import { type CommandOutcome, memoryFolder } from '#harness/run';
 import type { NightRecord } from './night.ts';
 
 /**

@@ -1,10 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileTextOrNull, jsonOrNull, makeFolder, orElse, UsageError } from '#foundation';
-import { listInIndex } from '../report/store-index.ts';
-import { claimFolder, hasLivingOwner } from '../run/adapters/claim-folder.ts';
-import { makeStore } from '../run/make-store.ts';
-import { writeEssential } from '../run/reserved-room.ts';
+import { listInIndex } from '#harness/report';
+import { claimFolder, hasLivingOwner, makeStore, writeEssential } from '#harness/stored';
 import { nextName } from './adapters/night-names.ts';
 import { type NightSummary, type Shard, wholeSuite } from './night.ts';
 import { NightJournal } from './night-journal.ts';

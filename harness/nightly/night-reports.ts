@@ -9,8 +9,8 @@ import {
   styleOf,
   visibleText,
 } from '#foundation';
-import { knownEntryLine } from '../failure/known-bug.ts';
-import { type IndexedJob, pageLink } from '../report/store-index.ts';
+import { knownEntryLine } from '#harness/judge';
+import { type IndexedJob, pageLink } from '#harness/report';
 import {
   findingRecords,
   isDetected,

@@ -14,14 +14,20 @@ import {
   toCopy,
   withShortNames,
 } from '#foundation';
-import { faultSubject } from '../judge/proofs.ts';
-import { codePart, entryPart, listPart, verdictParts } from '../report/answer-parts.ts';
-import { explanationParts, readExplained } from '../report/explained.ts';
-import { briefFailure, failureWords, withEarlierExit } from '../report/failure-words.ts';
-import { isTooLongToPrint } from '../report/reproduce-line.ts';
-import { runFiles } from '../run/run-store.ts';
-import { together } from '../verdict/evidence.ts';
-import { anyFault } from '../verdict/subjects.ts';
+import { anyFault, faultSubject, together } from '#harness/judge';
+import {
+  briefFailure,
+  codePart,
+  entryPart,
+  explanationParts,
+  failureWords,
+  isTooLongToPrint,
+  listPart,
+  readExplained,
+  verdictParts,
+  withEarlierExit,
+} from '#harness/report';
+import { runFiles } from '#harness/stored';
 import { findingRecords, type NightlyFailure, type NightSummary } from './night.ts';
 import { countsText, nightHeadline, pageOf, problemsOf } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';

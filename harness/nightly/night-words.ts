@@ -1,8 +1,8 @@
 /** The words that the screen, the page and the summary of a nightly run share. Pure. */
 
 import { counted } from '#foundation';
-import { triesFolder } from '../environments/left-overs/index.ts';
-import { type Headline, headlineText } from '../verdict/verdict-text.ts';
+import { triesFolder } from '#harness/cluster';
+import { type Headline, headlineText } from '#harness/judge';
 import {
   findingRecords,
   isDetected,

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { orElse, shellQuoted } from '#foundation';
-import { removeRuns } from '../report/remove-run.ts';
+import { removeRuns } from '#harness/report';
 import { folderBytes, hasPassed, runsOf } from './kept-runs.ts';
 import type { NightSummary } from './night.ts';
 import { readNight } from './night-files.ts';

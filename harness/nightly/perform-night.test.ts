@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CommandOutcome } from '../subcommand/run-command.ts';
+import type { CommandOutcome } from '#harness/run';
 import type { NightRecord } from './night.ts';
 import { type NightPerformance, performNight } from './perform-night.ts';
 import type { Suite } from './suite.ts';

@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { type Reason, UsageError } from '#foundation';
-import { storedDoubts } from '../verdict/verdict-of.ts';
-import type { NightRecord, NightSummary, Shard } from './night.ts';
-import { wholeSuite, withDirectories } from './night.ts';
+import { storedDoubts } from '#harness/judge';
+import { type NightRecord, type NightSummary, type Shard, wholeSuite, withDirectories } from './night.ts';
 import { NightFiles } from './night-files.ts';
 import type { SuiteTest } from './suite.ts';
 

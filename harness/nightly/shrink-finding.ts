@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { fileTextOrNull, isObject, jsonOrNull, shellQuoted } from '#foundation';
-import { commandWords } from '../subcommand/command-words.ts';
-import { resultOfCommand } from '../subcommand/run-command.ts';
+import { commandWords, resultOfCommand } from '#harness/run';
 import type { NightRecord } from './night.ts';
 
 const scenarioSeconds = 60;

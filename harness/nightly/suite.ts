@@ -1,10 +1,9 @@
 import * as z from 'zod/mini';
 import { oneOf, suggestion, UsageError } from '#foundation';
+import { knownBugOf, knownBugSchema } from '#harness/judge';
+import { is, YamlValue } from '#harness/plan';
+import { retestCommands } from '#harness/run';
 import type { KnownBug } from '#interfaces';
-import { knownBugOf, knownBugSchema } from '../failure/known-bug.ts';
-import { retestCommands } from '../subcommand/retest-commands.ts';
-import * as is from '../yaml/schema-values.ts';
-import { YamlValue } from '../yaml/yaml-value.ts';
 
 /** A suite of tests for one night. */
 export type Suite = Readonly<{

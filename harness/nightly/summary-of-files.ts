@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { orElse } from '#foundation';
-import { explainedLines, readExplained } from '../report/explained.ts';
-import { runFiles } from '../run/run-store.ts';
+import { explainedLines, readExplained } from '#harness/report';
+import { runFiles } from '#harness/stored';
 import { type NightResults, summarizeNight } from './classify.ts';
 import type { NightRecord, NightSummary } from './night.ts';
 import type { NightFiles } from './night-files.ts';

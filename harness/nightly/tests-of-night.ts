@@ -1,16 +1,17 @@
 /** The verdict on each test of a night, from the sum of all its executions. Pure. */
 
-import type { KnownBug } from '#interfaces';
-import { type Evidence, noEvidence } from '../verdict/evidence.ts';
-import { evidenceOfVerdict } from '../verdict/evidence-of-run.ts';
 import {
   type CommandEvidence,
   type CommandVerdict,
   type CountedFinding,
   commandsTogether,
   countedFinding,
+  type Evidence,
+  evidenceOfVerdict,
+  noEvidence,
   verdictOf,
-} from '../verdict/verdict-of.ts';
+} from '#harness/judge';
+import type { KnownBug } from '#interfaces';
 import { findingRecords, type NightlyFailure, type NightRecord } from './night.ts';
 import type { SuiteTest } from './suite.ts';
 

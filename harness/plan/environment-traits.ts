@@ -3,7 +3,7 @@ import type { Capability } from '#interfaces';
 /** How a node starts: from an image with its own files, or as a program of this machine. */
 export type NodeForm = 'image' | 'program';
 
-/** What an environment is like on every machine. Code outside `harness/environments` asks this, and never compares names. */
+/** What an environment is like on every machine. Code outside `harness/cluster` asks this, and never compares names. */
 export type EnvironmentTraits = Readonly<{
   /** Whether time is simulated. Then a seed repeats a run, and runs do not disturb each other. */
   isVirtual: boolean;
@@ -50,7 +50,7 @@ export function asksForVirtualTime({ environment }: Readonly<{ environment?: unk
   return typeof environment === 'string' && traitsOf(environment).isVirtual;
 }
 
-/** The values of `--environment`. `harness/runner/environment-named.ts` has the environment for each name. */
+/** The values of `--environment`. `harness/cluster/environment-named.ts` has the environment for each name. */
 export const environmentNames: readonly string[] = Object.keys(table);
 
 /** The environment with real nodes that a system gets without `--environment`, if this machine has it. */

@@ -4,6 +4,8 @@
  * Entry point: `prepareRun`; run-options.ts has one entry for each option.
  *
  * Invariant: it starts nothing, and refuses here whatever the system cannot do.
+ *
+ * - `yaml` reads definitions, suites and test files. Every error names the file and the line.
  */
 
 export { type CapableSystem, requireCapabilities } from './capabilities.ts';
@@ -15,12 +17,34 @@ export {
   traitsOf,
   usualEnvironment,
 } from './environment-traits.ts';
-export { imageIn } from './image-name.ts';
+export { heldFunctions, holdsText, withPortableHolds } from './held-functions.ts';
+export { checkPort, planFaults } from './plan-faults.ts';
 export { refuseWithLocks } from './plan-workload.ts';
 export { prepareRun } from './prepare-run.ts';
 export { presets } from './presets.ts';
-export { type RunRequest, runOptions } from './run-options.ts';
-export { planOfStored, type RunPlan } from './run-plan.ts';
-export { startDateFor, type Validity } from './start-date.ts';
-export type { AskedRun, OptionHelp, PlannedTest, SystemPlan, TestedSystem } from './tested-system.ts';
-export { simulatedWith } from './tested-system.ts';
+export { askedRate, type RunRequest, runOptions } from './run-options.ts';
+export {
+  appendDefaults,
+  loggedNodes,
+  planOfStored,
+  type RunPlan,
+  type StoredPlan,
+  storedPlan,
+  withoutEarlyEnd,
+} from './run-plan.ts';
+export { type PlanSwitches, type RunRules, runRules } from './run-rules.ts';
+export { startDateFor, usualStartDate, type Validity } from './start-date.ts';
+export {
+  type AskedRun,
+  type CoverageOption,
+  type OptionHelp,
+  type PlannedTest,
+  type SimulationOptions,
+  type SystemPlan,
+  simulatedWith,
+  type TestedSystem,
+} from './tested-system.ts';
+export { warnOnce } from './yaml/adapters/warn-once.ts';
+export { checked, keyName, type Problem } from './yaml/schema-problems.ts';
+export * as is from './yaml/schema-values.ts';
+export { textIn, YamlValue } from './yaml/yaml-value.ts';

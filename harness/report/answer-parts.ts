@@ -1,10 +1,14 @@
 /** The parts that the answers of several commands share. Pure. */
 
 import { type AnswerPart, labelWidth, oneLine, screenSize, shellQuoted, toCopy, withShortNames } from '#foundation';
-import { knownEntryLine } from '../failure/known-bug.ts';
-import type { SentFinding } from '../failure/sent-finding.ts';
-import type { Told } from '../failure/violation.ts';
-import { type Headline, type Untested, untestedPhrase } from '../verdict/verdict-text.ts';
+import {
+  type Headline,
+  knownEntryLine,
+  type SentFinding,
+  type Told,
+  type Untested,
+  untestedPhrase,
+} from '#harness/judge';
 import { type FailureWords, failureWords } from './failure-words.ts';
 
 /** The room for one line beside its label. */

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { visibleText } from '#foundation';
-import type { FirstDifference } from '../run/build-difference.ts';
+import type { FirstDifference } from '#harness/judge';
 import type { Twins } from './messages/twins.ts';
 
 /**

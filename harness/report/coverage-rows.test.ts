@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { faultCoverage } from '#harness/judge/testing';
 import { type FaultStep, scheduleOf } from '#nemesis';
-import { faultCoverage } from '../judge/fault-coverage.ts';
 import { coverageRows, neverHappened } from './coverage-rows.ts';
 
 const nodes = ['n1', 'n2', 'n3'];

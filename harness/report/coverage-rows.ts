@@ -1,6 +1,6 @@
+import type { FaultCoverage } from '#harness/judge';
 import type { SystemTable } from '#interfaces';
 import { namedFaults } from '#nemesis';
-import type { FaultCoverage } from '../judge/fault-coverage.ts';
 
 /** The planned faults, with the gaps as notes. */
 export function coverageTable(coverage: readonly FaultCoverage[]): SystemTable {

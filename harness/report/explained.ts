@@ -11,10 +11,9 @@ import {
   orElse,
   withShortNames,
 } from '#foundation';
+import { type RunPlan, storedPlan } from '#harness/plan';
+import { type RunFiles, readPlan, runFiles, writeJson } from '#harness/stored';
 import type { Scene } from '#nemesis';
-import { type RunPlan, storedPlan } from '../plan/run-plan.ts';
-import { type RunFiles, runFiles, writeJson } from '../run/run-store.ts';
-import { readPlan } from '../run/stored-run.ts';
 import { earlierCauseLines, earlierOrder } from './earlier-explanation.ts';
 import { withEarlierExit } from './failure-words.ts';
 import type { FailedScene } from './scene/failed-scene.ts';

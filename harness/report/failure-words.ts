@@ -1,5 +1,5 @@
 import { oneLine, screenSize, withShortNames } from '#foundation';
-import type { Told } from '../failure/violation.ts';
+import type { Told } from '#harness/judge';
 
 /** `code`: the frames of a crash, the innermost first; null: the sentence names none. */
 export type FailureWords = Readonly<{ what: string; code: string | null }>;

@@ -1,7 +1,7 @@
 /** Files that only save work for the index page of a large store. They may be missing or out of date. */
 import { join } from 'node:path';
 import { fileTextOrNull, jsonOrNull, makeFolder, orElse } from '#foundation';
-import { writeEssential } from '../run/reserved-room.ts';
+import { writeEssential } from '#harness/stored';
 
 const folderName = '.index';
 

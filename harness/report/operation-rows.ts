@@ -1,4 +1,4 @@
-import type { Judgement } from '../judge/judge-run.ts';
+import type { Judgement } from '#harness/judge';
 
 /** A row for each kind of operation, and one for all: the counts of ok, fail and info, and the median, 99 % and highest latency. */
 export function operationRows<Time>(

@@ -1,8 +1,7 @@
 import { shellQuoted } from '#foundation';
+import { clusterOptions } from '#harness/cluster';
+import { type RunPlan, runOptions } from '#harness/plan';
 import type { GivenOption, SystemProfile } from '#interfaces';
-import { clusterOptions } from '../environments/kubernetes/pod-api.ts';
-import { runOptions } from '../plan/run-options.ts';
-import type { RunPlan } from '../plan/run-plan.ts';
 
 type Reproduced = Readonly<{ plan: RunPlan; profile: Pick<SystemProfile, 'command' | 'options'> }>;
 

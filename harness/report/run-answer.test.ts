@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { oneScreen, unwrapped } from '#foundation';
+import type { RunFacts } from '#harness/judge';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
-import type { RunFacts } from '../judge/run-facts.ts';
 import { factsOfAGoodRun } from '../judge/testing/facts-of-a-good-run.ts';
 import { runAnswer } from './run-answer.ts';
 import { summarizedRun } from './testing/summarized-run.ts';

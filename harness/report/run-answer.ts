@@ -1,9 +1,6 @@
 import type { VerdictKind } from '#checker';
 import { type Answer, type AnswerPart, remedyPart, shellQuoted, textTable, toCopy, withShortNames } from '#foundation';
-import { crashOf, crashPlace } from '../judge/crash.ts';
-import type { Judgement } from '../judge/judge-run.ts';
-import { hasOldData, oldDataNote } from '../judge/old-data.ts';
-import { ruleOf } from '../judge/rules.ts';
+import { crashOf, crashPlace, hasOldData, type Judgement, oldDataNote, ruleOf } from '#harness/judge';
 import { codePart } from './answer-parts.ts';
 import type { Cause } from './cause/cause.ts';
 import { crashList } from './cause/crash-list.ts';

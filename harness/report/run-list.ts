@@ -3,8 +3,7 @@ import { appendFileSync, closeSync, existsSync, fstatSync, openSync, readSync, s
 import { join } from 'node:path';
 import type { VerdictKind } from '#checker';
 import { isObject, jsonOrNull, orElse } from '#foundation';
-import { claimFolder } from '../run/adapters/claim-folder.ts';
-import { writeEssential } from '../run/reserved-room.ts';
+import { claimFolder, writeEssential } from '#harness/stored';
 import { cacheFolder, readCache, writeCache } from './index-cache.ts';
 
 /** A run in the list of its store: a line of `index.jsonl`. */

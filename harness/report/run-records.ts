@@ -1,10 +1,7 @@
 import { type Op, readHistory } from '#checker';
-import type { Judgement } from '../judge/judge-run.ts';
-import { traitsOf } from '../plan/environment-traits.ts';
-import { loggedNodes } from '../plan/run-plan.ts';
-import { nodeFiles, type RunObservations } from '../run/run-observations.ts';
-import type { RunFiles } from '../run/run-store.ts';
-import { readObservations } from '../run/stored-run.ts';
+import type { Judgement } from '#harness/judge';
+import { loggedNodes, traitsOf } from '#harness/plan';
+import { nodeFiles, type RunFiles, type RunObservations, readObservations } from '#harness/stored';
 import { blamedIn } from './cause/moment.ts';
 import { logEvents } from './page/log-events.ts';
 import { type PageData, pageData } from './page/page-data.ts';

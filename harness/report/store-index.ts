@@ -16,7 +16,7 @@ import {
   orElse,
   styleOf,
 } from '#foundation';
-import { writeEssential } from '../run/reserved-room.ts';
+import { writeEssential } from '#harness/stored';
 import { readCache, writeCache } from './index-cache.ts';
 import { appendRun, type IndexedRun, latestRuns, runListPath, runsShownMax } from './run-list.ts';
 import type { RunResults } from './stored-results.ts';

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { assertionFails } from '#checker';
+import { type RunFiles, runFiles } from '#harness/stored';
 import { equalNodes } from '#nemesis';
-import { type RunFiles, runFiles } from '../run/run-store.ts';
 import {
   hasResults,
   partialResults,

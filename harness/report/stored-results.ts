@@ -2,11 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { assertionFails } from '#checker';
 import { isObject, type ReasonId, shellQuoted, UsageError } from '#foundation';
+import type { Judgement, Told, Violation } from '#harness/judge';
+import { planOfStored, type StoredPlan } from '#harness/plan';
+import { type RunFiles, readJson, writeJson } from '#harness/stored';
 import type { NamedVerdict } from '#interfaces';
-import type { Told, Violation } from '../failure/violation.ts';
-import type { Judgement } from '../judge/judge-run.ts';
-import { planOfStored, type StoredPlan } from '../plan/run-plan.ts';
-import { type RunFiles, readJson, writeJson } from '../run/run-store.ts';
 import type { Explained } from './explained.ts';
 import { withEarlierExit } from './failure-words.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { RunFacts } from '#harness/judge';
 import type { AskedPaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
-import type { RunFacts } from '../judge/run-facts.ts';
 import { goodWindow } from '../judge/testing/facts-of-a-good-run.ts';
 import { summaryText } from './summary.ts';
 import { summarizedRun } from './testing/summarized-run.ts';

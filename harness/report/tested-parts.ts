@@ -1,8 +1,8 @@
 /** The parts of a run's answer that say what its verdict rests on. */
 
 import type { AnswerPart } from '#foundation';
-import type { Judgement } from '../judge/judge-run.ts';
-import { traitsOf } from '../plan/environment-traits.ts';
+import type { Judgement } from '#harness/judge';
+import { traitsOf } from '#harness/plan';
 import { coverageGaps } from './coverage-rows.ts';
 import { runTitle } from './summary.ts';
 

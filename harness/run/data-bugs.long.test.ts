@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { verdictSentence } from '#harness/report/testing';
 import { objections, simulatedRun } from '../../cli/testing/simulated-run.ts';
-import { verdictSentence } from '../report/cause/verdict-sentence.ts';
 
 /** The data bugs, and the workloads that notice them. */
 const noticedBy: Readonly<Record<string, readonly string[]>> = {

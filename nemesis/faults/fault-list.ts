@@ -38,7 +38,7 @@ export type FaultList = Readonly<{
   quorums: typeof quorumChange;
 }>;
 
-/** Every kind of fault, by its name in stored files. Each has an injector in `harness/injectors/node-fault-injector.ts`. */
+/** Every kind of fault, by its name in stored files. Each has an injector in `harness/cluster/injectors/node-fault-injector.ts`. */
 export const faultList: FaultList = {
   partition,
   kill,

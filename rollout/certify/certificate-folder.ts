@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { AnswerFolder } from '#harness/run';
+import type { AnswerFolder } from '#harness/stored';
 import type { Answer, Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
 import type { Certified, CertifyRequest } from './certify.ts';

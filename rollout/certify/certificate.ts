@@ -1,8 +1,7 @@
 import type { ContestedPicks } from '#definitions';
 import type { ReasonId } from '#foundation';
-import type { Violation } from '#harness/failure';
-import type { HuntedSystem } from '#harness/hunt';
-import { verdictOf } from '#harness/verdict';
+import { type Violation, verdictOf } from '#harness/judge';
+import type { HuntedSystem } from '#harness/search';
 import type { QuorumExamination, QuorumModel } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
 import type { NamedRule } from '../rules/named-rules.ts';

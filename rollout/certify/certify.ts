@@ -1,9 +1,8 @@
 import { join, resolve } from 'node:path';
 import { isProcedure, storedSetting } from '#definitions';
-import { durationMs, oneOf, shellQuoted } from '#foundation';
+import { durationMs, oneOf, shellQuoted, timeStamp } from '#foundation';
 import { environmentNames } from '#harness/plan';
-import { AnswerFolder } from '#harness/run';
-import { timeStamp } from '#harness/runner';
+import { AnswerFolder } from '#harness/stored';
 import { type QuorumSystem, systemJson, systemText } from '#quorums';
 import {
   type CheckReport,

@@ -1,13 +1,11 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { type AnswerPart, type Content, errorLine, markup, shellQuoted, toCopy, visibleText } from '#foundation';
-import { explainScene } from '#harness/explain';
-import { sideFailureLines, storedFailure } from '#harness/lab';
 import type { TestedSystem } from '#harness/plan';
 import { type Explained, explainedList, explanationParts, sceneSvg } from '#harness/report';
-import { readPlan, runFiles } from '#harness/run';
-import { runAndReport, type TestRunner } from '#harness/runner';
-import { writeSceneTest } from '#harness/test-files';
+import { runAndReport, type TestRunner } from '#harness/run';
+import { explainScene, sideFailureLines, storedFailure, writeSceneTest } from '#harness/search';
+import { readPlan, runFiles } from '#harness/stored';
 import type { Trial } from './certificate.ts';
 
 /** The scene behind `DO NOT`. `diagram`, `testFile`: files beside the page. There is no test file if the scene did not fail again. */

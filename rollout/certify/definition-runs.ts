@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { counted, OperatingError, UsageError } from '#foundation';
+import { environmentNamed, removeAllLeftOvers } from '#harness/cluster';
 import { traitsOf } from '#harness/plan';
-import { type RunFiles, readObservations, readScenes, readSimulationRecord, runFiles } from '#harness/run';
-import { environmentNamed, removeAllLeftOvers } from '#harness/runner';
+import { type RunFiles, readObservations, readSimulationRecord, runFiles } from '#harness/stored';
 import type { Environment } from '#interfaces';
 import { seenHandOver } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
@@ -11,6 +11,7 @@ import { measureCrashes, measureNodes, stopsAtOneCrash } from '../measure/measur
 import { type AvailabilityRow, outcomeOf, pathWords, rowText, withoutViolations } from '../measure/measure-results.ts';
 import type { FoundPhases } from '../measure/needed-phases.ts';
 import type { ObservedRow } from '../measure/observe-paths.ts';
+import { readScenes } from '../read-scenes.ts';
 import { stagingOf } from '../rules/staged-rules.ts';
 import type { Repeat } from './blame.ts';
 import type { PathResult } from './certificate.ts';

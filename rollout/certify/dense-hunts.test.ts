@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { noEvidence } from '#harness/verdict';
+import { noEvidence } from '#harness/judge';
 import { denseHuntOf, doubtAbout, hasOtherFailedRun } from './dense-hunts.ts';
 
 const passed = { ...noEvidence, runs: { passed: 3, failed: 0, inconclusive: 0 } };

@@ -1,5 +1,5 @@
 import { quorumsArgument } from '#definitions';
-import type { WantedProof } from '#harness/verdict';
+import type { WantedProof } from '#harness/judge';
 import type { RuleSetting } from '../rules/rule-needs.ts';
 import { type Staging, whyNoRivals, whyTooLittle } from '../rules/staged-rules.ts';
 import { whyWinsAreSuspect } from '../rules/suspect-wins.ts';

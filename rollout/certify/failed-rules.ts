@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { type AnswerPart, type Content, errorLine, htmlList, markup, withShortNames } from '#foundation';
-import { storedScene } from '#harness/explain';
 import { readResults } from '#harness/report';
-import { readObservations, readPlan, readScenes, runFiles } from '#harness/run';
+import { storedScene } from '#harness/search';
+import { readObservations, readPlan, runFiles } from '#harness/stored';
 import { electedApart, mixedQuorums, mixedSettingsOf, NamedQuorums, seenHandOver } from '#nemesis';
 import { type QuorumSystem, quorumFamily } from '#quorums';
+import { readScenes } from '../read-scenes.ts';
 import { type NamedRule, namedRules } from '../rules/named-rules.ts';
 import type { Trial } from './certificate.ts';
 import type { ConvictingScene } from './convicting-scene.ts';

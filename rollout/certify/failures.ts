@@ -1,4 +1,4 @@
-import { isSameViolation, type Violation } from '#harness/failure';
+import { isSameViolation, type Violation } from '#harness/judge';
 import type { Trial } from './certificate.ts';
 
 type Ended = Pick<Trial, 'verdict' | 'violations' | 'blame'>;

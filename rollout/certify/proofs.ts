@@ -10,7 +10,7 @@ import {
   together,
   verdictOf,
   type WantedProof,
-} from '#harness/verdict';
+} from '#harness/judge';
 import type { Control, Trial } from './certificate.ts';
 import { isCleared } from './failures.ts';
 

@@ -1,5 +1,5 @@
 import { storeFull } from '#foundation';
-import { type CommandResult, resultOfCommand } from '#harness/subcommand';
+import { type CommandResult, resultOfCommand } from '#harness/run';
 import type { TestsRequest } from './test-source.ts';
 
 const attemptsMax = 3;

@@ -1,8 +1,9 @@
 import { quorumsArgument } from '#definitions';
 import { invariant, UsageError } from '#foundation';
-import type { FixedOptions } from '#harness/hunt';
+import { environmentNamed, faultsOfPlan } from '#harness/cluster';
 import { environmentNames, type PlannedTest, type RunRequest, type TestedSystem, traitsOf } from '#harness/plan';
-import { environmentNamed, faultsOfPlan, planTests } from '#harness/runner';
+import { planTests } from '#harness/run';
+import type { FixedOptions } from '#harness/search';
 import { NamedQuorums } from '#nemesis';
 import { examineQuorums, type QuorumModel, type QuorumSystem } from '#quorums';
 import type { CertifyOptions } from './certify.ts';

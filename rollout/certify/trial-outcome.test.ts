@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
+import { rowOf } from '#harness/judge';
+import { storedPlan } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import type { NamedVerdict } from '#interfaces';
 import { quorumFamily } from '#quorums';
 import { judgeClaims } from '../../definitions/claims/claim-verdicts.ts';
-import { violationOfKind } from '../../harness/failure/testing/violation-of-kind.ts';
-import { rowOf } from '../../harness/judge/rules.ts';
-import { storedPlan } from '../../harness/plan/run-plan.ts';
-import { type MadeRun, madeRun } from '../../harness/verdict/testing/made-run.ts';
+import { violationOfKind } from '../../harness/judge/failure/testing/violation-of-kind.ts';
+import { type MadeRun, madeRun } from '../../harness/judge/verdict/testing/made-run.ts';
 import { sizes } from './testing/sizes.ts';
 import { crashesOf, isOnWayBack, safetyViolations, trialOutcome } from './trial-outcome.ts';
 

@@ -1,10 +1,8 @@
 import { type ClaimFacts, type ContestedPicks, firstViolation } from '#definitions';
-import type { Violation } from '#harness/failure';
-import { sourceLineOf } from '#harness/judge';
+import { evidenceOfRun, sourceLineOf, type Violation } from '#harness/judge';
 import { planOfStored } from '#harness/plan';
 import type { RunResults } from '#harness/report';
-import { type CommandResult, verdictOfResult } from '#harness/subcommand';
-import { evidenceOfRun } from '#harness/verdict';
+import { type CommandResult, verdictOfResult } from '#harness/run';
 import type { NamedVerdict } from '#interfaces';
 import type { HandOver } from '#nemesis';
 import type { Staging } from '../rules/staged-rules.ts';

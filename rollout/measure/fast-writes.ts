@@ -1,4 +1,4 @@
-import type { SteadyLoad } from '#harness/doctor';
+import type { SteadyLoad } from '#harness/run';
 import type { Clock, MessageGate } from '#interfaces';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import { holds } from './observe-paths.ts';

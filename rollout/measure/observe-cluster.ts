@@ -1,9 +1,10 @@
 import { join } from 'node:path';
 import type { ClaimFacts, DefinedRunPlan } from '#definitions';
 import { OperatingError, SystemClock } from '#foundation';
-import { nodeFailures, SteadyLoad } from '#harness/doctor';
+import { nodeFailures, workloadOfRun } from '#harness/judge';
 import type { PlannedTest, RunPlan } from '#harness/plan';
-import { type StoredRun, workloadOfRun, writeJson } from '#harness/run';
+import { SteadyLoad } from '#harness/run';
+import { type StoredRun, writeJson } from '#harness/stored';
 import type { Cluster, Environment, System } from '#interfaces';
 import { parseQuorumSystem } from '#quorums';
 import { type CrashTrial, observeCrashes } from './observe-crashes.ts';

@@ -1,5 +1,5 @@
 import type { ClaimFacts } from '#definitions';
-import type { SteadyLoad } from '#harness/doctor';
+import type { SteadyLoad } from '#harness/run';
 import type { Cluster, SystemProfile } from '#interfaces';
 import type { QuorumSystem } from '#quorums';
 import { type SeenWrite, seeFastWrite } from './fast-writes.ts';

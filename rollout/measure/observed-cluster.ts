@@ -1,6 +1,5 @@
-import { OperatingError } from '#foundation';
-import type { SteadyLoad } from '#harness/doctor';
-import { waitOnClock } from '#harness/injectors';
+import { OperatingError, waitOnClock } from '#foundation';
+import type { SteadyLoad } from '#harness/run';
 import type { ActiveFault, BasicFault, Cluster } from '#interfaces';
 import { clientNodes, votingNodes } from '#nemesis';
 import { namesInWords } from './measure-results.ts';

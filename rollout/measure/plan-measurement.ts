@@ -8,8 +8,9 @@ import {
   systemOf,
 } from '#definitions';
 import { UsageError } from '#foundation';
+import { environmentNamed } from '#harness/cluster';
 import { type PlannedTest, requireCapabilities } from '#harness/plan';
-import { environmentNamed, planTests, prepareTests } from '#harness/runner';
+import { planTests, prepareTests } from '#harness/run';
 import { votingNodes } from '#nemesis';
 import { type QuorumSystem, systemText } from '#quorums';
 import type { MeasurementRequest, RolloutTools } from '../rollout-tools.ts';

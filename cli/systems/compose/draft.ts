@@ -1,6 +1,6 @@
 import { healthRequest, type StackService, stackService, takenNames } from '#definitions';
 import { UsageError } from '#foundation';
-import { namedServices, type UserProject } from '#harness/environments';
+import { namedServices, type UserProject } from '#harness/cluster';
 import { nodeSetNodesMax } from '#quorums';
 import { equalServices, stemOf } from './equal-services.ts';
 import { unfitServices } from './unfit-services.ts';

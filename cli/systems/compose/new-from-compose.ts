@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { foundSecrets, projectSources } from '#definitions';
 import { type Answer, errorMessage, oneScreen, UsageError } from '#foundation';
-import { composeRemedy, findCompose, readProject } from '#harness/environments';
+import { composeRemedy, findCompose, readProject } from '#harness/cluster';
 import { isTaken, schemaPath, systemName } from '../new-files.ts';
 import { type GivenLines, pastedLines } from '../pasted-lines.ts';
 import { definitionText } from './definition-text.ts';

@@ -7,7 +7,7 @@ import {
   socketObjection,
   type UserProject,
   unneededServices,
-} from '#harness/environments';
+} from '#harness/cluster';
 
 /** `aside`: why a service gets no role, as the rest of a sentence. `notSimulated`: why the system only runs in Docker. */
 export type UnfitServices = Readonly<{ aside: ReadonlyMap<string, string>; notSimulated: readonly string[] }>;

@@ -1,6 +1,6 @@
 import type { CheckedClaims } from '#definitions';
 import { UsageError } from '#foundation';
-import { nodeFiles, type RunFiles, readObservations } from '#harness/run';
+import { nodeFiles, type RunFiles, readObservations } from '#harness/stored';
 import { type QuorumSystem, systemJson, systemText } from '#quorums';
 import type { PaxosRunPlan } from '../plan/paxos-run-plan.ts';
 import { auditPaxos } from './audit-paxos.ts';

@@ -1,7 +1,7 @@
 import { mutants } from '#cluster-node';
+import { defaultEnvironment, environmentNamed } from '#harness/cluster';
 import { traitsOf } from '#harness/plan';
-import { defaultEnvironment, environmentNamed } from '#harness/runner';
-import { verdictOfResult } from '#harness/subcommand';
+import { verdictOfResult } from '#harness/run';
 import { type CardinalitySystem, examineQuorums, type QuorumSystem, systemJson, systemText } from '#quorums';
 import {
   type Certificate,

@@ -7,10 +7,9 @@ import {
   type SeedHuntRequest,
   scenarioOf,
 } from '#cluster-node/simulator';
-import { errorLine, shellQuoted } from '#foundation';
-import { fingerprintOfSentence } from '#harness/failure';
-import { sourceCommit, timeStamp } from '#harness/runner';
-import { isCancelled, recordFindings, sendsResults } from '#harness/subcommand';
+import { errorLine, shellQuoted, timeStamp } from '#foundation';
+import { fingerprintOfSentence } from '#harness/judge';
+import { isCancelled, recordFindings, sendsResults, sourceCommit } from '#harness/run';
 import { HuntStore } from './hunt-store.ts';
 import { type HuntPlan } from './plan-hunt.ts';
 

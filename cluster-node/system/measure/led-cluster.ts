@@ -1,6 +1,5 @@
 import type { RoundKind } from '#cluster-node';
-import { invariant, OperatingError } from '#foundation';
-import { waitOnClock } from '#harness/injectors';
+import { invariant, OperatingError, waitOnClock } from '#foundation';
 import type { Cluster, Steering } from '#interfaces';
 
 const patienceMs = 10_000;

@@ -1,6 +1,5 @@
 import type { RoundKind } from '#cluster-node';
-import { OperatingError } from '#foundation';
-import { waitOnClock } from '#harness/injectors';
+import { OperatingError, waitOnClock } from '#foundation';
 import type { ActiveFault, Cluster } from '#interfaces';
 import { nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import { namesInWords } from '#rollout';

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { invariant, UsageError } from '#foundation';
-import { adminPortsOf, runDirectories } from '#harness/environments';
+import { adminPortsOf, runDirectories } from '#harness/cluster';
 import type { Address, QuorumNode } from '#interfaces';
 import { paxosContact } from '../paxos-system.ts';
 

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { counterexampleScenario } from '#cluster-node/simulator';
+import { reproduceLine } from '#harness/report';
 import { counterexampleOf } from '#quorums';
 import { readQuorumSystem } from '../../../definitions/quorums/quorums-file.ts';
-import { reproduceLine } from '../../../harness/report/reproduce-line.ts';
 import { paxosTest } from '../paxos.ts';
 import { paxosProfile } from '../paxos-profile.ts';
 import { playPlan } from '../replay/play/play-plan.ts';

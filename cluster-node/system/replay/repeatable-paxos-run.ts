@@ -1,7 +1,7 @@
 import { UsageError } from '#foundation';
-import type { RepeatableRun } from '#harness/lab';
 import { type RunPlan, traitsOf } from '#harness/plan';
-import type { RunFiles } from '#harness/run';
+import type { RepeatableRun } from '#harness/search';
+import type { RunFiles } from '#harness/stored';
 import { paxosTest } from '../paxos.ts';
 import type { PaxosRunPlan } from '../plan/paxos-run-plan.ts';
 import { planPaxos } from '../plan/plan-paxos.ts';

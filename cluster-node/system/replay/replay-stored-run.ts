@@ -1,7 +1,7 @@
 import { readHistory } from '#checker';
 import { UsageError } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import { nodeFiles, type RunFiles, readObservations, readPlan, runFiles } from '#harness/run';
+import { nodeFiles, type RunFiles, readObservations, readPlan, runFiles } from '#harness/stored';
 import { type DiagramOptions, parseDiagramOptions } from '../diagram/diagram-options.ts';
 import { realRunEvents } from '../diagram/real-run-events.ts';
 import { withDiagram } from '../diagram/with-diagram.ts';

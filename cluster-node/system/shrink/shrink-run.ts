@@ -8,9 +8,8 @@ import {
   seenByClients,
   shrink,
 } from '#cluster-node/simulator';
-import { OperatingError, SystemClock } from '#foundation';
-import { newDirectory, writeJson } from '#harness/run';
-import { timeStamp } from '#harness/runner';
+import { OperatingError, SystemClock, timeStamp } from '#foundation';
+import { newDirectory, writeJson } from '#harness/stored';
 import { type RunSource } from '../hunt/find-run.ts';
 import { keptFiles, shownPath } from '../hunt/hunt-store.ts';
 import { shrinkNearRun } from '../replay/near-run/shrink-near-run.ts';

@@ -1,5 +1,5 @@
 import type { SimObserver } from '#cluster-node/simulator';
-import { supportedFaults } from '#harness/injectors';
+import { supportedFaults } from '#harness/cluster';
 import type { Capabilities, Cluster, Environment, RunContext, System } from '#interfaces';
 import { optionsOf } from '../recorded-node.ts';
 import { unsimulatedKinds } from './sim-fault-injector.ts';

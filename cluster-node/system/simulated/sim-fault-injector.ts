@@ -16,7 +16,7 @@ import {
   RestartFault,
   readClocks,
   StarveFault,
-} from '#harness/injectors';
+} from '#harness/cluster';
 import type { Clock, CuttableLinks, Fault, ProbeResult, QuorumNode } from '#interfaces';
 import { type BadLinks, injectedKinds } from '#nemesis';
 import { SimFaultyNode } from './sim-faulty-node.ts';

@@ -1,6 +1,6 @@
 import type { SimNode } from '#cluster-node/simulator';
-import { OperatingError } from '#foundation';
-import { type FaultyNode, type NodeLife, waitOnClock } from '#harness/injectors';
+import { OperatingError, waitOnClock } from '#foundation';
+import type { FaultyNode, NodeLife } from '#harness/cluster';
 import type { Clock } from '#interfaces';
 
 /** A simulated node for faults that kill, start and stop nodes repeatedly. */

@@ -19,7 +19,7 @@ import {
   sentenceWords,
 } from '#cluster-node/simulator';
 import { invariant, makeFolder, OperatingError, seededRng } from '#foundation';
-import { MessageGate } from '#harness/injectors';
+import { MessageGate } from '#harness/cluster';
 import type {
   Cluster,
   CollectedNode,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { steeringContract } from '../../../harness/environments/testing/steering-contract.ts';
+import { steeringContract } from '../../../harness/cluster/testing/steering-contract.ts';
 import { paxosSystem } from '../paxos-system.ts';
 import { SimEnvironment } from './sim-environment.ts';
 import { SimRunCluster } from './sim-run-cluster.ts';

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { explanationForms, type Operation, operationOfRow } from '#checker';
 import { hasOrderWithOthersFree } from '#checker/testing';
+import { findings } from '#harness/judge/testing';
 import { factsOfAGoodRun } from '../../../harness/judge/testing/facts-of-a-good-run.ts';
-import { findings } from '../../../harness/judge/verdict-table.ts';
 import type { ConvictedRun } from './convicted-runs.ts';
 
 /**

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import type { is } from '#harness/yaml';
+import type { is } from '#harness/plan';
 
-/** A part of a JSON Schema, with the notes of harness/yaml/schema-values.ts. */
+/** A part of a JSON Schema, with the notes of harness/plan/yaml/schema-values.ts. */
 export type Part = Readonly<{
   type?: string | string[];
   enum?: readonly string[];

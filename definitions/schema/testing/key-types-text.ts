@@ -1,4 +1,4 @@
-import { is } from '#harness/yaml';
+import { is } from '#harness/plan';
 import { dataKeys } from '../data-keys.ts';
 import { roleData } from '../role-keys.ts';
 import { yamlKeys } from '../yaml-keys.ts';

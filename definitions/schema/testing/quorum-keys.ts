@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { is } from '#harness/yaml';
+import { is } from '#harness/plan';
 import { nodeSetNodesMax } from '#quorums';
 
 const { optional, required } = is;

@@ -1,5 +1,5 @@
-import { is } from '#harness/yaml';
-import { suiteSchema } from '../../../harness/nightly/suite.ts';
+import { suiteSchema } from '#harness/nightly/testing';
+import { is } from '#harness/plan';
 import { dataKeys } from '../data-keys.ts';
 import { moduleKeys } from '../module-keys.ts';
 import { roleData } from '../role-keys.ts';

@@ -3,17 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { UsageError } from '#foundation';
+import { ClusterImages, LeasedJob, openNamespace, waitingPod } from '#harness/cluster';
+import { KubernetesEnvironment, type NodeDriver, OwnedPods, type PodApi, PodCluster } from '#harness/cluster/testing';
 import type { ContainerSetup, ImageSource, System } from '#interfaces';
 import { equalNodes } from '#nemesis';
-import type { NodeDriver } from '../../../harness/environments/drivers.ts';
-import { KubernetesEnvironment } from '../../../harness/environments/kubernetes/index.ts';
-import type { PodApi } from '../../../harness/environments/kubernetes/pod-api.ts';
-import { PodCluster } from '../../../harness/environments/kubernetes/pod-cluster.ts';
-import { contractServer, nodeContract } from '../../../harness/environments/testing/node-contract.ts';
-import { ClusterImages } from '../../../harness/remote/cluster-images.ts';
-import { LeasedJob, waitingPod } from '../../../harness/remote/leased-job.ts';
-import { OwnedPods } from '../../../harness/remote/owned-pods.ts';
-import { openNamespace } from '../../../harness/remote/rights.ts';
+import { contractServer, nodeContract } from '../../../harness/cluster/testing/node-contract.ts';
 import type { TestCluster } from '../kubernetes-cluster.ts';
 
 /** Set for a test process in the network of the cluster. */

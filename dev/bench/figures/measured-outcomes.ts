@@ -1,6 +1,6 @@
 import { leaderAmong, paxosSystem, preparePaxosRun, putLeaderInPlace } from '#cluster-node/system';
-import { waitOnClock } from '#harness/injectors';
-import { environmentNamed } from '#harness/runner';
+import { waitOnClock } from '#foundation';
+import { environmentNamed } from '#harness/cluster';
 import type { Cluster, Endpoint } from '#interfaces';
 import { temporaryDirectory } from '../temporary-directory.ts';
 import {

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { z } from 'zod';
 import { partialResults } from '#harness/report';
-import { readJson, runFiles } from '#harness/run';
+import { readJson, runFiles } from '#harness/stored';
 import { childrenCpuMs } from '../children-cpu.ts';
 import { BenchUsageError, count, parsed } from '../options.ts';
 import { temporaryDirectory } from '../temporary-directory.ts';

@@ -1,9 +1,9 @@
 import { closeSync, openSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { errorMessage, fileHash, orElse } from '#foundation';
+import type { CoverageOption } from '#harness/plan';
+import { definitionPlace } from '#harness/stored';
 import type { NewProgram, ReachedProgram } from '#simulator';
-import type { CoverageOption } from '../../plan/tested-system.ts';
-import { definitionPlace } from '../../run/definition-place.ts';
 import { NotCoverable, type ProgramBlocks } from '../blocks.ts';
 import { cachedBlocks } from '../cached-blocks.ts';
 import { readBuild } from './build.ts';

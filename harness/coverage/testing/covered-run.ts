@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { simulate } from '../../environments/simulated/testing/simulate.ts';
-import { runFiles } from '../../run/run-store.ts';
+import { runFiles } from '#harness/stored';
+import { simulate } from '../../cluster/simulated/testing/simulate.ts';
 import { Coverage } from '../coverage.ts';
 import { coverageLines } from '../coverage-report.ts';
 

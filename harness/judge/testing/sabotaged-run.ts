@@ -2,15 +2,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { Op } from '#checker';
 import { paxosSimulation, paxosSystem, paxosTest } from '#cluster-node/system';
 import { testFolder } from '#foundation/testing';
+import { environmentNamed } from '#harness/cluster';
+import type { StoredPlan } from '#harness/plan';
+import { executeRun } from '#harness/run/testing';
+import { type RunFiles, type RunObservations, readJson, writeJson } from '#harness/stored';
 import type { Cluster, Endpoint, Environment, Fault, StatusReport } from '#interfaces';
 import { readRun } from '#systems';
 import type { PaxosRunPlan } from '../../../cluster-node/system/plan/paxos-run-plan.ts';
 import { type AskedPaxosRun, preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
-import type { StoredPlan } from '../../plan/run-plan.ts';
-import type { RunObservations } from '../../run/run-observations.ts';
-import { type RunFiles, readJson, writeJson } from '../../run/run-store.ts';
-import { environmentNamed } from '../../runner/environment-named.ts';
-import { executeRun } from '../../runner/execute-run.ts';
 import { type Judgement, judgeRun } from '../judge-run.ts';
 
 /** The parts of a harness that a test breaks. The rest of the run is real. */

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
-import type { RunPlan } from '../../plan/run-plan.ts';
-import type { RunObservations } from '../../run/run-observations.ts';
+import type { RunPlan } from '#harness/plan';
+import type { RunObservations } from '#harness/stored';
 import { keysOf } from './accessed-keys.ts';
 
 type FinalPlan = Pick<RunPlan, 'workload' | 'roles' | 'concurrency'>;

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { RunPlan } from '../../plan/run-plan.ts';
+import type { RunPlan } from '#harness/plan';
 import { keysOf } from './accessed-keys.ts';
 
 /** With fewer operations for each client or key, chance could explain an unused node. */

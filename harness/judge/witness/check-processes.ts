@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { RunPlan } from '../../plan/run-plan.ts';
+import type { RunPlan } from '#harness/plan';
 
 /** With fewer operations, chance could explain an idle client. */
 const operationsPerClient = 20;

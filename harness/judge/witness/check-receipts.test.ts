@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ReceiptCount } from '../../run/receipts.ts';
+import type { ReceiptCount } from '#harness/run';
 import { checkReceipts } from './check-receipts.ts';
 
 function check(

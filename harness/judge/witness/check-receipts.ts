@@ -1,5 +1,5 @@
-import type { RunPlan } from '../../plan/run-plan.ts';
-import type { ReceiptCount } from '../../run/receipts.ts';
+import type { RunPlan } from '#harness/plan';
+import type { ReceiptCount } from '#harness/run';
 
 type ReceiptPlan = Pick<RunPlan, 'ratePerSecond'> & Readonly<{ failStatuses: readonly number[] }>;
 

@@ -1,9 +1,9 @@
 import type { Op } from '#checker';
+import type { RunPlan } from '#harness/plan';
+import type { RunObservations } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
 import { withSteps } from '#nemesis';
 import { needsFinalRead } from '#workloads';
-import type { RunPlan } from '../../plan/run-plan.ts';
-import type { RunObservations } from '../../run/run-observations.ts';
 import { checkFailures } from './check-failures.ts';
 import { checkFinalReadCount, checkFinalReads } from './check-final-reads.ts';
 import { checkHomes } from './check-homes.ts';

@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
+import type { RunPlan } from '#harness/plan';
 import type { FaultKind, NodesInRoles } from '#interfaces';
 import { type FaultPlan, type FaultStep, kindOfWord, type NemesisEvent, peersOf } from '#nemesis';
-import type { RunPlan } from '../../plan/run-plan.ts';
 import { checkFault } from './check-fault.ts';
 
 /** The nemesis keeps each fault for at least half of its planned time. */

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { RunPlan } from '../../plan/run-plan.ts';
+import type { RunPlan } from '#harness/plan';
 
 /** Timers may fire a little early, and the history has the time at which an operation was recorded. */
 const toleratedFraction = 0.9;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
-import type { RunPlan } from '../../plan/run-plan.ts';
+import type { RunPlan } from '#harness/plan';
 import { checkValues } from './check-values.ts';
 
 const plan = { workload: 'register', register: { keysInUse: 2, values: 'unique' }, append: {} } as RunPlan;

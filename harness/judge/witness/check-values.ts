@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import type { RunPlan } from '../../plan/run-plan.ts';
+import type { RunPlan } from '#harness/plan';
 import { keysOf, writtenBy } from './accessed-keys.ts';
 
 /** With fewer operations, chance could explain an unused key. */

@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { storeFull } from '#foundation';
-import type { SentFinding } from '../../failure/sent-finding.ts';
-import { outcomeSoFar } from '../../subcommand/record-findings.ts';
-import { type CommandOutcome, type CommandRequest, runCommand } from '../../subcommand/run-command.ts';
+import type { SentFinding } from '#harness/judge';
+import { type CommandOutcome, type CommandRequest, outcomeSoFar, runCommand } from '#harness/run';
 import type { NightRecord } from '../night.ts';
 import { endingWords } from '../night-words.ts';
 import type { RunningNight } from './running-night.ts';

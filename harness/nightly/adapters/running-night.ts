@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { counted, decodedText, errorLine, lacksRoom, orElse, type Reason, StoreFull } from '#foundation';
-import { ReservedRoom } from '../../run/reserved-room.ts';
-import { storedDoubts } from '../../verdict/verdict-of.ts';
+import { storedDoubts } from '#harness/judge';
+import { ReservedRoom } from '#harness/stored';
 import { KeptRuns } from '../kept-runs.ts';
 import {
   findingRecords,

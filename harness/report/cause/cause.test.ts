@@ -1,14 +1,11 @@
 import { expect, test } from 'vitest';
 import { type Explanation, type Op, pairOps } from '#checker';
+import { entriesFor, fingerprintOf, type RunFacts } from '#harness/judge';
+import { combinedVerdict, findings } from '#harness/judge/testing';
 import type { Fault } from '#interfaces';
 import { describeFault } from '#nemesis';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
-import { fingerprintOf } from '../../failure/fingerprint.ts';
-import { entriesFor } from '../../failure/known-findings.ts';
-import { combinedVerdict } from '../../judge/proofs.ts';
-import type { RunFacts } from '../../judge/run-facts.ts';
 import { factsOfAGoodRun, goodWindow } from '../../judge/testing/facts-of-a-good-run.ts';
-import { findings } from '../../judge/verdict-table.ts';
 import type { LogRow } from '../page/page-logs.ts';
 import { type Cause, causeOf } from './cause.ts';
 

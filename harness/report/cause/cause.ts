@@ -1,19 +1,28 @@
 import type { Op } from '#checker';
 import { maskedText, type ReasonId } from '#foundation';
+import {
+  faultWindows,
+  isCrash,
+  type JudgedViolations,
+  lostKindsIn,
+  lostKindText,
+  nemesisEvent,
+  type RuleId,
+  type RuleResult,
+  reasonIdOf,
+  rowOf,
+  ruleOf,
+  splitJudgement,
+  type Told,
+  type Violation,
+} from '#harness/judge';
+import { holdsText } from '#harness/plan';
 import { raceSort, sceneSorts, triggerSorts } from '#nemesis';
 import { bundledWorkloads, readNames } from '#workloads';
-import { failedCheck } from '../../failure/failed-check.ts';
-import { type JudgedViolations, splitJudgement } from '../../failure/split-judgement.ts';
-import { type Told, type Violation } from '../../failure/violation.ts';
-import { faultWindows, nemesisEvent } from '../../judge/fault-windows.ts';
-import { isCrash } from '../../judge/node-exits.ts';
-import { type RuleId, reasonIdOf, rowOf, ruleOf } from '../../judge/rules.ts';
-import { lostKindsIn, lostKindText } from '../../judge/stuck-cluster.ts';
-import type { RuleResult } from '../../judge/verdict-table.ts';
-import { holdsText } from '../../plan/held-functions.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { type FailedScene, failedScene, timedScenes } from '../scene/failed-scene.ts';
 import { crashList } from './crash-list.ts';
+import { failedCheck } from './failed-check.ts';
 import { faultContext, mayHaveHit } from './fault-context.ts';
 import { afterLostMarks } from './lost-marks.ts';
 import { momentAt, violationMoment } from './moment.ts';

@@ -1,7 +1,13 @@
+import {
+  crashKey,
+  crashOf,
+  gistOfLine,
+  isReportOf,
+  type JudgedViolations,
+  sanitizerText,
+  stackText,
+} from '#harness/judge';
 import { roleOfNode } from '#nemesis';
-import { isReportOf, type JudgedViolations } from '../../failure/split-judgement.ts';
-import { crashKey, crashOf, sanitizerText, stackText } from '../../judge/crash.ts';
-import { gistOfLine } from '../../judge/first-error-line.ts';
 import { serverWords } from './server-errors.ts';
 
 /** A sentence for each different crash of a run, with its stack, apart from one that is `told` elsewhere. No report shortens this list. Pure. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Operation } from '#checker';
-import type { WindowFacts } from '../../judge/run-facts.ts';
+import type { WindowFacts } from '#harness/judge';
 import { goodWindow } from '../../judge/testing/facts-of-a-good-run.ts';
 import { faultContext } from './fault-context.ts';
 

@@ -1,4 +1,4 @@
-import type { WindowFacts } from '../../judge/run-facts.ts';
+import type { WindowFacts } from '#harness/judge';
 import { faultWords } from '../page/fault-words.ts';
 import { windowStartMs } from '../window-start.ts';
 import type { Moment, Span } from './moment.ts';

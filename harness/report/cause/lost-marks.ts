@@ -1,7 +1,6 @@
+import { type FaultWindow, partsOfWindow, type RunFacts } from '#harness/judge';
 import { faultTraits } from '#nemesis';
 import { marksName } from '#workloads';
-import { type FaultWindow, partsOfWindow } from '../../judge/fault-windows.ts';
-import type { RunFacts } from '../../judge/run-facts.ts';
 import { faultPhrase } from './fault-phrase.ts';
 
 const namedMax = 2;

@@ -1,5 +1,5 @@
 import type { Explanation, Op, Operation, SeenLeader } from '#checker';
-import type { RunFacts } from '../../judge/run-facts.ts';
+import type { RunFacts } from '#harness/judge';
 import type { LogRow, PageLogs } from '../page/page-logs.ts';
 
 export type Span = Readonly<{ fromMs: number; toMs: number }>;

@@ -1,13 +1,18 @@
 /** The causes in which a node or the whole cluster stops working. */
 
 import type { Op } from '#checker';
+import {
+  crashFrames,
+  crashOf,
+  crashText,
+  type FaultWindow,
+  gistOfLine,
+  type LoggedCrash,
+  partsOfWindow,
+  type RunFacts,
+  type Told,
+} from '#harness/judge';
 import { faultTraits } from '#nemesis';
-import type { Told } from '../../failure/violation.ts';
-import { crashFrames, crashOf, crashText } from '../../judge/crash.ts';
-import { type FaultWindow, partsOfWindow } from '../../judge/fault-windows.ts';
-import { gistOfLine } from '../../judge/first-error-line.ts';
-import type { LoggedCrash } from '../../judge/read-crashes.ts';
-import type { RunFacts } from '../../judge/run-facts.ts';
 import { exitWordsOf } from '../failure-words.ts';
 import { type Moment, momentAt } from './moment.ts';
 

@@ -1,5 +1,5 @@
 import { maskedText, withShortNames } from '#foundation';
-import { gistOfLine, isLowLevel } from '../../judge/first-error-line.ts';
+import { gistOfLine, isLowLevel } from '#harness/judge';
 import type { PageLogs } from '../page/page-logs.ts';
 import type { Moment } from './moment.ts';
 

@@ -1,8 +1,7 @@
 /** What the nodes of a stuck cluster are doing. */
 import { counted, logMessage } from '#foundation';
+import { gistOfLine, stackText } from '#harness/judge';
 import type { ThreadStack } from '#simulator';
-import { stackText } from '../../judge/crash.ts';
-import { gistOfLine } from '../../judge/first-error-line.ts';
 import type { LogRow, PageLogs } from '../page/page-logs.ts';
 import { quoted } from './server-errors.ts';
 

@@ -1,8 +1,5 @@
+import { type Judgement, noDataText, type RunFacts, ruleOf } from '#harness/judge';
 import type { NamedVerdict } from '#interfaces';
-import { noDataText } from '../../judge/judge-final-check.ts';
-import type { Judgement } from '../../judge/judge-run.ts';
-import { ruleOf } from '../../judge/rules.ts';
-import type { RunFacts } from '../../judge/run-facts.ts';
 
 /** The verdict in one sentence, without its faults: the anomaly of the history, or else the first finding that determines the verdict. */
 export function verdictSentence({

@@ -1,7 +1,7 @@
 /** Says in a few words what each of two builds does at their first difference. */
 import { printableText } from '#foundation';
+import type { BuildEffect, FirstDifference } from '#harness/judge';
 import { clientsSender } from '#nemesis';
-import type { BuildEffect, FirstDifference } from '../../run/build-difference.ts';
 import type { Message } from './messages.ts';
 import { labelOf } from './payload-text.ts';
 import type { Capture } from './read-capture.ts';

@@ -2,7 +2,7 @@ import { createWriteStream, existsSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { type Op, pairOps } from '#checker';
 import { counted } from '#foundation';
-import type { RunFiles } from '../../run/run-store.ts';
+import type { RunFiles } from '#harness/stored';
 import type { PageLogs } from '../page/page-logs.ts';
 import { messagesOf } from './messages.ts';
 import { type PageMessages, pageMessages } from './page-messages.ts';

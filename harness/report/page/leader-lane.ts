@@ -1,4 +1,4 @@
-import type { LeaderSpan } from '../../run/leader-spans.ts';
+import type { LeaderSpan } from '#harness/stored';
 
 /** `isGap`: no leader was seen in this time. */
 export type LeaderPart = LeaderSpan & Readonly<{ isGap?: true }>;

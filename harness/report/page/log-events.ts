@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
+import { nemesisEvent } from '#harness/judge';
+import type { LeaderSpan } from '#harness/stored';
 import { describeFault, type NemesisEvent } from '#nemesis';
-import { nemesisEvent } from '../../judge/fault-windows.ts';
-import type { LeaderSpan } from '../../run/leader-spans.ts';
 import { faultWords } from './fault-words.ts';
 import type { PageData } from './page-data.ts';
 

@@ -1,10 +1,9 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { visibleText } from '#foundation';
+import { faultWindows, partsOfWindow, type WindowFacts } from '#harness/judge';
+import type { LeaderSpan } from '#harness/stored';
 import type { WindowFault } from '#interfaces';
 import { describeFault } from '#nemesis';
-import { faultWindows, partsOfWindow } from '../../judge/fault-windows.ts';
-import type { WindowFacts } from '../../judge/run-facts.ts';
-import type { LeaderSpan } from '../../run/leader-spans.ts';
 import { windowStartMs } from '../window-start.ts';
 import { faultWords } from './fault-words.ts';
 import { leaderLane } from './leader-lane.ts';

@@ -2,9 +2,9 @@ import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import { LogTimer } from '../../environments/log-times.ts';
-import { NodeFiles } from '../../environments/node-files.ts';
-import { firstErrorLine } from '../../judge/first-error-line.ts';
+import { NodeFiles } from '#harness/cluster';
+import { LogTimer } from '#harness/cluster/testing';
+import { firstErrorLine } from '#harness/judge';
 import { leaderLane } from './leader-lane.ts';
 import { pageLogs } from './page-logs.ts';
 

@@ -1,8 +1,7 @@
 import { orElse } from '#foundation';
+import { crashOf, crashText, type RunFacts } from '#harness/judge';
+import { LogLines, lineBytesMax } from '#harness/stored';
 import type { CollectedNode } from '#interfaces';
-import { crashOf, crashText } from '../../judge/crash.ts';
-import type { RunFacts } from '../../judge/run-facts.ts';
-import { LogLines, lineBytesMax } from '../../run/log-lines.ts';
 import type { LogEvent } from './log-events.ts';
 
 /** A line of a log, or a gap in it. */

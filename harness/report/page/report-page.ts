@@ -14,8 +14,8 @@ import {
   trusted,
   withShortNames,
 } from '#foundation';
+import type { Judgement } from '#harness/judge';
 import type { SystemDrawing, SystemTable } from '#interfaces';
-import type { Judgement } from '../../judge/judge-run.ts';
 import type { BuildsCompared } from '../builds-compared.ts';
 import type { Cause } from '../cause/cause.ts';
 import { coverageTable } from '../coverage-rows.ts';

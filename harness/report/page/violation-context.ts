@@ -1,5 +1,4 @@
-import { finalChecker } from '../../judge/judge-final-check.ts';
-import type { RunFacts } from '../../judge/run-facts.ts';
+import { finalChecker, type RunFacts } from '#harness/judge';
 
 /** Summarizes an invalid run: whether clients were harmed, and the instance at fault. */
 export function violationContext({ verdicts, system }: RunFacts): readonly string[] {

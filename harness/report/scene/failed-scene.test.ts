@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import type { Violation } from '#harness/judge';
 import type { PlayedScene } from '#nemesis';
-import type { Violation } from '../../failure/violation.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 import { failedScene } from './failed-scene.ts';
 import { sceneLines } from './scene-story.ts';

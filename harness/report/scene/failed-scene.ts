@@ -1,7 +1,6 @@
 import { type Op, pairOps } from '#checker';
+import { nemesisEvent, type Told, type Violation } from '#harness/judge';
 import type { PlayedScene } from '#nemesis';
-import type { Told, Violation } from '../../failure/violation.ts';
-import { nemesisEvent } from '../../judge/fault-windows.ts';
 import type { PageLogs } from '../page/page-logs.ts';
 
 /** The scene in which a run has failed, with all that is needed to show it. `number`: in its run, from 1. Plain data. */

@@ -1,6 +1,6 @@
 /** A crash of a C++ program with long names, and its explanation. */
 
-import type { Told } from '../../failure/violation.ts';
+import type { Told } from '#harness/judge';
 import { earlierOrder } from '../earlier-explanation.ts';
 import type { Explained } from '../explained.ts';
 import { withEarlierExit } from '../failure-words.ts';

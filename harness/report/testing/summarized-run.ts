@@ -1,12 +1,9 @@
 import type { OperationSummary } from '#checker';
 import { paxosTest } from '#cluster-node/system';
+import type { Judgement, RunFacts } from '#harness/judge';
+import { combinedVerdict, evidenceOf, findings } from '#harness/judge/testing';
 import { type AskedPaxosRun, preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
-import { evidenceOf } from '../../judge/evidence.ts';
-import type { Judgement } from '../../judge/judge-run.ts';
-import { combinedVerdict } from '../../judge/proofs.ts';
-import type { RunFacts } from '../../judge/run-facts.ts';
 import { factsOfAGoodRun } from '../../judge/testing/facts-of-a-good-run.ts';
-import { findings } from '../../judge/verdict-table.ts';
 import { causeOf } from '../cause/cause.ts';
 import { reproduceLine } from '../reproduce-line.ts';
 import type { SummaryParts } from '../summary.ts';

@@ -1,4 +1,4 @@
-import type { Violation } from '#harness/failure';
+import type { Violation } from '#harness/judge';
 import type { Trial } from '../certificate.ts';
 
 /** A trial with violations of these families and kinds, the worst first. */

@@ -1,6 +1,6 @@
 import { matchFingerprint } from '#cluster-node/simulator';
-import { nodeFiles, readObservations } from '#harness/run';
-import { type TestRunner } from '#harness/runner';
+import type { TestRunner } from '#harness/run';
+import { nodeFiles, readObservations } from '#harness/stored';
 import { nearestSafeSystem, systemText } from '#quorums';
 import { paxosTest } from '../../paxos.ts';
 import { readPaxosFiles } from '../../paxos-files.ts';

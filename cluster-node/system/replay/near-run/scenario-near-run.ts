@@ -1,8 +1,8 @@
 import { readHistory } from '#checker';
 import { isObject, itemsOf, OperatingError, UsageError } from '#foundation';
-import { rowOf } from '#harness/judge';
+import { rowOf, workloadOf } from '#harness/judge';
 import { partialResults } from '#harness/report';
-import { readPlan, runFiles, workloadOf } from '#harness/run';
+import { readPlan, runFiles } from '#harness/stored';
 import type { Clock } from '#interfaces';
 import { withCurrentFields } from '../../plan/with-current-fields.ts';
 import { type FailingScenario, findFailingScenario } from './find-failing-scenario.ts';

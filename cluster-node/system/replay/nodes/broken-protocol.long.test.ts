@@ -3,7 +3,7 @@ import { beforeEach, expect, test } from 'vitest';
 import type { Shrunk } from '#cluster-node/simulator';
 import { SystemClock } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { readPlan } from '#harness/run';
+import { readPlan } from '#harness/stored';
 import { startBallotproof } from '../../../../cli/testing/start-ballotproof.ts';
 import { withCurrentFields } from '../../plan/with-current-fields.ts';
 import { shrinkNearRun } from '../near-run/shrink-near-run.ts';

@@ -1,7 +1,7 @@
 import { type Shrunk, type SimScenario } from '#cluster-node/simulator';
 import { UsageError } from '#foundation';
-import { readObservations } from '#harness/run';
-import { type TestRunner } from '#harness/runner';
+import type { TestRunner } from '#harness/run';
+import { readObservations } from '#harness/stored';
 import { paxosTest } from '../../paxos.ts';
 import { convictors } from '../break/break-result.ts';
 import { playPlan } from './play-plan.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RunFiles } from '#harness/run';
+import type { RunFiles } from '#harness/stored';
 
 /**
  * The first difference between two runs of the simulator, as a sentence. Compares all files that a repetition must

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import { type RunFiles, runFiles } from '#harness/stored';
 import { startBallotproof } from '../../../../../cli/testing/start-ballotproof.ts';
-import { type RunFiles, runFiles } from '../../../../../harness/run/run-store.ts';
 
 /** A short run of three nodes on processes, with the options `asked`. */
 export async function torturedRun(store: string, ...asked: readonly string[]): Promise<RunFiles> {

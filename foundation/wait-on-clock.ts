@@ -1,0 +1,16 @@
+import type { Clock } from '#interfaces';
+import type { Patience } from './wait-until.ts';
+
+/** Waits until `condition` holds; false: not within `timeoutMs`. Unlike `waitUntil` it also works in virtual time. */
+export async function waitOnClock(
+  clock: Clock,
+  condition: () => boolean | Promise<boolean>,
+  { timeoutMs, everyMs = 20, signal }: Patience,
+): Promise<boolean> {
+  const untilNs = clock.nowNs() + timeoutMs * 1e6;
+  for (;;) {
+    if (await condition()) return true;
+    if (clock.nowNs() >= untilNs) return false;
+    await clock.sleep(everyMs, signal);
+  }
+}

@@ -1,0 +1,374 @@
+import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
+import type {
+  Clock,
+  Cluster,
+  ClusterNode,
+  CollectedAssertions,
+  CollectedNode,
+  Endpoint,
+  FaultInjector,
+  FirstStartFaults,
+  FirstSteps,
+  NodeActivity,
+  NodeEvents,
+  NodeRestarts,
+  StateDigest,
+  StatusReport,
+  Steering,
+  StopNote,
+  System,
+  UnexpectedExit,
+} from '#interfaces';
+import { roleOfNode } from '#nemesis';
+import { AdminPorts } from './admin-ports.ts';
+import { ClusterAssertions } from './cluster-assertions.ts';
+import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
+import { NodeFaultInjector } from './injectors/node-fault-injector.ts';
+import { LogTimer } from './log-times.ts';
+import { Node } from './node.ts';
+import { NodeListeners } from './node-listeners.ts';
+import { NodeNotReady } from './node-not-ready.ts';
+import { RefusedCluster } from './refused-cluster.ts';
+import { StartOrder } from './start-order.ts';
+import { startUnderFaults } from './start-under-faults.ts';
+import { withNodeLog } from './with-node-log.ts';
+
+export type NodeClusterParts = Readonly<{
+  driver: ClusterDriver;
+  system: System;
+  runDirectory: string;
+  readyTimeoutMs: number;
+  /** Default: false. */
+  isSimulated?: boolean;
+  /** As in `NodeParts`. */
+  intervalMs?: number | undefined;
+  firstStartFaults?: FirstStartFaults | undefined;
+}>;
+
+const stopTimeoutMs = 5_000;
+
+/** Starts all nodes and waits until each is ready. Removes everything when that fails. @throws OperatingError, UsageError */
+export async function startCluster(parts: NodeClusterParts, signal: AbortSignal): Promise<Cluster> {
+  let cluster: NodeCluster | null = null;
+  const assertions = new ClusterAssertions(parts);
+  parts.system.firstSteps?.expect();
+  try {
+    cluster = new NodeCluster(parts, await parts.driver.create(signal, assertions), assertions);
+    await cluster.start(signal);
+    return cluster;
+  } catch (error) {
+    if (error instanceof UsageError && parts.driver.startHint !== undefined) {
+      const hint = await parts.driver.startHint().catch(() => null);
+      if (hint !== null) error.message = `${error.message.replace(/\.?$/, '.')} ${hint}`;
+    }
+    await (cluster?.[Symbol.asyncDispose]() ?? parts.driver.remove().finally(() => assertions[Symbol.dispose]()));
+    throw error;
+  }
+}
+
+/** A cluster of real nodes, for every driver. */
+class NodeCluster implements Cluster {
+  readonly nodes: readonly string[];
+  readonly roles: Cluster['roles'];
+  readonly clock: Clock = new SystemClock();
+  readonly faults: FaultInjector;
+  readonly membership: Cluster['membership'];
+  readonly steering: Steering | null;
+  readonly listen: NodeEvents;
+  readonly hosts: Cluster['hosts'];
+  readonly lost: Cluster['lost'];
+  readonly traps: Cluster['traps'];
+  readonly calls: Cluster['calls'];
+  readonly gate: Cluster['gate'];
+  readonly #listeners: NodeListeners;
+  readonly #parts: NodeClusterParts;
+  readonly #resources: ClusterResources;
+  readonly #members: readonly Node[];
+  /** Without the nodes that only a change of the quorums starts. */
+  readonly #first: readonly Node[];
+  readonly #logTimers: readonly LogTimer[];
+  readonly #order: StartOrder;
+  readonly #adminPorts: AdminPorts;
+  readonly #assertions: ClusterAssertions;
+  readonly #unexpectedExits: UnexpectedExit[] = [];
+  readonly #wereReady = new Set<string>();
+  readonly #deviations = new Set<string>();
+  #isRemoved = false;
+
+  constructor(parts: NodeClusterParts, resources: ClusterResources, assertions: ClusterAssertions) {
+    const { system, runDirectory, readyTimeoutMs } = parts;
+    const { drivers, links, badLinks = null, packets = null, steering, startsFirstAlone = false } = resources;
+    this.#parts = parts;
+    this.#resources = resources;
+    this.#assertions = assertions;
+    const { nodes, roles } = system.firstMembers ?? system;
+    this.nodes = nodes;
+    this.roles = roles;
+    this.membership = system.firstMembers && { first: nodes, present: new Set(nodes), writtenNs: 0 };
+    this.hosts = resources.hosts;
+    this.traps = resources.traps;
+    this.calls = resources.calls;
+    this.gate = resources.gate;
+    this.lost = resources.lost ?? resources.router?.broken;
+    this.#listeners = resources.listeners ?? new NodeListeners();
+    this.listen = this.#listeners.listen;
+    this.#adminPorts = new AdminPorts(runDirectory);
+    this.#members = drivers.map((driver) => this.#member(driver));
+    this.#first = this.#members.filter(({ node }) => nodes.includes(node));
+    this.#order = new StartOrder(this.#members, {
+      roles,
+      startsFirstAlone,
+      timeoutMs: readyTimeoutMs,
+    });
+    this.faults = new NodeFaultInjector({
+      nodes: this.#members,
+      system,
+      membership: this.membership,
+      places: () => this.#places,
+      links,
+      badLinks,
+      packets,
+      networks: resources.networks,
+      interferences: resources.interferences,
+      traps: resources.traps,
+      readyTimeoutMs,
+      clock: this.clock,
+      quorumNodes: drivers.flatMap((driver) => system.quorumControl?.nodeAt(driver.node, () => driver.address) ?? []),
+    });
+    const adminPort = (node: string): number | null => this.#named(node).driver.address.adminPort;
+    this.steering = steering?.support.steer(this.nodes, steering.gate, adminPort) ?? null;
+    this.#logTimers = drivers.map((driver) => new LogTimer(driver, this.clock));
+  }
+
+  async start(signal: AbortSignal): Promise<void> {
+    const { system, readyTimeoutMs, firstStartFaults: faults } = this.#parts;
+    for (const { driver } of this.#members) if (driver.fillData !== undefined) await driver.fillData(signal);
+    const startAll = async (timeoutMs: number, until: AbortSignal): Promise<void> => {
+      this.#wereReady.clear();
+      for (const group of this.#order.firstGroups) {
+        await Promise.all(group.map((node) => this.#firstReady(node, firstStart(node, timeoutMs, until), until)));
+      }
+    };
+    const prepareRoles = (): Promise<void> => this.#prepareRoles(signal);
+    if (system.roleSteps !== undefined) await prepareRoles();
+    const exits = this.#unexpectedExits;
+    const parts = { cluster: this, nodes: this.#first, exits, startAll, prepareRoles, readyTimeoutMs };
+    await (faults === undefined ? startAll(readyTimeoutMs, signal) : startUnderFaults(faults, parts, signal));
+    if (system.firstSteps !== undefined) await this.#performSteps(system.firstSteps, this.#first, signal);
+    await this.#resources.proxies?.ready(readyTimeoutMs, signal);
+    await allOrFirstFailure(this.#first.map(async ({ serverClocks }) => serverClocks?.check?.()));
+    const [prepared] = this.#members;
+    await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address, signal), { system, signal });
+    if (system.startsSynced === true) for (const { driver } of this.#first) driver.syncDisk?.();
+    // A node that restarts may have needed all the others, and the steps above.
+    for (const node of this.#first.filter(isOnTrial)) await this.#firstReady(node, stayUp(node, signal), signal);
+  }
+
+  connect(node: string): Endpoint {
+    const member = this.#named(node);
+    return member.driver.connect?.(() => member.address) ?? this.#parts.system.connect(member.address);
+  }
+
+  addressOf(node: string): Node['address'] {
+    return this.#named(node).address;
+  }
+
+  status(node: string, timeoutMs: number): Promise<StatusReport | null> {
+    return this.#named(node).status(timeoutMs);
+  }
+
+  digest(node: string, timeoutMs: number): Promise<StateDigest | null> {
+    return this.#named(node).ask((at) => this.#parts.system.digest?.(at, timeoutMs));
+  }
+
+  saveData(node: string): Promise<() => Promise<void>> {
+    return this.#named(node).saveData();
+  }
+
+  openPorts(node: string): Promise<readonly number[]> {
+    const { driver } = this.#named(node);
+    return driver.triedPorts?.() ?? driver.openPorts();
+  }
+
+  async listening(node: string): ReturnType<NonNullable<Cluster['listening']>> {
+    return this.#named(node).driver.listening?.(node);
+  }
+
+  async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
+    await Promise.all(this.#first.map((node) => node.ready(timeoutMs, signal)));
+    await this.#resources.proxies?.ready(timeoutMs, signal);
+  }
+
+  unexpectedExits(): readonly UnexpectedExit[] {
+    return this.#unexpectedExits;
+  }
+
+  restarts(): readonly NodeRestarts[] {
+    return this.#members.flatMap(({ lives }) => lives.restarts ?? []);
+  }
+
+  stopNotes(): readonly StopNote[] {
+    return this.#members.flatMap(({ stopNotes }) => stopNotes);
+  }
+
+  activity(): readonly NodeActivity[] {
+    return this.#first.map(({ lives, driver }) => ({
+      ...lives.activity,
+      ...(driver.traffic && { traffic: driver.traffic() }),
+    }));
+  }
+
+  deviations(): readonly string[] {
+    return [...this.#deviations, ...this.#members.flatMap(({ serverClocks }) => serverClocks?.deviation?.() ?? [])];
+  }
+
+  assertions(): CollectedAssertions {
+    return this.#assertions.read();
+  }
+
+  offDisk(): ReturnType<NonNullable<Cluster['offDisk']>> {
+    return this.#members.flatMap(({ node, offDisk }) => (offDisk?.path ? [{ node, path: offDisk.path }] : []));
+  }
+
+  async collect(signal: AbortSignal): Promise<readonly CollectedNode[]> {
+    const restarting = this.#members.filter(({ comesBack }) => comesBack);
+    if (restarting.length > 0) await Promise.all(restarting.map(({ lives }) => lives.staysUp(signal)));
+    this.#resources.router?.end();
+    for (const { driver, offDisk } of this.#members.filter(({ driver }) => driver.processes !== undefined)) {
+      await offDisk?.look();
+      await this.#assertions.findUnheardSdk(driver);
+    }
+    for (const { driver } of this.#members) driver.beginEnd?.();
+    await allOrFirstFailure(this.#members.map((node) => node.stop(stopTimeoutMs)));
+    await this.#assertions.findOtherLibraries(this.#resources.drivers);
+    const { system, runDirectory } = this.#parts;
+    const claims = await system.claims?.collect(
+      await Promise.all(this.#members.map((node) => node.output())),
+      runDirectory,
+    );
+    return this.#members.map(({ node, driver }) => ({
+      ...driver.files.collected(node, system.records),
+      ...(claims !== undefined && { claims: claims.get(node) ?? null }),
+    }));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (this.#isRemoved) return;
+    this.#resources.router?.end();
+    await Promise.all(this.#members.map((node) => node.close()));
+    this.#parts.system.endProbes?.();
+    for (const timer of this.#logTimers) timer.close();
+    this.#adminPorts[Symbol.dispose]();
+    await this.#parts.driver.remove().finally(() => this.#assertions[Symbol.dispose]());
+    this.#isRemoved = true;
+  }
+
+  /** Starts the groups of nodes up to the last one that has steps. No fault hits those, because half a step may not be repeatable. */
+  async #prepareRoles(signal: AbortSignal): Promise<void> {
+    const { system, readyTimeoutMs } = this.#parts;
+    const pending = new Map(system.roleSteps);
+    for (const steps of pending.values()) steps.expect();
+    for (const group of this.#order.firstGroups) {
+      if (pending.size === 0) return;
+      await Promise.all(group.map((node) => this.#firstReady(node, node.start(readyTimeoutMs, signal), signal)));
+      for (const [role, steps] of pending) {
+        const nodes = group.filter(({ node }) => roleOfNode(system, node)?.name === role);
+        if (nodes.length > 0 && pending.delete(role)) await this.#performSteps(steps, nodes, signal);
+      }
+    }
+  }
+
+  /** The nodes only listen so far. If one exits, that is the cause to report, and not the step that misses it. */
+  async #performSteps(steps: FirstSteps, nodes: readonly Node[], signal: AbortSignal): Promise<void> {
+    const { system, readyTimeoutMs } = this.#parts;
+    const beReady = (node: Node): Promise<void> => this.#firstReady(node, node.ready(readyTimeoutMs, signal), signal);
+    for (const { node } of nodes) this.#wereReady.delete(node);
+    await steps.perform(nodes, signal).catch(async (error: unknown) => {
+      await Promise.all(nodes.filter(({ isRunning }) => !isRunning).map(beReady));
+      if (!(error instanceof UsageError)) throw error;
+      await withNodeLog(this, () => Promise.reject(error), { system, signal, node: nodes[0]?.node });
+    });
+    await Promise.all(nodes.map((node) => beReady(node).then(() => this.#wereReady.add(node.node))));
+  }
+
+  /** Waits for `ready`, and explains why a node has not become ready for the first time. */
+  async #firstReady(node: Node, ready: Promise<void>, signal: AbortSignal): Promise<void> {
+    const { system, readyTimeoutMs } = this.#parts;
+    try {
+      await ready;
+    } catch (error) {
+      const isNotReady = error instanceof OperatingError && error.code === 'NODE_NOT_READY';
+      if (!isNotReady || signal.aborted || node.isClosed) throw error;
+      const failure = system.failedStart?.(await node.failedStart(readyTimeoutMs)) ?? error;
+      if (!(failure instanceof UsageError)) throw failure;
+      const unexpectedExits = this.#unexpectedExits.filter(
+        (exit) => this.#wereReady.has(exit.node) && !isOnTrial(this.#named(exit.node)),
+      );
+      throw new RefusedCluster(failure.message, { unexpectedExits, assertions: this.assertions() });
+    }
+  }
+
+  #member(driver: NodeDriver): Node {
+    const member: Node = new Node({
+      driver,
+      system: this.#parts.system,
+      all: this.#resources.drivers,
+      intervalMs: this.#parts.intervalMs,
+      occasion: () => this.#order.occasionOf(member),
+      onReady: ({ node, adminPort }) => {
+        this.#wereReady.add(node);
+        if (adminPort !== null) this.#adminPorts.add(node, adminPort);
+      },
+      onEvent: (kind) => {
+        if (kind === 'exit') this.#assertions.noteExit(driver.node);
+        this.#listeners.emit({ kind, node: driver.node });
+      },
+      onUnexpectedExit: (end) => void this.#unexpectedExits.push({ ...end, atNs: this.clock.nowNs() }),
+      onDeviation: (sentence) => void this.#deviations.add(sentence),
+    });
+    return member;
+  }
+
+  /** A node may have another address after each start. */
+  get #places(): readonly ClusterNode[] {
+    return this.#first.map(({ driver }, index) => {
+      const { node: name, client, hasGivenPort, adminPort: _, cluster: _all, ...names } = driver.address;
+      return {
+        name,
+        index,
+        address: client.host,
+        ...(hasGivenPort === true && { port: client.port }),
+        ...names,
+        all: this.nodes,
+      };
+    });
+  }
+
+  #named(name: string): Node {
+    const found = this.#members.find(({ node }) => node === name);
+    invariant(found !== undefined, 'a cluster has the requested node', { name });
+    return found;
+  }
+}
+
+/** Whether a node has started well only if it stays up, because it restarts, or because no client would miss it. */
+function isOnTrial({ role }: Node): boolean {
+  return role !== undefined && (role.restarts === true || !(role.servesClients || role.votes === true));
+}
+
+/** A node without a port is ready at once, so the roles after it wait until it has run for a while. */
+function firstStart(node: Node, timeoutMs: number, signal: AbortSignal): Promise<void> {
+  const ready = node.start(timeoutMs, signal);
+  const { isPortless = false, restarts = false } = node.role ?? {};
+  return isPortless && !restarts && isOnTrial(node) ? ready.then(() => stayUp(node, signal)) : ready;
+}
+
+async function stayUp({ node, lives }: Node, signal: AbortSignal): Promise<void> {
+  if (!(await lives.staysUp(signal))) throw new NodeNotReady(node, 'did not stay up.');
+}
+
+/** Like `Promise.all`, but fails only after all tasks have ended, so that everything can be removed. */
+export async function allOrFirstFailure<T>(tasks: readonly Promise<T>[]): Promise<readonly T[]> {
+  await Promise.allSettled(tasks);
+  return Promise.all(tasks);
+}

@@ -1,0 +1,180 @@
+import { join } from 'node:path';
+import { invariant, UsageError } from '#foundation';
+import type { CutLink, ExternalNodes, LinkObservation } from '#interfaces';
+import { clientsSender } from '#nemesis';
+import { allOrFirstFailure } from '../cluster.ts';
+import { attachedLabel } from '../docker/attached-containers.ts';
+import { startClockContainer } from '../docker/clock-container.ts';
+import { joinNetwork, type Membership } from '../docker/controller/own-container.ts';
+import type { EngineClusterParts } from '../docker/docker-cluster.ts';
+import { filteredSilence } from '../docker/filtered-silence.ts';
+import { clusterLabel } from '../docker/labels.ts';
+import { LinkFilter } from '../docker/link-filter.ts';
+import { reachLabelled } from '../docker/reach-containers.ts';
+import { recordImages } from '../docker/record-images.ts';
+import { removeCluster } from '../docker/remove-cluster.ts';
+import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
+import type { NodeNetworks } from '../injectors/node-networks.ts';
+import { NodeFiles } from '../node-files.ts';
+import { SpareAddresses } from '../spare-addresses.ts';
+import { startProject } from './compose-project.ts';
+import { containersLabelled, serviceLabel } from './external-containers.ts';
+import { ExternalNode } from './external-node.ts';
+import { moveContainer } from './move-container.ts';
+import { NodeNetwork } from './node-network.ts';
+import type { UserProject } from './read-project.ts';
+import { awaitContainerJob, watchedContainer } from './watched-container.ts';
+
+export type ExternalClusterParts = EngineClusterParts &
+  Readonly<{ source: ExternalNodes; readyTimeoutMs: number; announce(line: string): void }>;
+
+/** Externally defined nodes, from a Compose file that is started here, or in containers that are already running. */
+export class ExternalCluster implements ClusterDriver {
+  readonly #parts: ExternalClusterParts;
+  readonly #joined: Membership[] = [];
+  #project: UserProject | null = null;
+
+  constructor(parts: ExternalClusterParts) {
+    this.#parts = parts;
+  }
+
+  /** Starts the project if there is one, and waits until each node is ready. @throws UsageError */
+  async create(signal: AbortSignal, assertions: AssertionFolders): Promise<ClusterResources> {
+    const {
+      engine: { docker },
+      name,
+      holderImage: image,
+      packetFilter,
+      system,
+      source,
+      place,
+      readyTimeoutMs,
+    } = this.#parts;
+    const runBeganAtSeconds = Math.floor(Date.now() / 1000);
+    const isAttached = 'containers' in source;
+    const containers = await this.#containers(signal, assertions);
+    signal.throwIfAborted();
+    const networkOf = (node: string): NodeNetwork => {
+      const id = containers.get(node);
+      invariant(id !== undefined, 'each node has a container', { node });
+      const labels = { ...this.#parts.labels, ...(isAttached && { [attachedLabel]: id }) };
+      const container = docker.getContainer(id);
+      return new NodeNetwork({ docker, node, container, name, image, packetFilter, labels, all: () => networks });
+    };
+    const networks: readonly NodeNetwork[] = system.nodes.map(networkOf);
+    const watched = system.look?.services.map(networkOf) ?? [];
+    const { secrets = {} } = system;
+    for (const job of source.jobs ?? [])
+      if (containers.has(job)) await awaitContainerJob(networkOf(job), secrets, signal);
+    const restarting = system.roles.flatMap(({ nodes, restarts }) => (restarts === true ? nodes : []));
+    const links = new ExternalLinks(networks, restarting);
+    const keyPrefix = isAttached ? `${name.slice(-6)}-` : '';
+    const clockAgent = await startClockContainer(this.#parts); // it is removed with the other containers
+    const shared = { clockAgent, system, isAttached, keyPrefix, runBeganAtSeconds, renewRules: () => links.open() };
+    const drivers = networks.map(
+      (network) =>
+        new ExternalNode({
+          ...shared,
+          docker,
+          project: this.#project,
+          network,
+          files: new NodeFiles(join(place.directory, 'nodes', network.node)),
+        }),
+    );
+    // A node's names include those that its peers give it, so all containers are inspected before any is asked.
+    await Promise.all(networks.map((network) => network.locate()));
+    for (const { container } of [...networks, ...watched]) {
+      for (const network of Object.keys((await container.inspect()).NetworkSettings.Networks)) {
+        const joined = await joinNetwork(docker, network);
+        if (joined !== null) this.#joined.push(joined);
+      }
+    }
+    try {
+      await system.look?.watch(
+        watched.map((network) => watchedContainer(network, watched, secrets)),
+        signal,
+      );
+      await allOrFirstFailure(drivers.map((driver) => driver.settle(drivers, readyTimeoutMs, signal)));
+    } catch (error) {
+      // The route was tried with another subnet. A VPN or a firewall may block only that of the Compose file.
+      if (error instanceof UsageError) await reachLabelled(docker, { image, label: `${clusterLabel}=${name}` }, signal);
+      throw error;
+    }
+    await recordImages(place.directory, drivers);
+    const spare = new SpareAddresses();
+    const silence: NodeNetworks['silence'] = (node) => filteredSilence(links, node, false);
+    const move: NodeNetworks['move'] = async (node) => {
+      const network = networks.find((one) => one.node === node) as NodeNetwork;
+      const moved = await moveContainer(docker, network.container, spare);
+      network.expect(moved.addresses);
+      await links.open(); // so that a partition holds from its first packet
+      return moved;
+    };
+    return { drivers, links, networks: { silence, ...(!isAttached && { move }) } };
+  }
+
+  async startHint(): Promise<string | null> {
+    const { engine, source, name } = this.#parts;
+    if (!('compose' in source) || source.reachesOutside !== false) return null;
+    // Without a container, a build or the file has failed.
+    const filters = { label: [`${clusterLabel}=${name}`, serviceLabel] };
+    return (await engine.docker.listContainers({ all: true, filters })).length === 0
+      ? null
+      : 'The services cannot reach other machines. If they need to, write "reachesOutside: true" in the definition.';
+  }
+
+  remove(): Promise<void> {
+    return removeCluster(this.#parts.engine.docker, this.#parts.name, async () => {
+      for (const joined of this.#joined.splice(0)) await joined[Symbol.asyncDispose]();
+    });
+  }
+
+  /** The id of each node's container. */
+  async #containers(signal: AbortSignal, assertions: AssertionFolders): Promise<ReadonlyMap<string, string>> {
+    const { engine, source, name, labels, holderImage: toolImage, place, announce } = this.#parts;
+    const { docker, variables } = engine;
+    if ('containers' in source) return containersLabelled(docker, source);
+    const run = { runId: place.runId, directory: place.directory };
+    const { secrets = {}, nodes, look } = this.#parts.system;
+    this.#project = await startProject({
+      docker,
+      variables,
+      source,
+      tested: look?.services ?? nodes,
+      secrets,
+      name,
+      labels,
+      assertions,
+      toolImage,
+      run,
+      announce,
+      signal,
+    });
+    const label = [`${clusterLabel}=${name}`, serviceLabel];
+    const listed = await docker.listContainers({ all: true, filters: { label } });
+    return new Map(listed.map(({ Id, Labels }) => [Labels[serviceLabel] ?? '', Id]));
+  }
+}
+
+/** The links between externally defined containers. A stopped container has no network, so its links cannot be dialled. */
+class ExternalLinks extends LinkFilter {
+  readonly #restarting: readonly string[];
+
+  constructor(networks: readonly NodeNetwork[], restarting: readonly string[]) {
+    super(networks, { ports: null });
+    this.#restarting = restarting;
+  }
+
+  /** Nothing passes on a link of a stopped container. Its rules are restored when it starts. */
+  override async observe(links: readonly CutLink[]): Promise<readonly LinkObservation[]> {
+    const runs = (end: string): boolean => end === clientsSender || this.holderOf(end).address !== '';
+    const dialled = links.filter(({ from, to }) => runs(from) && runs(to));
+    const seen = await super.observe(dialled);
+    return links.map((link) => {
+      const state = seen[dialled.indexOf(link)];
+      // A node that restarts by itself loses its network at any time. The next one has only the cuts that are in force.
+      const isPassing = [link.from, link.to].some((end) => this.#restarting.includes(end)) && !this.isCut(link);
+      return isPassing && state !== 'cut' ? 'passes' : (state ?? 'cut');
+    });
+  }
+}

@@ -1,0 +1,242 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import type Docker from 'dockerode';
+import { OperatingError, waitUntil } from '#foundation';
+import type { Endpoint, NodeAddress, NodeFile, Role, StartOccasion, System } from '#interfaces';
+import { roleOfNode } from '#nemesis';
+import { containerFile } from '../docker/container-file.ts';
+import { containerExit, containerLife, containerStopRule, exitOf, signalContainer } from '../docker/container-life.ts';
+import { stampedOutput } from '../docker/container-output.ts';
+import { containerProcess } from '../docker/container-process.ts';
+import { unlessRefused } from '../docker/engine.ts';
+import { runInContainer } from '../docker/run-in-container.ts';
+import { hasOtherSdkLibrary } from '../docker/sdk-library-mount.ts';
+import { logText, type StampedLines } from '../docker/stamped-lines.ts';
+import type { NodeDriver, Started, StopRule } from '../drivers.ts';
+import { exitText } from '../exit.ts';
+import { FollowingEndpoint } from '../following-endpoint.ts';
+import type { ClockAgent } from '../injectors/clock/clock-agent.ts';
+import { NodeClocks } from '../injectors/clock/node-clocks.ts';
+import { PatchedClocks } from '../injectors/clock/patched-clocks.ts';
+import type { NodeLife, Recreation } from '../injectors/faulty-node.ts';
+import type { LogMark } from '../log-times.ts';
+import type { NodeFiles } from '../node-files.ts';
+import { savedLogTail } from '../node-log.ts';
+import { containerFiles, hasNewFile, newContainer } from './new-container.ts';
+import type { NodeNetwork } from './node-network.ts';
+import type { UserProject } from './read-project.ts';
+import { promisedVolumes } from './state-volumes.ts';
+import { storedFiles } from './stored-files.ts';
+
+export type ExternalNodeParts = Readonly<{
+  docker: Docker;
+  /** Null: the container ran before. */
+  project: UserProject | null;
+  network: NodeNetwork;
+  system: System;
+  files: NodeFiles;
+  isAttached: boolean;
+  /** Null or absent: the run changes no clocks. */
+  clockAgent?: ClockAgent | null;
+  /** The prefix of this run's keys, because an attached container may hold data from earlier runs. */
+  keyPrefix: string;
+  /** Unix time. Earlier output of the container is left out of its log. */
+  runBeganAtSeconds: number;
+  /** Reapplies the rules of all nodes, because this node's address may have changed. */
+  renewRules(): Promise<void>;
+}>;
+
+/** The engine notices an exit within this time. */
+const exitSeenMs = 2000;
+
+/** The driver of a node in an externally defined container. */
+export class ExternalNode implements NodeDriver {
+  readonly kind = 'external';
+  readonly copiesLog = true;
+  /** The engine restarts a container with a `restart` policy. */
+  readonly restartTimeoutMs = 15_000;
+  readonly node: string;
+  readonly isAttached: boolean;
+  readonly files: NodeFiles;
+  readonly clocks: NodeClocks;
+  readonly processes?: NonNullable<NodeDriver['processes']>;
+  readonly pid?: NonNullable<NodeDriver['pid']>;
+  readonly recreate?: NonNullable<NodeDriver['recreate']>;
+  readonly serverClocks: PatchedClocks | null;
+  logStamps: readonly LogMark[] = [];
+  readonly #role: Role | undefined;
+  readonly #network: NodeNetwork;
+  readonly #parts: ExternalNodeParts;
+  /** Its addresses in the rules of the others. */
+  #ruledSources: string | null = null;
+  /** The output of the containers that it had before. */
+  #earlierOutput: readonly StampedLines[] = [];
+
+  constructor(parts: ExternalNodeParts) {
+    this.#parts = parts;
+    this.#network = parts.network;
+    this.node = parts.network.node;
+    this.#role = roleOfNode(parts.system, this.node);
+    this.isAttached = parts.isAttached;
+    this.files = parts.files;
+    if (!parts.isAttached) this.processes = () => containerProcess(this.#network.container, this.node);
+    if (!parts.isAttached) this.pid = async () => (await this.processes?.())?.[0] ?? null;
+    const { project } = parts;
+    if (project !== null) this.recreate = () => this.#recreate(project);
+    this.clocks = new NodeClocks({ node: this.node, interposition: null, directory: parts.files.directory });
+    this.serverClocks = parts.clockAgent ? new PatchedClocks(this.node, parts.clockAgent) : null;
+  }
+
+  /** Waits until the node serves clients for the first time. Until then it may exit, provided that the engine restarts it. */
+  async settle(all: readonly ExternalNode[], readyTimeoutMs: number, signal: AbortSignal): Promise<void> {
+    // Its lives may be too short to be seen here.
+    if (this.#role?.restarts === true && this.#role.isPortless === true) return;
+    const { system } = this.#parts;
+    const seen: { exit: string | null; restarts: number } = { exit: null, restarts: 0 };
+    const isSettled = await waitUntil(
+      async () => {
+        const { Running, Restarting, ExitCode, restartCount } = await this.#network.locate();
+        seen.restarts = restartCount;
+        if (!Running && !Restarting) seen.exit = exitText(exitOf(ExitCode));
+        const at = { ...this.address, cluster: all.map(({ address }) => address) };
+        if (seen.exit !== null || (this.isReachable() && (await system.isReady(at)))) return true;
+        this.#network.tryNextAddress();
+        return false;
+      },
+      { timeoutMs: readyTimeoutMs, everyMs: 200, signal },
+    );
+    if (isSettled && seen.exit === null) return;
+    const log = { path: this.files.log, tail: await savedLogTail(this) };
+    const failure = { node: this.node, driver: this.kind, ...seen, readyTimeoutMs, ports: null, log } as const;
+    throw (
+      system.failedStart?.(failure) ??
+      new OperatingError('NODE_NOT_READY', `${this.node} did not start. Read ${log.path}.`)
+    );
+  }
+
+  get address(): NodeAddress {
+    const { clientAddress: client, names } = this.#network;
+    return { node: this.node, client, ...names, adminPort: null };
+  }
+
+  isReachable(): boolean {
+    return this.#network.address !== '';
+  }
+
+  connect(address: () => NodeAddress): Endpoint {
+    const { system, keyPrefix } = this.#parts;
+    return new FollowingEndpoint({
+      node: this.node,
+      address,
+      connect: (at) => system.connect(at),
+      keyPrefix,
+    });
+  }
+
+  life(): Promise<NodeLife | null> {
+    return containerLife(this.#network.container);
+  }
+
+  openPorts(): Promise<readonly number[]> {
+    return this.#network.listeningPorts();
+  }
+
+  async listening(): Promise<Readonly<{ host: string; ports: readonly number[] }>> {
+    const open = await this.openPorts();
+    // Ports from the Compose file come first: clients use the first port if the definition names none.
+    const known = this.#network.names.ports.filter((port) => open.includes(port));
+    return { host: this.#network.clientAddress.host, ports: [...new Set([...known, ...open])] };
+  }
+
+  /** The digest of the image. */
+  async image(): Promise<string> {
+    return (await this.#network.container.inspect()).Image;
+  }
+
+  runBeside(script: string): Promise<string> {
+    return runInContainer(this.#network.container, script, this.#parts.system.secrets ?? {});
+  }
+
+  signal(name: NodeJS.Signals): Promise<void> {
+    return signalContainer(this.#network.container, name, this.#parts.system);
+  }
+
+  /** The first start only takes the container over, so that a crash since `settle` stays visible. */
+  async start(occasion: () => Promise<StartOccasion>): Promise<Started> {
+    const { container } = this.#network;
+    await this.serverClocks?.watch({ file: 'cgroup', text: container.id });
+    const isFirst = (await occasion()) === 'first';
+    const restarts = this.#role?.restarts === true;
+    // The engine would start it behind the back of faults, and without the rules of a partition.
+    if (restarts && isFirst && !this.isAttached) await container.update({ RestartPolicy: { Name: 'no' } });
+    if (restarts && (await container.inspect()).State.Restarting) await this.stop(0);
+    if (restarts || !isFirst) await unlessRefused([304], () => container.start());
+    return { exited: containerExit(container).finally(() => this.#network.left()) };
+  }
+
+  /** Starts filtering the packets of the new network. */
+  async afterStart(): Promise<void> {
+    const life = await this.life();
+    try {
+      await this.#network.join();
+    } catch (error) {
+      // A container that has already ended has no network. Its exit is judged like any other.
+      const hasEnded = async (): Promise<boolean> => life === null || (await this.life())?.key !== life.key;
+      if (await waitUntil(hasEnded, { timeoutMs: exitSeenMs, everyMs: 100 })) return this.#network.left();
+      throw error;
+    }
+    // New rules reset the counters that prove a partition.
+    const sources = this.#network.sources.join();
+    if (sources !== this.#ruledSources) await this.#parts.renewRules();
+    this.#ruledSources = sources;
+    await this.#network.prove();
+  }
+
+  stopRule(): Promise<StopRule> {
+    return containerStopRule(this.#network.container);
+  }
+
+  /** Stops the node as the engine does, with its own signal. */
+  stop(timeoutMs: number): Promise<void> {
+    return unlessRefused([304, 404], () => this.#network.container.stop({ t: Math.ceil(timeoutMs / 1000) }));
+  }
+
+  hasOtherSdkLibrary(): Promise<boolean> {
+    return hasOtherSdkLibrary(this.#network.container);
+  }
+
+  readFile({ inContainer }: NodeFile): Promise<Buffer> {
+    return containerFile(this.#network.container, inContainer);
+  }
+
+  /** Writes the container's output since the run began to the node's log. */
+  async saveLog(): Promise<void> {
+    await mkdir(this.files.directory, { recursive: true });
+    const printed = await this.#output();
+    const marks: LogMark[] = [];
+    await writeFile(this.files.log, logText(printed, this.#parts.system.secrets ?? {}, marks, this.files.log));
+    this.logStamps = marks;
+  }
+
+  /** A volume that cannot be read in time gets no warning. */
+  async unusedVolumes(): Promise<readonly string[]> {
+    const { project, runBeganAtSeconds } = this.#parts;
+    const paths = project === null ? [] : promisedVolumes(project, this.node);
+    for (const path of paths)
+      if (await hasNewFile(this.#network.container, path, runBeganAtSeconds).catch(() => true)) return [];
+    return paths;
+  }
+
+  async #recreate({ file }: UserProject): Promise<Recreation> {
+    const old = this.#network.container;
+    const [before, output] = [await containerFiles(old), await this.#output()];
+    const copied = storedFiles(file, this.node).flatMap(([path, stored]) => (stored.file === undefined ? path : []));
+    this.#network.container = await newContainer(this.#parts.docker, old, copied);
+    this.#earlierOutput = output;
+    await old.remove({ force: true });
+    return { before, after: await containerFiles(this.#network.container) };
+  }
+
+  async #output(): Promise<readonly StampedLines[]> {
+    return [...this.#earlierOutput, ...(await stampedOutput(this.#network.container, this.#parts.runBeganAtSeconds))];
+  }
+}

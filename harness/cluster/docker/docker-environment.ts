@@ -1,0 +1,135 @@
+import { randomBytes } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { invariant, UsageError } from '#foundation';
+import type { Capabilities, Cluster, Environment, ImageSource, RunContext, System } from '#interfaces';
+import { startCluster } from '../cluster.ts';
+import { ExternalCluster } from '../compose/external-cluster.ts';
+import type { ClusterDriver } from '../drivers.ts';
+import { eachImage, imageSources } from '../images/each-image.ts';
+import { missingTracing } from '../injectors/calls/tracing-remedy.ts';
+import { missingClockPatch } from '../injectors/clock/patched-clocks.ts';
+import { controllerVariable } from '../injectors/controller-variable.ts';
+import { missingDisks } from '../injectors/disk/disk-remedy.ts';
+import { noFaults, supportedFaults, unsupervised } from '../injectors/supported-faults.ts';
+import { DockerCluster, type DockerClusterParts } from './docker-cluster.ts';
+import { engineOrThrow, findEngine, isEngine } from './engine.ts';
+import type { HeldImage } from './held-image.ts';
+import { labelsOf } from './labels.ts';
+import { ensureNodeImage } from './node-image.ts';
+import { workingPacketFilter } from './packet-filter.ts';
+import { reachContainers, reachLabelled } from './reach-containers.ts';
+import { missingTunnels, needsRelay, tunnelPackages } from './relay/relayed-links.ts';
+import { addressPool, addressPoolError } from './run-network.ts';
+import { systemImage } from './system-image.ts';
+
+export type DockerEnvironmentOptions = Readonly<{
+  /** Time limit for a node to become ready after a start (default 20 000). */
+  readyTimeoutMs?: number;
+  /** Receives a line when a step will take unusually long (default: ignored). */
+  announce?: (line: string) => void;
+}>;
+
+/** Runs nodes in containers of the local engine. Each cluster has its own network. */
+export class DockerEnvironment implements Environment {
+  readonly name = 'docker';
+  readonly #readyTimeoutMs: number;
+  readonly #announce: (line: string) => void;
+  /** Address ranges, and labels of running containers. */
+  readonly #reached = new Set<string>();
+
+  constructor({ readyTimeoutMs = 20_000, announce = () => {} }: DockerEnvironmentOptions = {}) {
+    this.#readyTimeoutMs = readyTimeoutMs;
+    this.#announce = announce;
+  }
+
+  async capabilities({ hidesClocks = false }: Pick<System, 'hidesClocks'> = {}): Promise<Capabilities> {
+    const found = await findEngine();
+    if (!isEngine(found)) return { available: false, remedies: [`${found.reason}.`, found.remedy], ...noFaults };
+    const poolError = addressPoolError();
+    if (poolError !== null) return { available: false, remedies: [poolError], ...noFaults };
+    const needsRoot = 'changing the limits of a process in a container requires root: use sudo';
+    const ofUser = process.getuid?.() === 0 ? null : needsRoot;
+    const isMoved = process.env[controllerVariable] !== undefined;
+    return {
+      available: true,
+      remedies: [],
+      ...supportedFaults({
+        lacks: {
+          clock: hidesClocks ? missingClockPatch(found.architecture) : null,
+          disks: missingDisks(),
+          calls: missingTracing('containers'),
+          supervision: unsupervised,
+        },
+        refuses: {
+          'starve:files': isMoved ? 'a controller in a container cannot change the limits of a node' : ofUser,
+        },
+      }),
+    };
+  }
+
+  /** Builds the image of the nodes if necessary, and checks that containers can filter packets. @throws OperatingError */
+  async prepare(signal?: AbortSignal): Promise<Pick<DockerClusterParts, 'engine' | 'holderImage' | 'packetFilter'>> {
+    const engine = await engineOrThrow();
+    const holderImage = await ensureNodeImage(
+      engine,
+      () => this.#announce('building the node image (needed once for these sources) ...'),
+      signal,
+    );
+    return { engine, holderImage, packetFilter: await workingPacketFilter(engine.docker, holderImage) };
+  }
+
+  /** Checks that clients can reach the nodes of `system`. A route that worked is not tried again. @throws NoRoute, OperatingError */
+  async reach({ container: setup }: System, signal: AbortSignal): Promise<void> {
+    if (setup === undefined || setup.ports !== undefined) return;
+    const label = 'containers' in setup.image ? setup.image.containers : null;
+    const route = label ?? addressPool();
+    if (this.#reached.has(route)) return;
+    const { engine, holderImage: image } = await this.prepare(signal);
+    if (label === null) await reachContainers(engine.docker, { image }, signal);
+    else await reachLabelled(engine.docker, { image, label }, signal);
+    this.#reached.add(route);
+  }
+
+  async start(system: System, place: RunContext, signal: AbortSignal): Promise<Cluster> {
+    const prepared = await this.prepare(signal);
+    const directory = resolve(place.directory);
+    await mkdir(directory, { recursive: true });
+    const { container: setup, readyTimeoutMs = this.#readyTimeoutMs } = system;
+    invariant(setup !== undefined, 'the plan has checked that the system runs in containers');
+    const name = `ballotproof-${place.runId}-${randomBytes(3).toString('hex')}`;
+    const labels = labelsOf({ runId: place.runId, runDirectory: directory, cluster: name });
+    const parts = { ...prepared, name, labels, system, place: { ...place, directory } };
+    const start = (driver: ClusterDriver): Promise<Cluster> =>
+      startCluster({ driver, system, runDirectory: directory, readyTimeoutMs }, signal);
+    const { engine } = prepared;
+    const { image: source } = setup;
+    await this.reach(system, signal);
+    if ('compose' in source || 'containers' in source) {
+      return start(new ExternalCluster({ ...parts, source, readyTimeoutMs, announce: this.#announce }));
+    }
+    const noTunnels = needsRelay(system, place) ? missingTunnels() : null;
+    if (noTunnels !== null) throw new UsageError(`${noTunnels}.`);
+    const held: HeldImage[] = [];
+    const hold = async (from: ImageSource, { owner }: Readonly<{ owner: string }>): Promise<string> => {
+      const store = dirname(dirname(directory)); // a run is stored in STORE/PRESET/RUN
+      const image = await systemImage(engine, { system: owner, source: from, store, announce: this.#announce }, signal);
+      held.push(image);
+      return image.id;
+    };
+    const releaseImages = async (): Promise<void> => {
+      for (const image of held.splice(0)) await image[Symbol.asyncDispose]();
+    };
+    try {
+      const tunnels = needsRelay(system, place) ? { packages: tunnelPackages } : null;
+      const tunnelImage = tunnels === null ? null : await hold(tunnels, { owner: 'the tunnels between nodes' });
+      const images = await eachImage(system, imageSources(setup), hold);
+      const upgradeImages = await eachImage(system, system.upgrade?.images, hold);
+      signal.throwIfAborted();
+      return await start(new DockerCluster({ ...parts, setup, images, upgradeImages, tunnelImage, releaseImages }));
+    } catch (error) {
+      await releaseImages();
+      throw error;
+    }
+  }
+}

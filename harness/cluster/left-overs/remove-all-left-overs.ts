@@ -1,0 +1,55 @@
+import { errorLine } from '#foundation';
+import { asksForVirtualTime } from '#harness/plan';
+import { removeDockerLeftOvers } from '../docker/remove-docker-left-overs.ts';
+import { removeLeftOvers } from './remove-left-overs.ts';
+
+export type CleanUpOptions = Readonly<{
+  store: string;
+  /** The environment of the next run. For a virtual one the container engine is not contacted. */
+  environment?: string | undefined;
+  /** Whether it looks into every run, which is slow in a large store (default: false). */
+  isThorough?: boolean;
+  /** Receives one line for each removal and each failure. */
+  say: (line: string) => void;
+}>;
+
+export type CleanUpCounts = Readonly<{ removed: number; failures: number }>;
+
+/**
+ * Removes the processes of killed runs in `store`, and the containers and networks of all killed runs. Failures are only
+ * reported, because they do not prevent another run.
+ */
+export async function removeAllLeftOvers({
+  store,
+  environment,
+  isThorough = false,
+  say,
+}: CleanUpOptions): Promise<CleanUpCounts> {
+  const processes = await removeLeftOvers(store, { isThorough });
+  if (processes.notice !== null) say(processes.notice);
+  for (const { name, pid, runDirectory } of processes.removed) {
+    say(`removed leftover process ${pid} (${name ?? 'unnamed'}) of ${runDirectory}`);
+  }
+  for (const failure of processes.failures) say(`could not remove leftover processes of ${failure}`);
+  const containers = asksForVirtualTime({ environment }) ? { removed: 0, failures: 0 } : await removeContainers(say);
+  return {
+    removed: processes.removed.length + containers.removed,
+    failures: processes.failures.length + containers.failures,
+  };
+}
+
+async function removeContainers(say: (line: string) => void): Promise<CleanUpCounts> {
+  try {
+    const { removed, failures } = await removeDockerLeftOvers();
+    for (const { name, runDirectory } of removed) {
+      say(`removed leftover containers and network ${name} of ${runDirectory}`);
+    }
+    for (const { cluster, error } of failures) {
+      say(`could not remove leftover containers and network ${cluster.name}: ${errorLine(error)}`);
+    }
+    return { removed: removed.length, failures: failures.length };
+  } catch (error) {
+    say(`containers of killed runs were not removed: ${errorLine(error)}`);
+    return { removed: 0, failures: 1 };
+  }
+}

@@ -1,6 +1,0 @@
-import type { Judgement } from '../judge/judge-run.ts';
-
-/** The code of the first violation that a checker has found; null: there is none, or it has no code. */
-export function anomalyName({ facts }: Pick<Judgement, 'facts'>): string | null {
-  return facts.verdicts.find(({ verdict }) => verdict.kind === 'invalid')?.verdict.code ?? null;
-}

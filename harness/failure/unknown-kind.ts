@@ -1,6 +1,0 @@
-import type { Judgement } from '../judge/judge-run.ts';
-
-/** The rule that made a run of a hunt `unknown`. */
-export function unknownKind({ findings }: Pick<Judgement, 'findings'>): string {
-  return findings.find(({ verdict, subject }) => verdict === 'unknown' && subject === undefined)?.row ?? '';
-}

@@ -1,0 +1,46 @@
+/** An entry of `known`. A definition and the suite of a night list them in the same way. */
+
+import * as z from 'zod/mini';
+import { UsageError } from '#foundation';
+import { is } from '#harness/plan';
+import type { KnownBug } from '#interfaces';
+
+export type WrittenKnownBug = Readonly<{
+  fingerprint: string;
+  ticket?: string | undefined;
+  until?: string | undefined;
+}>;
+
+const date = is.scalar(
+  (given) => {
+    if (z.regexes.date.test(given)) return given;
+    throw new UsageError(`"${given}" is not a date; write year, month and day, such as 2027-01-31.`);
+  },
+  { type: 'string', pattern: String.raw`^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$`, label: 'date' },
+);
+
+export const knownBugSchema: is.Schema<WrittenKnownBug> = is.fields({
+  fingerprint: is.required(is.text, 'Copy it from the report of a hunt, a nightly run or a retest.'),
+  ticket: is.optional(is.text, 'Where the finding is tracked.'),
+  until: is.optional(date, 'The last day on which it is excused, such as `2027-01-31`.'),
+});
+
+export function knownBugOf({ fingerprint, ticket = '', until }: WrittenKnownBug): KnownBug {
+  return { fingerprint, ticket, until: until ?? null };
+}
+
+/** `now`: a time in the format of ISO 8601. */
+export function isExpired({ until }: KnownBug, now: string): boolean {
+  return until !== null && until < now.slice(0, until.length);
+}
+
+/** The entry as a line of YAML that can be pasted under `known`. */
+export function knownEntryLine(fingerprint: string, sentence?: string): string {
+  const comment = sentence === undefined ? '' : `   # ${sentence.replaceAll('\n', ' ')}`;
+  return `- { fingerprint: "${fingerprint}" }${comment}`;
+}
+
+/** The line of a report that tells how to list a finding. */
+export function knownEntryText(fingerprint: string, sentence?: string): string {
+  return `Entry for "known": ${knownEntryLine(fingerprint, sentence)}`;
+}

@@ -1,0 +1,76 @@
+import { type ReasonId, shellQuoted } from '#foundation';
+import type { KnownBug } from '#interfaces';
+import type { BuildDifference } from '../build-difference.ts';
+import { fingerprintOfCheck } from './fingerprint.ts';
+import { fingerprintToList } from './known-findings.ts';
+import type { Told, Violation } from './violation.ts';
+
+/** Whether a violation needs attention. `known`: a suite lists it. `baseline`: the baseline has it too. Plain data. */
+export type Standing = Readonly<{
+  is: 'new' | 'undecided' | 'known' | 'baseline';
+  /** The entry of the suite that covers it. */
+  knownAs?: string;
+  /** What runs have shown about that, as a part of a sentence. Absent: none were needed. */
+  evidence?: string;
+  /** Why it is undecided (default: `undecidedFinding`). */
+  reasonId?: ReasonId | undefined;
+  /** The first one between its run and that of the baseline, before the violation. Absent: the two were not compared. */
+  difference?: Exclude<BuildDifference, { kind: 'unknown' }>;
+}>;
+
+/** One finding of a command. `directory`: that of its run. `reproduce`: the command that repeats it. */
+export type SentFinding = Readonly<{
+  /** That of the entry of the suite that covers it, or else its own. */
+  fingerprint: string;
+  /** Its own fingerprint, and the one that earlier releases gave it. The records of those releases have neither. */
+  names?: Readonly<{ own: string; earlier: string }>;
+  /** Why it counts as it does, as a sentence (default: its fingerprint says it all). */
+  evidence?: string;
+  /** `undecided`: it may or may not be a known one. `baseline`: the baseline of its hunt has it too. Absent: its fingerprint decides. */
+  standing?: Standing['is'];
+  /** The entry of the definition that covers it. Absent: none does, but one of the suite may. */
+  entry?: KnownBug;
+  /** The subjects that its runs could not show, because they failed (default: not known). */
+  hinders?: readonly string[];
+  sentence: string;
+  exitWords?: Told['exitWords'];
+  directory: string | null;
+  reproduce: string;
+}>;
+
+/** `needs`: as in its explanation. `reproduce` null: only its files repeat the run. */
+export type FindingSource = Readonly<{
+  system: string | null;
+  needs: readonly string[] | undefined;
+  directory: string | null;
+  reproduce: string | null;
+}>;
+
+/** A violation as a night gets it. */
+export function sentFinding(
+  violation: Violation & Readonly<{ standing?: Standing }>,
+  { system, needs, directory, reproduce }: FindingSource,
+): SentFinding {
+  const { sentence, check, standing: { is, knownAs, evidence } = { is: 'new' } } = violation;
+  const own = fingerprintToList(violation, system, needs);
+  return {
+    fingerprint: knownAs ?? own,
+    names: { own, earlier: fingerprintOfCheck(check, system) },
+    standing: is,
+    ...(evidence !== undefined && { evidence }),
+    sentence,
+    exitWords: violation.exitWords,
+    directory,
+    reproduce: reproduce ?? `npx ballotproof replay ${shellQuoted(directory ?? '')}`,
+  };
+}
+
+/** The finding with the entry of the definition that covers it. A night reads no definition, so its commands tell it. */
+export function withEntry(
+  finding: SentFinding,
+  { known = [] }: Readonly<{ known?: readonly KnownBug[] }>,
+): SentFinding {
+  const entries = finding.standing === 'known' ? known.filter((one) => one.fingerprint === finding.fingerprint) : [];
+  const [entry] = entries.toSorted((one, other) => (other.until ?? '9').localeCompare(one.until ?? '9'));
+  return entry === undefined ? finding : { ...finding, entry };
+}

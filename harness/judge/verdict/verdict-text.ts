@@ -1,0 +1,101 @@
+/** The words for the verdict of a command. They are the same in hunts, nights and test files. */
+
+import { counted } from '#foundation';
+import { subjectText } from '../proofs.ts';
+import type { Evidence } from './evidence.ts';
+import { anyFault, heldThreads } from './subjects.ts';
+import type { CommandVerdict, MissingProof } from './verdict-of.ts';
+
+/** The subjects that were not tested for one reason. `reason` continues their list. `isOfBug`: a known bug stood in the way. */
+export type Untested = Readonly<{ names: readonly string[]; reason: string; isOfBug: boolean }>;
+
+/** The sentence of a verdict in its parts, which a screen shows apart. */
+export type Headline = Readonly<{ head: string; untested?: readonly Untested[] }>;
+
+export function headlineText({ head, untested = [] }: Headline): string {
+  const limit = untested.length === 0 ? '' : `not tested: ${untested.map(untestedPhrase).join('; ')}`;
+  return [head, limit].filter((part) => part !== '').join('; ');
+}
+
+/** Why a command without a new finding is `unknown`, as a sentence without its full stop. Null: it is not. */
+export function doubtText(judged: CommandVerdict, evidence: Evidence): string | null {
+  return headlineText(doubtHeadline(judged, evidence)) || null;
+}
+
+export function doubtHeadline(judged: CommandVerdict, evidence: Evidence): Headline {
+  const { passed, failed, inconclusive } = evidence.runs;
+  const isHidden = judged.reason.kind === 'no-pass' && passed + failed + inconclusive > 0;
+  return { head: doubtHead(judged, evidence) ?? '', untested: isHidden ? untestedOf(doubtedProofs(judged)) : [] };
+}
+
+/** The missing proofs that `doubtText` names. */
+export function doubtedProofs({ reason, missing }: CommandVerdict): readonly MissingProof[] {
+  if (reason.kind === 'no-pass') return missing.filter(({ isHindered }) => isHindered === true);
+  // Without any fault, the known bugs that stood in the way are the reason.
+  return reason.kind === 'missing' ? missing.filter(({ isRequired, excuses }) => isRequired || excuses.length > 0) : [];
+}
+
+function doubtHead(judged: CommandVerdict, { runs, doubt }: Evidence): string | null {
+  const { reason } = judged;
+  const all = runs.passed + runs.failed + runs.inconclusive;
+  switch (reason.kind) {
+    case 'new':
+    case 'shown':
+      return null;
+    case 'undecided':
+      return `${counted(reason.findings, 'finding')} may be new, and the experiments could not tell`;
+    case 'complaint':
+      return `a run ended unknown, and may hide a bug: ${bare(reason.sentence)}`;
+    case 'doubt':
+      return bare(reason.sentence);
+    case 'inconclusive':
+      return `${runs.inconclusive} of ${counted(all, 'run')} ended unknown${doubt === null ? '' : `: ${bare(doubt)}`}`;
+    case 'no-pass':
+      return all === 0 ? 'no run ended in time' : 'every run failed with an old bug, which may hide a new one';
+    case 'missing':
+      return untestedText(doubtedProofs(judged));
+  }
+}
+
+/** Such as `not tested: kill, crash, because of ABC-12`. Null: nothing is missing. */
+export function untestedText(missing: readonly MissingProof[]): string | null {
+  return headlineText({ head: '', untested: untestedOf(missing) }) || null;
+}
+
+export function untestedOf(missing: readonly MissingProof[]): readonly Untested[] {
+  return [...Map.groupBy(telling(missing), reasonText)].map(([reason, proofs]) => ({
+    names: [...new Set(proofs.map(({ subject }) => nameOf(subject)))],
+    reason,
+    isOfBug: proofs.some(({ excuses }) => excuses.length > 0),
+  }));
+}
+
+export function untestedPhrase({ names, reason }: Untested): string {
+  return `${names.join(', ')}${reason}`;
+}
+
+/** Leaves out `kill@db` beside `kill`, and "any fault" beside the name of one. */
+function telling(missing: readonly MissingProof[]): readonly MissingProof[] {
+  const subjects = missing.map(({ subject }) => subject);
+  const names = subjects.map(nameOf);
+  const hasNamedFault = subjects.some((subject) => subject !== anyFault && subject.startsWith('fault:'));
+  return missing.filter(({ subject }, at) => {
+    if (subject === anyFault) return !hasNamedFault;
+    const name = nameOf(subject);
+    return names.indexOf(name) === at && !(name.includes('@') && names.includes(name.replace(/@.*/, '')));
+  });
+}
+
+function reasonText({ excuses, why }: MissingProof): string {
+  return excuses.length > 0 ? `, because of ${excuses.join(' and ')}` : ` (${bare(why)})`;
+}
+
+function nameOf(subject: string): string {
+  if (subject === anyFault) return 'any fault';
+  if (subject === heldThreads) return 'races';
+  return /^(?:fault|effect|turn|part):(.*)/s.exec(subject)?.[1] ?? subjectText(subject);
+}
+
+function bare(sentence: string): string {
+  return sentence.replace(/\.$/, '');
+}

@@ -1,0 +1,5 @@
+/** The names that only the tests of other parts need. */
+
+export { failedCheck } from '../cause/failed-check.ts';
+export { verdictSentence } from '../cause/verdict-sentence.ts';
+export { earlierOrder } from '../earlier-explanation.ts';

@@ -1,0 +1,73 @@
+import type { Op } from '#checker';
+import type { RunObservations } from '#harness/stored';
+import type { Generator } from '#interfaces';
+import { clientNodes } from '#nemesis';
+import { stagger, until } from '#workloads';
+import { interpret } from './interpret.ts';
+import type { RunStage } from './run-stage.ts';
+
+const readsPerSecond = 500;
+/** A batch whose reads ask for more time gets up to this many of its time limits. */
+const limitsMax = 8;
+
+type FinalReads = Readonly<{
+  processes: readonly number[];
+  /** For each batch of reads. */
+  timeLimitMs: number;
+  /** After it has aborted, no further batch begins. */
+  stop: AbortSignal;
+  /** Whether a node that only fails gets fewer and fewer reads, as in every dense run (default: false). */
+  backsOff?: boolean;
+  /** The nodes that are known to be dead. Their reads count as missing (default: none). */
+  skipped?: readonly string[];
+  signal: AbortSignal;
+}>;
+
+/** Reads everything through every node, and then performs the ending of the workload. Returns the number of planned reads and the time they took. */
+export async function readAllKeys(
+  stage: RunStage,
+  { processes, timeLimitMs, backsOff = false, skipped = [], stop, signal }: FinalReads,
+): Promise<NonNullable<RunObservations['final']>> {
+  const { cluster, workload, recorder, receipts, clients, rng, keys } = stage;
+  const { clock } = cluster;
+  const nodes = clientNodes(cluster);
+  const startNs = clock.nowNs();
+  const unrecorded = [...stage.rules.unrecorded, 'refusedBy', 'deniedWith'] as const;
+  const shared = { unrecorded, clients, recorder, receipts, clock, rng: rng.fork('final reads'), signal };
+  let idle = processes;
+  let endNs = startNs;
+  const asked = nodes.filter((node) => !skipped.includes(node));
+  for (const batch of workload.finalReads([...keys], asked, backsOff)) {
+    let batchEndNs = clock.nowNs() + timeLimitMs * 1e6;
+    const latestNs = clock.nowNs() + limitsMax * timeLimitMs * 1e6;
+    const reads = watched(stagger(readsPerSecond, batch), (event) => {
+      if (!stop.aborted && workload.parts.some(({ asksForTime }) => asksForTime?.(event) === true))
+        batchEndNs = Math.min(latestNs, clock.nowNs() + timeLimitMs * 1e6);
+    });
+    endNs += timeLimitMs * 1e6;
+    idle = await interpret({
+      ...shared,
+      generator: until(() => batchEndNs, reads),
+      processes: idle,
+    });
+    if (stop.aborted) endNs = batchEndNs;
+    // A node that does not answer would use up the time of every later batch too.
+    if (stop.aborted || clock.nowNs() >= batchEndNs) break;
+  }
+  if (stage.ending !== undefined)
+    await interpret({ ...shared, generator: until(endNs, stage.ending), processes: idle });
+  return { wanted: workload.finalReadCount([...keys], nodes), waitedMs: (clock.nowNs() - startNs) / 1e6 };
+}
+
+function watched(source: Generator, see: (event: Op) => void): Generator {
+  return {
+    next(context) {
+      const next = source.next(context);
+      return next.kind === 'done' ? next : { ...next, generator: watched(next.generator, see) };
+    },
+    update(event, context) {
+      see(event);
+      return watched(source.update(event, context), see);
+    },
+  };
+}

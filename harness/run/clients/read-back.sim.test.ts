@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { pairOps, readHistory } from '#checker';
+import { faultWindows } from '#harness/judge';
+import { objections, simulatedRun } from '../../../cli/testing/simulated-run.ts';
+
+test('the register that was written last before a fault is never written again, and each node is asked for it after the heal', async () => {
+  const options = { nodes: '3', nemesis: 'kill', nemesisInterval: '4', timeLimit: '8', rate: '10' };
+  const { judgement, files } = await simulatedRun('register', options);
+  expect(objections(judgement)).toEqual([]);
+  expect(judgement.facts.keptState).toEqual([{ workload: 'register', windows: 2, unread: [] }]);
+  const { ops } = await readHistory(files.history);
+  for (const { injectedNs, endNs } of faultWindows(ops)) {
+    const kept = ops.findLast(({ f, type, timeNs }) => type === 'ok' && f !== 'read' && timeNs <= injectedNs);
+    const later = pairOps(ops).filter(({ key, invokeNs }) => key === kept?.key && invokeNs > injectedNs);
+    expect(new Set(later.map(({ f }) => f))).toEqual(new Set(['read']));
+    const soon = later.filter(({ type, invokeNs }) => type === 'ok' && invokeNs >= endNs && invokeNs < endNs + 1e9);
+    expect(new Set(soon.map(({ node }) => node))).toEqual(new Set(['n1', 'n2', 'n3']));
+  }
+});

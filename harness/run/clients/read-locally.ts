@@ -1,0 +1,109 @@
+import { hash } from 'node:crypto';
+import { canonicalJson, type LocalRead } from '#checker';
+import { sampleOf } from '#harness/stored';
+import type { Cluster } from '#interfaces';
+import { clientNodes } from '#nemesis';
+import type { UsedKeys } from './used-keys.ts';
+
+/** The workload whose client reads from the state of its own node. */
+export const localReadWorkload = 'local read';
+
+type ReadCluster = Pick<Cluster, 'nodes' | 'roles' | 'connect' | 'clock'>;
+
+/** The values of a key as JSON, by the nodes that answered. */
+type Answers = LocalRead['values'];
+
+/** `again`: of a later round, if they differed or one was missing. */
+export type LocalAnswers = Readonly<{ key: string; values: Answers; again: Answers | undefined }>;
+
+type Round = Readonly<{ keys: readonly string[]; used: Pick<UsedKeys, 'isUnordered'>; signal: AbortSignal }>;
+
+/** Of more than `keysMax` keys, a sample is read (default: all are read). */
+type LocalReading = Readonly<{ used: UsedKeys; agreeMs: number; keysMax?: number; signal: AbortSignal }>;
+
+const askTimeoutMs = 2000;
+/** After this many reads in a row without an answer, a node is left alone for the round. */
+const failuresMax = 3;
+const shownLengthMax = 60;
+
+/** Reads the keys from each node's own state. Those that differ or lack an answer are read again after `agreeMs`. */
+export async function readLocally(
+  cluster: ReadCluster,
+  { used, agreeMs, keysMax = Number.POSITIVE_INFINITY, signal }: LocalReading,
+): Promise<readonly LocalAnswers[]> {
+  const keys = sampleOf(used.all, keysMax);
+  const first = await readRound(cluster, { keys, used, signal });
+  const open = keys.filter((key) => {
+    const values = Object.values(first.get(key) ?? {});
+    return values.length < clientNodes(cluster).length || new Set(values).size > 1;
+  });
+  if (open.length > 0) await cluster.clock.sleep(agreeMs, signal);
+  const second = await readRound(cluster, { keys: open, used, signal });
+  return [...first].map(([key, values]) => ({ key, values, again: second.get(key) }));
+}
+
+/** The record of the answers for a key. It needs the final reads of the clients. */
+export function localReadOf(
+  { key, values, again }: LocalAnswers,
+  used: UsedKeys,
+  hidden: (text: string) => string = String,
+): LocalRead {
+  const short = (answers: Answers): Answers =>
+    Object.fromEntries(Object.entries(answers).map(([node, text]) => [node, shown(hidden(text))]));
+  const { read, ...comparison } = used.compare(key, Object.values(again ?? values)[0] ?? 'null');
+  return {
+    key,
+    values: short(values),
+    ...(again !== undefined && { again: short(again) }),
+    ...comparison,
+    ...(read !== undefined && { read: shown(hidden(read)) }),
+  };
+}
+
+async function readRound(cluster: ReadCluster, round: Round): Promise<ReadonlyMap<string, Answers>> {
+  const byNode = await Promise.all(clientNodes(cluster).map((node) => readNode(cluster, node, round)));
+  return new Map(
+    round.keys.map((key) => [key, Object.fromEntries(byNode.flatMap((values) => values.get(key) ?? []))] as const),
+  );
+}
+
+/** For each key that the node has answered, one entry with the node and the value. */
+async function readNode(
+  cluster: ReadCluster,
+  node: string,
+  { keys, used, signal }: Round,
+): Promise<ReadonlyMap<string, readonly (readonly [string, string])[]>> {
+  await using endpoint = cluster.connect(node);
+  const values = new Map<string, readonly (readonly [string, string])[]>();
+  const read = { client: `${localReadWorkload} ${node}`, f: 'read', value: null, workload: localReadWorkload };
+  let failures = 0;
+  for (const [sequence, key] of keys.entries()) {
+    signal.throwIfAborted();
+    const ended = await endpoint.attempt({ ...read, key, sequence, acknowledged: sequence }, askTimeoutMs);
+    if (ended.kind === 'ok') values.set(key, [[node, comparable(ended.value, used.isUnordered(key))]]);
+    failures = ended.kind === 'ok' ? 0 : failures + 1;
+    if (failures === failuresMax) break;
+  }
+  return values;
+}
+
+/** The same text for equal values, whatever the order of their fields is. */
+function comparable(value: unknown, isUnordered: boolean): string {
+  const json: unknown = JSON.parse(JSON.stringify(value ?? null, withJsonTypes));
+  if (!isUnordered || !Array.isArray(json)) return canonicalJson(json);
+  return `[${json
+    .map((element) => canonicalJson(element))
+    .toSorted()
+    .join(',')}]`;
+}
+
+/** A module may return what JSON would refuse, or would write as `{}`. */
+function withJsonTypes(_: string, value: unknown): unknown {
+  if (value instanceof Map) return Object.fromEntries(value);
+  if (value instanceof Set) return [...value];
+  return typeof value === 'bigint' ? String(value) : value;
+}
+
+function shown(text: string): string {
+  return text.length <= shownLengthMax ? text : `${text.slice(0, 40)}... (${hash('sha256', text).slice(0, 12)})`;
+}

@@ -1,0 +1,208 @@
+import { SystemClock } from '#foundation';
+import { isJudged } from '#harness/judge';
+import { type RunPlan, traitsOf } from '#harness/plan';
+import type { Generator, Interferences } from '#interfaces';
+import { clientNodes, givesOldData, performFaults } from '#nemesis';
+import { Bursts, byTurns, type ClientTurn, keepReaders, listed, SceneRequests, stagger, until } from '#workloads';
+import { interpret } from './interpret.ts';
+import type { RunStage } from './run-stage.ts';
+import { holdThreads } from './steady-holds.ts';
+import { together } from './together.ts';
+
+const recoveryMsMax = 4000;
+/** The calm after a dense schedule, in intervals. */
+const calmIntervals = 3;
+const warmUpRateMin = 12;
+const warmUpBurstEveryMs = 400;
+
+type WorkloadOptions = Readonly<{
+  firstProcess: number;
+  readyTimeoutMs: number;
+  isDecided: () => boolean;
+  /** When it aborts, the faults are healed, and only the time for recovery follows. */
+  ended: AbortSignal | undefined;
+  onLostWrite?: () => void;
+  onLostNode: () => void;
+  /** Only a simulation has them. */
+  interferences: Interferences | undefined;
+  signal: AbortSignal;
+}>;
+
+/**
+ * Runs the clients while the nemesis performs the fault schedule, and records both in one history. Heals all faults at the end.
+ * Returns the process numbers in use at that time. The schedule and the time limit begin after the warm-up, when there is state to lose.
+ * @throws UsageError of the warm-up
+ */
+export async function runWorkload(stage: RunStage, options: WorkloadOptions): Promise<readonly number[]> {
+  const work = new RunningWorkload(stage, options);
+  await together(options.signal, [
+    (signal) => work.runClients(signal),
+    (signal) => work.runNemesis(signal),
+    (signal) => work.hurryWarmUp(signal),
+  ]).finally(() => work.done.abort());
+  await work.holding;
+  return work.processes;
+}
+
+/** The steps of a workload, which run at the same time, and the state that they share. */
+class RunningWorkload {
+  readonly done = new AbortController();
+  processes: readonly number[];
+  holding: Promise<void> | undefined;
+  readonly #stage: RunStage;
+  readonly #options: WorkloadOptions;
+  readonly #load: ClientLoad;
+  readonly #fixedWarmUpMs: number;
+  #leastMs: number;
+  #startNs: number | null;
+  #healedNs: number | null = null;
+
+  constructor(stage: RunStage, options: WorkloadOptions) {
+    const { plan, cluster, warmUp, readBack } = stage;
+    this.#stage = stage;
+    this.#options = options;
+    this.#fixedWarmUpMs = plan.operations === undefined ? 0 : (plan.warmUpMs ?? 0);
+    this.#startNs = warmUp === null && readBack === null ? cluster.clock.nowNs() + this.#fixedWarmUpMs * 1e6 : null;
+    this.#leastMs = plan.schedule.kind === 'dense' && plan.schedule.steps.length > 0 ? 0 : plan.timeLimitMs;
+    this.#load = clientLoad(stage);
+    this.processes = Array.from({ length: plan.concurrency }, (_, index) => options.firstProcess + index);
+  }
+
+  async runClients(signal: AbortSignal): Promise<void> {
+    const { plan, rules, cluster, clients, recorder, receipts, rng } = this.#stage;
+    this.processes = await interpret({
+      generator: until(() => this.#endNs(), this.#load.generator),
+      clients,
+      recorder,
+      receipts,
+      clock: cluster.clock,
+      rng: rng.fork('ops'),
+      processes: this.processes,
+      savesTimers: !traitsOf(plan.environment).isVirtual,
+      unrecorded: rules.unrecorded,
+      onWake: this.#load.onWake,
+      hasNodeTimers: cluster.clock instanceof SystemClock,
+      signal,
+    });
+  }
+
+  async runNemesis(signal: AbortSignal): Promise<void> {
+    const { plan, cluster, warmUp, readBack, writes } = this.#stage;
+    const { interferences, ended = signal } = this.#options;
+    const { clock } = cluster;
+    if (warmUp !== null) await warmUp.wait(cluster, signal);
+    if (readBack !== null) await readBack.waitForState(cluster, signal);
+    this.#startNs ??= clock.nowNs();
+    if (this.#fixedWarmUpMs > 0) await clock.sleep(this.#fixedWarmUpMs, signal).catch(() => undefined); // after an abort, the schedule ends at once
+    if (plan.races !== undefined && interferences !== undefined)
+      this.holding = holdThreads(
+        { interferences, nodes: plan.nodes, writes: writes.listen, clock },
+        AbortSignal.any([signal, this.done.signal, ended]),
+      );
+    await this.#performFaults(signal);
+    this.#healedNs = clock.nowNs();
+  }
+
+  /** The rate of a dense run may be too low to show in time that the clients work. */
+  async hurryWarmUp(signal: AbortSignal): Promise<void> {
+    const { plan, cluster } = this.#stage;
+    const isSlow = plan.schedule.kind === 'dense' && plan.ratePerSecond !== 'max' && plan.ratePerSecond < warmUpRateMin;
+    while (isSlow && this.#startNs === null && !signal.aborted) {
+      this.#load.controls.burst(plan.nodes, 1);
+      await cluster.clock.sleep(warmUpBurstEveryMs, signal).catch(() => undefined);
+    }
+  }
+
+  #performFaults(signal: AbortSignal): Promise<void> {
+    const { plan, rules, cluster, recorder, quorums, workload, readBack, writes } = this.#stage;
+    const { firstProcess: _first, interferences: _interferences, onLostNode, ...forNemesis } = this.#options;
+    const endEarly = (): void => {
+      this.#leastMs = 0;
+      onLostNode();
+    };
+    return performFaults(plan, {
+      ...forNemesis,
+      ...this.#load.controls,
+      cluster,
+      recorder,
+      quorums,
+      writes: writes.listen,
+      judgesProgress: readBack !== null && plan.ratePerSecond !== 0 && workload.parts.some(isJudged),
+      isVirtual: traitsOf(plan.environment).isVirtual,
+      ...(rules.endsAtLostNode && { onLostNode: endEarly }),
+      signal,
+    });
+  }
+
+  // Clients continue for the full recovery time even if the last heal is late on a busy machine.
+  // They also do after an early end, because the final reads could otherwise convict a replica that is only behind.
+  #endNs(): number {
+    const { plan, cluster } = this.#stage;
+    return Math.max(
+      (this.#startNs ?? cluster.clock.nowNs()) + (this.#options.ended?.aborted === true ? 0 : this.#leastMs) * 1e6,
+      (this.#healedNs ?? cluster.clock.nowNs()) + recoveryMs(plan) * 1e6,
+    );
+  }
+}
+
+/** The operations of the clients, and the controls with which the nemesis directs them. */
+type ClientLoad = Readonly<{
+  generator: Generator;
+  onWake: (wake: () => void) => void;
+  controls: Required<Pick<Parameters<typeof performFaults>[1], 'directClients' | 'sceneClients' | 'burst'>>;
+}>;
+
+function clientLoad(stage: RunStage): ClientLoad {
+  const { plan, workload, clients } = stage;
+  const homeOf = (process: number): string => clients.home({ process });
+  const mayVisit = workload.parts.every(({ hasIndependentOps }) => hasIndependentOps === true);
+  const bursts = new Bursts({ homeOf, mayVisit, idleMin: Math.floor(plan.concurrency / 3) });
+  let turn: ClientTurn | null = null;
+  let wake = (): void => undefined;
+  const usual = generatorOf(stage, () => turn, bursts);
+  const sceneClients = sceneClientsOf(stage, () => wake());
+  const directClients = (nodes: readonly string[] | null): void => void (turn = nodes && { nodes });
+  const burst = (nodes: readonly string[], count: number): void => {
+    const serving = nodes.filter((node) => clientNodes(plan).includes(node));
+    bursts.begin(serving, count);
+    wake();
+  };
+  const generator = sceneClients === undefined ? usual : workload.adopt(sceneClients.around(usual));
+  return { generator, onWake: (ask) => void (wake = ask), controls: { directClients, sceneClients, burst } };
+}
+
+function sceneClientsOf({ plan, workload, clients }: RunStage, wake: () => void): SceneRequests | undefined {
+  if (plan.schedule.kind !== 'scenes' && !givesOldData(plan.schedule)) return undefined;
+  const hasRegisters = ['register', 'lin-kv'].includes(plan.workload) && workload.parts[0]?.isCustom !== true;
+  const register = hasRegisters
+    ? { ...plan.register, ...(plan.workload === 'lin-kv' && { expectsNull: false }) }
+    : null;
+  return new SceneRequests({ register, homeOf: (process) => clients.home({ process }), wake });
+}
+
+function generatorOf(stage: RunStage, current: () => ClientTurn | null, bursts: Bursts): Generator {
+  const { plan, cluster, workload, clients, readBack } = stage;
+  const { operations, concurrency, ratePerSecond } = plan;
+  const homeOf = (process: number): string => clients.home({ process });
+  if (operations !== undefined) {
+    return workload.adopt(listed(operations, { startNs: cluster.clock.nowNs(), count: concurrency, homeOf }));
+  }
+  const drawn = readBack?.ops ?? workload.generator(plan);
+  const [part, ...others] = workload.parts;
+  const isDense = plan.schedule.kind === 'dense';
+  const keepsReaders = isDense && others.length === 0 && part?.hasIndependentOps === true && part.hasReads;
+  const ops = keepsReaders ? keepReaders(homeOf, drawn) : drawn;
+  const paced = ratePerSecond === 'max' ? ops : stagger(ratePerSecond, ops);
+  const hasStages = plan.schedule.steps.some((step) => step.plan.on === 'quorums');
+  const directed = hasStages ? byTurns({ current, homeOf }, paced) : isDense ? bursts.around(paced) : paced;
+  return readBack?.around(directed) ?? directed;
+}
+
+/** How long clients continue after the last heal: most of the time that the plan reserves for recovery. */
+function recoveryMs({ schedule, timeLimitMs, nemesisIntervalMs }: RunPlan): number {
+  if (schedule.kind === 'dense') return calmIntervals * nemesisIntervalMs;
+  const last = schedule.steps.at(-1);
+  if (last === undefined) return 0;
+  const plannedMs = timeLimitMs - last.atMs - last.healAfterMs;
+  return Math.min(recoveryMsMax, Math.max(0, plannedMs * 0.8));
+}

@@ -1,0 +1,66 @@
+import { mayStillLoop, roleFacts, roleReach, runCourse, runFinalCheck } from '#harness/judge';
+import { traitsOf } from '#harness/plan';
+import type { RunObservations } from '#harness/stored';
+import type { SeenActivity } from '#interfaces';
+import { isStack, roleOfNode } from '#nemesis';
+import type { LiveRun } from '../live-run.ts';
+import type { Recovery } from './await-recovery.ts';
+import type { Work } from './work-under-faults.ts';
+
+export type ExaminedRoles = Pick<RunObservations, 'reach' | 'finalCheck' | 'activity'>;
+
+/** Simulated time is cheap, so there the wait covers a job that runs every two minutes. */
+const waitMsMax = { virtual: 125_000, real: 30_000 } as const;
+/** `restart: always` hides the exits of a worker, so a simulation watches it for at least this long after the faults. */
+const workerMsMin = 25_000;
+const everyMs = 1000;
+
+/** Examines what no client sees: which roles the work has reached, the check of `eventually`, and whether each role still works. */
+export async function examineRoles(live: LiveRun, work: Work, recovery: Recovery): Promise<ExaminedRoles> {
+  const { cluster, checked, ops } = live;
+  const { plan, system, onStuck } = live.execution;
+  const { rules, workload, outages } = live.stage;
+  const { isReady } = recovery;
+  const reach =
+    isStack(plan) && !rules.unjudged.includes('reach')
+      ? roleReach(plan.roles, ops, cluster.calls?.(cluster.clock.nowNs() / 1e6))
+      : null;
+  const finalCheck =
+    system.finalCheck &&
+    (await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first: work.firstCheck, isReady }));
+  const hasExit = cluster.unexpectedExits().some((exit) => exit.isStuck !== true);
+  if (!hasExit && (!isReady || outages?.hasAny === true)) onStuck?.();
+  const activity = rules.unjudged.includes('activity') ? null : await watchRoles(live, work, recovery);
+  return { ...(finalCheck && { finalCheck }), ...(activity && { activity }), ...(reach && { reach }) };
+}
+
+/** Waits for each role that has not worked yet, and for each node that may keep failing. Null: the cluster cannot tell. */
+async function watchRoles(live: LiveRun, work: Work, { isReady, readiness }: Recovery): Promise<SeenActivity | null> {
+  const { cluster, stage, ops } = live;
+  if (cluster.activity === undefined) return null;
+  const { plan, profile } = live.execution;
+  const { signal } = live.checked;
+  const { roles } = plan;
+  const { clock } = cluster;
+  const { isVirtual } = traitsOf(plan.environment);
+  const judgesLoops = profile.promisesRecovery && !stage.rules.unjudged.includes('loops');
+  // Only the wait shows whether a node that restarts ever comes back.
+  const mayComeBack = judgesLoops && roleOfNode(plan, readiness.unreadyNode ?? '')?.restarts === true;
+  const mayWait =
+    (isReady || mayComeBack) && work.endedEarlyMs === null && !live.isDecided() && stage.outages?.hasAny !== true;
+  const course = runCourse(ops);
+  const hasWorker = roles.some(({ restarts, servesClients }) => restarts === true && !servesClients);
+  const watched = roles.flatMap(({ restarts, servesClients, nodes }) =>
+    judgesLoops && restarts === true && !servesClients ? nodes : [],
+  );
+  const leastMs = isVirtual && hasWorker ? course.healedMs + workerMsMin : 0;
+  const endMs = clock.nowNs() / 1e6 + waitMsMax[isVirtual ? 'virtual' : 'real'];
+  for (;;) {
+    const seen = { atMs: clock.nowNs() / 1e6, isWhole: true, nodes: cluster.activity() };
+    const isSettled = seen.atMs >= leastMs && roleFacts(roles, course, seen).every((role) => role.isSettled);
+    const mayLoop = seen.nodes.some((one) => watched.includes(one.node) && mayStillLoop(one, course, seen.atMs));
+    if ((isSettled && !mayLoop) || seen.atMs >= endMs) return seen;
+    if (!mayWait || signal.aborted || cluster.unexpectedExits().length > 0) return { ...seen, isWhole: false };
+    await clock.sleep(everyMs, signal).catch(() => undefined);
+  }
+}

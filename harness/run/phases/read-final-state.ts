@@ -1,0 +1,49 @@
+import type { RunObservations } from '#harness/stored';
+import { readAllKeys } from '../clients/final-reads.ts';
+import { type LocalAnswers, readLocally } from '../clients/read-locally.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { Recovery } from './await-recovery.ts';
+import type { Work } from './work-under-faults.ts';
+
+/** `localAnswers` is null if the nodes were not asked for their own state. */
+export type FinalState = Readonly<{ final: RunObservations['final']; localAnswers: readonly LocalAnswers[] | null }>;
+
+/** The most keys for whose local reads an interrupted run has time. */
+const fewKeysMax = 500;
+
+/** Reads every key from the own state of each node, and then as a client does. That is the order because a usual read may repair a replica. */
+export async function readFinalState(live: LiveRun, work: Work, recovery: Recovery): Promise<FinalState> {
+  const { cluster, stage, hostLoad } = live;
+  const { isReady, isStuck, processes, limits } = recovery;
+  const localAnswers = await readReplicas(live, recovery);
+  hostLoad.look();
+  const exited = cluster.unexpectedExits().map(({ node }) => node);
+  const troubles = {
+    'lost node': work.hasLostNode,
+    'dead node': !isReady || exited.length > 0 || stage.outages?.hasAny === true,
+  };
+  const final = await readAllKeys(stage, {
+    processes,
+    timeLimitMs: isStuck ? 0 : limits.finalReadsMs,
+    backsOff: live.violations !== null || stage.rules.backsOffAfter.some((trouble) => troubles[trouble]),
+    skipped: work.endedEarlyMs !== null && !isReady ? exited : [],
+    stop: live.execution.stop,
+    signal: live.execution.abandon,
+  });
+  hostLoad.look();
+  return { final, localAnswers };
+}
+
+/** Gives replicas that may lag their time to agree, and then asks each of them. */
+async function readReplicas(
+  { execution, cluster, stage, usedKeys: used }: LiveRun,
+  { isReady, isCutShort, isStuck }: Recovery,
+): Promise<FinalState['localAnswers']> {
+  const { profile, stop, abandon } = execution;
+  const { agreeMs } = profile;
+  if (agreeMs === undefined || isStuck) return null;
+  // An interrupted run waits too, because its final reads could otherwise convict a correct system.
+  await cluster.clock.sleep(agreeMs, abandon);
+  if (used === null || !isReady || isCutShort || (stop.aborted && used.all.length > fewKeysMax)) return null;
+  return readLocally(cluster, { used, agreeMs, keysMax: stage.rules.localReadsMax, signal: abandon });
+}

@@ -1,8 +1,0 @@
-import type { ReachedPlace } from '#interfaces';
-import { type RunFiles, readJson } from './run-store.ts';
-
-/** The places that a simulated run with `listsPlaces` has reached; none for another run. @throws OperatingError RUN_UNREADABLE */
-export function readPlaces(files: Pick<RunFiles, 'places'>): readonly ReachedPlace[] {
-  const places = readJson(files.places);
-  return Array.isArray(places) ? places : [];
-}

@@ -1,0 +1,37 @@
+import type { PlannedTest } from '#harness/plan';
+import type { RunObserver } from '#harness/stored';
+import type { Environment, Interferences } from '#interfaces';
+
+/** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. `onStuck` is called while nodes that run serve nobody. */
+export type RunExecution = PlannedTest &
+  Readonly<{
+    environment: Environment;
+    stop: AbortSignal;
+    abandon: AbortSignal;
+    observe: RunObserver;
+    onStuck?: () => void;
+    interferences?: Interferences;
+  }>;
+
+/** Time limits for the end of a run. An interrupted run ends within half a minute. */
+export const timeouts = {
+  whole: { readyMs: 20_000, finalReadsMs: 30_000, digestsMs: 15_000, judgeMs: 120_000 },
+  interrupted: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 2000, judgeMs: 8000 },
+  /** After a played scenario some nodes may have stopped on purpose, and the others may never agree. */
+  steered: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 2000, judgeMs: 120_000 },
+  /** The verdict is certain. The final reads only add what the clients have lost. */
+  convicted: { readyMs: 5000, finalReadsMs: 5000, digestsMs: 0, judgeMs: 120_000 },
+  /** A fault has lost a write on purpose, and a client has seen that. The nodes need not recover. */
+  broken: { readyMs: 0, finalReadsMs: 0, digestsMs: 0, judgeMs: 120_000 },
+} as const;
+
+export type Timeouts = Readonly<Record<keyof typeof timeouts.whole, number>>;
+
+/** The time limits of a run whose verdict is open. */
+export function timeoutsOf(execution: RunExecution): Timeouts {
+  if (execution.stop.aborted) return timeouts.interrupted;
+  if (execution.profile.script !== undefined) return timeouts.steered;
+  // A system that is slow to start may be equally slow to recover, unless it promises otherwise.
+  const startMs = execution.profile.promisesRecovery ? 0 : (execution.system.readyTimeoutMs ?? 0);
+  return { ...timeouts.whole, readyMs: Math.max(timeouts.whole.readyMs, startMs) };
+}

@@ -1,0 +1,74 @@
+import { WorkerLost } from '#foundation';
+import type { CommandEvidence, RunOutcome, SentFinding } from '#harness/judge';
+import type { RunResults } from '#harness/report';
+import type { SystemProfile, SystemVersion } from '#interfaces';
+
+/** What a command sends to the process that started it with `resultOfCommand`. `error`: it reached no verdict. */
+export type CommandResult =
+  | Readonly<{ kind: 'run'; results: RunResults }>
+  | Readonly<{ kind: 'hunt'; report: HuntResult }>
+  /** A hunt on a defined system that found nothing. If it finds a violation, it sends that run. */
+  | Readonly<{ kind: 'empty-hunt'; verdict: RunOutcome; sentence: string }>
+  | Readonly<{ kind: 'error'; sentence: string }>;
+
+/** A result, the version of the system before each run, the page of a hunt, findings, or what the command has shown. */
+export type CommandMessage =
+  | CommandResult
+  | Readonly<{ kind: 'system'; system: SystemVersion }>
+  | Readonly<{ kind: 'page'; page: string }>
+  | (Readonly<{ kind: 'evidence' }> & CommandEvidence)
+  /** All findings so far. They count if the command does not reach its end. `isStored`: the journal of its night has them. */
+  | Readonly<{ kind: 'found'; findings: readonly SentFinding[]; isStored: boolean }>
+  /** The command ends early, because it has got this signal, or each try of its run has. */
+  | Readonly<{ kind: 'signal'; signal: string }>
+  | Readonly<{ kind: 'findings'; findings: readonly SentFinding[] }>;
+
+/** The part of a hunt's report that does not depend on the system. */
+type HuntResult = Readonly<{
+  verdict: RunOutcome;
+  seeds: number;
+  operations: number;
+  failures: readonly Readonly<{ fingerprint: string; message: string; directory: string | null; command: string }>[];
+}>;
+
+/** Set for a command whose parent waits for results. Other parents, such as test runners, use the channel for their own messages. */
+export const sendsResultsVariable = 'BALLOTPROOF_SENDS_RESULTS';
+
+/** Whether the parent process has asked for results. */
+export function sendsResults(): boolean {
+  return process.env[sendsResultsVariable] !== undefined;
+}
+
+/**
+ * Whether `stop` has cancelled this command, so that it must doubt its own verdict. Under a night or a certification it has not: only that parent
+ * can tell a cancellation from the end of its time, so the doubt is the parent's.
+ */
+export function isCancelled(stop: AbortSignal): boolean {
+  return stop.aborted && !sendsResults();
+}
+
+/** Sends the `sentence` about an error that has ended a run or the command. */
+export async function sendError(error: unknown, sentence: string): Promise<void> {
+  if (error instanceof WorkerLost) await sendResult({ kind: 'signal', signal: error.signal });
+  await sendResult({ kind: 'error', sentence });
+}
+
+/** Sends a result to the parent process, if it has asked for results. */
+export async function sendResult(result: CommandMessage): Promise<void> {
+  if (!sendsResults()) return;
+  await new Promise((resolve) => process.send?.(result, resolve) ?? resolve(null));
+}
+
+/** Sends the version of a system to the parent process, if it has asked for results. */
+export async function sendVersion(profile: SystemProfile): Promise<void> {
+  if (!sendsResults() || profile.version === undefined) return;
+  await sendResult({ kind: 'system', system: await profile.version() });
+}
+
+/** The verdict of a result, and the sentence that explains it. A hunt without failures has no sentence. */
+export function verdictOfResult(result: CommandResult): Readonly<{ verdict: RunOutcome; sentence: string }> {
+  if (result.kind === 'error') return { verdict: 'failed', sentence: result.sentence };
+  if (result.kind === 'empty-hunt') return { verdict: result.verdict, sentence: result.sentence };
+  if (result.kind === 'run') return { verdict: result.results.verdict, sentence: result.results.sentence };
+  return { verdict: result.report.verdict, sentence: result.report.failures[0]?.message ?? '' };
+}

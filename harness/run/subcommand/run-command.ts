@@ -1,0 +1,226 @@
+import { relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { type VerdictKind } from '#checker';
+import { packageRoot } from '#foundation';
+import {
+  type CommandEvidence,
+  commandsTogether,
+  expectsVariable,
+  fingerprintOfSentence,
+  knownVariable,
+  type SentFinding,
+  sentFinding,
+  strongestOutcome,
+  systemOfPlan,
+  type Told,
+} from '#harness/judge';
+import type { SystemVersion } from '#interfaces';
+import { askOwner, type QuestionMessage } from './ask-owner.ts';
+import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
+import { commandWords } from './command-words.ts';
+import { endingMarks } from './ending-marks.ts';
+import { memoryVariable } from './memory-start.ts';
+import { type JournalPlace, journalVariable } from './record-findings.ts';
+import { tether } from './tether.ts';
+
+export type CommandRequest = Readonly<{
+  /** Without `ballotproof`, for example `run register --environment sim`. */
+  command: string;
+  /** Default: random. */
+  seed?: number;
+  /** Default: `store` in the working directory. */
+  store?: string;
+  /** The folder with the memory that a hunt begins with (default: none). */
+  memory?: string | undefined;
+  /** The fingerprints that a suite lists. Absent: the command is no test of a night. */
+  known?: readonly string[] | undefined;
+  /** The known finding at which a hunt ends (default: it goes past all). */
+  expects?: string | undefined;
+  /** The command is interrupted after this time, and ends a little later. */
+  timeLimitMs: number;
+  /** Ends the command within two seconds. */
+  signal: AbortSignal;
+  /** Where the command stores its findings before it announces them (default: nowhere). */
+  journal?: JournalPlace;
+  /** Gets all findings so far, while the command runs. `isStored`: the journal has them. */
+  onFindings?: (findings: readonly SentFinding[], isStored: boolean) => void;
+}>;
+
+/** How a command ended. */
+export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing' | 'entry' | 'hinders'> &
+  Readonly<{
+    /** `failed`: an error in Ballotproof itself. */
+    verdict: VerdictKind | 'failed';
+    sentence: string;
+    exitWords?: Told['exitWords'];
+    /** Why it is `unknown` or `failed`, if `sentence` is that of a finding. */
+    doubt?: string;
+    /** Identifies the kind of violation; null if there is none. */
+    fingerprint: string | null;
+    /** The run's directory, relative to the store; null if there is none. */
+    directory: string | null;
+    /** The directories of its other runs that have passed, as with `--test-count`; absent: none. */
+    morePassed?: readonly string[];
+    /** The command that repeats it. */
+    reproduce: string;
+    /** The versions that it tested; none for the built-in node. Earlier releases did not store them. */
+    systems?: readonly SystemVersion[];
+    /** The page of a hunt, relative to the store; absent: there is none. */
+    page?: string;
+    /** Its other findings, with directories as above; absent: none. */
+    moreFindings?: readonly SentFinding[];
+    /** What it had to show, and what it has shown. Absent: only its verdict is known, as in the records of earlier releases. */
+    shown?: CommandEvidence;
+    /** Whether it did not reach its end. Then only its findings count (default: false). */
+    isCutOff?: boolean;
+    /** The signal with which something else has ended it, such as the kernel when memory ran out (default: none). */
+    lostTo?: string;
+    /** Whether it found its store full. It removes the run that did not fit, so the disk may have room again (default: false). */
+    hasMetFullStore?: boolean;
+    tookMs: number;
+  }>;
+
+const program = fileURLToPath(new URL('bin/ballotproof.mjs', packageRoot));
+/** After an interrupt, a run needs up to half a minute to heal and judge. */
+const graceMs = 60_000;
+
+/** Runs one command in a separate process, so that its failure cannot end this one. */
+export async function runCommand({ command, seed, store, ...request }: CommandRequest): Promise<CommandOutcome> {
+  const startMs = performance.now();
+  const args = [
+    ...commandWords(command),
+    ...(seed === undefined ? [] : ['--seed', String(seed)]),
+    ...(store === undefined ? [] : ['--store', store]),
+  ];
+  const result = await resultOfCommand(args, request);
+  const reproduce = `npx ballotproof ${command}${seed === undefined ? '' : ` --seed ${seed}`}`;
+  const [main, ...more] = result.findings.length > 0 ? result.findings : unsortedFindings(result);
+  const { directory, ...details } = { fingerprint: null, directory: null, reproduce, ...(main ?? detailsOf(result)) };
+  const inStore = (path: string | null): string | null =>
+    path === null || store === undefined ? path : relative(store, path);
+  const { verdict, sentence } = verdictOfResult(result);
+  const morePassed = result.passed.filter((path) => path !== directory).flatMap((path) => inStore(path) ?? []);
+  return {
+    verdict,
+    sentence,
+    ...details,
+    ...(['unknown', 'failed'].includes(verdict) && main !== undefined && { doubt: sentence }),
+    ...(result.lostTo !== undefined && { lostTo: result.lostTo }),
+    ...(result.hasMetFullStore && { hasMetFullStore: true }),
+    systems: result.systems,
+    ...(result.shown !== null && { shown: result.shown }),
+    ...(result.page !== undefined && { page: store === undefined ? result.page : relative(store, result.page) }),
+    directory: inStore(directory),
+    ...(morePassed.length > 0 && { morePassed }),
+    ...(more.length > 0 && { moreFindings: more.map((one) => ({ ...one, directory: inStore(one.directory) })) }),
+    tookMs: Math.round(performance.now() - startMs),
+  };
+}
+
+/** Runs a command in a separate process and returns the result that it sent; of several runs, the one that sets the exit status. */
+export async function resultOfCommand(
+  args: readonly string[],
+  {
+    memory,
+    known,
+    expects,
+    timeLimitMs,
+    signal,
+    journal,
+    onFindings,
+  }: Omit<CommandRequest, 'command' | 'seed' | 'store'>,
+): Promise<
+  CommandResult &
+    Readonly<{
+      systems: readonly SystemVersion[];
+      findings: readonly SentFinding[];
+      shown: CommandEvidence | null;
+      /** The directories of the runs that have passed. */
+      passed: readonly string[];
+      page?: string;
+      lostTo?: string;
+      hasMetFullStore: boolean;
+    }>
+> {
+  const child = execa(process.execPath, [program, ...args], {
+    env: {
+      [sendsResultsVariable]: '1',
+      [memoryVariable]: memory,
+      [knownVariable]: known?.join(),
+      [expectsVariable]: expects,
+      [journalVariable]: journal && JSON.stringify(journal),
+    },
+    stdio: ['ignore', 'ignore', 'pipe'],
+    ipc: true,
+    serialization: 'json',
+    detached: true, // in its own session, so that Ctrl-C in the terminal reaches it only once
+    timeout: Math.max(1, timeLimitMs),
+    killSignal: 'SIGINT',
+    forceKillAfterDelay: graceMs,
+    reject: false,
+    stripFinalNewline: false,
+  });
+  const storeAt = args.lastIndexOf('--store');
+  const clean = [process.execPath, program, 'clean', ...(storeAt < 0 ? [] : args.slice(storeAt, storeAt + 2))];
+  await using _ = tether(child, { signal, clean });
+  const messages: CommandMessage[] = [];
+  child.on('message', (received) => {
+    const message = received as CommandMessage | QuestionMessage;
+    if (message.kind === 'question')
+      void askOwner(message.question).then((answer) => child.sendMessage({ id: message.id, answer }).catch(() => null));
+    else if (message.kind === 'found') onFindings?.(message.findings, message.isStored);
+    else messages.push(message);
+  });
+  const ended = await child;
+  const got = ended.signal ?? messages.flatMap((message) => (message.kind === 'signal' ? message.signal : []))[0];
+  // A command that hangs kills itself.
+  const isOverdue = ended.timedOut || ended.stderr.includes(endingMarks.hang);
+  const lostTo = signal.aborted || isOverdue ? undefined : got;
+  const results = messages
+    .filter((one) => one.kind === 'run' || one.kind === 'hunt' || one.kind === 'empty-hunt' || one.kind === 'error')
+    .filter((one) => lostTo === undefined || verdictOfResult(one).verdict === 'invalid');
+  const page = messages.find((message) => message.kind === 'page')?.page;
+  const findings = messages.flatMap((message) => (message.kind === 'findings' ? message.findings : []));
+  const sent = messages.filter((message) => message.kind === 'system');
+  const systems = [...new Map(sent.map(({ system }) => [JSON.stringify(system), system])).values()];
+  const strongest = strongestOutcome(results.map((result) => verdictOfResult(result).verdict));
+  const result = results.findLast((one) => verdictOfResult(one).verdict === strongest);
+  // A process that crashed has sent nothing.
+  const lastLine = ended.stderr.replaceAll(endingMarks.fullStore, '').trim().split('\n').at(-1);
+  const sentence =
+    lostTo === undefined
+      ? lastLine || `it ended with status ${ended.exitCode ?? ended.signal}`
+      : `the command was killed by ${lostTo}`;
+  const evidence = messages.filter((message) => message.kind === 'evidence');
+  const shown = evidence.length === 0 ? null : commandsTogether(evidence);
+  return {
+    ...(result ?? { kind: 'error', sentence }),
+    systems,
+    findings,
+    shown,
+    hasMetFullStore: ended.stderr.includes(endingMarks.fullStore),
+    passed: messages.flatMap((one) =>
+      one.kind === 'run' && one.results.verdict === 'valid' ? one.results.directory : [],
+    ),
+    ...(lostTo !== undefined && { lostTo }),
+    ...(page !== undefined && { page }),
+  };
+}
+
+/** The violations of a run that has made no experiments about them. */
+function unsortedFindings(result: CommandResult): readonly SentFinding[] {
+  if (result.kind !== 'run') return [];
+  const { symptoms = [], directory, reproduce, plan } = result.results;
+  return symptoms.map((one) =>
+    sentFinding(one, { system: systemOfPlan(plan), needs: undefined, directory, reproduce }),
+  );
+}
+
+function detailsOf(result: CommandResult): Partial<Pick<CommandOutcome, 'fingerprint' | 'directory' | 'reproduce'>> {
+  if (result.kind === 'run') return { directory: result.results.directory, reproduce: result.results.reproduce };
+  const failure = result.kind === 'hunt' ? result.report.failures[0] : undefined;
+  if (failure === undefined) return {};
+  const { fingerprint, directory, command } = failure;
+  return { fingerprint: fingerprintOfSentence(fingerprint), directory, reproduce: command };
+}

@@ -1,0 +1,53 @@
+import { NodeLost } from '#foundation';
+import { RefusedCluster, startWatchdog } from '#harness/cluster';
+import { workloadOfRun } from '#harness/judge';
+import { traitsOf } from '#harness/plan';
+import { type RunLoss, type RunObservations, type StoredRun, writeJson } from '#harness/stored';
+import { NodeReports } from './clients/node-reports.ts';
+import { firstStartOf } from './first-start.ts';
+import { LiveRun, type StartedRun } from './live-run.ts';
+import { awaitRecovery } from './phases/await-recovery.ts';
+import { collect, observationsUntil } from './phases/collect.ts';
+import { compareReplicas } from './phases/compare-replicas.ts';
+import { examineRoles } from './phases/examine-roles.ts';
+import { readFinalState } from './phases/read-final-state.ts';
+import { startCluster } from './phases/start-cluster.ts';
+import { workUnderFaults } from './phases/work-under-faults.ts';
+import type { RunExecution } from './run-execution.ts';
+
+/** Starts the cluster, performs the phases and removes the cluster. Writes the history and the observations, or the loss of a node. */
+export async function testCluster(run: StoredRun, execution: RunExecution): Promise<void> {
+  const { plan, system, profile, stop, abandon, observe } = execution;
+  const workload = await workloadOfRun(plan, profile);
+  const reports = profile.oracles === undefined ? null : new NodeReports(system, workload);
+
+  observe({ kind: 'phase', phase: 'start' });
+  await using _watchdog = traitsOf(plan.environment).isVirtual ? null : startWatchdog(run.files.directory);
+  try {
+    const reporting = { ...execution, system: reports?.system ?? system };
+    const signal = AbortSignal.any([stop, abandon]);
+    const firstStart = firstStartOf(plan.schedule, signal);
+    await using cluster = await startCluster(run, reporting, signal, firstStart.faults);
+    const { lost } = cluster;
+    const watched = lost === undefined ? execution : { ...execution, abandon: AbortSignal.any([abandon, lost]) };
+    const observations = await observeCluster({ run, cluster, workload, reports, firstStart }, watched).finally(() =>
+      lost?.throwIfAborted(),
+    );
+    writeJson(run.files.observations, observations);
+  } catch (error) {
+    if (error instanceof RefusedCluster) writeJson(run.files.observations, observationsUntil(error, run, reports));
+    if (!(error instanceof NodeLost)) throw error;
+    writeJson(run.files.loss, { version: 1, sentence: error.message } satisfies RunLoss);
+  }
+}
+
+/** The phases between the start of the cluster and its removal. Each has a file in `phases`. */
+async function observeCluster(started: StartedRun, execution: RunExecution): Promise<RunObservations> {
+  await using live = new LiveRun(started, execution);
+  const work = await workUnderFaults(live);
+  const recovery = await awaitRecovery(live, work);
+  const state = await readFinalState(live, work, recovery);
+  const roles = await examineRoles(live, work, recovery);
+  const digests = await compareReplicas(live, work, recovery);
+  return await collect(live, { work, recovery, state, roles, digests });
+}

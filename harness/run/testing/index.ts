@@ -1,0 +1,5 @@
+/** The names that only the tests of other parts need. */
+
+export { isImpatient } from '../clients/is-impatient.ts';
+export { executeRun } from '../execute-run.ts';
+export { sendsResultsVariable } from '../subcommand/command-result.ts';

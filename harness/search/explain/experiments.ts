@@ -1,0 +1,197 @@
+import { readHistory } from '#checker';
+import { invariant } from '#foundation';
+import { SourceLines } from '#harness/coverage';
+import { isSameViolation, type Violation, verdictOfShortRun } from '#harness/judge';
+import { type RunPlan, simulatedWith } from '#harness/plan';
+import { readCapture } from '#harness/report';
+import type { TestRunner } from '#harness/run';
+import { runFiles } from '#harness/stored';
+import { Laboratory, type Trial } from '../lab/laboratory.ts';
+import type { RepeatableRun } from '../lab/repeatable-run.ts';
+import { simulationCost } from '../lab/run-cost.ts';
+import { isSameBefore, runDifference } from '../lab/run-difference.ts';
+import type { Attempt } from '../lab/search.ts';
+import { SideFailures } from '../lab/side-failures.ts';
+import { rawCapture, rawName } from '../replay/replay-messages.ts';
+import { isWholeSimulation } from '../replay/replay-simulation.ts';
+import { type BegunStep, begunSteps, mentionedMs, waitsIn } from './begun-steps.ts';
+import { EarlyRuns } from './early-runs.ts';
+import { type Asked, type Experiment, type Failed, keyOf, OutOfTime, type Passed } from './experimenter.ts';
+import { likelyRuns, type Rehearsal } from './likely-runs.ts';
+import { runHolds } from './run-holds.ts';
+import { type StruckCall, struckCall } from './struck-call.ts';
+
+export type ExperimentsParts = Readonly<{
+  open: RepeatableRun['open'];
+  runner: TestRunner;
+  store: string;
+  deadline: AbortSignal;
+  budget: number;
+  /** The run that is explained, with the wanted violation. */
+  found: Failed;
+  /** The violations that come in nearly every run. A run that has only those has passed. */
+  ignored: readonly Violation[];
+  /** Whether each experiment ends at its violation, although the run that was found did not. */
+  endsEarly: boolean;
+}>;
+
+type IsWanted = (violation: Violation) => boolean;
+type Performed = Readonly<{ experiment: Experiment; attempt: Attempt }>;
+
+const whyAside = 'It came up in an experiment that explained another failure, and may be another bug.';
+
+/**
+ * Performs the experiments of one explanation. Only the runs that a search has asked for count, so the number of workers changes no result.
+ * When it is disposed, it removes the runs that were not kept.
+ */
+export class Experiments implements Disposable {
+  /** The runs that had another kind of failure. */
+  readonly others: SideFailures = new SideFailures();
+  /** The violations of each run that had the wanted one. */
+  readonly seen: (readonly Violation[])[] = [];
+  /** Each question with its answer. */
+  readonly lines: string[] = [];
+  readonly #parts: ExperimentsParts;
+  readonly #lab: Laboratory;
+  readonly #runs = new EarlyRuns((asked, unwanted) => this.#perform(asked, unwanted));
+  /** By directory. */
+  readonly #asked = new Map<string, Asked>();
+  /** By question. Runs with other seeds or timing may have the same one. */
+  readonly #tries = new Map<string, number>();
+  readonly #source = new SourceLines();
+
+  constructor(parts: ExperimentsParts) {
+    this.#parts = parts;
+    this.#lab = new Laboratory(parts);
+  }
+
+  get found(): Failed {
+    return this.#parts.found;
+  }
+
+  /** Makes a run before the search. It counts when the search asks for it. `unwanted` aborts it. @throws OutOfTime */
+  async prepare(asked: Asked, unwanted: AbortSignal): Promise<Experiment> {
+    const performed = await this.#perform(asked, unwanted);
+    this.#runs.adopt(asked, performed);
+    return performed.experiment;
+  }
+
+  /** Answers the questions of `search`. `rehearsed` is the same search, without any effect. @throws OutOfTime */
+  async answer(search: Rehearsal['search'], rehearsed: Rehearsal['search'], workers: number): Promise<void> {
+    const { budget, found } = this.#parts;
+    const costs = new Map<string, number>();
+    const rehearsal: Rehearsal = {
+      search: rehearsed,
+      budget,
+      known: (asked) => this.#runs.known(asked)?.experiment,
+      guessed: ({ plan, keepsMessages }, outcome) => ({
+        ...found,
+        ...(keepsMessages === true && { callOf: async () => null }),
+        ...(plan.seed !== found.plan.seed && { steps: [], waits: new Map(), intactMs: null }),
+        plan,
+        outcome,
+        cost: [...costs.values()].at(-1) ?? found.cost,
+      }),
+    };
+    try {
+      await search({
+        left: () => [...costs.values()].reduce((left, cost) => left - cost, budget),
+        repeats: (twins, ms) => this.#repeats(twins, ms),
+        run: async (plan, question, options) => {
+          const asked = { plan, ...options };
+          const performed = await this.#runs.result(asked, workers, () => likelyRuns(rehearsal));
+          if (!costs.has(keyOf(asked))) this.#count(asked, question, performed);
+          costs.set(keyOf(asked), performed.experiment.cost);
+          return performed.experiment;
+        },
+      });
+    } finally {
+      await this.#runs.stop();
+    }
+  }
+
+  keep(directory: string | null): void {
+    this.#lab.settle(directory, true);
+  }
+
+  [Symbol.dispose](): void {
+    this.#lab[Symbol.dispose]();
+  }
+
+  #count({ isAnyFailedStart = false }: Asked, question: string, { experiment, attempt }: Performed): void {
+    const { runner, found, ignored } = this.#parts;
+    const { log = runner.say } = runner;
+    if (attempt.directory === null) log(`  an experiment could not run: ${attempt.sentence}`);
+    this.others.addOthers(attempt, [{ ...found.violation, isAnyFailedStart }, ...ignored], whyAside);
+    if (experiment.outcome === 'fails') this.seen.push(attempt.violations ?? []);
+    const answer = { fails: 'it fails', passes: 'it passes', open: 'no answer' }[experiment.outcome];
+    const tries = (this.#tries.get(question) ?? 0) + 1;
+    this.#tries.set(question, tries);
+    const line = `${question}${tries === 1 ? '' : `, try ${tries}`}: ${answer}`;
+    this.lines.push(line);
+    log(`  ${line}`);
+  }
+
+  async #repeats([{ files, plan }, passing]: readonly [Failed, Passed], ms: number): Promise<boolean> {
+    if (await isSameBefore([files, passing.files], plan.nodes, ms)) return true;
+    // A muted step may have had an effect before its time, so only the very same plan can tell.
+    const asked = this.#asked.get(files.directory);
+    invariant(asked !== undefined, 'a failing twin is an experiment', { directory: files.directory });
+    const { directory } = (await this.#perform(asked, this.#parts.deadline)).attempt;
+    const isComparable = directory !== null && [files, runFiles(directory)].every(isWholeSimulation);
+    return !isComparable || runDifference(files, runFiles(directory), plan.nodes) === null;
+  }
+
+  /** The run ends as soon as it has shown the wanted violation. Its stored plan has the marks for that, so it repeats. */
+  async #trial({ plan, keepsMessages = false }: Asked, unwanted: AbortSignal, isWanted: IsWanted): Promise<Trial> {
+    const { open, found, endsEarly } = this.#parts;
+    const mayEndNodes = found.steps.some(({ fault }) => ['crash', 'kill', 'power'].includes(fault.kind));
+    const capturing = { capture: rawName, ...(mayEndNodes && { coverage: this.#source.option }) };
+    const opened = async (one: RunPlan) => simulatedWith(await open(one), keepsMessages ? capturing : {});
+    const run = async (one: RunPlan): Promise<Trial> => {
+      const trial = await this.#lab.run(one, opened, { unwanted, hasPages: false });
+      if (trial === null) throw new OutOfTime();
+      return trial;
+    };
+    if (found.violation.family === 'stuck') return run({ ...plan, endsAtOutage: true });
+    if (!endsEarly) return run(plan);
+    const early = await run({ ...plan, endsAtViolation: true });
+    // Another violation may have ended it before the wanted one could come.
+    const isCut =
+      early.judged?.judgement.facts.endedEarlyMs !== undefined && !early.judged.cause.violations.some(isWanted);
+    return isCut ? run(plan) : early;
+  }
+
+  async #perform(asked: Asked, unwanted: AbortSignal): Promise<Performed> {
+    const { plan, keepsMessages = false, isAnyFailedStart = false } = asked;
+    const { ignored, found, budget } = this.#parts;
+    const isWanted: IsWanted = (one) => isSameViolation({ ...found.violation, isAnyFailedStart }, one);
+    const { attempt, judged } = await this.#trial(asked, unwanted, isWanted);
+    if (judged === null) return { attempt, experiment: { plan, cost: budget / 10, outcome: 'open' } };
+    const { judgement, cause, files } = judged;
+    const made = { plan, cost: simulationCost(files), files };
+    const violation = cause.violations.find(isWanted);
+    if (violation === undefined) {
+      const isValid =
+        cause.violations.every((one) => ignored.some((other) => isSameViolation(other, one))) &&
+        verdictOfShortRun(judgement.findings.filter(({ verdict }) => verdict !== 'invalid')) === 'valid';
+      return { attempt, experiment: { ...made, outcome: isValid ? 'passes' : 'open' } };
+    }
+    this.#asked.set(files.directory, asked);
+    const calls = new Map<number, StruckCall | null>();
+    const callOf = async (step: BegunStep): Promise<StruckCall | null> => {
+      if (!calls.has(step.index))
+        calls.set(step.index, struckCall(step, await readCapture(rawCapture(files)), this.#source));
+      return calls.get(step.index) ?? null;
+    };
+    const { ops } = await readHistory(files.history);
+    const course = {
+      steps: begunSteps(ops, plan),
+      waits: waitsIn(ops),
+      mentionedMs: mentionedMs(ops, violation),
+      holds: runHolds(files, ops, violation),
+      ...(keepsMessages && { callOf }),
+    };
+    return { attempt, experiment: { ...made, ...course, outcome: 'fails', violation } };
+  }
+}

@@ -1,0 +1,126 @@
+/** Explains a failing simulated run by experiments. A run repeats exactly, so one thing can be changed while all before it stays the same. */
+
+import { readHistory } from '#checker';
+import type { Violation } from '#harness/judge';
+import { type Explained, removeRun } from '#harness/report';
+import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
+import { simulationCost } from '../lab/run-cost.ts';
+import type { SideFailure } from '../lab/side-failures.ts';
+import { isTelling, unanswered, withoutVoidAnswers } from './answers.ts';
+import type { Avoided } from './avoidance.ts';
+import { avoidedIn } from './avoided-in.ts';
+import { begunSteps, lastIntactMs, mentionedMs, waitsIn } from './begun-steps.ts';
+import { conclusion } from './conclusion.ts';
+import { type Failed, OutOfTime } from './experimenter.ts';
+import { Experiments, type ExperimentsParts } from './experiments.ts';
+import { explanationWords, passingTwinSentence } from './explanation-words.ts';
+import { askQuestions, type Questions } from './questions.ts';
+import { withRace } from './race-conclusion.ts';
+import { runHolds } from './run-holds.ts';
+import { explainScene } from './scenes/explain-scene.ts';
+import { storeExplained } from './store-explained.ts';
+
+export type FailingRun = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
+
+export type ExperimentsRequest = Pick<ExperimentsParts, 'runner' | 'store' | 'deadline' | 'ignored'> &
+  Pick<Questions, 'suspected'> &
+  Readonly<{ violation: Violation }>;
+
+export type ExplainRequest = ExperimentsRequest &
+  Omit<Questions, 'found'> &
+  Readonly<{
+    workers: number;
+    /** Whether the violation is the first of its run, so that the run gets the explanation too. */
+    isOwnPage: boolean;
+    /** What to do if the experiments are cut short, as a sentence (default: use `shrink`). */
+    remedy?: string;
+    /** The experiments that have confirmed the failure. The explanation goes on with them, and disposes of them (default: none). */
+    begun?: Experiments | undefined;
+  }>;
+
+/** An explanation, and what else its experiments have shown. `avoided` null: no step is known that a hunt could avoid. */
+export type ExplainedFailure = Readonly<{
+  explained: Explained;
+  avoided: Avoided | null;
+  /** The violations of each experiment that failed in the explained way. */
+  seen: readonly (readonly Violation[])[];
+  others: readonly SideFailure[];
+  /** Whether `explained.needs` is all that the failure needs. Otherwise an earlier step of another sort may be needed too. */
+  isSettled: boolean;
+}>;
+
+/** An explanation may cost this many times what its run did, or `least` if that is more. The last experiment may go beyond that. */
+const budget = { runs: 12, least: 650_000 } as const;
+
+/** Stores the explanation in the runs that it names. After an interrupt it has the answers so far. @throws StoreFull */
+export async function explainFailure(run: FailingRun, request: ExplainRequest): Promise<ExplainedFailure> {
+  const ofScene = await explainScene(run, request);
+  if (ofScene !== null) return ofScene;
+  const { workers, isOwnPage, remedy = '"shrink" finishes them.' } = request;
+  using lab = request.begun ?? (await openExperiments(run, request));
+  const { found, lines } = lab;
+  const questions = { ...request, found };
+  const given = unanswered();
+  let isCutShort = false;
+  try {
+    await lab.answer(
+      (real) => askQuestions(questions, given, real),
+      (guessing) => askQuestions(questions, unanswered(), guessing),
+      workers,
+    );
+  } catch (error) {
+    if (!(error instanceof OutOfTime)) throw error;
+    isCutShort = true;
+  }
+  const answers = withoutVoidAnswers(given);
+  const concluded = withRace(conclusion(given, { found, isCutShort }), given.race, { found, isCutShort });
+  const explained = explanationWords(concluded, { lines, remedy });
+  const others = lab.others.all.map(({ directory }) => directory);
+  for (const directory of [...Object.values(explained.directories), ...others]) lab.keep(directory);
+  await storeExplained(run, { explained, difference: passingTwinSentence(concluded), isOwnPage, others });
+  // The questions about holds come last, so an interrupt may leave a race that looks like a bug of its other faults.
+  const mayBeRace =
+    isCutShort && (answers.fresh?.best?.run ?? found).plan.races !== undefined && explained.racing === undefined;
+  const isSettled = !mayBeRace && (explained.needsNoFault || explained.enough !== null || isTelling(answers.stored));
+  return { explained, avoided: avoidedIn(answers, explained), seen: lab.seen, others: lab.others.all, isSettled };
+}
+
+export async function openExperiments(
+  { files, plan, open }: FailingRun,
+  request: ExperimentsRequest,
+): Promise<Experiments> {
+  const found = await failedRun({ files, plan }, request.violation);
+  // If a run has several violations, or the answers decide whether it is new, the later violations of an experiment matter too.
+  const isOnly = (await storedViolations(files)).length === 1 && request.ignored.length === 0;
+  const endsEarly = plan.endsAtViolation !== true && isOnly && request.suspected === undefined;
+  return new Experiments({
+    ...request,
+    open,
+    found,
+    endsEarly,
+    budget: Math.max(budget.least, budget.runs * found.cost),
+  });
+}
+
+export async function failedRun({ files, plan }: Omit<FailingRun, 'open'>, violation: Violation): Promise<Failed> {
+  const { ops } = await readHistory(files.history);
+  const course = {
+    steps: begunSteps(ops, plan),
+    waits: waitsIn(ops),
+    holds: runHolds(files, ops, violation),
+    violation,
+    mentionedMs: mentionedMs(ops, violation),
+    intactMs: lastIntactMs(ops, violation),
+  };
+  return { outcome: 'fails', plan, files, cost: simulationCost(files), ...course };
+}
+
+/** Removes the runs of the other failures that nobody `takes`. One run may have several of them, or belong to the explanation. */
+export function discardOthers(
+  { explained, others }: ExplainedFailure,
+  takes: (other: SideFailure) => boolean,
+  say: (line: string) => void,
+): void {
+  const kept = [...Object.values(explained.directories), ...others.filter(takes).map(({ directory }) => directory)];
+  for (const { directory } of others) if (!kept.includes(directory)) removeRun(directory, say);
+}

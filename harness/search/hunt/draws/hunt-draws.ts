@@ -1,0 +1,185 @@
+/**
+ * The order of the runs of a hunt, as `policy.order` lists it. In the simulator most runs are dense. The others have windows, for the
+ * faults that are too slow for a dense run, such as a rolling restart or a cut along the quorums.
+ */
+import { seededRng } from '#foundation';
+import { traitsOf } from '#harness/plan';
+import { policy, type SurvivedFault } from '#nemesis';
+import type { HuntMemory } from '../memory/hunt-memory.ts';
+import type { Combination } from '../runs/combination.ts';
+import type { PlanAttempt } from '../runs/hunt-runs.ts';
+import { blackoutRun } from './blackout-run.ts';
+import type { Combinations } from './combinations.ts';
+import { DenseDraws, isDense, wholeSeconds } from './dense-draws.ts';
+import { isTurn } from './is-turn.ts';
+import { RaceDraws } from './race-draws.ts';
+import { ServiceDraws } from './service-draws.ts';
+import { withVariedClients } from './varied-clients.ts';
+
+/** `sizes`: as in `DenseDraws`. `untriedFaults`: the names of the kinds that no finished run had. */
+type HuntCircumstances = Readonly<{
+  sizes: readonly number[];
+  memory: HuntMemory;
+  untriedFaults: () => readonly string[];
+  say: (line: string) => void;
+}>;
+
+type RunSort = (typeof policy.order)['usual' | 'withQuorums'][number]['run'] | 'dense';
+
+const { windows } = policy;
+
+/** Draws the runs of a hunt one after another. */
+export class HuntDraws {
+  readonly dense: DenseDraws;
+  readonly races: RaceDraws;
+  readonly #services: ServiceDraws;
+  readonly #combinations: Combinations;
+  readonly #circumstances: HuntCircumstances;
+  /** The numbers of nodes that have started. */
+  readonly #usable: Set<number | undefined>;
+  #isFirst = true;
+  #count = 0;
+  #raceRuns = 0;
+  #serviceRuns = 0;
+  #windowRuns = 0;
+
+  constructor(combinations: Combinations, circumstances: HuntCircumstances) {
+    const { sizes, memory } = circumstances;
+    this.#combinations = combinations;
+    this.#circumstances = circumstances;
+    this.#usable = new Set([undefined, sizes[0]]);
+    this.races = new RaceDraws(combinations, circumstances.say);
+    this.dense = new DenseDraws(combinations, sizes, memory);
+    this.#services = new ServiceDraws(combinations, memory);
+  }
+
+  draw(seed: number): Combination {
+    const blackout =
+      this.#isFirst && this.#combinations.beginsWithBlackout ? blackoutRun(this.#combinations, seed) : null;
+    this.#isFirst = false;
+    if (blackout !== null) return blackout;
+    const racing = this.races.draw(seed, (plain) => this.#drawDense(plain, []));
+    this.#raceRuns += Number(racing !== null);
+    if (racing !== null) return racing;
+    const untried = this.#circumstances.untriedFaults();
+    const ofServices = this.#services.draw(seed, this.dense.intervalMs, untried);
+    this.#serviceRuns += Number(ofServices !== null);
+    if (ofServices !== null) return ofServices;
+    const sort = this.#nextSort();
+    const seesMost = this.#count <= policy.workloads.firstRuns;
+    const plain = { ...this.#combinations.draw(seed, { turn: seed - this.#serviceRuns, seesMost }), sort: 'windows' };
+    if (sort === null) return plain;
+    const slow = sort === 'dense' ? null : this.#withWindows(seed, sort, untried);
+    if (slow !== null) return { ...slow, sort };
+    const dense = this.#drawDense(plain, untried);
+    return dense === null ? plain : this.dense.withEpisodes(dense, untried);
+  }
+
+  /** Runs `one`. If its number of nodes does not start, it and all later runs get the usual number. */
+  async withUsableSize<Ended extends Pick<PlanAttempt, 'isRefused' | 'sentence'> | null>(
+    one: Combination,
+    run: (one: Combination) => Promise<Ended>,
+  ): Promise<Ended> {
+    const { nodes, ...usual } = one;
+    const ended = await run(one);
+    if (ended?.isRefused !== true) this.#usable.add(nodes);
+    if (this.#usable.has(nodes)) return ended;
+    const [size] = this.dense.sizes;
+    if (size !== undefined)
+      this.#circumstances.say(`${nodes} nodes do not start, so the hunt keeps ${size}: ${ended?.sentence}`);
+    this.dense.sizes = [];
+    return run(usual);
+  }
+
+  /** `--when` asks for dense runs only. Without it, all runs on real nodes or with `--nemesis-interval` have plain windows, which null stands for. */
+  #nextSort(): RunSort | null {
+    const { fixed, hasQuorums } = this.#combinations;
+    const number = ++this.#count;
+    if (fixed.when === undefined && (fixed.nemesisInterval !== undefined || !traitsOf(fixed.environment).isVirtual))
+      return null;
+    const rows = fixed.when === undefined ? policy.order[hasQuorums ? 'withQuorums' : 'usual'] : [];
+    // A short hunt should try each kind, so runs for races and services must not put that off.
+    const others = this.#raceRuns + this.#serviceRuns;
+    const overdue = rows.find(
+      ({ run, first }) => run === 'untried-slow-kinds' && number < first && number + others >= first,
+    );
+    return (rows.find((row) => isTurn(row, number)) ?? overdue)?.run ?? 'dense';
+  }
+
+  /** Null: the options allow no dense run. If the user has asked for one, its plan says why. */
+  #drawDense(plain: Combination, untried: readonly string[]): Combination | null {
+    const usual = this.dense.draw(plain, untried);
+    const varied = this.#count > policy.clients.usualRuns ? withVariedClients(usual) : usual;
+    const one = varied === usual || this.#combinations.refusal(varied) === null ? varied : usual;
+    if (this.#combinations.refusal(one) === null) return one;
+    // Some faults need more nodes than this run has.
+    const faults = one.faults.filter((fault) => this.#ifPossible({ ...one, faults: [fault] }) !== null);
+    return this.#ifPossible({ ...one, faults }) ?? (this.#combinations.fixed.when === undefined ? null : one);
+  }
+
+  #ifPossible(wanted: Combination): Combination | null {
+    return wanted.faults.length > 0 && this.#combinations.refusal(wanted) === null ? wanted : null;
+  }
+
+  /** Null: the run is for untried kinds, and there are none. */
+  #withWindows(seed: number, sort: RunSort, untried: readonly string[]): Combination | null {
+    const { intervalMs: paceMs } = this.dense;
+    const prefers =
+      sort === 'any-kinds' ? [] : sort === 'quorums' || sort === 'scenes' ? [isOfQuorums, isSlow] : [isSlow];
+    // Dense runs have the high loads.
+    const drawn = this.#combinations.draw(seed, {
+      turn: this.#windowRuns,
+      prefers,
+      isQuiet: true,
+      seesMost: this.#count <= policy.workloads.firstRuns,
+    });
+    const kinds = this.#combinations.faults(drawn).filter(isSlow);
+    const one =
+      sort === 'untried-slow-kinds'
+        ? this.#ifPossible(
+            this.#withEach(
+              drawn,
+              kinds.filter(({ name }) => untried.includes(name)),
+            ),
+          )
+        : ((sort === 'scenes' ? this.#ifPossible(withScenes(drawn, this.#combinations, paceMs)) : null) ?? drawn);
+    if (one === null) return null;
+    this.#windowRuns += 1;
+    return { ...one, intervalMs: Math.max(one.intervalMs, wholeSeconds(windows.lengthMin * paceMs)) };
+  }
+
+  /** A window for each kind, so that a short hunt tries all of them. Declared quorums have runs of their own. */
+  #withEach(drawn: Combination, kinds: readonly SurvivedFault[]): Combination {
+    const { hasQuorums, keepsLoad } = this.#combinations;
+    const rng = seededRng(drawn.seed).fork('each');
+    return {
+      ...drawn,
+      faults: kinds
+        .filter((kind) => !(hasQuorums && isOfQuorums(kind)))
+        .map(({ whole, variants }) => whole ?? rng.pick(variants)),
+      intervalMs: windows.eachKind.lengthMs,
+      ...(!keepsLoad && { rate: windows.eachKind.rate }),
+    };
+  }
+}
+
+function isSlow(kind: SurvivedFault): boolean {
+  return !isDense(kind);
+}
+
+function isOfQuorums({ kind }: SurvivedFault): boolean {
+  return kind === 'quorum';
+}
+
+/** Only registers give each scene a key and a verdict of its own. `paceMs`: the time to replace a leader. */
+function withScenes(drawn: Combination, combinations: Combinations, paceMs: number): Combination {
+  const { length, lengthMsMin, count, ...load } = windows.scenes;
+  const one = { ...drawn, ...(combinations.workloads.includes('register') && { workload: 'register' }) };
+  const offered = combinations
+    .faults(one)
+    .filter(isOfQuorums)
+    .flatMap(({ variants }) => variants);
+  const faults = offered.filter(({ variant }) => variant === 'scenes');
+  const intervalMs = Math.max(lengthMsMin, wholeSeconds(length * paceMs));
+  return { ...one, faults, intervalMs, timeLimitMs: count * intervalMs, ...load };
+}

@@ -1,0 +1,354 @@
+import { isDeepStrictEqual } from 'node:util';
+import { counted } from '#foundation';
+import { exactNeeds, fingerprintToList, saysLittle, type Violation } from '#harness/judge';
+import type { TestedSystem } from '#harness/plan';
+import { explanationLine, removeRun } from '#harness/report';
+import type { TestRunner } from '#harness/run';
+import { readPlan, runFiles } from '#harness/stored';
+import { tellingSorts } from '#nemesis';
+import { type Avoided, avoidedOf, avoidedRace, isRace, widened } from '../explain/avoidance.ts';
+import { type Confirmation, type ConfirmRequest, confirmFailure } from '../explain/confirm-failure.ts';
+import type { Experiments } from '../explain/experiments.ts';
+import {
+  discardOthers,
+  type ExplainedFailure,
+  explainFailure,
+  type FailingRun,
+  failedRun,
+  openExperiments,
+} from '../explain/explain-failure.ts';
+import { lastEpisodes, liveSteps } from '../explain/fresh-plans.ts';
+import { courseOf, guesses, likelySteps } from '../explain/last-step.ts';
+import { storedScene } from '../explain/scenes/explain-scene.ts';
+import type { Attempt } from '../lab/search.ts';
+import type { SideFailure } from '../lab/side-failures.ts';
+import { baselinePrefix } from '../triage/baseline.ts';
+import type { OldTime } from '../triage/old-time.ts';
+import { isNew, type Triaged } from '../triage/suspect.ts';
+import type { MemoryFolders } from './hunt-learning.ts';
+import type { HuntLog } from './hunt-log.ts';
+import { type KnownTrigger, keepKnownTrigger, readKnownTriggers } from './known-triggers.ts';
+import type { Finding, Sighting } from './report/findings.ts';
+import type { HuntRecord } from './report/hunt-record.ts';
+import type { Combination } from './runs/combination.ts';
+import type { HuntedPlan } from './runs/hunt-runs.ts';
+
+export type ExplainerParts = Readonly<{
+  system: TestedSystem;
+  record: HuntRecord;
+  runner: TestRunner;
+  store: string;
+  workers: number;
+  deadline: AbortSignal;
+  timeLimitMs: number | null;
+  runsMax: number | null;
+  /** The fingerprints that a suite lists as known. */
+  known: readonly string[];
+  /** The name under which the memory keeps the findings of the baseline; null: there is none. */
+  baselineName: string | null;
+  /** Takes a failure that an experiment has met by chance. True: its files have to stay. */
+  takeOther: (other: SideFailure) => boolean;
+  /** As in `Triage`. */
+  sharesTrigger: (violation: Violation, failure: ExplainedFailure) => Promise<boolean>;
+  oldTime: OldTime;
+  hasTimeForRun: () => boolean;
+  memory: MemoryFolders | undefined;
+  say: (line: string) => void;
+  lines: Pick<HuntLog, 'failed'>;
+}>;
+
+/** `goesOn`: whether the hunt does. `isOwnPage`: whether the report of the run is about this finding. */
+type Circumstances = Readonly<Record<'goesOn' | 'isOwnPage', boolean>>;
+
+/** Of the time of a hunt that goes on: for all explanations, and for those of findings that already have one. */
+const timeShares = { all: 1 / 2, further: 1 / 4 } as const;
+const explanationsMax = 3;
+/** With the time of fewer runs, experiments hardly find a trigger. */
+const runsOfExplanationMin = 4;
+/** One of so many runs avoids nothing, and so shows whether the known bugs are still there. */
+const checkingEvery = 8;
+/** A finding that comes in so many of so many runs is avoided more widely. */
+const frequent = { times: 3, runs: 6 } as const;
+
+/** Explains the findings of a simulated hunt, and tells the later runs which steps to avoid. */
+export class HuntExplainer implements Disposable {
+  readonly #parts: ExplainerParts;
+  readonly #startMs = performance.now();
+  /** By the first kind of a finding. */
+  readonly #avoided = new Map<string, Readonly<{ sentence: string; avoided: readonly Avoided[] }>>();
+  readonly #guessed: Readonly<{ sentence: string; avoided: Avoided }>[] = [];
+  readonly #ofEarlierBaselines: readonly KnownTrigger[];
+  readonly #returnsWithHolds = new Map<Finding, number>();
+  readonly #tries = new Map<Finding, number>();
+  /** The experiments that were made to confirm a failure, by the directory of its run. */
+  readonly #begun = new Map<string, Experiments>();
+  #spentMs = 0;
+  /** The runs since the first trigger is known. */
+  #drawn = 0;
+
+  constructor(parts: ExplainerParts) {
+    const { system, memory, known, baselineName, say } = parts;
+    this.#parts = parts;
+    const from = memory?.from ?? null;
+    const triggers = from === null ? [] : readKnownTriggers(from, system.name);
+    this.#ofEarlierBaselines = triggers.filter(({ fingerprints }) =>
+      fingerprints.some((name) => name.startsWith(baselinePrefix)),
+    );
+    for (const trigger of triggers) {
+      if (!trigger.fingerprints.some((fingerprint) => known.includes(fingerprint) || fingerprint === baselineName))
+        continue;
+      if (trigger.avoided.length === 0) continue;
+      // The first run avoids nothing, because a short hunt would otherwise never try these faults.
+      this.#drawn = -1;
+      this.#avoided.set(trigger.kind, trigger);
+    }
+    if (this.#avoided.size > 0) say(`most runs avoid the triggers of ${counted(this.#avoided.size, 'old finding')}`);
+  }
+
+  /** The sentences of the findings whose triggers most runs avoid. */
+  get avoidedFindings(): readonly string[] {
+    const explained = [...this.#avoided].flatMap(([kind, { sentence }]) => {
+      // Several races may have one kind.
+      const races = this.#parts.record.findings.all.filter(
+        ({ violation, explanations }) => violation.kind === kind && explanations.some(({ racing }) => racing),
+      );
+      return [...new Set([sentence, ...races.map(({ violation }) => violation.sentence)])];
+    });
+    return [...explained, ...new Set(this.#guessed.map(({ sentence }) => sentence))];
+  }
+
+  /** Takes the triggers that the other parts of the hunt have learned. */
+  adopt(triggers: readonly KnownTrigger[]): void {
+    for (const { kind, sentence, avoided } of triggers.filter((trigger) => trigger.avoided.length > 0)) {
+      const own = this.#avoided.get(kind) ?? { sentence, avoided: [] };
+      const more = avoided.filter((one) => !own.avoided.some((other) => isDeepStrictEqual(one, other)));
+      this.#avoided.set(kind, { ...own, avoided: [...own.avoided, ...more] });
+    }
+  }
+
+  /** Call it when the run is drawn, so that it does not depend on when other runs end. */
+  avoiding({ avoided: _earlier, ...one }: Combination): Combination {
+    const avoided = [...this.#avoided.values(), ...this.#guessed].flatMap((finding) => finding.avoided);
+    return avoided.length === 0 || ++this.#drawn % checkingEvery === 0 ? one : { ...one, avoided };
+  }
+
+  /** Begins the explanation of a run that will end the hunt. Null: that has not confirmed its first violation. */
+  async confirm(
+    { directory, violations: [violation] = [] }: Attempt,
+    request: ConfirmRequest,
+  ): Promise<Confirmation | null> {
+    if (directory === null || violation === undefined) return null;
+    const run = this.#failingRun(directory);
+    if ((await storedScene(run, violation)) !== null) return null;
+    const experiments = await openExperiments(run, { ...this.#parts, violation, ignored: [] });
+    this.#begun.set(directory, experiments);
+    return confirmFailure(experiments, request);
+  }
+
+  [Symbol.dispose](): void {
+    for (const experiments of this.#begun.values()) experiments[Symbol.dispose]();
+  }
+
+  /** Explains the findings of a run that are new, or that came although their trigger was avoided. `goesOn`: whether the hunt will. */
+  async explain(run: HuntedPlan, findings: readonly Finding[], goesOn: boolean): Promise<void> {
+    // Experiments prove nothing about a system that does not repeat.
+    if (run.directory === null || run.second?.difference) return;
+    for (const finding of findings) {
+      const violation: Triaged | undefined = run.violations?.find(({ kind }) => finding.kinds.has(kind));
+      if (violation === undefined) continue;
+      const hasReturned = run.one.avoided !== undefined && this.#avoided.has(finding.violation.kind);
+      const isOld = violation.standing?.is === 'baseline';
+      if (isOld && goesOn) this.#recall(finding);
+      const tries = this.#tries.get(finding) ?? 0;
+      // The finding that ends the hunt may have the kind of an avoided one, and needs its own explanation.
+      const isKnown =
+        tries === 0 && !hasReturned && this.#avoided.has(finding.violation.kind) && (goesOn || !isNew(violation));
+      const before = this.#avoided.get(finding.violation.kind)?.avoided.length ?? 0;
+      const isDue = isOld ? this.#isOldOneDue(finding, violation) : finding.first === run;
+      const isWanted = (isDue || hasReturned) && !isKnown && tries < explanationsMax;
+      const isOwnPage = violation.kind === run.kind && finding.first === run;
+      // If one of the two is a race, the return may be a finding of its own, and gets the time of one.
+      const mayBeOther =
+        saysLittle(violation) && (run.hasHolds === true || finding.explanations.some(({ racing }) => racing));
+      const isAffordable = !isOld || this.#oldLeftMs > runsOfExplanationMin * run.tookMs;
+      const mayExplain = isWanted && isAffordable && (!goesOn || this.#leftMs(mayBeOther ? 0 : tries) > 0);
+      const made =
+        violation.failure ?? (mayExplain ? await this.#explain(run, finding, { violation, goesOn, isOwnPage }) : null);
+      const failure = isOld && goesOn && made !== null ? await this.#shared(violation, made) : made;
+      if (failure !== null) this.#learn(finding, failure, { goesOn, isOwnPage, violation, run });
+      if (isOld && goesOn) this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
+      const hasLearned = this.#avoided.get(finding.violation.kind)?.avoided.length !== before;
+      if (hasReturned && (!hasLearned || !isNew(violation))) this.#widen(finding, run);
+      if (hasReturned && !hasLearned && run.hasHolds === true) this.#widenRace(finding);
+      if (isOld && finding.runs.length > 1 && !isAffordable && !this.#avoided.has(violation.kind))
+        await this.#avoidLastStep(run.directory, violation, finding);
+    }
+  }
+
+  /**
+   * An explanation takes the time of many runs. So a finding that the baseline has in the very same run gets one only when it returns, or
+   * if the runs are counted. If the builds have differed, the change may have made its trigger easier, and only an explanation shows that.
+   */
+  #isOldOneDue({ runs, explanations }: Finding, { standing }: Triaged): boolean {
+    const { runsMax, hasTimeForRun } = this.#parts;
+    if (explanations.length > 0) return false;
+    return standing?.difference?.kind !== 'none' || ((runs.length > 1 || runsMax !== null) && hasTimeForRun());
+  }
+
+  /** The baseline needs the rest of that time, for the runs that fail later. */
+  get #oldLeftMs(): number {
+    return this.#parts.oldTime.leftMs / 2;
+  }
+
+  get #isOver(): boolean {
+    return this.#parts.runner.stop.aborted || this.#parts.deadline.aborted;
+  }
+
+  /** The explanation of an old violation. Null: the baseline lacks its trigger, so it belongs to another finding. */
+  async #shared(violation: Violation, failure: ExplainedFailure): Promise<ExplainedFailure | null> {
+    if (!(await this.#parts.sharesTrigger(violation, failure))) return null;
+    // The memory must not keep a trigger that the baseline had no time to try.
+    return this.#isOver ? { ...failure, avoided: null } : failure;
+  }
+
+  /** The main branch moves on, and keeps most of its bugs. So a bug of this baseline needs no experiments if an earlier one had it too. */
+  #recall(finding: Finding): void {
+    const { kind } = finding.violation;
+    const earlier = this.#ofEarlierBaselines.find((trigger) => trigger.kind === kind);
+    if (earlier !== undefined && !this.#avoided.has(kind)) this.#avoid(finding, earlier.avoided, true);
+  }
+
+  /** For an old finding that keeps coming, when there is no time for experiments. The memory does not keep this guess. */
+  async #avoidLastStep(directory: string, violation: Violation, finding: Finding): Promise<void> {
+    const found = await failedRun(this.#failingRun(directory), violation);
+    const enough = liveSteps(lastEpisodes(found.plan, likelySteps(guesses(courseOf(found))[0]), 0));
+    const step = enough.at(-1);
+    if (step !== undefined)
+      this.#guessed.push({
+        sentence: finding.violation.sentence,
+        avoided: avoidedOf({ step, place: null, enough }, found.plan),
+      });
+  }
+
+  async #explain(
+    run: HuntedPlan,
+    finding: Finding,
+    { violation, goesOn, isOwnPage }: Circumstances & Readonly<{ violation: Triaged }>,
+  ): Promise<ExplainedFailure | null> {
+    const { record, runner, store, workers, deadline, say, lines } = this.#parts;
+    if (run.directory === null) return null;
+    const begun = this.#begun.get(run.directory);
+    const isOver = this.#isOver;
+    if (isOver && begun === undefined) return null;
+    const tries = this.#tries.get(finding) ?? 0;
+    this.#tries.set(finding, tries + 1);
+    lines.failed(run.number, violation);
+    if (finding.first === run) say(`  files: ${run.directory}`);
+    const which = tries === 0 ? '' : `, which failed like run ${finding.first.number} although it avoided that trigger`;
+    const remark = this.#tries.size === 1 && tries === 0 ? '; Ctrl-C ends with what is known' : '';
+    if (!isOver) say(`experiments look for the trigger of run ${run.number}${which}${remark}`);
+    const oldSorts = record.findings.all
+      .filter((old) => old.violation.standing?.is === 'baseline' && old.kinds.has(violation.kind))
+      .flatMap(({ explanations }) => explanations[0]?.needs ?? []);
+    const startMs = performance.now();
+    const isOld = violation.standing?.is === 'baseline';
+    const shareMs = Math.ceil(isOld ? this.#oldLeftMs : this.#leftMs(0));
+    const share = goesOn && this.#parts.timeLimitMs !== null ? [AbortSignal.timeout(shareMs)] : [];
+    const failure = await explainFailure(this.#failingRun(run.directory), {
+      violation,
+      runner,
+      store,
+      workers,
+      isOwnPage,
+      begun,
+      newRound: violation.newRound,
+      deadline: AbortSignal.any([deadline, ...share]),
+      ignored: record.findings.unavoidable,
+      knowsDamagedStart: tries === 0 && record.findings.hasDamagedStart,
+      // Without this, the experiments could drift to a bug of the baseline with the same violation.
+      ...(oldSorts.length > 0 && saysLittle(violation) && { suspected: tellingSorts(oldSorts) }),
+      // Of an old finding the hunt needs only the trigger, to avoid it.
+      ...(!isNew(finding.violation) && { suspected: violation.after ?? [], endsAtSuspect: true }),
+    });
+    this.#spentMs += performance.now() - startMs;
+    if (isOld) this.#parts.oldTime.spentSince(startMs);
+    discardOthers(failure, this.#parts.takeOther, runner.say);
+    return failure;
+  }
+
+  #failingRun(directory: string): FailingRun {
+    const files = runFiles(directory);
+    return { files, plan: readPlan(files), open: async (plan) => this.#parts.system.open(plan) };
+  }
+
+  #learn(
+    sighted: Finding,
+    { explained, avoided, seen, others }: ExplainedFailure,
+    { goesOn, isOwnPage, ...sighting }: Circumstances & Sighting,
+  ): void {
+    const { record, runner, say } = this.#parts;
+    const finding = record.findings.separate(sighted, explained, sighting);
+    const owner = record.findings.explain(finding, explained, seen);
+    if (!owner.explanations.includes(explained) && !isOwnPage)
+      for (const directory of new Set(Object.values(explained.directories)))
+        if (others.every((other) => other.directory !== directory)) removeRun(directory, runner.say);
+    if (goesOn)
+      say(owner === finding ? explanationLine(explained) : `  it is the finding of run ${owner.first.number}`);
+    if (avoided !== null && (owner === finding || owner.explanations.includes(explained)))
+      this.#avoid(owner, [avoided], goesOn);
+  }
+
+  #widen(finding: Finding, { number }: HuntedPlan): void {
+    const recent = finding.runs.filter((run) => run > number - frequent.runs);
+    const { avoided = [] } = this.#avoided.get(finding.violation.kind) ?? {};
+    // Each return of an old finding costs experiments, and they tell nothing new.
+    if (recent.length >= frequent.times || !isNew(finding.violation))
+      this.#avoid(finding, avoided.filter((one) => !isRace(one)).map(widened), true);
+  }
+
+  /** Runs without holds find no other race either, so even an old race has to come back several times. */
+  #widenRace(finding: Finding): void {
+    const returns = (this.#returnsWithHolds.get(finding) ?? 0) + 1;
+    this.#returnsWithHolds.set(finding, returns);
+    const { racing } = finding.explanations.find((one) => one.racing) ?? {};
+    if (racing !== undefined && returns >= frequent.times) this.#avoid(finding, [widened(avoidedRace(racing))], true);
+  }
+
+  #avoid(finding: Finding, more: readonly Avoided[], goesOn: boolean): void {
+    const { say } = this.#parts;
+    const { kind, sentence } = finding.violation;
+    const earlier = this.#avoided.get(kind)?.avoided ?? [];
+    const avoided = [...earlier, ...more.filter((one) => !earlier.some((other) => isDeepStrictEqual(one, other)))];
+    if (avoided.length === earlier.length) return;
+    this.#remember(finding, avoided);
+    if (!goesOn) return;
+    // Another bug may need the same faults, and the first runs are short. So already the second run from now avoids nothing.
+    if (this.#avoided.size === 0 && isNew(finding.violation)) this.#drawn = checkingEvery - 2;
+    if (this.#avoided.size === 0) say('  most further runs avoid the triggers found, so that they hide no other bug');
+    this.#avoided.set(kind, { sentence, avoided });
+  }
+
+  #remember({ violation, explanations }: Finding, ofKind: readonly Avoided[]): void {
+    // A later hunt that knows this finding must still look for other races with the same violation.
+    const avoided = ofKind.filter(
+      (one) => !isRace(one) || explanations.some(({ racing }) => racing && isDeepStrictEqual(racing, one.racing)),
+    );
+    const { system, memory, baselineName } = this.#parts;
+    const { kind, sentence, standing } = violation;
+    const names = [
+      fingerprintToList(violation, system.name, exactNeeds(explanations[0])),
+      standing?.knownAs,
+      standing?.is === 'baseline' ? baselineName : null,
+    ];
+    const fingerprints = names.flatMap((name) => name ?? []);
+    if (memory !== undefined) keepKnownTrigger(memory.folder, system.name, { kind, sentence, fingerprints, avoided });
+  }
+
+  /** `tries`: the explanations that a finding has had. Without a time limit, each finding gets its first one. */
+  #leftMs(tries: number): number {
+    const { timeLimitMs } = this.#parts;
+    if (timeLimitMs === null && tries === 0) return Number.POSITIVE_INFINITY;
+    const wholeMs = tries === 0 && timeLimitMs !== null ? timeLimitMs : performance.now() - this.#startMs;
+    return Math.max(0, wholeMs * (tries === 0 ? timeShares.all : timeShares.further) - this.#spentMs);
+  }
+}

@@ -1,0 +1,236 @@
+/** What a hunt does with its failing runs: it finds out what is new in them, explains them, and decides whether to go on. */
+
+import type { Change } from '#harness/coverage';
+import { hasTrigger } from '#harness/judge';
+import type { PlannedTest, RunPlan, TestedSystem } from '#harness/plan';
+import { readPlan, runFiles } from '#harness/stored';
+import { isRace } from '../explain/avoidance.ts';
+import type { Confirmation, ConfirmRequest } from '../explain/confirm-failure.ts';
+import { mutedNames } from '../lab/edit-plan.ts';
+import { Laboratory } from '../lab/laboratory.ts';
+import type { Attempt } from '../lab/search.ts';
+import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
+import { Baseline } from '../triage/baseline.ts';
+import { Comparisons } from '../triage/comparisons.ts';
+import { OldTime } from '../triage/old-time.ts';
+import { isNew } from '../triage/suspect.ts';
+import { Triage, type TriagedRun } from '../triage/triage.ts';
+import { type ExplainerParts, HuntExplainer } from './hunt-explainer.ts';
+import type { HuntLog } from './hunt-log.ts';
+import type { HuntContext } from './hunt-system.ts';
+import { type KnownTrigger, readKnownTriggers } from './known-triggers.ts';
+import { OldTrouble } from './old-trouble.ts';
+import type { OpenedHunt } from './open-hunt.ts';
+import { openingCalmPlan } from './opening/opening-plans.ts';
+import type { Finding } from './report/findings.ts';
+import type { HuntRecord } from './report/hunt-record.ts';
+import type { HuntedSystem } from './report/hunt-report.ts';
+import type { Combination } from './runs/combination.ts';
+import type { HuntedPlan, PlanAttempt } from './runs/hunt-runs.ts';
+import { TimeForRuns } from './time-for-runs.ts';
+
+/** `leftMs`: the time until `deadline`. `save` stores the record. */
+export type HuntFindingsParts = Omit<HuntContext, 'known'> &
+  Readonly<{ known: readonly string[] }> &
+  Pick<OpenedHunt, 'combinations' | 'isSimulated'> &
+  Readonly<{ system: TestedSystem; record: HuntRecord; lab: Laboratory; deadline: AbortSignal; leftMs: () => number }> &
+  Readonly<Record<'say' | 'log', (line: string) => void> & { lines: HuntLog; save: () => void }>;
+
+export class HuntFindings implements Disposable {
+  readonly baseline: Baseline | null;
+  readonly #parts: HuntFindingsParts;
+  readonly #comparisons: Comparisons | null;
+  readonly #oldTrouble: OldTrouble | null;
+  readonly #time: Readonly<Record<'usual' | 'added', TimeForRuns>>;
+  /** Null: every violation is new. */
+  readonly #triage: Triage | null;
+  readonly #explainer: HuntExplainer | null;
+  /** The numbers of the runs that have left out a step. */
+  readonly #avoidingRuns = new Set<number>();
+  /** The run that has ended the hunt. It is explained when the others have stopped. */
+  #last: Readonly<{ run: HuntedPlan; findings: readonly Finding[] }> | null = null;
+  #hasFinished = false;
+  /** Whether a hunt without a baseline would have made the same usual runs so far, and would go on. */
+  #isLikePlainHunt: boolean;
+  /** The run whose turn it is. */
+  #current: HuntedPlan | null = null;
+
+  /** @throws UsageError if the baseline cannot run */
+  static async open(parts: HuntFindingsParts, change: Change | null): Promise<HuntFindings> {
+    const { baseline: old, combinations, say } = parts;
+    if (old === undefined) return new HuntFindings(parts, null, null);
+    say(`findings are compared with the baseline ${old.title}`);
+    const baseline = new Baseline({ ...parts, system: old });
+    const name = await baseline.identify(openingCalmPlan(combinations), change);
+    return new HuntFindings(parts, baseline, name);
+  }
+
+  private constructor(parts: HuntFindingsParts, baseline: Baseline | null, baselineName: string | null) {
+    const { system, memory, known, combinations, record, timeLimitMs } = parts;
+    const explains = parts.isSimulated && parts.explains === true;
+    const open = async (plan: RunPlan): Promise<PlannedTest> => system.open(plan);
+    const onNew = (run: TriagedRun): void => {
+      if (this.#current === null) return;
+      const { reproduce: _reproduce, ...ofHunt } = this.#current;
+      this.hold({ ...ofHunt, ...run });
+    };
+    this.#parts = parts;
+    this.baseline = baseline;
+    this.#time = { usual: new TimeForRuns(timeLimitMs), added: new TimeForRuns(timeLimitMs) };
+    const oldTime = new OldTime(timeLimitMs);
+    const remembered = (memory?.from ? readKnownTriggers(memory.from, system.name) : [])
+      .filter(({ fingerprints }) => baselineName !== null && fingerprints.includes(baselineName))
+      .map(({ kind }) => kind);
+    this.#comparisons =
+      baseline && new Comparisons({ ...parts, baseline, remembered, oldTime, canEndEarly: combinations.canEndEarly });
+    const triage = new Triage({ ...parts, open, explains, known, baseline: this.#comparisons, onNew });
+    this.#triage = baseline === null && known.length === 0 ? null : triage;
+    this.#oldTrouble = baseline && new OldTrouble({ baseline, triage, proofs: record.proofs });
+    const takeOther = (other: SideFailure): boolean => this.setAside(other);
+    const ofTriage: Pick<ExplainerParts, 'sharesTrigger' | 'hasTimeForRun'> = {
+      sharesTrigger: (...given) => triage.sharesTrigger(...given),
+      hasTimeForRun: () => this.hasTimeFor({}),
+    };
+    this.#explainer = explains
+      ? new HuntExplainer({ ...parts, ...ofTriage, memory, known, baselineName, oldTime, takeOther })
+      : null;
+    this.#isLikePlainHunt = baseline !== null && this.avoidance.avoided === undefined;
+  }
+
+  get goesOn(): boolean {
+    return this.#last === null;
+  }
+
+  hasTimeFor({ isAdded = false }: Pick<Combination, 'isAdded'>): boolean {
+    const { leftMs, record, known } = this.#parts;
+    const needsExperiments = this.baseline !== null || known.some(hasTrigger);
+    return !needsExperiments || leftMs() > this.#time[isAdded ? 'added' : 'usual'].reserveMs(record.proofs.owesTurn);
+  }
+
+  get avoidance(): Pick<HuntedSystem, 'avoided' | 'avoidingRuns'> {
+    const avoided = this.#explainer?.avoidedFindings ?? [];
+    return avoided.length === 0 ? {} : { avoided, avoidingRuns: this.#avoidingRuns.size };
+  }
+
+  /** A usual run avoids nothing if it would leave out a fault that still has to take effect. */
+  avoiding(one: Combination): Combination {
+    const { combinations, record } = this.#parts;
+    // What only added runs have met must not take a failure away from the usual ones.
+    if (this.#isLikePlainHunt && one.isAdded !== true) return one;
+    const careful = this.#explainer?.avoiding(one) ?? one;
+    const { avoided, ...whole } = careful;
+    const owed = one.isAdded === true ? [] : record.owedFaults;
+    if (avoided === undefined || owed.length === 0 || combinations.refusal(careful) !== null) return careful;
+    return mutedNames(combinations.plan(careful)).some((name) => owed.includes(name)) ? whole : careful;
+  }
+
+  /** Takes the triggers that the other parts of the hunt have learned. */
+  adopt(triggers: readonly KnownTrigger[]): void {
+    this.#explainer?.adopt(triggers);
+  }
+
+  /** Stores a run that is not counted yet, and keeps its files for good, if it is the first to fail in its way. True: it is. */
+  hold(run: HuntedPlan): boolean {
+    const { record, lab, save } = this.#parts;
+    if (!record.pending.add(run)) return false;
+    lab.settle(run.directory, true);
+    save();
+    return true;
+  }
+
+  /** Takes a run that ended when the hunt had stopped at a finding. */
+  leaveOut(number: number, ended: PlanAttempt): void {
+    const { record, lab, save } = this.#parts;
+    const own = new SideFailures();
+    own.addOthers(ended, [], 'It is not counted, because it ended when the hunt had stopped at its first finding.');
+    const isNamed = record.isNewFailure(ended) && own.all.map((failure) => this.setAside(failure)).includes(true);
+    if (isNamed) lab.settle(ended.directory, true);
+    for (const failure of ended.aside ?? []) lab.settle(failure.directory, record.setAside(failure));
+    record.pending.settle(number, ended);
+    save();
+  }
+
+  /** Takes the failure of a run that the hunt does not count. True: its files have to stay. */
+  setAside(failure: SideFailure): boolean {
+    return [this.#triage?.addStray(failure), this.#parts.record.setAside(failure)].includes(true);
+  }
+
+  /** Confirms a failure by the beginning of its explanation, or leaves that to its comparison with the baseline. Null: it needs a second run. */
+  async confirm(ended: Attempt, request: ConfirmRequest): Promise<Confirmation | null> {
+    const { continues = false, record, system } = this.#parts;
+    if (this.#comparisons !== null && !request.mustRepeat && ended.directory !== null) {
+      const files = runFiles(ended.directory);
+      const run = { files, plan: readPlan(files), open: async (plan: RunPlan) => system.open(plan) };
+      return (await this.#comparisons.mayStandAlone(run)) ? null : { twin: null };
+    }
+    // If the hunt may go on, it is not known yet which violation gets an explanation.
+    if (continues || this.#triage !== null || record.hasDiffered) return null;
+    return (await this.#explainer?.confirm(ended, request)) ?? null;
+  }
+
+  [Symbol.dispose](): void {
+    this.#explainer?.[Symbol.dispose]();
+  }
+
+  /** The run, in which each violation has its standing. */
+  async triaged(ended: HuntedPlan): Promise<HuntedPlan> {
+    this.#current = ended;
+    this.#isLikePlainHunt &&= ended.one.isAdded === true || ended.verdict !== 'invalid';
+    this.#time[ended.one.isAdded === true ? 'added' : 'usual'].learn(ended.tookMs);
+    const { directory, violations = [] } = ended;
+    if (this.#triage === null || directory === null) return ended;
+    const run =
+      violations.length === 0 ? ended : { ...ended, violations: await this.#triage.sort({ directory, violations }) };
+    return (await this.#oldTrouble?.sorted(run)) ?? run;
+  }
+
+  /** Takes the findings of a run that the record has counted. */
+  async follow(run: HuntedPlan, findings: readonly Finding[]): Promise<void> {
+    const { continues = false, expects, record } = this.#parts;
+    const { races = 'none' } = this.#parts.combinations.fixed;
+    const isForRaces = races !== 'none' || (run.hasHolds ?? run.one.holdsThreads) === true;
+    const avoidsRace = isForRaces && run.one.avoided?.some(isRace) === true;
+    if (avoidsRace || (run.muted ?? []).length > 0) this.#avoidingRuns.add(run.number);
+    const ends = ({ violation }: Finding): boolean =>
+      isNew(violation) || (expects !== undefined && violation.standing?.knownAs === expects);
+    if (!continues && findings.some(ends)) this.#last ??= { run, findings };
+    // Once the hunt has its answer, the time belongs to the explanation of that.
+    else if (this.goesOn || this.#hasFinished) await this.#explainer?.explain(run, findings, true);
+    for (const { violation, explanations } of findings)
+      if (violation.standing?.is === 'baseline') this.#comparisons?.learn(explanations[0]?.needs ?? []);
+    // If the program does not repeat, the second run of a plan may have had another bug.
+    for (const failure of run.second?.difference ? (run.aside ?? []) : []) this.#triage?.addStray(failure);
+    // An experiment is a run of the tested program too, so its other violations count.
+    const stray = await this.#triage?.nextStray();
+    if (!stray) return record.pending.settle(run.number, this.#current ?? run);
+    const { reproduce: _reproduce, ...ofHunt } = run;
+    const earlier = record.findings.all.find(({ first }) => first.directory === stray.directory)?.first;
+    const other = { ...(earlier ?? { ...ofHunt, kind: '' }), ...stray };
+    const own = record.findings.add(other);
+    this.#parts.lab.settle(own.some(({ first }) => first === other) ? other.directory : null, true);
+    this.#parts.save();
+    await this.follow(other, own);
+  }
+
+  /** Explains the finding that has ended the hunt. The others of its run only get the explanations that were already made. */
+  async finish(): Promise<void> {
+    await this.#useTimeLeft();
+    if (this.#last === null) return;
+    const { run, findings } = this.#last;
+    const explained = findings.filter(
+      ({ violation }, at) => (at === 0 && isNew(violation)) || violation.failure !== undefined,
+    );
+    await this.#explainer?.explain(run, explained, false);
+    this.#hasFinished = true;
+    // The hunt may have ended at the known finding that it expected. What it has set aside must not pass for known too.
+    if (!findings.some(({ violation }) => isNew(violation))) await this.follow(run, []);
+  }
+
+  /** Asks the baseline about all that would leave the hunt `unknown`. */
+  async #useTimeLeft(): Promise<void> {
+    if (this.#oldTrouble === null || this.#current === null || !this.goesOn) return;
+    await this.#triage?.reconsider();
+    await this.follow(this.#current, []);
+    if (this.goesOn) await this.#oldTrouble.finish();
+  }
+}

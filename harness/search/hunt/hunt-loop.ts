@@ -1,0 +1,184 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { RunPlan } from '#harness/plan';
+import { pointLatest } from '#harness/stored';
+import { policy } from '#nemesis';
+import { AimedDraws } from './draws/aimed-draws.ts';
+import { FailingSettings } from './draws/failing-settings.ts';
+import { HuntDraws } from './draws/hunt-draws.ts';
+import { isTurn } from './draws/is-turn.ts';
+import { isShownByNode, UsableValues } from './draws/varied-clients.ts';
+import type { WorkerUpdate } from './hunt-learning.ts';
+import type { HuntParts } from './prepare-hunt.ts';
+import type { Combination } from './runs/combination.ts';
+import { huntCases } from './runs/hunt-cases.ts';
+import { type HuntedPlan, HuntRuns, type PlanAttempt } from './runs/hunt-runs.ts';
+
+/** Draws the runs of a hunt, makes them, and counts each in its turn. */
+export class HuntLoop {
+  readonly #parts: HuntParts;
+  readonly #draws: HuntDraws;
+  readonly #aimed: AimedDraws;
+  readonly #runs: HuntRuns;
+  readonly #failing: FailingSettings;
+  readonly #values: UsableValues;
+  /** The runs that have ended before their turn. */
+  readonly #uncounted = new Map<number, PlanAttempt>();
+  /** A hunt sabotages the check of `eventually` only until one run has done so. */
+  #sparing: Pick<Combination, 'sparesCheck'> = {};
+
+  constructor(parts: HuntParts) {
+    const { system, combinations, record, lab, runner, store, deadline, say } = parts;
+    const { memory, coverage } = parts.learning;
+    const { nodes, quorums } = combinations.fixed;
+    const sizes = nodes === undefined && quorums === undefined ? (system.hunt?.nodes ?? []) : [];
+    this.#parts = parts;
+    this.#draws = new HuntDraws(combinations, { sizes, memory, untriedFaults: () => record.wantedFaults, say });
+    this.#aimed = new AimedDraws(combinations, parts.learning.change, parts);
+    this.#runs = new HuntRuns(system, lab, { runner, store, deadline, coverage });
+    this.#failing = new FailingSettings(combinations.settings);
+    this.#values = new UsableValues(say);
+  }
+
+  /** Counts a run that was made before `run`, as an added one. */
+  async add(one: Combination, { reached: _reached, ...attempt }: PlanAttempt): Promise<void> {
+    const { findings, sum } = this.#parts;
+    const run = { ...attempt, number: sum.count + 1, one: { ...one, isAdded: true }, freshCount: 0 };
+    findings.hold(run);
+    await this.#count(run, []);
+  }
+
+  /** Ends at a limit of the hunt, or at the finding that decides it. */
+  async run(): Promise<void> {
+    const { firstSeed, runsMax, isSimulated, workers, findings, lab, lines, startMs, sum } = this.#parts;
+    if (!findings.goesOn) return;
+    await huntCases<Combination, PlanAttempt>(
+      {
+        draw: (seed) => this.#completed(this.#draws.draw(seed)),
+        run: (one, { number, unwanted }) => this.#perform(one, number, unwanted),
+      },
+      {
+        firstSeed,
+        earlierRuns: sum.count,
+        continues: () => findings.goesOn,
+        added: () => this.#drawAimed(),
+        atOnce: isSimulated ? workers : 1,
+        ...(runsMax !== null && { runsMax }),
+        onStart: ({ number, one }) => {
+          if (!lab.isOver && findings.hasTimeFor(one)) lines.started(number, one, performance.now() - startMs);
+        },
+        onEnd: (run, fresh) => this.#count(run, fresh),
+      },
+    );
+    for (const [number, ended] of this.#uncounted) findings.leaveOut(number, ended);
+  }
+
+  /** Null: none is due. A hunt is not `valid` without the faults that it owes, so those come first when time gets short. */
+  #drawAimed(): Combination | null {
+    const { learning, record, findings, slow = [], leftMs, timeLimitMs } = this.#parts;
+    if ((learning.coverage?.change?.hosts.size ?? 0) === 0) return null;
+    const owes = record.owedFaults.length > 0 || record.untried.faults.some((name) => !slow.includes(name));
+    // Short runs use the time that is too short for a usual one.
+    if (!findings.hasTimeFor({})) this.#aimed.askForOne();
+    else if (owes && leftMs() < (timeLimitMs ?? 0) * (1 - policy.change.owingShare)) return null;
+    const one = this.#aimed.draw(this.#draws.dense.intervalMs);
+    return one && this.#completed(one);
+  }
+
+  #completed(drawn: Combination): Combination {
+    const { combinations, findings, ofEachRun } = this.#parts;
+    const one = { ...this.#draws.races.withoutRefused(drawn), ...ofEachRun, ...this.#sparing };
+    const other = { ...one, set: this.#failing.avoided(one) };
+    // With another setting, the system may not have to survive the same faults.
+    const chosen = isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
+    return this.#values.withoutRefused(findings.avoiding(chosen));
+  }
+
+  /** Null: the hunt is over. */
+  async #perform(drawn: Combination, number: number, unwanted: AbortSignal): Promise<PlanAttempt | null> {
+    const { combinations, isSimulated, findings, record, ending, lab, lines, firstSeed } = this.#parts;
+    if (!(await this.#mayRun(drawn))) return null;
+    const mustRepeat =
+      drawn.isAdded !== true && policy.order.repeated.some((row) => isTurn(row, drawn.seed - firstSeed + 1));
+    const runsTwice = (one: Combination, ended: PlanAttempt): boolean => {
+      if (!record.isNewFailure(ended)) return mustRepeat;
+      if (findings.hold({ ...ended, number, one, freshCount: 0 })) ending.watch.suspect(number, ended.sentence);
+      lines.failed(number, ended);
+      return true;
+    };
+    const confirm = (first: PlanAttempt) => findings.confirm(first, { mustRepeat, unwanted });
+    const perform = (plan: RunPlan, matters: (ended: PlanAttempt) => boolean): Promise<PlanAttempt | null> =>
+      isSimulated
+        ? this.#runs.twice(plan, { matters, confirm }, AbortSignal.any([unwanted, ending.overdue]))
+        : this.#runs.once(plan, unwanted);
+    const run = (one: Combination): Promise<PlanAttempt | null> =>
+      perform(combinations.plan(one), (ended) => runsTwice(one, ended));
+    const ended = await this.#values.run(drawn, {
+      calmly: async (one) => {
+        const trial = await perform(
+          combinations.calmPlan(one),
+          (first) => isShownByNode(first) && runsTwice(one, first),
+        );
+        if (trial?.verdict !== 'invalid') lab.settle(trial?.directory ?? null, false);
+        return trial;
+      },
+      asDrawn: (one) => this.#draws.withUsableSize(one, (sized) => this.#draws.races.withUsableHolds(sized, run)),
+    });
+    if (ended === null) return null;
+    this.#uncounted.set(number, ended);
+    findings.hold({ ...ended, number, one: drawn, freshCount: 0 });
+    return ended;
+  }
+
+  /** A part of a hunt asks the whole, and takes what the other parts have learned. */
+  async #mayRun(one: Combination): Promise<boolean> {
+    const { findings, learning, whole, runner, deadline } = this.#parts;
+    if (!findings.hasTimeFor(one)) return false;
+    if ((await whole?.mayRun(AbortSignal.any([runner.stop, deadline]))) === false) return false;
+    const shared = await whole?.memory(AbortSignal.any([runner.stop, deadline]));
+    if (shared !== undefined) learning.memory.adopt(shared.tables);
+    findings.adopt(shared?.triggers ?? []);
+    return true;
+  }
+
+  /** `fresh`: the situations that the run was the first to reach. */
+  async #count(run: HuntedPlan, fresh: readonly string[]): Promise<void> {
+    const { findings, record, learning, sum, ending, lab, lines, whole, store, firstSeed } = this.#parts;
+    if (run.verdict === 'invalid') {
+      whole?.suspect(run);
+      lines.failed(run.number, run);
+    }
+    const ended = await findings.triaged(run);
+    const { number, verdict, directory, second } = ended;
+    this.#uncounted.delete(number);
+    const isFinding = record.isNewFailure(ended);
+    const kept = record.keptDirectories(ended);
+    for (const one of kept) lab.settle(one, true);
+    const own = record.add(ended);
+    sum.add(firstSeed, ended, fresh);
+    if (verdict === 'invalid' || kept.length > 0) ending.save();
+    lines.ended(ended);
+    const statistics = this.#learn(ended);
+    await this.#parts.changeWatch?.add(ended);
+    ending.watch.add({ ...learning.reach, run: number, signs: sum.hunted.reached.size, isFinding });
+    if (isFinding && directory !== null) pointLatest(store, directory);
+    const ifKept = (one: string | null): string | null => (one !== null && kept.includes(one) ? one : null);
+    const aside = (ended.aside ?? []).map((one) => ({ ...one, directory: ifKept(one.directory) }));
+    await whole?.tell({ ...ended, directory: ifKept(directory), aside }, fresh, learning.update(statistics));
+    await findings.follow(ended, own);
+    for (const one of [ended, second, ...(ended.aside ?? [])].flatMap((made) => made?.directory ?? []))
+      lab.settle(one, false);
+    await whole?.tellFindings(record.findings, { ...findings.avoidance, ...this.#parts.changeWatch?.report });
+  }
+
+  #learn(ended: HuntedPlan): WorkerUpdate['statistics'] {
+    const statistics = this.#parts.learning.learnFrom(ended);
+    this.#aimed.count(ended.one);
+    if (ended.one.isAdded === true) return statistics;
+    this.#failing.learn(ended.one, ended.verdict);
+    this.#draws.races.learn(ended);
+    if (ended.hasSabotaged === true) this.#sparing = { sparesCheck: true };
+    if (ended.performed && ended.cost && ended.one.holdsThreads !== true)
+      this.#draws.dense.learn({ ...ended.performed, ...ended.cost });
+    return statistics;
+  }
+}

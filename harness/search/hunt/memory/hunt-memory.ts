@@ -1,0 +1,85 @@
+import * as z from 'zod/mini';
+import { Coverage, type SavedCoverage } from '#harness/coverage';
+import { policy, serviceAimOf } from '#nemesis';
+import type { RunStatistics } from '../runs/run-statistics.ts';
+import { type ExchangeCell, ExchangeTable, exchangesSchema } from './exchange-table.ts';
+import { PairTable, pairsSchema, type SavedPairs } from './pair-table.ts';
+import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
+
+/** The content of a file in `store/memory`. */
+export type SavedMemory = Readonly<{
+  version: 1;
+  /** Absent in a file of an earlier release, whose requests and log lines may have passwords. */
+  hidesSecrets: true;
+  runs: number;
+  episodes: number;
+  failoversMs: readonly number[];
+  pairs: SavedPairs;
+  places: readonly PlaceCell[];
+  exchanges: readonly ExchangeCell[];
+  coverage: SavedCoverage;
+}>;
+
+const schema = z.object({
+  version: z.literal(1),
+  hidesSecrets: z.optional(z.boolean()),
+  runs: z.number(),
+  episodes: z.number(),
+  failoversMs: z.array(z.number()),
+  pairs: pairsSchema,
+  places: placesSchema,
+  exchanges: z.optional(exchangesSchema),
+  coverage: z.unknown(),
+});
+
+/** What the runs of a system have tried and reached, in this hunt and in those that it goes on from. */
+export class HuntMemory {
+  readonly coverage: Coverage = new Coverage();
+  pairs: PairTable = new PairTable();
+  places: PlaceTable = new PlaceTable();
+  exchanges: ExchangeTable = new ExchangeTable();
+  runs = 0;
+  episodes = 0;
+  /** The times that the latest changes of leader took. */
+  failoversMs: readonly number[] = [];
+
+  /** Takes the result of `save` in place of its own tables. False: it is damaged or from a later release, and nothing has changed. */
+  adopt(saved: unknown): boolean {
+    const known = schema.safeParse(saved).data;
+    if (known === undefined) return false;
+    this.coverage.merge(known.coverage);
+    this.pairs = new PairTable(known.pairs);
+    // The next run shows the requests and the lines again.
+    const isSafe = known.hidesSecrets === true;
+    this.places = new PlaceTable(isSafe ? known.places : withoutWords(known.places));
+    this.exchanges = new ExchangeTable(isSafe ? known.exchanges : []);
+    ({ runs: this.runs, episodes: this.episodes, failoversMs: this.failoversMs } = known);
+    return true;
+  }
+
+  learn(statistics: RunStatistics): void {
+    this.runs += 1;
+    this.episodes += statistics.episodes.length;
+    this.failoversMs = [...this.failoversMs, ...statistics.failoversMs.filter((ms) => ms !== null)].slice(
+      -policy.pace.samplesKept,
+    );
+    this.pairs.learn(statistics);
+    this.places.learn(statistics);
+    this.exchanges.learn(statistics);
+  }
+
+  save(): SavedMemory {
+    const { runs, episodes, failoversMs } = this;
+    const tables = { pairs: this.pairs.save(), places: this.places.save(), coverage: this.coverage.save() };
+    return { version: 1, hidesSecrets: true, runs, episodes, failoversMs, ...tables, exchanges: this.exchanges.save() };
+  }
+}
+
+function withoutWords(places: readonly PlaceCell[]): readonly PlaceCell[] {
+  return places
+    .filter(({ place }) => place.kind !== 'line')
+    .map((cell) => ({
+      ...cell,
+      causes: Object.fromEntries(Object.entries(cell.causes).filter(([name]) => serviceAimOf(name) === null)),
+    }));
+}

@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import type { ProgramChange, ReportedLine } from '#harness/coverage';
+import { noEvidence } from '#harness/judge';
+import { nothingTried } from '../runs/tried.ts';
+import { changeAnswer, wholeChange, withChangeInSentence } from './change-answer.ts';
+import type { HuntedSystem } from './hunt-report.ts';
+import { sentenceOfClauses } from './hunt-sentence.ts';
+
+type Facts = Partial<HuntedSystem>;
+
+const changeOf = (change: ProgramChange): Facts => ({ coverage: { programs: [], lcov: null, changes: [change] } });
+
+function withLines(...given: readonly Partial<ReportedLine>[]): Facts {
+  const usual = {
+    file: '/src/kv.c',
+    function: 'put',
+    isRemoved: false,
+    mayHandleError: false,
+    state: 'untested',
+  } as const;
+  const lines = given.map((one, at) => ({ ...usual, line: at + 1, ...one }));
+  const names = new Set(lines.flatMap((one) => one.function ?? []));
+  const functions = Array.from(names, (name) => ({ name, isNew: name !== 'put', state: 'ran' as const, runs: 1 }));
+  return changeOf({ name: 'kv', isSameFile: false, functions, lines, removed: [], lacks: null, leftOut: [] });
+}
+
+function hunt(facts: Facts): HuntedSystem {
+  const usual: Facts = {
+    verdict: 'valid',
+    ...sentenceOfClauses(['fine', 'more']),
+    baseline: 'main.yaml',
+    tried: nothingTried,
+  };
+  return { ...usual, untried: { faults: [], workloads: [] }, ...withLines(), ...facts } as HuntedSystem;
+}
+
+test.each<[string, Facts]>([
+  ['the only changed line, kv.c:1, never ran', withLines({})],
+  [
+    '2 of 3 runs met an old bug',
+    { runs: { valid: 1, invalid: 2, unknown: 0 }, shown: { wanted: [], evidence: noEvidence } },
+  ],
+  ['no changed code ran', withLines({}, {})],
+  ['1 of 2 changed lines never ran, and 1 of 2 changed lines may be untested', withLines({}, { state: 'unknown' })],
+  ['1 of 2 changed lines ran only in part', withLines({ state: 'ran' }, { state: 'partly' })],
+  ['no run showed an effect of the change to kv.conf', { changedFiles: ['kv.conf'] }],
+  ['the change adds kill to hunt.without', { definitionChange: { weakened: ['adds kill to hunt.without'], keys: [] } }],
+  ['the hunt cannot see which changed lines ran in ruby', changeOf({ name: 'ruby', obstacle: 'is an interpreter' })],
+  [
+    'no fault but pause was in a run that passed',
+    {
+      runs: { valid: 1, invalid: 2, unknown: 0 },
+      tried: { ...nothingTried, faults: { pause: 1, kill: 2 } },
+      shown: { wanted: [], evidence: { ...noEvidence, shown: { 'fault:pause': 1 } } },
+    },
+  ],
+])('the first line says that %s', (gap, facts) => {
+  expect(withChangeInSentence(hunt(facts)).sentence).toBe(`fine, but ${gap}; more.`);
+});
+
+test('a change that ran leaves the first line alone, and a finding names it', () => {
+  const lines = withLines({ state: 'ran' }, { state: 'ran', isRemoved: true });
+  const hunted = hunt({ ...lines, aimedFaults: 3, baselineData: { state: 'kept' } });
+  expect(withChangeInSentence(hunted).sentence).toBe('fine; more.');
+  expect(changeAnswer(hunted).tested.join()).toMatch(/^2 of 2 changed lines ran .*3 faults.*baseline's data/);
+  expect(wholeChange(hunted)).toEqual(['kv.c:1 in put', 'kv.c:2 removed from put']);
+});
+
+test('edited code comes before new helpers, with a way to reach it', () => {
+  expect(changeAnswer(hunt(withLines({ function: 'helper' }, { mayHandleError: true }, {}, {}))).neverRan).toEqual([
+    'kv.c:2-4 in put, kv.c:1 in helper.',
+    'To reach code after a failed call, add "error" to hunt.faults.',
+  ]);
+});

@@ -1,0 +1,234 @@
+import type { Reason } from '#foundation';
+import {
+  doubtFields,
+  type Evidence,
+  evidenceOfVerdict,
+  failureKey,
+  fingerprintOfSentence,
+  noEvidence,
+  together,
+} from '#harness/judge';
+import type { KnownBug } from '#interfaces';
+import { type SideFailure, SideFailures } from '../../lab/side-failures.ts';
+import { isNew, type Triaged } from '../../triage/suspect.ts';
+import type { HuntedPlan, PlanAttempt } from '../runs/hunt-runs.ts';
+import type { HuntedCases } from '../runs/merged-runs.ts';
+import { behindOldTrouble } from '../runs/old-trouble.ts';
+import { nothingTried, triedTogether } from '../runs/tried.ts';
+import { type Finding, Findings } from './findings.ts';
+import { type HuntOffer, HuntProofs } from './hunt-proofs.ts';
+import { type HuntedSystem, huntedSystem, type Inherited, type Untried } from './hunt-report.ts';
+import { PendingFailures } from './pending-failures.ts';
+import { RuleYields } from './rule-yields.ts';
+import { RunsByKind } from './runs-by-kind.ts';
+
+type Offer = HuntOffer & Readonly<{ isSimulated: boolean }>;
+
+/** `known`: the entries that hold. `remembered`: those whose triggers most runs avoid from the start. `doubts`: as for `verdictOf`. */
+type Ending = Pick<HuntedSystem, 'firstSeed' | 'durationMs' | 'isInterrupted' | 'baseline'> &
+  Readonly<{ store: string; runsMax: number | null; known?: readonly KnownBug[] }> &
+  Readonly<{
+    /** Whether the pending failures count as findings (default: true). */
+    hasPending?: boolean;
+    inherited?: Inherited;
+    remembered?: readonly string[];
+    doubts?: readonly Reason[];
+  }>;
+
+/** A hunt keeps the first run of so many reasons for `unknown`. */
+const unknownKindsMax = 10;
+
+/** What a hunt remembers of its runs, wherever they ran. Pure. */
+export class HuntRecord {
+  readonly findings: Findings;
+  readonly pending: PendingFailures;
+  readonly #name: string;
+  readonly #offer: Offer;
+  readonly #done = { runs: 0, usualRuns: 0, faults: new Set<string>(), workloads: new Set<string>() };
+  readonly #unknown = new RunsByKind('unknown', unknownKindsMax);
+  readonly #aside = new SideFailures();
+  readonly #repeats = { twice: 0, different: 0, first: null as HuntedPlan | null };
+  readonly #compared = { runs: 0, alike: 0 };
+  readonly #proofs: HuntProofs;
+  readonly #yields = new RuleYields();
+  /** Whether each valid run so far is the first dense one, or an added one. */
+  #hasOnlyShortRuns = true;
+  #hasJudgedRun = false;
+  /** What the added runs have shown. It stays apart, because the other proofs steer the usual runs. */
+  #added: Evidence = noEvidence;
+  #tried = nothingTried;
+  #lastNewsRun = 0;
+  /** Null: no run has had busy threads. */
+  #runsWithHolds: number | null = null;
+
+  /** `name`: of the system. `continues`: whether the hunt goes on after a failure. */
+  constructor(name: string, offer: Offer, { continues = false }: Readonly<{ continues?: boolean }> = {}) {
+    this.findings = new Findings(continues);
+    this.pending = new PendingFailures(this.findings);
+    this.#name = name;
+    this.#offer = offer;
+    this.#proofs = new HuntProofs(offer);
+  }
+
+  get untried(): Untried {
+    return {
+      faults: this.#offer.kinds.filter((name) => !this.#done.faults.has(name)),
+      workloads: this.#offer.workloads.filter((name) => !this.#done.workloads.has(name)),
+    };
+  }
+
+  /** The faults that no run has injected, and those of the definition that have not taken effect, because the hunt is not `valid` without them. */
+  get wantedFaults(): readonly string[] {
+    const { faults } = this.untried;
+    return [...(faults.length > 0 ? faults : this.#proofs.retried), ...this.#proofs.declared];
+  }
+
+  /** As `owed` of `HuntProofs`. */
+  get owedFaults(): readonly string[] {
+    return this.#proofs.owed;
+  }
+
+  get proofs(): HuntProofs {
+    return this.#proofs;
+  }
+
+  /** False: no run has got as far as its verdict. */
+  get hasJudgedRun(): boolean {
+    return this.#hasJudgedRun;
+  }
+
+  /** Whether two runs of one plan have differed. */
+  get hasDiffered(): boolean {
+    return this.#repeats.different > 0;
+  }
+
+  isNewFailure(ended: Omit<PlanAttempt, 'reached'>): boolean {
+    return this.findings.isNew(ended);
+  }
+
+  /** The directories that the report will name if this run is added next. */
+  keptDirectories(ended: HuntedPlan): readonly string[] {
+    const aside = (ended.aside ?? []).flatMap((one) => (this.#aside.isNew(one) ? (one.directory ?? []) : []));
+    return [...this.#ownDirectories(ended), ...aside];
+  }
+
+  /** True: the report will name it. */
+  setAside(failure: SideFailure): boolean {
+    return !this.findings.has(failureKey(failure)) && this.#aside.add(failure);
+  }
+
+  #ownDirectories(ended: HuntedPlan): readonly string[] {
+    const { directory, second } = ended;
+    if (directory === null) return [];
+    if (second?.difference && this.#repeats.first === null) return [directory, second.directory];
+    return this.isNewFailure(ended) || this.#unknown.isNew(withoutOldBugs(ended)) ? [directory] : [];
+  }
+
+  /** Returns the findings that the run has. */
+  add(ended: HuntedPlan): readonly Finding[] {
+    const { number, freshCount, second, one, tried = nothingTried } = ended;
+    this.#unknown.add(withoutOldBugs(ended));
+    for (const failure of ended.aside ?? []) this.#aside.add(failure);
+    if (one.isAdded !== true) this.#addUsual(ended);
+    if (ended.verdict === 'valid')
+      this.#hasOnlyShortRuns &&=
+        one.isAdded === true || (this.#done.usualRuns === 1 && one.isDense === true && one.sort !== 'services');
+    this.#done.runs += 1;
+    this.#hasJudgedRun ||= ended.proved !== undefined;
+    if (one.isAdded === true)
+      this.#added = together([this.#added, evidenceOfAdded(ended), this.#proofs.choicesShownBy(ended)]);
+    this.#yields.add(ended);
+    this.#tried = triedTogether(this.#tried, tried);
+    if (ended.hasHolds === true || ended.hasBusyThreads === true)
+      this.#runsWithHolds = (this.#runsWithHolds ?? 0) + Number(ended.hasHolds === true);
+    if (freshCount > 0) this.#lastNewsRun = number;
+    if (second !== undefined) this.#repeats.twice += 1;
+    if (second?.difference) {
+      this.#repeats.different += 1;
+      this.#repeats.first ??= ended;
+    }
+    const violations: readonly Triaged[] = ended.violations ?? [];
+    const differences = violations.flatMap(({ standing }) => standing?.difference ?? []);
+    if (differences.length > 0) this.#compared.runs += 1;
+    if (differences.length > 0 && differences.every(({ kind }) => kind === 'none')) this.#compared.alike += 1;
+    this.pending.settle(number, ended);
+    return this.findings.add(ended);
+  }
+
+  #addUsual(ended: HuntedPlan): void {
+    const { one, injected } = ended;
+    // A dense run injects only some of the faults that it is allowed.
+    for (const name of injected ?? one.faults.map((fault) => fault.name)) this.#done.faults.add(name);
+    this.#done.workloads.add(one.workload);
+    this.#done.usualRuns += 1;
+    this.#proofs.add(ended);
+  }
+
+  report(
+    { counts, reached }: HuntedCases,
+    { runsMax, doubts = [], hasPending = true, inherited, ...ending }: Ending,
+  ): HuntedSystem {
+    const mayBeOld = ending.baseline !== undefined || (ending.known ?? []).length > 0;
+    const pending = hasPending ? this.pending.findings(mayBeOld) : [];
+    const uncounted = new Set(pending.flatMap(({ runs }) => runs).filter((run) => run > this.#done.runs));
+    const hunted = { counts: { ...counts, invalid: counts.invalid + uncounted.size }, reached };
+    const aside = new SideFailures();
+    for (const failure of [...this.#aside.all, ...(inherited?.otherFailures ?? [])]) aside.add(failure);
+    const otherFailures = aside.all.filter((failure) => !this.findings.has(failureKey(failure)));
+    const shown = this.#proofs.shown({
+      hasAllRuns: this.#done.usualRuns === runsMax,
+      hasBusyThreads: this.#runsWithHolds !== null,
+      waitedForLeader: this.#tried.events['leader-change'] !== undefined,
+    });
+    const differs = `no violation was found, but ${this.#name} does not repeat in the simulator`;
+    return huntedSystem(hunted, {
+      failures: [...this.findings.all, ...pending],
+      inherited: inherited?.failures ?? [],
+      shown: {
+        ...shown,
+        evidence: together([shown.evidence, this.#added]),
+        ...doubtFields(this.hasDiffered ? [...doubts, { id: 'notRepeatable', sentence: differs }] : doubts),
+      },
+      name: this.#name,
+      kinds: this.#offer.kinds,
+      leftOut: this.#offer.leftOut ?? [],
+      workloads: [...this.#done.workloads],
+      untriedChoices: this.#proofs.untriedChoices.filter((subject) => !Object.hasOwn(this.#added.shown, subject)),
+      hasOnlyShortRuns: this.#hasOnlyShortRuns && counts.valid > 0,
+      unknown: this.#unknown.all,
+      ...(otherFailures.length > 0 && { otherFailures }),
+      ...(this.#compared.runs > 0 && { compared: { ...this.#compared } }),
+      tried: this.#tried,
+      ...(this.#runsWithHolds !== null && { runsWithHolds: this.#runsWithHolds }),
+      yields: this.#yields.with(this.findings.all),
+      lastNewsRun: this.#lastNewsRun,
+      untried: this.untried,
+      idleFaults: this.#proofs.idle,
+      repeats: this.#offer.isSimulated ? this.#repeats : null,
+      ...ending,
+    });
+  }
+}
+
+/** A run with only old bugs and a complaint makes the hunt `unknown`, so the report names it among those runs. */
+function withoutOldBugs(ended: HuntedPlan): HuntedPlan {
+  const { verdict, evidence } = ended;
+  const violations: readonly Triaged[] = ended.violations ?? [];
+  const sentence = evidence?.complaint ?? null;
+  if (verdict !== 'invalid' || sentence === null || violations.some(isNew)) return ended;
+  return { ...ended, verdict: 'unknown', sentence, kind: fingerprintOfSentence(sentence), fingerprint: null };
+}
+
+/** An added run owes no proof, and leaves no doubt if it misses its aim. Its failure or complaint counts like any other. */
+function evidenceOfAdded(ended: HuntedPlan): Evidence {
+  const { runs, shown, complaint, complaintId, wanted: all } = ended.evidence ?? evidenceOfVerdict(ended);
+  const wanted = all.filter(({ subject }) => subject === behindOldTrouble);
+  return {
+    ...noEvidence,
+    runs: { ...runs, inconclusive: 0 },
+    wanted,
+    complaint,
+    complaintId,
+    ...(runs.inconclusive === 0 && { shown }),
+  };
+}

@@ -1,0 +1,67 @@
+import { counted } from '#foundation';
+import { type CommandVerdict, doubtText, type Evidence, faultSubject, untestedText } from '#harness/judge';
+
+export type SentenceParts = Readonly<{
+  evidence: Evidence;
+  /** The number of runs without any violation or doubt. */
+  validRuns: number;
+  /** The new ones come first. */
+  findings: readonly Readonly<{ sentence: string }>[];
+  /** The kinds of fault that the hunt can draw, and those that no run had. */
+  kinds: readonly string[];
+  untried: readonly string[];
+  /** The subjects of the workloads and settings that no run had. */
+  untriedChoices: readonly string[];
+  /** Whether each valid run was the first dense one or an added one, which are short. */
+  hasOnlyShortRuns: boolean;
+  hasBaseline: boolean;
+  isInterrupted: boolean;
+}>;
+
+/** `clauses`: the parts of the sentence of a valid hunt, which are its result and then its limits. */
+export type HuntSentence = Readonly<{ sentence: string; clauses?: readonly string[] }>;
+
+/** The first line of the report of a hunt, after its verdict. */
+export function huntSentence(decided: CommandVerdict, parts: SentenceParts): HuntSentence {
+  const { reason, missing } = decided;
+  const { evidence, findings, kinds, untried, untriedChoices, hasOnlyShortRuns, hasBaseline, isInterrupted } = parts;
+  const { passed, failed, inconclusive } = evidence.runs;
+  if (reason.kind === 'new') {
+    const first = findings[0]?.sentence;
+    return { sentence: hasBaseline || first === undefined ? `${counted(reason.findings, 'new finding')}.` : first };
+  }
+  if (reason.kind === 'undecided' && hasBaseline)
+    return { sentence: `${counted(reason.findings, 'finding')} may be new, or also on the baseline.` };
+  if (passed + failed + inconclusive === 0 && reason.kind === 'no-pass')
+    return {
+      sentence: isInterrupted ? 'interrupted before the first run ended.' : 'no run ended in time; raise --time-limit.',
+    };
+  const doubt = doubtText(decided, evidence);
+  const nothing = findings.length > 0 ? 'no new finding' : 'no violation';
+  const alarmed = passed - parts.validRuns;
+  const validRun = hasOnlyShortRuns ? 'short run' : 'valid run';
+  const runs =
+    alarmed > 0
+      ? `${counted(passed, 'run')}, of which ${alarmed} had only an old alarm or assertion`
+      : counted(passed, validRun);
+  const none = `${nothing} in ${runs}`;
+  if (doubt !== null) return { sentence: reason.kind === 'missing' ? `${none}; ${doubt}.` : `${doubt}.` };
+  const neverDrawn = untried.map(faultSubject);
+  const isUntried = ({ subject, isHindered }: CommandVerdict['missing'][number]): boolean =>
+    neverDrawn.includes(subject) && isHindered !== true;
+  const count = missing.filter(isUntried).length;
+  const choices = untriedChoices.length;
+  const limits = [
+    inconclusive > 0 ? `${inconclusive} more ended unknown` : null,
+    untestedText(missing.filter((proof) => !isUntried(proof) && !untriedChoices.includes(proof.subject))),
+    count > 0 ? `${count} of ${counted(kinds.length, 'kind')} of fault ${count === 1 ? 'is' : 'are'} untried` : null,
+    choices > 0
+      ? `${choices === 1 ? '1 workload or setting is' : `${choices} workloads or settings are`} untried`
+      : null,
+  ];
+  return sentenceOfClauses([none, ...limits.filter((limit) => limit !== null)]);
+}
+
+export function sentenceOfClauses(clauses: readonly string[]): HuntSentence {
+  return { sentence: `${clauses.join('; ')}.`, clauses };
+}

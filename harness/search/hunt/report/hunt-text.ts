@@ -1,0 +1,239 @@
+import { counted, spanText, visibleText } from '#foundation';
+import { changeLines, coverageLines } from '#harness/coverage';
+import { knownEntryText } from '#harness/judge';
+import { explainedLines, labelled, runLines } from '#harness/report';
+import { differenceLines } from '../../lab/run-difference.ts';
+import { sideFailureLines } from '../../lab/side-failures.ts';
+import { memoryLines } from '../memory/memory-report.ts';
+import { propertyLines } from '../runs/hunted-properties.ts';
+import { stopLines, triedLines } from '../runs/tried.ts';
+import { changeAnswer } from './change-answer.ts';
+import type { HuntedSystem, ReportedFailure, WorkerCounts } from './hunt-report.ts';
+import type { WatchedHunt } from './page/hunt-watch.ts';
+
+const lostShownMax = 10;
+
+/** The whole report of a hunt, for its summary file. */
+export function huntSummary(hunted: HuntedSystem & Partial<WatchedHunt>): string {
+  const { verdict, sentence, failures, unknown, coverage, outlook, page = null } = hunted;
+  const lines = [
+    `${verdict.toUpperCase()}: ${sentence}`,
+    ...standingLines(hunted),
+    ...failures.flatMap((failure) => buildsLines(failure, failures)),
+    '',
+    runsLine(hunted),
+    ...killedLines(hunted),
+    ...(hunted.baseline === undefined ? [] : [`Baseline: ${hunted.baseline}`]),
+    ...comparedLines(hunted),
+    ...changedLines(hunted, Number.POSITIVE_INFINITY),
+    reachedLine(hunted),
+    ...triedLines(hunted.tried),
+    ...raceLines(hunted),
+    ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
+    ...untriedLines(hunted),
+    ...assertionLines(hunted),
+    ...stopLines(hunted.tried),
+    ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
+    ...(coverage === undefined ? [] : coverageLines(coverage)),
+    ...(typeof coverage?.lcov === 'string' ? [`All lines: ${coverage.lcov}`] : []),
+    ...repeatLines(hunted),
+    ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
+    ...unknown.flatMap(({ run, count, sentence: why, directory }) => [
+      `Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it,`} ended unknown: ${why}`,
+      ...(directory === null ? [] : [`  ${directory}`]),
+    ]),
+    ...avoidedLines(hunted),
+    ...sideFailureLines(hunted.otherFailures),
+    ...(outlook !== undefined && outlook.answer !== 'too early' ? [outlook.sentence] : []),
+    ...(page === null ? [] : [`Page: ${page}`]),
+    ...(failures.length === 0 ? [] : ['', `${counted(failures.length, 'finding')}:`]),
+    ...failures.flatMap(findingLines),
+  ];
+  return visibleText(`${lines.join('\n')}\n`);
+}
+
+function findingLines(failure: ReportedFailure, index: number): readonly string[] {
+  const { count, sentence, directory, reproduce, replay, shrink, later } = failure;
+  return [
+    '',
+    `${index + 1}. ${sentence}   (${counted(count, 'run')})`,
+    ...explanationLines(failure).map((line) => `   ${line}`),
+    `Files: ${directory}`,
+    `Reproduce: ${reproduce ?? replay}`,
+    `Shrink: ${shrink}`,
+    ...(failure.test === undefined ? [] : [`Test: ${failure.test}`]),
+    ...(failure.whyNoTest === undefined ? [] : [`No test file: ${failure.whyNoTest}`]),
+    ...entryLines(failure),
+    // The files of these runs are gone, so only their commands repeat them.
+    ...later.flatMap((one) => (one.reproduce === undefined ? [] : `Run ${one.run} has it too: ${one.reproduce}`)),
+  ];
+}
+
+export const standingLabels = {
+  new: 'New:',
+  undecided: 'Undecided:',
+  baseline: 'Also on the baseline:',
+  known: 'Known:',
+} as const;
+
+/** Says for each finding whether it is old. Empty: all are new, and there is no baseline. */
+function standingLines({ baseline, failures }: HuntedSystem): readonly string[] {
+  const standings = failures.map(({ violations: [own] = [] }) => own?.standing ?? 'new');
+  if (baseline === undefined && standings.every((standing) => standing === 'new')) return [];
+  const width = (baseline === undefined ? standingLabels.undecided : standingLabels.baseline).length + 2;
+  return failures.flatMap(({ sentence, ticket, violations: [own] = [] }) => [
+    `${standingLabels[own?.standing ?? 'new'].padEnd(width)}${ticket === undefined ? '' : `${ticket}: `}${sentence}`,
+    ...(own?.evidence === undefined ? [] : [`${' '.repeat(width)}${own.evidence}`]),
+  ]);
+}
+
+function buildsLines({ sentence, difference }: ReportedFailure, all: readonly ReportedFailure[]): readonly string[] {
+  if (difference === undefined) return [];
+  const isOnly = all.filter((one) => one.difference !== undefined).length === 1;
+  return ['', ...(isOnly ? [] : [sentence]), ...difference.lines, `Side by side: ${difference.page}`];
+}
+
+/** The entries that would list the violations of a finding as known. */
+function entryLines({ violations = [] }: ReportedFailure): readonly string[] {
+  return violations
+    .filter(({ standing }) => standing !== 'known')
+    .map(({ fingerprint, sentence }, at) => knownEntryText(fingerprint, at === 0 ? undefined : sentence));
+}
+
+function comparedLines({ compared, verdict }: HuntedSystem): readonly string[] {
+  if (compared === undefined || verdict === 'invalid') return [];
+  return [
+    `The builds behaved alike in ${compared.alike} of ${counted(compared.runs, 'compared run')}, up to the violation.`,
+  ];
+}
+
+/** Says what differs from the baseline, and what of that ran. Empty: the hunt had no baseline. */
+export function changedLines(hunted: HuntedSystem, namesMax: number): readonly string[] {
+  const { baseline, coverage, changedFiles = [], definitionChange } = hunted;
+  if (baseline === undefined) return [];
+  const { tested, neverRan, notTested } = changeAnswer(hunted);
+  return [
+    ...tested.map((text) => `Tested: ${text}`),
+    ...(neverRan.length === 0 ? [] : [`Never ran: ${neverRan.join(' ')}`]),
+    ...notTested.map((text) => `Not tested: ${text}`),
+    ...(coverage?.changes ?? []).flatMap((change) => ('obstacle' in change ? [] : changeLines(change, namesMax))),
+    ...(changedFiles.length === 0 ? [] : [`Changed files: ${changedFiles.join(', ')}.`]),
+    ...(definitionChange?.weakened ?? []).map((phrase) => `The change ${phrase}.`),
+  ];
+}
+
+function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly string[] {
+  return [
+    ...explanations.flatMap((explained, index) => [
+      ...(index === 0 ? [] : ['It also came in another way:']),
+      ...explainedLines(explained),
+      ...runLines(explained),
+    ]),
+    ...labelled({ label: 'Also seen', lines: alsoSeen }),
+  ];
+}
+
+/** Empty: the program has no busy threads. */
+export function raceLines({ runsWithHolds, runs }: HuntedSystem): readonly string[] {
+  if (runsWithHolds === undefined) return [];
+  if (runsWithHolds === 0)
+    return ['Races were not tested: the program has busy threads, but no run delayed one; see --races.'];
+  return [`Races: ${runsWithHolds} of ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} delayed threads.`];
+}
+
+export function avoidedLines({ avoided = [], avoidingRuns = 0, runs }: HuntedSystem): readonly string[] {
+  if (avoidingRuns === 0) return [];
+  const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
+  return [
+    `${avoidingRuns} of ${total} left out steps that look like the triggers of ${counted(avoided.length, 'finding')}.`,
+  ];
+}
+
+export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedSystem): string {
+  const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
+  return `${total} in ${spanText(durationMs)}, from seed ${firstSeed}${isInterrupted ? ', interrupted' : ''}: ${verdictCounts(runs)}.`;
+}
+
+/** Says which findings come from killed hunts. */
+export function killedLines({ failures }: HuntedSystem): readonly string[] {
+  return [...Map.groupBy(failures, ({ killedHunt }) => killedHunt)].flatMap(([folder, { length }]) =>
+    folder === undefined
+      ? []
+      : `${counted(length, 'finding')} came from a hunt that was killed before its answer: ${folder}`,
+  );
+}
+
+export function countsText({ runs, failures }: HuntedSystem): string {
+  const found = failures.length === 0 ? 'no finding' : counted(failures.length, 'finding');
+  return `${counted(runs.valid + runs.unknown + runs.invalid, 'run')}: ${verdictCounts(runs)}; ${found}`;
+}
+
+/** The results so far, for the line of progress. */
+export function progressText({ runs, failures }: HuntedSystem): string {
+  const unknown = runs.unknown === 0 ? '' : ` (${runs.unknown} unknown)`;
+  const found = failures.length === 0 ? 'no finding' : counted(failures.length, 'finding');
+  return `${counted(runs.valid + runs.unknown + runs.invalid, 'run')}${unknown}, ${found}`;
+}
+
+function verdictCounts({ valid, unknown, invalid }: HuntedSystem['runs']): string {
+  return `${valid} valid, ${unknown} unknown, ${invalid} invalid`;
+}
+
+export function reachedLine({ reached }: HuntedSystem): string {
+  return (
+    `Reached: ${counted(reached.leaderChanges, 'kind')} of fault with a change of leader, ` +
+    `${counted(reached.clientErrors, 'kind')} of client error, ${counted(reached.logLines, 'kind')} of log line.`
+  );
+}
+
+/** What limits the verdict, apart from runs that ended `unknown`, and from what the outlook says. */
+export function doubtLines(hunted: HuntedSystem): readonly string[] {
+  return [
+    ...untriedLines({ ...hunted, untried: { faults: [], workloads: [] } }),
+    ...killedLines(hunted),
+    ...avoidedLines(hunted),
+    ...(hunted.repeats?.first ? repeatLines(hunted) : []),
+    ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
+  ];
+}
+
+export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): readonly string[] {
+  const more = lost.length - lostShownMax;
+  return [
+    `Workers: ${wanted} wanted, ${started} started, ${lost.length} lost.`,
+    ...lost.slice(0, lostShownMax).map((sentence) => `  ${sentence}`),
+    ...(more > 0 ? [`  and ${more} more`] : []),
+    ...(obstacle === null ? [] : [`  ${obstacle}`]),
+  ];
+}
+
+function untriedLines({ untried: { faults, workloads }, idleFaults, notTested = [] }: HuntedSystem): readonly string[] {
+  return [
+    ...notTested.map((text) => `Not tested: ${text}.`),
+    ...(idleFaults.length === 0 ? [] : [`Faults that never had an effect: ${idleFaults.join(', ')}.`]),
+    ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
+    ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),
+  ];
+}
+
+function assertionLines({ assertions, properties }: HuntedSystem): readonly string[] {
+  if (assertions === undefined || properties !== undefined) return [];
+  const { met, neverTrue } = assertions;
+  return [
+    `${met.length} of ${counted(met.length + neverTrue.length, 'assertion')} came true.`,
+    ...neverTrue.map((message) => `  Never true: ${message}`),
+  ];
+}
+
+function repeatLines({ repeats }: HuntedSystem): readonly string[] {
+  if (repeats === undefined) return [];
+  const { twice, different, first } = repeats;
+  if (twice === 0) return ['No seed has run twice, so the hunt does not show that the system repeats.'];
+  if (first === null) return [`${counted(twice, 'seed')} ran twice, with the same run both times.`];
+  return [
+    `The system does not repeat: ${counted(twice, 'seed')} ran twice, and ${different} gave different runs, first seed ${first.seed}.`,
+    ...differenceLines(first.difference, ['one run', 'the other']),
+    ...first.directories.map((directory) => `  ${directory}`),
+    'A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
+  ];
+}

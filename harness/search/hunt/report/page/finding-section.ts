@@ -1,0 +1,74 @@
+/** The parts of a hunt's page about its findings and its runs that ended `unknown`, with their commands. */
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { type Content, counted, type Markup, markup, shellQuoted, withShortNames } from '#foundation';
+import { knownEntryLine } from '#harness/judge';
+import { explainedList, wholeSentence } from '#harness/report';
+import { runFiles } from '#harness/stored';
+import type { ReportedFailure, ReportedRun } from '../hunt-report.ts';
+import { standingLabels } from '../hunt-text.ts';
+
+/** Makes a link to the page of the run in a directory. Without a directory it returns the text. */
+export type LinkTo = (run: string | null, text: string) => Content;
+
+/** `heading`: that of the page, which the finding does not repeat. */
+type Surroundings = Readonly<{ linkTo: LinkTo; hasBaseline: boolean; heading: string }>;
+
+export function findingSection(failure: ReportedFailure, { linkTo, hasBaseline, heading }: Surroundings): Markup {
+  const { sentence, count, explanations, alsoSeen, difference, ticket, violations: [own] = [] } = failure;
+  const { standing = 'new', evidence } = own ?? {};
+  const title = [
+    ...(hasBaseline || standing !== 'new' ? [standingLabels[standing]] : []),
+    ...(ticket === undefined ? [] : [`${ticket}:`]),
+    sentence,
+  ].join(' ');
+  return markup`<section class="finding">${title !== heading && markup`<p><b>${withShortNames(title)}</b></p>${wholeSentence(sentence)}`}
+${evidence !== undefined && markup`<p>${evidence}</p>`}
+${difference !== undefined && markup`<pre class="wrapped">${difference.lines.join('\n')}</pre><p>${linkTo(dirname(difference.page), 'Both builds side by side')}</p>`}
+${explanations.map((explained, place) => [place > 0 && markup`<p>It also came in another way:</p>`, explainedList(explained, linkTo)])}
+${alsoSeen.map((other) => markup`<p>Also seen: ${other}</p>`)}
+<p>${linkTo(failure.directory, `Run ${failure.run}`)} has the operations, the logs and the faults.${count > 1 && ` ${counted(count - 1, 'more run')} failed in this way.`}</p>
+${findingCommands(failure)}</section>`;
+}
+
+export function unknownSection(run: ReportedRun, linkTo: LinkTo): Markup {
+  const { sentence, count, directory } = run;
+  return markup`<p>${linkTo(directory, `Run ${run.run}`)}${count > 1 && `, and ${count - 1} more like it`}: ${sentence}</p>${seededCommands(run)}`;
+}
+
+function findingCommands(failure: ReportedFailure): Content {
+  const { replay, shrink, test, whyNoTest, explanations, violations = [] } = failure;
+  const sceneTests = explanations
+    .flatMap(({ directories: { result } }) => (result === null ? [] : runFiles(result).scene.test))
+    .filter((path) => path !== test && existsSync(path));
+  const entries = violations
+    .filter(({ standing }) => standing !== 'known')
+    .map(({ fingerprint, sentence }, at) => knownEntryLine(fingerprint, at === 0 ? undefined : sentence));
+  return [
+    command('Reproduce:', replay),
+    command('Make it smaller:', shrink),
+    test !== undefined && command('After a fix:', `npx ballotproof retest ${shellQuoted(test)}`),
+    test !== undefined && markup`<p class="faint">Commit that test file to keep the bug from coming back.</p>`,
+    sceneTests.map((path) => command('Test file of the scene:', path)),
+    whyNoTest !== undefined && markup`<p>No test file: ${whyNoTest}</p>`,
+    entries.length > 0 && [
+      entries.map((entry) => command('Entry for "known":', entry)),
+      markup`<p class="faint">To accept the bug for now, paste the entry under <code>known:</code> in your definition.</p>`,
+    ],
+    seededCommands(failure),
+  ];
+}
+
+/** The files of the later runs are gone, so only these commands repeat them. */
+function seededCommands({ reproduce, later }: ReportedRun): Content {
+  if (reproduce === undefined && later.every((one) => one.reproduce === undefined)) return null;
+  const others = later.map((one) => [
+    markup`<p>Run ${one.run}: ${one.sentence}</p>`,
+    command('Reproduce:', one.reproduce),
+  ]);
+  return markup`<details><summary>Reproduce it from its seed, without its files</summary>${command('Reproduce:', reproduce)}${others}</details>`;
+}
+
+function command(label: string, text: string | undefined): Content {
+  return text !== undefined && markup`<p class="command"><span>${label}</span><code>${text}</code></p>`;
+}

@@ -1,0 +1,251 @@
+import { readHistory } from '#checker';
+import { OperatingError, StoreFull, UsageError } from '#foundation';
+import { NotSimulated } from '#harness/cluster';
+import type { Coverage } from '#harness/coverage';
+import {
+  type Evidence,
+  evidenceOfRun,
+  evidenceOfVerdict,
+  failureKey,
+  fingerprintOfSentence,
+  isCheck,
+  verdictAmongMany,
+} from '#harness/judge';
+import {
+  type CoverageOption,
+  type PlannedTest,
+  type RunPlan,
+  type SimulationOptions,
+  simulatedWith,
+  type TestedSystem,
+} from '#harness/plan';
+import type { ReportedRun } from '#harness/run';
+import { readSimulationRecord, runFiles } from '#harness/stored';
+import type { AuditFinding } from '#interfaces';
+import { policy } from '#nemesis';
+import type { Confirmation } from '../../explain/confirm-failure.ts';
+import { mutedNames } from '../../lab/edit-plan.ts';
+import { Laboratory, type LaboratoryContext } from '../../lab/laboratory.ts';
+import { type RunCost, runCost } from '../../lab/run-cost.ts';
+import { type RunDifference, runDifference } from '../../lab/run-difference.ts';
+import type { Attempt, HuntAttempt } from '../../lab/search.ts';
+import { type SideFailure, sideFailure } from '../../lab/side-failures.ts';
+import { isWholeSimulation } from '../../replay/replay-simulation.ts';
+import type { Combination } from './combination.ts';
+import type { HuntedRun } from './hunt-cases.ts';
+import { propertySituation } from './hunted-properties.ts';
+import { type PerformedFaults, performedFaults } from './performed-faults.ts';
+import { reachedSituations } from './reached-situations.ts';
+import { type Tried, triedIn } from './tried.ts';
+import { unknownKind } from './unknown-kind.ts';
+
+export type HuntedPlan = HuntedRun<Combination, PlanAttempt>;
+
+/** `second`: the plan was simulated twice. `difference` null: both runs were the same. */
+export type PlanAttempt = HuntAttempt &
+  Readonly<{
+    reproduce?: string;
+    /** Whether the plan could not run, for example because a node did not start (default: false). */
+    isRefused?: boolean;
+    /** The other runs that were made for this one, and have failed in another way (default: none). */
+    aside?: readonly SideFailure[];
+    tried?: Tried;
+    /** As in `SimulationEnd`, and in `RunFacts`. */
+    hasBusyThreads?: boolean;
+    lacksHolds?: boolean;
+    /** Whether it has held a thread (default: false). */
+    hasHolds?: boolean;
+    /** Whether it has tried to make the check of `eventually` fail (default: false). */
+    hasSabotaged?: boolean;
+    /** The subjects that it has seen at work, and those that it owes to the hunt (default: none). */
+    proved?: readonly string[];
+    missingProofs?: readonly Readonly<{ subject: string; why: string }>[];
+    /** What it adds to the verdict of the hunt (default: only its own verdict). */
+    evidence?: Evidence;
+    hasLeaderChange?: boolean;
+    /** The names of the faults that it has injected. */
+    injected?: readonly string[];
+    /** The names of the faults that it has left out, to avoid a finding (default: none). */
+    muted?: readonly string[];
+    cost?: RunCost;
+    /** Only of a dense run. */
+    performed?: PerformedFaults;
+    second?: Readonly<{ directory: string; difference: RunDifference | null }>;
+  }>;
+
+type Comparable = PlanAttempt & Readonly<{ directory: string }>;
+
+/** `matters`: whether a run needs a second one. `confirm` may give a cheaper proof of its failure. */
+type Repetition = Readonly<{
+  matters: (first: PlanAttempt) => boolean;
+  confirm: (first: PlanAttempt) => Promise<Confirmation | null>;
+}>;
+
+type HuntRunsContext = Required<LaboratoryContext> & Readonly<{ coverage?: Coverage | null }>;
+
+/** After this many runs without a report, the system cannot run here. */
+const brokenMax = 3;
+
+/** Runs the plans of a hunt. */
+export class HuntRuns {
+  readonly #system: TestedSystem;
+  readonly #context: HuntRunsContext;
+  readonly #lab: Laboratory;
+  #hasRun = false;
+  #hasCoveredRun = false;
+  #broken = 0;
+
+  constructor(system: TestedSystem, lab: Laboratory, context: HuntRunsContext) {
+    this.#lab = lab;
+    this.#system = system;
+    this.#context = context;
+  }
+
+  /** Like `once`, but simulates the plan a second time if the first run `matters`, and compares the runs. Only the first has coverage. */
+  async twice(plan: RunPlan, repetition: Repetition, unwanted: AbortSignal): Promise<PlanAttempt | null> {
+    const { coverage = null } = this.#context;
+    const all: PlanAttempt[] = [];
+    const result = await this.#compared(plan, repetition, async (covered) => {
+      const attempt = await this.once(plan, unwanted, covered ? coverage : null);
+      if (attempt !== null) all.push(attempt);
+      return attempt;
+    });
+    if (result === null) return null;
+    const others = all.filter((one) => one.verdict === 'invalid' && failureKey(one) !== failureKey(result));
+    const why =
+      coverage?.isInUse === false
+        ? 'It is no finding, because it failed only with the breakpoints that measure coverage, and the program notices those.'
+        : 'It is not counted, because other simulations of the same plan did not repeat it.';
+    return others.length === 0 ? result : { ...result, aside: others.map((one) => sideFailure(one, why)) };
+  }
+
+  async #compared(
+    plan: RunPlan,
+    { matters, confirm }: Repetition,
+    run: (isCovered: boolean) => Promise<PlanAttempt | null>,
+  ): Promise<PlanAttempt | null> {
+    const { coverage = null } = this.#context;
+    const first = await run(true);
+    if (first === null || !matters(first) || !isComparable(first)) return first;
+    const confirmed = await confirm(first);
+    if (confirmed !== null)
+      return confirmed.twin === null ? first : { ...first, second: { directory: confirmed.twin, difference: null } };
+    const second = await run(false);
+    if (second === null || !isComparable(second)) return first;
+    const differ = (one: Comparable, other: PlanAttempt | null): boolean =>
+      other === null ||
+      !isComparable(other) ||
+      runDifference(runFiles(one.directory), runFiles(other.directory), plan.nodes) !== null;
+    // If only the runs with breakpoints differ, the program has noticed them.
+    if (coverage?.isInUse === true && differ(first, second)) {
+      const third = await run(false);
+      if (!differ(second, third) && (!coverage.isInUse || differ(second, await run(true)))) {
+        coverage.giveUp();
+        return { ...second, second: { directory: third?.directory ?? first.directory, difference: null } };
+      }
+    }
+    const [one, other] =
+      second.verdict === 'invalid' && first.verdict !== 'invalid' ? [second, first] : [first, second];
+    const difference = runDifference(runFiles(one.directory), runFiles(other.directory), plan.nodes);
+    return { ...one, second: { directory: other.directory, difference } };
+  }
+
+  /** A machine may refuse a kind of fault, so an error is `unknown`, unless no run works at all. Null: the hunt is over. */
+  async once(plan: RunPlan, unwanted: AbortSignal, coverage: Coverage | null = null): Promise<PlanAttempt | null> {
+    const { runner, deadline } = this.#context;
+    const isOver = (): boolean => runner.stop.aborted || deadline.aborted || unwanted.aborted;
+    if (isOver()) return null;
+    let hasBreakpoints = false;
+    const change = plan.schedule.kind === 'dense' ? coverage?.change : null;
+    const hasFunctions = plan.seed % policy.places.functionsEvery === 0;
+    const covered = (option: CoverageOption): SimulationOptions => ({
+      listsPlaces: plan.schedule.kind === 'dense' && { hasFunctions, beneath: [...(change?.hosts ?? [])] },
+      coverage: async (...asked) => {
+        const answer = await option(...asked);
+        hasBreakpoints ||= answer.addresses.length > 0;
+        const addresses = answer.addresses.length === 0 ? [] : (change?.marks(answer.id) ?? []);
+        const everyMs = policy.change.sampledEvery * plan.nemesisIntervalMs;
+        const isSampled = addresses.length > 0 && addresses.length <= policy.change.sampledMax;
+        return isSampled ? { ...answer, sampled: { addresses, everyMs } } : answer;
+      },
+    });
+    const open = (): PlannedTest =>
+      simulatedWith(this.#system.open(plan), coverage === null ? {} : covered(coverage.option));
+    const { attempt, judged, error } = await this.#lab.perform(plan, open, { abandon: unwanted, timeUp: deadline });
+    if (judged !== null) {
+      this.#hasRun = true;
+      this.#hasCoveredRun ||= hasBreakpoints;
+      const ended = await planAttempt(attempt, judged);
+      // A run that was cut short counts only if it has made all its checks. Otherwise it says nothing for or against the system.
+      const lacksCheck =
+        ended.verdict === 'unknown' || (ended.missingProofs ?? []).some(({ subject }) => isCheck(subject));
+      const isCut = judged.judgement.facts.isInterrupted && lacksCheck && !ended.evidence?.complaint;
+      const saysNothing = runner.stop.aborted || unwanted.aborted || isCut;
+      return ended.verdict !== 'invalid' && saysNothing ? null : ended;
+    }
+    if (isOver()) return null;
+    // A program that checks its own code may not even start with breakpoints.
+    if (coverage !== null && hasBreakpoints && !this.#hasCoveredRun) {
+      const plain = await this.once(plan, unwanted);
+      if (plain !== null && isComparable(plain)) coverage.giveUp();
+      return plain;
+    }
+    this.#broken += 1;
+    if (error instanceof NotSimulated || error instanceof StoreFull) throw error;
+    if (!(error instanceof OperatingError) || (!this.#hasRun && this.#broken >= brokenMax)) {
+      this.#lab.settle(attempt.directory, true); // the message may name its logs
+      throw error;
+    }
+    return {
+      ...attempt,
+      kind: fingerprintOfSentence(attempt.sentence),
+      reached: [],
+      isRefused: error instanceof UsageError,
+      evidence: evidenceOfVerdict(attempt, { isComplaint: error instanceof UsageError }),
+    };
+  }
+}
+
+/** Adds what a hunt learns from a run. */
+export async function planAttempt(attempt: Attempt, { judgement, results, files }: ReportedRun): Promise<PlanAttempt> {
+  const { plan, facts, findings, proved } = judgement;
+  const verdict = verdictAmongMany(findings);
+  const { ops } = await readHistory(files.history);
+  const tried = { ...triedIn(ops), ...(facts.stopNotes !== undefined && { stopNotes: facts.stopNotes }) };
+  const owed = findings.flatMap(({ subject, sentence: why }) => (subject === undefined ? [] : { subject, why }));
+  const situations = reachedSituations(files, ops, plan.nodes);
+  return {
+    ...attempt,
+    verdict,
+    // No options give a plan with muted steps, so only its files repeat it.
+    ...(plan.isEdited !== true && { reproduce: results.reproduce }),
+    ...(verdict === 'unknown' && {
+      kind: unknownKind(judgement),
+      sentence: hiddenReason(findings) ?? attempt.sentence,
+    }),
+    proved,
+    missingProofs: owed,
+    evidence: evidenceOfRun({ judgement, ops, violations: attempt.violations ?? [] }),
+    hasLeaderChange: [...situations].some((situation) => situation.startsWith('leader:')),
+    reached: [...situations, ...(facts.properties ?? []).map(propertySituation)],
+    tried,
+    ...(readSimulationRecord(files)?.hasBusyThreads && { hasBusyThreads: true }),
+    ...(facts.verdicts.some(({ noticesSabotage }) => noticesSabotage !== undefined) && { hasSabotaged: true }),
+    ...(facts.lacksHolds && { lacksHolds: true }),
+    ...((facts.simulation?.holds?.count ?? 0) > 0 && { hasHolds: true }),
+    injected: facts.windows.flatMap(({ names }) => names),
+    muted: mutedNames(plan),
+    cost: runCost(files, plan, { restarts: tried.recoveries, lastNs: ops.at(-1)?.timeNs ?? 0 }),
+    ...(plan.schedule.kind === 'dense' && { performed: performedFaults(ops, plan) }),
+  };
+}
+
+/** Why a run is `unknown` in a hunt, if its own report begins with a subject that another run may prove. */
+function hiddenReason(found: readonly AuditFinding[]): string | undefined {
+  const [first, ...others] = found.filter(({ verdict }) => verdict === 'unknown');
+  return first?.subject === undefined ? undefined : others.find(({ subject }) => subject === undefined)?.sentence;
+}
+
+function isComparable(attempt: PlanAttempt): attempt is Comparable {
+  return attempt.directory !== null && isWholeSimulation(runFiles(attempt.directory));
+}

@@ -1,0 +1,56 @@
+/**
+ * The commands that make many runs to find a failure, and then repeat, explain and retest it. docs/contributing/search.md explains how.
+ *
+ * Entry point: `huntSystem`. Each other command has a folder, and all make their runs in the `Laboratory` of `lab`.
+ *
+ * Invariant: runs are taken in the order in which they began, so the number of workers changes no answer.
+ *
+ * - `replay` calls a simulated run the same only if its hash is.
+ * - `explain` makes the experiments that show which steps a failure needs. Its questions have no effect outside their `Experimenter`.
+ * - `shrink` keeps a smaller plan only if it fails with the same violation.
+ * - `triage` leaves a violation red until an entry of `known` or a run of the baseline excuses it.
+ * - `retest` takes passing runs for a fix only if the old program fails with the same plans and seeds.
+ * - `hunt` draws runs. Each follows from its options and its seed, so it can be repeated alone.
+ * - `test-files` passes a file only if each step was seen to take effect, and its runs have reached what the failing ones did.
+ * - `export` only reads the stored run, and searches each member of the finished archive for private text.
+ * - `workers` spreads a hunt over pods. This machine runs no plan that it did not decide on.
+ */
+
+export { explainScene, storedScene } from './explain/scenes/explain-scene.ts';
+export { exportRun } from './export/export-run.ts';
+export { exportedText } from './export/exported-text.ts';
+export { type FixedOptions, likelyCombinations } from './hunt/draws/combinations.ts';
+export { type HuntContext, huntSystem } from './hunt/hunt-system.ts';
+export type { HuntedSystem } from './hunt/report/hunt-report.ts';
+export { huntScreen } from './hunt/report/hunt-screen.ts';
+export { workerLines } from './hunt/report/hunt-text.ts';
+export { nothingTried, triedLines, triedTogether } from './hunt/runs/tried.ts';
+export { type RepeatableRun, storedFailure } from './lab/repeatable-run.ts';
+export { failedAssertions } from './lab/retest-demands.ts';
+export { type RunDifference, runDifference } from './lab/run-difference.ts';
+export { sideFailureLines } from './lab/side-failures.ts';
+export { withOwnersFiles } from './lab/with-owners-files.ts';
+export { otherArchitecture, refuseOtherArchitecture } from './replay/other-architecture.ts';
+export { messageLines, replayMessages } from './replay/replay-messages.ts';
+export { replayedPlanText, replayPlan } from './replay/replay-plan.ts';
+export { replayedSimulationText, replaySimulation } from './replay/replay-simulation.ts';
+export { replayUntil, stoppedReplayText } from './replay/replay-until.ts';
+export { findAgain, foundAgainText, usualFindingTries } from './retest/find-again.ts';
+export { type ChangedSystem, retest, usualSeeds } from './retest/retest.ts';
+export { retestedText } from './retest/retest-text.ts';
+export { shrinkPlan } from './shrink/shrink-plan.ts';
+export { shrunkPlanText } from './shrink/shrunk-text.ts';
+export { exportedTestText, exportTest } from './test-files/export-test.ts';
+export { measureReach } from './test-files/measure-reach.ts';
+export { type OpenTestFile, openTestFile } from './test-files/open-test-file.ts';
+export { runTestFile, type TestedFile } from './test-files/run-test-file.ts';
+export { testedFilesSummary, testedFilesText } from './test-files/tested-files-text.ts';
+export { withTestFiles } from './test-files/with-test-files.ts';
+export { writeSceneTest } from './test-files/write-scene-test.ts';
+export type { BaselineSystem } from './triage/baseline.ts';
+export { findingsOfRun, unsortedFindings } from './triage/findings-of-run.ts';
+export { huntOnWorkers } from './workers/hunt-on-workers.ts';
+export { huntTrials, type Trial } from './workers/mirrored-machine.ts';
+export { ownersHunt } from './workers/owners-hunt.ts';
+export { WorkerPod } from './workers/worker-pod.ts';
+export { runWorkers, simulatorRefusal } from './workers/worker-pool.ts';

@@ -1,0 +1,120 @@
+/** Every command that makes many runs makes them here. Hunting, explaining, shrinking and retesting differ only in the plans that they choose. */
+
+import { join } from 'node:path';
+import { errorLine, OperatingError, StoreFull, UsageError, WorkerLost } from '#foundation';
+import { triesFolder } from '#harness/cluster';
+import { fingerprintOf, systemOfPlan, verdictOfShortRun } from '#harness/judge';
+import { type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
+import { removeRun } from '#harness/report';
+import type { ReportedRun, TestRunner } from '#harness/run';
+import type { RunEvent } from '#harness/stored';
+import type { Attempt } from './search.ts';
+
+/** `deadline` aborts the current runs, and no other starts after it (default: there is none). */
+export type LaboratoryContext = Readonly<{ runner: TestRunner; store: string; deadline?: AbortSignal }>;
+
+/** Gives a plan its nodes and clients. @throws UsageError */
+export type OpenTest = (plan: RunPlan) => PlannedTest | Promise<PlannedTest>;
+
+export type TrialOptions = Readonly<{
+  /** It aborts this run, because its result is no longer needed. */
+  unwanted?: AbortSignal | undefined;
+  /** Whether a refusal of the plan is thrown. Otherwise the run counts as `unknown` (default: false). */
+  mustStart?: boolean;
+  /** False: the caller writes the report again if it keeps the run (default: true). */
+  hasPages?: boolean;
+}>;
+
+/** One run. The verdict of `attempt` is that of a short run. `judged` is null if `error` has ended the run before its verdict. */
+export type Trial = Readonly<{ attempt: Attempt; judged: ReportedRun | null; error?: unknown }>;
+
+/**
+ * Runs plans, and owns their directories: when it is disposed, it removes all that were not kept. The runs go to a folder of their own, so
+ * `latest` of the store stays the user's run.
+ */
+export class Laboratory implements Disposable {
+  readonly #context: Required<LaboratoryContext>;
+  readonly #owned = new Set<string>();
+
+  constructor({ runner, store, deadline = new AbortController().signal }: LaboratoryContext) {
+    this.#context = { runner, store, deadline };
+  }
+
+  get isOver(): boolean {
+    return this.#context.runner.stop.aborted || this.#context.deadline.aborted;
+  }
+
+  /** Runs a plan to its end. Null: the run was interrupted, and says nothing. @throws StoreFull */
+  async run(plan: RunPlan, open: OpenTest, options: TrialOptions = {}): Promise<Trial | null> {
+    const { runner, deadline } = this.#context;
+    const { unwanted = deadline, mustStart = false, hasPages = true } = options;
+    const isOver = (): boolean => this.isOver || unwanted.aborted;
+    if (isOver()) return null;
+    // After Ctrl-C, real nodes still have to be healed.
+    const stops = traitsOf(plan.environment).isVirtual ? [runner.stop] : [];
+    const trial = await this.perform(plan, open, {
+      abandon: AbortSignal.any([deadline, unwanted, ...stops]),
+      hasPages,
+    });
+    if (isOver()) return null;
+    const { judged, error, attempt } = trial;
+    if (judged !== null) return trial;
+    if (error instanceof StoreFull || !(error instanceof OperatingError) || (mustStart && error instanceof UsageError))
+      throw error;
+    return { ...trial, attempt: { ...attempt, directory: null } };
+  }
+
+  /** Like `run`, for a caller that decides itself what an error or a run that was cut short means. */
+  async perform(
+    plan: RunPlan,
+    open: OpenTest,
+    options: Readonly<{ abandon?: AbortSignal; timeUp?: AbortSignal; hasPages?: boolean }> = {},
+  ): Promise<Trial> {
+    const { runner, store } = this.#context;
+    const startMs = performance.now();
+    let directory: string | null = null;
+    const observe = (event: RunEvent): void => {
+      if (event.kind !== 'opened') return;
+      ({ directory } = event);
+      this.#owned.add(directory);
+    };
+    try {
+      const judged = await runner.run(await open(plan), { ...options, store: join(store, triesFolder), observe });
+      return { attempt: attemptOf(judged, performance.now() - startMs), judged };
+    } catch (error) {
+      // After a second interrupt, `clean` may need the directory to find real nodes.
+      if (runner.stop.aborted && !traitsOf(plan.environment).isVirtual) this.settle(directory, true);
+      const failed = { verdict: 'unknown', sentence: errorLine(error), fingerprint: null, directory } as const;
+      const reasonId = error instanceof WorkerLost ? 'killed' : 'error';
+      return { attempt: { ...failed, reasonId, tookMs: performance.now() - startMs }, judged: null, error };
+    }
+  }
+
+  /** Keeps or removes a run now. */
+  settle(directory: string | null, isKept: boolean): void {
+    if (directory !== null && this.#owned.delete(directory) && !isKept) removeRun(directory, this.#context.runner.say);
+  }
+
+  [Symbol.dispose](): void {
+    for (const directory of this.#owned) this.settle(directory, false);
+  }
+}
+
+function attemptOf(
+  { judgement, cause: { sentence, exitWords, reasonId, violations }, files }: ReportedRun,
+  tookMs: number,
+): Attempt {
+  const [first] = violations;
+  const verdict = verdictOfShortRun(judgement.findings);
+  return {
+    verdict,
+    sentence,
+    exitWords,
+    ...(verdict === 'unknown' && { reasonId }),
+    fingerprint: first === undefined ? null : fingerprintOf(first, systemOfPlan(judgement.plan)),
+    kind: first?.kind ?? '',
+    violations,
+    directory: files.directory,
+    tookMs,
+  };
+}

@@ -1,0 +1,43 @@
+import { isDamagedStart, type Violation, type WantedViolation } from '#harness/judge';
+import type { PlannedTest, RunPlan } from '#harness/plan';
+import { causeOf, readExplained, readResults, runRecords } from '#harness/report';
+import type { RunFiles } from '#harness/stored';
+import type { Resize } from './smaller-plans.ts';
+
+/** A stored run, and its system for this plan and for others like it. */
+export type RepeatableRun = Readonly<{
+  files: RunFiles;
+  plan: RunPlan;
+  /** @throws UsageError */
+  open: (plan: RunPlan) => Promise<PlannedTest>;
+  resize: Resize;
+  /** Whether it is a simulated run of a definition. */
+  isSupervised: boolean;
+  /** Whether `--system` can name its definition; absent: no. */
+  takesSystem?: boolean;
+}>;
+
+/**
+ * The failure of a stored run: the violation of `wantedKind`, or the one that was explained, or else the earliest. Null: it has none.
+ * @throws UsageError
+ */
+export async function storedFailure(
+  files: RunFiles,
+  wantedKind?: string,
+): Promise<(Violation & WantedViolation) | null> {
+  const explained = readExplained(files);
+  const violations = await storedViolations(files);
+  const wanted = violations.find(({ kind }) => kind === (wantedKind ?? explained?.kind)) ?? violations[0];
+  if (wanted === undefined) return null;
+  return { ...wanted, isAnyFailedStart: isDamagedStart(wanted, explained) };
+}
+
+/** The violations of a stored run, the earliest first. @throws UsageError if the run has no verdict */
+export async function storedViolations(files: RunFiles): Promise<readonly Violation[]> {
+  const judged = readResults(files);
+  if (judged.symptoms !== undefined || judged.verdict !== 'invalid') return judged.symptoms ?? [];
+  // The first releases stored no violations, and recorded too little for a place.
+  const { ops, logs } = await runRecords(files, judged);
+  const { violations } = causeOf(judged, { ops, logs, needed: null });
+  return violations.map(({ place: _place, ...violation }) => violation);
+}

@@ -1,0 +1,151 @@
+import { existsSync } from 'node:fs';
+import { strongestVerdict, type VerdictKind } from '#checker';
+import { architectureText, counted, oneScreen, withShortNames } from '#foundation';
+import { loggedNodes } from '#harness/plan';
+import { hasResults, partialResults } from '#harness/report';
+import {
+  modelOf,
+  type RunFiles,
+  readObservations,
+  readPlan,
+  readSimulationRecord,
+  secretDigests,
+  simulationModel,
+} from '#harness/stored';
+import { Laboratory } from '../lab/laboratory.ts';
+import type { SearchContext } from '../lab/plan-search.ts';
+import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
+import {
+  changedInputs,
+  differenceLines,
+  missingSecrets,
+  type RunDifference,
+  runDifference,
+} from '../lab/run-difference.ts';
+import type { Attempt } from '../lab/search.ts';
+import { tallyOf } from '../lab/tally.ts';
+import { otherArchitecture } from './other-architecture.ts';
+import { fileParts, outcomeParts, type ReplayedPlan } from './replay-plan.ts';
+
+/** How a new run relates to the stored one. `difference.one` is of the stored run. `changed`: the inputs that differ, in words. */
+export type Comparison = Readonly<{ difference: RunDifference | null; changed: readonly string[] }>;
+
+/** The output of `replay --json` for a simulated run of a definition. The comparison is that of the last run. */
+export type ReplayedSimulation = ReplayedPlan &
+  Comparison &
+  Readonly<{
+    /** Whether every try was the stored run again. */
+    isSame: boolean;
+  }>;
+
+const changesShownMax = 5;
+
+/** Runs the unchanged plan of a stored run, and compares the runs. The tries end at the first that differs. @throws like `runAndReport` */
+export async function replaySimulation(
+  { files, plan, open }: RepeatableRun,
+  { runner, store, tries }: SearchContext,
+): Promise<ReplayedSimulation> {
+  const other = otherArchitecture(files);
+  const isComparable = other === null && isWholeSimulation(files);
+  const wanted = hasResults(files) ? await storedFailure(files) : null;
+  // The nodes may not even start without them.
+  const missing = missingSecrets(readSimulationRecord(files) ?? {}, secretDigests((await open(plan)).system.secrets));
+  if (missing.length > 0) runner.say(`the stored run had the secret ${missing.join(', ')}, which is not set now`);
+  using lab = new Laboratory({ runner, store });
+  const runs: Attempt[] = [];
+  let comparison: Comparison = { difference: null, changed: [] };
+  while (runs.length < (isComparable ? tries : 1) && comparison.difference === null && !runner.stop.aborted) {
+    runner.say(`simulating seed ${plan.seed} again${tries === 1 ? '' : `, try ${runs.length + 1}`}`);
+    const { attempt, judged: again, error } = await lab.perform(plan, open);
+    lab.settle(attempt.directory, true);
+    if (again === null) throw error;
+    if (!isWholeSimulation(again.files)) break;
+    const { verdict, commit } = again.results;
+    runs.push({ ...attempt, verdict });
+    if (!isComparable) break;
+    comparison = {
+      difference: runDifference(files, again.files, loggedNodes(plan)),
+      changed: changedInputs(files, again.files, commit, partialResults(files).commit),
+    };
+  }
+  const verdicts = runs.map(({ verdict }): VerdictKind => verdict);
+  const isSame = isComparable && runs.length > 0 && comparison.difference === null;
+  const record = readSimulationRecord(files);
+  const mayBeOfOtherVersion = isOfOtherVersion(files) || (record !== null && modelOf(record) !== simulationModel);
+  return {
+    version: 1,
+    verdict: runs.length === 0 ? 'unknown' : strongestVerdict(verdicts),
+    sentence: sentenceOf(runs.length, { other, isComparable, isSame, isOfOtherVersion: mayBeOfOtherVersion }),
+    tally: tallyOf(runs, wanted),
+    runs,
+    isSame,
+    ...comparison,
+  };
+}
+
+/** An interrupt comes at a moment that no seed determines. */
+export function isWholeSimulation(files: RunFiles): boolean {
+  return existsSync(files.simulation) && readObservations(files)?.isInterrupted === false;
+}
+
+/** Whether a version of Ballotproof made the run in which seeds give other runs. */
+export function isOfOtherVersion(files: RunFiles): boolean {
+  const record = readSimulationRecord(files);
+  if (record === null) return false;
+  // Drawn scenes have replaced the scripted ones, whose choices had a rival.
+  if (readPlan(files).schedule.steps.some(({ plan }) => plan.on === 'quorums' && 'rival' in plan.choice)) return true;
+  // Model 5 changed only how dense runs find the leader. A run of model 6 is repeated with its own rules. Model 8 changed few runs.
+  const isUnchanged = modelOf(record) >= 6 || (modelOf(record) === 4 && readPlan(files).schedule.kind !== 'dense');
+  return modelOf(record) > simulationModel || !isUnchanged;
+}
+
+/** `paths`: further lines, each with its label. */
+export function replayedSimulationText(
+  { verdict, sentence, runs, ...comparison }: ReplayedSimulation,
+  paths: readonly string[] = [],
+): string {
+  const last = runs.at(-1);
+  return oneScreen([
+    [{ items: [`${verdict.toUpperCase()}: ${sentence}.`] }, ...outcomeParts(last)],
+    [{ items: comparisonLines(comparison).map(withShortNames) }],
+    [...fileParts(last), { items: paths, isToCopy: true }],
+  ]);
+}
+
+/** The first difference, its likely causes, and what to do. */
+export function comparisonLines({ difference, changed }: Comparison): readonly string[] {
+  const more = changed.length - changesShownMax;
+  const changes = [...changed.slice(0, changesShownMax), ...(more > 0 ? [`and ${more} more`] : [])].map(
+    (change) => `  ${change}`,
+  );
+  if (difference === null) return changes.length === 0 ? [] : ['These changes had no effect on the run:', ...changes];
+  const causes =
+    changes.length === 0
+      ? [
+          'No recorded input differs. A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
+          'Remove that dependency, and test it with "ballotproof systems check --environment sim".',
+        ]
+      : [
+          'Inputs that differ:',
+          ...changes,
+          'Restore them to repeat the stored run. To test a fix, use "retest": a changed program makes another run of each seed.',
+        ];
+  return [...differenceLines(difference, ['stored', 'new']), ...causes];
+}
+
+/** `other`: the architecture of the stored run; null: it is that of this machine. */
+function sentenceOf(
+  count: number,
+  facts: Readonly<Record<'isComparable' | 'isSame' | 'isOfOtherVersion', boolean> & { other: string | null }>,
+): string {
+  const { other, isComparable, isSame } = facts;
+  if (count === 0) return 'interrupted before a run ended';
+  if (other !== null)
+    return `not a repetition: the stored run was made on ${architectureText(other)}, and a binary for ${architectureText(process.arch)} makes another run of its seed`;
+  if (!isComparable) return 'not a repetition: the stored run was interrupted, and this one ran its plan to the end';
+  if (!isSame && facts.isOfOtherVersion)
+    return 'not a repetition: another version of Ballotproof made the stored run, and its seed gives another run in this one';
+  if (!isSame) return `not a repetition: ${count === 1 ? 'the run' : `try ${count}`} differs from the stored run`;
+  const times = count === 1 ? '' : `, ${count} of ${counted(count, 'time')}`;
+  return `the same run${times}: its system calls, packets, history and logs equal the stored ones`;
+}

@@ -1,0 +1,51 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { cachePath, fileHash, fileTextOrNull, isCopyOf, shellQuoted, UsageError } from '#foundation';
+import {
+  keptProgram,
+  programsOf,
+  type RunFiles,
+  readJson,
+  type SimulationRecord,
+  simulatedPlace,
+} from '#harness/stored';
+import type { SystemProfile } from '#interfaces';
+import { homeFolder, relocatedPath } from '#simulator';
+
+/**
+ * The copies of those inputs of a stored run that have changed since, by their paths on this machine. `profile`: that of its system.
+ * @throws UsageError if such a file or an image is gone
+ */
+export async function earlierProgram(
+  files: RunFiles,
+  record: SimulationRecord,
+  profile: Pick<SystemProfile, 'source' | 'isBundled'>,
+): Promise<Readonly<Record<string, string>>> {
+  const gone = (what: string, folder: string): UsageError =>
+    new UsageError(
+      `the old program is gone: ${what}, and ${cachePath(folder)} has no copy. Restore it, run "ballotproof replay ${shellQuoted(files.directory)}" once, and apply the fix again.`,
+    );
+  const place = simulatedPlace(profile, record.definition);
+  const here = { home: homeFolder(), project: place?.project ?? null };
+  const copies: Record<string, string> = {};
+  for (const [stored, digest] of programsOf(record)) {
+    const path = resolve(relocatedPath(stored, record.folders ?? here, here));
+    const now = await fileHash(path).catch(() => null);
+    if (now === digest) continue;
+    const copy = await keptProgram(digest);
+    if (copy === null) throw gone(`${path} ${now === null ? 'is missing' : 'has changed'}`, 'programs');
+    const top = `/${path.split('/')[1]}`;
+    if (!existsSync(top))
+      throw new UsageError(`the old program had ${path}, which cannot be shown without ${top}. Create that again.`);
+    copies[path] = copy;
+  }
+  for (const id of new Set(Object.values((readJson(files.images) ?? {}) as Readonly<Record<string, string>>))) {
+    const { cachedImage } = await import('../../cluster/images/image-cache.ts'); // few runs need it
+    if ((await cachedImage(id)) === null) throw gone(`the run had the image ${id.slice(0, 19)}`, 'images');
+  }
+  const name = readdirSync(files.directory).find((entry) => /^definition(\.\w+)?$/.test(entry));
+  if (place === null || name === undefined) return copies;
+  const path = join(place.project, place.definition);
+  const copy = join(files.directory, name);
+  return isCopyOf(fileTextOrNull(copy) ?? '', fileTextOrNull(path) ?? '') ? copies : { ...copies, [path]: copy };
+}

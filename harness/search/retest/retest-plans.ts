@@ -1,0 +1,89 @@
+import { existsSync } from 'node:fs';
+import { type RunPlan, withPortableHolds } from '#harness/plan';
+import { readExplained, readShortPlan } from '#harness/report';
+import { type RunFiles, readJson, readPlan, runFiles } from '#harness/stored';
+import { withHarshestFaults } from '../lab/edit-plan.ts';
+import { laterSeed } from '../lab/later-seed.ts';
+import { isRepeatable, repeatedWindows } from '../lab/repeated-steps.ts';
+import type { ShrunkPlan } from '../shrink/shrink-plan.ts';
+import { atOtherAnswers } from './other-answers.ts';
+
+export type NamedPlan = Readonly<{ name: string; plan: RunPlan }>;
+
+/** A longer schedule has enough variety of its own. */
+const repeatedStepsMax = 12;
+const roundsMax = 5;
+/** The run that was found is long, so it gets only a few other seeds. */
+const foundSeeds = 3;
+
+/**
+ * The plans that may bring the failure of a stored plan back under other seeds. A shrunk plan names nodes, times and operations that suit
+ * only its own seed. So the second plan repeats its faults, on other nodes in each round, while the clients draw their operations.
+ * `original`: the plan before shrinking; null: there is none.
+ */
+export function retestPlans(stored: RunPlan, original: RunPlan | null): readonly NamedPlan[] {
+  const { operations, ...drawn } = stored;
+  const { ratePerSecond } = original ?? stored;
+  const { schedule, nodes } = stored;
+  const canRepeat =
+    schedule.steps.length > 0 && schedule.steps.length <= repeatedStepsMax && schedule.steps.every(isRepeatable);
+  const rounds = Math.min(roundsMax, Math.max(3, nodes.length));
+  const wider = canRepeat
+    ? [
+        {
+          name: `the stored faults, ${rounds} times in a row`,
+          plan: repeatedWindows({ ...drawn, ratePerSecond }, rounds),
+        },
+      ]
+    : operations === undefined
+      ? []
+      : [{ name: 'the stored faults, with new operations', plan: { ...drawn, ratePerSecond } }];
+  return [
+    { name: 'the stored plan', plan: stored },
+    ...wider,
+    ...(original === null ? [] : [{ name: 'the plan before shrinking', plan: original }]),
+  ].map(({ name, plan }) => ({ name, plan: { ...withPortableHolds(plan), isEdited: true } }));
+}
+
+/**
+ * The steps that are enough for the failure of an explained run, with the faults that were found, although milder ones fail too. Half a fix
+ * may survive a kill, and not a power failure. `stored`: the run's own plan. Null: no steps are known to be enough. @throws OperatingError
+ */
+export function harshestShortPlan(files: RunFiles, stored: RunPlan): RunPlan | null {
+  const short = readShortPlan(files, stored);
+  return short && withHarshestFaults(short);
+}
+
+/** The one plan that suits the retest of a scene or a race. Null: the run has no such explanation. @throws OperatingError */
+export function reducedPlan(files: RunFiles, stored: RunPlan): NamedPlan | null {
+  const { scene, racing } = readExplained(files) ?? {};
+  const plan = scene ? readShortPlan(files, stored) : racing && harshestShortPlan(files, stored);
+  return plan ? { name: scene ? 'the reduced scene' : 'the short run', plan: withPortableHolds(plan) } : null;
+}
+
+/** The runs that a fix has to survive, beside the `stored` one. `found`: the plan from which that was made; null: there is none. */
+export function harsherRuns(stored: RunPlan, found: RunPlan | null): readonly NamedPlan[] {
+  const harshest = withHarshestFaults(stored);
+  const wider = atOtherAnswers(withPortableHolds(harshest));
+  const own = [
+    ...(harshest === stored ? [] : [{ name: 'the stored steps, as harsh as they were found', plan: harshest }]),
+    ...(wider === null ? [] : [{ name: 'the stored faults at the answers to other requests', plan: wider }]),
+  ];
+  if (found === null) return own;
+  const name = 'the run that was found';
+  const seeds = Array.from({ length: foundSeeds }, (_, count) => laterSeed(found, count));
+  return [
+    ...own,
+    { name, plan: found },
+    ...seeds.map((seed) => ({
+      name: `${name}, under seed ${seed}`,
+      plan: { ...withPortableHolds(found), seed, isEdited: true },
+    })),
+  ];
+}
+
+/** Null: the run is no result of `shrink`, or the run that was shrunk is gone. */
+export function planBeforeShrinking({ shrink }: RunFiles): RunPlan | null {
+  const { from } = (readJson(shrink) ?? {}) as Partial<ShrunkPlan>;
+  return from !== undefined && existsSync(runFiles(from).plan) ? readPlan(runFiles(from)) : null;
+}

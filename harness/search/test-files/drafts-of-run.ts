@@ -1,0 +1,153 @@
+import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
+import { readHistory } from '#checker';
+import { orElse, UsageError } from '#foundation';
+import { faultWindows } from '#harness/judge';
+import { type PlannedTest, prepareRun, type RunPlan, type TestedSystem, withPortableHolds } from '#harness/plan';
+import { type Explained, givenOptions, readShortPlan } from '#harness/report';
+import { readPlan, runFiles } from '#harness/stored';
+import { withSteps } from '#nemesis';
+import { calmPlan, hasOtherFaults } from '../explain/needed-holds.ts';
+import { withHarshestFaults, withoutRaces } from '../lab/edit-plan.ts';
+import type { RepeatableRun } from '../lab/repeatable-run.ts';
+import { harshestShortPlan, planBeforeShrinking } from '../retest/retest-plans.ts';
+import { askedRun } from './open-test-file.ts';
+import { optionNames, type TestFile, usual, type WrittenStep } from './test-file.ts';
+import { writtenSceneStep } from './written-scene.ts';
+import { withoutEmptySteps, writtenSteps } from './written-steps.ts';
+
+/** A test file that has not run yet. */
+export type Draft = Omit<TestFile, 'steps'> & Readonly<{ steps: readonly WrittenStep[] }>;
+
+/** `harshest`: the steps that are enough, with the faults that were found. `both`: then also their mildest form. `whole`: all steps of the run. */
+type DraftsByKind = Readonly<Record<'scene' | 'calm' | 'harshest' | 'both' | 'whole', readonly Draft[]>>;
+type Run = Pick<RepeatableRun, 'files' | 'plan' | 'open'>;
+type Head = Omit<Draft, 'steps'>;
+type Parts = Readonly<{ path: string; system: TestedSystem; explained: Explained | null }>;
+
+/** The steps depend on these, so a file has them even if they are today's defaults. */
+const essentialOptions: readonly string[] = ['nodes', 'quorums', 'rate', 'nemesis-interval', 'races', 'processors'];
+/** Without a short plan, the steps of the run are repeated until they are about this many. */
+const stepsOfRun = 16;
+
+export const needsBaseline = 'it shows only beside the baseline, and a test file has none.';
+
+/** The test files that may show the failure of a run, the simplest first. @throws UsageError */
+export async function draftsOfRun(run: Run, parts: Parts): Promise<readonly Draft[]> {
+  if ((run.plan.calm ?? run.plan.firstBuild) !== undefined)
+    throw new UsageError(`this failure cannot become a test file: ${needsBaseline}`);
+  const { scene, calm, harshest, both, whole } = await draftsByKind(run, parts);
+  const all = [...scene, ...calm, ...harshest, ...both, ...whole];
+  return [...new Map(all.map((draft) => [JSON.stringify(draft), draft])).values()];
+}
+
+/** The one draft that keeps closest to the runs of the explanation, for a caller that tries none. Null: the explanation has no steps. */
+export async function explainedDraft(run: Run, parts: Parts): Promise<Draft | null> {
+  const { scene, calm, harshest, both } = await draftsByKind(run, parts);
+  return [...scene, ...calm, ...both, ...harshest][0] ?? null;
+}
+
+async function draftsByKind(run: Run, parts: Parts): Promise<DraftsByKind> {
+  const { files, plan } = run;
+  const { explained } = parts;
+  const ofScene = sceneDraft(await run.open(plan), parts);
+  // A shrunk plan has a list of operations instead of a rate.
+  const { ratePerSecond } = planBeforeShrinking(files) ?? plan;
+  const headFor = async (of: RunPlan): Promise<Head> => {
+    // A race needs the load and the holds of its own plan. The default number of processors is another one with `races`.
+    const own =
+      of.races === undefined
+        ? { ...withoutRaces(plan), ratePerSecond }
+        : { processors: 1, ...of, ...(of.operations && { ratePerSecond }) };
+    return headOf(await run.open(withPortableHolds(own)), parts);
+  };
+  const calm = async (of: RunPlan): Promise<Draft> => {
+    const head = await headFor(of);
+    return { ...head, options: { ...head.options, 'time-limit': String(of.timeLimitMs / 1000) }, steps: [] };
+  };
+  const drafts = async (of: RunPlan, count: number, rounds: number): Promise<readonly Draft[]> => {
+    if (of.races !== undefined && !hasOtherFaults(of)) return [await calm(calmPlan(of))];
+    const head = await headFor(of);
+    const steps = writtenSteps(of, count);
+    const windows = of.schedule.kind !== 'dense' || undefined;
+    return [withoutEmptySteps(steps), steps].flatMap((own) =>
+      own.length === 0 ? [] : { ...head, windows, steps: own, rounds },
+    );
+  };
+  const rounds = explained?.enough?.rounds ?? 1;
+  const [harshest = [], [mildest] = []] = await Promise.all(
+    [harshestShortPlan(files, plan), readShortPlan(files, plan)].map(async (short) =>
+      short === null ? [] : drafts(short, Math.ceil(short.schedule.steps.length / rounds), rounds),
+    ),
+  );
+  const twin = explained?.directories.failingTwin ?? null;
+  const whole =
+    twin !== null && existsSync(runFiles(twin).plan) && explained?.needsNoFault !== true ? runFiles(twin) : files;
+  const begun = new Set(faultWindows((await readHistory(whole.history)).ops).map(({ number }) => number - 1));
+  const harsh = withHarshestFaults(readPlan(whole));
+  const last = Math.max(-1, ...[...begun].filter((index) => harsh.schedule.steps[index]?.isLastTry !== true));
+  const schedule = harsh.schedule.steps.filter(
+    (step, index) => begun.has(index) || (index < last && step.isMuted === true && step.isInFirstStart !== true),
+  );
+  const isCalm = explained?.needsNoFault === true || (schedule.length === 0 && harsh.races === undefined);
+  return {
+    scene: ofScene === null ? [] : [ofScene],
+    calm: isCalm ? [await calm(withoutRaces(plan))] : [],
+    harshest,
+    both: withBoth(harshest[0], mildest),
+    whole: await drafts(
+      withSteps(harsh, schedule),
+      schedule.length,
+      Math.min(usual.rounds, Math.ceil(stepsOfRun / schedule.length)),
+    ),
+  };
+}
+
+/** The file of a reduced scene. Null: the explanation has none that fails alone. */
+export function sceneDraft(test: PlannedTest, parts: Parts): Draft | null {
+  const { scene, enough } = parts.explained ?? {};
+  if (!scene || !enough) return null;
+  const { leader, changed, steps } = scene.script;
+  const { registers: _registers, ...head } = headOf(test, parts);
+  const { 'nemesis-interval': _interval, ...options } = head.options ?? {};
+  const cast = { leader, changed: changed && (changed.toSorted().join(' ') || 'nobody') };
+  return { ...head, options, steps: [], ...cast, scene: steps.map(writtenSceneStep), rounds: enough.rounds };
+}
+
+/** A power failure may also hide a bug, because it undoes what a kill leaves behind. So this draft has both forms. None: they are the same. */
+function withBoth(harsh: Draft | undefined, mild: Draft | undefined): readonly Draft[] {
+  if (harsh === undefined || mild === undefined || JSON.stringify(harsh) === JSON.stringify(mild)) return [];
+  if (mild.steps.some(({ firstStart }) => firstStart)) return [];
+  const later = mild.steps.map((step, index) => ({
+    ...step,
+    ...(index === 0 && harsh.windows !== true && { afterHeal: true, when: step.when ?? 'write' }),
+    untilStep: step.untilStep && step.untilStep + harsh.steps.length,
+  }));
+  return [{ ...harsh, steps: [...harsh.steps, ...later] }];
+}
+
+function headOf(test: PlannedTest, { path, system }: Parts): Head {
+  const { processors, workload, register } = test.plan;
+  const { source, isBundled } = test.profile;
+  const given = givenOptions(test).filter(([, value]) => value !== null);
+  const set = given.flatMap(([name, value]) => (name === 'set' ? [String(value).split(/=(.*)/s, 2)] : []));
+  const options = (isKept: (name: string, value: unknown) => boolean): Record<string, string> =>
+    Object.fromEntries(given.flatMap(([name, value]) => (isKept(name, value) ? [[name, String(value)]] : [])));
+  const head = {
+    system: isBundled === true ? source : relative(dirname(resolve(path)), resolve(source)),
+    ...(set.length > 0 && { set: Object.fromEntries(set) }),
+    workload,
+    options: options((name) => essentialOptions.includes(name)),
+  };
+  const plain = (): RunPlan => prepareRun(undefined, askedRun(path, { ...head, steps: [] }, {}), system);
+  const defaults = new Map(orElse(() => givenOptions(system.open(plain())), []));
+  const isSpecial = (name: string, value: unknown): boolean =>
+    optionNames.includes(name) && name !== 'time-limit' && defaults.get(name) !== value;
+  // A run for races has its own keys and processors, and keeps both if the holds turn out not to be needed.
+  const hasOwnKeys = processors !== undefined && workload.split(',').includes('register');
+  return {
+    ...head,
+    options: { ...head.options, ...options(isSpecial) },
+    ...(hasOwnKeys && { registers: { atOnce: register.keysInUse, operations: register.opsPerKey } }),
+  };
+}

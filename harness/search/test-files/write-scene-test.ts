@@ -1,0 +1,37 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { environmentNames, type TestedSystem, traitsOf } from '#harness/plan';
+import type { Explained } from '#harness/report';
+import { readPlan, runFiles } from '#harness/stored';
+import { sceneDraft } from './drafts-of-run.ts';
+import { testFileText } from './test-file-text.ts';
+
+/**
+ * Writes the reduced scene of an explanation as a test file, and returns its path (default: in its short run). The runs of the explanation
+ * give its rate. Null: no scene has failed again, or the system cannot be simulated.
+ */
+export function writeSceneTest(explained: Explained, system: TestedSystem, wantedPath?: string): string | null {
+  const {
+    scene,
+    enough,
+    kind,
+    directories: { result },
+  } = explained;
+  const canBeSimulated = environmentNames.some((name) => traitsOf(name).isVirtual && system.runsIn(name));
+  if (scene === undefined || enough === null || result === null || !existsSync(result) || !canBeSimulated) return null;
+  const files = runFiles(result);
+  const [plan, path] = [readPlan(files), wantedPath ?? files.scene.test];
+  const draft = sceneDraft(system.open(plan), { path, system, explained });
+  if (draft === null) return null;
+  // Test files run in the simulator, where a rate of real nodes does not hold.
+  const failed = traitsOf(plan.environment).isVirtual
+    ? { failed: enough.failedSeeds.length, runs: enough.seeds.length }
+    : undefined;
+  writeFileSync(
+    path,
+    testFileText(
+      { ...draft, failure: kind === undefined ? undefined : [kind], failed },
+      { ...scene.shown, explained, plan },
+    ),
+  );
+  return path;
+}

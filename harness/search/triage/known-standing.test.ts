@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest';
+import { entriesFor, fingerprintToList, type Violation } from '#harness/judge';
+import { fingerprintOfCheck } from '#harness/judge/testing';
+import type { RunPlan } from '#harness/plan';
+import { violationOfKind } from '../../judge/failure/testing/violation-of-kind.ts';
+import type { ExplainedFailure, FailingRun } from '../explain/explain-failure.ts';
+import { densePlan, faultsOf, on } from '../explain/testing/model-laboratory.ts';
+import { knownStanding } from './known-standing.ts';
+
+const lost = (...after: readonly string[]): Violation => violationOfKind('lost write', 'data', after);
+const knownAs = (...needs: readonly string[]): string => fingerprintToList(lost(), 'kv', needs);
+const afterBoth = lost('power', 'restart', 'network');
+
+/** `needs`: what an explanation shows (default: none can be made). `tested` gets the faults of each further test. */
+type Truth = Readonly<{ needs?: readonly string[]; tested?: string[] }>;
+
+async function standingOf(violation: Violation, entry: string, { needs, tested }: Truth = {}): Promise<string> {
+  const run = { plan: densePlan([on('power', 'n1'), on('pause', 'n2')]) } as FailingRun;
+  const standing = await knownStanding(
+    {
+      violation,
+      run,
+      canExplain: true,
+      explain: async () =>
+        needs === undefined ? null : ({ isSettled: true, explained: { needs } } as ExplainedFailure),
+      attempt: async () => null,
+      alsoTest: async (plan) => void tested?.push(...faultsOf(plan).map(({ kind }) => kind)),
+    },
+    entriesFor(violation, 'kv', [entry]),
+  );
+  return standing.is;
+}
+
+test('a known crash covers no other crash, unless the entry is from an earlier release', async () => {
+  const [abort, segfault] = [violationOfKind('abort', 'report'), violationOfKind('segfault', 'report')];
+  expect(await standingOf(abort, fingerprintToList(abort, 'kv'))).toBe('known');
+  expect(await standingOf(segfault, fingerprintToList(abort, 'kv'))).toBe('new');
+  expect(await standingOf(segfault, fingerprintOfCheck(abort.check, 'kv'))).toBe('known');
+});
+
+test('a lost write is new if the known trigger did not come before it', async () => {
+  expect(await standingOf(lost('restart'), knownAs('power', 'restart'))).toBe('new');
+  expect(await standingOf(lost(), knownAs('restart'))).toBe('new');
+});
+
+test.each([
+  [['power'], ['power', 'restart', 'network'], 'known'],
+  [['power'], ['restart'], 'new'],
+  [['restart'], ['power', 'restart'], 'new'],
+  [['network'], ['network', 'clock'], 'new'],
+  [['network'], [], 'new'],
+  [[], ['network'], 'new'],
+  [[], [], 'known'],
+])('if the known one needs %j, a lost write that needs %j is %s', async (known, needs, standing) => {
+  expect(await standingOf(afterBoth, knownAs(...known), { needs })).toBe(standing);
+});
+
+test('a run with the known violation is made again without its trigger', async () => {
+  const tested: string[] = [];
+  await standingOf(afterBoth, knownAs('power'), { needs: ['power'], tested });
+  expect(tested).toEqual(['pause']);
+});
+
+test('without an explanation, a lost write is known only if no other sort of fault came before it', async () => {
+  expect(await standingOf(afterBoth, knownAs('power'))).toBe('undecided');
+  expect(await standingOf(lost('network'), knownAs('no-fault'))).toBe('undecided');
+  expect(await standingOf(lost('network'), knownAs('network'))).toBe('known');
+});
+
+/** The standing in a run with `--races` and a pause, and the plans of the further tests. */
+async function withHolds(
+  entry: string,
+  explained?: object,
+): Promise<Readonly<{ is: string; tested: readonly RunPlan[] }>> {
+  const violation = lost('race', 'network');
+  const tested: RunPlan[] = [];
+  const { is } = await knownStanding(
+    {
+      violation,
+      run: { plan: { ...densePlan([on('pause', 'n2')]), races: 'all' } } as FailingRun,
+      canExplain: true,
+      explain: async () => (explained ? ({ isSettled: true, explained } as ExplainedFailure) : null),
+      attempt: async () => null,
+      alsoTest: async (plan) => void tested.push(plan),
+    },
+    entriesFor(violation, 'kv', [knownAs(entry)]),
+  );
+  return { is, tested };
+}
+
+const inPut = { needs: ['race'], racing: ['example.com/kv.(*Store).put'] };
+
+test.each([
+  ['race.kv.Store.put', inPut, 'known'],
+  ['race', inPut, 'known'],
+  ['race.kv.Store.get', inPut, 'new'],
+  ['network', { ...inPut, needs: ['race', 'network'] }, 'new'],
+  ['no-fault', inPut, 'new'],
+  ['network', { needs: ['network'] }, 'known'],
+  ['race', { needs: ['network'] }, 'new'],
+  ['network', undefined, 'undecided'],
+  ['race.kv.Store.put', undefined, 'undecided'],
+])('with holds and the known ending %s, a lost write with the explanation %j is %s', async (entry, explained, is) => {
+  expect(await withHolds(entry, explained)).toMatchObject({ is });
+});
+
+test('a run with a known race is made again with holds only in other functions', async () => {
+  const { tested } = await withHolds('race.kv.Store.put', inPut);
+  expect(tested).toMatchObject([{ races: 'all', holds: { without: inPut.racing } }]);
+});

@@ -1,0 +1,68 @@
+/** An entry of `known` covers one bug. A crash is told from others by its place. A lost write has none, so experiments look for its trigger. */
+
+import {
+  exactNeeds,
+  isSameViolation,
+  type KnownEntry,
+  noFault,
+  plainSort,
+  type Standing,
+  triggerOf,
+} from '#harness/judge';
+import { raceSort, tellingSorts, triggerSorts } from '#nemesis';
+import { withoutHoldsIn } from '../explain/avoidance.ts';
+import { hasOtherFaults } from '../explain/needed-holds.ts';
+import { withMuted, withoutRaces, withoutSceneSorts } from '../lab/edit-plan.ts';
+import { outcomeOf } from '../lab/tally.ts';
+import type { Suspect } from './suspect.ts';
+
+/** `entries`: those that may cover the violation, the most exact first. */
+export async function knownStanding(suspect: Suspect, entries: readonly KnownEntry[]): Promise<Standing> {
+  const wide = entries.find(({ sorts }) => sorts === null);
+  if (wide !== undefined) return { is: 'known', knownAs: wide.fingerprint };
+  if (entries.length === 0) return { is: 'new' };
+  const { violation, run } = suspect;
+  const listed = [...new Set(entries.flatMap(({ sorts }) => sorts ?? []))];
+  const failure = await suspect.explain({ suspected: listed, endsAtSuspect: true });
+  let needs = failure?.isSettled === true ? exactNeeds(failure.explained) : undefined;
+  if (needs === undefined && listed.includes(noFault) && violation.after?.length !== 0) {
+    const calm = await suspect.attempt(withMuted(withoutRaces(run.plan), () => true));
+    if (calm !== null && outcomeOf(calm, violation) === 'same') needs = [];
+  }
+  const trigger = needs === undefined ? await possibleTrigger(suspect, listed) : triggerOf(violation, needs);
+  // Earlier releases gave the failures of `stall:code` the sort of all stalls.
+  const isOfStalls = run.plan.races === undefined && !hasOtherFaults(run.plan);
+  const covers = (sorts: readonly string[], sort: string): boolean =>
+    sorts.includes(sort) ||
+    (plainSort(sort) === raceSort && (sorts.includes(raceSort) || (isOfStalls && sorts.includes('network'))));
+  const entry = entries.find(({ sorts }) => trigger.some((sort) => covers(sorts ?? [], sort)));
+  const isListed = entry !== undefined && trigger.every((sort) => covers(listed, sort));
+  const [own, known] = [trigger, listed].map((sorts) => `"${sorts.join('+')}"`);
+  if (needs !== undefined && !isListed)
+    return { is: 'new', evidence: `its trigger is ${own}, and that of the known finding is ${known}` };
+
+  // A run shows only the first violation of a kind, so the known one may have hidden another.
+  const avoided = run.plan.schedule.steps.map(
+    ({ plan, isMuted }) => isMuted !== true && tellingSorts(triggerSorts(plan)).some((sort) => listed.includes(sort)),
+  );
+  const muted = avoided.includes(true) ? withMuted(run.plan, (index) => avoided[index] === true) : run.plan;
+  const racing = listed.includes(raceSort) ? 'all' : (failure?.explained.racing ?? []);
+  const without = withoutHoldsIn(withoutSceneSorts(muted, listed), racing);
+  if (without !== run.plan) await suspect.alsoTest(without);
+  if (isListed) return { is: 'known', knownAs: entry.fingerprint };
+  // A run without some steps has another timing, so its passing does not clear the other faults.
+  return {
+    is: 'undecided',
+    evidence: `it came after faults of the kinds ${own}, and no experiment has shown that its trigger is the known one, ${known}`,
+  };
+}
+
+/** The sorts that came before a violation without an explanation. The holds of `--races` are cleared only if it also comes without them. */
+async function possibleTrigger(suspect: Suspect, listed: readonly string[]): Promise<readonly string[]> {
+  const { violation, run } = suspect;
+  if (listed.includes(raceSort)) return triggerOf(violation);
+  const seen = run.plan.races === undefined ? [violation] : (await suspect.attempt(withoutRaces(run.plan)))?.violations;
+  const same = seen?.find((one) => isSameViolation(violation, one));
+  // Any holds of that run belong to a stall, which has its own sort.
+  return triggerOf(same === undefined ? violation : { after: (same.after ?? []).filter((sort) => sort !== raceSort) });
+}

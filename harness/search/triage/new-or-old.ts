@@ -1,0 +1,179 @@
+/**
+ * The only place at which a baseline excuses a failure. new-or-old.models.test.ts measures how often it errs in each direction, and how
+ * often it stays undecided. Try each new rule there first. docs/contributing/search.md has the figures.
+ */
+import type { Standing } from '#harness/judge';
+import { countsOf, failsAlike, failsMoreOften, type Pair, ratesText } from './failure-rates.ts';
+import type { BuildName, Inquiry, Outcome, Request, Series } from './inquiry.ts';
+import { isLater, type Onset } from './onset.ts';
+
+/** The most runs of the tested build in all pairs, and without faults. */
+const runsOf = { all: 48, calm: 2 } as const;
+/** A series is left after so many runs in a row that say nothing. */
+const voidRunsMax = 3;
+/** A series gets runs while it is expected to fail more often than this. So it gets two that pass, or six with the explained steps. */
+const rateMin = { usual: 1 / 4, explained: 1 / 8 } as const;
+/** A bug of the baseline has not become easier to hit if so many runs with its steps pass. */
+const looks = { usual: 3, short: 2 } as const;
+
+/** The standing of a failure, or what is needed next to find it. Pure. */
+export function newOrOld(inquiry: Inquiry): Standing | Request {
+  const answer = byFiles(inquiry) ?? byCalmRuns(inquiry) ?? byTwin(inquiry) ?? byPairs(inquiry) ?? nextRequest(inquiry);
+  if (answer !== null && (inquiry.time !== 'over' || !isRequest(answer))) return answer;
+  return withoutMoreRuns(inquiry);
+}
+
+export function isRequest(answer: Standing | Request): answer is Request {
+  return answer.is === 'run' || answer.is === 'explain';
+}
+
+function byFiles({ files }: Inquiry): Standing | null {
+  if (files === 'equal') return old('the baseline is an equal copy of this build');
+  if (files === 'own') return null;
+  const evidence =
+    'the baseline runs the very files of the tested build, so it excuses nothing; let it start those of the earlier build';
+  return { ...undecided(evidence), reasonId: 'sameFiles' };
+}
+
+/** A baseline that fails anyway, for example because it lacks what a new check asks for, also fails at every step of a new bug. */
+function byCalmRuns(inquiry: Inquiry): Standing | Request | null {
+  const calm = inquiry.series.find(({ sort }) => sort === 'calm');
+  if (!inquiry.isOnCalmBaseline || calm?.now.some(fails) === true) return null;
+  if (calm !== undefined && calm.now.length < runsOf.calm && inquiry.time !== 'over') return run(inquiry, 'now', calm);
+  return undecided('the baseline has it without any fault, and this build does not, so it may be another bug');
+}
+
+function byTwin({ twin, onset, hasPlace }: Inquiry): Standing | null {
+  if (twin === null || isLater(twin.onset, onset) || isLater(onset, twin.onset)) return null;
+  if (twin.isSameRun) return old('the baseline makes the same run, with the same violation');
+  // Any bug may lose a write somewhere in a step, so it has to be the very same write.
+  if (!hasPlace && !twin.hasSameOperations) return null;
+  return old('the baseline fails at the same step of the same plan and seed');
+}
+
+function byPairs(inquiry: Inquiry): Standing | null {
+  const all = pairedSeries(inquiry);
+  if (failsMoreOften(pairsOf(all))) return { is: 'new', evidence: ratesText(pairsOf(all)) };
+  const alike = all.find((one) => mayExcuse(inquiry, one) && failsAlike(pairsOf([one])) && leadIn([one]) <= 1);
+  return alike !== undefined && inquiry.isOnBaseline ? old(ratesText(pairsOf([alike]))) : null;
+}
+
+/** Null: more runs are not worth their time. */
+function nextRequest(inquiry: Inquiry): Request | null {
+  const { time, canExplain } = inquiry;
+  const all = pairedSeries(inquiry);
+  // Once an old bug has shown, needless steps would only meet it again.
+  const open = all.filter((one) => !isStuck(one) && (mayExcuse(inquiry, one) || !all.some(hasOldBug)));
+  // Most plans never fail, so the baseline joins after the first failure. It then runs the passing seeds too, or the counts would be unfair.
+  const behind = open.find(
+    ({ now, baseline }) => baseline.length < now.length && (now.some(fails) || time === 'spare'),
+  );
+  if (behind !== undefined) return run(inquiry, 'baseline', behind);
+
+  const tested = all.flatMap(({ now }) => now);
+  const hasLooked =
+    time === 'short'
+      ? tested.length >= looks.short && leadIn(all) <= 0
+      : tested.length >= looks.usual && !tested.some(fails);
+  if (tested.length >= runsOf.all || (isPresumedOld(inquiry) && hasLooked)) return null;
+
+  const explains = canExplain && !isPresumedOld(inquiry) && !isOwnCrash(inquiry);
+  const isWorthRun = (one: Series): boolean =>
+    time === 'spare' ||
+    expectedRate(one) > rateMin[one.sort === 'explained' || (!explains && one.now.some(fails)) ? 'explained' : 'usual'];
+  const [best] = open.filter(isWorthRun).toSorted((one, other) => yieldOf(other) - yieldOf(one));
+  if (best !== undefined) return run(inquiry, 'now', best);
+  return explains ? { is: 'explain' } : null;
+}
+
+function withoutMoreRuns(inquiry: Inquiry): Standing {
+  const all = pairedSeries(inquiry);
+  if (isOwnCrash(inquiry))
+    return { is: 'new', evidence: 'fails at a moment until which the baseline does the very same, and then goes on' };
+  if (isPresumedOld(inquiry) && leadIn(all) <= 0 && !all.some(isStuck))
+    return old('the baseline has it too, and no steps were found with which this build fails more easily');
+  const reason = whyUndecided(inquiry, all);
+  return undecided(pairsOf(all).length === 0 ? reason : `${ratesText(pairsOf(all))}; ${reason}`);
+}
+
+function whyUndecided(inquiry: Inquiry, all: readonly Series[]): string {
+  const stuck = all.find(isStuck)?.baseline.at(-1);
+  if (stuck?.is === 'void') return `the runs of the baseline did not count: ${stuck.why}`;
+  if (inquiry.time === 'over') return 'the time ended before the builds were compared in enough runs';
+  if (all.some(hasOldBug)) return 'the needed steps are not known, so the baseline may fail for another reason';
+  return 'the failure is too rare to compare the builds';
+}
+
+/** Then the question is only whether the change has made the failure easier. */
+function isPresumedOld({ hasPlace, isOnBaselineAfterFault, isOfOldFailure }: Inquiry): boolean {
+  return isOfOldFailure || (hasPlace && isOnBaselineAfterFault);
+}
+
+/** Both builds have had the same inputs, so luck has hardly any part in it. */
+function isOwnCrash({ partsAtCrash, isOnBaseline }: Inquiry): boolean {
+  return partsAtCrash && !isOnBaseline;
+}
+
+/** With needless steps, the baseline may lose a write to another bug. */
+function mayExcuse({ hasPlace }: Inquiry, series: Series): boolean {
+  return hasPlace || series.mayExcuse;
+}
+
+function pairedSeries({ series }: Inquiry): readonly Series[] {
+  return series.filter(({ sort }) => sort !== 'calm');
+}
+
+/** `counts`: the failures that do (default: all). */
+function pairsOf(series: readonly Series[], counts: 'all' | 'exact' = 'all'): readonly Pair[] {
+  const onsetIn = (outcome: Outcome): Onset | null =>
+    outcome.is === 'fails' && (counts === 'all' || outcome.isExact) ? outcome.onset : null;
+  return series.flatMap(({ now: tested, baseline: others }) =>
+    tested.flatMap((now, seed) => {
+      const baseline = others[seed];
+      if (baseline === undefined || baseline.is === 'void' || now.is === 'void') return [];
+      const isSame =
+        now.is === 'passes' && baseline.is === 'passes' && now.trace !== null && now.trace === baseline.trace;
+      return { now: onsetIn(now), baseline: onsetIn(baseline), isSame };
+    }),
+  );
+}
+
+/** How many more seeds speak against the tested build than for it. */
+function leadIn(series: readonly Series[]): number {
+  const { nowFirst, baselineKeptUp } = countsOf(pairsOf(series, 'exact'));
+  return nowFirst - baselineKeptUp;
+}
+
+function hasOldBug(series: Series): boolean {
+  return countsOf(pairsOf([series], 'exact')).baselineKeptUp > 1;
+}
+
+function isStuck({ baseline }: Series): boolean {
+  return baseline.length >= voidRunsMax && baseline.slice(-voidRunsMax).every(({ is }) => is === 'void');
+}
+
+/** By the rule of succession, so a plan that has not run yet has one half. */
+function expectedRate({ now }: Series): number {
+  return (now.filter(fails).length + 1) / (now.length + 2);
+}
+
+/** A plan that always fails also needs fewer failures, so its rate counts twice. */
+function yieldOf(series: Series): number {
+  return expectedRate(series) ** 2 / series.cost;
+}
+
+function fails({ is }: Outcome): boolean {
+  return is === 'fails';
+}
+
+function run({ series }: Inquiry, build: BuildName, wanted: Series): Request {
+  return { is: 'run', build, series: series.indexOf(wanted) };
+}
+
+function old(evidence: string): Standing {
+  return { is: 'baseline', evidence };
+}
+
+function undecided(evidence: string): Standing {
+  return { is: 'undecided', evidence };
+}

@@ -1,0 +1,68 @@
+/**
+ * The programs and other input files of failing simulated runs, by their hash, so that `retest` can run them after they have been rebuilt.
+ * They lie in the user's cache, because runs are passed around.
+ */
+import { randomUUID } from 'node:crypto';
+import { constants } from 'node:fs';
+import { chmod, copyFile, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
+import { join } from 'node:path';
+import { cachePath, fileHash, madeFolder } from '#foundation';
+import { places } from '#simulator';
+import type { SimulationRecord } from './simulation-record.ts';
+
+const cacheBytesMax = 2 * 2 ** 30;
+
+/** Keeps the inputs of a run. A cache that cannot be written does not harm the run. */
+export async function keepPrograms(
+  record: Pick<SimulationRecord, 'files'>,
+  bytesMax: number = cacheBytesMax,
+): Promise<void> {
+  const folder = await madeFolder(cachePath('programs')).catch(() => null);
+  if (folder === null) return;
+  let hasGrown = false;
+  for (const [path, digest] of programsOf(record)) {
+    if ((await keptProgram(digest)) !== null) continue;
+    const partial = join(folder, `.saving-${randomUUID()}`);
+    try {
+      const { size, atime, mtime } = await stat(path);
+      if (size > bytesMax / 4) continue;
+      await copyFile(path, partial, constants.COPYFILE_FICLONE);
+      await utimes(partial, atime, mtime);
+      // It may have been rebuilt since the run.
+      if ((await fileHash(partial)) === digest) await rename(partial, join(folder, digest));
+      hasGrown = true;
+    } catch {
+      // `retest` names the file if it needs it.
+    } finally {
+      await rm(partial, { force: true }).catch(() => undefined);
+    }
+  }
+  if (hasGrown) await removeUnused(folder, bytesMax).catch(() => undefined);
+}
+
+/** The path of the copy with this SHA-256; null: there is none. It counts as used now. */
+export async function keptProgram(digest: string): Promise<string | null> {
+  if (!/^[\da-f]{64}$/.test(digest)) return null;
+  const path = join(cachePath('programs'), digest);
+  const status = await stat(path).catch(() => null);
+  if (status === null) return null;
+  await chmod(path, status.mode).catch(() => undefined); // programs may see the other times of the file
+  return path;
+}
+
+/** The paths and hashes of a run's inputs, without the packages of Ballotproof and the files that Python derives. */
+export function programsOf({ files }: Pick<SimulationRecord, 'files'>): readonly (readonly [string, string])[] {
+  return Object.entries(files).filter(
+    ([path]) => !path.startsWith(`${places.packages}/`) && !path.includes('/__pycache__/'),
+  );
+}
+
+async function removeUnused(folder: string, bytesMax: number): Promise<void> {
+  const paths = (await readdir(folder)).map((name) => join(folder, name));
+  const entries = await Promise.all(paths.map(async (path) => ({ path, status: await stat(path) })));
+  let bytes = 0;
+  for (const { path, status } of entries.toSorted((one, other) => other.status.ctimeMs - one.status.ctimeMs)) {
+    bytes += status.size;
+    if (bytes > bytesMax) await rm(path, { force: true });
+  }
+}

@@ -1,0 +1,131 @@
+import { hash } from 'node:crypto';
+import { release } from 'node:os';
+import { join } from 'node:path';
+import { fileHash, type Secrets } from '#foundation';
+import type { IgnoredSetting } from '#harness/cluster';
+import { outsidePath, places, type SimulationEnd, type UserFolders } from '#simulator';
+import { type RunFiles, readJson } from './run-store.ts';
+import { assertVersion1 } from './stored-run.ts';
+
+/** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
+export type SimulationRecord = Omit<
+  SimulationEnd,
+  'kind' | 'reason' | 'files' | 'gaps' | 'needs' | 'machine' | 'inspected' | 'seen' | 'nodeFiles' | 'holdLog'
+> &
+  Readonly<{
+    version: 1;
+    /** The `simulationModel` that made the run. Absent: 1. */
+    model?: number;
+    /** Whether the controller ran inside the supervisor. Absent: it was a traced process. */
+    hasInnerController?: true;
+    /** The time that a reading of the clock took. Absent: the usual one. */
+    clockStepNs?: number;
+    /** That of its programs, in Node's naming. Absent: `x64`. */
+    architecture?: string;
+    /** What programs asked for and did not get, if it may have changed the run. Absent: nothing. */
+    gaps?: readonly string[];
+    /** The settings that had no effect, and could explain a finding of this run. Absent: none. */
+    ignoredSettings?: readonly IgnoredSetting[];
+    /** The SHA-256 of each program, library and other file that the nodes and the client programs read. */
+    files: Readonly<Record<string, string>>;
+    /** The SHA-256 of each variable that the nodes got from the user. One that the definition names may be secret, so it has only three digits. */
+    variables: Readonly<Record<string, string>>;
+    /** Three digits of the SHA-256 of each secret. Absent: none. */
+    secrets?: Readonly<Record<string, string>>;
+    /** The variables that tell where programs are, with the paths that programs see. Absent in runs of earlier releases, as are the next two. */
+    searchPaths?: Readonly<Record<string, string>>;
+    folders?: UserFolders;
+    /** The path of the definition in `folders.project`. */
+    definition?: string;
+    /** Only in an exported run: the lines of its history and logs that had private text, by file, counted from 0. */
+    cleanedLines?: Readonly<Record<string, readonly number[]>>;
+    /** Runs of earlier releases lack `processor` and `lowLimits`. */
+    machine: Readonly<{ kernel: string; node: string } & Partial<SimulationEnd['machine']>>;
+  }>;
+
+type Inputs = Readonly<{
+  variables: Readonly<Record<string, string>>;
+  /** Other variables that the definition names. */
+  named: readonly (readonly [string, string])[];
+  folders: UserFolders;
+  definition: string | undefined;
+}>;
+
+/** In an exported run, this and a program's name stand for its path in `files`, and for its folder in `searchPaths`. */
+export const onPath = '$PATH/';
+
+/** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
+export const simulationModel = 9;
+
+export async function simulationRecord(
+  {
+    kind: _kind,
+    reason: _reason,
+    inspected: _inspected,
+    seen: _seen,
+    nodeFiles: _nodeFiles,
+    places: _places,
+    needs: _needs,
+    holdLog: _holdLog,
+    files: paths,
+    gaps,
+    ...figures
+  }: SimulationEnd,
+  { variables, named, folders, definition }: Inputs,
+): Promise<SimulationRecord> {
+  const files: Record<string, string> = {};
+  // The run has a copy of the definition.
+  for (const inside of paths.filter((path) => path !== join(places.project, definition ?? ''))) {
+    const real = outsidePath(inside, folders);
+    const path = inside.startsWith(`${places.packages}/`) ? inside : real;
+    const digest = await fileHash(real).catch(() => null); // programs also try paths that do not exist
+    if (digest !== null) files[path] = digest;
+  }
+  const notable = gaps.flatMap(({ sentence, isNotable }) => (isNotable ? [sentence] : []));
+  return {
+    version: 1,
+    model: simulationModel,
+    architecture: process.arch,
+    ...figures,
+    ...(figures.offDisk !== undefined && {
+      offDisk: figures.offDisk.map((file) => ({ ...file, path: outsidePath(file.path, folders) })),
+    }),
+    ...(notable.length > 0 && { gaps: notable }),
+    machine: { kernel: release(), node: process.version, ...figures.machine },
+    variables: Object.fromEntries([
+      ...Object.entries(variables).map(([name, value]) => [name, hash('sha256', value)]),
+      ...named.map(([name, value]) => [name, hash('sha256', value).slice(0, 3)]),
+    ]),
+    searchPaths: variables,
+    folders,
+    ...(definition !== undefined && { definition }),
+    files,
+  };
+}
+
+/** They show that a secret has changed, and are too short to find it. */
+export function secretDigests(secrets: Secrets = {}): Pick<SimulationRecord, 'secrets'> {
+  const digests = Object.entries(secrets).map(([name, secret]) => [
+    name,
+    hash('sha256', typeof secret === 'string' ? secret : secret.value).slice(0, 3),
+  ]);
+  return digests.length === 0 ? {} : { secrets: Object.fromEntries(digests) };
+}
+
+/** Null: the run has none. @throws OperatingError RUN_UNREADABLE */
+export function readSimulationRecord({ simulation }: RunFiles): SimulationRecord | null {
+  const value = readJson(simulation);
+  if (value === undefined) return null;
+  assertVersion1(value, simulation);
+  return value as SimulationRecord;
+}
+
+/** Earlier releases simulated only on x86-64. */
+export function architectureOf({ architecture = 'x64' }: SimulationRecord): string {
+  return architecture;
+}
+
+/** The `simulationModel` of a run. The first one was not recorded. */
+export function modelOf({ model = 1 }: SimulationRecord): number {
+  return model;
+}
