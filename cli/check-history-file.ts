@@ -8,8 +8,7 @@ import {
   type Mapping,
   type Progress,
 } from '#checker';
-import { durationMs, jsonOrNull, oneOf, oneScreen, sizeBytes, UsageError } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import { durationMs, exitStatus, jsonOrNull, oneOf, oneScreen, sizeBytes, UsageError } from '#foundation';
 import { isStandardInput, withStandardInput } from './check-standard-input.ts';
 import { assertWritable, writeExplanation } from './explanation-files.ts';
 import { fileCheckAnswer } from './file-check-answer.ts';

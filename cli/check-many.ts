@@ -1,6 +1,5 @@
 import { type FileCheck, isModelFile, knownModel, ModelFileError } from '#checker';
-import { errorLine, UsageError } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import { errorLine, exitStatus, UsageError } from '#foundation';
 import { fileCheckOptions, type HistoryCommandOptions, historyCheck } from './check-history-file.ts';
 import { isStandardInput } from './check-standard-input.ts';
 import { isRun } from './is-run.ts';

@@ -1,7 +1,6 @@
-import { oneScreen, UsageError } from '#foundation';
+import { oneScreen, sourceCommit, UsageError } from '#foundation';
 import { judgeRun } from '#harness/judge';
 import { writeReport } from '#harness/report';
-import { sourceCommit } from '#harness/run';
 import { runFiles } from '#harness/stored';
 import { readRun } from '#systems';
 import { type HistoryCommandOptions, historyFlags } from './check-history-file.ts';

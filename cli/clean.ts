@@ -1,5 +1,5 @@
+import { exitStatus } from '#foundation';
 import { engineWithVirtualRuns, findLeftOvers, removeAllLeftOvers } from '#harness/cluster';
-import { exitStatus } from '#harness/judge';
 import { removePassedOfNights } from '#harness/nightly';
 import { inController } from './in-controller.ts';
 

@@ -1,10 +1,9 @@
 import { chmodSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { packageVersion } from '#foundation';
+import { packageVersion, sourceCommit } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { missingSupervision } from '#harness/cluster';
-import { sourceCommit } from '#harness/run';
 import { StandInEngine } from '../harness/cluster/docker/testing/stand-in-engine.ts';
 import { doctorCommand, doctorText } from './doctor.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import {
   durationMs,
   errorLine,
+  exitStatus,
   oneOf,
   screenTable,
   suggestion,
@@ -10,7 +11,6 @@ import {
   wholeNumber,
 } from '#foundation';
 import { removeAllLeftOvers } from '#harness/cluster';
-import { exitStatus } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
 import type { ImageSource } from '#interfaces';
 import {

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { OperatingError } from '#foundation';
+import { exitStatus, OperatingError } from '#foundation';
 import { type ClusterAccess, runInCluster } from '#harness/cluster';
-import { exitStatus } from '#harness/judge';
 import { hasResults, resultsAsWritten } from '#harness/report';
 import { type CommandMessage, sendResult } from '#harness/run';
 import { runFiles } from '#harness/stored';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { testFolder } from '#foundation/testing';
 import { engineOrThrow, runInController } from '#harness/cluster';
-import { sendsResultsVariable } from '#harness/run/testing';
+import { sendsResultsVariable } from '#harness/run';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
 /** Two subnets that no other run uses. */

@@ -2,6 +2,7 @@ import { Command, CommanderError, type ParseOptionsResult } from 'commander';
 import {
   durationMs,
   errorLine,
+  exitStatus,
   fullStores,
   lacksRoom,
   NoRoute,
@@ -10,9 +11,8 @@ import {
   storeFull,
   UsageError,
 } from '#foundation';
-import { exitStatus } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
-import { endingMarks, sendError, sendsResults } from '#harness/run';
+import { endingMarks, sendsResults } from '#harness/run';
 import { addWhenNamed } from './add-when-named.ts';
 import { announceBuiltIn, withdrawNotice } from './built-in-notice.ts';
 import { CommandGuard } from './guard/command-guard.ts';
@@ -32,6 +32,7 @@ import { errorStatus } from './print-error.ts';
 import { showProgress } from './progress/show-progress.ts';
 import { withJoinedSettings } from './quorum/joined-settings.ts';
 import { withShippedFiles } from './shipped-files.ts';
+import { sendError } from './tell-parent.ts';
 import { withVisibleText } from './visible-output.ts';
 import { clusterAccess } from './workers-cluster.ts';
 

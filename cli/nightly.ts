@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import { askedWorkers, UsageError } from '#foundation';
+import { askedWorkers, exitStatus, UsageError } from '#foundation';
 import type { ClusterAccess } from '#harness/cluster';
-import { exitStatus } from '#harness/judge';
 import {
   mergeNights,
   type NightlyOptions,

@@ -1,4 +1,4 @@
-import { exitStatus } from '#harness/judge';
+import { exitStatus } from '#foundation';
 
 /** Error codes that count as wrong usage: an invalid argument or an unreadable input file. */
 const usageCodes: readonly string[] = [

@@ -1,11 +1,9 @@
 import { type Command, CommanderError } from 'commander';
 import { type HuntOptions, planHunt } from '#cluster-node/system';
-import { errorLine, NoRoute, UsageError } from '#foundation';
+import { commandWords, errorLine, exitStatus, NoRoute, UsageError } from '#foundation';
 import { environmentNamed, faultsOfPlan, moveEarlyToSimulate } from '#harness/cluster';
-import { exitStatus } from '#harness/judge';
 import type { Suite, SuiteTest } from '#harness/nightly';
 import { asksForVirtualTime, type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
-import { commandWords } from '#harness/run';
 import { huntTrials, type Trial } from '#harness/search';
 import { loadSystem, needsLook, openTestFiles, systemNamed } from '#systems';
 import { choosesBuiltIn, sayFirst } from './built-in-notice.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { type PaxosRunPlan, paxosTest } from '#cluster-node/system';
+import { commandWords } from '#foundation';
 import { expectedMs } from '#harness/nightly/testing';
 import type { RunPlan } from '#harness/plan';
 import { reproduceLine } from '#harness/report';
-import { commandWords } from '#harness/run';
 import { commandLine } from './main.ts';
 import { planRuns, type RunCommandOptions } from './run.ts';
 

@@ -1,20 +1,26 @@
 import { readHistory } from '#checker';
-import { counted, errorLine, NoRoute, oneLine, oneScreen, UsageError, withShortNames } from '#foundation';
+import {
+  counted,
+  errorLine,
+  exitStatus,
+  NoRoute,
+  oneLine,
+  oneScreen,
+  type RunOutcome,
+  strongestOutcome,
+  UsageError,
+  withShortNames,
+} from '#foundation';
 import {
   askedFaults,
   evidenceOfCommand,
   evidenceOfVerdict,
-  exitStatus,
   hinderedIn,
-  knownBugs,
-  knownFindings,
-  type RunOutcome,
   type SentFinding,
-  strongestOutcome,
   together,
   verdictOf,
-  withEntry,
 } from '#harness/judge';
+import { knownBugs, knownFindings, recordFindings } from '#harness/nightly';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import {
@@ -22,8 +28,6 @@ import {
   planTests,
   prepareTests,
   type ReportedRun,
-  recordFindings,
-  sendError,
   sendResult,
   sendsResults,
   type TestRequest,
@@ -35,6 +39,7 @@ import { cancelledRun } from './cancelled-run.ts';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { introAnswer, introLines } from './intro.ts';
 import { printResult, say } from './print.ts';
+import { sendError, withEntry } from './tell-parent.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `run` as parsed by commander. It also has those of the system. */

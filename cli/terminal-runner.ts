@@ -1,12 +1,13 @@
 import { keepFailingRun } from '#harness/cluster';
-import { isWorker, runAndReport, sendVersion, type TestRunner } from '#harness/run';
-import { withOwnersFiles } from '#harness/search';
+import { runAndReport, type TestRunner } from '#harness/run';
+import { isWorker, withOwnersFiles } from '#harness/search';
 import type { RunEvent } from '#harness/stored';
 import { CommandGuard } from './guard/command-guard.ts';
 import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
 import { RunProgress } from './progress/run-progress.ts';
 import { commandProgress, logOnly, logStep, sayEvent } from './progress/show-progress.ts';
+import { sendVersion } from './tell-parent.ts';
 
 /** Performs runs with their progress on the terminal. Until it is disposed, Ctrl-C ends them. `isQuiet`: a log gets no lines about the phases of a run. */
 export function terminalRunner(

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { commitOf } from '#harness/run';
+import { commitOf } from '#foundation';
 import type { SystemVersion } from '#interfaces';
 import type { Settings } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';

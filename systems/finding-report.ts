@@ -1,5 +1,4 @@
-import { oneScreen, toCopy, withShortNames } from '#foundation';
-import type { RunOutcome } from '#harness/judge';
+import { oneScreen, type RunOutcome, toCopy, withShortNames } from '#foundation';
 import type { PublishedBug } from './published-bug.ts';
 import { type FindingReport, isDetection, type Try } from './reproduce-finding.ts';
 

@@ -1,4 +1,4 @@
-import type { RunOutcome } from '#harness/judge';
+import type { RunOutcome } from '#foundation';
 
 /**
  * One try of a finding or of its control, with the outcome of its last run. `seconds`: from the start of its first run to the verdict.

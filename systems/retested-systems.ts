@@ -2,7 +2,7 @@ import { realpathSync } from 'node:fs';
 import type { DefinedRunPlan } from '#definitions';
 import { orElse, UsageError } from '#foundation';
 import { isSupervised } from '#harness/cluster';
-import { knownBugs } from '#harness/judge';
+import { knownBugs } from '#harness/nightly';
 import { partialResults } from '#harness/report';
 import { type ChangedSystem, failedAssertions, type RepeatableRun, refuseOtherArchitecture } from '#harness/search';
 import { type RunFiles, runFiles } from '#harness/stored';

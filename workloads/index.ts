@@ -35,3 +35,4 @@ export type { KeyRange, RangeAnswer, RangeEntry, RangeRequest } from './ranges/r
 export type { RegisterOptions } from './register.ts';
 export { type PlannedAttempt, planAttempts } from './resend.ts';
 export type { HistoryLimits, Workload } from './workload.ts';
+export { onlyObject, keysWritten, valuesRead, isTaking } from './object-access.ts';

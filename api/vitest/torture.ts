@@ -1,6 +1,6 @@
 import { type TestContext, test } from 'vitest';
 import { oneScreen, toCopy, withShortNames } from '#foundation';
-import { retestCommands, runCommand } from '#harness/run';
+import { retestCommands, runCommand } from '#harness/nightly';
 
 export type TortureOptions = Readonly<{
   /** After this time the run is interrupted, and the test fails. Default: 15 minutes. */

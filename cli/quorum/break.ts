@@ -15,9 +15,8 @@ import {
   targetsOf,
   targetsText,
 } from '#cluster-node/system';
-import { askedSeed, oneOf, SystemClock, UsageError, wholeNumber } from '#foundation';
+import { askedSeed, exitStatus, oneOf, SystemClock, UsageError, wholeNumber } from '#foundation';
 import { defaultEnvironment, removeAllLeftOvers } from '#harness/cluster';
-import { exitStatus } from '#harness/judge';
 import { asksForVirtualTime } from '#harness/plan';
 import { disjointPhase1Quorums } from '#quorums';
 import { Interrupts } from '../interrupts.ts';

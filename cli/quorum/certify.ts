@@ -1,6 +1,5 @@
 import { impliedModel } from '#definitions';
-import { UsageError } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import { exitStatus, UsageError } from '#foundation';
 import { nodeNames } from '#quorums';
 import { type CertifyOptions, certifiedText, certify } from '#rollout';
 import { systemNamed } from '#systems';

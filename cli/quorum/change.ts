@@ -1,5 +1,5 @@
 import { changeQuorums } from '#cluster-node/system';
-import { exitStatus } from '#harness/judge';
+import { exitStatus } from '#foundation';
 import { printResult, say } from '../print.ts';
 import { askedSystem } from './asked-system.ts';
 

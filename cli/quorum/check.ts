@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { quorumsArgument, zooCfgNamed } from '#definitions';
-import { oneScreen, shellQuoted, UsageError, wholeAnswer, wholeNumber } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import { exitStatus, oneScreen, shellQuoted, UsageError, wholeAnswer, wholeNumber } from '#foundation';
 import type { ExaminationLimits, QuorumExamination, QuorumModel, QuorumSystem } from '#quorums';
 import {
   checkDetailsText,

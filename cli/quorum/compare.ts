@@ -1,4 +1,4 @@
-import { exitStatus } from '#harness/judge';
+import { exitStatus } from '#foundation';
 import { comparison, comparisonDetailsText, comparisonText } from '#quorums/report';
 import { printResult } from '../print.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';

@@ -1,5 +1,4 @@
-import { oneOf, UsageError, wholeNumber } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import { exitStatus, oneOf, UsageError, wholeNumber } from '#foundation';
 import { majority } from '#quorums';
 import { listText, type Preference, settingsList } from '#quorums/report';
 import { printResult } from '../print.ts';

@@ -1,5 +1,4 @@
-import { timeStamp } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import { exitStatus, timeStamp } from '#foundation';
 import { zonesKept } from '#quorums/report';
 import { measuredText } from '#rollout';
 import { systemNamed } from '#systems';

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { findRun, huntDefaults, type ReplayOptions, replay, rowsDefault, scenarioFlags } from '#cluster-node/system';
-import { UsageError } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import { exitStatus, UsageError } from '#foundation';
 import { usualFindingTries } from '#harness/search';
 import { sayFirst } from '../built-in-notice.ts';
 import { type HelpPage, withHelp } from '../help-page.ts';

@@ -8,9 +8,8 @@ import { realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
-import { nightScreen } from '#harness/nightly';
+import { nightScreen, runCommand } from '#harness/nightly';
 import { summarizeNight } from '#harness/nightly/testing';
-import { runCommand } from '#harness/run';
 import type { Ended } from '../testing/start-ballotproof.ts';
 import { type TinyBug, type TinyStore, tinyStore } from '../testing/tiny-store.ts';
 

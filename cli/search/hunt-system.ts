@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander';
 import { definitionOptions, type Settled, setUpOptions } from '#definitions';
-import { askedSeed, askedWorkers, durationMs, UsageError, visibleText, wholeNumber } from '#foundation';
-import { exitStatus, expectedFinding, knownBugs, withEntry } from '#harness/judge';
+import { askedSeed, askedWorkers, durationMs, exitStatus, UsageError, visibleText, wholeNumber } from '#foundation';
+import { expectedFinding, knownBugs, recordFindings } from '#harness/nightly';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
 import { hasResults, resultsAsWritten } from '#harness/report';
-import { isWorker, memoryFolder, memoryStart, recordFindings, sendResult } from '#harness/run';
+import { memoryFolder, memoryStart, sendResult } from '#harness/run';
 import {
   type BaselineSystem,
   type FixedOptions,
@@ -13,6 +13,7 @@ import {
   huntOnWorkers,
   huntScreen,
   huntSystem,
+  isWorker,
   likelyCombinations,
   ownersHunt,
   withTestFiles,
@@ -23,6 +24,7 @@ import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-syst
 import { collected } from '../help-texts.ts';
 import { lookPlace } from '../look-place.ts';
 import { printResult } from '../print.ts';
+import { withEntry } from '../tell-parent.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { workersCluster } from '../workers-cluster.ts';
 

@@ -1,7 +1,6 @@
 import { huntText, simulatedText, situations } from '#cluster-node/simulator';
 import { type HuntContext, type HuntOptions, performHunt, planHunt } from '#cluster-node/system';
-import { SystemClock } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import { exitStatus, SystemClock } from '#foundation';
 import { sendResult } from '#harness/run';
 import { type Clock } from '#interfaces';
 import { Interrupts } from '../interrupts.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { runCommand } from '#harness/run';
+import { runCommand } from '#harness/nightly';
 import { expectOneScreen } from '../testing/screen-limits.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 

@@ -1,7 +1,7 @@
-import { errorLine, OperatingError, oneLine } from '#foundation';
+import { errorLine, exitStatus, OperatingError, oneLine } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/cluster';
-import { exitStatus, knownBugs, knownFindings, withEntry } from '#harness/judge';
-import { recordFindings, sendResult, sendVersion } from '#harness/run';
+import { knownBugs, knownFindings, recordFindings } from '#harness/nightly';
+import { sendResult } from '#harness/run';
 import {
   measureReach,
   type OpenTestFile,
@@ -13,6 +13,7 @@ import {
 import { openTestFiles, type SystemChange } from '#systems';
 import { lookPlace } from '../look-place.ts';
 import { printResult } from '../print.ts';
+import { sendVersion, withEntry } from '../tell-parent.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 
 /** `runs` null: as many as each file needs. `timeLimitMs`: for each file. */

@@ -1,7 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
-import { askedWorkers, durationMs, orElse, UsageError, wholeNumber } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import { askedWorkers, durationMs, exitStatus, orElse, UsageError, wholeNumber } from '#foundation';
 import { readExplained } from '#harness/report';
 import { retest, retestedText, usualSeeds } from '#harness/search';
 import { runFiles } from '#harness/stored';

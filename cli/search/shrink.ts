@@ -11,8 +11,15 @@ import {
   sizeText,
   triesText,
 } from '#cluster-node/system';
-import { durationMs, oneOf, type ReasonId, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
-import { exitStatus } from '#harness/judge';
+import {
+  durationMs,
+  exitStatus,
+  oneOf,
+  type ReasonId,
+  refuseWithoutFolder,
+  UsageError,
+  wholeNumber,
+} from '#foundation';
 import { environmentNames } from '#harness/plan';
 import { sayFirst } from '../built-in-notice.ts';
 import { printResult, say } from '../print.ts';

@@ -1,26 +1,14 @@
 import type { findRun } from '#cluster-node/system';
-import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
+import { askedWorkers, durationMs, exitStatus, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/cluster';
-import { exitStatus } from '#harness/judge';
-import { hasResults } from '#harness/report';
 import {
-  findAgain,
-  foundAgainText,
-  messageLines,
-  otherArchitecture,
   type RepeatableRun,
   refuseOtherArchitecture,
-  replayedPlanText,
-  replayedSimulationText,
-  replayMessages,
-  replayPlan,
-  replaySimulation,
+  replay,
   replayUntil,
   shrinkPlan,
   shrunkPlanText,
   stoppedReplayText,
-  storedFailure,
-  usualFindingTries,
   writeSceneTest,
 } from '#harness/search';
 import { writeJson } from '#harness/stored';
@@ -66,31 +54,14 @@ export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions
   if (core !== undefined && Object.keys((await run.open(run.plan)).system.secrets ?? {}).length > 0)
     say('a core may hold secrets in a form that cannot be masked, so do not pass it on');
   if (stopping !== null) return replayUntilCommand(run, options);
-  const architecture = otherArchitecture(run.files);
-  const isSearch = architecture !== null && hasResults(run.files) && (await storedFailure(run.files)) !== null;
-  const place = placeOf({ ...(run.isSupervised && { tries: String(isSearch ? usualFindingTries : 1) }), ...options });
+  const tries = run.isSupervised && options.tries === undefined ? undefined : placeOf(options).tries;
   using runner = terminalRunner(options.store, {
     stopping: 'stopping: the finished tries are the result',
     isQuiet: true,
   });
-  if (messages === true) {
-    const shown = await replayMessages(run, { ...place, runner }, aroundMs);
-    printResult(options, shown, () => replayedSimulationText(shown, shown.messages && messageLines(shown.messages)));
-    return exitStatus[shown.verdict];
-  }
-  if (isSearch) {
-    const found = await findAgain(run, architecture, { ...place, runner });
-    printResult(options, found, () => foundAgainText(found));
-    return exitStatus[found.verdict];
-  }
-  if (run.isSupervised) {
-    const simulated = await replaySimulation(run, { ...place, runner });
-    printResult(options, simulated, () => replayedSimulationText(simulated));
-    return exitStatus[simulated.verdict];
-  }
-  const replayed = await replayPlan(run, { ...place, runner });
-  printResult(options, replayed, () => replayedPlanText(replayed));
-  return exitStatus[replayed.verdict];
+  const { result, text } = await replay(run, { runner, store: options.store, tries, messages, aroundMs });
+  printResult(options, result, text);
+  return exitStatus[result.verdict];
 }
 
 /** Exit status 0: up to that time it was the stored run; 2: it was not. */

@@ -2,7 +2,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
-import { runCommand } from '#harness/run';
+import { runCommand } from '#harness/nightly';
 import { compactingStore } from '../testing/compacting-store.ts';
 import { tinyStore } from '../testing/tiny-store.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { declaresMembers, type LoadedDefinition, storedSetting, testedDefinition } from '#definitions';
-import { counted, NodeLost, shellQuoted, timeStamp, toCopy, UsageError } from '#foundation';
+import { counted, exitStatus, NodeLost, shellQuoted, timeStamp, toCopy, UsageError } from '#foundation';
 import { clusterOptions, environmentNamed } from '#harness/cluster';
 import {
   type CheckFinding,
@@ -14,7 +14,7 @@ import {
   simulationCheckOptions,
   TrialRuns,
 } from '#harness/doctor';
-import { exitStatus, workloadOfRun } from '#harness/judge';
+import { workloadOfRun } from '#harness/judge';
 import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
 import { planTests } from '#harness/run';
 import { maskData, newDirectory } from '#harness/stored';

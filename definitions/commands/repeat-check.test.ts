@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { testFolder } from '#foundation/testing';
-import { hasCheckPassed } from '#harness/judge/testing';
+import { hasCheckPassed } from '#harness/judge';
 import type { Clock } from '#interfaces';
 import { loadText, register } from '../yaml/testing/load-text.ts';
 import { repeatCheck } from './repeat-check.ts';

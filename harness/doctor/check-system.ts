@@ -1,17 +1,8 @@
-import type { Op } from '#checker';
-import { cutSecrets, errorMessage, hiddenSecrets, seededRng } from '#foundation';
-import {
-  hiddenFinalCheck,
-  judgeFinalCheck,
-  judgeHistory,
-  nodeFailures,
-  type RunWorkload,
-  refusalIn,
-  runFinalCheck,
-  runFirstCheck,
-} from '#harness/judge';
+import type { HistoryVerdict, Op } from '#checker';
+import { cutSecrets, errorMessage, hiddenSecrets, seededRng, together } from '#foundation';
+import { hiddenFinalCheck, judgeFinalCheck, judgeHistory, nodeFailures, type RunWorkload } from '#harness/judge';
 import type { PlannedTest } from '#harness/plan';
-import { Clients, interpret, together, WarmUp } from '#harness/run';
+import { Clients, interpret, runFinalCheck, runFirstCheck, WarmUp } from '#harness/run';
 import { valueSecrets } from '#harness/stored';
 import type { Cluster, Environment, Generator, Recorder } from '#interfaces';
 import { clientNodes, exposedNodes } from '#nemesis';
@@ -189,4 +180,9 @@ function clientCount({ test: { plan }, workload }: SystemCheck): number {
 
 function seconds(ns: number): string {
   return `${(ns / 1e9).toFixed(1)} s`;
+}
+
+/** Why the model has refused the history of a verdict; null: it has not. */
+function refusalIn(verdict: HistoryVerdict): string | null {
+  return verdict.kind === 'unknown' && verdict.code === 'refused' ? (verdict.reasons[0] ?? null) : null;
 }

@@ -67,11 +67,6 @@ export function buildDifference(
   };
 }
 
-/** Whether two runs of one plan and seed are equally long, and have no difference. @throws OperatingError RUN_UNREADABLE */
-export function isWhollySame(tested: RunFiles, baseline: RunFiles): boolean {
-  const isAsLong = readSimulationRecord(tested)?.simulatedMs === readSimulationRecord(baseline)?.simulatedMs;
-  return isAsLong && buildDifference(tested, baseline).kind === 'none';
-}
 
 /** `earlier`: the effect that comes first. */
 function kindOf(node: string, earlier: BuildEffect | null): FirstDifference['kind'] {

@@ -2,11 +2,10 @@
 
 import { constants } from 'node:os';
 import { stripVTControlCharacters } from 'node:util';
-import { maskedText } from '#foundation';
+import { firstErrorLine, gistOfLine, isFatalLine, isLowLevel, maskedText, messageAt } from '#foundation';
 import type { Exit, UnexpectedExit } from '#interfaces';
 import { shortName } from '#nemesis';
 import type { CrashStack, StackFrame } from '#simulator';
-import { firstErrorLine, gistOfLine, isFatalLine, isLowLevel, messageAt } from './first-error-line.ts';
 import { loggedTrace } from './logged-trace.ts';
 import type { SanitizerReport } from './sanitizer-report.ts';
 

@@ -1,7 +1,7 @@
+import { exitStatus } from '#foundation';
 import type { IgnoredSetting } from '#harness/cluster';
 import type { NamedVerdict } from '#interfaces';
 import { faultTraits, hitNodes } from '#nemesis';
-import { exitStatus } from './exit-status.ts';
 import { type FaultWindow, partsOfWindow } from './fault-windows.ts';
 import { exitSentence } from './node-exits.ts';
 import { checkComplains } from './proofs.ts';

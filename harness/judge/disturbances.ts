@@ -1,12 +1,11 @@
 /** Finds the exits and errors of a run without faults. A system may have those, so they count only where its baseline has none. */
 
 import type { Op } from '#checker';
-import { counted, orElse } from '#foundation';
+import { counted, firstErrorLine, gistOfLine, messageAt, orElse } from '#foundation';
 import { LogLines, type RunObservations } from '#harness/stored';
 import type { CollectedNode, OperationRules, Role } from '#interfaces';
 import { places } from '#simulator';
 import { crashOf } from './crash.ts';
-import { firstErrorLine, gistOfLine, messageAt } from './first-error-line.ts';
 
 /** `subject` names a role or a kind of operation. It has no node and no message, so that two builds can be compared by it. */
 export type Disturbance = Readonly<{ rule: 'calmExit' | 'calmError'; subject: string; sentence: string }>;

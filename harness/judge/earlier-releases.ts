@@ -1,7 +1,7 @@
 /** Earlier releases stored some facts only as sentences. No other code may decide anything by reading a sentence of ours. */
 
-import type { LeaderSpan, RunObservations } from '#harness/stored';
-import type { AuditFinding, UnexpectedExit } from '#interfaces';
+import type { RunObservations } from '#harness/stored';
+import type { UnexpectedExit } from '#interfaces';
 
 /** Adds `exit` from the sentence `status`. */
 export function withExitOfEarlierRelease(stored: Omit<UnexpectedExit, 'atNs'>): Omit<UnexpectedExit, 'atNs'> {
@@ -15,10 +15,6 @@ export function wasUnready(sentence: string): boolean {
   return sentence.includes('not ready') && !sentence.includes('in state T');
 }
 
-/** The node that led. Its name begins the text. */
-export function leaderOfSpan({ node, text }: LeaderSpan): string | undefined {
-  return node ?? text.split(' ')[0];
-}
 
 /** The node that was not ready at the end. Its name begins the reason. */
 export function unreadyNodeOf(
@@ -28,7 +24,3 @@ export function unreadyNodeOf(
   return unreadyNode ?? nodes.find((node) => notReady?.startsWith(`${node} `));
 }
 
-/** Whether a finding is about a crash in a log. Without `lines`, only its row says so. */
-export function isInLog({ lines, row }: AuditFinding): boolean {
-  return lines !== undefined || row.endsWith(' in a log');
-}

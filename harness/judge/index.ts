@@ -11,13 +11,8 @@
  *   violation off the red list, and does nothing else.
  */
 
-export {
-  type BuildDifference,
-  type BuildEffect,
-  buildDifference,
-  type FirstDifference,
-  isWhollySame,
-} from './build-difference.ts';
+export { type BuildDifference, type BuildEffect, buildDifference, type FirstDifference } from './build-difference.ts';
+export { hasCheckPassed, hasEndedWell, linesOf, newLineOf } from './check-output.ts';
 export { connectionFailureIn, crashLineOf, sureCrashLineOf } from './command-crash.ts';
 export {
   crashFrames,
@@ -30,39 +25,11 @@ export {
   stackText,
 } from './crash.ts';
 export { firstRequests } from './disturbances.ts';
-export { isInLog, leaderOfSpan } from './earlier-releases.ts';
-export { exitStatus, type RunOutcome, strongestOutcome } from './exit-status.ts';
-export {
-  expectedFinding,
-  expectsVariable,
-  knownBugs,
-  knownFindings,
-  knownVariable,
-} from './failure/adapters/known-today.ts';
-export { fingerprintOf, fingerprintOfSentence, systemOfPlan } from './failure/fingerprint.ts';
-export { isExpired, knownBugOf, knownBugSchema, knownEntryLine, knownEntryText } from './failure/known-bug.ts';
-export {
-  entriesFor,
-  exactNeeds,
-  fingerprintToList,
-  hasTrigger,
-  type KnownEntry,
-  noFault,
-  plainSort,
-  triggerOf,
-} from './failure/known-findings.ts';
-export { type SentFinding, type Standing, sentFinding, withEntry } from './failure/sent-finding.ts';
+export { fingerprintOf, fingerprintOfCheck, fingerprintOfSentence, systemOfPlan } from './failure/fingerprint.ts';
+export { isExpired, knownBugOf, knownBugSchema, knownEntryLine } from './failure/known-bug.ts';
+export type { SentFinding, Standing } from './failure/sent-finding.ts';
 export { isReportOf, type JudgedViolations, splitJudgement } from './failure/split-judgement.ts';
-export {
-  failureKey,
-  isDamagedStart,
-  isSameViolation,
-  mayFollow,
-  saysLittle,
-  type Told,
-  type Violation,
-  type WantedViolation,
-} from './failure/violation.ts';
+export type { Told, Violation } from './failure/violation.ts';
 export type { FaultCoverage } from './fault-coverage.ts';
 export {
   eventTexts,
@@ -72,28 +39,25 @@ export {
   nemesisEvent,
   partsOfWindow,
 } from './fault-windows.ts';
-export { firstErrorLine, gistOfLine, isLowLevel } from './first-error-line.ts';
 export { hiddenFinalCheck } from './hidden-final-check.ts';
 export { finalChecker, judgeFinalCheck, noDataText, vainSabotage } from './judge-final-check.ts';
-export { judgeHistory, questionAbout, refusalIn } from './judge-history.ts';
+export { judgeHistory, questionAbout } from './judge-history.ts';
 export { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from './judge-run.ts';
 export { lostState } from './lost-state.ts';
 export { nemesisLines } from './nemesis-lines.ts';
 export { isCrash, restartSentence } from './node-exits.ts';
 export { nodeFailures } from './node-failures.ts';
-export { isTaking, keysWritten, onlyObject, valuesRead } from './object-access.ts';
 export { hasOldData, oldDataNote } from './old-data.ts';
 export { recoveryMs } from './outages/failure-streak.ts';
 export { OperationKinds } from './outages/operation-kinds.ts';
 export { isJudged, Outages, writesEach } from './outages/outages.ts';
-export { checkSubject, faultSubject, isCheck, subjectText, verdictAmongMany, verdictOfShortRun } from './proofs.ts';
+export { checkSubject, faultSubject, subjectText, verdictAmongMany, verdictOfShortRun } from './proofs.ts';
 export type { LoggedCrash } from './read-crashes.ts';
 export { mayStillLoop } from './restart-loops.ts';
 export { roleFacts, runCourse } from './role-facts.ts';
 export { roleReach } from './role-reach.ts';
 export { type RuleId, reasonIdOf, rowOf, ruleOf } from './rules.ts';
 export type { ClockFacts, RunFacts, SimulationFacts, WindowFacts } from './run-facts.ts';
-export { type CheckedCluster, runFinalCheck, runFirstCheck } from './run-final-check.ts';
 export { firstStopNotes, stopSentences } from './stop-notes.ts';
 export { lostKindsIn, lostKindText } from './stuck-cluster.ts';
 export { TrueValues } from './true-values.ts';
@@ -109,20 +73,10 @@ export {
   commandsTogether,
   countedFinding,
   doubtFields,
+  type MissingProof,
   storedDoubts,
   verdictOf,
 } from './verdict/verdict-of.ts';
-export {
-  doubtedProofs,
-  doubtHeadline,
-  doubtText,
-  type Headline,
-  headlineText,
-  type Untested,
-  untestedOf,
-  untestedPhrase,
-  untestedText,
-} from './verdict/verdict-text.ts';
 export type { RuleResult } from './verdict-table.ts';
 export { isEffective } from './window-outcomes.ts';
-export { type RunWorkload, workloadOf, workloadOfRun } from './workloads.ts';
+export { type RunWorkload, readsBack, triesEachKind, workloadOf, workloadOfRun } from './workloads.ts';

@@ -57,10 +57,6 @@ function readsNull({ type, value }: Op): boolean {
   return type === 'ok' && itemsOf(value).some((micro) => itemsOf(micro)[2] === null);
 }
 
-/** Why the model has refused the history of a verdict; null: it has not. */
-export function refusalIn(verdict: HistoryVerdict): string | null {
-  return verdict.kind === 'unknown' && verdict.code === 'refused' ? (verdict.reasons[0] ?? null) : null;
-}
 
 /** A custom workload may have keys, and one object without a key. In a file, the checker would take that for a key that is missing. */
 function withOwnKeys(ops: readonly Op[]): readonly Op[] {

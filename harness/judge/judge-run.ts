@@ -1,5 +1,5 @@
 import { type HistoryVerdict, type Op, type OperationSummary, readHistory, type VerdictKind } from '#checker';
-import { seededRng } from '#foundation';
+import { exitStatus, seededRng } from '#foundation';
 import { loggedNodes, type RunPlan } from '#harness/plan';
 import { nodeFiles, type RunFiles, readLoss, readObservations, readSimulationRecord } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
@@ -8,7 +8,6 @@ import { discountIgnored } from './discount-ignored.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
 import { type CalmRun, disturbances } from './disturbances.ts';
 import { evidenceOf } from './evidence.ts';
-import { exitStatus } from './exit-status.ts';
 import { faultWindows } from './fault-windows.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';

@@ -2,7 +2,9 @@ import { type HistoryVerdict, type Op, type Operation, pairOps } from '#checker'
 import { changesMembers } from '#nemesis';
 import type { Workload } from '#workloads';
 import { type FaultWindow, faultWindows, partsOfWindow } from './fault-windows.ts';
-import { keysWritten, onlyObject, valuesRead } from './object-access.ts';
+import { keysWritten } from '#workloads';
+import { onlyObject } from '#workloads';
+import { valuesRead } from '#workloads';
 import type { RunWorkload } from './workloads.ts';
 
 /** `faultsNs`: the start of each fault. `mayLag`: the replicas need time to agree, so only final reads count. */

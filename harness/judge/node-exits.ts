@@ -1,9 +1,8 @@
 import type { Op } from '#checker';
-import { counted } from '#foundation';
+import { counted, firstErrorLine } from '#foundation';
 import type { NodeRestarts } from '#interfaces';
 import { crashOf, crashText } from './crash.ts';
 import { nemesisEvent } from './fault-windows.ts';
-import { firstErrorLine } from './first-error-line.ts';
 import type { RunFacts } from './run-facts.ts';
 
 type UnexpectedExit = RunFacts['unexpectedExits'][number];

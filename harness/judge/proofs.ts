@@ -49,9 +49,6 @@ export function checkSubject(checker: string): string {
   return `check:${checker}`;
 }
 
-export function isCheck(subject: string): boolean {
-  return subject.startsWith(checkSubject(''));
-}
 
 /** `name`: as in `--nemesis`, without variant and target. */
 export function faultSubject(name: string): string {

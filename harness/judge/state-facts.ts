@@ -1,7 +1,8 @@
 import type { Operation } from '#checker';
 import type { Workload } from '#workloads';
 import type { FaultWindow } from './fault-windows.ts';
-import { keysWritten, valuesRead } from './object-access.ts';
+import { keysWritten } from '#workloads';
+import { valuesRead } from '#workloads';
 import type { StateFacts } from './run-facts.ts';
 import type { RunWorkload } from './workloads.ts';
 

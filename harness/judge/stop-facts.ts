@@ -2,7 +2,7 @@ import type { Op, Operation } from '#checker';
 import type { Fault, QuorumFamily } from '#interfaces';
 import { changesMembers, describeFault, neededNodes } from '#nemesis';
 import { type FaultWindow, faultWindows, nemesisEvent, partsOfWindow } from './fault-windows.ts';
-import { keysWritten } from './object-access.ts';
+import { keysWritten } from '#workloads';
 import type { Outage } from './outages/failure-streak.ts';
 import { isJudged } from './outages/outages.ts';
 import type { RunWorkload } from './workloads.ts';

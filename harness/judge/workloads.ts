@@ -192,3 +192,13 @@ function combinedVerdict(verdicts: readonly (readonly [name: string, verdict: Hi
   };
   return kind === 'unknown' ? { kind, reasonId, reasons: sentences, ...rest } : { kind, evidence: sentences, ...rest };
 }
+
+/** Whether a run keeps state. A list of operations and a played scenario have no room for more operations. */
+export function readsBack(plan: RunPlan, { script }: Pick<SystemProfile, 'script'>, rules: RunRules): boolean {
+  return rules.keepsState && plan.operations === undefined && script === undefined;
+}
+
+/** Whether a run tries each kind of operation again after the faults. A list of operations has no room for more. */
+export function triesEachKind(plan: RunPlan, rules: RunRules): boolean {
+  return rules.recovery === 'each kind' && plan.operations === undefined && plan.ratePerSecond !== 0;
+}

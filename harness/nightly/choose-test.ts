@@ -1,5 +1,4 @@
-import { durationIn } from '#foundation';
-import { commandWords } from '#harness/run';
+import { commandWords, durationIn } from '#foundation';
 import type { SuiteTest } from './suite.ts';
 
 /** The overhead of a run: startup, final reads and judging. */

@@ -1,17 +1,6 @@
 import { counted, type Reason, type ReasonId } from '#foundation';
-import {
-  doubtFields,
-  doubtHeadline,
-  type Headline,
-  hasTrigger,
-  headlineText,
-  isExpired,
-  noEvidence,
-  partSubject,
-  untestedOf,
-  untestedText,
-  verdictOf,
-} from '#harness/judge';
+import { doubtFields, isExpired, noEvidence, partSubject, verdictOf } from '#harness/judge';
+import { doubtHeadline, type Headline, hasTrigger, headlineText, untestedOf, untestedText } from '#harness/search';
 import type { KnownBug } from '#interfaces';
 import {
   findingRecords,

@@ -4,6 +4,8 @@
  * Entry point: `runNight`.
  *
  * Invariant: each result is stored at once, so an interrupted night can go on.
+ *
+ * - `subcommand` runs a whole command in a process of its own. It ends at its time limit, and its result comes as data and not as text.
  */
 
 export { nightOnWorkers } from './adapters/night-on-workers.ts';
@@ -13,4 +15,8 @@ export { folderBytes } from './kept-runs.ts';
 export { type NightSummary, nightVerdicts } from './night.ts';
 export { nightScreen } from './night-screen.ts';
 export { removePassedOfNights } from './old-nights.ts';
+export { expectedFinding, knownBugs, knownFindings } from './subcommand/known-today.ts';
+export { recordFindings } from './subcommand/record-findings.ts';
+export { retestCommands } from './subcommand/retest-commands.ts';
+export { resultOfCommand, runCommand } from './subcommand/run-command.ts';
 export type { Suite, SuiteTest } from './suite.ts';

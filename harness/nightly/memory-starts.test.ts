@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import type { CommandOutcome } from '#harness/run';
 import { MemoryStarts } from './memory-starts.ts';
 import type { NightRecord } from './night.ts';
+import type { CommandOutcome } from './subcommand/run-command.ts';
 
 test('a hunt of a night goes on from the store, and the next night repeats a failed one from the same memory', async () => {
   const store = testFolder('memory-starts-');

@@ -1,8 +1,9 @@
 import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder, orElse } from '#foundation';
-import { type CommandOutcome, memoryFolder } from '#harness/run';
+import { memoryFolder } from '#harness/run';
 import type { NightRecord } from './night.ts';
+import type { CommandOutcome } from './subcommand/run-command.ts';
 
 /**
  * The hunts of a night go on from the memory of the store, so a seed alone does not repeat them. This keeps a copy of the memory with which

@@ -1,8 +1,8 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { isObject, jsonOrNull, orElse } from '#foundation';
-import { journalLine } from '#harness/run';
 import { appendEssential } from '#harness/stored';
 import type { NightRecord } from './night.ts';
+import { journalLine } from './subcommand/record-findings.ts';
 
 /** The `night.jsonl` of a night. The night and its current command both append to it. */
 export class NightJournal {

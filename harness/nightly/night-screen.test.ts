@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { evidenceOfRun } from '#harness/judge';
-import { writeExplained } from '#harness/report';
+import { writeExplained } from '#harness/search/testing';
 import { runFiles } from '#harness/stored';
 import { expectOneScreen, expectShortLines } from '../../cli/testing/screen-limits.ts';
 import { madeRun } from '../judge/verdict/testing/made-run.ts';

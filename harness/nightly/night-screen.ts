@@ -18,15 +18,13 @@ import { anyFault, faultSubject, together } from '#harness/judge';
 import {
   briefFailure,
   codePart,
-  entryPart,
   explanationParts,
   failureWords,
   isTooLongToPrint,
-  listPart,
   readExplained,
-  verdictParts,
   withEarlierExit,
 } from '#harness/report';
+import { entryPart, listPart, verdictParts } from '#harness/search';
 import { runFiles } from '#harness/stored';
 import { findingRecords, type NightlyFailure, type NightSummary } from './night.ts';
 import { countsText, nightHeadline, pageOf, problemsOf } from './night-words.ts';

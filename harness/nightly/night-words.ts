@@ -2,7 +2,7 @@
 
 import { counted } from '#foundation';
 import { triesFolder } from '#harness/cluster';
-import { type Headline, headlineText } from '#harness/judge';
+import { type Headline, headlineText } from '#harness/search';
 import {
   findingRecords,
   isDetected,

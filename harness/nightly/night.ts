@@ -1,7 +1,7 @@
 import type { ReasonId } from '#foundation';
-import type { Headline } from '#harness/judge';
-import type { CommandOutcome } from '#harness/run';
+import type { Headline } from '#harness/search';
 import type { KnownBug } from '#interfaces';
+import type { CommandOutcome } from './subcommand/run-command.ts';
 
 /** One command of a night and how it ended: a line of `night.jsonl`. */
 export type NightRecord = CommandOutcome &

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { CommandOutcome } from '#harness/run';
 import type { NightRecord } from './night.ts';
 import { type NightPerformance, performNight } from './perform-night.ts';
+import type { CommandOutcome } from './subcommand/run-command.ts';
 import type { Suite } from './suite.ts';
 
 const never = new AbortController().signal;

@@ -1,6 +1,6 @@
-import type { CommandOutcome, CommandRequest } from '#harness/run';
 import { type CommandTimes, chooseTest } from './choose-test.ts';
 import { findingRecords, type NightRecord } from './night.ts';
+import type { CommandOutcome, CommandRequest } from './subcommand/run-command.ts';
 import type { Suite, SuiteTest } from './suite.ts';
 
 export type NightPerformance = Readonly<{

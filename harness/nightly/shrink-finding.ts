@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { fileTextOrNull, isObject, jsonOrNull, shellQuoted } from '#foundation';
-import { commandWords, resultOfCommand } from '#harness/run';
+import { commandWords, fileTextOrNull, isObject, jsonOrNull, shellQuoted } from '#foundation';
 import type { NightRecord } from './night.ts';
+import { resultOfCommand } from './subcommand/run-command.ts';
 
 const scenarioSeconds = 60;
 /** A plan is shrunk with whole runs. It gets this long, but at most a quarter of the time that is left. */

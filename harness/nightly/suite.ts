@@ -2,8 +2,8 @@ import * as z from 'zod/mini';
 import { oneOf, suggestion, UsageError } from '#foundation';
 import { knownBugOf, knownBugSchema } from '#harness/judge';
 import { is, YamlValue } from '#harness/plan';
-import { retestCommands } from '#harness/run';
 import type { KnownBug } from '#interfaces';
+import { retestCommands } from './subcommand/retest-commands.ts';
 
 /** A suite of tests for one night. */
 export type Suite = Readonly<{

@@ -28,8 +28,6 @@ export type ShownDifference = Pick<FirstDifference, 'kind' | 'atMs' | 'node'> &
     code: ChangedCode | 'none' | 'unknown';
   }>;
 
-/** As a hunt reports it: also in words, and with the page that has both builds side by side. */
-export type ReportedDifference = ShownDifference & Readonly<{ lines: readonly string[]; page: string }>;
 
 /** The content of `builds.json`. `sides` null: an earlier release left them out, because of secrets. */
 export type BuildsCompared = Readonly<{ version: 1; difference: ShownDifference; sides: Twins | null }>;

@@ -1,5 +1,5 @@
-import { existsSync, rmSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
+
+import { resolve } from 'node:path';
 import {
   type AnswerPart,
   counted,
@@ -7,12 +7,10 @@ import {
   isObject,
   jsonOrNull,
   labelWidth,
-  oneLine,
   orElse,
   withShortNames,
 } from '#foundation';
-import { type RunPlan, storedPlan } from '#harness/plan';
-import { type RunFiles, readPlan, runFiles, writeJson } from '#harness/stored';
+import { type RunFiles, } from '#harness/stored';
 import type { Scene } from '#nemesis';
 import { earlierCauseLines, earlierOrder } from './earlier-explanation.ts';
 import { withEarlierExit } from './failure-words.ts';
@@ -100,12 +98,6 @@ export function explanationParts(explained: Explained): readonly AnswerPart[] {
   );
 }
 
-/** The gist of an explanation, as a line of progress. */
-export function explanationLine({ needsNoFault, scene, enough, trigger }: Explained): string {
-  const steps = scene?.title ?? enough?.steps.join('; then ') ?? trigger?.text;
-  if (needsNoFault) return '  it needs no fault';
-  return oneLine(steps === undefined ? '  no trigger was found' : `  trigger: ${withShortNames(steps)}`);
-}
 
 /** The whole explanation for a page, which draws the story of a scene itself. */
 export function explainedParts(explained: Explained): readonly ExplainedPart[] {
@@ -199,31 +191,11 @@ export function explainedLines(explained: Explained): readonly string[] {
   return [...explainedParts(explained), ...storyParts(explained)].flatMap(labelled);
 }
 
-/** Where to look next. */
-export function runLines({ enough, directories: { failingTwin, result } }: Explained): readonly string[] {
-  const { svg = '', test = '' } = result === null ? {} : runFiles(result).scene;
-  return [
-    ...(failingTwin === null ? [] : labelled({ label: 'Look at', lines: [runFiles(failingTwin).report.html] })),
-    ...(enough === null || result === null ? [] : labelled({ label: 'Short run', lines: [result] })),
-    ...labelled({ label: 'Diagram', lines: [svg].filter(existsSync) }),
-    ...labelled({ label: 'Test file', lines: [test].filter(existsSync) }),
-  ];
-}
 
 export function labelled({ label, lines }: ExplainedPart): readonly string[] {
   return lines.map((line, place) => `${(place === 0 ? `${label}:` : '').padEnd(labelWidth)}${line}`);
 }
 
-/** The run also gets the plan of the short run, because it may be copied to another machine without that one. */
-export function writeExplained({ directory, explanation, shortPlan }: RunFiles, explained: Explained): void {
-  const short = shortRunOf(explained);
-  if (short === null) rmSync(shortPlan, { force: true });
-  else writeJson(shortPlan, { ...storedPlan(readPlan(short)), system: undefined });
-  writeJson(
-    explanation,
-    withDirectories(explained, (other) => relative(directory, other) || '.'),
-  );
-}
 
 /** Null: the run has no explanation that this version can read. */
 export function readExplained({ directory, explanation }: RunFiles): Explained | null {
@@ -246,25 +218,8 @@ function withEarlierFields({ trigger, enough, ...rest }: Explained): Explained {
   };
 }
 
-/** The plan with the steps that are enough, for the system of `stored`, which is the run's own plan. Null: it has none. @throws OperatingError */
-export function readShortPlan(files: RunFiles, stored: RunPlan): RunPlan | null {
-  const explained = readExplained(files);
-  // Earlier releases kept the plan only in the short run.
-  const path = existsSync(files.shortPlan) ? files.shortPlan : explained && shortRunOf(explained)?.plan;
-  return path ? readPlanFor(stored, { ...files, plan: path }) : null;
-}
 
-/** The plan of `files`, with the system and the environment of `stored`. @throws OperatingError */
-export function readPlanFor(stored: RunPlan, files: RunFiles): RunPlan {
-  const { environment, system }: RunPlan & Readonly<{ system?: unknown }> = stored;
-  const ofRun = { environment, system };
-  return { ...readPlan(files), ...ofRun };
-}
 
-/** Null: no steps are known to be enough, or their run is gone. */
-function shortRunOf({ enough, directories: { result } }: Explained): RunFiles | null {
-  return enough !== null && result !== null && existsSync(runFiles(result).plan) ? runFiles(result) : null;
-}
 
 export function withDirectories(explained: Explained, pathOf: (directory: string) => string | null): Explained {
   const moved = (directory: string | null): string | null => (directory === null ? null : pathOf(directory));

@@ -1,3 +1,5 @@
+
+import type { AnswerPart } from '#foundation';
 import { oneLine, screenSize, withShortNames } from '#foundation';
 import type { Told } from '#harness/judge';
 
@@ -37,4 +39,8 @@ export function briefFailure(told: Told, columns: number = screenSize.columns): 
   if (code === null) return oneLine(what, columns);
   const placed = `${what.replace(/\.$/, '')}, in ${code.split(' < ')[0]}`;
   return oneLine(placed.length <= columns || !what.includes(': ') ? placed : what, columns);
+}
+
+export function codePart({ code }: Pick<FailureWords, 'code'>): AnswerPart {
+  return { label: 'Code', items: code === null ? [] : [code.replaceAll(' < ', ', called by ')] };
 }

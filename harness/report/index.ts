@@ -6,24 +6,7 @@
  * Invariant: a report only shows the judgement, and what users or nodes wrote stays text.
  */
 
-export {
-  briefColumns,
-  codePart,
-  entryPart,
-  limitPhrases,
-  listPart,
-  otherFailuresParts,
-  runParts,
-  shortLine,
-  verdictParts,
-} from './answer-parts.ts';
-export {
-  type BuildsCompared,
-  type ReportedDifference,
-  type ShownDifference,
-  shownDifferenceLines,
-  watchedMs,
-} from './builds-compared.ts';
+export { type BuildsCompared, type ShownDifference, shownDifferenceLines, watchedMs } from './builds-compared.ts';
 export { type Cause, causeOf } from './cause/cause.ts';
 export { faultPhrase, type NodeWords } from './cause/fault-phrase.ts';
 export { quoted } from './cause/server-errors.ts';
@@ -34,33 +17,28 @@ export {
   type Explained,
   explainedLines,
   explainedParts,
-  explanationLine,
   explanationParts,
   labelled,
   readExplained,
-  readPlanFor,
-  readShortPlan,
-  runLines,
   type Trigger,
   withDirectories,
-  writeExplained,
 } from './explained.ts';
-export { briefFailure, failureWords, withEarlierExit } from './failure-words.ts';
+export { briefFailure, codePart, failureWords, withEarlierExit } from './failure-words.ts';
 export { type BuildView, effectWords, logReachMs } from './messages/effect-words.ts';
-export { answerOf, messagesOf } from './messages/messages.ts';
+export { type Message, messagesOf } from './messages/messages.ts';
 export { type Capture, readCapture } from './messages/read-capture.ts';
-export { type Row, timelineOf } from './messages/timeline.ts';
-export { twinsOf, withoutSharedHold } from './messages/twins.ts';
+export { readTimeline } from './messages/read-timeline.ts';
+export type { Row } from './messages/timeline.ts';
+export { twinsOf } from './messages/twins.ts';
 export { barLabels, estimatedWidthPx } from './page/bar-labels.ts';
 export { explainedList } from './page/explained-section.ts';
-export { wholeSentence } from './page/whole-sentence.ts';
 export { removeRun, removeRuns } from './remove-run.ts';
 export { givenOptions, isTooLongToPrint, reproduceLine } from './reproduce-line.ts';
 export { blamedOperations, runRecords } from './run-records.ts';
 export { type FailedScene, failedScene, timedScenes } from './scene/failed-scene.ts';
 export { sceneLines } from './scene/scene-story.ts';
 export { sceneSvg } from './scene/scene-svg.ts';
-export { orderVoice, type StepWords, stepInstruction, stepWords } from './step-instruction.ts';
+export { orderVoice, type StepWords, stepInstruction } from './step-instruction.ts';
 export { addToIndex, type IndexedJob, listInIndex, pageLink, writeIndex } from './store-index.ts';
 export {
   hasResults,

@@ -1,7 +1,7 @@
 import type { VerdictKind } from '#checker';
 import { type Answer, type AnswerPart, remedyPart, shellQuoted, textTable, toCopy, withShortNames } from '#foundation';
 import { crashOf, crashPlace, hasOldData, type Judgement, oldDataNote, ruleOf } from '#harness/judge';
-import { codePart } from './answer-parts.ts';
+import { codePart } from './failure-words.ts';
 import type { Cause } from './cause/cause.ts';
 import { crashList } from './cause/crash-list.ts';
 import { explanationParts } from './explained.ts';

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { stepWords } from '#harness/search/testing';
 import type { WindowFault } from '#interfaces';
 import { faultPhrase } from './cause/fault-phrase.ts';
 import { earlierOrder } from './earlier-explanation.ts';
-import { orderVoice, stepInstruction, stepWords } from './step-instruction.ts';
+import { orderVoice, stepInstruction } from './step-instruction.ts';
 
 const nodes = ['n1'];
 const grudge = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] };

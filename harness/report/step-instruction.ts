@@ -1,4 +1,4 @@
-import type { WindowFault } from '#interfaces';
+
 import type { Voice } from './cause/fault-phrase.ts';
 
 /** `stopped`: the number of nodes that it stops. `restarts`: its words tell of a restart. `isSingle`: they name one fault. */
@@ -14,16 +14,6 @@ export function orderVoice(nouns: number, hasEvent = (): boolean => false): Voic
     count++ < nouns ? noun : hasEvent() ? nodesLast : order;
 }
 
-/** `nodesMax`: the fault hits at most so many of its nodes. */
-export function stepWords(words: string, fault: WindowFault | null, nodesMax: number = Infinity): StepWords {
-  const parts = fault === null ? [] : fault.kind === 'overlap' ? fault.faults : [fault];
-  const stopped = parts.flatMap((part) => {
-    if ('rules' in part) return part.kind === 'crash' || part.ending !== null ? part.nodes : [];
-    return part.kind === 'kill' || part.kind === 'power' || part.kind === 'stop' ? part.nodes : [];
-  });
-  const restarts = parts.some((part) => part.kind === 'kill' && (part.variant ?? 'vanish') !== 'vanish');
-  return { words, stopped: Math.min(stopped.length, nodesMax), restarts, isSingle: parts.length === 1 };
-}
 
 /** An order as an instruction: `kill a node` becomes `Kill a node. Then start it again.` */
 export function stepInstruction(

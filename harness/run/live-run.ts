@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { type CheckedCluster, nemesisEvent, type RunWorkload } from '#harness/judge';
+import { nemesisEvent, type RunWorkload } from '#harness/judge';
 import type { RunObserver, StoredRun } from '#harness/stored';
 import type { Cluster } from '#interfaces';
 import { givesOldData, namedRoles } from '#nemesis';
@@ -9,6 +9,7 @@ import { UsedKeys } from './clients/used-keys.ts';
 import type { FirstStart } from './first-start.ts';
 import { isConvicted } from './is-convicted.ts';
 import type { RunExecution } from './run-execution.ts';
+import type { CheckedCluster } from './run-final-check.ts';
 import { DigestSamples } from './watchers/digest-samples.ts';
 import { HostClockGuard } from './watchers/host-clock-guard.ts';
 import { HostLoad } from './watchers/host-load.ts';

@@ -1,9 +1,8 @@
 import { resolve } from 'node:path';
-import { lacksRoom, storeFull } from '#foundation';
+import { lacksRoom, sourceCommit, storeFull } from '#foundation';
 import type { PlannedTest } from '#harness/plan';
 import { addToIndex, type WrittenReport, writeReport } from '#harness/report';
 import { type ExecutedRun, executeRun, type RunOptions } from './execute-run.ts';
-import { sourceCommit } from './source-commit.ts';
 
 export type ReportedRun = ExecutedRun & WrittenReport;
 

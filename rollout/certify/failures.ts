@@ -1,4 +1,5 @@
-import { isSameViolation, type Violation } from '#harness/judge';
+import type { Violation } from '#harness/judge';
+import { isSameViolation } from '#harness/search';
 import type { Trial } from './certificate.ts';
 
 type Ended = Pick<Trial, 'verdict' | 'violations' | 'blame'>;

@@ -3,7 +3,6 @@
 import type { ReasonId } from '#foundation';
 import {
   type CommandEvidence,
-  doubtText,
   type Evidence,
   evidenceOfVerdict,
   noEvidence,
@@ -11,6 +10,7 @@ import {
   verdictOf,
   type WantedProof,
 } from '#harness/judge';
+import { doubtText } from '#harness/search';
 import type { Control, Trial } from './certificate.ts';
 import { isCleared } from './failures.ts';
 

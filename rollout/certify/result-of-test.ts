@@ -1,5 +1,6 @@
 import { storeFull } from '#foundation';
-import { type CommandResult, resultOfCommand } from '#harness/run';
+import { resultOfCommand } from '#harness/nightly';
+import type { CommandResult } from '#harness/run';
 import type { TestsRequest } from './test-source.ts';
 
 const attemptsMax = 3;

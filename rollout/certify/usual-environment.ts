@@ -1,6 +1,6 @@
 import { NoRoute, OperatingError, UsageError } from '#foundation';
 import { environmentFor, environmentNamed } from '#harness/cluster';
-import { resultOfCommand } from '#harness/run';
+import { resultOfCommand } from '#harness/nightly';
 import type { QuorumSystem } from '#quorums';
 import { hasSmallBudget, planOf, type RunTarget, runArguments, simulatorOf } from './run-target.ts';
 import type { TestsRequest } from './test-source.ts';

@@ -1,7 +1,7 @@
-import type { SteadyLoad } from '#harness/run';
 import type { Clock, MessageGate } from '#interfaces';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import { holds } from './observe-paths.ts';
+import type { SteadyLoad } from '#harness/run';
 
 /** `proposer`: the node that gets the writes. It does not lead. `leader` null: the definition has none. */
 export type WriteTrial = Readonly<{

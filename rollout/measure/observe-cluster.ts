@@ -3,7 +3,6 @@ import type { ClaimFacts, DefinedRunPlan } from '#definitions';
 import { OperatingError, SystemClock } from '#foundation';
 import { nodeFailures, workloadOfRun } from '#harness/judge';
 import type { PlannedTest, RunPlan } from '#harness/plan';
-import { SteadyLoad } from '#harness/run';
 import { type StoredRun, writeJson } from '#harness/stored';
 import type { Cluster, Environment, System } from '#interfaces';
 import { parseQuorumSystem } from '#quorums';
@@ -12,6 +11,7 @@ import { observeFast } from './observe-fast.ts';
 import { type ObservedRow, observeClassic, observeLeaderChange } from './observe-paths.ts';
 import { observeBothPhases } from './observe-phases.ts';
 import { ObservedCluster } from './observed-cluster.ts';
+import { SteadyLoad } from '#harness/run';
 
 /** What one cluster of a measurement has to show. Plain data, because a simulated controller reads it from the plan. */
 export type Observation = Readonly<{ quorums: object }> &

@@ -1,8 +1,8 @@
 import { OperatingError, waitOnClock } from '#foundation';
-import type { SteadyLoad } from '#harness/run';
 import type { ActiveFault, BasicFault, Cluster } from '#interfaces';
 import { clientNodes, votingNodes } from '#nemesis';
 import { namesInWords } from './measure-results.ts';
+import type { SteadyLoad } from '#harness/run';
 
 /** What a wait for progress saw. `isSeen` is null if the wait proves nothing. */
 export type WaitResult = Readonly<{ isSeen: boolean | null; afterMs: number; sentence: string }>;

@@ -7,9 +7,10 @@ import {
   type SeedHuntRequest,
   scenarioOf,
 } from '#cluster-node/simulator';
-import { errorLine, shellQuoted, timeStamp } from '#foundation';
+import { errorLine, shellQuoted, sourceCommit, timeStamp } from '#foundation';
 import { fingerprintOfSentence } from '#harness/judge';
-import { isCancelled, recordFindings, sendsResults, sourceCommit } from '#harness/run';
+import { recordFindings } from '#harness/nightly';
+import { isCancelled, sendsResults } from '#harness/run';
 import { HuntStore } from './hunt-store.ts';
 import { type HuntPlan } from './plan-hunt.ts';
 

@@ -40,7 +40,3 @@ export function knownEntryLine(fingerprint: string, sentence?: string): string {
   return `- { fingerprint: "${fingerprint}" }${comment}`;
 }
 
-/** The line of a report that tells how to list a finding. */
-export function knownEntryText(fingerprint: string, sentence?: string): string {
-  return `Entry for "known": ${knownEntryLine(fingerprint, sentence)}`;
-}

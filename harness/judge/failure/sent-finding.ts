@@ -1,9 +1,7 @@
-import { type ReasonId, shellQuoted } from '#foundation';
+import { type ReasonId, } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { BuildDifference } from '../build-difference.ts';
-import { fingerprintOfCheck } from './fingerprint.ts';
-import { fingerprintToList } from './known-findings.ts';
-import type { Told, Violation } from './violation.ts';
+import type { Told, } from './violation.ts';
 
 /** Whether a violation needs attention. `known`: a suite lists it. `baseline`: the baseline has it too. Plain data. */
 export type Standing = Readonly<{
@@ -38,39 +36,5 @@ export type SentFinding = Readonly<{
   reproduce: string;
 }>;
 
-/** `needs`: as in its explanation. `reproduce` null: only its files repeat the run. */
-export type FindingSource = Readonly<{
-  system: string | null;
-  needs: readonly string[] | undefined;
-  directory: string | null;
-  reproduce: string | null;
-}>;
 
-/** A violation as a night gets it. */
-export function sentFinding(
-  violation: Violation & Readonly<{ standing?: Standing }>,
-  { system, needs, directory, reproduce }: FindingSource,
-): SentFinding {
-  const { sentence, check, standing: { is, knownAs, evidence } = { is: 'new' } } = violation;
-  const own = fingerprintToList(violation, system, needs);
-  return {
-    fingerprint: knownAs ?? own,
-    names: { own, earlier: fingerprintOfCheck(check, system) },
-    standing: is,
-    ...(evidence !== undefined && { evidence }),
-    sentence,
-    exitWords: violation.exitWords,
-    directory,
-    reproduce: reproduce ?? `npx ballotproof replay ${shellQuoted(directory ?? '')}`,
-  };
-}
 
-/** The finding with the entry of the definition that covers it. A night reads no definition, so its commands tell it. */
-export function withEntry(
-  finding: SentFinding,
-  { known = [] }: Readonly<{ known?: readonly KnownBug[] }>,
-): SentFinding {
-  const entries = finding.standing === 'known' ? known.filter((one) => one.fingerprint === finding.fingerprint) : [];
-  const [entry] = entries.toSorted((one, other) => (other.until ?? '9').localeCompare(one.until ?? '9'));
-  return entry === undefined ? finding : { ...finding, entry };
-}

@@ -3,12 +3,11 @@
  * a report begins with it and a hunt groups by it. This file takes a judgement apart into its violations, and says which are alike.
  */
 
-import { maskedText } from '#foundation';
+import { gistOfLine, maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { hasSeveralRoles, roleOfNode } from '#nemesis';
 import type { ThreadStack } from '#simulator';
 import { type Crash, crashKey, crashOf, framesKey, sanitizerKey, sanitizerText } from '../crash.ts';
-import { gistOfLine } from '../first-error-line.ts';
 import { finalChecker } from '../judge-final-check.ts';
 import type { Judgement } from '../judge-run.ts';
 import { isCrash } from '../node-exits.ts';

@@ -1,7 +1,6 @@
 /** The one identity of a failure. Hunts, nights, `replay`, `shrink` and `retest` all compare violations, and never their sentences. */
 import type { NamedVerdict } from '#interfaces';
 import type { ViolationFamily } from '../rules.ts';
-import { fingerprintOfSentence } from './fingerprint.ts';
 
 /** A sentence. If it tells of an exit with `frames`, then `whole` is that part of it, and `brief` says the same without them. */
 export type Told = Readonly<{
@@ -40,38 +39,8 @@ export type Violation = Readonly<{
   isCustom?: boolean;
 }>;
 
-/** A violation that a command looks for. `isAnyFailedStart`: lost data leaves any garbage, and a node has other words for each kind of it. */
-export type WantedViolation = Pick<Violation, 'kind' | 'check' | 'place'> & Readonly<{ isAnyFailedStart?: boolean }>;
 
-/** Whether a violation of some run is the wanted one. Earlier releases had other kinds, so only the check can be compared with theirs. */
-export function isSameViolation(wanted: WantedViolation, other: Violation): boolean {
-  if (wanted.kind === other.kind || (wanted.isAnyFailedStart === true && other.isAtStart === true)) return true;
-  if (!saysLittle(wanted) && other.earlierKinds?.includes(wanted.kind) === true) return true;
-  return wanted.place === undefined && fingerprintOfSentence(wanted.check) === fingerprintOfSentence(other.check);
-}
 
-/** Equal for runs whose first violation has the same kind. The built-in node's simulator has no kinds, and only gives a fingerprint. */
-export function failureKey({
-  fingerprint,
-  kind = '',
-}: Readonly<{ fingerprint: string | null; kind?: string }>): string {
-  return kind === '' ? String(fingerprint) : kind;
-}
 
-/** Whether many bugs look like this one, as with a lost write. Then only its trigger tells it from them. */
-export function saysLittle({ place = null }: Pick<Violation, 'place'>): boolean {
-  return place === null;
-}
 
-/** Whether it is a start that fails only after the loss of unsynced data. That leaves any garbage, so one such bug has many messages. */
-export function isDamagedStart(
-  { isAtStart }: Pick<Violation, 'isAtStart'>,
-  explained: Readonly<{ needsDataLoss?: boolean }> | null | undefined,
-): boolean {
-  return isAtStart === true && explained?.needsDataLoss === true;
-}
 
-/** Wrong data is the usual consequence of wrong data, and of two leaders. A crash excuses no wrong answer, and nothing excuses a crash. */
-export function mayFollow({ family, isCustom = false }: Violation, cause: Violation): boolean {
-  return family === 'data' && !isCustom && ['data', 'leaders'].includes(cause.family);
-}

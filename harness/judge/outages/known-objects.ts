@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Op } from '#checker';
 import type { Workload } from '#workloads';
-import { isTaking } from '../object-access.ts';
+import { isTaking } from '#workloads';
 
 /** `value`: that of a register; undefined: it is not known. `elements`: a queue has at least this number. */
 type KnownObject = { value: unknown; elements: number; open: number; begun: number };

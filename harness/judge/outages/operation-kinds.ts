@@ -2,7 +2,7 @@ import type { Op } from '#checker';
 import { maskedText } from '#foundation';
 import type { RunRules } from '#harness/plan';
 import { accessOf, type Workload } from '#workloads';
-import { isTaking } from '../object-access.ts';
+import { isTaking } from '#workloads';
 import { hasWordsOfData, isTimeout } from './error-meaning.ts';
 import { attemptsMin, extended, type FailureStreak, longOutage, type Outage, outageOf } from './failure-streak.ts';
 import { KnownObjects } from './known-objects.ts';

@@ -3,7 +3,7 @@ import type { RunPlan } from '#harness/plan';
 import type { SystemProfile } from '#interfaces';
 import { clientNodes, movesNodes, type NemesisEvent } from '#nemesis';
 import type { Workload } from '#workloads';
-import { keysWritten } from '../object-access.ts';
+import { keysWritten } from '#workloads';
 import type { RunWorkload } from '../workloads.ts';
 import { isUnanswered, mayBeFollower } from './error-meaning.ts';
 import { extended, type FailureStreak, longOutage, type Outage, oldAddressMs } from './failure-streak.ts';

@@ -1,8 +1,6 @@
 /** The names that only the tests of other parts need. */
 
-export { hasCheckPassed } from '../check-output.ts';
 export { evidenceOf } from '../evidence.ts';
-export { fingerprintOfCheck } from '../failure/fingerprint.ts';
 export { faultCoverage } from '../fault-coverage.ts';
 export { combinedVerdict } from '../proofs.ts';
 export { runSelfTests } from '../self-tests.ts';

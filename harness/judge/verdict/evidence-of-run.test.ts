@@ -4,7 +4,10 @@ import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { rowOf } from '../rules.ts';
 import { hinderedIn, noEvidence } from './evidence.ts';
 import { evidenceOfRun } from './evidence-of-run.ts';
-import { failingCheck, isTurnSubject, subjectOfEntry, subjectsOfFault } from './subjects.ts';
+import { failingCheck } from './subjects.ts';
+import { subjectOfEntry } from './subjects.ts';
+import { subjectsOfFault } from './subjects.ts';
+import { isTurnSubject } from './subjects.ts';
 import { type MadeRun, madeRun } from './testing/made-run.ts';
 
 const of = (made: MadeRun) => evidenceOfRun(madeRun({ struck: ['kill@db'], proved: ['check:terms'], ...made }));

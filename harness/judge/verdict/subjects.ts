@@ -34,9 +34,6 @@ export function turnSubject(name: string): string {
   return `turn:${name}`;
 }
 
-export function isTurnSubject(subject: string): boolean {
-  return subject.startsWith(turnSubject(''));
-}
 
 /**
  * The subjects of the entries of `--nemesis` that this fault stands for, such as `fault:kill`, `fault:kill@db` and `fault:kill@db2`.
@@ -83,4 +80,8 @@ export function subjectOfEntry(spec: SingleSpec): string {
 /** A subject of one command. The answer prints `words` as they are, such as `step 2 (kill@db)`. */
 export function partSubject(words: string): string {
   return `part:${words}`;
+}
+
+export function isTurnSubject(subject: string): boolean {
+  return subject.startsWith(turnSubject(''));
 }

@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { storeFull } from '#foundation';
 import type { SentFinding } from '#harness/judge';
-import { type CommandOutcome, type CommandRequest, outcomeSoFar, runCommand } from '#harness/run';
 import type { NightRecord } from '../night.ts';
 import { endingWords } from '../night-words.ts';
+import { outcomeSoFar } from '../subcommand/record-findings.ts';
+import { type CommandOutcome, type CommandRequest, runCommand } from '../subcommand/run-command.ts';
 import type { RunningNight } from './running-night.ts';
 
 type Request = Omit<CommandRequest, 'signal'> & Pick<NightRecord, 'kind' | 'seed'>;

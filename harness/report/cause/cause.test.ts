@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { type Explanation, type Op, pairOps } from '#checker';
-import { entriesFor, fingerprintOf, type RunFacts } from '#harness/judge';
+import { fingerprintOf, type RunFacts } from '#harness/judge';
 import { combinedVerdict, findings } from '#harness/judge/testing';
+import { entriesFor } from '#harness/search/testing';
 import type { Fault } from '#interfaces';
 import { describeFault } from '#nemesis';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';

@@ -1,12 +1,5 @@
-import {
-  crashKey,
-  crashOf,
-  gistOfLine,
-  isReportOf,
-  type JudgedViolations,
-  sanitizerText,
-  stackText,
-} from '#harness/judge';
+import { gistOfLine } from '#foundation';
+import { crashKey, crashOf, isReportOf, type JudgedViolations, sanitizerText, stackText } from '#harness/judge';
 import { roleOfNode } from '#nemesis';
 import { serverWords } from './server-errors.ts';
 

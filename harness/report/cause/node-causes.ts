@@ -1,12 +1,12 @@
 /** The causes in which a node or the whole cluster stops working. */
 
 import type { Op } from '#checker';
+import { gistOfLine } from '#foundation';
 import {
   crashFrames,
   crashOf,
   crashText,
   type FaultWindow,
-  gistOfLine,
   type LoggedCrash,
   partsOfWindow,
   type RunFacts,

@@ -1,5 +1,4 @@
-import { maskedText, withShortNames } from '#foundation';
-import { gistOfLine, isLowLevel } from '#harness/judge';
+import { gistOfLine, isLowLevel, maskedText, withShortNames } from '#foundation';
 import type { PageLogs } from '../page/page-logs.ts';
 import type { Moment } from './moment.ts';
 

@@ -1,6 +1,6 @@
 /** What the nodes of a stuck cluster are doing. */
-import { counted, logMessage } from '#foundation';
-import { gistOfLine, stackText } from '#harness/judge';
+import { counted, gistOfLine, logMessage } from '#foundation';
+import { stackText } from '#harness/judge';
 import type { ThreadStack } from '#simulator';
 import type { LogRow, PageLogs } from '../page/page-logs.ts';
 import { quoted } from './server-errors.ts';

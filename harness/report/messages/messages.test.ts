@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Operation } from '#checker';
+import { answerOf } from '#harness/search/testing';
 import type { CaptureEvent, Fate } from '#simulator';
 import { heartbeatsOf } from './heartbeats.ts';
-import { answerOf, messagesOf } from './messages.ts';
+import { messagesOf } from './messages.ts';
 import { pageMessages } from './page-messages.ts';
 import { labelOf } from './payload-text.ts';
 import { pcapngBlocks } from './pcapng.ts';

@@ -41,10 +41,6 @@ export function messagesOf({ hosts, packets }: Capture, operations: readonly Ope
   return messages;
 }
 
-/** The message with which a node completed the operation; null: none did, as after a timeout. */
-export function answerOf(operation: Operation, messages: readonly Message[]): Message | null {
-  return messages.findLast((one) => one.operation === operation && one.write !== undefined && one.isTaken) ?? null;
-}
 
 function joined(packets: readonly Packet[]): Message {
   const first = packets[0] as Packet;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { withoutSharedHold } from '#harness/search/testing';
 import type { Row } from './timeline.ts';
-import { twinsOf, withoutSharedHold } from './twins.ts';
+import { twinsOf } from './twins.ts';
 
 const log = (atMs: number, text: string): Row => ({ atMs, kind: 'log', lane: 'n1', text });
 const message = (atMs: number): Row => ({ atMs, kind: 'message', lane: 'n1', to: 'n2', text: 'append' });

@@ -78,12 +78,6 @@ export function twinsOf(timelines: Timelines, { difference, signMs, nodes, parte
   };
 }
 
-/** Each twin of a race notes only its last hold. That of the passing one is in both runs, so it is no difference. `triggerMs` is rounded. */
-export function withoutSharedHold(passing: readonly Row[], failing: readonly Row[], triggerMs: number): readonly Row[] {
-  const isNote = ({ kind, lane, atMs }: Row): boolean => kind === 'fault' && lane !== null && atMs <= triggerMs + 0.5;
-  const shared = new Set(failing.filter(isNote).map(({ atMs }) => atMs));
-  return passing.filter((row) => !isNote(row) || shared.has(row.atMs));
-}
 
 /**
  * The time of the first thing that the nodes or the clients do differently. The words about the faults differ anyway. A row also tells what

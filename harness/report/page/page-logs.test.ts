@@ -1,10 +1,10 @@
 import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { firstErrorLine } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { NodeFiles } from '#harness/cluster';
 import { LogTimer } from '#harness/cluster/testing';
-import { firstErrorLine } from '#harness/judge';
 import { leaderLane } from './leader-lane.ts';
 import { pageLogs } from './page-logs.ts';
 

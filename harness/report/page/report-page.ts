@@ -12,6 +12,7 @@ import {
   moduleUrl,
   styleOf,
   trusted,
+  wholeSentence,
   withShortNames,
 } from '#foundation';
 import type { Judgement } from '#harness/judge';
@@ -33,7 +34,6 @@ import type { PageData } from './page-data.ts';
 import type { PageLogs } from './page-logs.ts';
 import { buildsSection, twinsSection } from './side-by-side.ts';
 import { violationContext } from './violation-context.ts';
-import { wholeSentence } from './whole-sentence.ts';
 
 export type ReportPageParts = Readonly<{
   judgement: Judgement;

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { onlyObject } from '#harness/judge';
+import { onlyObject } from '#workloads';
 
 /** Follows a history of queues, and counts the elements that are certainly still in each. */
 export class Backlog {

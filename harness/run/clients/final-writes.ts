@@ -1,5 +1,9 @@
-import { isJudged, keysWritten, type OperationKinds, recoveryMs, writesEach } from '#harness/judge';
-import type { RunPlan, RunRules } from '#harness/plan';
+import { isJudged } from '#harness/judge';
+import { keysWritten } from '#workloads';
+import type { OperationKinds } from '#harness/judge';
+import { recoveryMs } from '#harness/judge';
+import { triesEachKind } from '#harness/judge';
+import { writesEach } from '#harness/judge';
 import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { stagger, until, type Workload } from '#workloads';
@@ -107,9 +111,4 @@ export async function tryFinalWrites(
     signal,
   });
   return { processes: idle, isCutShort };
-}
-
-/** Whether a run tries each kind of operation again after the faults. A list of operations has no room for more. */
-export function triesEachKind(plan: RunPlan, rules: RunRules): boolean {
-  return rules.recovery === 'each kind' && plan.operations === undefined && plan.ratePerSecond !== 0;
 }

@@ -1,5 +1,7 @@
 import type { Op } from '#checker';
-import { isTaking, keysWritten, onlyObject } from '#harness/judge';
+import { isTaking } from '#workloads';
+import { keysWritten } from '#workloads';
+import { onlyObject } from '#workloads';
 import type { Intent, Workload } from '#workloads';
 import { Backlog } from './backlog.ts';
 

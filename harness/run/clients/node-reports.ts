@@ -1,5 +1,6 @@
 import type { NodeRecords, Op, Probes, SeenDigest, SeenLeader, SeenRole } from '#checker';
-import { keysWritten, type RunWorkload } from '#harness/judge';
+import { keysWritten } from '#workloads';
+import type { RunWorkload } from '#harness/judge';
 import type { StateDigest, StatusReport, System } from '#interfaces';
 
 /** The last writes are this share of all, and at least this many. A hash or a revision need not change with each write. */

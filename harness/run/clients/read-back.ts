@@ -1,6 +1,7 @@
 import type { Op } from '#checker';
-import { keysWritten, type RunWorkload } from '#harness/judge';
-import type { RunPlan, RunRules } from '#harness/plan';
+import { keysWritten } from '#workloads';
+import type { RunWorkload } from '#harness/judge';
+import type { RunPlan, } from '#harness/plan';
 import type {
   Cluster,
   Generator,
@@ -8,7 +9,6 @@ import type {
   Next,
   PlannedOp,
   Rng,
-  SystemProfile,
   WindowFault,
 } from '#interfaces';
 import { clientNodes, faultTraits, isStack, largestGroup, type NemesisEvent } from '#nemesis';
@@ -165,10 +165,6 @@ export class ReadBack {
   }
 }
 
-/** Whether a run keeps state. A list of operations and a played scenario have no room for more operations. */
-export function readsBack(plan: RunPlan, { script }: Pick<SystemProfile, 'script'>, rules: RunRules): boolean {
-  return rules.keepsState && plan.operations === undefined && script === undefined;
-}
 
 function mayRestart(fault: WindowFault): boolean {
   return fault.kind === 'overlap' ? fault.faults.some(mayRestart) : faultTraits(fault.kind).skipsReadBack !== true;

@@ -1,4 +1,4 @@
-import { SystemClock } from '#foundation';
+import { SystemClock, together } from '#foundation';
 import { isJudged } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import type { Generator, Interferences } from '#interfaces';
@@ -7,7 +7,6 @@ import { Bursts, byTurns, type ClientTurn, keepReaders, listed, SceneRequests, s
 import { interpret } from './interpret.ts';
 import type { RunStage } from './run-stage.ts';
 import { holdThreads } from './steady-holds.ts';
-import { together } from './together.ts';
 
 const recoveryMsMax = 4000;
 /** The calm after a dense schedule, in intervals. */

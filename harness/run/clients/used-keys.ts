@@ -1,6 +1,8 @@
 import type { LocalRead, Op } from '#checker';
 import { isObject } from '#foundation';
-import { keysWritten, type RunWorkload, valuesRead } from '#harness/judge';
+import { keysWritten } from '#workloads';
+import type { RunWorkload } from '#harness/judge';
+import { valuesRead } from '#workloads';
 
 type KeyUse = {
   isUnordered: boolean;

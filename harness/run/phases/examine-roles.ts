@@ -1,9 +1,10 @@
-import { mayStillLoop, roleFacts, roleReach, runCourse, runFinalCheck } from '#harness/judge';
+import { mayStillLoop, roleFacts, roleReach, runCourse } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import type { RunObservations } from '#harness/stored';
 import type { SeenActivity } from '#interfaces';
 import { isStack, roleOfNode } from '#nemesis';
 import type { LiveRun } from '../live-run.ts';
+import { runFinalCheck } from '../run-final-check.ts';
 import type { Recovery } from './await-recovery.ts';
 import type { Work } from './work-under-faults.ts';
 

@@ -1,5 +1,4 @@
 import { withNodeLog } from '#harness/cluster';
-import { runFirstCheck } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import type { RunObservations } from '#harness/stored';
 import type { CommandEnd } from '#interfaces';
@@ -8,6 +7,7 @@ import { runWorkload } from '../clients/run-workload.ts';
 import { slowness } from '../clients/slowness.ts';
 import type { LiveRun } from '../live-run.ts';
 import { timeoutsOf } from '../run-execution.ts';
+import { runFirstCheck } from '../run-final-check.ts';
 import { type Watcher, whileWatching } from '../watchers/while-watching.ts';
 
 export type Work = Readonly<{

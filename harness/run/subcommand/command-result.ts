@@ -1,7 +1,7 @@
-import { WorkerLost } from '#foundation';
-import type { CommandEvidence, RunOutcome, SentFinding } from '#harness/judge';
+import type { RunOutcome } from '#foundation';
+import type { CommandEvidence, SentFinding } from '#harness/judge';
 import type { RunResults } from '#harness/report';
-import type { SystemProfile, SystemVersion } from '#interfaces';
+import type { SystemVersion } from '#interfaces';
 
 /** What a command sends to the process that started it with `resultOfCommand`. `error`: it reached no verdict. */
 export type CommandResult =
@@ -47,22 +47,10 @@ export function isCancelled(stop: AbortSignal): boolean {
   return stop.aborted && !sendsResults();
 }
 
-/** Sends the `sentence` about an error that has ended a run or the command. */
-export async function sendError(error: unknown, sentence: string): Promise<void> {
-  if (error instanceof WorkerLost) await sendResult({ kind: 'signal', signal: error.signal });
-  await sendResult({ kind: 'error', sentence });
-}
-
 /** Sends a result to the parent process, if it has asked for results. */
 export async function sendResult(result: CommandMessage): Promise<void> {
   if (!sendsResults()) return;
   await new Promise((resolve) => process.send?.(result, resolve) ?? resolve(null));
-}
-
-/** Sends the version of a system to the parent process, if it has asked for results. */
-export async function sendVersion(profile: SystemProfile): Promise<void> {
-  if (!sendsResults() || profile.version === undefined) return;
-  await sendResult({ kind: 'system', system: await profile.version() });
 }
 
 /** The verdict of a result, and the sentence that explains it. A hunt without failures has no sentence. */

@@ -2,4 +2,3 @@
 
 export { isImpatient } from '../clients/is-impatient.ts';
 export { executeRun } from '../execute-run.ts';
-export { sendsResultsVariable } from '../subcommand/command-result.ts';

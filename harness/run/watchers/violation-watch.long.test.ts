@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readHistory } from '#checker';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { knownVariable } from '#harness/judge';
+import { knownVariable } from '#harness/nightly/testing';
 import { storedPlan } from '#harness/plan';
 import type { HuntedSystem } from '#harness/search';
 import { readPlan, readSimulationRecord, runFiles } from '#harness/stored';

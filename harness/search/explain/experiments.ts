@@ -1,7 +1,9 @@
 import { readHistory } from '#checker';
 import { invariant } from '#foundation';
 import { SourceLines } from '#harness/coverage';
-import { isSameViolation, type Violation, verdictOfShortRun } from '#harness/judge';
+import type { Violation } from '#harness/judge';
+import { verdictOfShortRun } from '#harness/judge';
+import { isSameViolation } from '../lab/related-violations.ts';
 import { type RunPlan, simulatedWith } from '#harness/plan';
 import { readCapture } from '#harness/report';
 import type { TestRunner } from '#harness/run';

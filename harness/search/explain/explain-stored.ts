@@ -1,6 +1,9 @@
 import { accessSync, constants } from 'node:fs';
 import { orElse } from '#foundation';
-import { type Explained, explanationLine, hasResults, readExplained } from '#harness/report';
+import type { Explained } from '#harness/report';
+import { hasResults } from '#harness/report';
+import { readExplained } from '#harness/report';
+import { explanationLine } from './explanation-words.ts';
 import { runFiles } from '#harness/stored';
 import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
 import type { SideFailures } from '../lab/side-failures.ts';

@@ -1,8 +1,14 @@
 /** The sentences of an explanation. It decides nothing: each of them says one field of a `Conclusion`. */
 
+import { withShortNames } from '#foundation';
+import { oneLine } from '#foundation';
 import { assertNever, counted } from '#foundation';
 import { stackText } from '#harness/judge';
-import { dataLossSentence, type Explained, type StepWords, stepWords, type Trigger } from '#harness/report';
+import { dataLossSentence } from '#harness/report';
+import type { Explained } from '#harness/report';
+import type { StepWords } from '#harness/report';
+import type { Trigger } from '#harness/report';
+import { stepWords } from './step-words.ts';
 import { shortName } from '#nemesis';
 import { functionOfSite, SITE } from '#simulator';
 import type { Conclusion, EnoughHolds, EnoughRound, Gap, HoldTrigger, Spared, StepTrigger } from './conclusion.ts';
@@ -213,4 +219,11 @@ function gapSentence(gap: Gap, remedy: string, hasTrigger: boolean): string {
     default:
       return assertNever(gap);
   }
+}
+
+/** The gist of an explanation, as a line of progress. */
+export function explanationLine({ needsNoFault, scene, enough, trigger }: Explained): string {
+  const steps = scene?.title ?? enough?.steps.join('; then ') ?? trigger?.text;
+  if (needsNoFault) return '  it needs no fault';
+  return oneLine(steps === undefined ? '  no trigger was found' : `  trigger: ${withShortNames(steps)}`);
 }

@@ -1,4 +1,7 @@
-import { faultPhrase, type NodeWords, orderVoice, type StepWords, stepWords } from '#harness/report';
+import { faultPhrase } from '#harness/report';
+import type { NodeWords } from '#harness/report';
+import { orderVoice } from '#harness/report';
+import type { StepWords } from '#harness/report';
 import type { NodesInRoles, WindowFault } from '#interfaces';
 import {
   answeredText,
@@ -108,4 +111,15 @@ function withNodes(plan: FaultPlan, cluster: NodesInRoles): WindowFault | null {
     part.on === 'nodes' ? part.fault : faultOnLeader(part, cluster.nodes, leaderNodes(cluster, part.role)[0] ?? '');
   if (plan.on === 'quorums') return null;
   return plan.on === 'overlap' ? { kind: 'overlap', faults: plan.parts.map(faultOf) } : faultOf(plan);
+}
+
+/** `nodesMax`: the fault hits at most so many of its nodes. */
+export function stepWords(words: string, fault: WindowFault | null, nodesMax: number = Infinity): StepWords {
+  const parts = fault === null ? [] : fault.kind === 'overlap' ? fault.faults : [fault];
+  const stopped = parts.flatMap((part) => {
+    if ('rules' in part) return part.kind === 'crash' || part.ending !== null ? part.nodes : [];
+    return part.kind === 'kill' || part.kind === 'power' || part.kind === 'stop' ? part.nodes : [];
+  });
+  const restarts = parts.some((part) => part.kind === 'kill' && (part.variant ?? 'vanish') !== 'vanish');
+  return { words, stopped: Math.min(stopped.length, nodesMax), restarts, isSingle: parts.length === 1 };
 }

@@ -1,23 +1,18 @@
 import { renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { pairOps } from '#checker';
 import {
   type Explained,
-  messagesOf,
   type Row,
-  readCapture,
   readResults,
+  readTimeline,
   rewriteReport,
-  runRecords,
-  timelineOf,
   twinsOf,
-  withoutSharedHold,
-  writeExplained,
   writeIndex,
 } from '#harness/report';
-import { type RunFiles, runFiles, writeJson } from '#harness/stored';
+import { runFiles, writeJson } from '#harness/stored';
 import { writeFoundPlan } from '../lab/found-plan.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
+import { writeExplained } from '../lab/short-plan.ts';
 import { rawCapture } from '../replay/replay-messages.ts';
 
 /** `difference`: the sentence about the passing twin; null: there is none. `isOwnPage`: whether the explained run gets it too. */
@@ -39,7 +34,8 @@ export async function storeExplained(
     directory === null ? null : runFiles(directory),
   );
   if (failing && passing && difference !== null) {
-    const [own, all] = [await timelineIn(failing), await timelineIn(passing)];
+    const { rows: own } = await readTimeline(failing, rawCapture(failing));
+    const { rows: all } = await readTimeline(passing, rawCapture(passing));
     const other = explained.trigger?.window === 0 ? withoutSharedHold(all, own, explained.trigger.atMs) : all;
     const { symptoms } = readResults(failing);
     const signMs = symptoms?.find(({ kind }) => kind === explained.kind)?.atMs ?? own.at(-1)?.atMs ?? 0;
@@ -61,9 +57,9 @@ export async function storeExplained(
   }
 }
 
-async function timelineIn(files: RunFiles): Promise<readonly Row[]> {
-  const { ops, blamed, logs } = await runRecords(files, readResults(files));
-  const capture = await readCapture(rawCapture(files));
-  const operations = pairOps(ops);
-  return timelineOf({ capture, messages: messagesOf(capture, operations), operations, blamed, logs });
+/** Each twin of a race notes only its last hold. That of the passing one is in both runs, so it is no difference. `triggerMs` is rounded. */
+export function withoutSharedHold(passing: readonly Row[], failing: readonly Row[], triggerMs: number): readonly Row[] {
+  const isNote = ({ kind, lane, atMs }: Row): boolean => kind === 'fault' && lane !== null && atMs <= triggerMs + 0.5;
+  const shared = new Set(failing.filter(isNote).map(({ atMs }) => atMs));
+  return passing.filter((row) => !isNote(row) || shared.has(row.atMs));
 }

@@ -1,4 +1,6 @@
-import { isCrash, isInLog, type Judgement } from '#harness/judge';
+import { isCrash } from '#harness/judge';
+import type { Judgement } from '#harness/judge';
+import { isInLog } from '../lab/earlier-releases.ts';
 
 type Judged = Pick<Judgement, 'verdict' | 'findings' | 'facts'> &
   Readonly<{ plan: Pick<Judgement['plan'], 'workload' | 'consistency'> }>;

@@ -2,8 +2,8 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { readHistory, type VerdictKind } from '#checker';
-import { declaredSecrets, fileTextOrNull, isObject, OperatingError, orElse } from '#foundation';
-import { gistOfLine, type JudgedRun, type Told, workloadOfRun } from '#harness/judge';
+import { declaredSecrets, fileTextOrNull, gistOfLine, isObject, OperatingError, orElse } from '#foundation';
+import { type JudgedRun, type Told, workloadOfRun } from '#harness/judge';
 import {
   blamedOperations,
   neededWindows,

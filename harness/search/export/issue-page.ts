@@ -1,5 +1,4 @@
-import { architectureText, counted, shellQuoted } from '#foundation';
-import { firstErrorLine } from '#harness/judge';
+import { architectureText, counted, firstErrorLine, shellQuoted } from '#foundation';
 import { holdsText } from '#harness/plan';
 import { type Cause, explainedParts, isTooLongToPrint, quoted, type RunResults, type Steps } from '#harness/report';
 import { architectureOf, onPath, type SimulationRecord } from '#harness/stored';

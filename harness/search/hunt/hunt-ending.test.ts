@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { StoreFull, UsageError, unwrapped } from '#foundation';
-import { sendsResultsVariable } from '#harness/run/testing';
+import { sendsResultsVariable } from '#harness/run';
 import { expectOneScreen } from '../../../cli/testing/screen-limits.ts';
 import { violationOfKind } from '../../judge/failure/testing/violation-of-kind.ts';
 import { type EndingParts, HuntEnding } from './hunt-ending.ts';

@@ -2,6 +2,7 @@ import { rmdirSync, rmSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import {
   errorLine,
+  exitStatus,
   lacksRoom,
   NoRoute,
   orElse,
@@ -12,7 +13,6 @@ import {
   UsageError,
   visibleText,
 } from '#foundation';
-import { exitStatus } from '#harness/judge';
 import { writeIndex } from '#harness/report';
 import { isCancelled, sendsResults } from '#harness/run';
 import { newDirectory, pointLatest } from '#harness/stored';

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted } from '#foundation';
-import { exactNeeds, fingerprintToList, saysLittle, type Violation } from '#harness/judge';
+import type { Violation } from '#harness/judge';
 import type { TestedSystem } from '#harness/plan';
-import { explanationLine, removeRun } from '#harness/report';
+import { removeRun } from '#harness/report';
 import type { TestRunner } from '#harness/run';
 import { readPlan, runFiles } from '#harness/stored';
 import { tellingSorts } from '#nemesis';
@@ -17,12 +17,15 @@ import {
   failedRun,
   openExperiments,
 } from '../explain/explain-failure.ts';
+import { explanationLine } from '../explain/explanation-words.ts';
 import { lastEpisodes, liveSteps } from '../explain/fresh-plans.ts';
 import { courseOf, guesses, likelySteps } from '../explain/last-step.ts';
 import { storedScene } from '../explain/scenes/explain-scene.ts';
+import { saysLittle } from '../lab/related-violations.ts';
 import type { Attempt } from '../lab/search.ts';
 import type { SideFailure } from '../lab/side-failures.ts';
 import { baselinePrefix } from '../triage/baseline.ts';
+import { exactNeeds, fingerprintToList } from '../triage/known-findings.ts';
 import type { OldTime } from '../triage/old-time.ts';
 import { isNew, type Triaged } from '../triage/suspect.ts';
 import type { MemoryFolders } from './hunt-learning.ts';

@@ -1,7 +1,6 @@
 /** What a hunt does with its failing runs: it finds out what is new in them, explains them, and decides whether to go on. */
 
 import type { Change } from '#harness/coverage';
-import { hasTrigger } from '#harness/judge';
 import type { PlannedTest, RunPlan, TestedSystem } from '#harness/plan';
 import { readPlan, runFiles } from '#harness/stored';
 import { isRace } from '../explain/avoidance.ts';
@@ -12,6 +11,7 @@ import type { Attempt } from '../lab/search.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { Baseline } from '../triage/baseline.ts';
 import { Comparisons } from '../triage/comparisons.ts';
+import { hasTrigger } from '../triage/known-findings.ts';
 import { OldTime } from '../triage/old-time.ts';
 import { isNew } from '../triage/suspect.ts';
 import { Triage, type TriagedRun } from '../triage/triage.ts';

@@ -1,5 +1,7 @@
 import { oneLine, screenSize } from '#foundation';
-import { failureKey, subjectText, type Told } from '#harness/judge';
+import { subjectText } from '#harness/judge';
+import type { Told } from '#harness/judge';
+import { failureKey } from '../lab/related-violations.ts';
 import { briefFailure } from '#harness/report';
 import type { Combination } from './runs/combination.ts';
 import type { HuntedPlan } from './runs/hunt-runs.ts';

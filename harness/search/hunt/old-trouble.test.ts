@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { evidenceOfRun, untestedText, verdictOf } from '#harness/judge';
+import { evidenceOfRun, verdictOf } from '#harness/judge';
 import { storedPlan } from '#harness/plan';
 import { runFiles, writeJson } from '#harness/stored';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { violationOfKind } from '../../judge/failure/testing/violation-of-kind.ts';
 import { type MadeRun, madeRun } from '../../judge/verdict/testing/made-run.ts';
+import { untestedText } from '../lab/verdict-text.ts';
 import type { BaselineTrial } from '../triage/baseline.ts';
 import { OldTrouble } from './old-trouble.ts';
 import { HuntProofs } from './report/hunt-proofs.ts';

@@ -1,7 +1,7 @@
 /** A twin, a short run and a shrunk run are milder than the run that was found. They keep its plan, because a fix has to survive that too. */
 import { existsSync } from 'node:fs';
 import { type RunPlan, storedPlan } from '#harness/plan';
-import { readPlanFor } from '#harness/report';
+import { readPlanFor } from './short-plan.ts';
 import { type RunFiles, writeJson } from '#harness/stored';
 import type { RepeatableRun } from './repeatable-run.ts';
 

@@ -1,4 +1,6 @@
-import { isDamagedStart, type Violation, type WantedViolation } from '#harness/judge';
+import type { Violation } from '#harness/judge';
+import { isDamagedStart } from './related-violations.ts';
+import type { WantedViolation } from './related-violations.ts';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import { causeOf, readExplained, readResults, runRecords } from '#harness/report';
 import type { RunFiles } from '#harness/stored';

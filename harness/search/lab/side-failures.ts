@@ -1,4 +1,8 @@
-import { failureKey, isSameViolation, mayFollow, type Violation, type WantedViolation } from '#harness/judge';
+import type { Violation } from '#harness/judge';
+import { failureKey } from './related-violations.ts';
+import { isSameViolation } from './related-violations.ts';
+import { mayFollow } from './related-violations.ts';
+import type { WantedViolation } from './related-violations.ts';
 import type { Attempt } from './search.ts';
 
 /** A run that failed while a command was doing something else. `why` says why it is not the result of that command. */

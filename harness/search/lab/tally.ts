@@ -1,5 +1,6 @@
 import { counted } from '#foundation';
-import { isSameViolation, type WantedViolation } from '#harness/judge';
+import { isSameViolation } from './related-violations.ts';
+import type { WantedViolation } from './related-violations.ts';
 import { failureWords } from '#harness/report';
 import type { Attempt } from './search.ts';
 

@@ -1,4 +1,4 @@
-import type { WantedViolation } from '#harness/judge';
+import type { WantedViolation } from './related-violations.ts';
 import type { Attempt, Search } from './search.ts';
 import { attemptText, outcomeOf, type Tally, tallyOf } from './tally.ts';
 

@@ -2,9 +2,10 @@ import { OperatingError } from '#foundation';
 import { isSupervised } from '#harness/cluster';
 import { simulatedWith } from '#harness/plan';
 import { removeRun } from '#harness/report';
-import { askOwner, type TestRunner } from '#harness/run';
+import type { TestRunner } from '#harness/run';
 import type { RunEvent } from '#harness/stored';
 import type { AskedPaths } from '#interfaces';
+import { askOwner } from './ask-owner.ts';
 
 /**
  * The runs of a worker. It has only those files of the user's machine that earlier runs have read. A simulation that has missed one says

@@ -6,7 +6,7 @@ import { type Operation, pairOps, readHistory } from '#checker';
 import { durationMs, UsageError } from '#foundation';
 import type { EarlyEnd } from '#harness/cluster';
 import { loggedNodes } from '#harness/plan';
-import { answerOf, blamedOperations, messagesOf, partialResults, readCapture } from '#harness/report';
+import { blamedOperations, type Message, messagesOf, partialResults, readCapture } from '#harness/report';
 import { LogLines, type RunFiles } from '#harness/stored';
 import type { SearchContext } from '../lab/plan-search.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
@@ -127,4 +127,9 @@ function firstLineWith(
 function logOf(node: string, files: RunFiles): LogLines | null {
   const path = join(files.nodes, node, 'node.log');
   return existsSync(path) ? new LogLines(path) : null;
+}
+
+/** The message with which a node completed the operation; null: none did, as after a timeout. */
+export function answerOf(operation: Operation, messages: readonly Message[]): Message | null {
+  return messages.findLast((one) => one.operation === operation && one.write !== undefined && one.isTaken) ?? null;
 }

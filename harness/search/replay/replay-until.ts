@@ -1,9 +1,18 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { oneScreen, orElse, shellQuoted, suggestion, timeStamp, toCopy, UsageError, withShortNames } from '#foundation';
+import {
+  oneScreen,
+  orElse,
+  shellQuoted,
+  sourceCommit,
+  suggestion,
+  timeStamp,
+  toCopy,
+  UsageError,
+  withShortNames,
+} from '#foundation';
 import { environmentNamed, faultsOfPlan, NodeFiles, superviseRun } from '#harness/cluster';
 import { partialResults } from '#harness/report';
-import { sourceCommit } from '#harness/run';
 import { createRun, readSimulationRecord } from '#harness/stored';
 import type { Core } from '#simulator';
 import type { SearchContext } from '../lab/plan-search.ts';

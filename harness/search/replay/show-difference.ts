@@ -1,6 +1,5 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { pairOps } from '#checker';
 import { OperatingError, StoreFull } from '#foundation';
 import { superviseRun, triesFolder } from '#harness/cluster';
 import { type Change, type ChangeHit, lastChange, reachedIn } from '#harness/coverage';
@@ -11,15 +10,11 @@ import {
   type BuildView,
   effectWords,
   logReachMs,
-  messagesOf,
-  type ReportedDifference,
   type Row,
-  readCapture,
   readResults,
-  runRecords,
+  readTimeline,
   type ShownDifference,
   shownDifferenceLines,
-  timelineOf,
   twinsOf,
   watchedMs,
   writeReport,
@@ -114,11 +109,8 @@ async function replayed(
     const signals = { stop: new AbortController().signal, abandon };
     await superviseRun(run, { ...test, ...signals, observe: () => undefined }, { untilMs });
     if (buildDifference(files, run.files, untilMs).kind !== 'none') return null;
-    const { ops, blamed, logs } = await runRecords(files, readResults(files));
-    const capture = await readCapture(rawCapture(run.files));
-    const operations = pairOps(ops);
-    const messages = messagesOf(capture, operations);
-    const rows = timelineOf({ capture, messages, operations, blamed, logs }).filter(({ atMs }) => atMs <= untilMs);
+    const { capture, messages, rows: all } = await readTimeline(files, rawCapture(run.files));
+    const rows = all.filter(({ atMs }) => atMs <= untilMs);
     return { capture, messages, rows, hits: change?.hitsIn(reachedIn(run.files)) ?? null };
   } catch (error) {
     // The finding stands without it.
@@ -128,3 +120,6 @@ async function replayed(
     rmSync(run.files.directory, { recursive: true, force: true });
   }
 }
+
+/** As a hunt reports it: also in words, and with the page that has both builds side by side. */
+export type ReportedDifference = ShownDifference & Readonly<{ lines: readonly string[]; page: string }>;

@@ -3,19 +3,10 @@
 import { architectureText, counted, oneScreen } from '#foundation';
 import type { Told } from '#harness/judge';
 import { type RunPlan, simulatedWith, withPortableHolds } from '#harness/plan';
-import {
-  codePart,
-  failureWords,
-  otherFailuresParts,
-  readResults,
-  readShortPlan,
-  removeRun,
-  runParts,
-  shortLine,
-  verdictParts,
-} from '#harness/report';
+import { codePart, failureWords, readResults, removeRun } from '#harness/report';
 import { runFiles } from '#harness/stored';
 import type { Place } from '#interfaces';
+import { otherFailuresParts, runParts, shortLine, verdictParts } from '../lab/answer-parts.ts';
 import { Laboratory } from '../lab/laboratory.ts';
 import { laterSeed } from '../lab/later-seed.ts';
 import type { SearchContext } from '../lab/plan-search.ts';
@@ -24,6 +15,7 @@ import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import { placeKey } from '../lab/retest-demands.ts';
 import type { Attempt } from '../lab/search.ts';
 import { servedAttempt } from '../lab/served-attempt.ts';
+import { readShortPlan } from '../lab/short-plan.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { attemptText, outcomeOf, type Tally, tallyOf } from '../lab/tally.ts';
 import {

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { type RunPlan, withPortableHolds } from '#harness/plan';
-import { readExplained, readShortPlan } from '#harness/report';
+import { readExplained } from '#harness/report';
+import { readShortPlan } from '../lab/short-plan.ts';
 import { type RunFiles, readJson, readPlan, runFiles } from '#harness/stored';
 import { withHarshestFaults } from '../lab/edit-plan.ts';
 import { laterSeed } from '../lab/later-seed.ts';

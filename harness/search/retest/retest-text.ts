@@ -1,16 +1,7 @@
 import { type AnswerPart, counted, oneScreen, remedyPart, withShortNames } from '#foundation';
 import type { SentFinding } from '#harness/judge';
-import {
-  codePart,
-  type Explained,
-  entryPart,
-  explanationParts,
-  failureWords,
-  listPart,
-  otherFailuresParts,
-  runParts,
-  verdictParts,
-} from '#harness/report';
+import { codePart, type Explained, explanationParts, failureWords } from '#harness/report';
+import { entryPart, listPart, otherFailuresParts, runParts, verdictParts } from '../lab/answer-parts.ts';
 import type { Retested } from './retest.ts';
 import { isExcused } from './retest-findings.ts';
 

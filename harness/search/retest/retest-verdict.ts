@@ -3,22 +3,19 @@ import { counted, type Reason, type ReasonId } from '#foundation';
 import {
   type CountedFinding,
   doubtFields,
-  doubtHeadline,
   effectSubject,
   faultSubject,
-  type Headline,
-  headlineText,
   noEvidence,
   partSubject,
   subjectText,
   together,
-  untestedOf,
   verdictOf,
   type WantedProof,
-  type WantedViolation,
 } from '#harness/judge';
+import type { WantedViolation } from '../lab/related-violations.ts';
 import type { ServedAttempt } from '../lab/served-attempt.ts';
 import { outcomeOf, type Tally, tallyOf } from '../lab/tally.ts';
+import { doubtHeadline, type Headline, headlineText, untestedOf } from '../lab/verdict-text.ts';
 
 /** The runs of one seed on the old and the new program. */
 export type Pair = Readonly<{ before: ServedAttempt; now: ServedAttempt }>;

@@ -1,15 +1,16 @@
 import { readHistory } from '#checker';
 import { counted, errorLine, inOrder, type Job, type Reason, UsageError } from '#foundation';
-import { failureKey, type SentFinding, type Told, type WantedProof, type WantedViolation } from '#harness/judge';
+import type { SentFinding, Told, WantedProof } from '#harness/judge';
 import { holdsText, type PlannedTest, type RunPlan, runRules, simulatedWith, withoutEarlyEnd } from '#harness/plan';
-import { shortLine } from '#harness/report';
 import type { TestRunner } from '#harness/run';
 import { readObservations, readSimulationRecord, runFiles } from '#harness/stored';
 import type { KnownBug } from '#interfaces';
+import { shortLine } from '../lab/answer-parts.ts';
 import { withHarshestFaults } from '../lab/edit-plan.ts';
 import { readFoundPlan } from '../lab/found-plan.ts';
 import { Laboratory, type TrialOptions } from '../lab/laboratory.ts';
 import { laterSeed } from '../lab/later-seed.ts';
+import { failureKey, type WantedViolation } from '../lab/related-violations.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import { retestDemands } from '../lab/retest-demands.ts';
 import { changedPrograms } from '../lab/run-difference.ts';

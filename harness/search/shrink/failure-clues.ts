@@ -1,5 +1,6 @@
 import { pairOps, readHistory } from '#checker';
-import { faultWindows, leaderOfSpan } from '#harness/judge';
+import { faultWindows } from '#harness/judge';
+import { leaderOfSpan } from '../lab/earlier-releases.ts';
 import type { RunPlan } from '#harness/plan';
 import { readResults } from '#harness/report';
 import { type RunFiles, readObservations } from '#harness/stored';

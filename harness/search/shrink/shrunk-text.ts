@@ -1,6 +1,7 @@
 import { type AnswerPart, counted, oneScreen, toCopy } from '#foundation';
-import { codePart, explanationParts, failureWords, listPart, otherFailuresParts, runParts } from '#harness/report';
+import { codePart, explanationParts, failureWords } from '#harness/report';
 import { runFiles } from '#harness/stored';
+import { listPart, otherFailuresParts, runParts } from '../lab/answer-parts.ts';
 import { tallyText } from '../lab/tally.ts';
 import type { KeptFault, ShrunkPlan } from './shrink-plan.ts';
 

@@ -1,12 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { counted, inOrder, type Job, oneScreen, shellQuoted, UsageError, withShortNames } from '#foundation';
-import { isSameViolation, type Violation, type WantedViolation } from '#harness/judge';
-import { otherFailuresParts, readExplained, shortLine } from '#harness/report';
+import type { Violation } from '#harness/judge';
+import { readExplained } from '#harness/report';
 import { isDeclared, kindOfWord } from '#nemesis';
 import { explainStored } from '../explain/explain-stored.ts';
+import { otherFailuresParts, shortLine } from '../lab/answer-parts.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { readPlaces } from '../lab/reached-places.ts';
+import { isSameViolation, type WantedViolation } from '../lab/related-violations.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { attemptText } from '../lab/tally.ts';

@@ -1,19 +1,17 @@
 /** What a test file has to show, and what each of its runs has shown. `verdictOf` compares the two. Pure. */
 import { counted, type ReasonId } from '#foundation';
-import {
-  anyFault,
-  type CommandEvidence,
-  type Evidence,
-  effectSubject,
-  faultSubject,
-  heldThreads,
-  isSameViolation,
-  noEvidence,
-  partSubject,
-  together,
-  type Violation,
-  type WantedProof,
-} from '#harness/judge';
+import { anyFault } from '#harness/judge';
+import type { CommandEvidence } from '#harness/judge';
+import type { Evidence } from '#harness/judge';
+import { effectSubject } from '#harness/judge';
+import { faultSubject } from '#harness/judge';
+import { heldThreads } from '#harness/judge';
+import { noEvidence } from '#harness/judge';
+import { partSubject } from '#harness/judge';
+import { together } from '#harness/judge';
+import type { Violation } from '#harness/judge';
+import type { WantedProof } from '#harness/judge';
+import { isSameViolation } from '../lab/related-violations.ts';
 import { type RunReach, reachProofs, reachShown } from '../retest/reach/reach.ts';
 import type { Rate } from '../triage/failure-rates.ts';
 import type { OpenTestFile } from './open-test-file.ts';

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { inOrder, type Job, OperatingError, StoreFull } from '#foundation';
-import { shortLine } from '#harness/report';
+import { shortLine } from '../lab/answer-parts.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { attemptText } from '../lab/tally.ts';
 import type { Reach } from '../retest/reach/reach.ts';

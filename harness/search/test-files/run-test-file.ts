@@ -5,23 +5,19 @@ import {
   anyFault,
   type CommandEvidence,
   type CommandVerdict,
-  doubtHeadline,
   type Evidence,
   effectSubject,
-  type Headline,
-  headlineText,
   partSubject,
   type SentFinding,
-  untestedOf,
-  untestedText,
   type Violation,
   verdictOf,
 } from '#harness/judge';
-import { shortLine } from '#harness/report';
 import type { ReportedRun } from '#harness/run';
 import type { KnownBug } from '#interfaces';
+import { shortLine } from '../lab/answer-parts.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { attemptText } from '../lab/tally.ts';
+import { doubtHeadline, type Headline, headlineText, untestedOf, untestedText } from '../lab/verdict-text.ts';
 import type { Reach } from '../retest/reach/reach.ts';
 import { rebuiltPlaces } from '../retest/reach/written-place.ts';
 import { countedFindings, isExcused, retestFindings } from '../retest/retest-findings.ts';

@@ -1,7 +1,8 @@
 import { basename } from 'node:path';
 import { strongestVerdict, type VerdictKind } from '#checker';
 import { type Answer, counted, oneScreen, remedyPart, withShortNames } from '#foundation';
-import { codePart, failureWords, limitPhrases, listPart, runParts, verdictParts } from '#harness/report';
+import { codePart, failureWords } from '#harness/report';
+import { limitPhrases, listPart, runParts, verdictParts } from '../lab/answer-parts.ts';
 import { findingParts } from '../retest/retest-text.ts';
 import type { TestedFile } from './run-test-file.ts';
 

@@ -2,7 +2,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { errorLine, OperatingError, shellQuoted } from '#foundation';
-import { isSameViolation } from '#harness/judge';
+import { isSameViolation } from '../lab/related-violations.ts';
 import type { PlannedTest, RunPlan, TestedSystem } from '#harness/plan';
 import type { Explained } from '#harness/report';
 import { readPlan, runFiles } from '#harness/stored';

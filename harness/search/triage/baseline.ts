@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { errorLine, orElse, UsageError } from '#foundation';
 import { type Change, reachedIn } from '#harness/coverage';
 import { type PlannedTest, type RunPlan, type SimulationOptions, simulatedWith } from '#harness/plan';
-import type { ReportedDifference } from '#harness/report';
+import type { ReportedDifference } from '../replay/show-difference.ts';
 import { programsOf, type RunFiles, readJson, readPlan, readSimulationRecord } from '#harness/stored';
 import type { Place } from '#interfaces';
 import { printPlace } from '#nemesis';

@@ -1,9 +1,13 @@
 /** Opens a `Comparison` for each failure of a hunt, and gives it the runs, the knowledge and the time of that hunt. */
 
 import { invariant } from '#foundation';
-import { isSameViolation, mayFollow, type Standing, saysLittle, type Violation } from '#harness/judge';
+import type { Standing } from '#harness/judge';
+import { saysLittle } from '../lab/related-violations.ts';
+import type { Violation } from '#harness/judge';
+import { isSameViolation } from '../lab/related-violations.ts';
+import { mayFollow } from '../lab/related-violations.ts';
 import { type RunPlan, traitsOf } from '#harness/plan';
-import type { ReportedDifference } from '#harness/report';
+import type { ReportedDifference } from '../replay/show-difference.ts';
 import { tellingSorts } from '#nemesis';
 import { type ExplainedFailure, type FailingRun, failedRun } from '../explain/explain-failure.ts';
 import { storedViolations } from '../lab/repeatable-run.ts';

@@ -2,10 +2,12 @@
 
 import { errorLine } from '#foundation';
 import { isSupervised } from '#harness/cluster';
-import { entriesFor, exactNeeds, type SentFinding, sentFinding, systemOfPlan } from '#harness/judge';
+import { type SentFinding, systemOfPlan } from '#harness/judge';
 import type { PlannedTest } from '#harness/plan';
 import type { ReportedRun } from '#harness/run';
 import { Laboratory } from '../lab/laboratory.ts';
+import { entriesFor, exactNeeds } from './known-findings.ts';
+import { sentFinding } from './sent-finding.ts';
 import { isNew } from './suspect.ts';
 import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
 

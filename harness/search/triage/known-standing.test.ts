@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { entriesFor, fingerprintToList, type Violation } from '#harness/judge';
-import { fingerprintOfCheck } from '#harness/judge/testing';
+import { fingerprintOfCheck, type Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import { violationOfKind } from '../../judge/failure/testing/violation-of-kind.ts';
 import type { ExplainedFailure, FailingRun } from '../explain/explain-failure.ts';
 import { densePlan, faultsOf, on } from '../explain/testing/model-laboratory.ts';
+import { entriesFor, fingerprintToList } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
 
 const lost = (...after: readonly string[]): Violation => violationOfKind('lost write', 'data', after);

@@ -1,19 +1,13 @@
 /** An entry of `known` covers one bug. A crash is told from others by its place. A lost write has none, so experiments look for its trigger. */
 
-import {
-  exactNeeds,
-  isSameViolation,
-  type KnownEntry,
-  noFault,
-  plainSort,
-  type Standing,
-  triggerOf,
-} from '#harness/judge';
+import type { Standing } from '#harness/judge';
 import { raceSort, tellingSorts, triggerSorts } from '#nemesis';
 import { withoutHoldsIn } from '../explain/avoidance.ts';
 import { hasOtherFaults } from '../explain/needed-holds.ts';
 import { withMuted, withoutRaces, withoutSceneSorts } from '../lab/edit-plan.ts';
+import { isSameViolation } from '../lab/related-violations.ts';
 import { outcomeOf } from '../lab/tally.ts';
+import { exactNeeds, type KnownEntry, noFault, plainSort, triggerOf } from './known-findings.ts';
 import type { Suspect } from './suspect.ts';
 
 /** `entries`: those that may cover the violation, the most exact first. */

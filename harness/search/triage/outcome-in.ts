@@ -1,6 +1,9 @@
 /** Tells whether a run of either build has the symptom that a comparison is about. Pure. */
 
-import { isSameViolation, mayFollow, saysLittle, type Violation } from '#harness/judge';
+import { saysLittle } from '../lab/related-violations.ts';
+import type { Violation } from '#harness/judge';
+import { isSameViolation } from '../lab/related-violations.ts';
+import { mayFollow } from '../lab/related-violations.ts';
 import { isNamed } from '#nemesis';
 import type { Outcome } from './inquiry.ts';
 import type { Observed } from './observed.ts';

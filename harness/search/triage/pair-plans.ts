@@ -1,6 +1,6 @@
 /** The plans that a comparison runs on both builds. The run that has found a failure was selected for failing, so they all have other seeds. */
 
-import { isDamagedStart } from '#harness/judge';
+import { isDamagedStart } from '../lab/related-violations.ts';
 import { type RunPlan, withoutEarlyEnd, withPortableHolds } from '#harness/plan';
 import { readPlan, runFiles } from '#harness/stored';
 import { stepsBeforeCut } from '#nemesis';

@@ -1,6 +1,6 @@
 import type { Standing, Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
-import type { ReportedDifference } from '#harness/report';
+import type { ReportedDifference } from '../replay/show-difference.ts';
 import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain/explain-failure.ts';
 import type { Observed } from './observed.ts';
 

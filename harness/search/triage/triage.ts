@@ -1,23 +1,17 @@
 /** Gives each violation of a run its standing. A run needs no attention only if none of its violations does. */
 
 import { oneLine } from '#foundation';
-import {
-  entriesFor,
-  isSameViolation,
-  mayFollow,
-  type Standing,
-  saysLittle,
-  systemOfPlan,
-  type Violation,
-} from '#harness/judge';
+import { type Standing, systemOfPlan, type Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import { briefFailure } from '#harness/report';
 import { readPlan, runFiles } from '#harness/stored';
 import { discardOthers, type ExplainedFailure, explainFailure, type FailingRun } from '../explain/explain-failure.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
+import { isSameViolation, mayFollow, saysLittle } from '../lab/related-violations.ts';
 import { storedViolations } from '../lab/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import type { Compared, Comparisons } from './comparisons.ts';
+import { entriesFor } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
 import { observed, type Symptom } from './observed.ts';
 import { isKin } from './outcome-in.ts';

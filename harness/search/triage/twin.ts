@@ -1,7 +1,10 @@
 /** The twin of a run is the run of the baseline with the same plan and seed. */
 
+import { readSimulationRecord } from '#harness/stored';
 import { isDeepStrictEqual } from 'node:util';
-import { type BuildDifference, buildDifference, isWhollySame, type Violation } from '#harness/judge';
+import type { BuildDifference } from '#harness/judge';
+import { buildDifference } from '#harness/judge';
+import type { Violation } from '#harness/judge';
 import { withPortableHolds } from '#harness/plan';
 import type { RunFiles } from '#harness/stored';
 import type { FailingRun } from '../explain/explain-failure.ts';
@@ -114,4 +117,10 @@ export function factsOfTwin(matched: Matched): Pick<Inquiry, 'onset' | 'twin' | 
 function untilMs({ atMs, family, isCustom = false }: Violation): number | undefined {
   if (atMs === null || isCustom) return undefined;
   return family === 'report' ? atMs + momentMs : atMs;
+}
+
+/** Whether two runs of one plan and seed are equally long, and have no difference. @throws OperatingError RUN_UNREADABLE */
+function isWhollySame(tested: RunFiles, baseline: RunFiles): boolean {
+  const isAsLong = readSimulationRecord(tested)?.simulatedMs === readSimulationRecord(baseline)?.simulatedMs;
+  return isAsLong && buildDifference(tested, baseline).kind === 'none';
 }

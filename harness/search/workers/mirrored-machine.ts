@@ -14,11 +14,12 @@ import {
 import { Change, Coverage, reachedIn } from '#harness/coverage';
 import { type PlannedTest, type RunPlan, simulatedWith, type TestedSystem } from '#harness/plan';
 import { removeRun } from '#harness/report';
-import type { Question, TestRunner } from '#harness/run';
+import type { TestRunner } from '#harness/run';
 import { type RunEvent, type RunFiles, readSimulationRecord, type SimulationRecord } from '#harness/stored';
 import type { AskedPaths } from '#interfaces';
 import { ffiFolder } from '#simulator/tracer/availability';
 import { type FixedOptions, likelyCombinations } from '../hunt/draws/combinations.ts';
+import type { Question } from '../lab/ask-owner.ts';
 import type { OpenTest } from '../lab/laboratory.ts';
 import type { BaselineSystem } from '../triage/baseline.ts';
 import { HuntPlans, ownRuns, type Planner } from './own-plans.ts';

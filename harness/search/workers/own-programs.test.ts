@@ -39,7 +39,7 @@ const elsewhere = [
   'harness/doctor/',
   'harness/search/workers/',
   // A worker has no repository, and needs no commit.
-  'harness/run/source-commit.ts',
+  'foundation/source-commit.ts',
 ];
 
 test('code that a worker runs starts no program that is not listed', () => {

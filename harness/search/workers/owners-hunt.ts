@@ -3,12 +3,13 @@ import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { jsonOrNull } from '#foundation';
 import { triesFolder } from '#harness/cluster';
-import { askOwner, memoryFolder } from '#harness/run';
+import { memoryFolder } from '#harness/run';
 import type { WorkerUpdate } from '../hunt/hunt-learning.ts';
 import type { WholeHunt } from '../hunt/hunt-system.ts';
 import { readKnownTriggers } from '../hunt/known-triggers.ts';
 import type { Finding, GivenExplanation } from '../hunt/report/findings.ts';
 import type { HuntedPlan } from '../hunt/runs/hunt-runs.ts';
+import { askOwner } from '../lab/ask-owner.ts';
 
 /** `folders`: the runs of the worker that it names. */
 export type RunMessage = Readonly<{

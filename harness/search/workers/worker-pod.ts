@@ -1,10 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { OperatingError, UsageError } from '#foundation';
+import { exitStatus, OperatingError, UsageError } from '#foundation';
 import { installedInImage, type inTurns, JobPod, type Kubectl, ReceivedRuns } from '#harness/cluster';
-import { exitStatus } from '#harness/judge';
-import { type AnswerMessage, type Question, type QuestionMessage, workerVariable } from '#harness/run';
 import { keepPrograms, readSimulationRecord, runFiles } from '#harness/stored';
+import { type AnswerMessage, type Question, type QuestionMessage, workerVariable } from '../lab/ask-owner.ts';
 import type { MirroredMachine } from './mirrored-machine.ts';
 
 /** `machine` null: the worker simulates no definition, and only gets the paths `sent`. */

@@ -1,5 +1,7 @@
 import { counted, seededRng } from '#foundation';
-import { isSameViolation, mayFollow, type Violation } from '#harness/judge';
+import type { Violation } from '#harness/judge';
+import { isSameViolation } from '../../lab/related-violations.ts';
+import { mayFollow } from '../../lab/related-violations.ts';
 import type { RunPlan } from '#harness/plan';
 import { type FailedScene, failedScene, runRecords, timedScenes } from '#harness/report';
 import type { Scene } from '#nemesis';

@@ -1,6 +1,8 @@
 /** Compares one run without faults on both builds. */
 
-import { isSameViolation, ruleOf, type Violation } from '#harness/judge';
+import { ruleOf } from '#harness/judge';
+import type { Violation } from '#harness/judge';
+import { isSameViolation } from '../../lab/related-violations.ts';
 import type { RunPlan } from '#harness/plan';
 import type { Trial } from '../../lab/laboratory.ts';
 import { type BothBuilds, violationsIn } from './both-builds.ts';

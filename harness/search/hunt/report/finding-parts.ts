@@ -4,16 +4,16 @@ import { basename } from 'node:path';
 import { type AnswerPart, oneLine, toCopy, withShortNames } from '#foundation';
 import { knownEntryLine } from '#harness/judge';
 import {
-  briefColumns,
   briefFailure,
   codePart,
-  explanationLine,
   explanationParts,
   failureWords,
   isTooLongToPrint,
   type ShownDifference,
   watchedMs,
 } from '#harness/report';
+import { explanationLine } from '../../explain/explanation-words.ts';
+import { briefColumns } from '../../lab/answer-parts.ts';
 import { wholeChange } from './change-answer.ts';
 import { type HuntedSystem, type ReportedFailure, standingOf, storeCommand } from './hunt-report.ts';
 import { listed } from './listed.ts';

@@ -4,7 +4,12 @@
  * merged with another kind, because it would excuse that one.
  */
 
-import { failureKey, isDamagedStart, isSameViolation, mayFollow, saysLittle, type Violation } from '#harness/judge';
+import { saysLittle } from '../../lab/related-violations.ts';
+import type { Violation } from '#harness/judge';
+import { failureKey } from '../../lab/related-violations.ts';
+import { isDamagedStart } from '../../lab/related-violations.ts';
+import { isSameViolation } from '../../lab/related-violations.ts';
+import { mayFollow } from '../../lab/related-violations.ts';
 import type { Explained } from '#harness/report';
 import { isNew, type Triaged } from '../../triage/suspect.ts';
 import type { HuntedPlan, PlanAttempt } from '../runs/hunt-runs.ts';

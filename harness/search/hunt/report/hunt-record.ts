@@ -1,13 +1,11 @@
 import type { Reason } from '#foundation';
-import {
-  doubtFields,
-  type Evidence,
-  evidenceOfVerdict,
-  failureKey,
-  fingerprintOfSentence,
-  noEvidence,
-  together,
-} from '#harness/judge';
+import { doubtFields } from '#harness/judge';
+import type { Evidence } from '#harness/judge';
+import { evidenceOfVerdict } from '#harness/judge';
+import { fingerprintOfSentence } from '#harness/judge';
+import { noEvidence } from '#harness/judge';
+import { together } from '#harness/judge';
+import { failureKey } from '../../lab/related-violations.ts';
 import type { KnownBug } from '#interfaces';
 import { type SideFailure, SideFailures } from '../../lab/side-failures.ts';
 import { isNew, type Triaged } from '../../triage/suspect.ts';

@@ -4,25 +4,23 @@ import type { CoverageReport } from '#harness/coverage';
 import {
   type CommandEvidence,
   countedFinding,
-  doubtedProofs,
-  exactNeeds,
   faultSubject,
   hinderedIn,
-  mayFollow,
   noEvidence,
   type SentFinding,
   type Standing,
-  sentFinding,
-  type Untested,
-  untestedOf,
-  untestedPhrase,
   verdictOf,
 } from '#harness/judge';
-import type { Explained, ReportedDifference } from '#harness/report';
+import type { Explained } from '#harness/report';
 import type { KnownBug, Property } from '#interfaces';
+import { mayFollow } from '../../lab/related-violations.ts';
 import type { RunDifference } from '../../lab/run-difference.ts';
 import type { Attempt } from '../../lab/search.ts';
 import type { SideFailure } from '../../lab/side-failures.ts';
+import { doubtedProofs, type Untested, untestedOf, untestedPhrase } from '../../lab/verdict-text.ts';
+import type { ReportedDifference } from '../../replay/show-difference.ts';
+import { exactNeeds } from '../../triage/known-findings.ts';
+import { sentFinding } from '../../triage/sent-finding.ts';
 import type { DefinitionChange } from '../change/definition-change.ts';
 import type { MemoryReport } from '../memory/memory-report.ts';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';

@@ -1,5 +1,6 @@
 import { counted } from '#foundation';
-import { type CommandVerdict, doubtText, type Evidence, faultSubject, untestedText } from '#harness/judge';
+import { type CommandVerdict, type Evidence, faultSubject } from '#harness/judge';
+import { doubtText, untestedText } from '../../lab/verdict-text.ts';
 
 export type SentenceParts = Readonly<{
   evidence: Evidence;

@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
 import { counted, spanText, visibleText } from '#foundation';
 import { changeLines, coverageLines } from '#harness/coverage';
-import { knownEntryText } from '#harness/judge';
-import { explainedLines, labelled, runLines } from '#harness/report';
+import { knownEntryLine } from '#harness/judge';
+import { type Explained, explainedLines, labelled } from '#harness/report';
+import { runFiles } from '#harness/stored';
 import { differenceLines } from '../../lab/run-difference.ts';
 import { sideFailureLines } from '../../lab/side-failures.ts';
 import { memoryLines } from '../memory/memory-report.ts';
@@ -235,5 +237,21 @@ function repeatLines({ repeats }: HuntedSystem): readonly string[] {
     ...differenceLines(first.difference, ['one run', 'the other']),
     ...first.directories.map((directory) => `  ${directory}`),
     'A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
+  ];
+}
+
+/** The line of a report that tells how to list a finding. */
+function knownEntryText(fingerprint: string, sentence?: string): string {
+  return `Entry for "known": ${knownEntryLine(fingerprint, sentence)}`;
+}
+
+/** Where to look next. */
+function runLines({ enough, directories: { failingTwin, result } }: Explained): readonly string[] {
+  const { svg = '', test = '' } = result === null ? {} : runFiles(result).scene;
+  return [
+    ...(failingTwin === null ? [] : labelled({ label: 'Look at', lines: [runFiles(failingTwin).report.html] })),
+    ...(enough === null || result === null ? [] : labelled({ label: 'Short run', lines: [result] })),
+    ...labelled({ label: 'Diagram', lines: [svg].filter(existsSync) }),
+    ...labelled({ label: 'Test file', lines: [test].filter(existsSync) }),
   ];
 }

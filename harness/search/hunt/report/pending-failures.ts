@@ -1,4 +1,5 @@
-import { failureKey, type Standing } from '#harness/judge';
+import type { Standing } from '#harness/judge';
+import { failureKey } from '../../lab/related-violations.ts';
 import type { Triaged } from '../../triage/suspect.ts';
 import type { HuntedPlan, PlanAttempt } from '../runs/hunt-runs.ts';
 import { type Finding, Findings, violationsOf } from './findings.ts';

@@ -1,4 +1,4 @@
-import { failureKey } from '#harness/judge';
+import { failureKey } from '../../lab/related-violations.ts';
 import type { Attempt } from '../../lab/search.ts';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
 

@@ -3,8 +3,9 @@
 import { type AnswerPart, counted, oneLine, withShortNames } from '#foundation';
 import { percentText } from '#harness/coverage';
 import { eventTexts, stopSentences } from '#harness/judge';
-import { briefColumns, briefFailure } from '#harness/report';
+import { briefFailure } from '#harness/report';
 import type { CueKind } from '#nemesis';
+import { briefColumns } from '../../lab/answer-parts.ts';
 import { changeAnswer } from './change-answer.ts';
 import type { HuntedSystem } from './hunt-report.ts';
 import { avoidedLines, runsLine } from './hunt-text.ts';

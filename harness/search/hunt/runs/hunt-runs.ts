@@ -3,12 +3,11 @@ import { OperatingError, StoreFull, UsageError } from '#foundation';
 import { NotSimulated } from '#harness/cluster';
 import type { Coverage } from '#harness/coverage';
 import {
+  checkSubject,
   type Evidence,
   evidenceOfRun,
   evidenceOfVerdict,
-  failureKey,
   fingerprintOfSentence,
-  isCheck,
   verdictAmongMany,
 } from '#harness/judge';
 import {
@@ -26,6 +25,7 @@ import { policy } from '#nemesis';
 import type { Confirmation } from '../../explain/confirm-failure.ts';
 import { mutedNames } from '../../lab/edit-plan.ts';
 import { Laboratory, type LaboratoryContext } from '../../lab/laboratory.ts';
+import { failureKey } from '../../lab/related-violations.ts';
 import { type RunCost, runCost } from '../../lab/run-cost.ts';
 import { type RunDifference, runDifference } from '../../lab/run-difference.ts';
 import type { Attempt, HuntAttempt } from '../../lab/search.ts';
@@ -248,4 +248,8 @@ function hiddenReason(found: readonly AuditFinding[]): string | undefined {
 
 function isComparable(attempt: PlanAttempt): attempt is Comparable {
   return attempt.directory !== null && isWholeSimulation(runFiles(attempt.directory));
+}
+
+function isCheck(subject: string): boolean {
+  return subject.startsWith(checkSubject(''));
 }

@@ -1,5 +1,7 @@
 import { readHistory } from '#checker';
-import { isSameViolation, type WantedProof, type WantedViolation } from '#harness/judge';
+import type { WantedProof } from '#harness/judge';
+import { isSameViolation } from '../../lab/related-violations.ts';
+import type { WantedViolation } from '../../lab/related-violations.ts';
 import { type RunPlan, simulatedWith } from '#harness/plan';
 import type { Laboratory, OpenTest } from '../../lab/laboratory.ts';
 import { readPlaces } from '../../lab/reached-places.ts';

@@ -1,9 +1,9 @@
 /** The parts of a hunt's page about its findings and its runs that ended `unknown`, with their commands. */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { type Content, counted, type Markup, markup, shellQuoted, withShortNames } from '#foundation';
+import { type Content, counted, type Markup, markup, shellQuoted, wholeSentence, withShortNames } from '#foundation';
 import { knownEntryLine } from '#harness/judge';
-import { explainedList, wholeSentence } from '#harness/report';
+import { explainedList } from '#harness/report';
 import { runFiles } from '#harness/stored';
 import type { ReportedFailure, ReportedRun } from '../hunt-report.ts';
 import { standingLabels } from '../hunt-text.ts';

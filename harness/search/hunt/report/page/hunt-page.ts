@@ -8,9 +8,10 @@ import {
   markup,
   spanText,
   styleOf,
+  wholeSentence,
   withShortNames,
 } from '#foundation';
-import { pageLink, wholeSentence } from '#harness/report';
+import { pageLink } from '#harness/report';
 import { memoryLines } from '../../memory/memory-report.ts';
 import { stopLines, triedLines } from '../../runs/tried.ts';
 import { changedLines, doubtLines, raceLines, reachedLine, runsLine } from '../hunt-text.ts';

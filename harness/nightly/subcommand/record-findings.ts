@@ -2,8 +2,8 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { relative } from 'node:path';
 import { orElse } from '#foundation';
 import type { SentFinding } from '#harness/judge';
+import { sendResult } from '#harness/run';
 import { appendEssential } from '#harness/stored';
-import { sendResult } from './command-result.ts';
 import type { CommandOutcome } from './run-command.ts';
 
 /** Set for a command of a night: a `JournalPlace` as JSON. */

@@ -1,4 +1,5 @@
-import { accessOf, type Workload } from '#workloads';
+import { accessOf } from './operation-rules.ts';
+import type { Workload } from './workload.ts';
 
 /** The request or the response of an operation. */
 type Call = Readonly<{ f: string; key?: string | number | null; value: unknown }>;

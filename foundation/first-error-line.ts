@@ -1,4 +1,4 @@
-import { isObject, jsonOrNull } from '#foundation';
+import { isObject, jsonOrNull } from './json-value.ts';
 
 /** The words with which runtimes end a program, and then the words that programs also log while they keep running. */
 const signs = [

@@ -2,25 +2,26 @@ import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { type VerdictKind } from '#checker';
-import { packageRoot } from '#foundation';
+import { commandWords, packageRoot, strongestOutcome } from '#foundation';
 import {
   type CommandEvidence,
   commandsTogether,
-  expectsVariable,
   fingerprintOfSentence,
-  knownVariable,
   type SentFinding,
-  sentFinding,
-  strongestOutcome,
   systemOfPlan,
   type Told,
 } from '#harness/judge';
+import {
+  type CommandMessage,
+  type CommandResult,
+  endingMarks,
+  memoryVariable,
+  sendsResultsVariable,
+  verdictOfResult,
+} from '#harness/run';
+import { askOwner, type QuestionMessage, sentFinding } from '#harness/search';
 import type { SystemVersion } from '#interfaces';
-import { askOwner, type QuestionMessage } from './ask-owner.ts';
-import { type CommandMessage, type CommandResult, sendsResultsVariable, verdictOfResult } from './command-result.ts';
-import { commandWords } from './command-words.ts';
-import { endingMarks } from './ending-marks.ts';
-import { memoryVariable } from './memory-start.ts';
+import { expectsVariable, knownVariable } from './known-today.ts';
 import { type JournalPlace, journalVariable } from './record-findings.ts';
 import { tether } from './tether.ts';
 

@@ -1,10 +1,14 @@
 /** The words for the verdict of a command. They are the same in hunts, nights and test files. */
 
 import { counted } from '#foundation';
-import { subjectText } from '../proofs.ts';
-import type { Evidence } from './evidence.ts';
-import { anyFault, heldThreads } from './subjects.ts';
-import type { CommandVerdict, MissingProof } from './verdict-of.ts';
+import {
+  anyFault,
+  type CommandVerdict,
+  type Evidence,
+  heldThreads,
+  type MissingProof,
+  subjectText,
+} from '#harness/judge';
 
 /** The subjects that were not tested for one reason. `reason` continues their list. `isOfBug`: a known bug stood in the way. */
 export type Untested = Readonly<{ names: readonly string[]; reason: string; isOfBug: boolean }>;

@@ -1,4 +1,5 @@
-import { type Content, markup, withShortNames } from '#foundation';
+import { type Content, markup } from './markup.ts';
+import { withShortNames } from './short-names.ts';
 
 /** For a heading that has short names: the sentence with its whole names, folded. Null: the heading has lost nothing. */
 export function wholeSentence(sentence: string): Content {

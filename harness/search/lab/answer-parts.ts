@@ -1,15 +1,9 @@
 /** The parts that the answers of several commands share. Pure. */
 
 import { type AnswerPart, labelWidth, oneLine, screenSize, shellQuoted, toCopy, withShortNames } from '#foundation';
-import {
-  type Headline,
-  knownEntryLine,
-  type SentFinding,
-  type Told,
-  type Untested,
-  untestedPhrase,
-} from '#harness/judge';
-import { type FailureWords, failureWords } from './failure-words.ts';
+import { knownEntryLine, type SentFinding, type Told } from '#harness/judge';
+import { failureWords } from '#harness/report';
+import { type Headline, type Untested, untestedPhrase } from './verdict-text.ts';
 
 /** The room for one line beside its label. */
 const itemColumns = screenSize.columns - labelWidth;
@@ -33,9 +27,6 @@ export function limitPhrases(untested: readonly Untested[] = []): readonly strin
   return sorted.map((one) => withShortNames(untestedPhrase(one)));
 }
 
-export function codePart({ code }: Pick<FailureWords, 'code'>): AnswerPart {
-  return { label: 'Code', items: code === null ? [] : [code.replaceAll(' < ', ', called by ')] };
-}
 
 /** A list with one line for each item. The screen shows at least `itemsMin` of them, and says how many more there are. */
 export function listPart(label: string, items: readonly string[], itemsMin: number): AnswerPart {

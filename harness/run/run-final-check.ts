@@ -4,13 +4,12 @@
  */
 
 import type { Op } from '#checker';
+import { hasCheckPassed, hasEndedWell, linesOf, newLineOf, type RunWorkload } from '#harness/judge';
 import { type RunPlan, type RunRules, traitsOf } from '#harness/plan';
 import type { CheckAttempts, CheckTest, Cluster, CommandEnd, SeenFinalCheck, System } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { accessOf } from '#workloads';
-import { hasCheckPassed, hasEndedWell, linesOf, newLineOf } from './check-output.ts';
 import { sabotagedHistories } from './sabotaged-histories.ts';
-import type { RunWorkload } from './workloads.ts';
 
 type FinalCheck = NonNullable<System['finalCheck']>;
 

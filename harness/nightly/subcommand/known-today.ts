@@ -1,8 +1,8 @@
 /** Which bugs a command takes as known. A night tells that to its tests by their environment. */
 
+import { isExpired, knownBugOf } from '#harness/judge';
 import type { TestedSystem } from '#harness/plan';
 import type { KnownBug } from '#interfaces';
-import { isExpired, knownBugOf } from '../known-bug.ts';
 
 /** Set for the tests of a night: the fingerprints that the suite lists as known, between commas. */
 export const knownVariable = 'BALLOTPROOF_KNOWN';

@@ -1,11 +1,10 @@
-import type { VerdictKind } from '#checker';
-import { invariant } from '#foundation';
+import { invariant } from './invariant.ts';
 
 /** Jepsen's codes. `usage`: wrong usage or a plan that makes no sense; `failed`: the harness itself failed. */
 export const exitStatus = { valid: 0, invalid: 1, unknown: 2, usage: 254, failed: 255 } as const;
 
 /** How one run ended. */
-export type RunOutcome = VerdictKind | 'failed';
+export type RunOutcome = Exclude<keyof typeof exitStatus, 'usage'>;
 
 const strength: Readonly<Record<RunOutcome, number>> = { valid: 0, unknown: 1, failed: 2, invalid: 3 };
 

@@ -1,8 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { orElse, shellQuoted, UsageError } from '#foundation';
+import { commandWords, orElse, shellQuoted, UsageError } from '#foundation';
 import { filesPattern } from '#nemesis';
-import { commandWords } from './command-words.ts';
 
 /**
  * One command for each test file, so that the failure of one hides nothing of another. `given`: the files, and then the options of `retest`.

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { judgeFinalCheck, workloadOf } from '#harness/judge';
 import { type PlanSwitches, runRules } from '#harness/plan';
 import type { CommandEnd, System } from '#interfaces';
 import { equalNodes } from '#nemesis';
-import { judgeFinalCheck } from './judge-final-check.ts';
 import { type CheckedCluster, runFinalCheck, runFirstCheck } from './run-final-check.ts';
-import { workloadOf } from './workloads.ts';
 
 const written = [1, 2, 3];
 const history = written.flatMap((value) =>

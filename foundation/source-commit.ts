@@ -2,7 +2,8 @@ import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { orElse, packageRoot } from '#foundation';
+import { packageRoot } from './file-as-run.ts';
+import { orElse } from './or-else.ts';
 
 /** The code that this process has loaded does not change, so git is asked once. */
 let ofCheckout: Promise<string | null> | undefined;

@@ -1,12 +1,9 @@
 /** Which violations an entry of `known` covers. */
 
+import { fingerprintOf, fingerprintOfCheck, type Violation } from '#harness/judge';
 import { heldFunctions } from '#harness/plan';
 import { raceSort, shortName, tellingSorts } from '#nemesis';
-import { fingerprintOf, fingerprintOfCheck } from './fingerprint.ts';
-import { saysLittle, type Violation } from './violation.ts';
-
-/** An entry of `known`. It covers a violation only with one of these `sorts` of trigger; null: with any. */
-export type KnownEntry = Readonly<{ fingerprint: string; sorts: readonly string[] | null }>;
+import { saysLittle } from '../lab/related-violations.ts';
 
 /** The sort of trigger of a violation that comes without any fault. */
 export const noFault = 'no-fault';
@@ -19,6 +16,19 @@ export function fingerprintToList(violation: Violation, system: string | null, n
   const own = fingerprintOf(violation, system);
   return saysLittle(violation) ? `${own}-${triggerOf(violation, needs).join('+')}` : own;
 }
+
+/** The sorts of trigger that the fingerprint of a violation names. */
+export function triggerOf({ after = [] }: Pick<Violation, 'after'>, needs?: readonly string[]): readonly string[] {
+  const sorts = needs === undefined ? after.toSorted() : tellingSorts(needs);
+  return sorts.length === 0 ? [noFault] : sorts;
+}
+
+export function hasTrigger(fingerprint: string): boolean {
+  return fingerprint.includes('-');
+}
+
+/** An entry of `known`. It covers a violation only with one of these `sorts` of trigger; null: with any. */
+export type KnownEntry = Readonly<{ fingerprint: string; sorts: readonly string[] | null }>;
 
 /** The `needs` of an explanation, with one sort for each function of a race. */
 export function exactNeeds({
@@ -37,12 +47,6 @@ export function plainSort(sort: string): string {
   return sort.startsWith(`${raceSort}.`) ? raceSort : sort;
 }
 
-/** The sorts of trigger that the fingerprint of a violation names. */
-export function triggerOf({ after = [] }: Pick<Violation, 'after'>, needs?: readonly string[]): readonly string[] {
-  const sorts = needs === undefined ? after.toSorted() : tellingSorts(needs);
-  return sorts.length === 0 ? [noFault] : sorts;
-}
-
 /** The entries that may cover a violation, the most exact first. One whose trigger did not come before the violation cannot. Pure. */
 export function entriesFor(
   violation: Violation,
@@ -59,8 +63,4 @@ export function entriesFor(
     known.includes(fingerprint),
   );
   return [...withTrigger, ...plain.map((fingerprint) => ({ fingerprint, sorts: null }))];
-}
-
-export function hasTrigger(fingerprint: string): boolean {
-  return fingerprint.includes('-');
 }

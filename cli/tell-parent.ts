@@ -1,0 +1,28 @@
+/** What a command tells the process that has started it. */
+
+import { WorkerLost } from '#foundation';
+import type { SentFinding } from '#harness/judge';
+import { sendResult, sendsResults } from '#harness/run';
+import type { KnownBug, SystemProfile } from '#interfaces';
+
+/** Sends the `sentence` about an error that has ended a run or the command. */
+export async function sendError(error: unknown, sentence: string): Promise<void> {
+  if (error instanceof WorkerLost) await sendResult({ kind: 'signal', signal: error.signal });
+  await sendResult({ kind: 'error', sentence });
+}
+
+/** Sends the version of a system to the parent process, if it has asked for results. */
+export async function sendVersion(profile: SystemProfile): Promise<void> {
+  if (!sendsResults() || profile.version === undefined) return;
+  await sendResult({ kind: 'system', system: await profile.version() });
+}
+
+/** The finding with the entry of the definition that covers it. A night reads no definition, so its commands tell it. */
+export function withEntry(
+  finding: SentFinding,
+  { known = [] }: Readonly<{ known?: readonly KnownBug[] }>,
+): SentFinding {
+  const entries = finding.standing === 'known' ? known.filter((one) => one.fingerprint === finding.fingerprint) : [];
+  const [entry] = entries.toSorted((one, other) => (other.until ?? '9').localeCompare(one.until ?? '9'));
+  return entry === undefined ? finding : { ...finding, entry };
+}
