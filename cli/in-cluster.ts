@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { OperatingError } from '#foundation';
 import { type ClusterAccess, runInCluster } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
-import { hasResults, resultsAsWritten } from '#harness/report';
+import { hasResults, indexReceivedRun, resultsAsWritten } from '#harness/report';
 import { type CommandMessage, sendResult } from '#harness/run';
 import { runFiles } from '#harness/stored';
 import type { System } from '#interfaces';
@@ -27,6 +27,7 @@ export async function inCluster(
       abandon: interrupts.abandon,
       say,
       write: (stream, text) => void process[stream].write(text),
+      addToIndex: indexReceivedRun,
       onFailure: (directory) => void failures.push(directory),
       send: (result) => sendResult(result as CommandMessage),
     });

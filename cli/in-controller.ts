@@ -1,7 +1,13 @@
 import type { NoRoute } from '#foundation';
-import { CannotSimulate, type Engine, engineOrThrow, removeAllLeftOvers, runInController } from '#harness/cluster';
+import {
+  askConsent,
+  CannotSimulate,
+  type Engine,
+  engineOrThrow,
+  removeAllLeftOvers,
+  runInController,
+} from '#harness/cluster';
 import { type CommandMessage, sendResult } from '#harness/run';
-import { askConsent } from './ask-consent.ts';
 import { storeDefault } from './help-texts.ts';
 import { Interrupts } from './interrupts.ts';
 import { say } from './print.ts';
@@ -9,7 +15,7 @@ import { say } from './print.ts';
 /** Starts a command line again in a container that has what this machine lacks. Returns its exit status. @throws UsageError without consent */
 export async function moveIntoContainer(reason: NoRoute, args: readonly string[]): Promise<number> {
   const simulates = reason instanceof CannotSimulate;
-  if (simulates) await askConsent(reason);
+  if (simulates) await askConsent(reason, say);
   say(
     simulates
       ? `the simulator cannot run on this machine, so the command starts again in a privileged container`

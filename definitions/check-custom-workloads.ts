@@ -1,6 +1,5 @@
 import { isModelFile, knownModel } from '#checker';
-import { errorMessage, UsageError } from '#foundation';
-import { warnOnce } from '#harness/plan';
+import { errorMessage, UsageError, warnOnce } from '#foundation';
 import { guardedWorkload, marksName } from '#workloads';
 import type { SystemDefinition } from './definition.ts';
 import { customWorkloadsOf, ownWorkloadOf } from './workload-definition.ts';

@@ -28,7 +28,6 @@ export { addressedService } from './look/addressed-service.ts';
 export { healthRequest } from './look/health-request.ts';
 export { type LookPlace, lookAt } from './look/look-at.ts';
 export type { Settled } from './look/settled.ts';
-export { type StackService, stackService } from './look/stack-service.ts';
 export { watchCluster } from './look/watch-cluster.ts';
 export { loadMaelstrom } from './maelstrom/load-maelstrom.ts';
 export { maelstromProfile } from './maelstrom/maelstrom-profile.ts';

@@ -1,4 +1,4 @@
-import { oneOf, type Secrets, suggestion, UsageError, wholeNumber } from '#foundation';
+import { oneOf, type Secrets, suggestion, UsageError, warnOnce, wholeNumber } from '#foundation';
 import { type FoundNode, imageIn } from '#harness/cluster';
 import { knownBugOf } from '#harness/judge';
 import {
@@ -11,7 +11,6 @@ import {
   startDateFor,
   type TestedSystem,
   traitsOf,
-  warnOnce,
 } from '#harness/plan';
 import { systemJson } from '#quorums';
 import { bundledWorkloads, marksName, usualAliases } from '#workloads';

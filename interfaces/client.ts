@@ -1,4 +1,5 @@
 import type { ErrorKind } from '#checker';
+import { type Op } from '#checker';
 
 /** What the harness has to know about one kind of operation. Its name says nothing. */
 export type OperationRules = Readonly<{
@@ -74,3 +75,16 @@ export interface Endpoint extends AsyncDisposable {
   /** Never rejects: every outcome is a `Completion`. Several attempts may be outstanding. */
   attempt(attempt: Attempt, timeoutMs: number): Promise<Completion>;
 }
+
+/**
+ * Operations that have the same line in the history and the same receipt. `first`: the index of the first one. `kind` is `cas` for all
+ * operations that expect a value. Receipt null: there was none.
+ */
+export type ReceiptCount = Readonly<{
+  node: string;
+  kind: 'read' | 'write' | 'cas';
+  type: Op['type'];
+  receipt: Receipt | null;
+  first: number;
+  count: number;
+}>;

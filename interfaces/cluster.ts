@@ -214,3 +214,6 @@ export interface Membership {
   /** The start of the latest write that has succeeded. The clients keep it up to date. */
   writtenNs: number;
 }
+
+/** The log had this size at this time. Sizes rise from one mark to the next. A null time is not known. */
+export type LogMark = readonly [sizeBytes: number, atMs: number | null];

@@ -1,5 +1,5 @@
 import type { findRun } from '#cluster-node/system';
-import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
+import { askedWorkers, durationMs, refuseWithoutFolder, UsageError, wholeNumber, writeJson } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
 import { hasResults } from '#harness/report';
@@ -23,7 +23,6 @@ import {
   usualFindingTries,
   writeSceneTest,
 } from '#harness/search';
-import { writeJson } from '#harness/stored';
 import { loadSystem, repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';

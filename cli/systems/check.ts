@@ -1,23 +1,30 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { declaresMembers, type LoadedDefinition, storedSetting, testedDefinition } from '#definitions';
-import { counted, NodeLost, shellQuoted, timeStamp, toCopy, UsageError } from '#foundation';
-import { clusterOptions, environmentNamed } from '#harness/cluster';
+import { counted, maskData, NodeLost, shellQuoted, timeStamp, toCopy, UsageError } from '#foundation';
+import { environmentNamed } from '#harness/cluster';
 import {
   type CheckFinding,
   calmCheckOptions,
   checkDeclarations,
-  checkRate,
   checkSimulation,
   checkSystem,
   type Declarations,
-  simulationCheckOptions,
   TrialRuns,
 } from '#harness/doctor';
 import { exitStatus, workloadOfRun } from '#harness/judge';
-import { type PlannedTest, type RunRequest, traitsOf, usualEnvironment } from '#harness/plan';
+import {
+  askedRate,
+  clusterOptions,
+  type PlannedTest,
+  type RunRequest,
+  traitsOf,
+  usualEnvironment,
+} from '#harness/plan';
 import { planTests } from '#harness/run';
-import { maskData, newDirectory } from '#harness/stored';
+import { newDirectory } from '#harness/stored';
+import { type NodesInRoles } from '#interfaces';
+import { exposedNodes } from '#nemesis';
 import { loadDefinition, loadSystem, settledKeys } from '#systems';
 import { CommandGuard } from '../guard/command-guard.ts';
 import { storeDefault } from '../help-texts.ts';
@@ -166,4 +173,21 @@ function declarationsOf(
     deduplicates,
     leftOut: leftOut.map((text) => ({ kind: 'skipped', text })),
   };
+}
+
+const rateMax = 40;
+
+/** The rate of the runs. It follows `load.rate` of the definition, up to a limit that keeps the check short. */
+function checkRate(declared: string = 'max'): string {
+  const rate = askedRate(declared);
+  return String(rate === 'max' ? rateMax : Math.min(rate, rateMax));
+}
+
+/** A short run with a kill and, if there are links to cut, a partition. `without`: faults that the system need not survive. */
+function simulationCheckOptions(cluster: NodesInRoles, without: readonly string[] = []): RunRequest {
+  const faults = (cluster.nodes.length > 1 ? ['kill', 'partition'] : ['kill']).filter(
+    (kind) => !without.includes(kind) && exposedNodes(cluster, { kind }).length > 0,
+  );
+  const nemesisInterval = String(8 / Math.max(1, faults.length));
+  return { nemesis: faults.join(',') || 'none', nemesisInterval, timeLimit: '8' };
 }

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { TestTagDefinition } from 'vitest/config';
-import { findCompose, missingDisks, missingSupervision, missingTracing } from '#harness/cluster';
-import { findEngine, findFaketimeLibrary, isEngine } from '#harness/cluster/testing';
+import { missingDisks, missingSupervision, missingTracing } from '#harness/cluster';
+import { findCompose, findEngine, findFaketimeLibrary, isEngine } from '#harness/cluster/testing';
 import { type ArchitectureName, toolFor } from '#simulator/testing';
 import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
 

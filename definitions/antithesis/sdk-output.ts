@@ -2,7 +2,8 @@ import { readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { isFailedAssertion, type SeenAssertion } from '#checker';
 import { orElse } from '#foundation';
-import { AssertionFiles, NodeFiles, withAssertionVariables } from '#harness/cluster';
+import { AssertionFiles, withAssertionVariables } from '#harness/cluster';
+import { NodeFiles } from '#harness/stored';
 import type { CollectedAssertions, SeenSetUp } from '#interfaces';
 
 const setUpSignal = /"antithesis_setup"\s*:\s*\{(?:.*[,\s])?"status"\s*:\s*"complete"/;

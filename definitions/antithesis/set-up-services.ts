@@ -1,5 +1,5 @@
 import { UsageError, waitUntil } from '#foundation';
-import { exitText, NodeFiles } from '#harness/cluster';
+import { exitText, NodeFiles } from '#harness/stored';
 import type { Exit, RunningService, ServiceHooks } from '#interfaces';
 import { SdkOutput } from './sdk-output.ts';
 import { StopFaults } from './stop-faults.ts';

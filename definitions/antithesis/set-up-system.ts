@@ -1,10 +1,10 @@
 import { rmdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { orElse, type Secrets, timeStamp, UsageError } from '#foundation';
+import { orElse, readJson, type Secrets, timeStamp, UsageError, writeJson } from '#foundation';
 import { externalNodeNames, type FoundNode, superviseRun } from '#harness/cluster';
 import { type OptionHelp, type PlannedTest, prepareRun, type TestedSystem, traitsOf } from '#harness/plan';
 import type { RunExecution } from '#harness/run';
-import { createRun, readJson, type StoredRun, writeJson } from '#harness/stored';
+import { createRun, type StoredRun } from '#harness/stored';
 import type { NodesInRoles } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import type { SystemDefinition } from '../definition.ts';

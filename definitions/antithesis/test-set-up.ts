@@ -1,7 +1,6 @@
-import { seededRng } from '#foundation';
-import { assertionRecords, exitText } from '#harness/cluster';
+import { seededRng, writeJson } from '#foundation';
 import { FileRecorder, type RunExecution, startCluster } from '#harness/run';
-import { type RunObservations, relativeTo, type StoredRun, writeJson } from '#harness/stored';
+import { assertionRecords, exitText, type RunObservations, relativeTo, type StoredRun } from '#harness/stored';
 import type { Cluster, FaultInjector, RunningService, SeenSetUp, UnexpectedExit } from '#interfaces';
 import { performFaults } from '#nemesis';
 import { CommandRuns } from '../commands/command-runs.ts';

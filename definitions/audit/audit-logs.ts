@@ -1,7 +1,7 @@
 import { busError, crashReader, type Op, runtimeError, type SeenLeader } from '#checker';
 import { isCutLog, type Secrets } from '#foundation';
-import { mayFailMappedFiles } from '#harness/cluster';
 import type { AuditFinding, CollectedNode, NodesInRoles, SystemAudit } from '#interfaces';
+import { mayFailMappedFiles } from '#nemesis';
 import { processEndAlarm } from '../nodes/named-processes.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
 import { plannedRules } from '../planned-rules.ts';

@@ -1,7 +1,6 @@
 import { rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { hiddenNotesOf, type Secrets, type WrittenLines, writtenLines } from '#foundation';
-import { readJson, writeJson } from '#harness/stored';
+import { hiddenNotesOf, readJson, type Secrets, type WrittenLines, writeJson, writtenLines } from '#foundation';
 import type { LineTaker } from './for-each-line.ts';
 
 type Place = Parameters<LineTaker>[1];

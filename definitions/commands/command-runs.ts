@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OpType } from '#checker';
-import { exitText } from '#harness/cluster';
+import { exitText } from '#harness/stored';
 import type { Exit, Recorder } from '#interfaces';
 
 /** The value of an operation, whose `f` is the name of the command. `output`: a file of the run. `status`: a number, or a signal. */

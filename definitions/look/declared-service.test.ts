@@ -2,7 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import type { ComposeFile, ComposeService } from '#harness/cluster';
+import type { ComposeFile } from '#harness/cluster';
+import type { ComposeService } from '#harness/cluster/testing';
 import { type DeclaredService, declaredServices } from './declared-service.ts';
 
 const folder = suiteFolder('ballotproof-declared-');

@@ -1,9 +1,8 @@
 import { fileTextOrNull } from '#foundation';
-import { type FoundNode, listedMappings, namedServices, type UserProject } from '#harness/cluster';
+import { type FoundNode, listedMappings, namedServices, stackService, type UserProject } from '#harness/cluster';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { type HealthRequest, healthRequest } from './health-request.ts';
 import { passedPaths } from './passed-paths.ts';
-import { stackService } from './stack-service.ts';
 import { writtenPath } from './written-path.ts';
 
 /** What the files say about a container of a role. It has no secret. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { stackService } from '#harness/cluster';
 import { healthRequest } from './health-request.ts';
-import { stackService } from './stack-service.ts';
 
 function requestOf(check: string | readonly string[]): string | null {
   const api = { image: 'api', environment: { PORT: 81 }, healthcheck: { test: check } };

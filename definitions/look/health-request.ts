@@ -1,4 +1,4 @@
-import type { StackService } from './stack-service.ts';
+import type { StackService } from '#harness/cluster';
 
 /** `port` null: the check takes it from a variable that the Compose file does not set. `path` may have such variables too. */
 export type HealthRequest = Readonly<{ port: number | null; path: string }>;

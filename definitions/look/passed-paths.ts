@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileTextOrNull, orElse } from '#foundation';
-import type { StackService } from './stack-service.ts';
+import type { StackService } from '#harness/cluster';
 
 const configName = /\.(?:conf|template|cfg)$|(?:^|\/)(?:Caddyfile|conf)$/;
 const passes = /\b(?:proxy_pass|fastcgi_pass|uwsgi_pass|reverse_proxy|php_fastcgi|ProxyPass)\b/;

@@ -1,5 +1,5 @@
 import { UsageError } from '#foundation';
-import { exitText } from '#harness/cluster';
+import { exitText } from '#harness/stored';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { hasSpeaks } from '../speaks/speaks-field.ts';
 import { isSpokenSystem } from '../speaks/spoken-systems.ts';

@@ -1,7 +1,7 @@
-import { hiddenSecrets } from '#foundation';
+import { hiddenSecrets, writeJson } from '#foundation';
 import type { RunPlan } from '#harness/plan';
 import { type RunExecution, startCluster } from '#harness/run';
-import { type StoredRun, writeJson } from '#harness/stored';
+import type { StoredRun } from '#harness/stored';
 import type { Look, System } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { type LookRequest, watchServices } from './watch-services.ts';

@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readJson, writeJson } from '#harness/stored';
+import { readJson, writeJson } from '#foundation';
 import type { MaelstromSettings } from './maelstrom-settings.ts';
 
 /** `servers`: the messages that have no client at either end. `dropped`: by partitions. */

@@ -121,7 +121,7 @@ test('a warning is given once, also if a child process loads the definition agai
         '--input-type=module',
         '-e',
         inChild,
-        join(import.meta.dirname, '../../harness/plan/yaml/adapters/warn-once.ts'),
+        join(import.meta.dirname, '../../foundation/adapters/warn-once.ts'),
         message,
       ],
       { encoding: 'utf8', timeout: 120_000 },

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { isObject, suggestion, UsageError } from '#foundation';
-import { checked, type Problem, warnOnce } from '#harness/plan';
+import { isObject, suggestion, UsageError, warnOnce } from '#foundation';
+import { checked, type Problem } from '#harness/plan';
 import type { Proposers, RoleDefinition, SystemDefinition } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';
 import { localProcesses } from '../nodes/named-processes.ts';

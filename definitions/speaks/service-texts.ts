@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import { orElse } from '#foundation';
-import { imageSettings, mountOf, serviceSettings, storedFiles, type UserProject } from '#harness/cluster';
+import { mountOf, serviceSettings, storedFiles, type UserProject } from '#harness/cluster';
 import { smallText } from '../nodes/secrets-of-run.ts';
 import type { ServiceTexts } from './server-settings.ts';
 
@@ -14,7 +14,7 @@ const settingsFile = /\.(?:conf|cnf|cfg|acl|sh|js)$|^Dockerfile/;
 export function serviceTexts(name: string, project: UserProject): ServiceTexts {
   const service = project.file.services[name] ?? {};
   const { image = '', build, volumes = [], tmpfs = [] } = service;
-  const { entrypoint, command, variables } = serviceSettings(service, imageSettings({}));
+  const { entrypoint, command, variables } = serviceSettings(service);
   const mounts = volumes.map(mountOf);
   const context = typeof build === 'string' ? build : build?.context;
   return {

@@ -1,4 +1,5 @@
-import { warnOnce, type YamlValue } from '#harness/plan';
+import { warnOnce } from '#foundation';
+import type { YamlValue } from '#harness/plan';
 import { quorumPlaceholders } from '../quorums/declared-quorums.ts';
 import { malformedIn, placeholderObjection, placeholdersIn } from './template.ts';
 

@@ -1,4 +1,5 @@
-import { warnOnce, type YamlValue } from '#harness/plan';
+import { warnOnce } from '#foundation';
+import type { YamlValue } from '#harness/plan';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { fileText } from './file-text.ts';
 import type { YamlSource } from './node-fields.ts';

@@ -1,4 +1,4 @@
-import { warnOnce } from '#harness/plan';
+import { warnOnce } from '#foundation';
 import { hasDefaultVersion } from '../nodes/versions.ts';
 import { isExternal } from '../schema/is-external.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';

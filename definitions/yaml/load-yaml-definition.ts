@@ -1,5 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
-import { textIn, warnOnce, YamlValue } from '#harness/plan';
+import { textIn, warnOnce } from '#foundation';
+import { YamlValue } from '#harness/plan';
 import type { SystemDefinition } from '../definition.ts';
 import { type Settled, withSettled } from '../look/settled.ts';
 import { loadKeptSecrets } from '../marks/kept-secrets.ts';

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { warnOnce, type YamlValue } from '#harness/plan';
+import { warnOnce } from '#foundation';
+import type { YamlValue } from '#harness/plan';
 import type { ClusterNode, StartOccasion } from '#interfaces';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';

@@ -1,7 +1,7 @@
 import { suggestion } from '#foundation';
-import { exitText } from '#harness/cluster';
 import { connectionFailureIn, crashLineOf, sureCrashLineOf } from '#harness/judge';
 import type { YamlValue } from '#harness/plan';
+import { exitText } from '#harness/stored';
 import type { ClusterNode } from '#interfaces';
 import { runScript } from '../commands/run-script.ts';
 import type { Settings } from '../definition.ts';

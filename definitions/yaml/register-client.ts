@@ -1,4 +1,5 @@
-import { warnOnce, type YamlValue } from '#harness/plan';
+import { warnOnce } from '#foundation';
+import type { YamlValue } from '#harness/plan';
 import type { SystemDefinition } from '../definition.ts';
 import { parseAnswerPart } from './answer-part.ts';
 import { answersInTime } from './answers-in-time.ts';

@@ -32,11 +32,6 @@ export function withAssertionVariables<Value>(
   return { ...added, ...own, ...added };
 }
 
-/** What a run records: nothing if no node has used an SDK. */
-export function assertionRecords(collected: CollectedAssertions | undefined): Partial<CollectedAssertions> {
-  return collected !== undefined && collected.assertions.length + collected.assertionGaps.length > 0 ? collected : {};
-}
-
 /** Collects the assertions of a node from its files. They may contain secrets, so they are removed at the end. */
 export class AssertionFiles implements Disposable {
   /** The files that have all records. */

@@ -2,10 +2,10 @@ import { rmdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { AssertionGap } from '#checker';
 import { orElse } from '#foundation';
+import { NodeFiles } from '#harness/stored';
 import type { CollectedAssertions, System } from '#interfaces';
 import { AssertionFiles } from './assertion-files.ts';
 import type { NodeDriver } from './drivers.ts';
-import { NodeFiles } from './node-files.ts';
 import { unheardSdk } from './unheard-sdk.ts';
 
 export type ClusterAssertionsParts = Readonly<{ system: System; runDirectory: string; isSimulated?: boolean }>;

@@ -1,4 +1,5 @@
 import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
+import { LogTimer } from '#harness/stored';
 import type {
   Clock,
   Cluster,
@@ -24,7 +25,6 @@ import { AdminPorts } from './admin-ports.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './injectors/node-fault-injector.ts';
-import { LogTimer } from './log-times.ts';
 import { Node } from './node.ts';
 import { NodeListeners } from './node-listeners.ts';
 import { NodeNotReady } from './node-not-ready.ts';

@@ -1,3 +1,4 @@
+import type { NodeFiles } from '#harness/stored';
 import type {
   Cluster,
   Endpoint,
@@ -10,14 +11,13 @@ import type {
   StartAs,
   StartOccasion,
 } from '#interfaces';
+import { type LogMark } from '#interfaces';
 import type { NodeClocks } from './injectors/clock/node-clocks.ts';
 import type { ServerClocks } from './injectors/clock/server-clocks.ts';
 import type { FaultyNode } from './injectors/faulty-node.ts';
 import type { ProxyNetwork } from './injectors/links/proxy-network.ts';
 import type { LinkSteering } from './injectors/links/steered-link.ts';
 import type { NodeFaultInjectorParts } from './injectors/node-fault-injector.ts';
-import type { LogMark } from './log-times.ts';
-import type { NodeFiles } from './node-files.ts';
 import type { NodeListeners } from './node-listeners.ts';
 
 /** A running process. `exited` rejects if the process can no longer be watched. `deviation`: what did not happen as planned. */

@@ -1,6 +1,7 @@
 import { errorMessage, SystemClock, waitUntil } from '#foundation';
+import { exitText } from '#harness/stored';
 import type { Started } from './drivers.ts';
-import { exitText, isMissingProgram } from './exit.ts';
+import { isMissingProgram } from './exit.ts';
 import type { Node, NodeParts } from './node.ts';
 import type { End, Incarnation, NodeEnds } from './node-ends.ts';
 import type { NodeLog } from './node-log.ts';

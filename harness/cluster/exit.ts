@@ -1,6 +1,6 @@
 import { constants } from 'node:os';
 import type { Exit } from '#interfaces';
-import { changesMembers } from '#nemesis';
+import { changesMembers, mayFailMappedFiles } from '#nemesis';
 
 /** How the harness ended a node's process. */
 export type AskedEnd = 'none' | 'kill' | 'stop';
@@ -10,14 +10,6 @@ const abortSignals = ['SIGABRT', 'SIGTRAP'] as const;
 const bugSignals = ['SIGSEGV', 'SIGILL', 'SIGFPE'] as const;
 /** An image or a service may name another one than SIGTERM. */
 const stopSignals = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGUSR2', 'SIGPWR'] as const;
-
-/** For example `exited with status 1` or `was ended by SIGKILL`. */
-export function exitText(exit: Exit): string {
-  if ('code' in exit) return `exited with status ${exit.code}`;
-  const { signal, program, memoryLimitBytes } = exit;
-  if (memoryLimitBytes === undefined) return `${program === undefined ? '' : `its ${program} `}was ended by ${signal}`;
-  return `was ended by ${signal} for using more than ${Math.round(memoryLimitBytes / 2 ** 20)} MiB of memory; "memoryMegabytes" in a definition or "mem_limit" in a Compose file raises that limit`;
-}
 
 /** Whether `exit` is the expected result of that end. `stopCodes`: as in `System`. */
 export function isAskedEnd(asked: AskedEnd, exit: Exit, stopCodes?: readonly number[]): boolean {
@@ -50,11 +42,6 @@ export async function isCrashOfMember(
   return (
     isBy(exit, abortSignals) || ('code' in exit && exit.code > 0 && exit.code < 128 && panicLines.test(await logTail()))
   );
-}
-
-/** Whether the fault may fail an access to a mapped file. Linux reports that with SIGBUS. */
-export function mayFailMappedFiles(fault: string): boolean {
-  return ['disk:full', 'disk:failing', 'disk:short'].includes(fault);
 }
 
 /** Whether a shell has not found a program, or may not run it. */

@@ -14,29 +14,29 @@
  * - `left-overs` ends only a process that a run has recorded, and whose identity still matches.
  * - `injectors` has `NodeFaultInjector`, with one entry for each kind of fault. A probe observes the cluster, and never trusts the success of
  *   a command. A fault reaches only the clocks and the disk of its node. A tracer dies with the controller, and its node with the tracer.
+ *   `injectors/in-memory` is for nodes that are objects in this process.
  */
 
 export { adminPortsOf } from './admin-ports.ts';
-export { AssertionFiles, assertionRecords, withAssertionVariables } from './assertion-files.ts';
+export { AssertionFiles, withAssertionVariables } from './assertion-files.ts';
 export { checkMachine, type Requirement } from './check-machine.ts';
-export { buildOf } from './compose/built-images.ts';
-export { composeRemedy, findCompose } from './compose/compose-command.ts';
-export { type ComposeFile, type ComposeService, instancesOf } from './compose/compose-file.ts';
+export { missingCompose } from './compose/compose-command.ts';
+export type { ComposeFile } from './compose/compose-file.ts';
 export { externalNodeNames, type FoundNode } from './compose/external-node-names.ts';
-export { mountOf, socketObjection } from './compose/mounts.ts';
+export { mountOf } from './compose/mounts.ts';
 export { listedMappings, listedPorts } from './compose/ports.ts';
-export { imageOrigin, namedServices } from './compose/project-nodes.ts';
+export { namedServices } from './compose/project-nodes.ts';
 export { type ProjectSource, readProject, type UserProject } from './compose/read-project.ts';
-export { roleServices } from './compose/role-services.ts';
-export { unneededServices } from './compose/side-services.ts';
+export { type StackService, stackService } from './compose/stack-service.ts';
 export { storedFiles } from './compose/stored-files.ts';
+export { unfitServices } from './compose/unfit-services.ts';
+export { askConsent } from './docker/controller/ask-consent.ts';
 export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
-export { consent, consentFile, consentVariable, rememberConsent } from './docker/controller/consent.ts';
+export { consent, consentVariable } from './docker/controller/consent.ts';
 export { engineWithVirtualRuns } from './docker/controller/engine-with-virtual-runs.ts';
 export { runInController } from './docker/controller/run-in-controller.ts';
 export { DockerEnvironment } from './docker/docker-environment.ts';
 export { type Engine, engineOrThrow } from './docker/engine.ts';
-export { installedInImage } from './docker/node-image.ts';
 export { missingTunnels } from './docker/relay/relayed-links.ts';
 export {
   defaultEnvironment,
@@ -45,58 +45,37 @@ export {
   faultsOfPlan,
   refuseMissingFaults,
 } from './environment-named.ts';
-export { exitText, mayFailMappedFiles } from './exit.ts';
-export { imageIds, imageIdsVariable } from './images/exported-image.ts';
-export { archiveOf } from './images/image-cache.ts';
 export { imageIn } from './images/image-name.ts';
-export { imageSettings } from './images/image-settings.ts';
-export { BegunFaults, type Injectors, type PreparedFault } from './injectors/begun-faults.ts';
+export { imagesForWorker } from './images/images-for-worker.ts';
 export { TracedCalls } from './injectors/calls/traced-calls.ts';
 export { missingTracing } from './injectors/calls/tracing-remedy.ts';
-export { type ClockedNode, ClockFault } from './injectors/clock/clock-fault.ts';
-export type { ClockSetting } from './injectors/clock/clock-file.ts';
-export { readClocks } from './injectors/clock/clock-reading.ts';
 export { missingDisks } from './injectors/disk/disk-remedy.ts';
-export type { FaultyNode, NodeLife } from './injectors/faulty-node.ts';
-export { LinkFault } from './injectors/links/link-fault.ts';
+export { SimFaultInjector, unsimulatedKinds } from './injectors/in-memory/sim-fault-injector.ts';
 export { MessageGate } from './injectors/links/message-gate.ts';
-export { PartitionFault } from './injectors/links/partition-fault.ts';
-export { combineObservations, type NodeFaultParts, type NodeObservation } from './injectors/node-fault.ts';
-export { QuorumChangeFault } from './injectors/quorum-change-fault.ts';
-export { QuorumChanger } from './injectors/quorum-changer.ts';
-export { RestartFault } from './injectors/restart-fault.ts';
-export { StarveFault } from './injectors/starve-fault.ts';
 export { supportedFaults } from './injectors/supported-faults.ts';
 export { OutsideOfCluster } from './kubernetes/kubernetes-environment.ts';
-export { clusterOptions } from './kubernetes/pod-api.ts';
 export { keepFailingRun } from './kubernetes/remote-pod-api.ts';
 export { findLeftOvers } from './left-overs/find-left-overs.ts';
-export { type CleanUpOptions, removeAllLeftOvers } from './left-overs/remove-all-left-overs.ts';
-export { runDirectories, triesFolder } from './left-overs/remove-left-overs.ts';
-export { type LogTimes, readLogTimes } from './log-times.ts';
-export { NodeFiles } from './node-files.ts';
+export { removeAllLeftOvers } from './left-overs/remove-all-left-overs.ts';
+export { runDirectories } from './left-overs/remove-left-overs.ts';
 export { NodeListeners } from './node-listeners.ts';
 export { NodeNotReady } from './node-not-ready.ts';
 export { RefusedCluster } from './refused-cluster.ts';
 export { checkNamespace } from './remote/check-namespace.ts';
-export { ClusterImages } from './remote/cluster-images.ts';
-export { inTurns } from './remote/in-turns.ts';
 export { JobPod } from './remote/job-pod.ts';
-export { type ClusterAccess, Kubectl } from './remote/kubectl.ts';
-export { LeasedJob, waitingPod } from './remote/leased-job.ts';
+export type { ClusterAccess } from './remote/kubectl.ts';
+export { LeasedJob } from './remote/leased-job.ts';
 export { type ListedPod, podState } from './remote/pod-state.ts';
 export { ReceivedRuns } from './remote/received-runs.ts';
 export { refused } from './remote/refused.ts';
-export { openNamespace, podRefusal } from './remote/rights.ts';
 export { runInCluster } from './remote/run-in-cluster.ts';
 export { secretVariables } from './remote/secret-variables.ts';
-export { sentFiles, withLinks } from './remote/sent-files.ts';
-export { restartRule, serviceSettings } from './simulated/compose-settings.ts';
+export { sentFiles } from './remote/sent-files.ts';
+export { openWorkerPlace } from './remote/worker-place.ts';
+export { serviceSettings } from './simulated/compose-settings.ts';
 export { controlOnce, onceVariable } from './simulated/control-once.ts';
 export { ControllerEvents } from './simulated/controller-events.ts';
-export type { IgnoredSetting } from './simulated/ignored-settings.ts';
-export { credential, isPrivate, isScript, scriptLimits } from './simulated/keep-scripts.ts';
-export { simulationObjection } from './simulated/simulation-objection.ts';
+export { scriptLimits } from './simulated/keep-scripts.ts';
 export {
   type ControllerMessage,
   type EarlyEnd,

@@ -1,6 +1,7 @@
 import { waitUntil } from '#foundation';
+import { exitText } from '#harness/stored';
 import type { Exit, Fault, UnexpectedExit } from '#interfaces';
-import { type AskedEnd, exitText, isAskedEnd, isCrashOfMember, isExcusedEnd, isOwnStatus } from './exit.ts';
+import { type AskedEnd, isAskedEnd, isCrashOfMember, isExcusedEnd, isOwnStatus } from './exit.ts';
 import type { NodeLog } from './node-log.ts';
 
 export type End = Pick<UnexpectedExit, 'exit' | 'status'>;

@@ -2,7 +2,7 @@ import { appendFileSync, closeSync, openSync, statSync, utimesSync } from 'node:
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { NodeFiles } from './node-files.ts';
+import { NodeFiles } from '#harness/stored';
 import { OffDiskState } from './off-disk-state.ts';
 
 type Use = Readonly<{ name?: string; flags?: string; isInLayer?: boolean; isOnDisk?: boolean }> &

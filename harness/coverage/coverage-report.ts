@@ -1,4 +1,4 @@
-import { counted, sum, textTable } from '#foundation';
+import { counted, percentText, sum, textTable } from '#foundation';
 import type { Blocks, ProgramBlocks } from './blocks.ts';
 import type { ProgramChange } from './change/change-report.ts';
 import { programParts } from './program-parts.ts';
@@ -104,11 +104,6 @@ function programLines(program: CoveredProgram): readonly string[] {
     `${head}. The busiest parts, with the largest functions that never ran:`,
     ...textTable(rows).map((row) => `  ${row}`),
   ];
-}
-
-/** Only nothing is 0 %, and only all is 100 %. */
-export function percentText({ reached, total }: Share): string {
-  return `${reached === 0 ? 0 : Math.max(1, Math.floor((100 * reached) / total))} %`;
 }
 
 /** Without the path of a Go package, which its part tells. */

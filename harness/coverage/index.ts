@@ -8,16 +8,10 @@
 
 export { Change, type ReachedChange } from './change/change.ts';
 export { changeLines, lineRanges, type ProgramChange, type ReportedLine } from './change/change-report.ts';
-export { type ChangeHit, lastChange } from './change/last-change.ts';
+export type { ChangeHit } from './change/changed-lines.ts';
 export { lineStates } from './change/line-signs.ts';
 export { Coverage, reachedIn } from './coverage.ts';
-export {
-  type CoverageReport,
-  type CoveredProgram,
-  coverageHead,
-  coverageLines,
-  percentText,
-} from './coverage-report.ts';
+export { type CoverageReport, type CoveredProgram, coverageHead, coverageLines } from './coverage-report.ts';
 export { programSites } from './program-sites.ts';
 export { mergedCoverage, type SavedCoverage } from './saved-coverage.ts';
 export { SourceLines } from './source-lines.ts';

@@ -1,7 +1,7 @@
 import { readHistory } from '#checker';
 import { UsageError } from '#foundation';
 import { faultSubject } from '#harness/judge';
-import { askedRate, type PlannedTest, type RunRequest } from '#harness/plan';
+import { type PlannedTest, type RunRequest } from '#harness/plan';
 import type { ReportedRun } from '#harness/run';
 import { answersFinding, type CheckFinding, operationFindings } from './check-findings.ts';
 import type { TrialRuns } from './trial-runs.ts';
@@ -20,14 +20,6 @@ type Trial = Readonly<{
 
 /** A short run without faults. */
 export const calmCheckOptions: RunRequest = { nemesis: 'none', timeLimit: '3' };
-
-const rateMax = 40;
-
-/** The rate of the runs. It follows `load.rate` of the definition, up to a limit that keeps the check short. */
-export function checkRate(declared: string = 'max'): string {
-  const rate = askedRate(declared);
-  return String(rate === 'max' ? rateMax : Math.min(rate, rateMax));
-}
 
 /** Tries each declaration in a short run of its own, so that a failure names its cause. */
 export async function checkDeclarations(

@@ -2,10 +2,8 @@ import { readHistory } from '#checker';
 import { invariant, visibleText } from '#foundation';
 import { NotSimulated } from '#harness/cluster';
 import { isEffective, type RunFacts, type WindowFacts } from '#harness/judge';
-import type { PlannedTest, RunRequest } from '#harness/plan';
+import type { PlannedTest } from '#harness/plan';
 import { type RunDifference, runDifference } from '#harness/search';
-import type { NodesInRoles } from '#interfaces';
-import { exposedNodes } from '#nemesis';
 import type { PlanTrial } from './check-declarations.ts';
 import {
   answersFinding,
@@ -16,17 +14,8 @@ import {
 } from './check-findings.ts';
 import type { TrialRuns } from './trial-runs.ts';
 
-/** A short run with a kill and, if there are links to cut, a partition. `without`: faults that the system need not survive. */
-export function simulationCheckOptions(cluster: NodesInRoles, without: readonly string[] = []): RunRequest {
-  const faults = (cluster.nodes.length > 1 ? ['kill', 'partition'] : ['kill']).filter(
-    (kind) => !without.includes(kind) && exposedNodes(cluster, { kind }).length > 0,
-  );
-  const nemesisInterval = String(8 / Math.max(1, faults.length));
-  return { nemesis: faults.join(',') || 'none', nemesisInterval, timeLimit: '8' };
-}
-
 /**
- * Simulates a test with the options of `simulationCheckOptions` twice, and compares the runs. Reports each finding immediately. False: the
+ * Simulates a short test with faults twice, and compares the runs. Reports each finding immediately. False: the
  * nodes cannot be simulated, or did not get through the run.
  * @throws like `runAndReport`
  */

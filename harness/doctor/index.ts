@@ -6,8 +6,8 @@
  * Invariant: it reports what it has tried for real, and gives each problem a remedy.
  */
 
-export { calmCheckOptions, checkDeclarations, checkRate, type Declarations } from './check-declarations.ts';
+export { calmCheckOptions, checkDeclarations, type Declarations } from './check-declarations.ts';
 export type { CheckFinding } from './check-findings.ts';
-export { checkSimulation, simulationCheckOptions } from './check-simulation.ts';
+export { checkSimulation } from './check-simulation.ts';
 export { checkSystem } from './check-system.ts';
 export { TrialRuns } from './trial-runs.ts';

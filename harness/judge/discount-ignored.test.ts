@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ComposeFile, ComposeService } from '#harness/cluster';
-import { ignoredSettings } from '#harness/cluster/testing';
+import type { ComposeFile } from '#harness/cluster';
+import { type ComposeService, ignoredSettings } from '#harness/cluster/testing';
 import type { RunPlan } from '#harness/plan';
 import { causeOf } from '#harness/report';
 import { discountIgnored } from './discount-ignored.ts';

@@ -1,4 +1,4 @@
-import type { IgnoredSetting } from '#harness/cluster';
+import type { IgnoredSetting } from '#harness/stored';
 import type { NamedVerdict } from '#interfaces';
 import { faultTraits, hitNodes } from '#nemesis';
 import { exitStatus } from './exit-status.ts';

@@ -1,6 +1,6 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { counted, type ReasonId } from '#foundation';
-import { exitText } from '#harness/cluster';
+import { exitText } from '#harness/stored';
 import type { CheckTest, CommandEnd, NamedVerdict, SeenFinalCheck } from '#interfaces';
 import { hasEndedWell, lineLengthMax, linesOf, naming, newLineOf } from './check-output.ts';
 import { crashLineOf } from './command-crash.ts';

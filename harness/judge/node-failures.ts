@@ -1,6 +1,6 @@
 import { assertionsHold } from '#checker';
 import type { Secrets } from '#foundation';
-import { assertionRecords } from '#harness/cluster';
+import { assertionRecords } from '#harness/stored';
 import type { Cluster, SystemProfile } from '#interfaces';
 import { exitSentence, isCrash } from './node-exits.ts';
 

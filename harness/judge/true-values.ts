@@ -2,8 +2,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HistoryVerdict, Op } from '#checker';
-import { cutSecrets, hiddenSecrets, isObject, orElse, type Secrets } from '#foundation';
-import { opHider, type RunFiles, readJson, valueSecrets, writeJson } from '#harness/stored';
+import { cutSecrets, hiddenSecrets, isObject, orElse, readJson, type Secrets, writeJson } from '#foundation';
+import { opHider, type RunFiles, valueSecrets } from '#harness/stored';
 import type { RunFacts } from './run-facts.ts';
 
 /** The values of a run that its history has in another form. They are only in memory. */

@@ -1,7 +1,6 @@
 import { anomaliesForbiddenBy, type HistoryVerdict, type Op, strongestVerdict } from '#checker';
-import { UsageError } from '#foundation';
+import { sampleOf, UsageError } from '#foundation';
 import { type PlanSwitches, type RunPlan, type RunRules, runRules } from '#harness/plan';
-import { sampleOf } from '#harness/stored';
 import type { Generator, SystemProfile, WorkloadDefinition } from '#interfaces';
 import { clientNodes, equalNodes } from '#nemesis';
 import {

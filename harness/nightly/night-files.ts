@@ -1,8 +1,17 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileTextOrNull, jsonOrNull, makeFolder, orElse, UsageError } from '#foundation';
+import {
+  claimFolder,
+  fileTextOrNull,
+  hasLivingOwner,
+  jsonOrNull,
+  makeFolder,
+  orElse,
+  UsageError,
+  writeEssential,
+} from '#foundation';
 import { listInIndex } from '#harness/report';
-import { claimFolder, hasLivingOwner, makeStore, writeEssential } from '#harness/stored';
+import { makeStore } from '#harness/stored';
 import { nextName } from './adapters/night-names.ts';
 import { type NightSummary, type Shard, wholeSuite } from './night.ts';
 import { NightJournal } from './night-journal.ts';

@@ -1,7 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { isObject, jsonOrNull, orElse } from '#foundation';
+import { appendEssential, isObject, jsonOrNull, orElse } from '#foundation';
 import { journalLine } from '#harness/run';
-import { appendEssential } from '#harness/stored';
 import type { NightRecord } from './night.ts';
 
 /** The `night.jsonl` of a night. The night and its current command both append to it. */

@@ -1,8 +1,8 @@
 /** The words that the screen, the page and the summary of a nightly run share. Pure. */
 
 import { counted } from '#foundation';
-import { triesFolder } from '#harness/cluster';
 import { type Headline, headlineText } from '#harness/judge';
+import { triesFolder } from '#harness/stored';
 import {
   findingRecords,
   isDetected,

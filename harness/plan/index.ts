@@ -9,6 +9,7 @@
  */
 
 export { type CapableSystem, requireCapabilities } from './capabilities.ts';
+export { clusterOptions, podVariable } from './cluster-options.ts';
 export { readDelayTable } from './delay-table-file.ts';
 export {
   asksForVirtualTime,
@@ -44,7 +45,6 @@ export {
   simulatedWith,
   type TestedSystem,
 } from './tested-system.ts';
-export { warnOnce } from './yaml/adapters/warn-once.ts';
 export { checked, keyName, type Problem } from './yaml/schema-problems.ts';
 export * as is from './yaml/schema-values.ts';
-export { textIn, YamlValue } from './yaml/yaml-value.ts';
+export { YamlValue } from './yaml/yaml-value.ts';

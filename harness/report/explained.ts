@@ -10,9 +10,10 @@ import {
   oneLine,
   orElse,
   withShortNames,
+  writeJson,
 } from '#foundation';
 import { type RunPlan, storedPlan } from '#harness/plan';
-import { type RunFiles, readPlan, runFiles, writeJson } from '#harness/stored';
+import { type RunFiles, readPlan, runFiles } from '#harness/stored';
 import type { Scene } from '#nemesis';
 import { earlierCauseLines, earlierOrder } from './earlier-explanation.ts';
 import { withEarlierExit } from './failure-words.ts';

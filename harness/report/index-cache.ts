@@ -1,7 +1,6 @@
 /** Files that only save work for the index page of a large store. They may be missing or out of date. */
 import { join } from 'node:path';
-import { fileTextOrNull, jsonOrNull, makeFolder, orElse } from '#foundation';
-import { writeEssential } from '#harness/stored';
+import { fileTextOrNull, jsonOrNull, makeFolder, orElse, writeEssential } from '#foundation';
 
 const folderName = '.index';
 

@@ -46,6 +46,7 @@ export {
   writeExplained,
 } from './explained.ts';
 export { briefFailure, failureWords, withEarlierExit } from './failure-words.ts';
+export { indexReceivedRun } from './index-received-run.ts';
 export { type BuildView, effectWords, logReachMs } from './messages/effect-words.ts';
 export { answerOf, messagesOf } from './messages/messages.ts';
 export { type Capture, readCapture } from './messages/read-capture.ts';

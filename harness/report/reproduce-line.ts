@@ -1,6 +1,5 @@
 import { shellQuoted } from '#foundation';
-import { clusterOptions } from '#harness/cluster';
-import { type RunPlan, runOptions } from '#harness/plan';
+import { clusterOptions, type RunPlan, runOptions } from '#harness/plan';
 import type { GivenOption, SystemProfile } from '#interfaces';
 
 type Reproduced = Readonly<{ plan: RunPlan; profile: Pick<SystemProfile, 'command' | 'options'> }>;

@@ -2,8 +2,7 @@
 import { appendFileSync, closeSync, existsSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { VerdictKind } from '#checker';
-import { isObject, jsonOrNull, orElse } from '#foundation';
-import { claimFolder, writeEssential } from '#harness/stored';
+import { claimFolder, isObject, jsonOrNull, orElse, writeEssential } from '#foundation';
 import { cacheFolder, readCache, writeCache } from './index-cache.ts';
 
 /** A run in the list of its store: a line of `index.jsonl`. */

@@ -15,8 +15,8 @@ import {
   markup,
   orElse,
   styleOf,
+  writeEssential,
 } from '#foundation';
-import { writeEssential } from '#harness/stored';
 import { readCache, writeCache } from './index-cache.ts';
 import { appendRun, type IndexedRun, latestRuns, runListPath, runsShownMax } from './run-list.ts';
 import type { RunResults } from './stored-results.ts';

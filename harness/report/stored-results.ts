@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { assertionFails } from '#checker';
-import { isObject, type ReasonId, shellQuoted, UsageError } from '#foundation';
+import { isObject, type ReasonId, readJson, shellQuoted, UsageError, writeJson } from '#foundation';
 import type { Judgement, Told, Violation } from '#harness/judge';
 import { planOfStored, type StoredPlan } from '#harness/plan';
-import { type RunFiles, readJson, writeJson } from '#harness/stored';
+import type { RunFiles } from '#harness/stored';
 import type { NamedVerdict } from '#interfaces';
 import type { Explained } from './explained.ts';
 import { withEarlierExit } from './failure-words.ts';

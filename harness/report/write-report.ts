@@ -1,10 +1,10 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { type ExplanationForms, explanationForms, type Op } from '#checker';
-import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull } from '#foundation';
+import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull, readJson, replaceFile } from '#foundation';
 import { type JudgedRun, type Judgement, nemesisEvent, nemesisLines } from '#harness/judge';
 import { planOfStored, storedPlan } from '#harness/plan';
-import { nodeFiles, type RunFiles, readJson, readObservations, replaceFile, runFiles } from '#harness/stored';
+import { nodeFiles, type RunFiles, readObservations, runFiles } from '#harness/stored';
 import type { SystemDrawing } from '#interfaces';
 import type { BuildsCompared } from './builds-compared.ts';
 import { type Cause, causeOf } from './cause/cause.ts';

@@ -1,22 +1,20 @@
 import { existsSync, rmSync } from 'node:fs';
-import { NoRoute, OperatingError, timeStamp, UsageError, WorkerLost } from '#foundation';
+import { maskData, NoRoute, OperatingError, timeStamp, UsageError, WorkerLost } from '#foundation';
 import { environmentNamed, faultsOfPlan, isSupervised, superviseRun } from '#harness/cluster';
 import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun, TrueValues } from '#harness/judge';
 import { type PlannedTest, withoutEarlyEnd } from '#harness/plan';
 import {
   keepPrograms,
-  maskData,
   openRun,
   opHider,
   type RunFiles,
-  type RunObserver,
   readObservations,
   readSimulationRecord,
   type StoredRun,
 } from '#harness/stored';
 import type { Environment } from '#interfaces';
 import { CheckMistake } from '#workloads';
-import { type RunExecution, timeoutsOf } from './run-execution.ts';
+import { type RunExecution, type RunObserver, timeoutsOf } from './run-execution.ts';
 import { testCluster } from './test-cluster.ts';
 import { RoomWatch } from './watchers/room-watch.ts';
 

@@ -16,7 +16,6 @@ export { triesEachKind } from './clients/final-writes.ts';
 export { interpret } from './clients/interpret.ts';
 export { readsBack } from './clients/read-back.ts';
 export { localReadWorkload } from './clients/read-locally.ts';
-export type { ReceiptCount } from './clients/receipts.ts';
 export { FileRecorder } from './clients/recorder.ts';
 export { SteadyLoad } from './clients/steady-load.ts';
 export { together } from './clients/together.ts';

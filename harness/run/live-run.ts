@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { type CheckedCluster, nemesisEvent, type RunWorkload } from '#harness/judge';
-import type { RunObserver, StoredRun } from '#harness/stored';
+import type { StoredRun } from '#harness/stored';
 import type { Cluster } from '#interfaces';
 import { givesOldData, namedRoles } from '#nemesis';
 import type { NodeReports } from './clients/node-reports.ts';
@@ -8,7 +8,7 @@ import { RunStage } from './clients/run-stage.ts';
 import { UsedKeys } from './clients/used-keys.ts';
 import type { FirstStart } from './first-start.ts';
 import { isConvicted } from './is-convicted.ts';
-import type { RunExecution } from './run-execution.ts';
+import type { RunExecution, RunObserver } from './run-execution.ts';
 import { DigestSamples } from './watchers/digest-samples.ts';
 import { HostClockGuard } from './watchers/host-clock-guard.ts';
 import { HostLoad } from './watchers/host-load.ts';

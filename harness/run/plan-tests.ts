@@ -1,7 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { oneScreen, wholeNumber } from '#foundation';
 import {
-  type CleanUpOptions,
   environmentFor,
   environmentNamed,
   faultsOfPlan,
@@ -43,7 +42,7 @@ export function planTests(
 export async function prepareTests(
   system: TestedSystem,
   request: TestRequest,
-  { store, say }: Omit<CleanUpOptions, 'environment'>,
+  { store, say }: Readonly<{ store: string; say(line: string): void }>,
 ): Promise<readonly PlannedTest[]> {
   const tests = planTests(system, request); // wrong options are refused before the slow search for an engine
   const [first] = tests;

@@ -1,6 +1,8 @@
 import type { PlannedTest } from '#harness/plan';
-import type { RunObserver } from '#harness/stored';
+import { type RunEvent } from '#harness/stored';
 import type { Environment, Interferences } from '#interfaces';
+
+export type RunObserver = (event: RunEvent) => void;
 
 /** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. `onStuck` is called while nodes that run serve nobody. */
 export type RunExecution = PlannedTest &

@@ -1,8 +1,8 @@
-import { NodeLost } from '#foundation';
+import { NodeLost, writeJson } from '#foundation';
 import { RefusedCluster, startWatchdog } from '#harness/cluster';
 import { workloadOfRun } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
-import { type RunLoss, type RunObservations, type StoredRun, writeJson } from '#harness/stored';
+import type { RunLoss, RunObservations, StoredRun } from '#harness/stored';
 import { NodeReports } from './clients/node-reports.ts';
 import { firstStartOf } from './first-start.ts';
 import { LiveRun, type StartedRun } from './live-run.ts';

@@ -53,4 +53,4 @@ export { huntOnWorkers } from './workers/hunt-on-workers.ts';
 export { huntTrials, type Trial } from './workers/mirrored-machine.ts';
 export { ownersHunt } from './workers/owners-hunt.ts';
 export { WorkerPod } from './workers/worker-pod.ts';
-export { runWorkers, simulatorRefusal } from './workers/worker-pool.ts';
+export { runWorkers } from './workers/worker-pool.ts';

@@ -1,8 +1,9 @@
 /** Where the definition of a run lies: on the machine that makes the run, and on one that repeats it. */
-import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isCopyOf, orElse, packageRoot } from '#foundation';
+import { foldersUp, isCopyOf, isReadable, orElse, packageRoot } from '#foundation';
 import type { SystemProfile } from '#interfaces';
 import type { RunFiles } from './run-store.ts';
 import { readSimulationRecord } from './simulation-record.ts';
@@ -54,15 +55,4 @@ export function findDefinition(files: RunFiles, source: string): string | null {
     .filter((path) => isReadable(path) && stored !== null && isCopyOf(stored, text(path) ?? ''));
   const known = [folders?.project, files.project].flatMap((folder) => (folder ? resolve(folder, definition) : []));
   return [...same, ...known].find(isReadable) ?? null;
-}
-
-export function isReadable(path: string): boolean {
-  return orElse(() => {
-    accessSync(path, constants.R_OK);
-    return statSync(path).isFile();
-  }, false);
-}
-
-export function foldersUp(folder: string): readonly string[] {
-  return folder === dirname(folder) ? [] : [folder, ...foldersUp(dirname(folder))];
 }

@@ -7,25 +7,23 @@
  */
 
 export { AnswerFolder, type AnswerPlace } from './adapters/answer-folder.ts';
-export { claimFolder, hasLivingOwner } from './adapters/claim-folder.ts';
 export {
   bundledYaml,
   type DefinitionPaths,
   definitionPlace,
   findDefinition,
-  foldersUp,
-  isReadable,
   simulatedPlace,
 } from './definition-place.ts';
+export { exitText } from './exit-text.ts';
 export { keepPrograms, keptProgram, programsOf } from './kept-programs.ts';
 export { type LeaderSpan, LeaderSpans, leaderIn } from './leader-spans.ts';
 export { LogLines, lineBytesMax } from './log-lines.ts';
-export { makeStore } from './make-store.ts';
-export { maskData } from './mask-data.ts';
+export { LogTimer, readLogTimes } from './log-times.ts';
+export { makeStore, triesFolder } from './make-store.ts';
+export { NodeFiles } from './node-files.ts';
 export { opHider, valueSecrets } from './op-hider.ts';
-export { appendEssential, ReservedRoom, writeEssential } from './reserved-room.ts';
-export type { RunEvent, RunObserver, RunPhase } from './run-event.ts';
-export { nodeFiles, type RunLoss, type RunObservations, relativeTo } from './run-observations.ts';
+export type { RunEvent, RunPhase } from './run-event.ts';
+export { assertionRecords, nodeFiles, type RunLoss, type RunObservations, relativeTo } from './run-observations.ts';
 export {
   copyDefinition,
   createRun,
@@ -33,15 +31,12 @@ export {
   openRun,
   pointLatest,
   type RunFiles,
-  readJson,
-  replaceFile,
   runFiles,
   type StoredRun,
-  writeJson,
 } from './run-store.ts';
-export { sampleOf } from './sample-of.ts';
 export {
   architectureOf,
+  type IgnoredSetting,
   modelOf,
   onPath,
   readSimulationRecord,

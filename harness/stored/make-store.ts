@@ -1,7 +1,6 @@
 import { existsSync, opendirSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { makeFolder, orElse } from '#foundation';
-import { triesFolder } from '#harness/cluster';
 
 /** What commands put into a store beside the folders of runs. */
 const ownEntry =
@@ -48,3 +47,6 @@ function startsWithRuns(folder: string, runsMax: number): boolean {
     listing.closeSync();
   }
 }
+
+/** The folder of a store that is the store for the runs of `replay` and `shrink`. */
+export const triesFolder = 'tries';

@@ -11,5 +11,3 @@ export type RunEvent =
   | Readonly<{ kind: 'phase'; phase: RunPhase }>
   | Readonly<{ kind: 'op'; op: Op }>
   | Readonly<{ kind: 'status'; reports: readonly StatusReport[] }>;
-
-export type RunObserver = (event: RunEvent) => void;

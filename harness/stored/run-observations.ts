@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { NodeRecords } from '#checker';
-import type { ReceiptCount } from '#harness/run';
 import type {
   CollectedNode,
   NodeRestarts,
@@ -13,6 +12,7 @@ import type {
   StopNote,
   UnexpectedExit,
 } from '#interfaces';
+import { type CollectedAssertions, type ReceiptCount } from '#interfaces';
 import type { LeaderSpan } from './leader-spans.ts';
 import type { RunFiles } from './run-store.ts';
 
@@ -116,4 +116,9 @@ function mapPaths(nodes: readonly CollectedNode[], change: (path: string) => str
     ...(version !== undefined && { version: changed(version) }),
     ...(claims !== undefined && { claims: changed(claims) }),
   }));
+}
+
+/** What a run records: nothing if no node has used an SDK. */
+export function assertionRecords(collected: CollectedAssertions | undefined): Partial<CollectedAssertions> {
+  return collected !== undefined && collected.assertions.length + collected.assertionGaps.length > 0 ? collected : {};
 }

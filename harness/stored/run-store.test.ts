@@ -1,9 +1,10 @@
 import { readlinkSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
+import { readJson } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
-import { openRun, readJson, runFiles } from './run-store.ts';
+import { openRun, runFiles } from './run-store.ts';
 import { readPlan } from './stored-run.ts';
 
 let storeDirectory: string;

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
-import { fileTextOrNull, makeFolder, OperatingError, type Secrets, withStandIns } from '#foundation';
+import { makeFolder, OperatingError, type Secrets, withStandIns, writeJson } from '#foundation';
 import { type RunPlan, storedPlan } from '#harness/plan';
 import { makeStore } from './make-store.ts';
 
@@ -145,28 +145,6 @@ export function copyDefinition(source: string, copy: string, secrets: Secrets): 
   const bytes = readFileSync(source);
   const { text, variables } = withStandIns(bytes.toString(), secrets);
   writeFileSync(copy, Object.keys(variables).length === 0 ? bytes : text, { mode: statSync(source).mode });
-}
-
-/** Writes `value` atomically: a reader sees the old file or the complete new one. */
-export function writeJson(path: string, value: unknown): void {
-  replaceFile(path, `${JSON.stringify(value, null, 2)}\n`);
-}
-
-/** Writes a file atomically, so that a full disk or a kill leaves the old one. */
-export function replaceFile(path: string, text: string): void {
-  writeFileSync(`${path}.new`, text);
-  renameSync(`${path}.new`, path);
-}
-
-/** Reads the JSON file `path`. Returns undefined if it does not exist. @throws OperatingError RUN_UNREADABLE */
-export function readJson(path: string): unknown {
-  const text = fileTextOrNull(path);
-  if (text === null) return undefined;
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    throw new OperatingError('RUN_UNREADABLE', `${path} is not JSON.`, { cause: error });
-  }
 }
 
 /** Creates a new directory in `parent`, a folder of a store. Both are created if missing. It is called `name`, or `name-2`, `name-3`, … */

@@ -1,10 +1,9 @@
 import { hash } from 'node:crypto';
 import { release } from 'node:os';
 import { join } from 'node:path';
-import { fileHash, type Secrets } from '#foundation';
-import type { IgnoredSetting } from '#harness/cluster';
-import { outsidePath, places, type SimulationEnd, type UserFolders } from '#simulator';
-import { type RunFiles, readJson } from './run-store.ts';
+import { fileHash, readJson, type Secrets } from '#foundation';
+import { type Need, outsidePath, places, type SimulationEnd, type UserFolders } from '#simulator';
+import type { RunFiles } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
 
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
@@ -129,3 +128,14 @@ export function architectureOf({ architecture = 'x64' }: SimulationRecord): stri
 export function modelOf({ model = 1 }: SimulationRecord): number {
   return model;
 }
+
+export type IgnoredSetting = Readonly<{
+  node: string;
+  key: string;
+  /** `own-failure`: this service crashes or does not start again. `outage`: that, or the system serves nobody. `anything`: also wrong data. */
+  explains: 'own-failure' | 'outage' | 'anything';
+  /** The fault without which it cannot matter. All but `lost-packets` have to hit this service. Absent: it needs none. */
+  after?: 'restart' | 'restart-with-power-on' | 'clean-stop' | 'move' | 'lost-packets';
+  /** What the service must have done for it to matter. Absent: nothing. */
+  need?: Need;
+}>;

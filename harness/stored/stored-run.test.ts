@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
+import { writeJson } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { storedPlan } from '#harness/plan';
 import { scheduleOf } from '#nemesis';
 import { readRun } from '#systems';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { withCurrentFields } from '../../cluster-node/system/plan/with-current-fields.ts';
-import { runFiles, writeJson } from './run-store.ts';
+import { runFiles } from './run-store.ts';
 import { readObservations, readPlan } from './stored-run.ts';
 
 let directory: string;

@@ -1,8 +1,8 @@
-import { OperatingError } from '#foundation';
+import { OperatingError, readJson } from '#foundation';
 import { appendDefaults, planOfStored, type RunPlan, type StoredPlan } from '#harness/plan';
 import { withPaxosRoles } from '#quorums';
 import type { RunLoss, RunObservations } from './run-observations.ts';
-import { type RunFiles, readJson } from './run-store.ts';
+import type { RunFiles } from './run-store.ts';
 
 /**
  * Reads the plan of a stored run. Only the version is validated, because the harness wrote the file. Its system migrates its own

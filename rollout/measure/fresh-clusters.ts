@@ -1,6 +1,7 @@
+import { maskData, readJson } from '#foundation';
 import { isSupervised, superviseRun } from '#harness/cluster';
 import { type PlannedTest, traitsOf } from '#harness/plan';
-import { maskData, openRun, readJson } from '#harness/stored';
+import { openRun } from '#harness/stored';
 import type { Environment } from '#interfaces';
 import { isSettled } from './is-settled.ts';
 import { pathWords, withoutViolations } from './measure-results.ts';

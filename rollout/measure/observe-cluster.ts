@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import type { ClaimFacts, DefinedRunPlan } from '#definitions';
-import { OperatingError, SystemClock } from '#foundation';
+import { OperatingError, SystemClock, writeJson } from '#foundation';
 import { nodeFailures, workloadOfRun } from '#harness/judge';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import { SteadyLoad } from '#harness/run';
-import { type StoredRun, writeJson } from '#harness/stored';
+import type { StoredRun } from '#harness/stored';
 import type { Cluster, Environment, System } from '#interfaces';
 import { parseQuorumSystem } from '#quorums';
 import { type CrashTrial, observeCrashes } from './observe-crashes.ts';

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import type { ComposeService } from '#harness/cluster';
+import type { ComposeService } from '#harness/cluster/testing';
 import { loadDefinition } from '#systems';
 import { definitionText } from './definition-text.ts';
 import { type Draft, draftOf } from './draft.ts';

@@ -1,9 +1,8 @@
-import { healthRequest, type StackService, stackService, takenNames } from '#definitions';
+import { healthRequest, takenNames } from '#definitions';
 import { UsageError } from '#foundation';
-import { namedServices, type UserProject } from '#harness/cluster';
+import { namedServices, type StackService, stackService, type UserProject, unfitServices } from '#harness/cluster';
 import { nodeSetNodesMax } from '#quorums';
 import { equalServices, stemOf } from './equal-services.ts';
-import { unfitServices } from './unfit-services.ts';
 
 export type DraftRole = Readonly<{
   name: string;
@@ -42,6 +41,7 @@ export function draftOf(project: UserProject): Draft {
   const { aside, notSimulated } = unfitServices(
     { ...project, file },
     all.filter(({ count }) => count > 0),
+    (service) => healthRequest(service) !== null,
   );
   const reasonOf = ({ name, count }: StackService): string | undefined => {
     if (count === 0) return 'has no replicas';

@@ -1,4 +1,4 @@
-import type { StackService } from '#definitions';
+import type { StackService } from '#harness/cluster';
 
 /** The parts of a name that tell the copies of one program apart. */
 const copyMark =

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { foundSecrets, projectSources } from '#definitions';
 import { type Answer, errorMessage, oneScreen, UsageError } from '#foundation';
-import { composeRemedy, findCompose, readProject } from '#harness/cluster';
+import { missingCompose, readProject } from '#harness/cluster';
 import { isTaken, schemaPath, systemName } from '../new-files.ts';
 import { type GivenLines, pastedLines } from '../pasted-lines.ts';
 import { definitionText } from './definition-text.ts';
@@ -27,9 +27,10 @@ export async function newFromCompose(
   const asked = given === undefined ? undefined : `${systemName(given)}.yaml`;
   if (asked !== undefined && isReadByCompose(asked))
     throw new UsageError(`Compose would take ${asked} for its own file; choose another name.`);
-  if ((await findCompose()) === null)
+  const remedy = await missingCompose();
+  if (remedy !== null)
     throw new UsageError(
-      `${compose.join(' and ')} can only be read with Compose. ${composeRemedy} For an example, add --example.`,
+      `${compose.join(' and ')} can only be read with Compose. ${remedy} For an example, add --example.`,
     );
   const source = { compose: paths, isList: false };
   // This reads the project first, and hides secrets in the errors of Compose.

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { type HuntReport, type SimOutcome, type SimScenario, scenarioText } from '#cluster-node/simulator';
-import { orElse } from '#foundation';
-import { AnswerFolder, type AnswerPlace, newDirectory, writeJson } from '#harness/stored';
+import { orElse, writeJson } from '#foundation';
+import { AnswerFolder, type AnswerPlace, newDirectory } from '#harness/stored';
 
 /** A failing run to store. */
 export type KeptRun = Readonly<{ scenario: SimScenario; outcome: SimOutcome }>;

@@ -1,8 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SimOutcome } from '#cluster-node/simulator';
-import { OperatingError } from '#foundation';
-import { readJson } from '#harness/stored';
+import { OperatingError, readJson } from '#foundation';
 import { keptFiles } from './hunt-store.ts';
 
 /** The scenario file of a simulated run, and its recorded outcome. null: no outcome was recorded. */

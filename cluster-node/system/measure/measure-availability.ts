@@ -1,5 +1,5 @@
-import { OperatingError } from '#foundation';
-import { openRun, writeJson } from '#harness/stored';
+import { OperatingError, writeJson } from '#foundation';
+import { openRun } from '#harness/stored';
 import type { Environment } from '#interfaces';
 import { type CrashTolerance, crashTolerance, type QuorumPath, type QuorumSystem, withoutFast } from '#quorums';
 import { type MeasurementContext } from '#rollout';

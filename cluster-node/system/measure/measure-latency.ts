@@ -1,5 +1,5 @@
-import { medianInterval } from '#foundation';
-import { openRun, writeJson } from '#harness/stored';
+import { medianInterval, writeJson } from '#foundation';
+import { openRun } from '#harness/stored';
 import type { Cluster } from '#interfaces';
 import { nodeNames, withoutFast } from '#quorums';
 import { type DelayTable, geographyOf } from '#quorums/report';

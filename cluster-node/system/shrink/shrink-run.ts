@@ -8,8 +8,8 @@ import {
   seenByClients,
   shrink,
 } from '#cluster-node/simulator';
-import { OperatingError, SystemClock, timeStamp } from '#foundation';
-import { newDirectory, writeJson } from '#harness/stored';
+import { OperatingError, SystemClock, timeStamp, writeJson } from '#foundation';
+import { newDirectory } from '#harness/stored';
 import { type RunSource } from '../hunt/find-run.ts';
 import { keptFiles, shownPath } from '../hunt/hunt-store.ts';
 import { shrinkNearRun } from '../replay/near-run/shrink-near-run.ts';

@@ -1,8 +1,7 @@
 import type { SimObserver } from '#cluster-node/simulator';
-import { supportedFaults } from '#harness/cluster';
+import { supportedFaults, unsimulatedKinds } from '#harness/cluster';
 import type { Capabilities, Cluster, Environment, RunContext, System } from '#interfaces';
 import { optionsOf } from '../recorded-node.ts';
-import { unsimulatedKinds } from './sim-fault-injector.ts';
 import { SimRunCluster } from './sim-run-cluster.ts';
 
 const definitionsOnly = 'they work only for a definition';

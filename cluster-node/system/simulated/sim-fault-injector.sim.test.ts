@@ -2,10 +2,11 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { paxosRules } from '#cluster-node';
 import { SimCluster, SimNodeClock } from '#cluster-node/simulator';
 import { seededRng } from '#foundation';
+import { SimFaultInjector } from '#harness/cluster';
+import type { SimFaultTarget } from '#harness/cluster/testing';
 import type { Fault } from '#interfaces';
 import { BadLinks } from '#nemesis';
 import { fateOnBadLink } from './fate-on-bad-link.ts';
-import { SimFaultInjector, type SimFaultTarget } from './sim-fault-injector.ts';
 import { SimLinks } from './sim-links.ts';
 import { VirtualClock } from './virtual-clock.ts';
 

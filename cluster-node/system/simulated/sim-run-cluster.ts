@@ -19,7 +19,7 @@ import {
   sentenceWords,
 } from '#cluster-node/simulator';
 import { invariant, makeFolder, OperatingError, seededRng } from '#foundation';
-import { MessageGate } from '#harness/cluster';
+import { MessageGate, SimFaultInjector } from '#harness/cluster';
 import type {
   Cluster,
   CollectedNode,
@@ -35,7 +35,6 @@ import { BadLinks, clientsSender, equalNodes } from '#nemesis';
 import { type PaxosStatus, roundText } from '../ask-node.ts';
 import { fateOnBadLink } from './fate-on-bad-link.ts';
 import { SimEndpoint, type SimPort } from './sim-endpoint.ts';
-import { SimFaultInjector } from './sim-fault-injector.ts';
 import { SimLinks } from './sim-links.ts';
 import { simQuorumNode } from './sim-quorum-node.ts';
 import { SimRecordedEvents } from './sim-recorded-events.ts';

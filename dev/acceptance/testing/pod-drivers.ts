@@ -3,8 +3,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { UsageError } from '#foundation';
-import { ClusterImages, LeasedJob, openNamespace, waitingPod } from '#harness/cluster';
-import { KubernetesEnvironment, type NodeDriver, OwnedPods, type PodApi, PodCluster } from '#harness/cluster/testing';
+import { LeasedJob } from '#harness/cluster';
+import {
+  ClusterImages,
+  KubernetesEnvironment,
+  type NodeDriver,
+  OwnedPods,
+  openNamespace,
+  type PodApi,
+  PodCluster,
+  waitingPod,
+} from '#harness/cluster/testing';
 import type { ContainerSetup, ImageSource, System } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { contractServer, nodeContract } from '../../../harness/cluster/testing/node-contract.ts';

@@ -1,6 +1,6 @@
 import { UsageError, waitUntil } from '#foundation';
+import { exitText } from '#harness/stored';
 import type { Exit } from '#interfaces';
-import { exitText } from '../exit.ts';
 
 type Job = Readonly<{ name: string; end(): Promise<Exit | null>; logTail(): Promise<string> }>;
 

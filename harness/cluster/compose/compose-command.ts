@@ -139,3 +139,8 @@ export function complaintIn(printed: string): string {
   const reported = errors.length === 0 ? lines : [...(step === undefined ? [] : [step]), ...errors.slice(1 - linesMax)];
   return [...new Set(reported)].slice(-linesMax).join(' ').replaceAll(/\s+/g, ' ');
 }
+
+/** How to install Compose; null: it is there. */
+export async function missingCompose(): Promise<string | null> {
+  return (await findCompose()) === null ? composeRemedy : null;
+}

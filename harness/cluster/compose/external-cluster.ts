@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
+import { NodeFiles } from '#harness/stored';
 import type { CutLink, ExternalNodes, LinkObservation } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import { allOrFirstFailure } from '../cluster.ts';
@@ -15,7 +16,6 @@ import { recordImages } from '../docker/record-images.ts';
 import { removeCluster } from '../docker/remove-cluster.ts';
 import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import type { NodeNetworks } from '../injectors/node-networks.ts';
-import { NodeFiles } from '../node-files.ts';
 import { SpareAddresses } from '../spare-addresses.ts';
 import { startProject } from './compose-project.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { pack } from 'tar-stream';
 import { hiddenSecrets, type Secrets } from '#foundation';
+import { NodeFiles } from '#harness/stored';
 import type { ClusterNode, ContainerSetup, NodeStart, StartOccasion } from '#interfaces';
-import { NodeFiles } from '../node-files.ts';
 import { installedInImage } from './node-image.ts';
 
 /** The directory of the node on this machine, as the container sees it. */

@@ -1,12 +1,12 @@
 import { join, posix } from 'node:path';
 import type Docker from 'dockerode';
+import type { NodeFiles } from '#harness/stored';
 import type { System } from '#interfaces';
 import { namedRoles } from '#nemesis';
 import { sdkLibraryPath } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
 import type { NodeClocks } from '../injectors/clock/node-clocks.ts';
 import { NodeDisk } from '../injectors/disk/node-disk.ts';
-import type { NodeFiles } from '../node-files.ts';
 import { hasPath } from './container-file.ts';
 import {
   type ContainerStart,

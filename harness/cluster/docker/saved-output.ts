@@ -2,7 +2,7 @@ import { constants, open } from 'node:fs/promises';
 import { StringDecoder } from 'node:string_decoder';
 import type Docker from 'dockerode';
 import type { Secrets } from '#foundation';
-import type { LogMark } from '../log-times.ts';
+import { type LogMark } from '#interfaces';
 import { unlessRefused } from './engine.ts';
 import { logText, type StampedLines, withoutStamp } from './stamped-lines.ts';
 

@@ -1,5 +1,5 @@
 import { hiddenLog, type Secrets } from '#foundation';
-import type { LogMark } from '../log-times.ts';
+import { type LogMark } from '#interfaces';
 
 /** Whole lines of a container's output, and the Unix time at which the engine got them; null: it did not say. */
 export type StampedLines = Readonly<{ text: string; unixMs: number | null }>;

@@ -1,12 +1,13 @@
 import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { invariant, NoRoute, UsageError } from '#foundation';
+import { podVariable } from '#harness/plan';
 import type { Capabilities, Cluster, Environment, RunContext, System } from '#interfaces';
 import { startCluster } from '../cluster.ts';
 import { needsRelay } from '../docker/relay/relayed-links.ts';
 import { missingClockPatch } from '../injectors/clock/patched-clocks.ts';
 import { supportedFaults, unsupervised } from '../injectors/supported-faults.ts';
-import { type PodApi, podVariable } from './pod-api.ts';
+import type { PodApi } from './pod-api.ts';
 import { PodCluster } from './pod-cluster.ts';
 import { tunnelCapabilities } from './pod-tunnels.ts';
 import { remotePodApi } from './remote-pod-api.ts';

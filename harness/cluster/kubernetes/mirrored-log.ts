@@ -1,8 +1,8 @@
 import { appendFileSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import type { Secrets } from '#foundation';
+import { type LogMark } from '#interfaces';
 import { logText } from '../docker/stamped-lines.ts';
-import type { LogMark } from '../log-times.ts';
 import { longPollMs } from './pod-holder.ts';
 
 /** The bytes of the original log from a position on; empty if none have come within `waitMs`. */

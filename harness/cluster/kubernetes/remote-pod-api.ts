@@ -1,5 +1,6 @@
 import { OperatingError, UsageError } from '#foundation';
-import { type PodApi, type PodCall, type PodReply, podVariable } from './pod-api.ts';
+import { podVariable } from '#harness/plan';
+import type { PodApi, PodCall, PodReply } from './pod-api.ts';
 
 /** Longer than the user's machine waits for an image or a pod. */
 const answerTimeoutMs = 60 * 60_000;

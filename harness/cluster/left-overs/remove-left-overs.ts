@@ -13,6 +13,7 @@ import {
   type ProcessIdentity,
   waitUntil,
 } from '#foundation';
+import { triesFolder } from '#harness/stored';
 import { removeDisks } from '../injectors/disk/node-disk.ts';
 import { type Claim, markVariable, type OwnedProcess, ownedFileName, privateFolderOf } from './owned-processes.ts';
 import { noteOwning, owningRuns, runsIn } from './owning-runs.ts';
@@ -26,9 +27,6 @@ export type Removal = Readonly<{
   notice: string | null;
   failures: readonly string[];
 }>;
-
-/** The folder of a store that is the store for the runs of `replay` and `shrink`. */
-export const triesFolder = 'tries';
 
 const killTimeoutMs = 5_000;
 

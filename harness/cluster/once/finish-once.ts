@@ -1,7 +1,7 @@
 import { UsageError } from '#foundation';
+import { exitText } from '#harness/stored';
 import type { Exit, System } from '#interfaces';
 import type { NodeDriver } from '../drivers.ts';
-import { exitText } from '../exit.ts';
 import { logTail } from '../log-file.ts';
 
 /** What runs the step. Its output is in `files.log` after `saveLog`. */

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
+import type { NodeFiles } from '#harness/stored';
 import type { Command } from '#interfaces';
-import type { NodeFiles } from '../node-files.ts';
 
 /** Checks that each start of a node gets the data directory of the one before. It reads the command, and not the harness's own records. */
 export class DataWitness {

@@ -1,10 +1,10 @@
 import { UsageError } from '#foundation';
-import { simulatorRefusal } from '#harness/search';
 import type { Requirement } from '../check-machine.ts';
 import { findEngine, isEngine } from '../docker/engine.ts';
 import type { ClusterAccess, Kubectl } from './kubectl.ts';
 import { createNetworkPolicies } from './network-policies.ts';
 import { capabilityRefusal, openNamespace, podRefusal } from './rights.ts';
+import { simulatorRefusal } from './worker-place.ts';
 
 /** Older servers drop `appArmorProfile` or `backoffLimitPerIndex` in silence. */
 const minorMin = 30;

@@ -40,8 +40,11 @@ export class JobPod implements Disposable {
     await this.#pipe(pack, this.#exec(['tar', '-xzf', '-', '-C', `${this.#root}/`, '--no-same-owner']));
   }
 
-  /** Runs a script outside its root. @throws OperatingError */
-  async shell(script: string, args: readonly string[]): Promise<void> {
+  /** Gives the root folder of the commands the folders of the kernel, and Node. @throws OperatingError POD_LOST */
+  async prepareRoot(): Promise<void> {
+    const script = `set -e; cd ${this.#root}; mkdir -p proc sys dev run "./\${1%/*}"; mkdir -p -m 1777 tmp var/tmp
+for folder in proc sys dev; do mount --rbind /$folder $folder; done; cp "$0" "./$1"`;
+    const args = [installedInImage.node, process.execPath];
     await this.#pipe(this.#own(spawn('true', { detached: true })), this.#exec(['sh', '-c', script, ...args]));
   }
 

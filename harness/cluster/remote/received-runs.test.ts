@@ -4,6 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { pack } from 'tar-stream';
 import { expect, test } from 'vitest';
+import { indexReceivedRun } from '#harness/report';
 import { JobPod } from './job-pod.ts';
 import { ReceivedRuns } from './received-runs.ts';
 import { mockCluster } from './testing/mock-cluster.ts';
@@ -82,7 +83,7 @@ test('the store of a controller adds only new folders, and links to them', async
   await fetch(null, ['./', ...run, ...links, ...others, 'register/new/owned.jsonl', 'a', 'latest -> register/new']);
   expect(added()).toEqual(['store/register/new', 'store/register/new/plan.json']);
   expect(readFileSync(join(store, 'register/old/plan.json'), 'utf8')).toBe('own');
-  received.list();
+  received.list(indexReceivedRun);
   expect(readlinkSync(join(store, 'latest'))).toBe('register/new');
 });
 

@@ -6,10 +6,8 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { type Extract, extract } from 'tar-stream';
 import { makeFolder, orElse } from '#foundation';
-import { addToIndex, type RunResults, resultsAsWritten } from '#harness/report';
-import { makeStore, pointLatest, runFiles } from '#harness/stored';
+import { makeStore, pointLatest, runFiles, triesFolder } from '#harness/stored';
 import { ownedFileName } from '../left-overs/owned-processes.ts';
-import { triesFolder } from '../left-overs/remove-left-overs.ts';
 import { refused } from './refused.ts';
 
 type Entry = Extract extends AsyncIterable<infer Part> ? Part : never;
@@ -73,12 +71,8 @@ export class ReceivedRuns {
   }
 
   /** Adds the runs to the lists of the store. Call it once, after the last copy. */
-  list(): void {
-    for (const directory of this.#runs()) {
-      const results = (): RunResults => resultsAsWritten(runFiles(directory));
-      // A run that was interrupted has no results.
-      orElse(() => addToIndex(dirname(dirname(directory)), { ...results(), directory }), undefined);
-    }
+  list(addToIndex: (directory: string) => void): void {
+    for (const directory of this.#runs()) addToIndex(directory);
     const latest = this.#latest ?? this.#runs().at(-1);
     if (latest !== undefined) pointLatest(this.store, latest);
   }

@@ -1,10 +1,9 @@
 import { resolve } from 'node:path';
-import { errorLine, isObject } from '#foundation';
+import { errorLine, inTurns, isObject } from '#foundation';
+import { podVariable } from '#harness/plan';
 import type { ImageSource, System } from '#interfaces';
-import { podVariable } from '../kubernetes/pod-api.ts';
 import type { RemoteCommand } from '../remote-command.ts';
 import { ClusterImages } from './cluster-images.ts';
-import { inTurns } from './in-turns.ts';
 import { JobPod } from './job-pod.ts';
 import { type ClusterAccess, placeOptions } from './kubectl.ts';
 import { LeasedJob, waitingPod } from './leased-job.ts';
@@ -27,6 +26,7 @@ export type ClusterRequest = Omit<RemoteCommand, 'interrupts' | 'send'> &
     say(line: string): void;
     /** Receives the directory of each failing run, when it is here. */
     onFailure(directory: string): void;
+    addToIndex(directory: string): void;
     /** Receives a result of the command, when its files are here. */
     send(message: unknown): Promise<void>;
   }>;
@@ -76,7 +76,7 @@ export async function runInCluster(request: ClusterRequest): Promise<number> {
     return status;
   } finally {
     pod[Symbol.dispose]();
-    await alone(async () => received.list());
+    await alone(async () => received.list(request.addToIndex));
   }
 }
 

@@ -1,8 +1,9 @@
 /** The files of this machine that a command needs in a pod. Only what is named goes there, because a folder may hold anything. */
-import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+
+import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fileTextOrNull, jsonOrNull, orElse, packageRoot } from '#foundation';
+import { fileTextOrNull, jsonOrNull, orElse, packageRoot, withLinks } from '#foundation';
 import { definitionPlace } from '#harness/stored';
 import { namedWords } from './named-words.ts';
 
@@ -21,18 +22,6 @@ export function sentFiles(args: readonly string[], store: string): readonly stri
     else if (path !== resolve(store) && isFile(join(path, 'plan.json'))) files.addRun(path);
   }
   return [...files.paths];
-}
-
-/** The links that lead to `path`, and at last its real path. Throws if it does not exist. */
-export function withLinks(path: string): readonly string[] {
-  let reached: string = sep;
-  const names = path.split(sep).filter((name) => name !== '');
-  for (const [at, name] of names.entries()) {
-    reached = join(reached, name);
-    if (lstatSync(reached).isSymbolicLink())
-      return [reached, ...withLinks(resolve(dirname(reached), readlinkSync(reached), ...names.slice(at + 1)))];
-  }
-  return [reached];
 }
 
 class SentFiles {

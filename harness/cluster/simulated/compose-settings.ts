@@ -1,9 +1,10 @@
 /** What the keys of a Compose service mean in a simulation. */
+
 import { isObject } from '#foundation';
 import type { Sysctls } from '#simulator';
 import type { ComposeService } from '../compose/compose-file.ts';
 import { listedPorts } from '../compose/ports.ts';
-import { type HealthSettings, type ImageSettings } from '../images/image-settings.ts';
+import { type HealthSettings, type ImageSettings, imageSettings } from '../images/image-settings.ts';
 import type { Service, StartCondition } from './service.ts';
 
 const unitsMs: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1, us: 0.001 };
@@ -19,7 +20,7 @@ type GivenHealth = Readonly<{
 }>;
 
 /** The settings of the image, with those that the service replaces. */
-export function serviceSettings(service: ComposeService, image: ImageSettings): ImageSettings {
+export function serviceSettings(service: ComposeService, image: ImageSettings = imageSettings({})): ImageSettings {
   const {
     entrypoint = null,
     command = null,

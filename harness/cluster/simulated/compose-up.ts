@@ -1,7 +1,7 @@
 import { errorMessage, invariant, UsageError, waitUntil } from '#foundation';
+import { exitText } from '#harness/stored';
 import type { System } from '#interfaces';
 import { nodePlaces } from '#simulator';
-import { exitText } from '../exit.ts';
 import { savedLogTail } from '../node-log.ts';
 import type { HealthChecks } from './health-checks.ts';
 import type { ImageDriver } from './image-driver.ts';

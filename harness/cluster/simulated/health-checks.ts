@@ -1,6 +1,6 @@
 import { errorMessage, SystemClock, waitUntil } from '#foundation';
+import { exitText } from '#harness/stored';
 import { ask } from '#simulator';
-import { exitText } from '../exit.ts';
 import { type HealthCheck, healthCheck } from '../images/image-settings.ts';
 import type { SupervisedContainer } from './supervised-container.ts';
 

@@ -2,22 +2,12 @@
  * Which findings an ignored setting could explain. A setting is listed only if a service can fail here for the lack of it. Limits such as `cpus`,
  * `pids_limit`, `shm_size`, `cap_drop` or the sizes of buffers are not, and neither is `ulimits.nofile`, because programs get enough of each.
  */
+
 import { isObject } from '#foundation';
-import type { Need } from '#simulator';
+import type { IgnoredSetting } from '#harness/stored';
 import type { ComposeFile, ComposeService } from '../compose/compose-file.ts';
 import { mountOf } from '../compose/mounts.ts';
 import { ignoredKeys } from './compose-keys.ts';
-
-export type IgnoredSetting = Readonly<{
-  node: string;
-  key: string;
-  /** `own-failure`: this service crashes or does not start again. `outage`: that, or the system serves nobody. `anything`: also wrong data. */
-  explains: 'own-failure' | 'outage' | 'anything';
-  /** The fault without which it cannot matter. All but `lost-packets` have to hit this service. Absent: it needs none. */
-  after?: 'restart' | 'restart-with-power-on' | 'clean-stop' | 'move' | 'lost-packets';
-  /** What the service must have done for it to matter. Absent: nothing. */
-  need?: Need;
-}>;
 
 const effects: readonly (readonly [keys: RegExp, Omit<IgnoredSetting, 'node' | 'key'>])[] = [
   // The hook may save data, or hand over to another node.

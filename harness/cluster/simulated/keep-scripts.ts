@@ -1,6 +1,6 @@
-import { copyFileSync, readFileSync, statSync } from 'node:fs';
+import { copyFileSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { hiddenSecrets, makeFolder, orElse, type Secrets } from '#foundation';
+import { isPrivate, isScript, makeFolder, orElse } from '#foundation';
 import { copyDefinition, type DefinitionPaths, type RunFiles, type SimulationRecord } from '#harness/stored';
 import type { System } from '#interfaces';
 import { outsidePath, places } from '#simulator';
@@ -13,10 +13,6 @@ type Inputs = Readonly<{
 }>;
 
 export const scriptLimits: Readonly<Record<'files' | 'bytes', number>> = { files: 100, bytes: 2 ** 20 };
-const script = /(?:\.(?:py|[cm]?[jt]s|sh|rb|pl|lua|php|sql)|\/package\.json)$/;
-/** A private key, a password in SQL or in a URL, or a text that is assigned to a name such as `password`. */
-export const credential: RegExp =
-  /PRIVATE KEY|(?:password|identified by) +'|:\/\/\w+:\w+@|(?:passw(?:or)?d|secret|token|_key)\w*["']?(?: *= *["']|=|: *["']?)[\w+/!@#-]{4}/i;
 
 /**
  * Copies the definition and the files of its project that the run needs, so that it can be repeated without the project. Runs are passed
@@ -51,15 +47,4 @@ export function keepScripts(files: RunFiles, { project, definition }: Definition
     if (path === paths[0]) copyDefinition(path, copy, secrets);
     else copyFileSync(path, copy);
   }
-}
-
-/** `name`: that of the original, if `path` is a copy. */
-export function isScript(path: string, name: string = path): boolean {
-  return script.test(name) || readFileSync(path, 'latin1').startsWith('#!');
-}
-
-/** Whether only its owner may read a file, or it seems to hold a secret. */
-export function isPrivate(path: string, secrets: Secrets): boolean {
-  const text = readFileSync(path, 'latin1');
-  return (statSync(path).mode & 0o044) === 0 || credential.test(text) || hiddenSecrets(text, secrets) !== text;
 }

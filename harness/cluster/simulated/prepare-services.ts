@@ -1,12 +1,12 @@
 import { posix } from 'node:path';
 import { invariant } from '#foundation';
+import type { IgnoredSetting } from '#harness/stored';
 import type { System } from '#interfaces';
 import { hostAddress } from '#simulator';
 import { eachImage } from '../images/each-image.ts';
 import { type ExportRequest, exportedImage } from '../images/exported-image.ts';
 import type { UnpackedImage } from '../images/image-cache.ts';
 import { composeServices } from './compose-services.ts';
-import type { IgnoredSetting } from './ignored-settings.ts';
 import { nameFiles, type PreparedServices, type Service, type ServiceImage } from './service.ts';
 
 /** `sources`: as in `SimulationRequest`. */

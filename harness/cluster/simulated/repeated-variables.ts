@@ -1,6 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
-import { isReadable, onPath, type SimulationRecord } from '#harness/stored';
+import { isReadable } from '#foundation';
+import { onPath, type SimulationRecord } from '#harness/stored';
 import { outsidePath, relocatedPath, type UserFolders } from '#simulator';
 
 type Variables = Readonly<Record<string, string>>;

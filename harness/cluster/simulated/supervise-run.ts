@@ -1,17 +1,25 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { declaredSecrets, fileTextOrNull, invariant, OperatingError, UsageError, WorkerLost } from '#foundation';
+import {
+  declaredSecrets,
+  fileTextOrNull,
+  invariant,
+  maskData,
+  OperatingError,
+  readJson,
+  UsageError,
+  WorkerLost,
+  writeJson,
+} from '#foundation';
 import { programSites } from '#harness/coverage';
 import { type PlannedTest, runRules, traitsOf, usualStartDate } from '#harness/plan';
-import type { RunExecution } from '#harness/run';
 import {
   architectureOf,
-  maskData,
+  exitText,
   modelOf,
   type RunEvent,
   type RunFiles,
-  readJson,
   readObservations,
   readSimulationRecord,
   runFiles,
@@ -20,7 +28,6 @@ import {
   secretDigests,
   simulatedPlace,
   simulationRecord,
-  writeJson,
 } from '#harness/stored';
 import type { System, VersionSource } from '#interfaces';
 import { hitsReads, isStack, type NemesisEvent, namedFunctions, plannedNeeds } from '#nemesis';
@@ -35,7 +42,6 @@ import {
   type SimulationRequest,
   type UserFolders,
 } from '#simulator';
-import { exitText } from '../exit.ts';
 import { virtualMachineVariable } from '../injectors/controller-variable.ts';
 import { controllerVariables, namedVariables, passedVariables, upgradeVariable } from './fixed-variables.ts';
 import { keepScripts } from './keep-scripts.ts';
@@ -44,6 +50,9 @@ import { repeatedVariables } from './repeated-variables.ts';
 import type { Service } from './service.ts';
 import { superviseWithOnce } from './supervise-with-once.ts';
 import type { UnpackedVersion } from './unpacked-version.ts';
+
+type WatchedTest = PlannedTest &
+  Readonly<{ stop: AbortSignal; abandon: AbortSignal; observe: (event: RunEvent) => void }>;
 
 /** What the controller of a simulation tells the command. `failed`: its error. */
 export type ControllerMessage =
@@ -92,7 +101,7 @@ export function isSupervised({ plan, profile }: Pick<PlannedTest, 'plan' | 'prof
  */
 export async function superviseRun(
   run: StoredRun,
-  execution: Omit<RunExecution, 'environment'>,
+  execution: WatchedTest,
   early: EarlyEnd | null = null,
 ): Promise<SimulationEnd> {
   const { directory, history, nodes } = run.files;
@@ -122,7 +131,7 @@ export async function superviseRun(
 
 async function simulate(
   { files }: StoredRun,
-  { plan, system, profile, simulation = {}, stop, abandon, observe }: Omit<RunExecution, 'environment'>,
+  { plan, system, profile, simulation = {}, stop, abandon, observe }: WatchedTest,
   early: EarlyEnd | null,
   { mayBeInner, longerStepNs, losses = 0 }: Attempt,
 ): Promise<SimulationEnd> {

@@ -1,9 +1,9 @@
 import { hash } from 'node:crypto';
 import { invariant, OperatingError } from '#foundation';
+import { exitText } from '#harness/stored';
 import type { Command, Contacts, Exit, RunningService, ServiceState, WatchedService } from '#interfaces';
 import { ask, nodePlaces, type RunAs } from '#simulator';
 import { isWithin } from '../compose/mounts.ts';
-import { exitText } from '../exit.ts';
 import type { ContainerFiles, Recreation } from '../injectors/faulty-node.ts';
 import { logTail } from '../log-file.ts';
 import type { ControllerEvents } from './controller-events.ts';

@@ -1,3 +1,4 @@
+import { NodeFiles } from '#harness/stored';
 import type {
   Exit,
   FailedStart,
@@ -8,6 +9,7 @@ import type {
   StartAs,
   StartOccasion,
 } from '#interfaces';
+import { type LogMark } from '#interfaces';
 import { ask, nodePlaces } from '#simulator';
 import type { NodeDriver, Started } from '../drivers.ts';
 import { NodeClocks } from '../injectors/clock/node-clocks.ts';
@@ -15,8 +17,6 @@ import type { ServerClocks } from '../injectors/clock/server-clocks.ts';
 import type { FaultyDisk } from '../injectors/disk/node-disk.ts';
 import type { NodeLife } from '../injectors/faulty-node.ts';
 import type { FileTables } from '../injectors/file-table.ts';
-import type { LogMark } from '../log-times.ts';
-import { NodeFiles } from '../node-files.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import { supervisedCalls, supervisedClocks, supervisedDisk } from './supervised-faults.ts';
 

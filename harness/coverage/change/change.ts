@@ -9,8 +9,7 @@ import { cachedBlocks } from '../cached-blocks.ts';
 import { readBuild } from './build.ts';
 import type { ProgramChange } from './change-report.ts';
 import { type CodeDifference, changedFunctions } from './changed-functions.ts';
-import type { ChangedLine } from './changed-lines.ts';
-import type { ChangeHit } from './last-change.ts';
+import type { ChangedLine, ChangeHit } from './changed-lines.ts';
 import { addressesOf, type LineState, lineState } from './line-signs.ts';
 
 /** A changed function that a run has reached. */

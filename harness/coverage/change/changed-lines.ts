@@ -144,3 +144,6 @@ function placesAt({ file, statements, code }: Version, line: number, is: Changed
       isFirst ? { address, owner, is, file, line: is === 'changed' ? line : coded } : [],
     );
 }
+
+/** A place in a changed function that a node has reached, at a time of the history. `hasLines`: the changed lines of that function are known. */
+export type ChangeHit = Omit<ChangedPlace, 'address'> & Readonly<{ name: string; atNs: number; hasLines: boolean }>;

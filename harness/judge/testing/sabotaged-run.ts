@@ -1,11 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Op } from '#checker';
 import { paxosSimulation, paxosSystem, paxosTest } from '#cluster-node/system';
+import { readJson, writeJson } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { environmentNamed } from '#harness/cluster';
 import type { StoredPlan } from '#harness/plan';
 import { executeRun } from '#harness/run/testing';
-import { type RunFiles, type RunObservations, readJson, writeJson } from '#harness/stored';
+import type { RunFiles, RunObservations } from '#harness/stored';
 import type { Cluster, Endpoint, Environment, Fault, StatusReport } from '#interfaces';
 import { readRun } from '#systems';
 import type { PaxosRunPlan } from '../../../cluster-node/system/plan/paxos-run-plan.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ReceiptCount } from '#harness/run';
+import { type ReceiptCount } from '#interfaces';
 import { checkReceipts } from './check-receipts.ts';
 
 function check(

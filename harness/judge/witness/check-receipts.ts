@@ -1,5 +1,5 @@
 import type { RunPlan } from '#harness/plan';
-import type { ReceiptCount } from '#harness/run';
+import { type ReceiptCount } from '#interfaces';
 
 type ReceiptPlan = Pick<RunPlan, 'ratePerSecond'> & Readonly<{ failStatuses: readonly number[] }>;
 

@@ -1,7 +1,17 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { counted, errorLine, fileTextOrNull, isObject, jsonOrNull, orElse, type Reason, storeFull } from '#foundation';
-import { type ClusterAccess, inTurns, refused, sentFiles } from '#harness/cluster';
+import {
+  counted,
+  errorLine,
+  fileTextOrNull,
+  inTurns,
+  isObject,
+  jsonOrNull,
+  orElse,
+  type Reason,
+  storeFull,
+} from '#foundation';
+import { type ClusterAccess, refused, sentFiles } from '#harness/cluster';
 import { commandWords, type TestRunner } from '#harness/run';
 import { runWorkers, type Trial, type WorkerPod, workerLines } from '#harness/search';
 import { findingRecords, type NightRecord, type NightSummary, withDirectories } from '../night.ts';

@@ -1,8 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { counted, decodedText, errorLine, lacksRoom, orElse, type Reason, StoreFull } from '#foundation';
+import { counted, decodedText, errorLine, lacksRoom, orElse, type Reason, ReservedRoom, StoreFull } from '#foundation';
 import { storedDoubts } from '#harness/judge';
-import { ReservedRoom } from '#harness/stored';
 import { KeptRuns } from '../kept-runs.ts';
 import {
   findingRecords,

@@ -13,8 +13,7 @@ import {
   type YAMLError,
   type YAMLMap,
 } from 'yaml';
-import { UsageError } from '#foundation';
-import { warnOnce } from './adapters/warn-once.ts';
+import { UsageError, warnOnce } from '#foundation';
 import { type InvisibleCharacter, invisibleCharacters } from './invisible-characters.ts';
 
 /** Far more than any definition or suite needs. The parser needs seconds for a much deeper file, and then overflows the stack. */

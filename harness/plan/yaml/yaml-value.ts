@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
-import { decodedText, isObject, UsageError } from '#foundation';
+import { isObject, textIn, UsageError } from '#foundation';
 import { checked } from './schema-problems.ts';
 import type { Schema } from './schema-values.ts';
 import { startOf, YamlFile } from './yaml-file.ts';
@@ -85,17 +84,6 @@ export class YamlValue {
   /** An error at the line of this value. */
   error(message: string): UsageError {
     return this.#file.error(this.#offset, message);
-  }
-}
-
-export function textIn(path: string): string {
-  try {
-    return decodedText(readFileSync(path));
-  } catch (error) {
-    const code = error instanceof Error && 'code' in error ? error.code : null;
-    if (code === 'ENOENT') throw new UsageError(`${path}: there is no such file.`);
-    if (code === 'EISDIR') throw new UsageError(`${path} is a folder; give a YAML file.`);
-    throw new UsageError(`${path} cannot be read.`, { cause: error });
   }
 }
 

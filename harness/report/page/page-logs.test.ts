@@ -2,9 +2,8 @@ import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import { NodeFiles } from '#harness/cluster';
-import { LogTimer } from '#harness/cluster/testing';
 import { firstErrorLine } from '#harness/judge';
+import { LogTimer, NodeFiles } from '#harness/stored';
 import { leaderLane } from './leader-lane.ts';
 import { pageLogs } from './page-logs.ts';
 

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { canonicalJson, type LocalRead } from '#checker';
-import { sampleOf } from '#harness/stored';
+import { sampleOf } from '#foundation';
 import type { Cluster } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import type { UsedKeys } from './used-keys.ts';

@@ -1,19 +1,7 @@
 import type { Op } from '#checker';
 import type { PlannedOp, Receipt } from '#interfaces';
+import { type ReceiptCount } from '#interfaces';
 import { accessOf } from '#workloads';
-
-/**
- * Operations that have the same line in the history and the same receipt. `first`: the index of the first one. `kind` is `cas` for all
- * operations that expect a value. Receipt null: there was none.
- */
-export type ReceiptCount = Readonly<{
-  node: string;
-  kind: 'read' | 'write' | 'cas';
-  type: Op['type'];
-  receipt: Receipt | null;
-  first: number;
-  count: number;
-}>;
 
 /** Counts the receipts of a run beside the outcomes in its history, so that the judge can compare them. */
 export class Receipts {

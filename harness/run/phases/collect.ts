@@ -1,8 +1,8 @@
 import { distinctHider } from '#foundation';
-import { assertionRecords, type RefusedCluster } from '#harness/cluster';
+import type { RefusedCluster } from '#harness/cluster';
 import { hiddenFinalCheck } from '#harness/judge';
 import { loggedNodes, traitsOf } from '#harness/plan';
-import { type RunObservations, relativeTo, type StoredRun, valueSecrets } from '#harness/stored';
+import { assertionRecords, type RunObservations, relativeTo, type StoredRun, valueSecrets } from '#harness/stored';
 import type { Cluster } from '#interfaces';
 import type { NodeReports } from '../clients/node-reports.ts';
 import { localReadOf } from '../clients/read-locally.ts';

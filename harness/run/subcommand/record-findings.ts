@@ -1,8 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { relative } from 'node:path';
-import { orElse } from '#foundation';
+import { appendEssential, orElse } from '#foundation';
 import type { SentFinding } from '#harness/judge';
-import { appendEssential } from '#harness/stored';
 import { sendResult } from './command-result.ts';
 import type { CommandOutcome } from './run-command.ts';
 

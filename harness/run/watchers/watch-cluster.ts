@@ -1,5 +1,6 @@
-import { LeaderSpans, type RunObserver } from '#harness/stored';
+import { LeaderSpans } from '#harness/stored';
 import type { Cluster, StatusReport } from '#interfaces';
+import type { RunObserver } from '../run-execution.ts';
 
 const askTimeoutMs = 500;
 

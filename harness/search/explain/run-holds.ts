@@ -1,6 +1,7 @@
 import { type Op, pairOps } from '#checker';
+import { readJson } from '#foundation';
 import type { Violation } from '#harness/judge';
-import { type RunFiles, readJson, readSimulationRecord } from '#harness/stored';
+import { type RunFiles, readSimulationRecord } from '#harness/stored';
 import type { Hold, WatchedHold } from '#simulator';
 
 /** The holds of a failing run. `sites`: the likeliest causes first. `beforeSign`: the number of holds that began before the violation showed. */

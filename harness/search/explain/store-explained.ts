@@ -1,6 +1,7 @@
 import { renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { pairOps } from '#checker';
+import { writeJson } from '#foundation';
 import {
   type Explained,
   messagesOf,
@@ -15,7 +16,7 @@ import {
   writeExplained,
   writeIndex,
 } from '#harness/report';
-import { type RunFiles, runFiles, writeJson } from '#harness/stored';
+import { type RunFiles, runFiles } from '#harness/stored';
 import { writeFoundPlan } from '../lab/found-plan.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { rawCapture } from '../replay/replay-messages.ts';

@@ -2,13 +2,13 @@ import { dirname, isAbsolute, relative } from 'node:path';
 import {
   base64Forms,
   declaredSecrets,
+  foldersUp,
   foundSecretsOf,
   hiddenSecrets,
   type Secrets,
   secretPartLength,
   withStandIns,
 } from '#foundation';
-import { foldersUp } from '#harness/stored';
 import { places } from '#simulator';
 import { type Replacement, type Replacer, replacer } from './replacer.ts';
 

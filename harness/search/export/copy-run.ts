@@ -1,10 +1,9 @@
 import { isUtf8 } from 'node:buffer';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { hiddenNotesOf, jsonOrNull, OperatingError } from '#foundation';
-import { readLogTimes } from '#harness/cluster';
+import { hiddenNotesOf, jsonOrNull, OperatingError, readJson } from '#foundation';
 import { readExplained, withDirectories } from '#harness/report';
-import { nodeFiles, type RunFiles, readJson, readObservations } from '#harness/stored';
+import { nodeFiles, type RunFiles, readLogTimes, readObservations } from '#harness/stored';
 import { cleanedLines, movedOffsets } from './cleaned-lines.ts';
 import { archived, type Cleaners, isInAny } from './cleaners.ts';
 import { replacedInJson } from './replacer.ts';

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { readHistory, type VerdictKind } from '#checker';
-import { declaredSecrets, fileTextOrNull, isObject, OperatingError, orElse } from '#foundation';
+import { declaredSecrets, fileTextOrNull, isObject, OperatingError, orElse, readJson } from '#foundation';
 import { gistOfLine, type JudgedRun, type Told, workloadOfRun } from '#harness/judge';
 import {
   blamedOperations,
@@ -14,7 +14,7 @@ import {
   writeReport,
 } from '#harness/report';
 import type { TestRunner } from '#harness/run';
-import { type RunFiles, readJson, readObservations, runFiles } from '#harness/stored';
+import { type RunFiles, readObservations, runFiles } from '#harness/stored';
 import { anomalyName } from '../lab/anomaly-name.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { tallyText } from '../lab/tally.ts';

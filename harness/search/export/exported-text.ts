@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { type AnswerPart, isObject, oneScreen, orElse, shellQuoted, toCopy } from '#foundation';
+import { type AnswerPart, isObject, oneScreen, orElse, readJson, shellQuoted, toCopy } from '#foundation';
 import { failureWords } from '#harness/report';
-import { readJson, runFiles } from '#harness/stored';
+import { runFiles } from '#harness/stored';
 import type { ExportedRun } from './export-run.ts';
 
 const missingMax = 5;

@@ -1,8 +1,8 @@
 import { constants, copyFileSync, existsSync, readFileSync, realpathSync, statSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { fileHash, orElse, type Secrets } from '#foundation';
-import { isPrivate, isScript, scriptLimits } from '#harness/cluster';
-import { type DefinitionPaths, isReadable, keptProgram, programsOf, type SimulationRecord } from '#harness/stored';
+import { fileHash, isPrivate, isReadable, isScript, orElse, type Secrets } from '#foundation';
+import { scriptLimits } from '#harness/cluster';
+import { type DefinitionPaths, keptProgram, programsOf, type SimulationRecord } from '#harness/stored';
 import { cleanedLines } from './cleaned-lines.ts';
 import { pathExporter } from './cleaned-record.ts';
 import { archived, type Cleaners, isInAny } from './cleaners.ts';

@@ -1,7 +1,14 @@
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { fileTextOrNull, packageRoot, type Secrets, standInVariables, UsageError, withoutStandIns } from '#foundation';
-import { credential } from '#harness/cluster';
+import {
+  credential,
+  fileTextOrNull,
+  packageRoot,
+  type Secrets,
+  standInVariables,
+  UsageError,
+  withoutStandIns,
+} from '#foundation';
 import { loggedNodes, type RunPlan, storedPlan } from '#harness/plan';
 import { type RunResults, resultsAsWritten, resultsPath } from '#harness/report';
 import {

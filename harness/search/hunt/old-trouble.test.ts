@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { writeJson } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { evidenceOfRun, untestedText, verdictOf } from '#harness/judge';
 import { storedPlan } from '#harness/plan';
-import { runFiles, writeJson } from '#harness/stored';
+import { runFiles } from '#harness/stored';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { violationOfKind } from '../../judge/failure/testing/violation-of-kind.ts';
 import { type MadeRun, madeRun } from '../../judge/verdict/testing/made-run.ts';

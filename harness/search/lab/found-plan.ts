@@ -1,8 +1,9 @@
 /** A twin, a short run and a shrunk run are milder than the run that was found. They keep its plan, because a fix has to survive that too. */
 import { existsSync } from 'node:fs';
+import { writeJson } from '#foundation';
 import { type RunPlan, storedPlan } from '#harness/plan';
 import { readPlanFor } from '#harness/report';
-import { type RunFiles, writeJson } from '#harness/stored';
+import type { RunFiles } from '#harness/stored';
 import type { RepeatableRun } from './repeatable-run.ts';
 
 type StoredRun = Pick<RepeatableRun, 'files' | 'plan'>;

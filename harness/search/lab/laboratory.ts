@@ -2,12 +2,11 @@
 
 import { join } from 'node:path';
 import { errorLine, OperatingError, StoreFull, UsageError, WorkerLost } from '#foundation';
-import { triesFolder } from '#harness/cluster';
 import { fingerprintOf, systemOfPlan, verdictOfShortRun } from '#harness/judge';
 import { type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
 import { removeRun } from '#harness/report';
 import type { ReportedRun, TestRunner } from '#harness/run';
-import type { RunEvent } from '#harness/stored';
+import { type RunEvent, triesFolder } from '#harness/stored';
 import type { Attempt } from './search.ts';
 
 /** `deadline` aborts the current runs, and no other starts after it (default: there is none). */

@@ -1,4 +1,5 @@
-import { type RunFiles, readJson } from '#harness/stored';
+import { readJson } from '#foundation';
+import type { RunFiles } from '#harness/stored';
 import type { ReachedPlace } from '#interfaces';
 
 /** The places that a simulated run with `listsPlaces` has reached; none for another run. @throws OperatingError RUN_UNREADABLE */

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { type RunFiles, runFiles, writeJson } from '#harness/stored';
+import { writeJson } from '#foundation';
+import { type RunFiles, runFiles } from '#harness/stored';
 import { beginningDifference, changedInputs, isSameBefore, runDifference } from './run-difference.ts';
 
 function simulated(log: string, record: object = {}): RunFiles {

@@ -2,14 +2,13 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, isAbsolute, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { readHistory } from '#checker';
-import { fileTextOrNull, invariant, OperatingError } from '#foundation';
+import { fileTextOrNull, invariant, OperatingError, readJson } from '#foundation';
 import {
   architectureOf,
   LogLines,
   modelOf,
   programsOf,
   type RunFiles,
-  readJson,
   readSimulationRecord,
   type SimulationRecord,
 } from '#harness/stored';

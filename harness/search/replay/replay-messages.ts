@@ -1,10 +1,9 @@
 import { accessSync, constants, copyFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '#foundation';
-import { triesFolder } from '#harness/cluster';
 import { type PlannedTest, simulatedWith } from '#harness/plan';
 import { partialResults, removeRun, rewriteReport } from '#harness/report';
-import { type RunFiles, runFiles } from '#harness/stored';
+import { type RunFiles, runFiles, triesFolder } from '#harness/stored';
 import type { SearchContext } from '../lab/plan-search.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { runDifference } from '../lab/run-difference.ts';

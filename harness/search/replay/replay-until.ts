@@ -1,10 +1,10 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { oneScreen, orElse, shellQuoted, suggestion, timeStamp, toCopy, UsageError, withShortNames } from '#foundation';
-import { environmentNamed, faultsOfPlan, NodeFiles, superviseRun } from '#harness/cluster';
+import { environmentNamed, faultsOfPlan, superviseRun } from '#harness/cluster';
 import { partialResults } from '#harness/report';
 import { sourceCommit } from '#harness/run';
-import { createRun, readSimulationRecord } from '#harness/stored';
+import { createRun, NodeFiles, readSimulationRecord } from '#harness/stored';
 import type { Core } from '#simulator';
 import type { SearchContext } from '../lab/plan-search.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';

@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pairOps } from '#checker';
-import { OperatingError, StoreFull } from '#foundation';
-import { superviseRun, triesFolder } from '#harness/cluster';
-import { type Change, type ChangeHit, lastChange, reachedIn } from '#harness/coverage';
+import { OperatingError, StoreFull, writeJson } from '#foundation';
+import { superviseRun } from '#harness/cluster';
+import { type Change, type ChangeHit, reachedIn } from '#harness/coverage';
 import { buildDifference, type FirstDifference } from '#harness/judge';
 import { type CoverageOption, simulatedWith } from '#harness/plan';
 import {
@@ -24,8 +24,9 @@ import {
   watchedMs,
   writeReport,
 } from '#harness/report';
-import { createRun, writeJson } from '#harness/stored';
+import { createRun, triesFolder } from '#harness/stored';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
+import { lastChange } from './last-change.ts';
 import { rawCapture, rawName } from './replay-messages.ts';
 
 /** A judged run of one build. */

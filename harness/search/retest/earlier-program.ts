@@ -1,14 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { cachePath, fileHash, fileTextOrNull, isCopyOf, shellQuoted, UsageError } from '#foundation';
-import {
-  keptProgram,
-  programsOf,
-  type RunFiles,
-  readJson,
-  type SimulationRecord,
-  simulatedPlace,
-} from '#harness/stored';
+import { cachePath, fileHash, fileTextOrNull, isCopyOf, readJson, shellQuoted, UsageError } from '#foundation';
+import { keptProgram, programsOf, type RunFiles, type SimulationRecord, simulatedPlace } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
 import { homeFolder, relocatedPath } from '#simulator';
 

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
+import { readJson } from '#foundation';
 import { type RunPlan, withPortableHolds } from '#harness/plan';
 import { readExplained, readShortPlan } from '#harness/report';
-import { type RunFiles, readJson, readPlan, runFiles } from '#harness/stored';
+import { type RunFiles, readPlan, runFiles } from '#harness/stored';
 import { withHarshestFaults } from '../lab/edit-plan.ts';
 import { laterSeed } from '../lab/later-seed.ts';
 import { isRepeatable, repeatedWindows } from '../lab/repeated-steps.ts';

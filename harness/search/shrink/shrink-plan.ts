@@ -1,10 +1,10 @@
 import { existsSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { counted, makeFolder, type ReasonId, shellQuoted, timeStamp, UsageError } from '#foundation';
+import { counted, makeFolder, type ReasonId, shellQuoted, timeStamp, UsageError, writeJson } from '#foundation';
 import { isSameViolation, type Told } from '#harness/judge';
 import { holdsText, type RunPlan } from '#harness/plan';
 import { type Explained, hasResults, readResults, rewriteReport, shortLine, writeExplained } from '#harness/report';
-import { type RunFiles, readPlan, readSimulationRecord, runFiles, writeJson } from '#harness/stored';
+import { type RunFiles, readPlan, readSimulationRecord, runFiles } from '#harness/stored';
 import { explainStored } from '../explain/explain-stored.ts';
 import { storedScene } from '../explain/scenes/explain-scene.ts';
 import { anomalyName } from '../lab/anomaly-name.ts';

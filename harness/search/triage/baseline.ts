@@ -2,11 +2,11 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { errorLine, orElse, UsageError } from '#foundation';
+import { errorLine, orElse, readJson, UsageError } from '#foundation';
 import { type Change, reachedIn } from '#harness/coverage';
 import { type PlannedTest, type RunPlan, type SimulationOptions, simulatedWith } from '#harness/plan';
 import type { ReportedDifference } from '#harness/report';
-import { programsOf, type RunFiles, readJson, readPlan, readSimulationRecord } from '#harness/stored';
+import { programsOf, type RunFiles, readPlan, readSimulationRecord } from '#harness/stored';
 import type { Place } from '#interfaces';
 import { printPlace } from '#nemesis';
 import { Laboratory, type OpenTest, type Trial } from '../lab/laboratory.ts';

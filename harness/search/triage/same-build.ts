@@ -2,8 +2,8 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { fileHash, fileTextOrNull, orElse } from '#foundation';
-import { definitionPlace, programsOf, type RunFiles, readJson, readSimulationRecord } from '#harness/stored';
+import { fileHash, fileTextOrNull, orElse, readJson } from '#foundation';
+import { definitionPlace, programsOf, type RunFiles, readSimulationRecord } from '#harness/stored';
 
 /** What a simulated run has read. `files`: their hashes, by real path. `images`: their ids. */
 export type Inputs = Readonly<{ files: ReadonlyMap<string, string>; images: unknown }>;

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { readJson, writeJson } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import type { Standing } from '#harness/judge';
 import { storedPlan } from '#harness/plan';
 import { resultsPath } from '#harness/report';
-import { readJson, runFiles, writeJson } from '#harness/stored';
+import { runFiles } from '#harness/stored';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { violationOfKind } from '../../judge/failure/testing/violation-of-kind.ts';
 import type { ExplainedFailure } from '../explain/explain-failure.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { counted, errorLine, visibleText, waitUntil } from '#foundation';
-import { type ClusterAccess, inTurns, sentFiles, withLinks } from '#harness/cluster';
+import { counted, errorLine, inTurns, visibleText, waitUntil, withLinks } from '#foundation';
+import { type ClusterAccess, sentFiles } from '#harness/cluster';
 import type { TestedSystem } from '#harness/plan';
 import { pointLatest } from '#harness/stored';
 import type { FixedOptions } from '../hunt/draws/combinations.ts';

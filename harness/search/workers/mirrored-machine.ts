@@ -1,21 +1,19 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { errorLine, UsageError, visibleText } from '#foundation';
-import {
-  archiveOf,
-  imageIds,
-  imageIdsVariable,
-  inTurns,
-  secretVariables,
-  triesFolder,
-  withLinks,
-} from '#harness/cluster';
+import { errorLine, inTurns, UsageError, visibleText, withLinks } from '#foundation';
+import { imagesForWorker, secretVariables } from '#harness/cluster';
 import { Change, Coverage, reachedIn } from '#harness/coverage';
 import { type PlannedTest, type RunPlan, simulatedWith, type TestedSystem } from '#harness/plan';
 import { removeRun } from '#harness/report';
 import type { Question, TestRunner } from '#harness/run';
-import { type RunEvent, type RunFiles, readSimulationRecord, type SimulationRecord } from '#harness/stored';
+import {
+  type RunEvent,
+  type RunFiles,
+  readSimulationRecord,
+  type SimulationRecord,
+  triesFolder,
+} from '#harness/stored';
 import type { AskedPaths } from '#interfaces';
 import { ffiFolder } from '#simulator/tracer/availability';
 import { type FixedOptions, likelyCombinations } from '../hunt/draws/combinations.ts';
@@ -86,11 +84,9 @@ export class MirroredMachine implements AsyncDisposable {
       add(await this.#run(baseline === undefined ? test : comparedBy(change, test)));
       read.push(...change.sources);
     }
-    Object.assign(this.variables, {
-      HOME: homedir(),
-      [imageIdsVariable]: JSON.stringify(Object.fromEntries(imageIds)),
-    });
-    read.push(...[...imageIds.values()].map(archiveOf), ...archivesNamed());
+    const images = imagesForWorker();
+    Object.assign(this.variables, { HOME: homedir() }, images.variables);
+    read.push(...images.archives);
     await this.files.add({ read, seen });
   }
 
@@ -210,13 +206,6 @@ function comparedBy(change: Change, test: PlannedTest): PlannedTest {
   return simulatedWith(test, {
     coverage: async (...asked) => ({ id: (await coverage.option(...asked)).id, addresses: new Int32Array() }),
   });
-}
-
-/** An image that is given as an archive is not in the cache. */
-function archivesNamed(): readonly string[] {
-  return [...imageIds]
-    .filter(([, id]) => !existsSync(archiveOf(id)))
-    .map(([source]) => resolve((JSON.parse(source) as Readonly<{ name?: string }>).name ?? '/dev/null'));
 }
 
 /** A folder stands for all files in it, and a link for none. */

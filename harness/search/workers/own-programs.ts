@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
 import { execa } from 'execa';
-import { helperPrograms, OperatingError } from '#foundation';
-import { isReadable } from '#harness/stored';
+import { helperPrograms, isReadable, OperatingError } from '#foundation';
 
 /** `warnings`: a line for each package that this machine lacks. */
 export type OwnPrograms = Readonly<{ files: readonly string[]; warnings: readonly string[] }>;

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { jsonOrNull } from '#foundation';
-import { triesFolder } from '#harness/cluster';
 import { askOwner, memoryFolder } from '#harness/run';
+import { triesFolder } from '#harness/stored';
 import type { WorkerUpdate } from '../hunt/hunt-learning.ts';
 import type { WholeHunt } from '../hunt/hunt-system.ts';
 import { readKnownTriggers } from '../hunt/known-triggers.ts';

@@ -3,9 +3,7 @@ import { mkdir, mkdtemp, open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { OperatingError, orElse } from '#foundation';
-import { withLinks } from '#harness/cluster';
-import { isReadable } from '#harness/stored';
+import { isReadable, OperatingError, orElse, withLinks } from '#foundation';
 import type { AskedPaths } from '#interfaces';
 
 /** `isWhole`: the content matters too. */

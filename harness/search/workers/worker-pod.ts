@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { OperatingError, UsageError } from '#foundation';
-import { installedInImage, type inTurns, JobPod, type Kubectl, ReceivedRuns } from '#harness/cluster';
+import { type inTurns, OperatingError, UsageError } from '#foundation';
+import { JobPod, type LeasedJob, ReceivedRuns } from '#harness/cluster';
 import { exitStatus } from '#harness/judge';
 import { type AnswerMessage, type Question, type QuestionMessage, workerVariable } from '#harness/run';
 import { keepPrograms, readSimulationRecord, runFiles } from '#harness/stored';
@@ -32,20 +32,6 @@ export type WorkerCommand = Readonly<{
 /** The root of a worker's commands. It is a volume, because `unshare` needs a root that is a mount. */
 export const mirrorFolder = '/mirror';
 
-/**
- * The simulator makes namespaces and mounts (`SYS_ADMIN`), gives each node a root (`SYS_CHROOT`), lets it open all files there (`DAC_OVERRIDE`), and
- * reads the memory of a program that forbids dumps (`SYS_PTRACE`). The usual profiles of seccomp and AppArmor forbid `personality` and `mount`.
- */
-export const simulatorRights: object = {
-  runAsUser: 0,
-  runAsGroup: 0,
-  capabilities: { drop: ['ALL'], add: ['SYS_ADMIN', 'SYS_CHROOT', 'DAC_OVERRIDE', 'SYS_PTRACE'] },
-  seccompProfile: { type: 'Unconfined' },
-  appArmorProfile: { type: 'Unconfined' },
-};
-
-const prepareMirror = `set -e; cd ${mirrorFolder}; mkdir -p proc sys dev run "./\${1%/*}"; mkdir -p -m 1777 tmp var/tmp
-for folder in proc sys dev; do mount --rbind /$folder $folder; done; cp "$0" "./$1"`;
 const saidBytesMax = 2000;
 
 /** A running pod that performs commands for this machine. */
@@ -58,7 +44,7 @@ export class WorkerPod implements Disposable {
   #copying: Promise<void> = Promise.resolve();
   #isDisposed = false;
 
-  constructor(kubectl: Kubectl, name: string, supply: WorkerSupply) {
+  constructor({ kubectl }: LeasedJob, name: string, supply: WorkerSupply) {
     this.name = name;
     this.#pod = new JobPod(kubectl, name, supply.machine === null ? '' : mirrorFolder);
     this.#supply = supply;
@@ -69,7 +55,7 @@ export class WorkerPod implements Disposable {
   async prepare(): Promise<void> {
     const { machine, sent } = this.#supply;
     if (machine === null) return this.#send(() => this.#pod.send(sent));
-    await this.#send(() => this.#pod.shell(prepareMirror, [installedInImage.node, process.execPath]));
+    await this.#send(() => this.#pod.prepareRoot());
     await this.#catchUp();
   }
 

@@ -1,23 +1,12 @@
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { counted, errorLine, OperatingError, UsageError } from '#foundation';
-import {
-  type ClusterAccess,
-  ClusterImages,
-  inTurns,
-  type Kubectl,
-  LeasedJob,
-  type ListedPod,
-  openNamespace,
-  podRefusal,
-  podState,
-  waitingPod,
-} from '#harness/cluster';
+import { counted, errorLine, inTurns, OperatingError, UsageError } from '#foundation';
+import { type ClusterAccess, LeasedJob, type ListedPod, openWorkerPlace, podState } from '#harness/cluster';
 import type { TestRunner } from '#harness/run';
 import type { WorkerCounts } from '../hunt/report/hunt-report.ts';
 import { MirroredMachine, type Trial } from './mirrored-machine.ts';
 import { WorkerFiles } from './worker-files.ts';
-import { mirrorFolder, simulatorRights, WorkerPod, type WorkerSupply } from './worker-pod.ts';
+import { mirrorFolder, WorkerPod, type WorkerSupply } from './worker-pod.ts';
 
 /** `trials`: one for each definition that the workers simulate. `sent`: the files and folders that their commands name. */
 export type PoolRequest = Readonly<{
@@ -47,18 +36,11 @@ type PoolEnd = Readonly<{ workers: WorkerCounts; refusal: UsageError | null }>;
 
 /** How often the Job replaces the pod of one worker. */
 const replacements = 3;
-/** The limit also tells Node how many simulations a command of a night should run at once. */
-const resources = { requests: { cpu: '1', memory: '1Gi' }, limits: { cpu: '1' } };
 const copiesAtOnce = 4;
 /** A cluster may have to add a host, and pull the image. */
 const startTimeoutMs = 600_000;
 /** After the work is over, a worker has this long to end its command. */
 const endTimeoutMs = 90_000;
-
-/** Why the namespace refuses the pods that simulate definitions; null: it accepts them. */
-export function simulatorRefusal(kubectl: Kubectl): Promise<string | null> {
-  return podRefusal(kubectl, { resources, securityContext: simulatorRights });
-}
 
 /** Lets the pods of one Job work, until all have ended and no work is left. @throws UsageError, OperatingError before any work is done */
 export async function runWorkers(request: PoolRequest, work: Work): Promise<PoolEnd> {
@@ -72,22 +54,17 @@ export async function runWorkers(request: PoolRequest, work: Work): Promise<Pool
 
 async function runJob({ place, count, trials, sent, runner, store }: PoolRequest, work: Work): Promise<PoolEnd> {
   const { say, stop } = runner;
-  const kubectl = await openNamespace(place, say);
-  const refusal = trials.length === 0 ? null : await simulatorRefusal(kubectl);
-  if (refusal !== null) throw new UsageError(`workers cannot simulate there: ${refusal}.`);
-  const images = await ClusterImages.open({ ...place, store: resolve(store), say, signal: stop });
+  const { images, createJob } = await openWorkerPlace(place, {
+    store: resolve(store),
+    mirrorFolder: trials.length === 0 ? null : mirrorFolder,
+    say,
+    signal: stop,
+  });
   const planners = [...new Set(trials.flatMap((trial) => trial.planners))];
   await using machine =
     trials.length === 0 ? null : new MirroredMachine(await WorkerFiles.open(), { runner, store, planners });
   await machine?.prepare(trials, sent);
-  const { image, imagePullPolicy } = await images.offer('ballotproof');
-  stop.throwIfAborted();
-  const mirror = { securityContext: simulatorRights, volumeMounts: [{ name: 'mirror', mountPath: mirrorFolder }] };
-  const spec = {
-    ...waitingPod({ image, imagePullPolicy }, { resources, ...(machine !== null && mirror) }),
-    ...(machine !== null && { volumes: [{ name: 'mirror', emptyDir: {} }] }),
-  };
-  const job = await LeasedJob.create(kubectl, { spec, count, replacements, architecture: images.architecture, say });
+  const job = await createJob(count, replacements);
   try {
     say(`starting ${counted(count, 'worker')} as the Job ${job.name}`);
     const supply = { machine, sent, store, sending: inTurns(copiesAtOnce) };
@@ -100,7 +77,7 @@ async function runJob({ place, count, trials, sent, runner, store }: PoolRequest
 
 type Parts = Readonly<{
   job: LeasedJob;
-  images: ClusterImages;
+  images: Readonly<{ missing(reason: string): Error }>;
   count: number;
   supply: WorkerSupply;
   work: Work;
@@ -180,7 +157,7 @@ class WorkerPool {
 
   #start(pod: ListedPod): void {
     const { job, supply, work } = this.#parts;
-    const worker = new WorkerPod(job.kubectl, pod.metadata.name, supply);
+    const worker = new WorkerPod(job, pod.metadata.name, supply);
     const working = async (): Promise<void> => {
       try {
         await worker.prepare();

@@ -1,9 +1,7 @@
 import { readdirSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { isObject, orElse } from '#foundation';
-import { ReservedRoom, writeEssential } from '../reserved-room.ts';
-import { newDirectory, readJson } from '../run-store.ts';
-import { claimFolder } from './claim-folder.ts';
+import { claimFolder, isObject, orElse, ReservedRoom, readJson, writeEssential } from '#foundation';
+import { newDirectory } from '../run-store.ts';
 
 /** Each command has a folder in `parent`, with its report in `file`. Commands with the same `key` continue each other. */
 export type AnswerPlace = Readonly<{ parent: string; file: string; key: string }>;

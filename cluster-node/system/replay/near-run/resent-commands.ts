@@ -2,8 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decodeCommand, decodeInputs, inputsDirectory, type KeyValueOperation, type Value } from '#cluster-node';
 import { numberOfPadded } from '#foundation';
-import { NodeFiles } from '#harness/cluster';
-import type { RunFiles } from '#harness/stored';
+import { NodeFiles, type RunFiles } from '#harness/stored';
 import type { PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
 
 /** A command that a client sent to a second node. */

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import type { Rules } from '#cluster-node';
 import { UsageError } from '#foundation';
-import { NodeFiles } from '#harness/cluster';
-import type { RunFiles } from '#harness/stored';
+import { NodeFiles, type RunFiles } from '#harness/stored';
 import { paxosRecords } from '../../paxos-launch.ts';
 import type { PaxosRunPlan } from '../../plan/paxos-run-plan.ts';
 import { recordedOptions } from '../../recorded-node.ts';

@@ -1,5 +1,5 @@
 import { printableText } from '#foundation';
-import { readJson } from './json.ts';
+import { readJsonMessage } from './json.ts';
 import { readMessagePack } from './message-pack.ts';
 import { readProtocolBuffer } from './protocol-buffers.ts';
 import { hexOf, type Reading, type Value } from './value.ts';
@@ -15,7 +15,7 @@ type Format = Readonly<{
 }>;
 
 const formats: readonly Format[] = [
-  { name: 'JSON', prefixMax: 8, read: readJson },
+  { name: 'JSON', prefixMax: 8, read: readJsonMessage },
   { name: 'MessagePack', prefixMax: 8, read: (data) => readMessagePack(data) },
   // Many words are valid messages, and so is the end of any message.
   {

@@ -1,5 +1,5 @@
 import { type Decoded, decodeStream } from './decode-stream.ts';
-import { readJson } from './json.ts';
+import { readJsonMessage } from './json.ts';
 import { readProtocolBuffer } from './protocol-buffers.ts';
 import type { Value } from './value.ts';
 
@@ -59,7 +59,7 @@ function grpcMessages(body: Buffer): Decoded | null {
   while (at + grpcHeaderBytes <= body.length && body[at] === 0) {
     const end = at + grpcHeaderBytes + body.readUInt32BE(at + 1);
     const message = body.subarray(at + grpcHeaderBytes, end);
-    const json = readJson(message);
+    const json = readJsonMessage(message);
     const reading = json ?? readProtocolBuffer(message);
     if (reading === null) return null;
     if (json !== null) format = 'JSON';

@@ -7,7 +7,7 @@ const brackets = new RegExp(String.raw`${string}|[[\]{}]`, 'gs');
 const scalars = new RegExp(String.raw`${string}|-?\d[\d.eE+-]*`, 'gs');
 
 /** Objects or arrays, one after the other. Null: the bytes are something else. */
-export function readJson(data: Buffer): Reading | null {
+export function readJsonMessage(data: Buffer): Reading | null {
   const values = /^[[{]/.test(data.toString('latin1', 0, 1)) ? jsonValues(printableText(data) ?? '', 0) : null;
   return values === null ? null : { values, evidence: data.length > 3 ? 3 : 0 };
 }

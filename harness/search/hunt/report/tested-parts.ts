@@ -1,7 +1,6 @@
 /** The parts of a hunt's screen that say what its runs have tested, and what limits its verdict. Only `Tested` may lose items. */
 
-import { type AnswerPart, counted, oneLine, withShortNames } from '#foundation';
-import { percentText } from '#harness/coverage';
+import { type AnswerPart, counted, oneLine, percentText, withShortNames } from '#foundation';
 import { eventTexts, stopSentences } from '#harness/judge';
 import { briefColumns, briefFailure } from '#harness/report';
 import type { CueKind } from '#nemesis';

@@ -1,7 +1,7 @@
 import { assertionGoals, type Op } from '#checker';
-import { logMessage, maskedText } from '#foundation';
+import { logMessage, maskedText, readJson } from '#foundation';
 import { faultWindows } from '#harness/judge';
-import { LogLines, nodeFiles, type RunFiles, type RunObservations, readJson } from '#harness/stored';
+import { LogLines, nodeFiles, type RunFiles, type RunObservations } from '#harness/stored';
 
 /** Of a longer log, lines are sampled evenly. */
 const linesMax = 20_000;

@@ -2,8 +2,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
-import { fileTextOrNull, jsonOrNull, orElse } from '#foundation';
-import { claimFolder, ReservedRoom, writeEssential } from '#harness/stored';
+import { claimFolder, fileTextOrNull, jsonOrNull, orElse, ReservedRoom, writeEssential } from '#foundation';
 import { needsAttention } from '../finding-parts.ts';
 import type { HuntedSystem, Inherited } from '../hunt-report.ts';
 import { huntSummary } from '../hunt-text.ts';

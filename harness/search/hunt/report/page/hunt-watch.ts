@@ -1,9 +1,8 @@
 import { rmSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { errorLine, lacksRoom, orElse } from '#foundation';
+import { errorLine, lacksRoom, orElse, replaceFile, writeEssential } from '#foundation';
 import { listInIndex } from '#harness/report';
 import type { TestRunner } from '#harness/run';
-import { replaceFile, writeEssential } from '#harness/stored';
 import type { HuntedSystem } from '../hunt-report.ts';
 import { countsText, progressText } from '../hunt-text.ts';
 import { huntPage } from './hunt-page.ts';

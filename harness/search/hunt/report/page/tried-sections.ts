@@ -1,6 +1,6 @@
 /** The parts of a hunt's page that say what was tried, and what was not. */
-import { type Content, counted, htmlList, htmlRow, htmlTable, type Markup, markup } from '#foundation';
-import { type CoverageReport, type CoveredProgram, coverageHead, percentText } from '#harness/coverage';
+import { type Content, counted, htmlList, htmlRow, htmlTable, type Markup, markup, percentText } from '#foundation';
+import { type CoverageReport, type CoveredProgram, coverageHead } from '#harness/coverage';
 import { familiesOfPair, pairName } from '#nemesis';
 import type { MemoryReport } from '../../memory/memory-report.ts';
 import type { HuntedSystem } from '../hunt-report.ts';

@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { orElse } from '#foundation';
+import { orElse } from './or-else.ts';
 
 const sparePrefix = '.room-';
 /** Each file that is written on a full disk uses one spare file. These are their sizes, as shares of the largest file. */

@@ -1,16 +1,9 @@
 import { closeSync, existsSync, openSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import {
-  fileTextOrNull,
-  hasProc,
-  hasSurelyEnded,
-  identifyProcess,
-  isObject,
-  isOfThisPlace,
-  isProcessIdentity,
-  jsonOrNull,
-  orElse,
-} from '#foundation';
+import { fileTextOrNull } from '../file-text-or-null.ts';
+import { isObject, jsonOrNull } from '../json-value.ts';
+import { orElse } from '../or-else.ts';
+import { hasProc, hasSurelyEnded, identifyProcess, isOfThisPlace, isProcessIdentity } from '../process-identity.ts';
 
 /** An owner touches its file this often, for those who cannot see its process. */
 const touchEveryMs = 1_000;

@@ -1,19 +1,21 @@
-import { healthRequest, type StackService } from '#definitions';
 import { UsageError } from '#foundation';
-import {
-  namedServices,
-  roleServices,
-  simulationObjection,
-  socketObjection,
-  type UserProject,
-  unneededServices,
-} from '#harness/cluster';
+import { simulationObjection } from '../simulated/simulation-objection.ts';
+import { socketObjection } from './mounts.ts';
+import { namedServices } from './project-nodes.ts';
+import type { UserProject } from './read-project.ts';
+import { roleServices } from './role-services.ts';
+import { unneededServices } from './side-services.ts';
+import type { StackService } from './stack-service.ts';
 
 /** `aside`: why a service gets no role, as the rest of a sentence. `notSimulated`: why the system only runs in Docker. */
 export type UnfitServices = Readonly<{ aside: ReadonlyMap<string, string>; notSimulated: readonly string[] }>;
 
 /** What a run would refuse or leave out. @throws UsageError if the system needs a service that no environment can test */
-export function unfitServices(project: UserProject, all: readonly StackService[]): UnfitServices {
+export function unfitServices(
+  project: UserProject,
+  all: readonly StackService[],
+  hasHttpCheck: (service: StackService) => boolean,
+): UnfitServices {
   const { file, path } = project;
   const asRun = {
     ...project,
@@ -25,7 +27,7 @@ export function unfitServices(project: UserProject, all: readonly StackService[]
   const fit = all.filter((service) => !unfit.includes(service));
   const uses = (name: string): readonly string[] => namedServices(name, file);
   const mayServe = (service: StackService): boolean =>
-    service.published.length > 0 || healthRequest(service) !== null || service.given.network_mode === 'host';
+    service.published.length > 0 || hasHttpCheck(service) || service.given.network_mode === 'host';
   // Nothing names the application, and still the system needs it.
   const hasApplication = fit.some(
     (one) => uses(one.name).length > 0 && (mayServe(one) || one.isBuilt || 'labels' in one.given),

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { type ChangeHit, lastChange } from './last-change.ts';
+import type { ChangeHit } from '#harness/coverage';
+import { lastChange } from './last-change.ts';
 
 function hit(name: string, atNs: number, is: ChangeHit['is']): ChangeHit {
   return { name, atNs, is, file: 'a.c', line: 1, hasLines: true };

@@ -1,17 +1,11 @@
 import { resolve } from 'node:path';
 import { fileTextOrNull } from '#foundation';
-import {
-  buildOf,
-  type ComposeFile,
-  type ComposeService,
-  imageOrigin,
-  imageSettings,
-  instancesOf,
-  listedPorts,
-  mountOf,
-  restartRule,
-  serviceSettings,
-} from '#harness/cluster';
+import { restartRule, serviceSettings } from '../simulated/compose-settings.ts';
+import { buildOf } from './built-images.ts';
+import { type ComposeFile, type ComposeService, instancesOf } from './compose-file.ts';
+import { mountOf } from './mounts.ts';
+import { listedPorts } from './ports.ts';
+import { imageOrigin } from './project-nodes.ts';
 
 /** A service of a Compose file, as far as the file and its Dockerfile tell. No image is looked at, because it may not exist yet. */
 export type StackService = Readonly<{
@@ -39,7 +33,7 @@ export type StackService = Readonly<{
 
 export function stackService(name: string, file: ComposeFile): StackService {
   const given = file.services[name] ?? {};
-  const { entrypoint, command, variables, ports, health } = serviceSettings(given, imageSettings({}));
+  const { entrypoint, command, variables, ports, health } = serviceSettings(given);
   const build = buildOf(given, file);
   const { context = '.', dockerfile = 'Dockerfile', target } = typeof build === 'object' ? build : { context: build };
   const stage = build === undefined ? '' : stageOf(fileTextOrNull(resolve(context, dockerfile)) ?? '', target);

@@ -1,7 +1,23 @@
-import type { SimNode } from '#cluster-node/simulator';
 import { OperatingError, waitOnClock } from '#foundation';
-import type { FaultyNode, NodeLife } from '#harness/cluster';
 import type { Clock } from '#interfaces';
+import type { FaultyNode, NodeLife } from '../faulty-node.ts';
+
+/** A node that is an object in this process, and runs in virtual time. */
+export type SimNode = Readonly<{
+  name: string;
+  isRunning: boolean;
+  isReady: boolean;
+  isPaused: boolean;
+  incarnation: number;
+  steps: number;
+  status: Readonly<{ leaseReads: unknown }> | null;
+  clock: Readonly<{ runAt(rate: number): void; setWallOffset(offsetMs: number): void }>;
+  replicaClocks: Readonly<{ wallMs: number; monotonicMs: number }>;
+  start(): void;
+  crash(): void;
+  pause(): void;
+  resume(): void;
+}>;
 
 /** A simulated node for faults that kill, start and stop nodes repeatedly. */
 export class SimFaultyNode implements FaultyNode {

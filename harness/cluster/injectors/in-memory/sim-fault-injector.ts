@@ -1,25 +1,17 @@
-import type { SimNode } from '#cluster-node/simulator';
-import {
-  BegunFaults,
-  type ClockedNode,
-  ClockFault,
-  type ClockSetting,
-  combineObservations,
-  type Injectors,
-  LinkFault,
-  type NodeFaultParts,
-  type NodeObservation,
-  PartitionFault,
-  type PreparedFault,
-  QuorumChangeFault,
-  QuorumChanger,
-  RestartFault,
-  readClocks,
-  StarveFault,
-} from '#harness/cluster';
 import type { Clock, CuttableLinks, Fault, ProbeResult, QuorumNode } from '#interfaces';
 import { type BadLinks, injectedKinds } from '#nemesis';
-import { SimFaultyNode } from './sim-faulty-node.ts';
+import { BegunFaults, type Injectors, type PreparedFault } from '../begun-faults.ts';
+import { type ClockedNode, ClockFault } from '../clock/clock-fault.ts';
+import type { ClockSetting } from '../clock/clock-file.ts';
+import { readClocks } from '../clock/clock-reading.ts';
+import { LinkFault } from '../links/link-fault.ts';
+import { PartitionFault } from '../links/partition-fault.ts';
+import { combineObservations, type NodeFaultParts, type NodeObservation } from '../node-fault.ts';
+import { QuorumChangeFault } from '../quorum-change-fault.ts';
+import { QuorumChanger } from '../quorum-changer.ts';
+import { RestartFault } from '../restart-fault.ts';
+import { StarveFault } from '../starve-fault.ts';
+import { SimFaultyNode, type SimNode } from './sim-faulty-node.ts';
 
 /** The parts of a simulated cluster that faults change. */
 export interface SimFaultTarget {

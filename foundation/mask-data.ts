@@ -1,6 +1,7 @@
 import { chmodSync, closeSync, type Dirent, lstatSync, openSync, readdirSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { maskSecrets, orElse, type Secrets } from '#foundation';
+import { maskSecrets, type Secrets } from './hidden-secrets.ts';
+import { orElse } from './or-else.ts';
 
 const chunkBytes = 2 ** 18;
 /** Chunks overlap by this much, so that a secret with its surroundings lies in one of them. */

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { testFolder } from '#foundation/testing';
 import { ReservedRoom, writeEssential } from './reserved-room.ts';
+import { testFolder } from './testing/test-folder.ts';
 
 test('if no new file can be written, a spare file that is large enough becomes the file', () => {
   const folder = testFolder('reserved-room-');

@@ -2,10 +2,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { orElse } from '#foundation';
 import type { Clock } from '#interfaces';
-import type { NodeDriver } from './drivers.ts';
-
-/** The log had this size at this time. Sizes rise from one mark to the next. A null time is not known. */
-export type LogMark = readonly [sizeBytes: number, atMs: number | null];
+import { type LogMark } from '#interfaces';
 
 /** When the lines of a node's log were written, in milliseconds since the run began. Stored beside the log. */
 export type LogTimes = Readonly<{
@@ -15,7 +12,7 @@ export type LogTimes = Readonly<{
   marks: readonly LogMark[];
 }>;
 
-type TimedLog = Pick<NodeDriver, 'files' | 'logStamps'>;
+type TimedLog = Readonly<{ files: Readonly<{ log: string }>; logStamps?: readonly LogMark[] | undefined }>;
 
 const everyMs = 20;
 

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import { errorLine, UsageError } from '#foundation';
-import { type CannotSimulate, consent, consentFile, consentVariable, rememberConsent } from '#harness/cluster';
-import { say } from './print.ts';
+import type { CannotSimulate } from './cannot-simulate.ts';
+import { consent, consentFile, consentVariable, rememberConsent } from './consent.ts';
 
 export type Terminal = Readonly<{
   input: NodeJS.ReadableStream & { isTTY?: boolean };
@@ -13,6 +13,7 @@ const answerTimeoutMs = 300_000;
 /** Returns only if the user permits a privileged container. It asks on a terminal, and remembers the answer. @throws UsageError */
 export async function askConsent(
   { lack }: CannotSimulate,
+  say: (line: string) => void,
   terminal: Terminal = { input: process.stdin, output: process.stderr },
 ): Promise<void> {
   const known = consent();

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { testFolder } from '#foundation/testing';
+import { testFolder } from '../testing/test-folder.ts';
 import { claimFolder } from './claim-folder.ts';
 
 let folder = '';
