@@ -1,6 +1,7 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { testFolder } from '../testing/test-folder.ts';
 import { claimFolder } from './claim-folder.ts';
@@ -20,14 +21,13 @@ function isFree(directory: string): boolean {
 /** Returns the function that kills the owner. */
 async function startOwner(): Promise<() => Promise<unknown>> {
   const code = `(await import(process.argv[1])).claimFolder('.'); process.send(1); setInterval(() => {}, 1000)`;
-  const owner = execa(process.execPath, ['-e', code, join(import.meta.dirname, 'claim-folder.ts')], {
+  const owner = spawn(process.execPath, ['-e', code, join(import.meta.dirname, 'claim-folder.ts')], {
     cwd: folder,
-    ipc: true,
-    reject: false,
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
   onTestFinished(() => void owner.kill());
-  await owner.getOneMessage();
-  return async () => owner.kill('SIGKILL') && (await owner);
+  await once(owner, 'message');
+  return async () => owner.kill('SIGKILL') && (await once(owner, 'exit'));
 }
 
 test('a folder is owned until its owner is killed, and its copy is free', async () => {
