@@ -56,13 +56,13 @@ export async function main(argv: readonly string[]): Promise<number> {
     command = named;
     refuseUnusedCluster(program, named);
     if (program.getOptionValue('privileged') === true)
-      process.env[(await import('#harness/cluster')).consentVariable] = 'yes';
+      process.env[(await import('./cluster-parts.ts')).consentVariable] = 'yes';
     const name = commandName(named);
     const guard = guardOf(name, named.opts());
     if (guard !== null) guards.use(guard);
     if (slowCommands.test(name)) {
       progress.use(showProgress(name));
-      progress.defer(async () => (await import('#harness/cluster')).endIdleSupervisors());
+      progress.defer(async () => (await import('./cluster-parts.ts')).endIdleSupervisors());
     }
     await announceBuiltIn(named);
   });
@@ -75,7 +75,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     })();
     await parsed.catch(async (error: unknown) => {
       if (!(error instanceof NoRoute)) throw error;
-      const { OutsideOfCluster } = await import('#harness/cluster');
+      const { OutsideOfCluster } = await import('./cluster-parts.ts');
       if (error instanceof OutsideOfCluster) {
         const { inCluster } = await import('./in-cluster.ts');
         status = await inCluster(argv, { place: clusterAccess(program), system: error.system, store, command });

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { expect, test } from 'vitest';
-import { asAnotherUser, foreignUser } from '../harness/cluster/left-overs/testing/as-another-user.ts';
 import { hasSurelyEnded, identifyProcess, isAlive, type ProcessIdentity, readProcessStat } from './process-identity.ts';
+import { asAnotherUser, foreignUser } from './testing/as-another-user.ts';
 import { waitUntil } from './wait-until.ts';
 
 test('this process is alive, but not under a different start time, boot or container', () => {

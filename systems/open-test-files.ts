@@ -12,7 +12,7 @@ export async function openTestFiles(
   change: SystemChange,
   place?: LookPlace,
 ): Promise<readonly OpenTestFile[]> {
-  const { openTestFile } = await import('#harness/search'); // few commands need it
+  const { openTestFile } = await import('./test-file-parts.ts'); // few commands need it
   const files: OpenTestFile[] = [];
   const looks = new Map<string, ReturnType<typeof settledKeys>>();
   const load = async (source: string): Promise<TestedSystem> => {

@@ -124,7 +124,7 @@ async function tryOnce(finding: PublishedBug, isControl: boolean, run: () => Pro
 }
 
 async function runFile(test: FindingTest, context: Readonly<{ runner: TestRunner; store: string }>): Promise<Ended> {
-  const { runTestFile } = await import('#harness/search'); // few commands need it
+  const { runTestFile } = await import('./test-file-parts.ts'); // few commands need it
   const [file] = await openTestFiles([test.path], { set: test.set });
   invariant(file !== undefined, 'a finding has its file');
   const seed = randomInt(2 ** 31);

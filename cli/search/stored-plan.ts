@@ -1,5 +1,13 @@
 import type { findRun } from '#cluster-node/system';
-import { askedWorkers, durationMs, exitStatus, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
+import {
+  askedWorkers,
+  durationMs,
+  exitStatus,
+  refuseWithoutFolder,
+  UsageError,
+  wholeNumber,
+  writeJson,
+} from '#foundation';
 import { moveEarlyToSimulate } from '#harness/cluster';
 import {
   type RepeatableRun,
@@ -11,7 +19,6 @@ import {
   stoppedReplayText,
   writeSceneTest,
 } from '#harness/search';
-import { writeJson } from '#harness/stored';
 import { loadSystem, repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';

@@ -6,7 +6,18 @@ import { harnessParts } from './import-directions.ts';
 const root = join(import.meta.dirname, '../..');
 
 /** The number of names in each face. Before you raise one, try to move the code to the part that uses it. */
-const faceSizes = { plan: 0 };
+const faceSizes = {
+  plan: 47,
+  stored: 51,
+  coverage: 18,
+  cluster: 85,
+  judge: 121,
+  report: 70,
+  run: 31,
+  search: 67,
+  nightly: 20,
+  doctor: 7,
+};
 
 test('harness has at most ten parts', () => {
   expect(readdirSync(join(root, 'harness')).toSorted()).toEqual(harnessParts.toSorted());

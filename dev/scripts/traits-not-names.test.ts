@@ -28,7 +28,7 @@ function placesOf(question: RegExp): readonly string[] {
 }
 
 test('outside the environments, code asks "traitsOf" and compares no name of an environment', () => {
-  const allowed = /^harness\/(environments\/|plan\/environment-traits\.ts)/;
+  const allowed = /^harness\/(cluster\/(?!injectors|remote)|plan\/environment-traits\.ts)/;
   expect(placesOf(environmentQuestion).filter((place) => !allowed.test(place))).toEqual([]);
 });
 

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, onTestFinished } from 'vitest';
 
+export { asAnotherUser, foreignUser, isRoot } from './as-another-user.ts';
+
 /** A temporary folder that is removed after the running test and its `afterEach`. It does not work in concurrent tests. */
 export function testFolder(prefix: string): string {
   return folderUntil(onTestFinished, prefix);

@@ -67,7 +67,6 @@ export function buildDifference(
   };
 }
 
-
 /** `earlier`: the effect that comes first. */
 function kindOf(node: string, earlier: BuildEffect | null): FirstDifference['kind'] {
   if (node === clientsSender) return 'request';

@@ -1,5 +1,5 @@
 import { exitStatus } from '#foundation';
-import type { IgnoredSetting } from '#harness/cluster';
+import type { IgnoredSetting } from '#harness/stored';
 import type { NamedVerdict } from '#interfaces';
 import { faultTraits, hitNodes } from '#nemesis';
 import { type FaultWindow, partsOfWindow } from './fault-windows.ts';

@@ -15,7 +15,6 @@ export function wasUnready(sentence: string): boolean {
   return sentence.includes('not ready') && !sentence.includes('in state T');
 }
 
-
 /** The node that was not ready at the end. Its name begins the reason. */
 export function unreadyNodeOf(
   { unreadyNode, notReady }: RunObservations,
@@ -23,4 +22,3 @@ export function unreadyNodeOf(
 ): string | undefined {
   return unreadyNode ?? nodes.find((node) => notReady?.startsWith(`${node} `));
 }
-

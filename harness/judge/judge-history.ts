@@ -57,7 +57,6 @@ function readsNull({ type, value }: Op): boolean {
   return type === 'ok' && itemsOf(value).some((micro) => itemsOf(micro)[2] === null);
 }
 
-
 /** A custom workload may have keys, and one object without a key. In a file, the checker would take that for a key that is missing. */
 function withOwnKeys(ops: readonly Op[]): readonly Op[] {
   const lacksKey = ({ key, process }: Op): boolean => key === undefined && process !== 'nemesis';

@@ -49,7 +49,6 @@ export function checkSubject(checker: string): string {
   return `check:${checker}`;
 }
 
-
 /** `name`: as in `--nemesis`, without variant and target. */
 export function faultSubject(name: string): string {
   return `fault:${name}`;

@@ -1,8 +1,7 @@
 import type { Operation } from '#checker';
 import type { Workload } from '#workloads';
+import { keysWritten, valuesRead } from '#workloads';
 import type { FaultWindow } from './fault-windows.ts';
-import { keysWritten } from '#workloads';
-import { valuesRead } from '#workloads';
 import type { StateFacts } from './run-facts.ts';
 import type { RunWorkload } from './workloads.ts';
 

@@ -1,8 +1,8 @@
 import type { Op, Operation } from '#checker';
 import type { Fault, QuorumFamily } from '#interfaces';
 import { changesMembers, describeFault, neededNodes } from '#nemesis';
-import { type FaultWindow, faultWindows, nemesisEvent, partsOfWindow } from './fault-windows.ts';
 import { keysWritten } from '#workloads';
+import { type FaultWindow, faultWindows, nemesisEvent, partsOfWindow } from './fault-windows.ts';
 import type { Outage } from './outages/failure-streak.ts';
 import { isJudged } from './outages/outages.ts';
 import type { RunWorkload } from './workloads.ts';

@@ -1,6 +1,5 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { isObject, jsonOrNull, orElse } from '#foundation';
-import { appendEssential } from '#harness/stored';
+import { appendEssential, isObject, jsonOrNull, orElse } from '#foundation';
 import type { NightRecord } from './night.ts';
 import { journalLine } from './subcommand/record-findings.ts';
 

@@ -28,7 +28,6 @@ export type ShownDifference = Pick<FirstDifference, 'kind' | 'atMs' | 'node'> &
     code: ChangedCode | 'none' | 'unknown';
   }>;
 
-
 /** The content of `builds.json`. `sides` null: an earlier release left them out, because of secrets. */
 export type BuildsCompared = Readonly<{ version: 1; difference: ShownDifference; sides: Twins | null }>;
 

@@ -1,4 +1,3 @@
-
 import { resolve } from 'node:path';
 import {
   type AnswerPart,
@@ -10,7 +9,7 @@ import {
   orElse,
   withShortNames,
 } from '#foundation';
-import { type RunFiles, } from '#harness/stored';
+import type { RunFiles } from '#harness/stored';
 import type { Scene } from '#nemesis';
 import { earlierCauseLines, earlierOrder } from './earlier-explanation.ts';
 import { withEarlierExit } from './failure-words.ts';
@@ -97,7 +96,6 @@ export function explanationParts(explained: Explained): readonly AnswerPart[] {
     ({ label, lines, linesMin = lines.length }) => ({ label, items: lines.map(withShortNames), itemsMin: linesMin }),
   );
 }
-
 
 /** The whole explanation for a page, which draws the story of a scene itself. */
 export function explainedParts(explained: Explained): readonly ExplainedPart[] {
@@ -191,11 +189,9 @@ export function explainedLines(explained: Explained): readonly string[] {
   return [...explainedParts(explained), ...storyParts(explained)].flatMap(labelled);
 }
 
-
 export function labelled({ label, lines }: ExplainedPart): readonly string[] {
   return lines.map((line, place) => `${(place === 0 ? `${label}:` : '').padEnd(labelWidth)}${line}`);
 }
-
 
 /** Null: the run has no explanation that this version can read. */
 export function readExplained({ directory, explanation }: RunFiles): Explained | null {
@@ -217,9 +213,6 @@ function withEarlierFields({ trigger, enough, ...rest }: Explained): Explained {
     enough: enough && { ...enough, orders: enough.orders ?? enough.steps.map(earlierOrder) },
   };
 }
-
-
-
 
 export function withDirectories(explained: Explained, pathOf: (directory: string) => string | null): Explained {
   const moved = (directory: string | null): string | null => (directory === null ? null : pathOf(directory));

@@ -1,4 +1,3 @@
-
 import type { AnswerPart } from '#foundation';
 import { oneLine, screenSize, withShortNames } from '#foundation';
 import type { Told } from '#harness/judge';

@@ -24,6 +24,7 @@ export {
   withDirectories,
 } from './explained.ts';
 export { briefFailure, codePart, failureWords, withEarlierExit } from './failure-words.ts';
+export { indexReceivedRun } from './index-received-run.ts';
 export { type BuildView, effectWords, logReachMs } from './messages/effect-words.ts';
 export { type Message, messagesOf } from './messages/messages.ts';
 export { type Capture, readCapture } from './messages/read-capture.ts';

@@ -1,11 +1,10 @@
 import type { VerdictKind } from '#checker';
 import { type Answer, type AnswerPart, remedyPart, shellQuoted, textTable, toCopy, withShortNames } from '#foundation';
 import { crashOf, crashPlace, hasOldData, type Judgement, oldDataNote, ruleOf } from '#harness/judge';
-import { codePart } from './failure-words.ts';
 import type { Cause } from './cause/cause.ts';
 import { crashList } from './cause/crash-list.ts';
 import { explanationParts } from './explained.ts';
-import { failureWords } from './failure-words.ts';
+import { codePart, failureWords } from './failure-words.ts';
 import { isTooLongToPrint } from './reproduce-line.ts';
 import { sceneLines, sceneTitle } from './scene/scene-story.ts';
 import type { SummaryParts } from './summary.ts';

@@ -1,4 +1,3 @@
-
 import type { Voice } from './cause/fault-phrase.ts';
 
 /** `stopped`: the number of nodes that it stops. `restarts`: its words tell of a restart. `isSingle`: they name one fault. */
@@ -13,7 +12,6 @@ export function orderVoice(nouns: number, hasEvent = (): boolean => false): Voic
   return (noun, order = `cause ${noun}`, nodesLast = order) =>
     count++ < nouns ? noun : hasEvent() ? nodesLast : order;
 }
-
 
 /** An order as an instruction: `kill a node` becomes `Kill a node. Then start it again.` */
 export function stepInstruction(

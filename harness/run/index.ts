@@ -14,7 +14,6 @@ export { type ClientNumbers, clientOfProcess } from './clients/client-of-process
 export { Clients } from './clients/clients.ts';
 export { interpret } from './clients/interpret.ts';
 export { localReadWorkload } from './clients/read-locally.ts';
-export type { ReceiptCount } from './clients/receipts.ts';
 export { FileRecorder } from './clients/recorder.ts';
 export { SteadyLoad } from './clients/steady-load.ts';
 export { WarmUp } from './clients/warm-up.ts';

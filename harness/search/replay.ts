@@ -1,6 +1,6 @@
+import type { VerdictKind } from '#checker';
 import { hasResults } from '#harness/report';
 import type { TestRunner } from '#harness/run';
-import type { VerdictKind } from '#checker';
 import { type RepeatableRun, storedFailure } from './lab/repeatable-run.ts';
 import { otherArchitecture } from './replay/other-architecture.ts';
 import { messageLines, replayMessages } from './replay/replay-messages.ts';
@@ -8,7 +8,13 @@ import { replayedPlanText, replayPlan } from './replay/replay-plan.ts';
 import { replayedSimulationText, replaySimulation } from './replay/replay-simulation.ts';
 import { findAgain, foundAgainText, usualFindingTries } from './retest/find-again.ts';
 
-type Request = Readonly<{ runner: TestRunner; store: string; tries: number | undefined; messages: boolean | undefined; aroundMs: number | undefined }>;
+type Request = Readonly<{
+  runner: TestRunner;
+  store: string;
+  tries: number | undefined;
+  messages: boolean | undefined;
+  aroundMs: number | undefined;
+}>;
 type Replay = Readonly<{ result: Readonly<{ verdict: VerdictKind }>; text: () => string }>;
 
 /** Repeats a stored run, by default once. A simulated failure from another architecture cannot repeat, so this searches for it. */

@@ -1,5 +1,6 @@
 import type { RoundKind } from '#cluster-node';
-import { invariant, OperatingError, waitOnClock } from '#foundation';
+import { invariant, OperatingError } from '#foundation';
+import { waitOnClock } from '#harness/cluster';
 import type { Cluster, Steering } from '#interfaces';
 
 const patienceMs = 10_000;

@@ -1,5 +1,6 @@
 import type { RoundKind } from '#cluster-node';
-import { OperatingError, waitOnClock } from '#foundation';
+import { OperatingError } from '#foundation';
+import { waitOnClock } from '#harness/cluster';
 import type { ActiveFault, Cluster } from '#interfaces';
 import { nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import { namesInWords } from '#rollout';

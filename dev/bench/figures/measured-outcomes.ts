@@ -1,6 +1,5 @@
 import { leaderAmong, paxosSystem, preparePaxosRun, putLeaderInPlace } from '#cluster-node/system';
-import { waitOnClock } from '#foundation';
-import { environmentNamed } from '#harness/cluster';
+import { environmentNamed, waitOnClock } from '#harness/cluster';
 import type { Cluster, Endpoint } from '#interfaces';
 import { temporaryDirectory } from '../temporary-directory.ts';
 import {

@@ -12,14 +12,12 @@ import {
   cachePath,
   errorMessage,
   fileTextOrNull,
-  holdEntry,
   imageArchitecture,
-  localName,
   madeFolder,
   pathInRoot,
-  trimCache,
   UsageError,
 } from '#foundation';
+import { holdEntry, localName, trimCache } from '../user-cache.ts';
 import { readArchive } from './image-archive.ts';
 import { type ImageConfig, type ImageSettings, imageSettings } from './image-settings.ts';
 import { unpackLayers } from './unpack-layers.ts';

@@ -1,6 +1,7 @@
-import { errorMessage, waitOnClock } from '#foundation';
+import { errorMessage } from '#foundation';
 import type { ActiveFault, Clock, Fault, ProbeResult } from '#interfaces';
 import type { FaultyNode } from './faulty-node.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 /** These need no process, or keep a node down that is between two lives. */
 const needNoLife: readonly Fault['kind'][] = ['kill', 'stop', 'recreate', 'power', 'pause', 'restart', 'partition'];

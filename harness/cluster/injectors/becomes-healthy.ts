@@ -1,6 +1,7 @@
-import { SystemClock, waitOnClock } from '#foundation';
+import { SystemClock } from '#foundation';
 import type { Clock } from '#interfaces';
 import type { FaultyNode } from './faulty-node.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 const electionMs = 5000;
 

@@ -1,4 +1,4 @@
-import { invariant, waitOnClock } from '#foundation';
+import { invariant } from '#foundation';
 import type { CallRule, Fault, NodeCalls, ProbeResult, RuleHits, SystemCall } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
@@ -6,6 +6,7 @@ import { doNotWait, type FaultyNode } from './faulty-node.ts';
 import { KillFault } from './kill-fault.ts';
 import { afterFault, combineObservations, type NodeFaultParts } from './node-fault.ts';
 import { PowerFault } from './power-fault.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 type CallFaultParts = NodeFaultParts<Extract<Fault, { kind: 'delay' | 'crash' | 'error' }>>;
 type Victim = { readonly node: FaultyNode; readonly calls: NodeCalls; hits: readonly RuleHits[] };

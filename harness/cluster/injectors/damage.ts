@@ -1,9 +1,10 @@
 import { stat, truncate } from 'node:fs/promises';
 import { relative } from 'node:path';
-import { invariant, waitOnClock } from '#foundation';
+import { invariant } from '#foundation';
 import type { Clock } from '#interfaces';
 import { dataFiles, readBytes, writeBytes } from './data-files.ts';
 import type { FaultyNode } from './faulty-node.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 import { contentsOf, fileBytesMax, haveChanged, type WrittenByte, writtenPlaces } from './written-places.ts';
 
 /** A change to a file of a killed node. A node that reads the byte `at` meets it. */

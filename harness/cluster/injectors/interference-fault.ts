@@ -1,6 +1,7 @@
-import { counted, invariant, waitOnClock } from '#foundation';
+import { counted, invariant } from '#foundation';
 import type { Clock, Interference, InterferenceEffect, Interferences, ProbeResult } from '#interfaces';
 import type { PreparedFault } from './begun-faults.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 /** How long a probe waits for the first hit. */
 const hitTimeoutMs = 500;

@@ -1,5 +1,5 @@
-import { waitOnClock } from '#foundation';
 import type { Clock, StatusReport } from '#interfaces';
+import { waitOnClock } from './wait-on-clock.ts';
 
 const leaderTimeoutMs = 3_000;
 

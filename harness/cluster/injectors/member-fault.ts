@@ -1,9 +1,9 @@
-import { waitOnClock } from '#foundation';
 import type { ProbeResult } from '#interfaces';
 import type { PreparedFault } from './begun-faults.ts';
 import { doNotWait } from './faulty-node.ts';
 import { MemberChange, type MemberChangeParts } from './member-change.ts';
 import type { NodeFaultParts } from './node-fault.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 /** `begun`: the changes of all faults of the cluster. `patienceMs`: the time for one change, in a heal. */
 export type MemberFaultParts = NodeFaultParts<MemberChangeParts['fault']> &

@@ -1,7 +1,7 @@
-import { waitOnClock } from '#foundation';
 import type { Clock, ProbeResult, QuorumSystem, QuorumsFault, System } from '#interfaces';
 import type { PreparedFault } from './begun-faults.ts';
 import { doNotWait, type FaultyNode } from './faulty-node.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 /** `members`: the nodes of the new quorums. */
 export type OneNodeChangeParts = Readonly<{

@@ -1,4 +1,4 @@
-import { assertNever, errorMessage, waitOnClock } from '#foundation';
+import { assertNever, errorMessage } from '#foundation';
 import type { ProbeResult, QuorumsFault } from '#interfaces';
 import { type Procedure, type ProcedureStep, procedureSteps, type QuorumSystem, systemText } from '#quorums';
 import { becomesHealthy } from './becomes-healthy.ts';
@@ -10,6 +10,7 @@ import { nodeNamed } from './node-fault.ts';
 import { proveQuorums } from './prove-quorums.ts';
 import type { ResizeParts } from './resize-fault.ts';
 import type { RollingNode } from './rolling-change-fault.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 /** `patienceMs`: the time for each request, and for each new node. */
 export type ProcedureParts = Omit<ResizeParts, 'members'> &

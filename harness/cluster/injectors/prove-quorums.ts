@@ -1,7 +1,7 @@
-import { waitOnClock } from '#foundation';
 import type { Clock, Membership, QuorumsFault } from '#interfaces';
 import { quorumsOn, tellingSets } from '#nemesis';
 import { ChangeCuts, type ChangeCutsParts, cutMs } from './change-cuts.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 type ProofParts = ChangeCutsParts & Readonly<{ fault: QuorumsFault; membership: Membership; leader: string | null }>;
 

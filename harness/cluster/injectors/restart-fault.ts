@@ -1,9 +1,10 @@
-import { assertNever, waitOnClock } from '#foundation';
+import { assertNever } from '#foundation';
 import type { Fault, ProbeResult } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import { afterFault, combineObservations, type NodeFaultParts } from './node-fault.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 type RestartFaultParts = NodeFaultParts<Extract<Fault, { kind: 'restart' }>>;
 

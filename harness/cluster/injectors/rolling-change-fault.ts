@@ -1,4 +1,3 @@
-import { waitOnClock } from '#foundation';
 import type { Membership, ProbeResult, QuorumSystem, QuorumsFault, StatusReport, System } from '#interfaces';
 import { type NamedQuorums, quorumsOn, rivalSide } from '#nemesis';
 import { systemText } from '#quorums';
@@ -8,6 +7,7 @@ import { ChangeCuts, type ChangeCutsParts, cutMs } from './change-cuts.ts';
 import { doNotWait, type FaultyNode } from './faulty-node.ts';
 import { leaderAmong } from './leader-among.ts';
 import { proveQuorums } from './prove-quorums.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 export type RollingNode = FaultyNode & Readonly<{ status(): Promise<StatusReport | null> }>;
 

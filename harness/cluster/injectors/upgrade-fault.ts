@@ -1,9 +1,9 @@
-import { waitOnClock } from '#foundation';
 import type { Fault, ProbeResult, Upgrade } from '#interfaces';
 import { becomesHealthy } from './becomes-healthy.ts';
 import type { PreparedFault } from './begun-faults.ts';
 import { doNotWait, type FaultyNode } from './faulty-node.ts';
 import type { NodeFaultParts } from './node-fault.ts';
+import { waitOnClock } from './wait-on-clock.ts';
 
 /** `patienceMs`: the time for a node to become ready. `graceMs`: its time after SIGTERM. */
 export type UpgradeFaultParts = NodeFaultParts<Extract<Fault, { kind: 'upgrade' }>> &

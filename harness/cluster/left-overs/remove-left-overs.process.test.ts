@@ -5,10 +5,9 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { identifyProcess, isAlive, type ProcessIdentity, waitUntil } from '#foundation';
-import { testFolder } from '#foundation/testing';
+import { asAnotherUser, foreignUser, testFolder } from '#foundation/testing';
 import { ownedFileName, privateFolderOf } from './owned-processes.ts';
 import { removeLeftOvers } from './remove-left-overs.ts';
-import { asAnotherUser, foreignUser } from './testing/as-another-user.ts';
 
 type Pids = Readonly<{ noted: number; stopped: number; marked: number }>;
 

@@ -2,9 +2,10 @@ import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cachePath, holdEntry, localName, madeFolder, trimCache, VersionUnavailable } from '#foundation';
+import { cachePath, madeFolder, VersionUnavailable } from '#foundation';
 import type { VersionSource } from '#interfaces';
 import { condaInstall } from '../docker/versions/conda-build.ts';
+import { holdEntry, localName, trimCache } from '../user-cache.ts';
 import { debianUnpack } from './debian-unpack.ts';
 
 /** `programs`: the folders in `folder` that have its programs. */

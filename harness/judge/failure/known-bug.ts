@@ -39,4 +39,3 @@ export function knownEntryLine(fingerprint: string, sentence?: string): string {
   const comment = sentence === undefined ? '' : `   # ${sentence.replaceAll('\n', ' ')}`;
   return `- { fingerprint: "${fingerprint}" }${comment}`;
 }
-

@@ -1,7 +1,7 @@
-import { type ReasonId, } from '#foundation';
+import { type ReasonId } from '#foundation';
 import type { KnownBug } from '#interfaces';
 import type { BuildDifference } from '../build-difference.ts';
-import type { Told, } from './violation.ts';
+import type { Told } from './violation.ts';
 
 /** Whether a violation needs attention. `known`: a suite lists it. `baseline`: the baseline has it too. Plain data. */
 export type Standing = Readonly<{
@@ -35,6 +35,3 @@ export type SentFinding = Readonly<{
   directory: string | null;
   reproduce: string;
 }>;
-
-
-

@@ -38,9 +38,3 @@ export type Violation = Readonly<{
   /** Whether it is a message of a check that the user wrote. Each is a rule of its own, so no other violation excuses it (default: false). */
   isCustom?: boolean;
 }>;
-
-
-
-
-
-

@@ -34,7 +34,6 @@ export function turnSubject(name: string): string {
   return `turn:${name}`;
 }
 
-
 /**
  * The subjects of the entries of `--nemesis` that this fault stands for, such as `fault:kill`, `fault:kill@db` and `fault:kill@db2`.
  * `planned`: its step, which knows whether it was aimed at the leader or a majority.

@@ -5,13 +5,14 @@ import {
   counted,
   errorLine,
   fileTextOrNull,
+  inTurns,
   isObject,
   jsonOrNull,
   orElse,
   type Reason,
   storeFull,
 } from '#foundation';
-import { type ClusterAccess, inTurns, refused, sentFiles } from '#harness/cluster';
+import { type ClusterAccess, refused, sentFiles } from '#harness/cluster';
 import type { TestRunner } from '#harness/run';
 import { runWorkers, type Trial, type WorkerPod, workerLines } from '#harness/search';
 import { findingRecords, type NightRecord, type NightSummary, withDirectories } from '../night.ts';

@@ -41,7 +41,6 @@ export function messagesOf({ hosts, packets }: Capture, operations: readonly Ope
   return messages;
 }
 
-
 function joined(packets: readonly Packet[]): Message {
   const first = packets[0] as Packet;
   const last = packets.at(-1) as Packet;

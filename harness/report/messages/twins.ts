@@ -78,7 +78,6 @@ export function twinsOf(timelines: Timelines, { difference, signMs, nodes, parte
   };
 }
 
-
 /**
  * The time of the first thing that the nodes or the clients do differently. The words about the faults differ anyway. A row also tells what
  * became of it later: a message may wait for seconds, and then arrive in only one twin. Such a difference counts from the time of that end.

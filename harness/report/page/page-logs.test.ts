@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { firstErrorLine } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
-import { NodeFiles } from '#harness/cluster';
-import { LogTimer } from '#harness/cluster/testing';
+import { LogTimer, NodeFiles } from '#harness/stored';
 import { leaderLane } from './leader-lane.ts';
 import { pageLogs } from './page-logs.ts';
 

@@ -1,12 +1,8 @@
-import { isJudged } from '#harness/judge';
-import { keysWritten } from '#workloads';
 import type { OperationKinds } from '#harness/judge';
-import { recoveryMs } from '#harness/judge';
-import { triesEachKind } from '#harness/judge';
-import { writesEach } from '#harness/judge';
+import { isJudged, recoveryMs, triesEachKind, writesEach } from '#harness/judge';
 import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
-import { stagger, until, type Workload } from '#workloads';
+import { keysWritten, stagger, until, type Workload } from '#workloads';
 import { interpret } from './interpret.ts';
 import type { RunStage } from './run-stage.ts';
 

@@ -1,8 +1,6 @@
 import type { Op } from '#checker';
-import { isTaking } from '#workloads';
-import { keysWritten } from '#workloads';
-import { onlyObject } from '#workloads';
 import type { Intent, Workload } from '#workloads';
+import { isTaking, keysWritten, onlyObject } from '#workloads';
 import { Backlog } from './backlog.ts';
 
 /** When the kept state is read through each node: once, or again and again with a pause. */

@@ -1,7 +1,7 @@
 import type { NodeRecords, Op, Probes, SeenDigest, SeenLeader, SeenRole } from '#checker';
-import { keysWritten } from '#workloads';
 import type { RunWorkload } from '#harness/judge';
 import type { StateDigest, StatusReport, System } from '#interfaces';
+import { keysWritten } from '#workloads';
 
 /** The last writes are this share of all, and at least this many. A hash or a revision need not change with each write. */
 const lastWrites = { share: 1 / 4, min: 20 };

@@ -1,18 +1,9 @@
 import type { Op } from '#checker';
-import { keysWritten } from '#workloads';
 import type { RunWorkload } from '#harness/judge';
-import type { RunPlan, } from '#harness/plan';
-import type {
-  Cluster,
-  Generator,
-  GeneratorContext,
-  Next,
-  PlannedOp,
-  Rng,
-  WindowFault,
-} from '#interfaces';
+import type { RunPlan } from '#harness/plan';
+import type { Cluster, Generator, GeneratorContext, Next, PlannedOp, Rng, WindowFault } from '#interfaces';
 import { clientNodes, faultTraits, isStack, largestGroup, type NemesisEvent } from '#nemesis';
-import { retirement, type Workload } from '#workloads';
+import { keysWritten, retirement, type Workload } from '#workloads';
 import { Keeper, type Round } from './keeper.ts';
 import { slowness } from './slowness.ts';
 
@@ -164,7 +155,6 @@ export class ReadBack {
     return null;
   }
 }
-
 
 function mayRestart(fault: WindowFault): boolean {
   return fault.kind === 'overlap' ? fault.faults.some(mayRestart) : faultTraits(fault.kind).skipsReadBack !== true;

@@ -1,14 +1,13 @@
 import type { Op } from '#checker';
 import { branchingRng, type Secrets } from '#foundation';
 import { NodeListeners } from '#harness/cluster';
-import { keysWritten } from '#workloads';
-import { Outages } from '#harness/judge';
 import type { RunWorkload } from '#harness/judge';
-import { readsBack } from '#harness/judge';
+import { Outages, readsBack } from '#harness/judge';
 import { type RunPlan, type RunRules, traitsOf } from '#harness/plan';
-import type { RunObserver, StoredRun } from '#harness/stored';
+import type { StoredRun } from '#harness/stored';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
-import { needsFinalRead } from '#workloads';
+import { keysWritten, needsFinalRead } from '#workloads';
+import type { RunObserver } from '../run-execution.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';
 import { isImpatient } from './is-impatient.ts';

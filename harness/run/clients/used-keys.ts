@@ -1,8 +1,7 @@
 import type { LocalRead, Op } from '#checker';
 import { isObject } from '#foundation';
-import { keysWritten } from '#workloads';
 import type { RunWorkload } from '#harness/judge';
-import { valuesRead } from '#workloads';
+import { keysWritten, valuesRead } from '#workloads';
 
 type KeyUse = {
   isUnordered: boolean;

@@ -1,13 +1,12 @@
 import { accessSync, constants } from 'node:fs';
 import { orElse } from '#foundation';
 import type { Explained } from '#harness/report';
-import { hasResults } from '#harness/report';
-import { readExplained } from '#harness/report';
-import { explanationLine } from './explanation-words.ts';
+import { hasResults, readExplained } from '#harness/report';
 import { runFiles } from '#harness/stored';
 import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
 import type { SideFailures } from '../lab/side-failures.ts';
 import { type ExplainRequest, explainFailure } from './explain-failure.ts';
+import { explanationLine } from './explanation-words.ts';
 
 /** The explanation of a simulated run: the stored one, if that is complete and its result is still there. Null: the run names no violation. */
 export async function explainStored(

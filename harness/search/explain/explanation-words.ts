@@ -1,19 +1,14 @@
 /** The sentences of an explanation. It decides nothing: each of them says one field of a `Conclusion`. */
 
-import { withShortNames } from '#foundation';
-import { oneLine } from '#foundation';
-import { assertNever, counted } from '#foundation';
+import { assertNever, counted, oneLine, withShortNames } from '#foundation';
 import { stackText } from '#harness/judge';
+import type { Explained, StepWords, Trigger } from '#harness/report';
 import { dataLossSentence } from '#harness/report';
-import type { Explained } from '#harness/report';
-import type { StepWords } from '#harness/report';
-import type { Trigger } from '#harness/report';
-import { stepWords } from './step-words.ts';
 import { shortName } from '#nemesis';
 import { functionOfSite, SITE } from '#simulator';
 import type { Conclusion, EnoughHolds, EnoughRound, Gap, HoldTrigger, Spared, StepTrigger } from './conclusion.ts';
 import type { Difference, Twin } from './milder-twins.ts';
-import { roundWords, triggerWords } from './step-words.ts';
+import { roundWords, stepWords, triggerWords } from './step-words.ts';
 
 /** What some faults add to a kill, and what a kill does without that. */
 const killWords: Readonly<Record<string, Readonly<{ added: string; without: string }>>> = {

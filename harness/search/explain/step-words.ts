@@ -1,7 +1,5 @@
-import { faultPhrase } from '#harness/report';
-import type { NodeWords } from '#harness/report';
-import { orderVoice } from '#harness/report';
-import type { StepWords } from '#harness/report';
+import type { NodeWords, StepWords } from '#harness/report';
+import { faultPhrase, orderVoice } from '#harness/report';
 import type { NodesInRoles, WindowFault } from '#interfaces';
 import {
   answeredText,

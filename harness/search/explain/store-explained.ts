@@ -1,5 +1,6 @@
 import { renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { writeJson } from '#foundation';
 import {
   type Explained,
   type Row,
@@ -9,7 +10,7 @@ import {
   twinsOf,
   writeIndex,
 } from '#harness/report';
-import { runFiles, writeJson } from '#harness/stored';
+import { runFiles } from '#harness/stored';
 import { writeFoundPlan } from '../lab/found-plan.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { writeExplained } from '../lab/short-plan.ts';

@@ -1,5 +1,5 @@
-import { isCrash } from '#harness/judge';
 import type { Judgement } from '#harness/judge';
+import { isCrash } from '#harness/judge';
 import { isInLog } from '../lab/earlier-releases.ts';
 
 type Judged = Pick<Judgement, 'verdict' | 'findings' | 'facts'> &

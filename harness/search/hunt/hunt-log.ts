@@ -1,8 +1,8 @@
 import { oneLine, screenSize } from '#foundation';
-import { subjectText } from '#harness/judge';
 import type { Told } from '#harness/judge';
-import { failureKey } from '../lab/related-violations.ts';
+import { subjectText } from '#harness/judge';
 import { briefFailure } from '#harness/report';
+import { failureKey } from '../lab/related-violations.ts';
 import type { Combination } from './runs/combination.ts';
 import type { HuntedPlan } from './runs/hunt-runs.ts';
 

@@ -27,7 +27,6 @@ export function limitPhrases(untested: readonly Untested[] = []): readonly strin
   return sorted.map((one) => withShortNames(untestedPhrase(one)));
 }
 
-
 /** A list with one line for each item. The screen shows at least `itemsMin` of them, and says how many more there are. */
 export function listPart(label: string, items: readonly string[], itemsMin: number): AnswerPart {
   const columns = items.length > itemsMin ? briefColumns : itemColumns;

@@ -1,8 +1,7 @@
 /** Reads from the sentences of earlier releases what later ones store as fields. */
 
-import type { AuditFinding } from '#interfaces';
 import type { LeaderSpan } from '#harness/stored';
-
+import type { AuditFinding } from '#interfaces';
 
 /** Whether a finding is about a crash in a log. Without `lines`, only its row says so. */
 export function isInLog({ lines, row }: AuditFinding): boolean {

@@ -1,7 +1,7 @@
 /** Whether the violations of different runs come from one bug. */
 
-import { fingerprintOfSentence } from '#harness/judge';
 import type { Violation } from '#harness/judge';
+import { fingerprintOfSentence } from '#harness/judge';
 
 /** A violation that a command looks for. `isAnyFailedStart`: lost data leaves any garbage, and a node has other words for each kind of it. */
 export type WantedViolation = Pick<Violation, 'kind' | 'check' | 'place'> & Readonly<{ isAnyFailedStart?: boolean }>;

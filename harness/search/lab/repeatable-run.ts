@@ -1,9 +1,9 @@
 import type { Violation } from '#harness/judge';
-import { isDamagedStart } from './related-violations.ts';
-import type { WantedViolation } from './related-violations.ts';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import { causeOf, readExplained, readResults, runRecords } from '#harness/report';
 import type { RunFiles } from '#harness/stored';
+import type { WantedViolation } from './related-violations.ts';
+import { isDamagedStart } from './related-violations.ts';
 import type { Resize } from './smaller-plans.ts';
 
 /** A stored run, and its system for this plan and for others like it. */

@@ -2,9 +2,10 @@
 
 import { existsSync, rmSync } from 'node:fs';
 import { relative } from 'node:path';
+import { writeJson } from '#foundation';
 import { type RunPlan, storedPlan } from '#harness/plan';
 import { type Explained, readExplained, withDirectories } from '#harness/report';
-import { type RunFiles, readPlan, runFiles, writeJson } from '#harness/stored';
+import { type RunFiles, readPlan, runFiles } from '#harness/stored';
 
 /** The run also gets the plan of the short run, because it may be copied to another machine without that one. */
 export function writeExplained({ directory, explanation, shortPlan }: RunFiles, explained: Explained): void {

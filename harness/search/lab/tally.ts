@@ -1,7 +1,7 @@
 import { counted } from '#foundation';
-import { isSameViolation } from './related-violations.ts';
-import type { WantedViolation } from './related-violations.ts';
 import { failureWords } from '#harness/report';
+import type { WantedViolation } from './related-violations.ts';
+import { isSameViolation } from './related-violations.ts';
 import type { Attempt } from './search.ts';
 
 /** How the runs of a case ended. `same`: they had the wanted violation; `other`: they had only others. */

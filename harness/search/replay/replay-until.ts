@@ -11,9 +11,9 @@ import {
   UsageError,
   withShortNames,
 } from '#foundation';
-import { environmentNamed, faultsOfPlan, NodeFiles, superviseRun } from '#harness/cluster';
+import { environmentNamed, faultsOfPlan, superviseRun } from '#harness/cluster';
 import { partialResults } from '#harness/report';
-import { createRun, readSimulationRecord } from '#harness/stored';
+import { createRun, NodeFiles, readSimulationRecord } from '#harness/stored';
 import type { Core } from '#simulator';
 import type { SearchContext } from '../lab/plan-search.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';

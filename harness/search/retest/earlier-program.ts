@@ -1,14 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { cachePath, fileHash, fileTextOrNull, isCopyOf, shellQuoted, UsageError } from '#foundation';
-import {
-  keptProgram,
-  programsOf,
-  type RunFiles,
-  readJson,
-  type SimulationRecord,
-  simulatedPlace,
-} from '#harness/stored';
+import { cachePath, fileHash, fileTextOrNull, isCopyOf, readJson, shellQuoted, UsageError } from '#foundation';
+import { cachedImage } from '#harness/cluster';
+import { keptProgram, programsOf, type RunFiles, type SimulationRecord, simulatedPlace } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
 import { homeFolder, relocatedPath } from '#simulator';
 
@@ -40,7 +34,6 @@ export async function earlierProgram(
     copies[path] = copy;
   }
   for (const id of new Set(Object.values((readJson(files.images) ?? {}) as Readonly<Record<string, string>>))) {
-    const { cachedImage } = await import('../../cluster/images/image-cache.ts'); // few runs need it
     if ((await cachedImage(id)) === null) throw gone(`the run had the image ${id.slice(0, 19)}`, 'images');
   }
   const name = readdirSync(files.directory).find((entry) => /^definition(\.\w+)?$/.test(entry));

@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
+import { readJson } from '#foundation';
 import { type RunPlan, withPortableHolds } from '#harness/plan';
 import { readExplained } from '#harness/report';
-import { readShortPlan } from '../lab/short-plan.ts';
-import { type RunFiles, readJson, readPlan, runFiles } from '#harness/stored';
+import { type RunFiles, readPlan, runFiles } from '#harness/stored';
 import { withHarshestFaults } from '../lab/edit-plan.ts';
 import { laterSeed } from '../lab/later-seed.ts';
 import { isRepeatable, repeatedWindows } from '../lab/repeated-steps.ts';
+import { readShortPlan } from '../lab/short-plan.ts';
 import type { ShrunkPlan } from '../shrink/shrink-plan.ts';
 import { atOtherAnswers } from './other-answers.ts';
 

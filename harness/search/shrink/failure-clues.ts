@@ -1,10 +1,10 @@
 import { pairOps, readHistory } from '#checker';
 import { faultWindows } from '#harness/judge';
-import { leaderOfSpan } from '../lab/earlier-releases.ts';
 import type { RunPlan } from '#harness/plan';
 import { readResults } from '#harness/report';
 import { type RunFiles, readObservations } from '#harness/stored';
 import type { ListedOp } from '#workloads';
+import { leaderOfSpan } from '../lab/earlier-releases.ts';
 
 /** An operation of a history, as a plan lists it. `isBlamed`: the explanation of the violation has it. */
 export type IssuedOp = Readonly<{ op: ListedOp; process: number; isBlamed: boolean }>;

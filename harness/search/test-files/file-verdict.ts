@@ -1,16 +1,7 @@
 /** What a test file has to show, and what each of its runs has shown. `verdictOf` compares the two. Pure. */
 import { counted, type ReasonId } from '#foundation';
-import { anyFault } from '#harness/judge';
-import type { CommandEvidence } from '#harness/judge';
-import type { Evidence } from '#harness/judge';
-import { effectSubject } from '#harness/judge';
-import { faultSubject } from '#harness/judge';
-import { heldThreads } from '#harness/judge';
-import { noEvidence } from '#harness/judge';
-import { partSubject } from '#harness/judge';
-import { together } from '#harness/judge';
-import type { Violation } from '#harness/judge';
-import type { WantedProof } from '#harness/judge';
+import type { CommandEvidence, Evidence, Violation, WantedProof } from '#harness/judge';
+import { anyFault, effectSubject, faultSubject, heldThreads, noEvidence, partSubject, together } from '#harness/judge';
 import { isSameViolation } from '../lab/related-violations.ts';
 import { type RunReach, reachProofs, reachShown } from '../retest/reach/reach.ts';
 import type { Rate } from '../triage/failure-rates.ts';

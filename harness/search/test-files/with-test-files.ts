@@ -2,12 +2,12 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { errorLine, OperatingError, shellQuoted } from '#foundation';
-import { isSameViolation } from '../lab/related-violations.ts';
 import type { PlannedTest, RunPlan, TestedSystem } from '#harness/plan';
 import type { Explained } from '#harness/report';
 import { readPlan, runFiles } from '#harness/stored';
 import type { HuntedSystem, ReportedFailure } from '../hunt/report/hunt-report.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
+import { isSameViolation } from '../lab/related-violations.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import { type Draft, explainedDraft, needsBaseline } from './drafts-of-run.ts';
 import { failedChecks } from './failed-checks.ts';

@@ -2,16 +2,20 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { errorLine, orElse, UsageError } from '#foundation';
+import { errorLine, orElse, readJson, UsageError } from '#foundation';
 import { type Change, reachedIn } from '#harness/coverage';
 import { type PlannedTest, type RunPlan, type SimulationOptions, simulatedWith } from '#harness/plan';
-import type { ReportedDifference } from '../replay/show-difference.ts';
-import { programsOf, type RunFiles, readJson, readPlan, readSimulationRecord } from '#harness/stored';
+import { programsOf, type RunFiles, readPlan, readSimulationRecord } from '#harness/stored';
 import type { Place } from '#interfaces';
 import { printPlace } from '#nemesis';
 import { Laboratory, type OpenTest, type Trial } from '../lab/laboratory.ts';
 import { readPlaces } from '../lab/reached-places.ts';
-import { type BuildRun, type ShowingContext, showDifference } from '../replay/show-difference.ts';
+import {
+  type BuildRun,
+  type ReportedDifference,
+  type ShowingContext,
+  showDifference,
+} from '../replay/show-difference.ts';
 import type { Inquiry } from './inquiry.ts';
 import { type Observed, observed, type Symptom } from './observed.ts';
 import { type Inputs, inputsOf, isEqualCopy, runsTestedFiles, type SharedLaunch } from './same-build.ts';

@@ -1,17 +1,13 @@
 /** Opens a `Comparison` for each failure of a hunt, and gives it the runs, the knowledge and the time of that hunt. */
 
 import { invariant } from '#foundation';
-import type { Standing } from '#harness/judge';
-import { saysLittle } from '../lab/related-violations.ts';
-import type { Violation } from '#harness/judge';
-import { isSameViolation } from '../lab/related-violations.ts';
-import { mayFollow } from '../lab/related-violations.ts';
+import type { Standing, Violation } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
-import type { ReportedDifference } from '../replay/show-difference.ts';
 import { tellingSorts } from '#nemesis';
 import { type ExplainedFailure, type FailingRun, failedRun } from '../explain/explain-failure.ts';
+import { isSameViolation, mayFollow, saysLittle } from '../lab/related-violations.ts';
 import { storedViolations } from '../lab/repeatable-run.ts';
-import type { ShowingContext } from '../replay/show-difference.ts';
+import type { ReportedDifference, ShowingContext } from '../replay/show-difference.ts';
 import type { Baseline } from './baseline.ts';
 import { Comparison, type ComparisonParts } from './comparison.ts';
 import type { Inquiry } from './inquiry.ts';

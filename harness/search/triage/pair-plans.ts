@@ -1,6 +1,5 @@
 /** The plans that a comparison runs on both builds. The run that has found a failure was selected for failing, so they all have other seeds. */
 
-import { isDamagedStart } from '../lab/related-violations.ts';
 import { type RunPlan, withoutEarlyEnd, withPortableHolds } from '#harness/plan';
 import { readPlan, runFiles } from '#harness/stored';
 import { stepsBeforeCut } from '#nemesis';
@@ -12,6 +11,7 @@ import { courseOf, guesses, likelySteps } from '../explain/last-step.ts';
 import { withWaits } from '../explain/questions.ts';
 import { asHappened } from '../explain/without-cues.ts';
 import { endingWith, withMuted, withoutRaces } from '../lab/edit-plan.ts';
+import { isDamagedStart } from '../lab/related-violations.ts';
 import type { Series } from './inquiry.ts';
 import type { Suspect } from './suspect.ts';
 

@@ -1,7 +1,7 @@
 import type { Standing, Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
-import type { ReportedDifference } from '../replay/show-difference.ts';
 import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain/explain-failure.ts';
+import type { ReportedDifference } from '../replay/show-difference.ts';
 import type { Observed } from './observed.ts';
 
 /** A violation of a run, and the experiments that may be made on the tested program to find its standing. */

@@ -1,12 +1,11 @@
 /** The twin of a run is the run of the baseline with the same plan and seed. */
 
-import { readSimulationRecord } from '#harness/stored';
 import { isDeepStrictEqual } from 'node:util';
-import type { BuildDifference } from '#harness/judge';
+import type { BuildDifference, Violation } from '#harness/judge';
 import { buildDifference } from '#harness/judge';
-import type { Violation } from '#harness/judge';
 import { withPortableHolds } from '#harness/plan';
 import type { RunFiles } from '#harness/stored';
+import { readSimulationRecord } from '#harness/stored';
 import type { FailingRun } from '../explain/explain-failure.ts';
 import { readPlaces } from '../lab/reached-places.ts';
 import type { Aims, Baseline, BaselineTrial } from './baseline.ts';

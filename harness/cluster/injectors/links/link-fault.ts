@@ -1,7 +1,7 @@
-import { waitOnClock } from '#foundation';
 import type { Clock, Fault, ProbeResult } from '#interfaces';
 import { type BadLinks, grudgeLinks, type Link, type LinkCounts } from '#nemesis';
 import type { PreparedFault } from '../begun-faults.ts';
+import { waitOnClock } from '../wait-on-clock.ts';
 
 /** Links on which faults hit IP packets instead of messages. */
 export interface PacketLinks {

@@ -1,11 +1,10 @@
 import { counted, seededRng } from '#foundation';
 import type { Violation } from '#harness/judge';
-import { isSameViolation } from '../../lab/related-violations.ts';
-import { mayFollow } from '../../lab/related-violations.ts';
 import type { RunPlan } from '#harness/plan';
 import { type FailedScene, failedScene, runRecords, timedScenes } from '#harness/report';
 import type { Scene } from '#nemesis';
 import type { Laboratory, OpenTest } from '../../lab/laboratory.ts';
+import { isSameViolation, mayFollow } from '../../lab/related-violations.ts';
 import { SideFailures } from '../../lab/side-failures.ts';
 import { recastScenes, scenePlan } from './scene-plan.ts';
 import type { SceneRate } from './smaller-scenes.ts';

@@ -1,10 +1,10 @@
 /** Compares one run without faults on both builds. */
 
-import { ruleOf } from '#harness/judge';
 import type { Violation } from '#harness/judge';
-import { isSameViolation } from '../../lab/related-violations.ts';
+import { ruleOf } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import type { Trial } from '../../lab/laboratory.ts';
+import { isSameViolation } from '../../lab/related-violations.ts';
 import { type BothBuilds, violationsIn } from './both-builds.ts';
 
 /** `failure`: a run that only the tested build seems to fail; null: there is none. `first`: the first run of that build. */

@@ -4,13 +4,9 @@
  * merged with another kind, because it would excuse that one.
  */
 
-import { saysLittle } from '../../lab/related-violations.ts';
 import type { Violation } from '#harness/judge';
-import { failureKey } from '../../lab/related-violations.ts';
-import { isDamagedStart } from '../../lab/related-violations.ts';
-import { isSameViolation } from '../../lab/related-violations.ts';
-import { mayFollow } from '../../lab/related-violations.ts';
 import type { Explained } from '#harness/report';
+import { failureKey, isDamagedStart, isSameViolation, mayFollow, saysLittle } from '../../lab/related-violations.ts';
 import { isNew, type Triaged } from '../../triage/suspect.ts';
 import type { HuntedPlan, PlanAttempt } from '../runs/hunt-runs.ts';
 

@@ -1,10 +1,10 @@
 import { readHistory } from '#checker';
 import type { WantedProof } from '#harness/judge';
-import { isSameViolation } from '../../lab/related-violations.ts';
-import type { WantedViolation } from '../../lab/related-violations.ts';
 import { type RunPlan, simulatedWith } from '#harness/plan';
 import type { Laboratory, OpenTest } from '../../lab/laboratory.ts';
 import { readPlaces } from '../../lab/reached-places.ts';
+import type { WantedViolation } from '../../lab/related-violations.ts';
+import { isSameViolation } from '../../lab/related-violations.ts';
 import { type RunReach, unreachedPieces, watchedFunctions } from './reach.ts';
 import { type FailingReach, failingReach, recordedReach } from './recorded-reach.ts';
 

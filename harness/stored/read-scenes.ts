@@ -1,6 +1,7 @@
 import { readHistory } from '#checker';
-import { type RunFiles, readPlan } from '#harness/stored';
 import type { NemesisEvent, PlayedScene } from '#nemesis';
+import type { RunFiles } from './run-store.ts';
+import { readPlan } from './stored-run.ts';
 
 /** The scenes that a stored run has played, in their order. */
 export async function readScenes(files: RunFiles): Promise<readonly PlayedScene[]> {

@@ -1,13 +1,11 @@
-/** The user's cache is private, because images and programs may contain keys. */
+/** Keeps the images and versions in the user's cache within its limit. */
 import { randomUUID } from 'node:crypto';
 import { readlinkSync, rmSync } from 'node:fs';
-import { chmod, mkdir, readdir, realpath, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
-import { homedir, hostname } from 'node:os';
+import { mkdir, readdir, realpath, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { helperProgram } from './helper-program.ts';
-import { wholeNumber } from './option-values.ts';
-import { orElse } from './or-else.ts';
+import { cachePath, helperProgram, madeFolder, orElse, wholeNumber } from '#foundation';
 
 const limitVariable = 'BALLOTPROOF_CACHE_MB';
 const usualLimitMb = 10_240;
@@ -21,21 +19,9 @@ const machine = `${hostname()}-${orElse(() => readlinkSync('/proc/self/ns/pid'),
 const ownSuffix = ` ${machine} ${process.pid} ${randomUUID()}`;
 const ownMarks = new Set<string>();
 
-/** The path of a folder in the user's cache, which may not exist. */
-export function cachePath(name: string): string {
-  return join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'ballotproof', name);
-}
-
 /** The name of an entry that depends on the architecture, because machines may share a cache. Earlier releases knew only x86-64. */
 export function localName(name: string, architecture: string = process.arch): string {
   return architecture === 'x64' ? name : `${name}-${architecture}`;
-}
-
-/** Makes the folder, closes it to other users, and returns its path without links. */
-export async function madeFolder(path: string): Promise<string> {
-  await mkdir(path, { recursive: true, mode: 0o700 });
-  if ((await stat(path)).uid === process.getuid?.()) await chmod(path, 0o700);
-  return realpath(path);
 }
 
 /** Keeps an entry, which need not exist yet, until this process ends. Call it before you look at the entry. */

@@ -3,8 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { testFolder } from './testing/test-folder.ts';
-import { cachePath, holdEntry, trimCache } from './user-cache.ts';
+import { cachePath } from '#foundation';
+import { testFolder } from '#foundation/testing';
+import { holdEntry, trimCache } from './user-cache.ts';
 
 let folder = '';
 beforeEach(() => {
