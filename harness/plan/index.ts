@@ -8,8 +8,8 @@
  * - `yaml` reads definitions, suites and test files. Every error names the file and the line.
  */
 
+export { clusterOptions, podVariable } from './adapters/cluster-options.ts';
 export { type CapableSystem, requireCapabilities } from './capabilities.ts';
-export { clusterOptions, podVariable } from './cluster-options.ts';
 export { readDelayTable } from './delay-table-file.ts';
 export {
   asksForVirtualTime,

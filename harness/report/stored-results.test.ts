@@ -22,7 +22,7 @@ const old = {
   sentence: crash,
   verdict: 'invalid',
   findings: [],
-  plan: { nodes: ['n1'] },
+  plan: { nodes: ['n1'], schedule: [] },
   facts: { verdicts: [history, assertion] },
 };
 
@@ -49,7 +49,7 @@ test('an old crash gets its words from its sentence, but no place and no faults'
 
 test('an old run has equal nodes and no proofs, and its violations stay unknown', () => {
   const { plan, proved, symptoms } = readResults(stored(old));
-  expect([plan, proved, symptoms]).toEqual([equalNodes(['n1']), [], undefined]);
+  expect([plan, proved, symptoms]).toEqual([{ ...equalNodes(['n1']), schedule: { kind: 'windows', steps: [] } }, [], undefined]);
 });
 
 test('the upgrade replaces no value that the file has', () => {
@@ -57,7 +57,7 @@ test('the upgrade replaces no value that the file has', () => {
     ...old,
     exitWords: { whole: 'a', brief: 'b', frames: 'c' },
     proved: ['fault:kill'],
-    plan: { nodes: ['n1'], roles: [{ name: 'db', nodes: ['n1'] }] },
+    plan: { nodes: ['n1'], schedule: [], roles: [{ name: 'db', nodes: ['n1'] }] },
     facts: { verdicts: [{ ...assertion, verdict: { kind: 'invalid', code: 'own' } }] },
   };
   expect(readResults(stored(whole))).toStrictEqual(whole);

@@ -7,6 +7,7 @@
  */
 
 export { AnswerFolder, type AnswerPlace } from './adapters/answer-folder.ts';
+export { LogTimer, readLogTimes } from './adapters/log-times.ts';
 export {
   bundledYaml,
   type DefinitionPaths,
@@ -18,7 +19,6 @@ export { exitText } from './exit-text.ts';
 export { keepPrograms, keptProgram, programsOf } from './kept-programs.ts';
 export { type LeaderSpan, LeaderSpans, leaderIn } from './leader-spans.ts';
 export { LogLines, lineBytesMax } from './log-lines.ts';
-export { LogTimer, readLogTimes } from './log-times.ts';
 export { makeStore, triesFolder } from './make-store.ts';
 export { NodeFiles } from './node-files.ts';
 export { opHider, valueSecrets } from './op-hider.ts';

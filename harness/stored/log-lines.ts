@@ -1,6 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { firstWhere, visibleText } from '#foundation';
-import { type LogTimes, readLogTimes } from './log-times.ts';
+import { type LogTimes, readLogTimes } from './adapters/log-times.ts';
 
 /** A longer line is cut. */
 export const lineBytesMax = 2000;

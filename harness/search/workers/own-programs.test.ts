@@ -36,6 +36,8 @@ const elsewhere = [
   'harness/cluster/compose/',
   // The user's machine does this before a worker starts.
   'harness/cluster/simulated/debian-unpack.ts',
+  'harness/cluster/check-machine.ts',
+  'harness/cluster/remote/',
   'harness/doctor/',
   'harness/search/workers/',
   // A worker has no repository, and needs no commit.
