@@ -1,9 +1,16 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { TestTagDefinition } from 'vitest/config';
-import { missingDisks, missingSupervision, missingTracing } from '#harness/cluster';
-import { findCompose, findEngine, findFaketimeLibrary, isEngine } from '#harness/cluster/testing';
 import { type ArchitectureName, toolFor } from '#simulator/testing';
+import {
+  findCompose,
+  findEngine,
+  findFaketimeLibrary,
+  isEngine,
+  missingDisks,
+  missingSupervision,
+  missingTracing,
+} from '../../harness/cluster/testing/machine-probes.ts';
 import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
 
 /** How to get something that this machine lacks; null: the machine has it. */

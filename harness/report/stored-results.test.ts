@@ -49,7 +49,11 @@ test('an old crash gets its words from its sentence, but no place and no faults'
 
 test('an old run has equal nodes and no proofs, and its violations stay unknown', () => {
   const { plan, proved, symptoms } = readResults(stored(old));
-  expect([plan, proved, symptoms]).toEqual([{ ...equalNodes(['n1']), schedule: { kind: 'windows', steps: [] } }, [], undefined]);
+  expect([plan, proved, symptoms]).toEqual([
+    { ...equalNodes(['n1']), schedule: { kind: 'windows', steps: [] } },
+    [],
+    undefined,
+  ]);
 });
 
 test('the upgrade replaces no value that the file has', () => {
@@ -60,7 +64,10 @@ test('the upgrade replaces no value that the file has', () => {
     plan: { nodes: ['n1'], schedule: [], roles: [{ name: 'db', nodes: ['n1'] }] },
     facts: { verdicts: [{ ...assertion, verdict: { kind: 'invalid', code: 'own' } }] },
   };
-  expect(readResults(stored(whole))).toStrictEqual(whole);
+  expect(readResults(stored(whole))).toStrictEqual({
+    ...whole,
+    plan: { ...whole.plan, schedule: { kind: 'windows', steps: [] } },
+  });
 });
 
 test('old results that are written again keep their bytes', () => {
