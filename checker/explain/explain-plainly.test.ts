@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../check-history.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { TableBuilder } from '../history/table-builder.ts';
+import { operationOfRow } from '../history/table-rows.ts';
 import { modelOrNull } from '../model-for.ts';
+import { anomalySentence } from '../naming/anomaly-sentence.ts';
 import { randomNumbers } from '../testing/random-numbers.ts';
 import { explanationForms } from './explanation.ts';
 import { readBack } from './testing/read-back.ts';
@@ -132,4 +134,14 @@ test.each(vocabularies)('every violation of %s is still a violation after shrink
     }
   }
   expect(violations).toBeGreaterThan(20);
+});
+
+test.each(['set-full', 'set-linearizable'])('the headline of %s names the element of the witness', (model) => {
+  const adds = numbers(40).map((n): Done => ['add', n]);
+  const kept = numbers(40).filter((n) => n < 5 || n > 30);
+  const table = historyOf([...adds, ['read', null, kept.slice(0, -1)], ['read', null, kept]]);
+  const verdict = checkHistory(table, { model, explain: true });
+  const witness = verdict.explanations?.find((one) => one.kind === 'plain');
+  const operations = numbers(table.size).map((row) => operationOfRow(table, row));
+  expect(anomalySentence(operations, verdict)).toContain(`lacked ${JSON.stringify(witness?.operations[0]?.input)},`);
 });

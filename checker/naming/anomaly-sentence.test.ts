@@ -71,7 +71,7 @@ test.each([
   [
     'set-full',
     '1 ok add 1; 1 ok add 2; 1 ok add 3; 2 final read [1]',
-    'Lost write: x lacked 2 in every final read, although adding it had been acknowledged on n1 300 ms earlier (2 elements are lost).',
+    'Lost write: x lacked 3 in every final read, although adding it had been acknowledged on n1 100 ms earlier (2 elements are lost).',
   ],
   ['set-full', '1 ok add 1; 1 final read [1]; 2 final read []', /^Stale read on n2: x lacked 1/],
   ['set-full', '1 ok add 1; 2 final read [1,1]', 'Duplicate on n2: x contained 1 more than once.'],

@@ -15,20 +15,19 @@ import {
 } from './words.ts';
 
 /** Names the anomaly of a set to which elements are only added. An element is lost only if no final read has it. */
-export function setAnomaly({ key, operations, details }: NamedHistory): Anomaly | null {
+export function setAnomaly({ key, operations, details, suspects }: NamedHistory): Anomaly | null {
   const name = objectName(key, 'set');
   const reads = succeeded(operations, 'read');
   const finals = reads.filter(({ final }) => final);
   const kept = new Set(finals.flatMap(({ output }) => itemsOf(output).map(identity)));
   const lost = finals.length === 0 ? [] : itemsOf(details['lost']).filter((element) => !kept.has(identity(element)));
-  const [element] = [
-    ...lost,
-    ...itemsOf(details['lost']),
-    ...itemsOf(details['unexpected']),
-    ...itemsOf(details['duplicated']),
-    // Only some models forbid these.
-    ...itemsOf(details['stale']),
-  ];
+  // Only some models forbid stale elements.
+  const others = ['lost', 'unexpected', 'duplicated', 'stale'].map((sort) => itemsOf(details[sort]));
+  const wrong = [lost, ...others].find(({ length }) => length > 0) ?? [];
+  const shown = new Set(suspects);
+  const shownAdds = operations.filter(({ f, invokeIndex }) => f === 'add' && shown.has(invokeIndex));
+  const witnessed = new Set(shownAdds.map(({ input }) => identity(input)));
+  const element = wrong.find((one) => witnessed.has(identity(one))) ?? wrong[0];
   if (element === undefined) return null;
   const text = valueText(element);
   const timesIn = ({ output }: Operation): number =>

@@ -10,7 +10,7 @@ import { checkMonotonic } from './check-monotonic.ts';
 import { checkSequential } from './check-sequential.ts';
 import { checkSessions, sessionsSentence } from './check-sessions.ts';
 import { checkSet } from './check-set.ts';
-import { checkSetFull } from './check-set-full.ts';
+import { checkSetFull, type SetFullResult } from './check-set-full.ts';
 import { checkTotalQueue } from './check-total-queue.ts';
 import { checkUniqueIds } from './check-unique-ids.ts';
 import { type InitialState, type PlainChecker, plainChecker, sameWrongs } from './plain-checker.ts';
@@ -104,14 +104,14 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     'set-full',
     plainChecker(
       (table) => checkSetFull(table),
-      sameElements(({ lost, duplicated }) => [...lost.map(isLost), ...duplicated]),
+      sameSetWrongs(({ duplicated }) => duplicated),
     ),
   ],
   [
     'set-linearizable',
     plainChecker(
       (table) => checkSetFull(table, { linearizable: true }),
-      sameElements(({ lost, duplicated, stale }) => [...lost.map(isLost), ...duplicated, ...stale.map(isStale)]),
+      sameSetWrongs(({ duplicated, stale }) => [...duplicated, ...stale.map(isStale)]),
       ({ stale: [first] }) =>
         first === undefined
           ? null
@@ -164,6 +164,14 @@ function sameElements<Result extends Readonly<{ unexpected: readonly unknown[] }
   const isAsWrong = sameWrongs(wrongs);
   const makesUpSame = sameWrongs<Result>(({ unexpected }) => unexpected);
   return (part, whole) => (wrongs(part).length > 0 ? isAsWrong : makesUpSame)(part, whole);
+}
+
+/** The headline of a set names a lost element if there is one, so the part has to show one too. */
+function sameSetWrongs(
+  others: (result: SetFullResult) => readonly unknown[],
+): (part: SetFullResult, whole: SetFullResult) => boolean {
+  const isAsWrong = sameElements<SetFullResult>((result) => [...result.lost.map(isLost), ...others(result)]);
+  return (part, whole) => (whole.lostCount === 0 || part.lostCount > 0) && isAsWrong(part, whole);
 }
 
 /** Marks an element as lost, because the same element can also be duplicated. */
