@@ -9,7 +9,7 @@ import { python } from '../harness/cluster/simulated/testing/simulate.ts';
 const firstStart = 'crash --when any --episodes first-start --time-limit 1';
 const windows = (faults: string, count: number): string => `${faults} --nemesis-interval 3 --time-limit ${3 * count}`;
 
-function outputOf(bug: string, faults: string, store = 'slot-store.py'): string {
+function outputOf(bug: string, faults: string, store = 'slot-store.py', file?: object): string {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-disk-'));
   const definition = {
     nodes: 1,
@@ -19,7 +19,10 @@ function outputOf(bug: string, faults: string, store = 'slot-store.py'): string 
     register: { read: 'GET /{key}', write: 'PUT /{key}/{value}' },
   };
   writeFileSync(join(folder.path, 'slots.yaml'), JSON.stringify(definition));
-  const words = `run register --system ./slots.yaml --environment sim --seed 1 --rate 10 --nemesis ${faults}`;
+  writeFileSync(join(folder.path, 'test.yaml'), JSON.stringify({ system: './slots.yaml', steps: [faults], ...file }));
+  const words = file
+    ? 'retest test.yaml --seeds 1'
+    : `run register --system ./slots.yaml --environment sim --seed 1 --rate 10 --nemesis ${faults}`;
   const args = [join(import.meta.dirname, '../bin/ballotproof.mjs'), ...words.split(' ')];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder.path, encoding: 'utf8' });
   return `${unwrapped(stdout)}${stderr}`;
@@ -40,6 +43,14 @@ describe('a simulated store', { tags: ['simulator', 'python3'] }, () => {
     ['times-itself', windows('pause', 1), /^VALID/],
   ])('with the bug %s under %s', (bug, faults, expected) => {
     expect(outputOf(bug, faults)).toMatch(expected);
+  });
+
+  test.each([
+    ['refuses-torn', false, /^INVALID.*torn record/s],
+    ['refuses-torn', true, /^VALID/],
+    ['skips-folder', true, /^INVALID/],
+  ])('with the bug %s, if realPower is %s', (bug, realPower, expected) => {
+    expect(outputOf(bug, 'crash:before-sync+power@all', undefined, { realPower, rounds: 6 })).toMatch(expected);
   });
 
   test.each([

@@ -5,9 +5,12 @@ import { exampleSystems, manual } from './testing/documented-definitions.ts';
 import { expectSteps } from './testing/documented-runs.ts';
 import { stepsToRun } from './testing/documented-shares.ts';
 
-test('the tutorial finds, explains and fixes its bug', { timeout: 900_000 }, async (context) => {
+test('the tutorial finds, explains and fixes its bug', {
+  tags: ['simulator', 'python3'],
+  timeout: 900_000,
+}, async (context) => {
   const { cwd, printed } = await expectSteps(stepsToRun('docs/tutorial.md'), context);
-  expect(printed, 'the hunt names the fault that is needed').toMatch(/^Trigger: +a partition/m);
+  expect(printed, 'the replay names the fault that is needed').toMatch(/^Trigger: +a partition/m);
 
   const shown =
     /```python\n([^]*?)```/.exec(manual.get('docs/tutorial.md') ?? '')?.[1] ?? expect.fail('no bug is shown');

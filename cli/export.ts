@@ -11,6 +11,7 @@ import { loadSystem, readRun, repeatableRun } from '#systems';
 import { type HelpPage, withHelp } from './help-page.ts';
 import { jsonHelp, storeDefault } from './help-texts.ts';
 import { printResult, say } from './print.ts';
+import { onLocalRun } from './search/on-local-run.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
 type ExportOptions = Readonly<{
@@ -51,7 +52,7 @@ async function exportCommand(directory: string, options: ExportOptions, version:
   if (!existsSync(runFiles(directory).plan))
     throw new UsageError(`${directory} is not the directory of a run; give one such as store/latest.`);
   const run = await repeatableRun(directory, 'replay', system);
-  if (run?.takesSystem !== true)
+  if (run?.defined === undefined)
     throw new UsageError(
       'export works only for runs of a defined system. For the built-in node, pass on the "Reproduce:" command.',
     );
@@ -74,8 +75,6 @@ async function exportCommand(directory: string, options: ExportOptions, version:
 
 async function exportTestCommand(run: RepeatableRun, path: string, options: ExportOptions): Promise<number> {
   const { store = storeDefault, timeLimit = usualTimeLimit } = options;
-  if (!run.isSupervised)
-    throw new UsageError('--test needs a simulated run. Find the failure with "hunt --environment sim" first.');
   const timeLimitMs = durationMs('--time-limit', timeLimit, { bare: 'seconds' });
   const deadline = AbortSignal.timeout(Math.ceil(timeLimitMs));
   const halfTime = AbortSignal.timeout(Math.ceil(timeLimitMs / 2));
@@ -83,9 +82,15 @@ async function exportTestCommand(run: RepeatableRun, path: string, options: Expo
   await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: the finished runs give the rate', isQuiet: true });
   const load = (source: string) => loadSystem(source, (run.plan as DefinedRunPlan).system.settled);
-  const exported = await exportTest(run, { path, load, runner, store, deadline, halfTime, workers });
-  printResult(options, exported, () => exportedTestText(exported));
-  return exported.file === null ? exitStatus.unknown : exitStatus.valid;
+  return await onLocalRun(
+    run,
+    { what: '--test', options, runner, store, workers, deadline: halfTime },
+    async (local) => {
+      const exported = await exportTest(local, { path, load, runner, store, deadline, halfTime, workers });
+      printResult(options, exported, () => exportedTestText(exported));
+      return exported.file === null ? exitStatus.unknown : exitStatus.valid;
+    },
+  );
 }
 
 /** People edit these files, and a definition has the same ending, so none is replaced. @throws UsageError */

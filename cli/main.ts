@@ -198,7 +198,7 @@ export function commandLine(end: (status: number) => void): Command {
   program.command('hunt').description('try random workloads and faults until a run fails');
   program.command('replay').description('repeat a run, and say whether it fails again');
   program.command('shrink').description('reduce a failing run to a small one that still fails');
-  program.command('retest').description('check that a change of your program fixes a simulated failure');
+  program.command('retest').description('check that a change of your program fixes a failure');
   program.command('export').description('write a test file to commit, or pack a run for a bug report');
   program.command('nightly').description('run a suite of tests for a limited time, and report what is new');
   program.command('maelstrom').description('test a node that was written for Maelstrom, with the same flags');

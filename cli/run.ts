@@ -23,6 +23,7 @@ import {
 import { knownBugs, knownFindings, recordFindings } from '#harness/nightly';
 import type { PlannedTest } from '#harness/plan';
 import type { RunResults } from '#harness/report';
+import { shownCommand } from '#harness/report';
 import {
   isCancelled,
   planTests,
@@ -171,10 +172,11 @@ async function runOnce(
 }
 
 /** A short summary for the log, used when the results go elsewhere. */
-function briefLines({ verdict, sentence, reproduce }: RunResults, { report }: RunFiles): readonly string[] {
+function briefLines(results: RunResults, { report }: RunFiles): readonly string[] {
+  const { verdict, sentence } = results;
   return [
     oneLine(withShortNames(`${verdict.toUpperCase()}: ${sentence}`)),
     `Page: ${report.html}`,
-    `Reproduce: ${reproduce}`,
+    `Reproduce: ${shownCommand(results)}`,
   ];
 }

@@ -43,6 +43,7 @@ export { definedSystem } from './nodes/defined-system.ts';
 export { firstBuildObstacle } from './nodes/first-build.ts';
 export { foundSecrets } from './nodes/found-secrets.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
+export { ownImage } from './nodes/node-origins.ts';
 export { composeSources, projectSources, secretsOfRun } from './nodes/secrets-of-run.ts';
 export { sharedLaunch } from './nodes/shared-launch.ts';
 export { storedSetting } from './nodes/stored-settings.ts';
@@ -65,6 +66,7 @@ export type { SpokenSystem } from './speaks/spoken-systems.ts';
 export { withBundledClient } from './speaks/with-bundled-client.ts';
 export { storedOwnWorkload } from './stored-own-workload.ts';
 export { systemOf } from './system-of.ts';
+export type { TestedDefinition } from './tested-definition.ts';
 export {
   type DefinedRunPlan,
   definitionOptions,

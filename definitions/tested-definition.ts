@@ -29,7 +29,7 @@ import { definedSystem } from './nodes/defined-system.ts';
 import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
 import { type SecretSources } from './nodes/found-secrets.ts';
 import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
-import { nodeForm } from './nodes/node-origins.ts';
+import { hasPrograms, nodeForm, ownImage } from './nodes/node-origins.ts';
 import { secretsOfRun } from './nodes/secrets-of-run.ts';
 import type { Launch } from './nodes/shared-launch.ts';
 import { settingsWithSecrets, storedSetting } from './nodes/stored-settings.ts';
@@ -83,7 +83,11 @@ export type TestedDefinition = TestedSystem<DefinitionOptions, DefinedFields>;
 export type DefinedRunPlan = RunPlan & DefinedFields;
 
 export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionHelp>> = {
-  image: { group: 'System', flag: '--image <name>', help: 'image of the nodes, instead of the one in the definition' },
+  image: {
+    group: 'System',
+    flag: '--image <name>',
+    help: 'image of the nodes, instead of the one in the definition; "." simulates that one instead of its process',
+  },
   set: {
     group: 'System',
     flag: '--set <key=value>',
@@ -143,6 +147,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       );
       const { isVirtual } = traitsOf(plan.environment);
       const form = nodeForm(definition, plan.environment, system.image);
+      const image = system.image === ownImage ? null : system.image;
       if (definition.needsFolderSync === true && !isVirtual)
         warnOnce(name, '"needsFolderSync" has no effect on real nodes; use --environment sim.');
       const unpackedVersion =
@@ -168,7 +173,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           nodes,
           roles,
           workload,
-          image: system.image,
+          image,
           runsImage: (isVirtual || firstBuild !== undefined) && form === 'image',
           firstBuild,
           portOf: (node, word) => cutPort({ definition, nodes, roles, form, isVirtual }, node, word),
@@ -189,7 +194,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           version: () =>
             systemVersion(loaded, {
               settings,
-              image: system.image,
+              image,
               isUnpacked: unpackedVersion !== undefined && definition.versions !== undefined,
               runsImage: form === 'image',
             }),
@@ -206,7 +211,13 @@ export function launchOf(
   { set, image }: Pick<PlannedDefinition, 'set' | 'image'>,
 ): Launch {
   const settings = { ...defaultSettings(definition), ...set };
-  return { source, definition, form: nodeForm(definition, environment, image), settings, image };
+  return {
+    source,
+    definition,
+    form: nodeForm(definition, environment, image),
+    settings,
+    image: image === ownImage ? null : image,
+  };
 }
 
 function planned(
@@ -219,7 +230,9 @@ function planned(
   const set = chosenSettings(withImpliedSettings(definition, given.quorums, given.set), definition, name);
   const { isVirtual } = traitsOf(given.environment);
   const form = nodeForm(definition, given.environment, given.image);
-  refuseVersion(definition, set, { image: given.image, form, isVirtual });
+  const { image: _image, ...withoutImage } = given;
+  const asked: Given = given.image === ownImage ? withoutImage : given;
+  refuseVersion(definition, set, { image: asked.image, form, isVirtual });
   // Earlier releases ignore the image for the processes of a user's definition, and commands may rely on that.
   const ignoresImage = !isVirtual && !isBundled;
   if (given.image !== undefined && form !== 'image' && !ignoresImage) {
@@ -233,7 +246,7 @@ function planned(
   const settings = { ...defaultSettings(definition), ...set };
   const can = capabilitiesOf(definition, given.environment, settings, { image: given.image, found });
   const quorums = planDeclaredQuorums(given, { name, can }, definition);
-  const context = { asked: given, external, found, form, settings };
+  const context = { asked, external, found, form, settings };
   const cluster = planRoles(definition, { ...context, quorums });
   const method = changeMethodOf(definition, settings);
   const changeTo = planRollingChange(given, quorums, { name, can }, definition, method);
@@ -248,7 +261,10 @@ function planned(
     source,
     set,
     ...(settled !== undefined && { settled }),
-    image: given.image === undefined ? null : imageIn('.', given.image),
+    image:
+      given.image === undefined || (given.image === ownImage && !hasPrograms(definition))
+        ? null
+        : imageIn('.', given.image),
     ...(external !== null && { isForeign: true }),
     needs: needs ?? null,
     ...(quorums !== null && { quorums: systemJson(quorums) }),

@@ -62,6 +62,8 @@ export type SimulationRequest = Readonly<{
   needsFolderSync?: boolean | undefined;
   /** As in `System`. */
   tearsNoWrites?: boolean | undefined;
+  /** Whether power failures do only what they do to real nodes (default: false). */
+  hasRealPower?: boolean | undefined;
   /** The time that a node needs to read its clock (default: 100 ns, and more in .NET). */
   clockStepNs?: number | undefined;
   /** Whether writes to logs and readings of the clock take no time (default: false). */

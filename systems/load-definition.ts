@@ -13,7 +13,8 @@ import {
   testedDefinition,
   withChecksOf,
 } from '#definitions';
-import { moduleUrl, nearestWord, type Secrets, UsageError } from '#foundation';
+import { moduleUrl, nearestWord, orElse, type Secrets, UsageError } from '#foundation';
+import { partialResults } from '#harness/report';
 import { findDefinition, type RunFiles } from '#harness/stored';
 import { knownSystems } from './known-systems.ts';
 import { spokenDefinition } from './spoken-definition.ts';
@@ -81,8 +82,9 @@ async function firstBuildOf(
 
 /** The source that loads the definition of a stored run here, whose `--system` was `source`. @throws UsageError */
 export function storedSource(files: RunFiles, source: string): string {
-  const found =
-    Object.hasOwn(knownSystems, source) || isMaelstromSource(source) ? source : findDefinition(files, source);
+  if (Object.hasOwn(knownSystems, source) || isMaelstromSource(source)) return source;
+  const madeIn = orElse(() => partialResults(files).directory, undefined);
+  const found = findDefinition(files, source, madeIn);
   if (found === null)
     throw new UsageError(
       `the definition ${source} of this run cannot be read here. Start in its project, or give "replay" and "shrink" its path with --system.`,

@@ -5,9 +5,11 @@ import { isSupervised } from '#harness/cluster';
 import type { JudgedRun } from '#harness/judge';
 import { type RunPlan, simulatedWith, type TestedSystem } from '#harness/plan';
 import type { RepeatableRun } from '#harness/search';
+import { readPlan, runFiles } from '#harness/stored';
 import { firstNodes } from '#nemesis';
 import { plannedSystem, storedSource } from './load-definition.ts';
 import { loadSystem } from './load-system.ts';
+import { placedPlan } from './placed-plan.ts';
 
 export { repeatablePaxosRun } from '#cluster-node/system';
 
@@ -19,17 +21,30 @@ export function repeatableDefinedRun(
   const { quorums, isForeign, isSetUp, settled } = run.plan.system;
   let system: Promise<TestedSystem> | undefined;
   let source = given;
-  const open = async (one: RunPlan) => {
+  const load = (): Promise<TestedSystem> => {
     source ??= storedSource(run.files, run.plan.system.source);
     system ??=
       isSetUp === true || run.plan.firstBuild !== undefined
         ? plannedSystem(run.plan, source)
         : loadSystem(source, settled);
-    const plan: DefinedRunPlan = { ...one, system: { ...(one as DefinedRunPlan).system, source } };
-    return simulatedWith((await system).open(plan), { repeats: run.files.directory });
+    return system;
+  };
+  const open = async (one: RunPlan) => {
+    const loaded = await load();
+    const plan = { ...one, system: { ...(one as DefinedRunPlan).system, source } };
+    // A simulation of a run from real nodes has the images as they are built here.
+    return simulatedWith(loaded.open(plan), isSupervised(run) ? { repeats: run.files.directory } : {});
+  };
+  const defined: RepeatableRun['defined'] = {
+    system: load,
+    placed: async (one, environment) => placedPlan(one as DefinedRunPlan, environment, await load()),
+    runAt: (directory) => {
+      const files = runFiles(directory);
+      return repeatableDefinedRun({ ...run, files, plan: readPlan(files) as DefinedRunPlan }, source);
+    },
   };
   // Declared quorums and external containers fix the number of nodes.
   const resize = (one: RunPlan, count: number) =>
     quorums !== undefined || isForeign === true ? null : { ...one, ...firstNodes(one, count) };
-  return { files: run.files, plan: run.plan, open, resize, isSupervised: isSupervised(run), takesSystem: true };
+  return { files: run.files, plan: run.plan, open, resize, isSupervised: isSupervised(run), defined };
 }

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { findRun, huntDefaults, type ReplayOptions, replay, rowsDefault, scenarioFlags } from '#cluster-node/system';
 import { exitStatus, UsageError } from '#foundation';
-import { usualFindingTries } from '#harness/search';
 import { sayFirst } from '../built-in-notice.ts';
 import { type HelpPage, withHelp } from '../help-page.ts';
 import { builtInHeading, exampleHunt, jsonHelp, storeDefault, storeHelp, unitsHelp } from '../help-texts.ts';
@@ -56,7 +55,11 @@ export function addReplay(command: Command, end: (status: number) => void): void
     .argument('<run>', runHelp)
     .option(
       '--tries <n>',
-      `number of runs of a defined system (default: ${planDefaults.tries}; simulated: 1; a failure from another architecture: up to ${usualFindingTries})`,
+      'number of runs of a defined system. On the real nodes of the stored run, all are made, to measure how often it fails (default: search until the failure is back)',
+    )
+    .option(
+      '--environment <name>',
+      'the only place to look for the failure: sim, process or docker (default: the simulator, then the real nodes of the run)',
     )
     .option(
       '--until <moment>',
@@ -89,6 +92,10 @@ async function replayCommand(what: string, options: ReplayOptions & PlanOptions 
     throw new UsageError(
       '--core and --messages work only for simulated runs of a defined system. The built-in node has a diagram without them.',
     );
+  if (options.environment !== undefined)
+    throw new UsageError(
+      '--environment works only for runs of a defined system. For the built-in node, give it to "shrink".',
+    );
   if (options.tries !== undefined) {
     throw new UsageError(
       '--tries works only for runs of a defined system; the built-in node is replayed exactly, once.',
@@ -110,7 +117,7 @@ export function addShrink(command: Command, end: (status: number) => void): void
     )
     .option(
       '--tries <n>',
-      `number of runs on real nodes that measure the failure rate (default: ${planDefaults.tries})`,
+      `stay on real nodes, and measure the failure rate with this many runs (default: the simulator if it fails there, else ${planDefaults.tries})`,
     )
     .option('--workers <n>', 'simulations of a defined system at the same time (default: one for each core)')
     .option(
@@ -157,7 +164,7 @@ const huntHelp: HelpPage = {
     '--json': true,
   },
   notes: [
-    'In the simulator, a hunt also finds the fault that triggers a failure. Pass the directory of a failing run to "replay" or "shrink".',
+    'A hunt also uses the simulator to find the fault that triggers a failure. Pass the directory of a failing run to "replay" or "shrink".',
   ],
   details: [
     'A hunt injects only faults that the system promises to survive. Real nodes run one cluster at a time. With --environment sim it uses all cores, and runs some seeds twice to see that they repeat. It stores a failing run in STORE/tries.',
@@ -183,19 +190,20 @@ const replayHelp: HelpPage = {
     '--until': 'stop at a time such as 12.4s, at op=NUMBER, log=TEXT or NODE:LINE, and keep the files of the nodes',
     '--core':
       'write core files of these nodes, at --until or at their first crash; "answer": when the wrong answer is sent',
-    '--tries': `number of runs on real nodes (default: ${planDefaults.tries})`,
+    '--environment': 'look for the failure only in sim, process or docker',
+    '--tries': 'number of runs; measures the failure rate of a run on real nodes',
     '--system': true,
     '--store': true,
     '--json': true,
   },
-  notes: ['--messages, --until and --core need a simulated run.'],
+  notes: ['A failure from real nodes or another build is first searched for in the simulator.'],
   details: [
-    'A simulated run is run once and compared with the stored run; the first difference is shown. A run on real nodes is run --tries times, with its plan and the targets that were hit.',
-    'A simulated failure from another architecture cannot repeat, because another binary makes another run. So the local build runs its explained steps under several seeds, and the first run with the same failure is kept. The exit status is 2 if no run fails.',
+    'A simulated run is run once and compared with the stored run. If a failure does not repeat, the local build runs similar plans until it is back. Real nodes come last. To test a fix, use "retest".',
     'With --until or --core it stops early, and leaves the files, logs and cores of the nodes in STORE/moments. The exit status is then 0 if the run was the same up to there, else 2.',
     'The built-in node repeats exactly. Its simulated run is compared byte by byte; with --until up to that event, and without a verdict. Its run on processes or containers is repeated for each node separately, without a diagram. The exit status is 2 if it differs from the record. A shrunk plan on real nodes is run --tries times.',
   ],
-  statuses: '0 it did not fail, 1 it failed again, 2 unknown, 254 wrong usage, 255 internal error',
+  statuses:
+    '0 it passed again, 1 it failed, 2 unknown or the failure did not come back, 254 wrong usage, 255 internal error',
   moreExamples: ['replay store/latest --core answer', 'replay testdata/directed/10-no-k2a.json --around 1'],
   example: [exampleHunt, 'replay store/latest --messages'],
 };
@@ -212,7 +220,7 @@ const shrinkHelp: HelpPage = {
     '--json': true,
   },
   notes: [
-    'It removes faults, time, clients, keys and nodes, and says which faults are needed. In the simulator it first finds the trigger, and also removes single operations. Ctrl-C keeps the smallest failure so far.',
+    'It removes faults, time, clients, keys and nodes, and says which faults are needed. In the simulator it first finds the trigger, and also removes single operations. There, Ctrl-C keeps the smallest failure so far.',
   ],
   details: [
     'A smaller run counts only if the same check fails in it.',

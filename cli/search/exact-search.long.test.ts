@@ -7,7 +7,7 @@ import { testFolder } from '#foundation/testing';
 import { runFiles } from '#harness/stored';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 
-// documented-steps.long.test.ts shrinks the same store, as the tutorial does.
+// documented-steps.long.test.ts explains a failure of the same store, as the tutorial does.
 test('a simulated store is hunted, replayed and stopped exactly, and a changed program is noticed', {
   tags: ['simulator', 'python3'],
 }, async () => {
@@ -45,7 +45,8 @@ test('a simulated store is hunted, replayed and stopped exactly, and a changed p
 
   const server = join(folder, 'cached-kv/server.py');
   writeFileSync(server, readFileSync(server, 'utf8').replace('return cache[key]', 'return 504, "no answer"'));
-  const fixed = await call('replay', failed.directory);
-  expect(unwrapped(fixed.stdout)).toMatch(/^(VALID|UNKNOWN): not a repetition: [^]*\n {2}stored: at .*\n {2}new: +at /);
+  const fixed = await call('replay', failed.directory, '--tries', '2');
+  expect([fixed.status, unwrapped(fixed.stdout)]).toEqual([2, expect.stringContaining('did not come back in 2 runs')]);
+  expect(unwrapped(fixed.stdout)).toMatch(/^UNKNOWN: not a repetition: [^]*\n {2}stored: at .*\n {2}new: +at /);
   expect(unwrapped(fixed.stdout)).toContain('server.py has changed');
 });

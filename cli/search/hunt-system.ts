@@ -4,7 +4,7 @@ import { askedSeed, askedWorkers, durationMs, exitStatus, UsageError, visibleTex
 import { expectedFinding, knownBugs, recordFindings } from '#harness/nightly';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
 import { hasResults, resultsAsWritten } from '#harness/report';
-import { memoryFolder, memoryStart, sendResult } from '#harness/run';
+import { memoryFolder, memoryStart, sendResult, sendsResults } from '#harness/run';
 import {
   type BaselineSystem,
   type FixedOptions,
@@ -16,10 +16,11 @@ import {
   isWorker,
   likelyCombinations,
   ownersHunt,
+  withExactRuns,
   withTestFiles,
 } from '#harness/search';
 import { runFiles } from '#harness/stored';
-import { baselineSystem, knownSystems, needsLook, settledKeys, systemNamed } from '#systems';
+import { baselineSystem, knownSystems, needsLook, repeatableRun, settledKeys, systemNamed } from '#systems';
 import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-system.ts';
 import { collected } from '../help-texts.ts';
 import { lookPlace } from '../look-place.ts';
@@ -47,6 +48,8 @@ export type SystemHuntOptions = SystemChoice &
 
 export const systemHuntLimit = '10m';
 
+/** As long as `shrink` takes by default. */
+const exactMaxMs = 20 * 60_000;
 const runsMax = 1_000_000_000;
 const {
   seed: _seed,
@@ -93,7 +96,7 @@ export function withSystemOptions(command: Command): Command {
     '--baseline <file>',
     'the definition of an earlier build; only findings that it does not have fail the hunt',
   );
-  command.option('--no-explain', 'do not look for the trigger of a finding in the simulator');
+  command.option('--no-explain', 'do not use the simulator to find the trigger of a finding');
   addSetUpOptions(command);
   for (const [name, { flag, help, isRepeated }] of Object.entries(ofRun)) {
     if (shared.includes(name)) continue;
@@ -152,7 +155,17 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
     runner.say(visibleText(`the entry ${fingerprint} of "known" has expired on ${until}, so its bug counts as new`));
   // The runs that try round numbers in a test file keep to the time limit too.
   const deadline = AbortSignal.timeout(Math.ceil(Math.min(limits.timeLimitMs ?? 2 ** 31, 2 ** 31 - 1)));
+  const startMs = performance.now();
   const trying = cluster === null ? { runner, store, deadline } : null;
+  const complete = async (ended: HuntedSystem): Promise<HuntedSystem> => {
+    if (asksForVirtualTime(options)) return isPart ? ended : withTestFiles(ended, system, trying);
+    // A night makes the first finding of each kind exact when it shrinks it.
+    if (!explains || sendsResults() || isWorker()) return ended;
+    const leftMs = Math.min(exactMaxMs, startMs + (limits.timeLimitMs ?? Infinity) - performance.now());
+    const end = leftMs < 1 ? AbortSignal.abort() : AbortSignal.timeout(Math.floor(leftMs));
+    const open = (directory: string) => repeatableRun(directory, 'replay');
+    return withExactRuns(ended, { runner, store, workers: limits.workers, deadline: end, open });
+  };
   const place: HuntContext = {
     ...limits,
     runner,
@@ -165,10 +178,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
     hasPage: !isWorker(),
     onFindings: isPart ? undefined : (findings) => recordFindings(findings.map((one) => withEntry(one, system))),
     answer: (ended) => printResult(options, ended, () => huntScreen(ended)),
-    complete:
-      asksForVirtualTime(options) && !isPart
-        ? (ended: HuntedSystem) => withTestFiles(ended, system, trying)
-        : undefined,
+    complete,
   };
   const report = await (cluster === null
     ? huntSystem(system, fixed, { ...place, ...(isPart && { whole: ownersHunt(system.name, store) }) })

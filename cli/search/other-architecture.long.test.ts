@@ -50,13 +50,25 @@ describe('a failure from another architecture', { tags: ['simulator', 'python3',
     expect((await call(`replay ${local}`)).stdout).toMatch(/^INVALID: the same run/);
   });
 
+  test.each(['shrink --time-limit 3', 'replay --messages'])('gives %s its local run', async (command) => {
+    const { status, stderr } = await call(`${command} ${copy}`);
+    expect(stderr).toContain('working on a simulated run with the same failure: ');
+    expect(command.startsWith('shrink') ? [1, 2] : [1]).toContain(status);
+  });
+
   test('is unknown if the local build does not fail', async () => {
     build(here, '-DFIXED');
     const { status, stdout } = await call(`replay ${copy} --tries 1`);
     expect([status, unwrapped(stdout)]).toEqual([2, expect.stringMatching(/^UNKNOWN: .*did not come back in 1 run/)]);
   });
 
-  test.each(['retest', 'shrink', 'replay --until 1s', 'replay --messages'])('is refused by %s', async (command) => {
+  test('is retested against the local build that had the failure', async () => {
+    build(here, '-DFIXED');
+    const { status, stdout } = await call(`retest ${copy} --seeds 1`);
+    expect([status, unwrapped(stdout)]).toEqual([2, expect.stringContaining('of 1 before, 0 of 1 now')]);
+  });
+
+  test.each(['replay --until 1s', 'replay --messages --around 1s'])('is refused by %s', async (command) => {
     const { status, stderr } = await call(`${command} ${copy}`);
     expect([status, stderr]).toEqual([254, expect.stringContaining(`${madeOn}. Run "ballotproof replay ${copy}"`)]);
   });

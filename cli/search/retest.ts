@@ -1,8 +1,9 @@
 import { existsSync, statSync } from 'node:fs';
+import { relative } from 'node:path';
 import type { Command } from 'commander';
-import { askedWorkers, durationMs, exitStatus, orElse, UsageError, wholeNumber } from '#foundation';
+import { askedWorkers, durationMs, exitStatus, orElse, UsageError, unpackedPath, wholeNumber } from '#foundation';
 import { readExplained } from '#harness/report';
-import { retest, retestedText, usualSeeds } from '#harness/search';
+import { exactFinding, exactRuns, retestedText, retestFailure, usualSeeds } from '#harness/search';
 import { runFiles } from '#harness/stored';
 import { retestedSystems, type SystemChange } from '#systems';
 import { type HelpPage, withHelp } from '../help-page.ts';
@@ -17,7 +18,7 @@ export type RetestOptions = SystemChange &
 /** Adds options and the action to the `retest` command. */
 export function addRetest(command: Command, end: (status: number) => void): void {
   withHelp(command, retestHelp)
-    .argument('<run or files...>', 'directory of a failing simulated run, such as store/latest, or test files')
+    .argument('<run or files...>', 'directory of a failing run, such as store/latest, or test files')
     .option('--system <file>', 'definition of the new program (default: the same file)')
     .option(
       '--set <key=value>',
@@ -44,10 +45,9 @@ export function askedRetest({ seed = '1', seeds, timeLimit, workers }: RetestOpt
   };
 }
 
-async function retestCommand(paths: readonly string[], options: RetestOptions): Promise<number> {
-  const { store } = options;
+async function retestCommand(given: readonly string[], options: RetestOptions): Promise<number> {
+  const paths = given.map((path) => unpackedPath(path, existsSync));
   const request = askedRetest(options);
-  const { runs: seeds, timeLimitMs, workers } = request;
   const directory = paths.find((path) => !orElse(() => statSync(path).isFile(), /\.ya?ml$/.test(path)));
   if (directory === undefined) return retestFiles(paths, options, request);
   if (!existsSync(runFiles(directory).plan))
@@ -56,23 +56,41 @@ async function retestCommand(paths: readonly string[], options: RetestOptions): 
     );
   if (paths.length > 1) throw new UsageError(`${directory} is a run; give either one run, or test files.`);
   if (options.seed !== undefined) throw new UsageError('--seed works only for test files; leave it out.');
-  const { run, changed } = await retestedSystems(directory, options);
+  const ended = await retestRun(directory, options, request);
+  // Fewer runs than the rate of the file needs would not rule out luck.
+  return 'test' in ended
+    ? retestFiles([relative('.', ended.test)], options, { ...request, runs: ended.runs })
+    : ended.status;
+}
+
+async function retestRun(
+  directory: string,
+  options: RetestOptions,
+  { runs: seeds, timeLimitMs, workers }: RetestFilesRequest,
+): Promise<Readonly<{ status: number } | { test: string; runs: number }>> {
+  const { store } = options;
+  const systems = await retestedSystems(directory, options);
   using runner = terminalRunner(store, {
     stopping: 'stopping: the seeds that have ended are the result',
     isQuiet: true,
   });
-  const result = await retest(run, changed, { runner, store, seeds, timeLimitMs, workers });
-  printResult(options, result, () => retestedText(result, readExplained(run.files)));
-  return exitStatus[result.verdict];
+  const result = await retestFailure(systems, { runner, store, seeds, timeLimitMs, workers });
+  if ('test' in result) return result;
+  const [run = systems.run] = exactRuns(systems.run);
+  // Steps that are in doubt may be those of the bug that is fixed.
+  const explained = exactFinding(systems.run.files)?.isDoubtful === true ? null : readExplained(run.files);
+  printResult(options, result, () => retestedText(result, explained));
+  return { status: exitStatus[result.verdict] };
 }
 
 const retestHelp: HelpPage = {
   notes: [
     'A replay that passes does not prove a fix, because a changed program behaves differently under the same seed. So this command tries many seeds on the old and the new program. You can overwrite the old program, because Ballotproof has kept a copy. A failing run stays in STORE/tries.',
+    'Give a failure from real nodes or another machine to "replay" before you fix it.',
     'A test file, which a hunt or "export --test" writes, needs no old program. It gets as many runs as its recorded rate of failure needs, and has to reach the code and do the work that the failing runs did. Any violation fails it, unless "known" of the definition lists it.',
   ],
   statuses:
-    '0 the failure is gone, 1 the new program fails in any way, 2 the old program fails too rarely, the new one completes far fewer operations, a step takes no effect or the code of the bug is not reached, 254 wrong usage, nothing has changed or the old program is gone, 255 internal error',
+    '0 the failure is gone, 1 the new program fails in any way, 2 the old program is gone or fails too rarely, the new one completes far fewer operations, a step takes no effect or the code of the bug is not reached, 254 wrong usage or nothing has changed, 255 internal error',
   condition: 'after you have fixed the failure of the last run',
   example: ['retest store/latest'],
 };

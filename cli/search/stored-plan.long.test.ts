@@ -52,7 +52,7 @@ test('a run of bank on processes is shrunk as a plan, and the printed command ru
   expect([again.status, again.stdout]).toEqual([1, expect.stringContaining('failed 1 of 1 time, in the same way')]);
 });
 
-test('the replay of a defined system fails again, and no longer after a fix', async () => {
+test('the replay of a defined system fails again, and is unknown after a fix', async () => {
   const { store, latest, call } = inNewStore();
   const file = join(store, 'small.yaml');
   const program = [process.execPath, join(import.meta.dirname, '../testing/small-store.mjs')]
@@ -74,5 +74,8 @@ test('the replay of a defined system fails again, and no longer after a fix', as
   ]);
   define('');
   const fixed = await call('replay', latest, '--tries', '1');
-  expect([fixed.status, fixed.stdout]).toEqual([0, expect.stringMatching(/^VALID: failed 0 of 1 time\./)]);
+  expect([fixed.status, fixed.stdout]).toEqual([
+    2,
+    expect.stringMatching(/^UNKNOWN: failed 0 of 1 time; that does not show that the failure is gone\./),
+  ]);
 });

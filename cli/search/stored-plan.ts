@@ -3,18 +3,21 @@ import {
   askedWorkers,
   durationMs,
   exitStatus,
+  oneOf,
   refuseWithoutFolder,
   UsageError,
   wholeNumber,
   writeJson,
 } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/cluster';
+import { environmentNames, traitsOf } from '#harness/plan';
+import type { TestRunner } from '#harness/run';
 import {
   type RepeatableRun,
   refuseOtherArchitecture,
   replay,
   replayUntil,
-  shrinkPlan,
+  shrinkFailure,
   shrunkPlanText,
   stoppedReplayText,
   writeSceneTest,
@@ -22,14 +25,24 @@ import {
 import { loadSystem, repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
+import { answerNotFound, onLocalRun } from './on-local-run.ts';
 
 /** The options of `replay` and `shrink` for plans. */
-export type PlanOptions = Readonly<{ system?: string; tries?: string; store: string; json?: boolean }>;
+export type PlanOptions = Readonly<{
+  system?: string;
+  environment?: string;
+  tries?: string;
+  store: string;
+  json?: boolean;
+}>;
 
 /** The options of `replay` that look into a simulated run. */
 export type InspectOptions = Readonly<{ until?: string; core?: string; messages?: boolean; around?: string }>;
 
 export const planDefaults = { tries: '5', timeLimit: '20m' } as const;
+
+/** `shrink` may search the simulator for this share of its time. An explanation is worth more than a smaller plan. */
+const searchShare = 3 / 4;
 
 /** The stored run, if `command` works on its plan. `system`: the value of `--system`. @throws UsageError */
 export async function storedPlan(
@@ -38,16 +51,16 @@ export async function storedPlan(
   system?: string,
 ): Promise<RepeatableRun | null> {
   const run = asked.kind === 'stored' ? await repeatableRun(asked.directory, command, system) : null;
-  if (system !== undefined && run?.takesSystem !== true)
+  if (system !== undefined && run?.defined === undefined)
     throw new UsageError('--system does not work for this run: it is not a run of a defined system. Leave it out.');
   return run;
 }
 
-/** `replay` for a run of a defined system. Exit status 1: it failed again; 0: it never did; 2: unknown. */
+/** `replay` for a run of a defined system. Exit status 1: it failed; 0: a passing run passed again; 2: unknown. */
 export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions & InspectOptions): Promise<number> {
   const { until, core, messages, around } = options;
   refuseOptions(options, ['all', 'svg'], 'only runs of the built-in node have these diagrams');
-  if (!run.isSupervised)
+  if (run.defined === undefined)
     refuseOptions(options, ['until', 'core', 'messages', 'around'], 'only runs with --environment sim repeat exactly');
   if (around !== undefined && messages !== true)
     throw new UsageError('--around needs --messages for this run. Add it.');
@@ -56,24 +69,44 @@ export async function replayPlanCommand(run: RepeatableRun, options: PlanOptions
   const other = (['tries', 'messages'] as const).find((name) => name in options);
   if (stopping !== null && other !== undefined) throw new UsageError(`${stopping} and --${other} cannot be combined.`);
   if (messages === true && 'tries' in options) throw new UsageError('--messages and --tries cannot be combined.');
-  if (run.isSupervised) await moveEarlyToSimulate();
-  if (stopping !== null || messages === true) refuseOtherArchitecture(run.files, stopping ?? '--messages');
-  if (core !== undefined && Object.keys((await run.open(run.plan)).system.secrets ?? {}).length > 0)
-    say('a core may hold secrets in a form that cannot be masked, so do not pass it on');
-  if (stopping !== null) return replayUntilCommand(run, options);
-  const tries = run.isSupervised && options.tries === undefined ? undefined : placeOf(options).tries;
+  if (run.defined === undefined) refuseOptions(options, ['environment'], 'it is not a run of a defined system');
+  const environment =
+    options.environment === undefined ? undefined : oneOf('--environment', options.environment, environmentNames);
+  const what = stopping ?? (messages === true ? '--messages' : null);
+  if (what !== null && environment !== undefined && !traitsOf(environment).isVirtual)
+    throw new UsageError(`${what} works only in the simulator; leave out --environment.`);
+  // Times, and the numbers of operations and lines, mean nothing in another run.
+  const hasOwnMoment = around !== undefined || until?.startsWith('log=') === false;
+  if (hasOwnMoment && !run.isSupervised)
+    throw new UsageError(
+      `${around === undefined ? '--until' : '--around'} names a moment of a run on real nodes, which does not repeat. Run "replay" without it, and use a moment of the simulated run that it prints.`,
+    );
+  if (what !== null || (environment === undefined ? run.isSupervised : traitsOf(environment).isVirtual))
+    await moveEarlyToSimulate();
+  const tries = options.tries === undefined ? undefined : placeOf(options).tries;
   using runner = terminalRunner(options.store, {
-    stopping: 'stopping: the finished tries are the result',
+    stopping: stopping === null ? 'stopping: the finished tries are the result' : 'stopping',
     isQuiet: true,
   });
-  const { result, text } = await replay(run, { runner, store: options.store, tries, messages, aroundMs });
-  printResult(options, result, text);
-  return exitStatus[result.verdict];
+  const place = { runner, store: options.store, workers: askedWorkers(undefined) };
+  const perform = async (one: RepeatableRun): Promise<number> => {
+    if (what !== null) refuseOtherArchitecture(one.files, around === undefined ? what : '--around');
+    if (stopping !== null) return replayUntilCommand(one, runner, options);
+    const { result, text } = await replay(one, { ...place, tries, environment, messages, aroundMs });
+    printResult(options, result, text);
+    return exitStatus[result.verdict];
+  };
+  return await (what === null || hasOwnMoment ? perform(run) : onLocalRun(run, { ...place, what, options }, perform));
 }
 
 /** Exit status 0: up to that time it was the stored run; 2: it was not. */
-async function replayUntilCommand(run: RepeatableRun, options: PlanOptions & InspectOptions): Promise<number> {
-  using runner = terminalRunner(options.store, { stopping: 'stopping', isQuiet: true });
+async function replayUntilCommand(
+  run: RepeatableRun,
+  runner: TestRunner,
+  options: PlanOptions & InspectOptions,
+): Promise<number> {
+  if (options.core !== undefined && Object.keys((await run.open(run.plan)).system.secrets ?? {}).length > 0)
+    say('a core may hold secrets in a form that cannot be masked, so do not pass it on');
   const stopped = await replayUntil(run, { runner, store: options.store, until: options.until, core: options.core });
   if (stopped === null) say('interrupted before that time; no files are kept');
   else printResult(options, stopped, () => stoppedReplayText(stopped));
@@ -87,19 +120,35 @@ export async function shrinkPlanCommand(
 ): Promise<number> {
   const { store, out, timeLimit = planDefaults.timeLimit } = options;
   refuseOptions(options, ['keep', 'environment', 'svg'], 'it is shrunk to a smaller plan, not to a scenario');
-  if (!run.isSupervised) refuseOptions(options, ['workers'], 'it is not a simulated run of a defined system');
+  const keepsRealNodes = !run.isSupervised && options.tries !== undefined;
+  if (run.defined === undefined || keepsRealNodes)
+    refuseOptions(options, ['workers'], 'it is not a simulated run of a defined system');
   const workers = askedWorkers(options.workers);
   refuseWithoutFolder('--out', out);
   const timeLimitMs = durationMs('--time-limit', timeLimit, { bare: 'seconds' });
   const place = placeOf(options);
   if (run.isSupervised) await moveEarlyToSimulate();
   using runner = terminalRunner(store, { stopping: 'stopping: the smallest run so far is the result', isQuiet: true });
-  const result = await shrinkPlan(run, { ...place, runner, timeLimitMs, workers });
+  const endMs = performance.now() + timeLimitMs;
+  const leftMs = (): number => endMs - performance.now();
+  const searchEnd = AbortSignal.timeout(Math.ceil(timeLimitMs * searchShare));
+  const result = await shrinkFailure(run, {
+    ...place,
+    runner,
+    timeLimitMs,
+    workers,
+    keepsRealNodes,
+    searchEnd,
+    leftMs,
+  });
+  if ('verdict' in result) return answerNotFound(result, 'shrink', options);
   const test =
     result.explanation?.scene === undefined
       ? null
       : writeSceneTest(result.explanation, await loadSystem((await run.open(run.plan)).profile.source));
-  printResult(options, result, () => shrunkPlanText(result, { isExact: run.isSupervised, test }));
+  printResult(options, result, () =>
+    shrunkPlanText(result, { isExact: run.isSupervised || result.from !== run.files.directory, test }),
+  );
   if (result.shrunk === null) return exitStatus.unknown;
   if (out !== undefined) writeJson(out, result);
   return exitStatus.invalid;

@@ -6,7 +6,7 @@ import { runCommand } from '#harness/nightly';
 import { compactingStore } from '../testing/compacting-store.ts';
 import { tinyStore } from '../testing/tiny-store.ts';
 
-// The tutorial exports the finding of a hunt.
+// The tutorial runs the test file that a replay has written.
 describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000 }, () => {
   const written = (folder: string, place: string): string => {
     const path = join(folder, 'test.yaml');

@@ -129,8 +129,9 @@ async function expectScript(script: Script, terminal: Terminal, isRepeated: bool
   for (const { command: shown, status } of script.commands) {
     const command = withOwnProjectName(shown).replaceAll(' ~', ` ${terminal.home}`);
     if (script.definition !== null && command.startsWith('npx ballotproof run ')) {
-      const repeatsExactly = command.includes('--environment sim') && command.includes('--seed ');
-      const run = terminal.isLiteral || repeatsExactly || renewal !== null ? command : `${command} ${shorter}`;
+      // An exact run and a failure both depend on the options that the page gives.
+      const keepsOptions = (command.includes('--environment sim') || status === 1) && command.includes('--seed ');
+      const run = terminal.isLiteral || keepsOptions || renewal !== null ? command : `${command} ${shorter}`;
       printed += await expectRun({ command: run, status }, terminal, isRepeated);
     } else if (command.startsWith('cd ')) changeDirectory(command.slice('cd '.length), terminal);
     else if (command.startsWith('export ')) terminal.exports += `${command}\n`;

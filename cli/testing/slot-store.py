@@ -55,6 +55,8 @@ if bug != "skips-folder":
 offsets = {}
 for at in range(0, os.fstat(slots).st_size, SLOT):
     record = os.pread(slots, SLOT, at)
+    if bug == "refuses-torn" and (len(record) < SLOT or 0 in record):
+        sys.exit("torn record")
     if record[0] == 0:
         break
     offsets[record.split()[0]] = at

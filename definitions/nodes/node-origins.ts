@@ -4,6 +4,9 @@ import type { SystemDefinition } from '../definition.ts';
 import { declaredRoles, declaredServices } from '../roles/declared-roles.ts';
 import { hasDefaultVersion } from './versions.ts';
 
+/** The value of `--image` with which the simulator runs the image of a definition that also has a program. No image has this name. */
+export const ownImage = '.';
+
 /**
  * Whether the nodes of a run start from the image of the definition or as its program. Planning chooses here, and only here. `image`: the
  * value of `--image`.

@@ -7,14 +7,14 @@ const root = join(import.meta.dirname, '../..');
 
 /** The number of names in each face. Before you raise one, try to move the code to the part that uses it. */
 const faceSizes = {
-  plan: 47,
+  plan: 48,
   stored: 51,
   coverage: 18,
   cluster: 85,
-  judge: 121,
-  report: 70,
+  judge: 123,
+  report: 72,
   run: 31,
-  search: 67,
+  search: 75,
   nightly: 20,
   doctor: 7,
 };

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { chromium, type Page } from 'playwright-core';
 
-// `npm run docs:pictures [-- FOLDER]`: makes the tutorial's hunt, shrinks its run, and takes the pictures of the manual from the pages. That takes a few
+// `npm run docs:pictures [-- FOLDER]`: hunts in the tutorial's store, shrinks the run, and takes the pictures of the manual from the pages. That takes a few
 // minutes. With a FOLDER, the runs are kept there, and the next call uses them again.
 
 type Picture = Readonly<{

@@ -33,3 +33,10 @@ test.each<readonly [Capabilities, readonly string[], string]>([
   expect(() => refuseMissingFaults('process', capabilities, faultKinds)).toThrow(message);
   expect(() => refuseMissingFaults('process', capabilities, faultKinds)).toThrow(/^[^\n]*$/);
 });
+
+test('a fault that needs root is offered in the simulator', () => {
+  const missing = { power: 'it requires root: use sudo', disk: 'there are no loop devices' };
+  const refuse = (fault: string) => (): void => refuseMissingFaults('docker', { ...withoutClocks, missing }, [fault]);
+  expect(refuse('power')).toThrow(/use sudo\. With --environment sim, .* without root\.$/);
+  expect(refuse('disk')).toThrow(/devices\.$/);
+});

@@ -69,8 +69,13 @@ export function refuseMissingFaults(
   if (!available) throw new UsageError(`environment "${name}" cannot be used here: ${remedies.join(' ')}`);
   for (const fault of faults) {
     const reason = missing[fault] ?? missing[fault.split(':')[0] ?? ''];
-    if (reason !== undefined)
-      throw new UsageError(`environment "${name}" does not support "${fault}" faults on this machine: ${reason}.`);
+    if (reason === undefined) continue;
+    const instead = reason.endsWith('use sudo')
+      ? ' With --environment sim, a definition gets these faults without root.'
+      : '';
+    throw new UsageError(
+      `environment "${name}" does not support "${fault}" faults on this machine: ${reason}.${instead}`,
+    );
   }
 }
 

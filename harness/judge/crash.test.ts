@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Exit } from '#interfaces';
-import { crashKey, crashOf, crashText, stackText } from './crash.ts';
+import { crashKey, crashOf, crashText, outwardSign, stackText } from './crash.ts';
 import { loggedTrace } from './logged-trace.ts';
 
 const abort = { signal: 'SIGABRT' };
@@ -67,4 +67,18 @@ test.each([
 ])('the logged trace %# has the frames of the program', (log, frames) => {
   const lines = log.split('\n');
   expect(stackText(loggedTrace(lines, lines.indexOf('ERROR')))).toBe(frames);
+});
+
+test('an abort has one outward sign in a container and in the simulator, and another assertion has another', () => {
+  const logTail = "term 9: following n2\nkv: kv.c:44: put: Assertion `size > 0' failed.";
+  const sign = outwardSign({ exit: { code: 139 }, logTail }, []);
+  expect(sign.isTelling).toBe(true);
+  expect(outwardSign({ exit: { signal: 'SIGABRT' }, logTail: `started\n${logTail}` }, [])).toEqual(sign);
+  expect(outwardSign({ exit: { signal: 'SIGABRT' }, logTail: logTail.replace('size', 'term') }, [])).not.toEqual(sign);
+  const silent = outwardSign({ exit: { code: 139 }, logTail: 'elected' }, []);
+  expect(outwardSign({ exit: { signal: 'SIGSEGV' }, logTail: 'following' }, [])).toEqual({
+    ...silent,
+    isTelling: false,
+  });
+  expect(outwardSign({ exit: { code: 1 }, logTail: 'elected' }, [])).not.toEqual(silent);
 });

@@ -65,6 +65,22 @@ export function crashOf(
   return { signal, frames, message: isError ? messageAt(own, error) : saysWhy ? messageAt(own, last) : '' };
 }
 
+/**
+ * What an exit shows without a stack. `isTelling`: these are the program's last words, which point to one place. The first process of a
+ * container ignores its own SIGABRT, and `abort` then ends it with SIGSEGV, so those two count as one. Pure.
+ */
+export function outwardSign(
+  ended: Pick<UnexpectedExit, 'exit' | 'logTail'>,
+  nodes: readonly string[],
+): Readonly<{ words: string; isTelling: boolean }> {
+  const signal = signalOf(ended.exit)?.replace('SIGSEGV', 'SIGABRT');
+  const crash = crashOf(signal === undefined ? ended : { ...ended, exit: { signal } });
+  const { words, functions } = crashKey(crash, nodes);
+  const isTelling = functions !== null || isFatalLine(crash.message);
+  const how = signal ?? (ended.exit && shellStatus(ended.exit));
+  return { words: JSON.stringify(isTelling || signal === undefined ? [how, words, functions] : how), isTelling };
+}
+
 /** The status that a shell would report. */
 export function shellStatus(exit: Exit): number {
   return 'code' in exit ? exit.code : 128 + constants.signals[exit.signal as NodeJS.Signals];

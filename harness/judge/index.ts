@@ -20,6 +20,7 @@ export {
   crashOf,
   crashPlace,
   crashText,
+  outwardSign,
   sanitizerText,
   sourceLineOf,
   stackText,
@@ -51,7 +52,14 @@ export { hasOldData, oldDataNote } from './old-data.ts';
 export { recoveryMs } from './outages/failure-streak.ts';
 export { OperationKinds } from './outages/operation-kinds.ts';
 export { isJudged, Outages, writesEach } from './outages/outages.ts';
-export { checkSubject, faultSubject, subjectText, verdictAmongMany, verdictOfShortRun } from './proofs.ts';
+export {
+  checkSubject,
+  faultSubject,
+  provedSubjects,
+  subjectText,
+  verdictAmongMany,
+  verdictOfShortRun,
+} from './proofs.ts';
 export type { LoggedCrash } from './read-crashes.ts';
 export { mayStillLoop } from './restart-loops.ts';
 export { roleFacts, runCourse } from './role-facts.ts';

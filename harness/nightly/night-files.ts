@@ -92,7 +92,7 @@ export class NightFiles {
     const { directory } = new NightFiles(store, `${nextName(namesIn(store), now)}${notStartedSuffix}`);
     mkdirSync(directory);
     writeFileSync(join(directory, 'summary.md'), summaryMarkdown(summary));
-    writeFileSync(join(store, nightsName, 'index.html'), indexOfNights([summary, ...summariesIn(store)]));
+    writeFileSync(join(store, nightsName, 'index.html'), indexOfNights([summary, ...summariesIn(store)], store));
     listInIndex(store, directory, indexedNight(summary));
   }
 
@@ -152,8 +152,8 @@ export class NightFiles {
     const room = usesReserve ? this.directory : join(this.store, nightsName);
     // The last one marks the night as finished, so a kill between them leaves a night that can be continued.
     const texts = {
-      'summary.md': summaryMarkdown(summary),
-      'junit.xml': junitXml(summary),
+      'summary.md': summaryMarkdown(summary, this.store),
+      'junit.xml': junitXml(summary, this.store),
       'summary.json': `${JSON.stringify(summary, null, 2)}\n`,
     };
     return Object.entries(texts)
@@ -172,7 +172,10 @@ export class NightFiles {
     const nights = NightFiles.all(store).flatMap(({ directory, summary }) =>
       summary === null ? [] : { directory, summary },
     );
-    const page = indexOfNights(nights.map(({ summary }) => summary));
+    const page = indexOfNights(
+      nights.map(({ summary }) => summary),
+      store,
+    );
     const isWritten = writeEssential(join(store, nightsName, 'index.html'), page, this.directory);
     // Earlier releases did not list their nights.
     for (const { directory, summary } of nights) listInIndex(store, directory, indexedNight(summary));

@@ -11,6 +11,7 @@ import {
 } from '#foundation';
 import { knownEntryLine } from '#harness/judge';
 import { type IndexedJob, pageLink } from '#harness/report';
+import { reproduceCommand, retestCommand, runsOfFinding } from './finding-commands.ts';
 import {
   findingRecords,
   isDetected,
@@ -26,12 +27,12 @@ import { testedSystems } from './tested-systems.ts';
  * A JUnit report for CI servers. It matches the schemas of Ant (JUnit.xsd) and Jenkins (junit-10.xsd); Ant's requires the
  * empty elements.
  */
-export function junitXml({ records, startedAt, tookMs, findings, doubts = [] }: NightSummary): string {
+export function junitXml({ records, startedAt, tookMs, findings, doubts = [] }: NightSummary, store = 'store'): string {
   const commands = records
     .flatMap((record) => (record.kind === 'control' ? [record] : findingRecords(record)))
     .map((record) =>
       testCase(
-        record,
+        record.verdict === 'invalid' ? { ...record, reproduce: reproduceCommand(record, store) } : record,
         findings.find(({ fingerprint }) => fingerprint === record.fingerprint),
       ),
     );
@@ -79,7 +80,7 @@ function warningLines(warnings: NightSummary['warnings'] = []): readonly string[
 }
 
 /** The Markdown summary for a CI job's page. */
-export function summaryMarkdown(summary: NightSummary): string {
+export function summaryMarkdown(summary: NightSummary, store = 'store'): string {
   const { verdict, findings, gone, records, startedAt, tookMs, notes = [] } = summary;
   const reasons = [...summary.reasons, ...notes];
   const lines = [
@@ -91,16 +92,17 @@ export function summaryMarkdown(summary: NightSummary): string {
     ...(summary.warnings === undefined
       ? []
       : ['', '## Warnings', '', ...warningLines(summary.warnings).map((line) => `    ${inOneLine(line)}`)]),
-    ...(findings.length === 0 ? [] : ['', '| state | finding | times | reproduce |', '| --- | --- | --- | --- |']),
+    ...(findings.length === 0 ? [] : ['', '| state | finding | times |', '| --- | --- | --- |']),
     ...findings.map(
-      ({ state, sentence, times, shrunk, first, ticket, fingerprint }) =>
-        `| ${state}${ticket === null ? '' : ` (${plain(ticket)})`} | ${plain(`${sentence} (${fingerprint})`)} | ${times} | ${code(first.reproduce)}${shrunk === null ? '' : `, shrunk: ${code(shrunk)}`} |`,
+      ({ state, sentence, times, ticket, fingerprint }) =>
+        `| ${state}${ticket === null ? '' : ` (${plain(ticket)})`} | ${plain(`${sentence} (${fingerprint})`)} | ${times} |`,
     ),
-    ...findings.flatMap(({ sentence, explanation = [] }) =>
-      explanation.length === 0
-        ? []
-        : ['', `**${plain(sentence)}**`, '', ...explanation.map((line) => `    ${inOneLine(line)}`)],
-    ),
+    // A code block needs no escapes, so its commands can be pasted from the raw file too.
+    ...findings.flatMap((finding) => {
+      const commands = commandsOf(finding, records, store).map((one) => one.join(': '));
+      const block = [...(finding.explanation ?? []), ...commands].map((line) => `    ${inOneLine(line)}`);
+      return ['', `**${plain(finding.sentence)}**`, '', ...block];
+    }),
     ...(records.length === 0 ? [] : ['', '| command | verdicts |', '| --- | --- |']),
     ...testRows(records).map(({ command, verdicts }) => `| ${code(command)} | ${verdicts} |`),
     ...(gone.length === 0 ? [] : ['', `Gone since the previous nightly run: ${plain(gone.join(', '))}.`]),
@@ -108,9 +110,23 @@ export function summaryMarkdown(summary: NightSummary): string {
   return `${lines.join('\n')}\n`;
 }
 
+type LabelledCommand = readonly [label: string, command: string];
+
+function commandsOf(
+  finding: NightlyFailure,
+  records: readonly NightRecord[],
+  store: string,
+): readonly LabelledCommand[] {
+  return Object.entries({
+    Reproduce: reproduceCommand(finding.first, store),
+    Shrunk: finding.shrunk,
+    'After a fix': retestCommand(finding.first, runsOfFinding(finding, records, store)),
+  }).flatMap(([label, command]) => (command === null ? [] : [[label, command] as const]));
+}
+
 /** All nights of a store as one page, newest first. */
-export function indexOfNights(nights: readonly NightSummary[]): string {
-  const sections = nights.map((night, place) => nightSection(night, place === 0));
+export function indexOfNights(nights: readonly NightSummary[], store = 'store'): string {
+  const sections = nights.map((night, place) => nightSection(night, place === 0, store));
   return htmlPage({ title: 'Nightly runs', style: styleOf('hunt') }, [markup`<h1>Nightly runs</h1>`, sections]);
 }
 
@@ -170,9 +186,10 @@ function testsTable(records: readonly NightRecord[]): Markup {
   return htmlTable(['Kind', 'Command', 'Verdicts', 'Time', 'Latest page'], rows);
 }
 
-function nightSection(night: NightSummary, isLatest: boolean): Markup {
+function nightSection(night: NightSummary, isLatest: boolean, store: string): Markup {
   const { startedAt, verdict, reasons, notes = [], findings, gone, records, tookMs } = night;
-  const table = htmlTable(['State', 'Finding', 'Times', 'Page', 'Reproduce'], findings.map(findingRow));
+  const rows = findings.map((finding) => findingRow(finding, commandsOf(finding, records, store)));
+  const table = htmlTable(['State', 'Finding', 'Times', 'Page', 'Reproduce'], rows);
   return markup`<section id="${anchorOf(startedAt)}"><h2>${minuteOf(startedAt)}</h2>
 <p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${nightSentence(night)}. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records, findings)}.</p>
 ${htmlList([...testedLines(records), ...reasons])}
@@ -184,19 +201,13 @@ ${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summ
 </section>`;
 }
 
-function findingRow({
-  state,
-  ticket,
-  sentence,
-  fingerprint,
-  times,
-  first,
-  shrunk,
-  explanation = [],
-}: NightlyFailure): Markup {
+function findingRow(
+  { state, ticket, sentence, fingerprint, times, first, explanation = [] }: NightlyFailure,
+  commands: readonly LabelledCommand[],
+): Markup {
   const path = pageOf(first);
   const page = path !== null && pageLink(`../${path}`, 'open');
-  const repeat = markup`<code>${first.reproduce}</code>${shrunk !== null && markup`<br>Shrunk: <code>${shrunk}</code>`}`;
+  const repeat = markup`${commands.map(([label, command], at) => markup`${at > 0 && markup`<br>${label}: `}<code>${command}</code>`)}`;
   return htmlRow([
     ticket === null ? state : `${state} (${ticket})`,
     markup`${sentence} (${fingerprint})${explanation.length > 0 && markup`<pre>${explanation.join('\n')}</pre>`}`,

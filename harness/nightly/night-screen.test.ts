@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
@@ -141,4 +141,25 @@ test('a green screen keeps the last of many limits', () => {
     untested: [...idle, { names: ['kill'], reason: ', because of ABC-12', isOfBug: true }],
   };
   expect(screenOf({ ...summarize(passed, 0), limitParts })).toContain('kill, because of ABC-12.');
+});
+
+test('a command can be pasted from the raw summary.md', () => {
+  const reproduce = "npx ballotproof run set --set 'note=a|`b`'";
+  const records = failed.slice(0, 1).map((record) => ({ ...record, reproduce }));
+  expect(summaryMarkdown(summarize(records, 0))).toContain(`\n    Reproduce: ${reproduce}\n`);
+});
+
+test('each report offers to replay and to retest a failure on real nodes', () => {
+  const real = runFiles(join(store, 'tries/real'));
+  const plan = JSON.parse(
+    readFileSync(join(import.meta.dirname, '../../testdata/run-version-1/plan.json'), 'utf8'),
+  ) as object;
+  mkdirSync(real.directory);
+  writeFileSync(real.plan, JSON.stringify({ ...plan, environment: 'docker', system: { source: 'kv.yaml' } }));
+  const summary = summarize(
+    failed.slice(0, 1).map((record) => ({ ...record, directory: 'tries/real' })),
+    0,
+  );
+  for (const report of [screenOf(summary), summaryMarkdown(summary, store), indexOfNights([summary], store)])
+    for (const name of ['replay', 'retest']) expect(report).toContain(`npx ballotproof ${name} ${real.directory}`);
 });

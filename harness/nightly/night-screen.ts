@@ -1,15 +1,14 @@
 /** The answer of `nightly` on one screen. The page, `summary.md` and `summary.json` have each finding and each command. */
 
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   type Answer,
   type AnswerPart,
+  commandOn,
   counted,
   oneLine,
   oneScreen,
   remedyPart,
-  shellQuoted,
   spanText,
   toCopy,
   withShortNames,
@@ -24,9 +23,9 @@ import {
   readExplained,
   withEarlierExit,
 } from '#harness/report';
-import { entryPart, listPart, verdictParts } from '#harness/search';
-import { runFiles } from '#harness/stored';
-import { findingRecords, type NightlyFailure, type NightSummary } from './night.ts';
+import { entryPart, exactFinding, exactParts, listPart, verdictParts } from '#harness/search';
+import { reproduceCommand, retestCommand, runsOfFinding } from './finding-commands.ts';
+import { type NightlyFailure, type NightSummary } from './night.ts';
 import { countsText, nightHeadline, pageOf, problemsOf } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
 
@@ -69,14 +68,10 @@ export function nightScreen(summary: NightSummary, store: string): string {
 }
 
 function findingAnswer(finding: NightlyFailure, { records }: NightSummary, store: string): Answer {
-  const { state, fingerprint, sentence, times, first } = finding;
+  const { state, sentence, times, first } = finding;
   const failure = failureWords(withEarlierExit({ ...first, sentence }));
-  // Only one of the commands that have found it may have explained it.
-  const runs = [first, ...records.flatMap(findingRecords)].flatMap((record) =>
-    record.fingerprint === fingerprint && record.directory !== null ? runFiles(join(store, record.directory)) : [],
-  );
+  const runs = runsOfFinding(finding, records, store);
   const explained = runs.map(readExplained).find((one) => one !== null);
-  const test = runs.map((files) => files.test).find((path) => existsSync(path));
   const directory = first.directory === null ? null : join(store, first.directory);
   const isReplayed = directory !== null && pageOf(first) !== null && isTooLongToPrint(first.reproduce);
   const label = state === 'known' ? 'Known' : labels[state];
@@ -86,11 +81,12 @@ function findingAnswer(finding: NightlyFailure, { records }: NightSummary, store
       listPart('Found', [`${counted(times, 'time')}, by: ${first.command}`], 1),
       ...(explained ? explanationParts(explained) : []),
       codePart(failure),
+      ...exactParts(runs[0] && exactFinding(runs[0], first.sentence)),
     ],
     [
       toCopy('Files', directory),
-      toCopy('Reproduce', isReplayed ? `npx ballotproof replay ${shellQuoted(directory)}` : first.reproduce),
-      toCopy('After a fix', test && `npx ballotproof retest ${shellQuoted(test)}`),
+      toCopy('Reproduce', isReplayed ? commandOn('replay', directory) : reproduceCommand(first, store)),
+      toCopy('After a fix', retestCommand(first, runs)),
       entryPart([finding]),
     ],
   ];

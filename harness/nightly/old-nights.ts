@@ -1,7 +1,7 @@
 /** `keep` is a limit for one night. The passed runs of earlier nights stay until the user asks to remove them. */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
-import { orElse, shellQuoted } from '#foundation';
+import { orElse, shellQuoted, shownPath } from '#foundation';
 import { removeRuns } from '#harness/report';
 import { folderBytes, hasPassed, runsOf } from './kept-runs.ts';
 import type { NightSummary } from './night.ts';
@@ -18,7 +18,7 @@ export function oldNightsLine(
     for (const folder of summary === null ? [] : passedFolders(store, summary)) {
       bytes += folderBytes(folder);
       if (bytes > keepBytes)
-        return `earlier nightly runs take more room than "keep"; to free it: npx ballotproof clean --passed --store ${shellQuoted(store)}`;
+        return `earlier nightly runs take more room than "keep"; to free it: npx ballotproof clean --passed --store ${shellQuoted(shownPath(store))}`;
     }
   }
   return null;

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { commandWords, fileTextOrNull, isObject, jsonOrNull, shellQuoted } from '#foundation';
+import { commandOn, commandWords, fileTextOrNull, isObject, jsonOrNull } from '#foundation';
 import type { NightRecord } from './night.ts';
 import { resultOfCommand } from './subcommand/run-command.ts';
 
@@ -18,7 +18,7 @@ export type ShrinkContext = Readonly<{
   shrinksPlan: (directory: string) => Promise<boolean>;
 }>;
 
-/** Reduces a failure in the time that is left, and writes the result to the directory of its run. */
+/** Reduces a failure in the time that is left, and writes the result to the directory of its run. `shrink` first makes one from real nodes exact. */
 export async function shrinkFinding(
   { directory, command }: NightRecord,
   { store, leftMs, signal, shrinksPlan }: ShrinkContext,
@@ -42,9 +42,7 @@ export function shrunkCommands(records: readonly NightRecord[], store: string): 
       if (fileTextOrNull(path) === null) return [];
       // The file is a scenario, or the result of shrinking a plan.
       const { shrunk } = objectIn(path);
-      return [
-        [fingerprint, isObject(shrunk) ? String(shrunk['command']) : `npx ballotproof replay ${shellQuoted(path)}`],
-      ];
+      return [[fingerprint, isObject(shrunk) ? String(shrunk['command']) : commandOn('replay', path)]];
     }),
   );
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { orElse } from '#foundation';
 import { explainedLines, readExplained } from '#harness/report';
+import { exactFinding, exactLines } from '#harness/search';
 import { runFiles } from '#harness/stored';
 import { type NightResults, summarizeNight } from './classify.ts';
 import type { NightRecord, NightSummary } from './night.ts';
@@ -15,10 +16,13 @@ export type Ending = Pick<NightResults, 'suite' | 'startedAt' | 'resumedAt' | 'd
 export function summaryOfFiles(files: NightFiles, { isUnfinished, ...ending }: Ending): NightSummary {
   const { store, earlier, shard } = files;
   const { records = files.journal.records() } = ending;
-  const explanationOf = ({ directory }: NightRecord): readonly string[] => {
+  const explanationOf = ({ directory, sentence }: NightRecord): readonly string[] => {
+    if (directory === null) return [];
+    const run = runFiles(join(store, directory));
+    const exact = exactFinding(run, sentence);
     // A command that was killed may have left half a file.
-    const explained = directory === null ? null : orElse(() => readExplained(runFiles(join(store, directory))), null);
-    return explained === null ? [] : explainedLines(explained);
+    const explained = orElse(() => readExplained(exact ? runFiles(exact.directory) : run), null);
+    return [...(explained === null ? [] : explainedLines(explained)), ...exactLines(exact)];
   };
   const tookMs = records.reduce((sum, record) => sum + record.tookMs, 0);
   const shrunk = shrunkCommands(records, store);

@@ -84,7 +84,10 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'has no links here whose messages a scene can hold',
     'Scenes need a definition (--system) in the simulator, as processes, or in Docker with /dev/net/tun and without "compose" and "containers"',
   ],
-  power: ['has no disks on this machine that can lose power', 'Run as root, or use --environment sim'],
+  power: [
+    'has no disks on this machine that can lose power',
+    'Run as root, or use --environment sim, which needs no root',
+  ],
   supervision: [
     'has no connections and threads here that can be delayed',
     'Use --environment sim, with a definition that has "process"',

@@ -40,6 +40,8 @@ const table = {
   },
 } as const satisfies Record<string, EnvironmentTraits>;
 
+export const simulatorName = 'sim';
+
 /** The traits of an environment. An unknown name counts as plain processes, until the parser of `--environment` refuses it. */
 export function traitsOf(environment: string): EnvironmentTraits {
   return Object.hasOwn(table, environment) ? table[environment as keyof typeof table] : table.process;

@@ -15,6 +15,7 @@ export {
   asksForVirtualTime,
   environmentNames,
   type NodeForm,
+  simulatorName,
   traitsOf,
   usualEnvironment,
 } from './environment-traits.ts';

@@ -48,6 +48,8 @@ export type RunPlan = Readonly<
       calm?: Readonly<{ excused: readonly string[] }>;
       /** The definition with which the nodes begin, and its settings. `upgrade` then gives all of them that of the run (default: they begin with that). */
       firstBuild?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
+      /** Whether simulated power failures tear and reorder no writes, because the plan comes from real nodes, where they do not (default: false). */
+      hasRealPower?: boolean;
       /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
       isEdited?: boolean;
     }

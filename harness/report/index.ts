@@ -34,7 +34,7 @@ export { twinsOf } from './messages/twins.ts';
 export { barLabels, estimatedWidthPx } from './page/bar-labels.ts';
 export { explainedList } from './page/explained-section.ts';
 export { removeRun, removeRuns } from './remove-run.ts';
-export { givenOptions, isTooLongToPrint, reproduceLine } from './reproduce-line.ts';
+export { givenOptions, hasLocalNodes, isTooLongToPrint, reproduceLine, shownCommand } from './reproduce-line.ts';
 export { blamedOperations, runRecords } from './run-records.ts';
 export { type FailedScene, failedScene, timedScenes } from './scene/failed-scene.ts';
 export { sceneLines } from './scene/scene-story.ts';

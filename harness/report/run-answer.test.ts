@@ -49,9 +49,10 @@ test('a crash is told once: its message first, and then its place in the code', 
   expect(text).toMatch(/^Find the steps: npx ballotproof shrink \/runs\/7\nAfter a fix: npx ballotproof retest /m);
 });
 
-test('further crashes are listed, and real nodes get no advice that needs the simulator', () => {
+test('further crashes are listed, and the built-in node on real nodes gets a replay but no retest', () => {
   const text = screen({ isExitViolation: true, unexpectedExits: [crashOf('n1', 'replay'), crashOf('n2', 'compact')] });
   expect(text).toMatch(/^Crashes: +n2 at 2.00 s: SIGABRT, in .*Journal::compact /m);
+  expect(text).toContain('\nReproduce: npx ballotproof replay /runs/7\n');
   expect(text).not.toContain('retest');
 });
 

@@ -1,11 +1,11 @@
 import type { VerdictKind } from '#checker';
-import { type Answer, type AnswerPart, remedyPart, shellQuoted, textTable, toCopy, withShortNames } from '#foundation';
+import { type Answer, type AnswerPart, commandOn, remedyPart, textTable, toCopy, withShortNames } from '#foundation';
 import { crashOf, crashPlace, hasOldData, type Judgement, oldDataNote, ruleOf } from '#harness/judge';
 import type { Cause } from './cause/cause.ts';
 import { crashList } from './cause/crash-list.ts';
 import { explanationParts } from './explained.ts';
 import { codePart, failureWords } from './failure-words.ts';
-import { isTooLongToPrint } from './reproduce-line.ts';
+import { hasLocalNodes, isTooLongToPrint, shownCommand } from './reproduce-line.ts';
 import { sceneLines, sceneTitle } from './scene/scene-story.ts';
 import type { SummaryParts } from './summary.ts';
 import { checkedPart, notTestedPart, testedPart } from './tested-parts.ts';
@@ -136,13 +136,17 @@ function tableParts({ facts: { system, waives, properties } }: Judgement): reado
 
 function nextParts({ verdict, facts, plan }: Judgement, parts: SummaryParts): readonly AnswerPart[] {
   const { directory, reproduce, explained = null, page = null } = parts;
-  const on = (command: string): string => `npx ballotproof ${command} ${shellQuoted(directory)}`;
+  const on = (command: string): string => commandOn(command, directory);
+  const canRetest = facts.simulation !== undefined || (parts.takesRetest === true && hasLocalNodes(plan));
   const isFailure = verdict === 'invalid' && !hasOldData(facts);
   return [
     toCopy('Page', page),
     toCopy('Files', directory),
-    toCopy('Reproduce', isTooLongToPrint(reproduce) ? on('replay') : reproduce),
+    toCopy(
+      'Reproduce',
+      isTooLongToPrint(reproduce) ? on('replay') : shownCommand({ verdict, plan, directory, reproduce }),
+    ),
     toCopy('Find the steps', isFailure && explained === null && plan.isEdited !== true ? on('shrink') : null),
-    toCopy('After a fix', isFailure && facts.simulation !== undefined ? on('retest') : null),
+    toCopy('After a fix', isFailure && canRetest ? on('retest') : null),
   ];
 }

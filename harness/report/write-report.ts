@@ -14,7 +14,7 @@ import { writeMessages } from './messages/write-messages.ts';
 import { explainedList } from './page/explained-section.ts';
 import { overviewSvg } from './page/overview-svg.ts';
 import { reportPage } from './page/report-page.ts';
-import { reproduceLine } from './reproduce-line.ts';
+import { reproduceLine, shownCommand } from './reproduce-line.ts';
 import { runAnswer } from './run-answer.ts';
 import { runRecords } from './run-records.ts';
 import { sceneSvg } from './scene/scene-svg.ts';
@@ -82,7 +82,7 @@ export async function writeReport(
         logs,
         messages,
         cause,
-        reproduce,
+        reproduce: shownCommand({ ...judgement, directory, reproduce }),
         explanation,
         explained: explained && explainedList(explained, (other, text) => linkBetween(directory, other, text)),
         twins,
@@ -97,7 +97,11 @@ export async function writeReport(
   const parts = { directory, reproduce, cause, explained, page: files.report.html, violation };
   writeResults(files, results);
   replaceFile(files.summary, summaryText(judgement, parts));
-  return { results, cause, answer: () => runAnswer(judgement, parts) };
+  return {
+    results,
+    cause,
+    answer: () => runAnswer(judgement, { ...parts, takesRetest: profile.controller !== undefined }),
+  };
 }
 
 /** Writes the report of a stored run again, with the judgement and the commit that it has. */

@@ -12,6 +12,7 @@
  * - `retest` takes passing runs for a fix only if the old program fails with the same plans and seeds.
  * - `hunt` draws runs. Each follows from its options and its seed, so it can be repeated alone.
  * - `test-files` passes a file only if each step was seen to take effect, and its runs have reached what the failing ones did.
+ * - `find-again` takes a failure for the stored one only if its trigger came before that one too.
  * - `export` only reads the stored run, and searches each member of the finished archive for private text.
  * - `workers` spreads a hunt over pods. This machine runs no plan that it did not decide on.
  */
@@ -19,6 +20,11 @@
 export { explainScene, storedScene } from './explain/scenes/explain-scene.ts';
 export { exportRun } from './export/export-run.ts';
 export { exportedText } from './export/exported-text.ts';
+export { exactFinding, withExactRuns } from './find-again/exact-findings.ts';
+export { exactRuns } from './find-again/exact-run.ts';
+export { localRun, type NotFound, notFoundText } from './find-again/local-run.ts';
+export { type RetestedSystems, retestFailure } from './find-again/retest-failure.ts';
+export { shrinkFailure } from './find-again/shrink-failure.ts';
 export { type FixedOptions, likelyCombinations } from './hunt/draws/combinations.ts';
 export { type HuntContext, huntSystem } from './hunt/hunt-system.ts';
 export type { HuntedSystem } from './hunt/report/hunt-report.ts';
@@ -27,6 +33,7 @@ export { workerLines } from './hunt/report/hunt-text.ts';
 export { nothingTried, triedLines, triedTogether } from './hunt/runs/tried.ts';
 export { entryPart, listPart, verdictParts } from './lab/answer-parts.ts';
 export { askOwner, isWorker, type QuestionMessage } from './lab/ask-owner.ts';
+export { exactLines, exactParts } from './lab/exact-parts.ts';
 export { isSameViolation } from './lab/related-violations.ts';
 export { type RepeatableRun, storedFailure } from './lab/repeatable-run.ts';
 export { failedAssertions } from './lab/retest-demands.ts';
@@ -37,10 +44,8 @@ export { withOwnersFiles } from './lab/with-owners-files.ts';
 export { refuseOtherArchitecture } from './replay/other-architecture.ts';
 export { replayUntil, stoppedReplayText } from './replay/replay-until.ts';
 export { replay } from './replay.ts';
-export { usualFindingTries } from './retest/find-again.ts';
-export { type ChangedSystem, retest, usualSeeds } from './retest/retest.ts';
+export { type ChangedSystem, usualSeeds } from './retest/retest.ts';
 export { retestedText } from './retest/retest-text.ts';
-export { shrinkPlan } from './shrink/shrink-plan.ts';
 export { shrunkPlanText } from './shrink/shrunk-text.ts';
 export { exportedTestText, exportTest } from './test-files/export-test.ts';
 export { measureReach } from './test-files/measure-reach.ts';

@@ -1,39 +1,38 @@
 import type { VerdictKind } from '#checker';
+import { traitsOf } from '#harness/plan';
 import { hasResults } from '#harness/report';
-import type { TestRunner } from '#harness/run';
+import { foundText } from './find-again/found-text.ts';
+import { type ReplayRequest, replayFailure } from './find-again/replay-failure.ts';
 import { type RepeatableRun, storedFailure } from './lab/repeatable-run.ts';
-import { otherArchitecture } from './replay/other-architecture.ts';
 import { messageLines, replayMessages } from './replay/replay-messages.ts';
-import { replayedPlanText, replayPlan } from './replay/replay-plan.ts';
+import { replayedPlanText, replayPlan, usualRealTries } from './replay/replay-plan.ts';
 import { replayedSimulationText, replaySimulation } from './replay/replay-simulation.ts';
-import { findAgain, foundAgainText, usualFindingTries } from './retest/find-again.ts';
 
-type Request = Readonly<{
-  runner: TestRunner;
-  store: string;
-  tries: number | undefined;
-  messages: boolean | undefined;
-  aroundMs: number | undefined;
-}>;
+type Request = ReplayRequest & Readonly<{ messages: boolean | undefined; aroundMs: number | undefined }>;
 type Replay = Readonly<{ result: Readonly<{ verdict: VerdictKind }>; text: () => string }>;
 
-/** Repeats a stored run, by default once. A simulated failure from another architecture cannot repeat, so this searches for it. */
-export async function replay(run: RepeatableRun, { messages, aroundMs, tries, ...place }: Request): Promise<Replay> {
-  const architecture = otherArchitecture(run.files);
-  const isSearch = architecture !== null && hasResults(run.files) && (await storedFailure(run.files)) !== null;
-  const context = { ...place, tries: tries ?? (isSearch ? usualFindingTries : 1) };
+/** Repeats a stored run, and searches for its failure if that does not come back. On its own real nodes, `tries` measures a rate instead. */
+export async function replay(run: RepeatableRun, { messages, aroundMs, ...request }: Request): Promise<Replay> {
+  const { environment = run.plan.environment } = request;
+  const context = { ...request, tries: request.tries ?? (traitsOf(environment).isVirtual ? 1 : usualRealTries) };
   if (messages === true) {
     const result = await replayMessages(run, context, aroundMs);
     return { result, text: () => replayedSimulationText(result, result.messages && messageLines(result.messages)) };
   }
-  if (isSearch) {
-    const result = await findAgain(run, architecture, context);
-    return { result, text: () => foundAgainText(result) };
+  const isMoved = environment !== run.plan.environment;
+  const isMeasured = !run.isSupervised && !isMoved && request.tries !== undefined;
+  if (run.defined && !isMeasured && hasResults(run.files) && (await storedFailure(run.files)) !== null) {
+    const result = await replayFailure(run, request);
+    return {
+      result,
+      text: () => ('found' in result ? foundText(result, run) : replayedSimulationText(result)),
+    };
   }
-  if (run.isSupervised) {
+  if (run.isSupervised && !isMoved) {
     const result = await replaySimulation(run, context);
     return { result, text: () => replayedSimulationText(result) };
   }
-  const result = await replayPlan(run, context);
+  const plan = (await run.defined?.placed(run.plan, environment)) ?? run.plan;
+  const result = await replayPlan({ ...run, plan, isSupervised: false }, context);
   return { result, text: () => replayedPlanText(result) };
 }

@@ -70,3 +70,12 @@ test('a bundled system has a project only if it is written in YAML', () => {
     definition: 'patroni.yaml',
   });
 });
+
+test('a run on real nodes finds a definition that had an absolute path on another machine, also after a change', () => {
+  const files = runFiles(dirname(write('app/store/set/1/definition.yaml')));
+  const path = write('app/tests/kv.yaml');
+  expect(findDefinition(files, '/runner/work/tests/kv.yaml')).toBe(path);
+  write('app/tests/kv.yaml', 'process: ./server --sync');
+  expect(findDefinition(files, '/runner/work/tests/kv.yaml')).toBeNull();
+  expect(findDefinition(files, '/runner/work/tests/kv.yaml', '/runner/work/store/set/1')).toBe(path);
+});

@@ -1,9 +1,9 @@
 /** Where the definition of a run lies: on the machine that makes the run, and on one that repeats it. */
 
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { foldersUp, isCopyOf, isReadable, orElse, packageRoot } from '#foundation';
+import { foldersUp, isCopyOf, isReadable, orElse, packageRoot, pathEnds } from '#foundation';
 import type { SystemProfile } from '#interfaces';
 import type { RunFiles } from './run-store.ts';
 import { readSimulationRecord } from './simulation-record.ts';
@@ -42,17 +42,21 @@ export function bundledYaml(name: string): string {
 
 /**
  * The definition of a stored run, whose `--system` was `source`. It may have been made in another folder, or on another machine. Null: it is
- * not here.
+ * not here. `madeIn`: the directory that the run had there.
  */
-export function findDefinition(files: RunFiles, source: string): string | null {
+export function findDefinition(files: RunFiles, source: string, madeIn?: string): string | null {
   if (isReadable(source)) return source;
   const { definition = source, folders } = readSimulationRecord(files) ?? {};
   const text = (path: string): string | null => orElse(() => readFileSync(path, 'utf8'), null);
   const stored = text(join(files.directory, `definition${extname(source)}`));
+  const names = isAbsolute(definition) ? pathEnds(definition) : [definition];
   // Another file may have the same name.
   const same = [...foldersUp(process.cwd()), ...foldersUp(dirname(files.directory)), fileURLToPath(packageRoot)]
-    .map((folder) => resolve(folder, definition))
+    .flatMap((folder) => names.map((name) => resolve(folder, name)))
     .filter((path) => isReadable(path) && stored !== null && isCopyOf(stored, text(path) ?? ''));
   const known = [folders?.project, files.project].flatMap((folder) => (folder ? resolve(folder, definition) : []));
-  return [...same, ...known].find(isReadable) ?? null;
+  // Results that were unpacked into the project lie as far from the definition as they did before, even if that has changed.
+  const moved =
+    madeIn !== undefined && isAbsolute(definition) ? [resolve(files.directory, relative(madeIn, definition))] : [];
+  return [...same, ...moved, ...known].find(isReadable) ?? null;
 }

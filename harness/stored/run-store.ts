@@ -18,6 +18,10 @@ export type RunFiles = Readonly<{
   /** Only in a failing simulated run that was explained: what the experiments have shown, and in one such run its twins side by side. */
   explanation: string;
   twins: string;
+  /** Only in a failing run that did not repeat: the simulated run in which its failure came back. */
+  exact: string;
+  /** Only in a failing run on real nodes that was tried there again: how often each build has failed. */
+  realTries: string;
   /** Only in the run of a new finding of a hunt with a baseline: the first difference between the builds. */
   builds: string;
   /** Beside an explanation: the plan of the steps that are enough, without its system. */
@@ -65,6 +69,8 @@ export function runFiles(directory: string): RunFiles {
     summary: inside('summary.txt'),
     shrink: inside('shrink.json'),
     explanation: inside('explanation.json'),
+    exact: inside('exact.json'),
+    realTries: inside('real-tries.json'),
     twins: inside('twins.json'),
     builds: inside('builds.json'),
     shortPlan: inside('short-plan.json'),

@@ -1,6 +1,15 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { type AnswerPart, type Content, errorLine, markup, shellQuoted, toCopy, visibleText } from '#foundation';
+import {
+  type AnswerPart,
+  type Content,
+  commandOn,
+  errorLine,
+  markup,
+  shellQuoted,
+  toCopy,
+  visibleText,
+} from '#foundation';
 import type { TestedSystem } from '#harness/plan';
 import { type Explained, explainedList, explanationParts, sceneSvg } from '#harness/report';
 import { runAndReport, type TestRunner } from '#harness/run';
@@ -65,7 +74,7 @@ export function convictingSceneParts(scene: ConvictingScene | null = null): read
 }
 
 export function retestPart(scene: ConvictingScene | null = null): AnswerPart {
-  return toCopy('After a fix', scene?.testFile && `npx ballotproof retest ${shellQuoted(scene.testFile)}`);
+  return toCopy('After a fix', scene?.testFile && commandOn('retest', scene.testFile));
 }
 
 export function convictingSceneSection(scene: ConvictingScene | null = null): Content {

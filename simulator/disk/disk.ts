@@ -14,7 +14,7 @@ import { inPages, pageBytes, type Range } from './file-content.ts';
 import { Journal } from './journal.ts';
 import { NameJournal } from './name-journal.ts';
 import { PageCache, type SyncRequest } from './page-cache.ts';
-import { type PowerLoss, powerLosses, totalLoss } from './power-loss.ts';
+import { type PowerLoss, powerLosses, realLosses, totalLoss } from './power-loss.ts';
 import { ReservedSpace } from './reserved-space.ts';
 import { StoredFile } from './stored-file.ts';
 import type { UnsyncedFile } from './unsynced-file.ts';
@@ -206,7 +206,8 @@ export class Disk {
     const { network, request } = this.#host.world;
     if (!network.gate.isOpen || request.tearsNoWrites === true) return totalLoss;
     this.#nextLosses ??= this.#host.isHalted ? [] : [totalLoss];
-    if (this.#nextLosses.length === 0) this.#nextLosses = this.#rng.shuffled(powerLosses(this.#rng));
+    if (this.#nextLosses.length === 0)
+      this.#nextLosses = this.#rng.shuffled(request.hasRealPower === true ? realLosses : powerLosses(this.#rng));
     return this.#nextLosses.pop() as PowerLoss;
   }
 

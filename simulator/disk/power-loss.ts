@@ -19,6 +19,9 @@ export const totalLoss: PowerLoss = {
   size: first,
 };
 
+/** The fault `power` on real nodes loses all unsynced contents, and may keep the new names of files. */
+export const realLosses: readonly PowerLoss[] = [totalLoss, { ...totalLoss, entries: (count) => count }];
+
 /** A kind that is listed twice is twice as common. */
 export function powerLosses(rng: Rng): readonly PowerLoss[] {
   return [totalLoss, totalLoss, reordered(rng), reordered(rng), torn(rng), scattered(rng)];

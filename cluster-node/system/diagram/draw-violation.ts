@@ -1,5 +1,6 @@
 import { isRound, settingOf } from '#cluster-node';
 import { instanceDiagram, type RecordedEvent } from '#cluster-node/simulator';
+import { commandOn } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import type { BrokenInstance, CollectedNode, DrawnRun, SystemDrawing } from '#interfaces';
 import { quorumFamily } from '#quorums';
@@ -23,7 +24,7 @@ export function drawPaxosViolation(
   const { events, gaps } = isSimulated
     ? simulatedRunEvents(files)
     : realRunEvents(plan, files, { instance, ops: run.ops });
-  const command = `npx ballotproof replay ${run.directory} --around ${instance}`;
+  const command = `${commandOn('replay', run.directory)} --around ${instance}`;
   const diagram = instanceDiagram(withFaults(events, plan.nodes, run.faults), plan.nodes, {
     instance,
     sentence,

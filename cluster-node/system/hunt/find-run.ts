@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { drawScenario, type SimOutcome, type SimScenario } from '#cluster-node/simulator';
-import { countIn, shellQuoted, UsageError } from '#foundation';
+import { countIn, shellQuoted, UsageError, unpackedPath } from '#foundation';
 import { keptRunIn } from './kept-run.ts';
 import { readScenarioFile } from './scenario-file.ts';
 import { drawOptions, firstScenarioFlag, type ScenarioOptions } from './scenario-options.ts';
@@ -16,7 +16,7 @@ export type RunSource =
  * that draws a scenario. @throws UsageError
  */
 export function findRun(named: string, options: ScenarioOptions): RunSource {
-  const what = existsSync(named) ? named : (movedRun(named) ?? named);
+  const what = existsSync(named) ? named : unpackedPath(named, isRun);
   if (!existsSync(what)) {
     const seed = countIn(what);
     if (seed === null || !Number.isInteger(seed)) {
@@ -46,12 +46,6 @@ function refuseUnreadable(directory: string): void {
   }
 }
 
-/**
- * A printed command names a run on the machine that made it. Here the end of that path may lead to a copy, such as the artifacts of a night.
- * The last two names are the folder of the preset and that of the run.
- */
-function movedRun(path: string): string | undefined {
-  const names = path.split('/').filter((name) => name !== '');
-  const ends = names.slice(0, -1).map((_, from) => names.slice(from).join('/'));
-  return ends.flatMap((end) => [end, join('store', end)]).find((end) => existsSync(join(end, 'plan.json')));
+function isRun(path: string): boolean {
+  return existsSync(path.endsWith('.json') ? path : join(path, 'plan.json')) || existsSync(join(path, 'scenario.json'));
 }

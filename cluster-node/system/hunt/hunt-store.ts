@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { type HuntReport, type SimOutcome, type SimScenario, scenarioText } from '#cluster-node/simulator';
-import { orElse, writeJson } from '#foundation';
+import { orElse, shownPath, writeJson } from '#foundation';
 import { AnswerFolder, type AnswerPlace, newDirectory } from '#harness/stored';
 
 /** A failing run to store. */
@@ -68,9 +68,3 @@ export class HuntStore implements Disposable {
 }
 
 const alikeMax = 10;
-
-/** `path` relative to the working directory, if it is inside it. */
-export function shownPath(path: string): string {
-  const short = relative(process.cwd(), path);
-  return short.startsWith('..') ? path : short;
-}

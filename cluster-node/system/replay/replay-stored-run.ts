@@ -1,6 +1,7 @@
 import { readHistory } from '#checker';
 import { UsageError } from '#foundation';
 import { traitsOf } from '#harness/plan';
+import { partialResults } from '#harness/report';
 import { nodeFiles, type RunFiles, readObservations, readPlan, runFiles } from '#harness/stored';
 import { type DiagramOptions, parseDiagramOptions } from '../diagram/diagram-options.ts';
 import { realRunEvents } from '../diagram/real-run-events.ts';
@@ -14,7 +15,7 @@ import { type OpenRunner, replaySimulatedRun } from './simulated/replay-simulate
 
 /**
  * Repeats a stored run. A run of the simulator is repeated as a whole. For processes and containers, each node gets its
- * recorded inputs again; `valid` if every node did the same. @throws UsageError
+ * recorded inputs again; if every node did the same, a run that failed is `invalid` and any other `valid`. @throws UsageError
  */
 export async function replayStoredRun(
   directory: string,
@@ -28,7 +29,14 @@ export async function replayStoredRun(
   }
   const drawn = await drawInstance(before, plan, options);
   const result = replayRun(before, plan);
-  return { verdict: result.isSame ? 'valid' : 'unknown', result, text: `${drawn}${replayText(result)}` };
+  if (partialResults(before).verdict !== 'invalid')
+    return { verdict: result.isSame ? 'valid' : 'unknown', result, text: `${drawn}${replayText(result)}` };
+  // The failure may have come after the end of a full record.
+  const isBack = result.isSame && result.nodes.every(({ lives }) => lives.every(({ end }) => end !== 'full'));
+  const head = isBack
+    ? 'INVALID: the stored run failed, and its nodes did the same again.'
+    : 'UNKNOWN: the failure did not come back in 1 try with the recorded inputs. The command in summary.txt makes a new run.';
+  return { verdict: isBack ? 'invalid' : 'unknown', result, text: `${drawn}${replayText(result, [head])}` };
 }
 
 /** The messages of an instance, if the options ask for one. Other parts of a run of real nodes have no diagram. @throws UsageError */

@@ -8,10 +8,10 @@ import {
   seenByClients,
   shrink,
 } from '#cluster-node/simulator';
-import { OperatingError, SystemClock, timeStamp, writeJson } from '#foundation';
+import { OperatingError, SystemClock, shownPath, timeStamp, writeJson } from '#foundation';
 import { newDirectory } from '#harness/stored';
 import { type RunSource } from '../hunt/find-run.ts';
-import { keptFiles, shownPath } from '../hunt/hunt-store.ts';
+import { keptFiles } from '../hunt/hunt-store.ts';
 import { shrinkNearRun } from '../replay/near-run/shrink-near-run.ts';
 import { shrinkForNodes } from '../replay/play/shrink-for-nodes.ts';
 

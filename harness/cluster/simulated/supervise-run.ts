@@ -202,6 +202,7 @@ async function simulate(
       sharesProcessIds: isOfModel8,
       needsFolderSync: system.needsFolderSync,
       tearsNoWrites: system.tearsNoWrites,
+      hasRealPower: plan.hasRealPower,
       clockStepNs: clockStepNs ?? (isOfModel6 ? 100 : undefined),
       namesStatements: runRules(plan).namesStatements,
       failsReads: hitsReads(plan.schedule),

@@ -13,13 +13,14 @@ export async function explainStored(
   run: RepeatableRun,
   place: Pick<ExplainRequest, 'runner' | 'store' | 'workers' | 'deadline'>,
   aside: SideFailures,
+  wantedKind?: string,
 ): Promise<Readonly<{ explained: Explained; isNew: boolean }> | null> {
   const stored = readExplained(run.files);
   const result = stored?.directories.result ?? null;
   if (stored?.gap === null && result !== null && hasResults(runFiles(result)))
     return { explained: stored, isNew: false };
   const violations = await storedViolations(run.files);
-  const violation = violations.find(({ kind }) => kind === stored?.kind) ?? violations[0];
+  const violation = violations.find(({ kind }) => kind === (wantedKind ?? stored?.kind)) ?? violations[0];
   if (violation === undefined) return null;
   place.runner.say('experiments look for the trigger');
   const isOwnPage = orElse(() => accessSync(run.files.directory, constants.W_OK) === undefined, false);

@@ -1,6 +1,6 @@
 /** The parts that the answers of several commands share. Pure. */
 
-import { type AnswerPart, labelWidth, oneLine, screenSize, shellQuoted, toCopy, withShortNames } from '#foundation';
+import { type AnswerPart, commandOn, labelWidth, oneLine, screenSize, toCopy, withShortNames } from '#foundation';
 import { knownEntryLine, type SentFinding, type Told } from '#harness/judge';
 import { failureWords } from '#harness/report';
 import { type Headline, type Untested, untestedPhrase } from './verdict-text.ts';
@@ -36,10 +36,7 @@ export function listPart(label: string, items: readonly string[], itemsMin: numb
 /** `command`: the one that repeats the run (default: `replay` of its directory). */
 export function runParts(directory: string | null, command?: string): readonly AnswerPart[] {
   if (directory === null) return [];
-  return [
-    toCopy('Files', directory),
-    toCopy('Reproduce', command ?? `npx ballotproof replay ${shellQuoted(directory)}`),
-  ];
+  return [toCopy('Files', directory), toCopy('Reproduce', command ?? commandOn('replay', directory))];
 }
 
 /** The lines that can be pasted under `known`. If there are several, each has the beginning of its sentence. */

@@ -1,5 +1,5 @@
 import type { Violation } from '#harness/judge';
-import type { PlannedTest, RunPlan } from '#harness/plan';
+import type { PlannedTest, RunPlan, TestedSystem } from '#harness/plan';
 import { causeOf, readExplained, readResults, runRecords } from '#harness/report';
 import type { RunFiles } from '#harness/stored';
 import type { WantedViolation } from './related-violations.ts';
@@ -15,8 +15,14 @@ export type RepeatableRun = Readonly<{
   resize: Resize;
   /** Whether it is a simulated run of a definition. */
   isSupervised: boolean;
-  /** Whether `--system` can name its definition; absent: no. */
-  takesSystem?: boolean;
+  /** Absent: it is a run of the built-in node. */
+  defined?: Readonly<{
+    system: () => Promise<TestedSystem>;
+    /** A plan of this system for another environment. @throws UsageError if it cannot run there */
+    placed: (plan: RunPlan, environment: string) => Promise<RunPlan>;
+    /** Another stored run of the same definition. */
+    runAt: (directory: string) => RepeatableRun;
+  }>;
 }>;
 
 /**

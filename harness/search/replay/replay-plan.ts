@@ -2,10 +2,12 @@ import { existsSync } from 'node:fs';
 import { readHistory, type VerdictKind } from '#checker';
 import { type AnswerPart, oneScreen, remedyPart, toCopy, withShortNames } from '#foundation';
 import { nemesisEvent } from '#harness/judge';
+import type { RunPlan } from '#harness/plan';
 import { runFiles } from '#harness/stored';
 import { faultText, withHitTargets } from '../lab/edit-plan.ts';
 import { Laboratory } from '../lab/laboratory.ts';
 import { planSearch, type SearchContext } from '../lab/plan-search.ts';
+import { recordRealTries } from '../lab/real-tries.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import type { Attempt } from '../lab/search.ts';
 import { type Tally, tallyText } from '../lab/tally.ts';
@@ -20,26 +22,21 @@ export type ReplayedPlan = Readonly<{
   runs: readonly Attempt[];
 }>;
 
-/**
- * Runs the plan of a stored run again, with the targets that were really hit. An edited plan stays as it is, because its failure rate was
- * measured like that. @throws UsageError
- */
+export const usualRealTries = 5;
+
+/** Runs the plan of a stored run several times. A failure that does not come back may still be there, so that is `unknown`. @throws UsageError */
 export async function replayPlan(run: RepeatableRun, place: SearchContext): Promise<ReplayedPlan> {
   const { say } = place.runner;
   const wanted = await storedFailure(run.files);
-  const { ops } = await readHistory(run.files.history);
-  const events = ops.flatMap((op) => nemesisEvent(op) ?? []);
-  const plan = run.plan.isEdited === true ? run.plan : withHitTargets(run.plan, events);
-  for (const [window, step] of plan.schedule.steps.entries()) {
-    if (step === run.plan.schedule.steps[window]) continue;
-    say(`window ${window + 1} hits the node that was the leader in the stored run: ${faultText(step.plan)}`);
-  }
+  const plan = await planAsHit(run, say);
   using lab = new Laboratory(place);
   const search = planSearch(run, lab, place);
   const trials = new Trials(search, wanted, say);
   const tally = await trials.repeat(plan, 'replay', ({ tries }) => tries >= search.tries);
-  const open = tally.valid === search.tries ? 'valid' : 'unknown';
-  const before = wanted === null ? '; the stored run had not failed' : '';
+  await recordRealTries(run, plan, trials.attemptsOf(plan));
+  const open = wanted === null && tally.valid === search.tries ? 'valid' : 'unknown';
+  const doubt = tally.same + tally.other === 0 ? '; that does not show that the failure is gone' : '';
+  const before = wanted === null ? '; the stored run had not failed' : doubt;
   return {
     version: 1,
     verdict: tally.same + tally.other > 0 ? 'invalid' : open,
@@ -47,6 +44,18 @@ export async function replayPlan(run: RepeatableRun, place: SearchContext): Prom
     tally,
     runs: trials.attemptsOf(plan),
   };
+}
+
+/** The plan with the targets that were really hit. An edited plan stays as it is, because its failure rate was measured like that. */
+export async function planAsHit(run: RepeatableRun, say: (line: string) => void): Promise<RunPlan> {
+  const { ops } = await readHistory(run.files.history);
+  const events = ops.flatMap((op) => nemesisEvent(op) ?? []);
+  const plan = run.plan.isEdited === true ? run.plan : withHitTargets(run.plan, events);
+  for (const [window, step] of plan.schedule.steps.entries()) {
+    if (step === run.plan.schedule.steps[window]) continue;
+    say(`window ${window + 1} hits the node that was the leader in the stored run: ${faultText(step.plan)}`);
+  }
+  return plan;
 }
 
 export function replayedPlanText({ verdict, sentence, runs }: ReplayedPlan): string {

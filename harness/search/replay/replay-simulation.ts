@@ -74,7 +74,9 @@ export async function replaySimulation(
   const mayBeOfOtherVersion = isOfOtherVersion(files) || (record !== null && modelOf(record) !== simulationModel);
   return {
     version: 1,
-    verdict: runs.length === 0 ? 'unknown' : strongestVerdict(verdicts),
+    // Another run that passes says nothing about the stored failure.
+    verdict:
+      runs.length === 0 ? 'unknown' : strongestVerdict(wanted === null || isSame ? verdicts : [...verdicts, 'unknown']),
     sentence: sentenceOf(runs.length, { other, isComparable, isSame, isOfOtherVersion: mayBeOfOtherVersion }),
     tally: tallyOf(runs, wanted),
     runs,

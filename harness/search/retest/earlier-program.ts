@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { cachePath, fileHash, fileTextOrNull, isCopyOf, readJson, shellQuoted, UsageError } from '#foundation';
+import { cachePath, fileHash, fileTextOrNull, isCopyOf, readJson, UsageError } from '#foundation';
 import { cachedImage } from '#harness/cluster';
 import { keptProgram, programsOf, type RunFiles, type SimulationRecord, simulatedPlace } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
@@ -16,9 +16,7 @@ export async function earlierProgram(
   profile: Pick<SystemProfile, 'source' | 'isBundled'>,
 ): Promise<Readonly<Record<string, string>>> {
   const gone = (what: string, folder: string): UsageError =>
-    new UsageError(
-      `the old program is gone: ${what}, and ${cachePath(folder)} has no copy. Restore it, run "ballotproof replay ${shellQuoted(files.directory)}" once, and apply the fix again.`,
-    );
+    new UsageError(`the old program is gone: ${what}, and ${cachePath(folder)} has no copy.`);
   const place = simulatedPlace(profile, record.definition);
   const here = { home: homeFolder(), project: place?.project ?? null };
   const copies: Record<string, string> = {};

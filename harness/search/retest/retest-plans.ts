@@ -17,6 +17,8 @@ const repeatedStepsMax = 12;
 const roundsMax = 5;
 /** The run that was found is long, so it gets only a few other seeds. */
 const foundSeeds = 3;
+/** If the explained steps fail less often, a longer plan may be cheaper. */
+const shortRateMin = 1 / 4;
 
 /**
  * The plans that may bring the failure of a stored plan back under other seeds. A shrunk plan names nodes, times and operations that suit
@@ -56,10 +58,14 @@ export function harshestShortPlan(files: RunFiles, stored: RunPlan): RunPlan | n
   return short && withHarshestFaults(short);
 }
 
-/** The one plan that suits the retest of a scene or a race. Null: the run has no such explanation. @throws OperatingError */
-export function reducedPlan(files: RunFiles, stored: RunPlan): NamedPlan | null {
-  const { scene, racing } = readExplained(files) ?? {};
-  const plan = scene ? readShortPlan(files, stored) : racing && harshestShortPlan(files, stored);
+/**
+ * The one plan that suits the retest of a scene or a race. `prefersShort`: any explained steps do, if they fail often.
+ * Null: the run has no such explanation. @throws OperatingError
+ */
+export function reducedPlan(files: RunFiles, stored: RunPlan, prefersShort = false): NamedPlan | null {
+  const { scene, racing, enough } = readExplained(files) ?? {};
+  const isLikely = prefersShort && enough && enough.failedSeeds.length / enough.seeds.length >= shortRateMin;
+  const plan = scene ? readShortPlan(files, stored) : (racing ?? isLikely) && harshestShortPlan(files, stored);
   return plan ? { name: scene ? 'the reduced scene' : 'the short run', plan: withPortableHolds(plan) } : null;
 }
 

@@ -18,7 +18,8 @@ export function retestedText(retested: Retested, explained: Explained | null = n
     ...(isCutShort ? [`Stopped early, after ${counted(now.tries, 'seed')}.`] : []),
   ];
   const steps = outcome === 'still-fails' && explained !== null ? explanationParts(explained) : [];
-  const remedy = `Raise ${isCutShort ? '--time-limit' : '--seeds'}, or use "hunt".`;
+  const raise = `Raise ${isCutShort ? '--time-limit' : '--seeds'}, or use "hunt".`;
+  const remedy = retested.remedy ?? (outcome === 'too-rare' ? raise : null);
   const [known, entries] = findingParts(findings);
   return oneScreen([
     [
@@ -30,7 +31,7 @@ export function retestedText(retested: Retested, explained: Explained | null = n
       listPart('Changed', changed, 1),
       known,
       ...otherFailuresParts(retested.otherFailures),
-      outcome === 'too-rare' ? { label: 'To do', items: [remedy] } : remedyPart(verdict, retested.reasonId),
+      remedy !== null ? { label: 'To do', items: [remedy] } : remedyPart(verdict, retested.reasonId),
     ],
     [...runParts(kept?.directory ?? null), entries],
   ]);

@@ -94,3 +94,23 @@ test('a known bug excuses another failure, but not the stored one, and its runs 
   expect(judged({ others, singles: [runs.failed] }).outcome).toBe('still-fails');
   expect(judged({ others, pairs: pairs(20, 'failed', 'crashed') }).verdict).toBe('unknown');
 });
+
+test.each([
+  [5, pairs(4, 'failed', 'passed'), 'fixed'],
+  [5, pairs(3, 'failed', 'passed'), 'too-rare'],
+  [5, [...pairs(3, 'failed', 'passed'), ...pairs(1, 'failed', 'refused')], 'too-rare'],
+  [5, pairs(4, 'failed', 'unread'), 'serves-less'],
+  [2, pairs(40, 'failed', 'passed'), 'too-rare'],
+  [0, pairs(999, 'failed', 'passed'), 'too-rare'],
+])('on real nodes, %i failures in 5 old tries decide how many runs have to pass (%#)', (same, all, outcome) => {
+  const measured = { tries: 5, same, other: 0, valid: 5 - same, unknown: 0 };
+  expect(judged({ singles: [], pairs: all, measured }).outcome).toBe(outcome);
+});
+
+test('a change without effect is valid at most once in 100, even if the retest stops as soon as it is', () => {
+  const needed = [...Array(20).keys()].findIndex(
+    (count) => judged({ pairs: pairs(count, 'failed', 'passed') }).verdict === 'valid',
+  );
+  // Seeds that pass twice decide nothing. Each of the others is cured, or refutes the fix.
+  for (const rate of [1, 0.5, 0.1, 0.01, 0.001]) expect(((1 - rate) / (2 - rate)) ** needed).toBeLessThan(0.01);
+});

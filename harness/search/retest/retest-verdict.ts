@@ -12,6 +12,7 @@ import {
   verdictOf,
   type WantedProof,
 } from '#harness/judge';
+import { neededPasses } from '../lab/needed-passes.ts';
 import type { WantedViolation } from '../lab/related-violations.ts';
 import type { ServedAttempt } from '../lab/served-attempt.ts';
 import { outcomeOf, type Tally, tallyOf } from '../lab/tally.ts';
@@ -22,7 +23,7 @@ export type Pair = Readonly<{ before: ServedAttempt; now: ServedAttempt }>;
 
 export type RetestVerdict = Readonly<{
   verdict: VerdictKind;
-  outcome: 'fixed' | 'still-fails' | 'fails-otherwise' | 'serves-less' | 'proves-less' | 'too-rare';
+  outcome: 'fixed' | 'still-fails' | 'fails-otherwise' | 'serves-less' | 'proves-less' | 'too-rare' | 'not-back';
   sentence: string;
   /** Why it is `unknown`. */
   reasonId?: ReasonId | undefined;
@@ -45,6 +46,8 @@ export type RetestRuns = Readonly<{
   singles: readonly (ServedAttempt & Readonly<{ name?: string }>)[];
   pairs: readonly Pair[];
   wanted: WantedViolation;
+  /** Only on real nodes: the tries of the old program. Each pair then has the stored run, which was selected for failing and is not counted. */
+  measured?: Tally;
   /** The `retestDemands` of the failing run (default: none). */
   demands?: ReadonlyMap<string, Reason>;
   /** The `unreachedCode` of the new program (default: none). */
@@ -66,18 +69,18 @@ export function retestVerdict(sources: RetestRuns): RetestVerdict {
       pairs.map((pair) => pair[side]),
       wanted,
     );
-  const [before, now] = [tally('before'), tally('now')];
+  const { measured } = sources;
+  const [before, now] = [measured ?? tally('before'), tally('now')];
   const runs = [...singles, ...pairs.map((pair) => pair.now)];
   const cured = pairs.filter((pair) => outcomeOf(pair.before, wanted) === 'same' && pair.now.evidence.runs.passed > 0);
   const counts = `failed ${before.same} of ${before.tries} before, ${now.same} of ${now.tries} now`;
-  const lack = pairs.length < fewSeeds ? 'too few seeds have run' : 'the old program fails too rarely';
-  const tooRare = `${lack} to tell: ${counts}; ${curedMin} seeds have to fail before and pass now, and ${cured.length} did`;
+  const { isEnough, tooRare } = measured ? luckByRate(cured, measured, counts) : luckBySeeds(cured, pairs, counts);
   const proofs: readonly RetestProof[] = [
     ...[...demands].map(([key, { id, sentence }]) => required(key, id, sentence)),
-    ...serviceProofs(pairs, before, now),
+    ...serviceProofs(pairs, tally('before'), now),
     ...keptProofs(cured),
     ...unreached,
-    required('enough seeds', 'tooRare', tooRare, cured.length >= curedMin),
+    required('enough seeds', 'tooRare', tooRare, isEnough),
   ];
   const shown = Object.fromEntries(proofs.flatMap(({ subject, isShown }) => (isShown === true ? [[subject, 1]] : [])));
   const all = together([...runs.map((run) => run.evidence), { ...noEvidence, shown }]);
@@ -129,6 +132,26 @@ export function retestVerdict(sources: RetestRuns): RetestVerdict {
   if (own?.reasonId === 'tooRare') return { ...ended('proves-less', counts, hidden), reasonId: 'behindKnownBug' };
   const doubt: Headline = own === undefined ? doubtHeadline(judged, evidence) : { head: own.why };
   return ended(isUnserved ? 'serves-less' : 'proves-less', `${counts}, but ${doubt.head}`, doubt.untested);
+}
+
+/** Whether the passes rule out luck, and the sentence if they do not. */
+type Luck = Readonly<{ isEnough: boolean; tooRare: string }>;
+
+function luckBySeeds(cured: readonly Pair[], pairs: readonly Pair[], counts: string): Luck {
+  const lack = pairs.length < fewSeeds ? 'too few seeds have run' : 'the old program fails too rarely';
+  const tooRare = `${lack} to tell: ${counts}; ${curedMin} seeds have to fail before and pass now, and ${cured.length} did`;
+  return { isEnough: cured.length >= curedMin, tooRare };
+}
+
+function luckByRate(cured: readonly Pair[], { same, tries }: Tally, counts: string): Luck {
+  const hasFault = ({ proved }: ServedAttempt): boolean => proved.some((one) => one.startsWith(faultSubject('')));
+  const passes = cured.filter(({ before, now }) => hasFault(now) || !hasFault(before)).length;
+  const needed = neededPasses({ failed: same, runs: tries });
+  const tooRare =
+    same === 0
+      ? `the failure did not come back, but no try of the old program has had it either: ${counts}`
+      : `too few runs to tell: ${counts}; ${needed} have to pass with their faults, and ${passes} did`;
+  return { isEnough: passes >= needed, tooRare };
 }
 
 function required(words: string, reasonId: ReasonId, why: string, isShown = false): RetestProof {

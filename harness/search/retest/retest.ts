@@ -1,6 +1,6 @@
 import { readHistory } from '#checker';
 import { counted, errorLine, inOrder, type Job, type Reason, UsageError } from '#foundation';
-import type { SentFinding, Told, WantedProof } from '#harness/judge';
+import type { SentFinding, Told, Violation, WantedProof } from '#harness/judge';
 import { holdsText, type PlannedTest, type RunPlan, runRules, simulatedWith, withoutEarlyEnd } from '#harness/plan';
 import type { TestRunner } from '#harness/run';
 import { readObservations, readSimulationRecord, runFiles } from '#harness/stored';
@@ -28,6 +28,8 @@ export type ChangedSystem = Readonly<{
   open: RepeatableRun['open'];
   changes: readonly string[];
   known: readonly KnownBug[];
+  /** Whether options name the change, so that the local build without them may be the old program. */
+  isNamed: boolean;
 }>;
 
 /** `seeds` null: `usualSeeds`, or as many as a clear answer takes. */
@@ -38,6 +40,9 @@ export type RetestContext = Readonly<{
   timeLimitMs: number;
   workers: number;
 }>;
+
+/** A retest that has begun. `wanted`: the stored failure. */
+export type BegunRetest = RetestContext & Readonly<{ deadline: AbortSignal; wanted: Violation }>;
 
 /** The output of `retest --json`. */
 export type Retested = RetestVerdict &
@@ -55,11 +60,13 @@ export type Retested = RetestVerdict &
     findings: readonly SentFinding[];
     /** The first run of each other kind of failure, of either program. Absent: none. */
     otherFailures?: readonly SideFailure[];
+    /** What to do about `unknown` (default: the remedy of its reason). */
+    remedy?: string;
   }>;
 
 export const usualSeeds = 100;
-/** After this many failures of the old program, more seeds tell little. */
-const failuresEnough = 20;
+/** After this many failures of the old program, more seeds tell little. A stand-in has cost a search already. */
+const failuresEnough = { usual: 20, ofStandIn: 10 } as const;
 /** The choice of a plan ends when one has failed this often, or after this share of the time or this many runs. */
 const choice = { failures: 3, timeShare: 1 / 3, runsMax: 60 } as const;
 /** The code that the programs reach is compared in this many runs. */
@@ -78,35 +85,30 @@ type Retest = RetestContext &
     say: (line: string) => void;
   }>;
 
-const whyOfOld = 'It does not count against the change, because it ran the old program. It may be another bug.';
+export const whyOfOld = 'It does not count against the change, because it ran the old program. It may be another bug.';
 const whyOfNew = 'It ran the new program, and is another kind of failure than the one above.';
 
-/** Runs the plan of a failing simulated run under other seeds, on the program that it had and on the changed one. @throws UsageError */
+/**
+ * Runs the plan of a failing simulated run under other seeds, on the program that it had and on the changed one.
+ * `isStandIn`: the user has named another run, which does not repeat here. @throws UsageError
+ */
 export async function retest(
   run: RepeatableRun,
   changedSystem: ChangedSystem,
-  place: RetestContext,
+  place: BegunRetest & Readonly<{ isStandIn: boolean }>,
 ): Promise<Retested> {
   const { files, plan } = run;
-  const { runner, store, seeds, timeLimitMs, workers } = place;
+  const { runner, store, seeds, timeLimitMs, workers, isStandIn } = place;
   const wanted = await storedFailure(files);
   const record = readSimulationRecord(files);
   if (wanted === null || record === null) throw new UsageError(`nothing to retest: ${files.directory} did not fail.`);
   const { profile } = await run.open(plan);
-  const demands = retestDemands({
-    ops: (await readHistory(files.history)).ops,
-    assertions: readObservations(files)?.records?.assertions ?? [],
-    allowed: profile.oracles?.allowedAssertions ?? [],
-  });
+  const demands = await demandsOf(run);
   const earlierFiles = await earlierProgram(files, record, profile);
   const old = async (one: RunPlan): Promise<PlannedTest> => simulatedWith(await run.open(one), { earlierFiles });
   const current = async (one: RunPlan): Promise<PlannedTest> =>
     simulatedWith(await changedSystem.open(one), { hasNewImages: true });
-  using lab = new Laboratory({
-    runner,
-    store,
-    deadline: AbortSignal.timeout(Math.ceil(Math.min(timeLimitMs, 2 ** 31 - 1))),
-  });
+  using lab = new Laboratory(place);
   const say = (line: string): void => runner.say(shortLine(line));
   runner.show?.({ timeLimitMs, doing: 'the stored seed on the new program' });
   const [ofOld, ofNew] = [new SideFailures(), new SideFailures()];
@@ -152,7 +154,7 @@ export async function retest(
     ...changedSystem.changes,
     ...(firstDirectory === null ? [] : changedPrograms(files, runFiles(firstDirectory))),
   ];
-  if (firstDirectory !== null && changed.length === 0)
+  if (firstDirectory !== null && changed.length === 0 && !(isStandIn && again !== null && isFailure(again)))
     throw new UsageError(
       `nothing has changed since ${files.directory}. Rebuild the program, or name the new one with --system, --set or --image.`,
     );
@@ -185,10 +187,10 @@ export async function retest(
     });
   const hasAnswer = (): boolean => {
     const { outcome, before } = judge();
-    const isEnough = pairs.length >= usualSeeds || before.same >= failuresEnough;
+    const isEnough = pairs.length >= usualSeeds || before.same >= failuresEnough[isStandIn ? 'ofStandIn' : 'usual'];
     return seeds === null ? outcome === 'still-fails' || (isEnough && outcome !== 'too-rare') : pairs.length >= seeds;
   };
-  const reduced = reducedPlan(files, plan);
+  const reduced = reducedPlan(files, plan, isStandIn);
   const chosen =
     hasAnswer() || lab.isOver
       ? null
@@ -258,6 +260,15 @@ export async function retest(
     findings: [...(shown?.findings ?? []).filter((one) => !isExcused(one)), ...[...found.values()].filter(isExcused)],
     ...(others.length > 0 && { otherFailures: others }),
   };
+}
+
+/** The `retestDemands` of a stored run. */
+export async function demandsOf({ files, plan, open }: RepeatableRun): Promise<ReadonlyMap<string, Reason>> {
+  return retestDemands({
+    ops: (await readHistory(files.history)).ops,
+    assertions: readObservations(files)?.records?.assertions ?? [],
+    allowed: (await open(plan)).profile.oracles?.allowedAssertions ?? [],
+  });
 }
 
 /** `hasFunctions`: whether threads of the new program were held in the functions that the plan names. */

@@ -54,12 +54,18 @@ test('a rare failure gets more tries', async () => {
   expect(await shrunk(rare)).toEqual([4, 'failed 1 of 5 times, in the same way', true]);
 });
 
+test('a rare failure keeps its case if the smaller one does not fail again', async () => {
+  const lucky: Failure = (size, run) =>
+    (size === 9 && run === 1) || (size === 8 && [2, 3].includes(run)) ? 'lost' : null;
+  expect(await shrunk(lucky)).toEqual([9, 'failed 1 of 5 times, in the same way', true]);
+});
+
 test('a failure that never comes back is not shrunk', async () => {
   expect(await shrunk(() => null)).toEqual([9, 'failed 0 of 5 times', true]);
 });
 
-test('an interrupt keeps the smallest case so far', async () => {
-  expect(await shrunk(() => 'lost', { runsMax: 5 })).toEqual([7, 'failed 2 of 2 times, in the same way', false]);
+test('after an interrupt, the runs that selected the smallest case do not count for it', async () => {
+  expect(await shrunk(() => 'lost', { runsMax: 5 })).toEqual([7, 'failed 0 of 0 times', false]);
 });
 
 test('the search ends in time for the measurement', async () => {

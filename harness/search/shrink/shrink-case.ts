@@ -6,11 +6,13 @@ export type ShrinkRequest<Case> = Readonly<{
   search: Pick<Search<Case>, 'smaller' | 'tries'>;
   trials: Trials<Case>;
   leftMs: () => number;
+  /** Whether each run of a case ends in the same way (default: false). */
+  isExact?: boolean;
   /** Called with each smaller case that fails. */
   keep: (one: Case) => void;
 }>;
 
-/** `isComplete`: every change was tried. */
+/** `isComplete`: every change was tried. `tally`: unless runs are exact, only those after the case was selected. */
 export type ShrunkCase<Case> = Readonly<{ one: Case; tally: Tally; isComplete: boolean }>;
 
 /** A result should fail this often. */
@@ -34,7 +36,8 @@ export async function shrinkCase<Case>(first: Case, request: ShrinkRequest<Case>
   if (!isRare) return found;
   const { kept, isComplete } = await descend(first, { ...request, hasTime, missesMax: search.tries });
   const smallest = kept.at(-1) ?? first;
-  return smallest === first ? { ...found, isComplete } : { ...(await mostReliable([smallest], request)), isComplete };
+  const measured = smallest === first ? found : await mostReliable([smallest], request);
+  return { ...(measured.tally.same > 0 ? measured : found), isComplete };
 }
 
 type Descent<Case> = ShrinkRequest<Case> & Readonly<{ hasTime: (best: Case) => boolean; missesMax: number }>;
@@ -54,8 +57,7 @@ async function descend<Case>(
     if (!hasTime(best)) return { kept, isComplete: false };
     const isDecided = ({ tries, same }: Tally): boolean => same >= failuresMin || tries - same >= missesMax;
     const tally = await trials.repeat(next.one, next.change, isDecided);
-    // After an interrupt, one failure is better than nothing.
-    if (tally.same >= failuresMin || (trials.isOver && tally.same > 0 && kept.length === 1)) {
+    if (tally.same >= failuresMin) {
       kept.push(next.one);
       keep(next.one);
     } else rejected.add(next.change);
@@ -64,16 +66,16 @@ async function descend<Case>(
 
 /**
  * Measures the smallest case. If it fails too rarely, the last change was kept by luck, and the case before it is measured. The runs that
- * selected a case would flatter it, so they count only if there are no others.
+ * selected a case would flatter it, so they do not count.
  */
 async function mostReliable<Case>(
   kept: readonly Case[],
-  { search, trials }: ShrinkRequest<Case>,
+  { search, trials, isExact = false }: ShrinkRequest<Case>,
 ): Promise<Omit<ShrunkCase<Case>, 'isComplete'>> {
   const measure = async (one: Case, label: string): Promise<Omit<ShrunkCase<Case>, 'isComplete'>> => {
-    const skipped = search.tries === 1 ? 0 : trials.attemptsOf(one).length;
+    const skipped = isExact ? 0 : trials.attemptsOf(one).length;
     const tally = await trials.repeat(one, label, ({ tries }) => tries >= search.tries, skipped);
-    return { one, tally: tally.tries >= search.tries ? tally : await trials.repeat(one, label, () => true) };
+    return { one, tally };
   };
   // The first case is the slowest, and no result of shrinking.
   const [smallest, ...larger] = (kept.length > 1 ? kept.slice(1) : kept).toReversed();
@@ -81,7 +83,7 @@ async function mostReliable<Case>(
   for (const one of larger) {
     if (trials.isOver || rateOf(best.tally) >= wantedRate) break;
     const other = await measure(one, 'that fails too rarely; measuring the plan before it');
-    if (!trials.isOver && rateOf(other.tally) > rateOf(best.tally)) best = other;
+    if ((!trials.isOver || best.tally.same === 0) && rateOf(other.tally) > rateOf(best.tally)) best = other;
   }
   return best;
 }

@@ -1,8 +1,8 @@
-import { existsSync, realpathSync, renameSync, symlinkSync } from 'node:fs';
+import { existsSync, realpathSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { counted, makeFolder, type ReasonId, shellQuoted, timeStamp, UsageError, writeJson } from '#foundation';
+import { commandOn, counted, makeFolder, type ReasonId, timeStamp, UsageError, writeJson } from '#foundation';
 import type { Told } from '#harness/judge';
-import { holdsText, type RunPlan } from '#harness/plan';
+import { holdsText, type RunPlan, traitsOf } from '#harness/plan';
 import { type Explained, hasResults, readResults, rewriteReport } from '#harness/report';
 import { type RunFiles, readPlan, readSimulationRecord, runFiles } from '#harness/stored';
 import { explainStored } from '../explain/explain-stored.ts';
@@ -10,6 +10,7 @@ import { storedScene } from '../explain/scenes/explain-scene.ts';
 import { anomalyName } from '../lab/anomaly-name.ts';
 import { shortLine } from '../lab/answer-parts.ts';
 import { faultText, withoutRaces, withoutWindow } from '../lab/edit-plan.ts';
+import type { ExactFinding } from '../lab/exact-parts.ts';
 import { writeFoundPlan } from '../lab/found-plan.ts';
 import { Laboratory } from '../lab/laboratory.ts';
 import { planSearch, type SearchContext } from '../lab/plan-search.ts';
@@ -20,7 +21,6 @@ import { writeExplained } from '../lab/short-plan.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import type { Tally } from '../lab/tally.ts';
 import { Trials } from '../lab/trials.ts';
-import { refuseOtherArchitecture } from '../replay/other-architecture.ts';
 import { addMessages, type MessageFiles } from '../replay/replay-messages.ts';
 import { shrinkCase } from './shrink-case.ts';
 import { shrinkSimulation } from './shrink-simulation.ts';
@@ -44,7 +44,7 @@ export type ShrunkPlan = Readonly<{
   runs: number;
   /** How the runs of the smallest plan ended. */
   tally: Tally;
-  /** A failing run of the smallest plan; null: there was none. */
+  /** A failing run of the smallest plan; null: that plan was not shown to fail again. */
   shrunk: Readonly<Told & { directory: string; command: string; faults: readonly KeptFault[] }> | null;
   /** Why there was none, which is `unknown`. */
   reasonId?: ReasonId;
@@ -54,6 +54,8 @@ export type ShrunkPlan = Readonly<{
   otherFailures?: readonly SideFailure[];
   /** Only in the output, for a simulated run. */
   messages?: MessageFiles;
+  /** Only in the output, if another run was shrunk in place of the stored one. */
+  exact?: ExactFinding;
 }>;
 
 /** `window`: counted from 1; 0: the holds of `--races`. `without`: how the runs without it ended. `isNeeded`: none of them failed so, and one was valid. */
@@ -62,15 +64,15 @@ export type KeptFault = Readonly<{ window: number; text: string; isNeeded: boole
 /** The number of runs without a fault that show that it is needed. */
 const controlsMax = 3;
 
-/** Shrinks the plan of a failing run. `STORE/shrunk/TIME-SEED` always points to the smallest failing run so far. @throws UsageError */
+/** Shrinks the plan of a failing run. Meanwhile `STORE/shrunk/TIME-SEED` points to the smallest failing run so far. @throws UsageError */
 export async function shrinkPlan(
   run: RepeatableRun,
-  place: Omit<SearchContext, 'deadline'> & Readonly<{ timeLimitMs: number; workers: number }>,
+  place: Omit<SearchContext, 'deadline'> &
+    Readonly<{ timeLimitMs: number; workers: number; others?: readonly SideFailure[] }>,
 ): Promise<ShrunkPlan> {
   const { runner, store, timeLimitMs, workers } = place;
   const stored = await storedFailure(run.files);
   if (stored === null) throw new UsageError(`nothing to shrink: ${run.files.directory} did not fail.`);
-  refuseOtherArchitecture(run.files, 'shrink');
   const startMs = performance.now();
   const elapsedMs = (): number => performance.now() - startMs;
   const { log = runner.say } = runner;
@@ -81,6 +83,7 @@ export async function shrinkPlan(
   using lab = new Laboratory({ ...place, deadline });
   const search = planSearch(run, lab, place);
   const aside = new SideFailures();
+  for (const other of place.others ?? []) aside.add(other);
   const timedRunner = { ...runner, say, log: (line: string) => log(timed(line)) };
   const scene = await storedScene(run, stored);
   const asked =
@@ -92,7 +95,7 @@ export async function shrinkPlan(
   const wanted = (await storedFailure(start)) ?? stored;
   const trials = new Trials(search, wanted, (line) => log(timed(line)));
   const link = join(store, 'shrunk', `${timeStamp(new Date())}-${run.plan.seed}`);
-  const command = `npx ballotproof replay ${shellQuoted(link)}`;
+  const command = commandOn('replay', link);
   if (scene !== null && explanation !== null) {
     pointTo(explanation.directories.result, link);
     const ofScene = shrunkScene(scene, explanation, { from: run.files.directory, command });
@@ -129,8 +132,8 @@ export async function shrinkPlan(
   const leftMs = (): number => timeLimitMs - elapsedMs();
   const { one, tally, isComplete } = run.isSupervised
     ? await shrinkSimulation({ ...run, files: start, plan: first }, { trials, workers, keep })
-    : await shrinkCase(first, { search, trials, leftMs, keep });
-  const { directory = null, sentence = '', exitWords } = trials.failureOf(one) ?? {};
+    : await shrinkCase(first, { search, trials, leftMs, keep, isExact: traitsOf(first.environment).isVirtual });
+  const { directory = null, sentence = '', exitWords } = (tally.same > 0 ? trials.failureOf(one) : null) ?? {};
   const original = readResults(run.files);
   const was = anomalyName(original);
   const is = directory === null ? was : anomalyName(readResults(runFiles(directory)));
@@ -169,7 +172,12 @@ export async function shrinkPlan(
   await rewriteReport({ files, profile });
   if (!run.isSupervised || runner.stop.aborted) return result;
   const messages = await addMessages({ ...run, files, plan: one }, place);
-  return messages === null ? result : { ...result, messages };
+  if (messages !== null || runner.stop.aborted) return { ...result, ...(messages && { messages }) };
+  // Its second run has differed, so the plan may have failed by chance.
+  const again = await trials.repeat(one, 'the smallest plan', ({ tries }) => tries > 0, tally.tries);
+  if (again.same > 0) return result;
+  for (const path of [link, files.shrink]) rmSync(path);
+  return { ...result, tally: again, shrunk: null, reasonId: 'notReproduced' };
 }
 
 /** The short run repeats its steps, so it may have more faults than the run itself. A time limit would then leave a larger result. */
@@ -213,9 +221,9 @@ function faultTexts({ schedule }: RunPlan, files: RunFiles): ReadonlyMap<number,
   return new Map(windows.map(({ number, text, targets }) => [number - 1, `${text} (${targets})`]));
 }
 
-/** The link is relative, so that the store can be moved. */
+/** The link is relative, so that the store can be moved. Null removes it. */
 function pointTo(directory: string | null, link: string): void {
-  if (directory === null) return;
+  if (directory === null) return rmSync(link, { force: true });
   makeFolder(dirname(link));
   symlinkSync(relative(realpathSync(dirname(link)), realpathSync(directory)), `${link}.${process.pid}`);
   renameSync(`${link}.${process.pid}`, link);

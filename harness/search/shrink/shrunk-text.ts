@@ -2,6 +2,7 @@ import { type AnswerPart, counted, oneScreen, toCopy } from '#foundation';
 import { codePart, explanationParts, failureWords } from '#harness/report';
 import { runFiles } from '#harness/stored';
 import { listPart, otherFailuresParts, runParts } from '../lab/answer-parts.ts';
+import { exactParts } from '../lab/exact-parts.ts';
 import { tallyText } from '../lab/tally.ts';
 import type { KeptFault, ShrunkPlan } from './shrink-plan.ts';
 
@@ -12,12 +13,12 @@ export type ShrunkFacts = Readonly<{ isExact: boolean; test: string | null }>;
 export function shrunkPlanText(result: ShrunkPlan, { isExact, test }: ShrunkFacts): string {
   const { fromSentence = '', anomalies, shrunk, explanation } = result;
   const others = otherFailuresParts(result.otherFailures);
-  const explained = explanation === undefined ? [] : explanationParts(explanation);
+  const explained = [...(explanation === undefined ? [] : explanationParts(explanation)), ...exactParts(result.exact)];
   const isScene = explanation?.scene !== undefined;
   if (shrunk === null)
     return oneScreen([
       isScene ? [{ items: ['UNKNOWN: the scene was not reduced.'] }, ...explained] : lostParts(result, isExact),
-      others,
+      isScene || result.exact === undefined ? others : [...explained, ...others],
     ]);
   const from = { sentence: fromSentence, exitWords: result.fromExitWords };
   const failure = failureWords(isScene ? from : shrunk);
@@ -36,11 +37,19 @@ export function shrunkPlanText(result: ShrunkPlan, { isExact, test }: ShrunkFact
   ]);
 }
 
-function lostParts({ runs, isComplete, tally }: ShrunkPlan, isExact: boolean): readonly AnswerPart[] {
+function lostParts(
+  { runs, isComplete, tally, before, after, exact }: ShrunkPlan,
+  isExact: boolean,
+): readonly AnswerPart[] {
   const remedy = isExact ? '"replay" shows what has changed.' : 'Raise --tries.';
   const stored = isComplete ? ` The stored plan ${tallyText(tally)}.` : '';
+  const fresh = !isComplete || tally.tries === 0 ? '' : ` In fresh runs, the smallest one ${tallyText(tally)}.`;
+  const sentence =
+    before === after && exact === undefined
+      ? `the violation did not come back in ${counted(runs, 'run')}.${stored}`
+      : `no smaller plan was shown to fail again in ${counted(runs, 'run')}.${fresh}`;
   return [
-    { items: [`UNKNOWN: the violation did not come back in ${counted(runs, 'run')}.${stored}`] },
+    { items: [`UNKNOWN: ${sentence}`] },
     { label: 'To do', items: [isComplete ? remedy : 'Raise --time-limit.'] },
   ];
 }

@@ -43,10 +43,12 @@ export async function draftsOfRun(run: Run, parts: Parts): Promise<readonly Draf
   return [...new Map(all.map((draft) => [JSON.stringify(draft), draft])).values()];
 }
 
-/** The one draft that keeps closest to the runs of the explanation, for a caller that tries none. Null: the explanation has no steps. */
-export async function explainedDraft(run: Run, parts: Parts): Promise<Draft | null> {
+/** The drafts that keep closest to the runs of the explanation. The second also has its empty steps, whose waits and writes may matter. */
+export async function explainedDrafts(run: Run, parts: Parts): Promise<readonly Draft[]> {
   const { scene, calm, harshest, both } = await draftsByKind(run, parts);
-  return [...scene, ...calm, ...both, ...harshest][0] ?? null;
+  const [plain, whole] = harshest;
+  const hasEmptySteps = plain !== undefined && whole !== undefined && whole.steps.length > plain.steps.length;
+  return [...[...scene, ...calm, ...both, ...harshest].slice(0, 1), ...(hasEmptySteps ? [whole] : [])];
 }
 
 async function draftsByKind(run: Run, parts: Parts): Promise<DraftsByKind> {
@@ -150,6 +152,7 @@ function headOf(test: PlannedTest, { path, system }: Parts): Head {
   return {
     ...head,
     options: { ...head.options, ...options(isSpecial) },
+    ...(test.plan.hasRealPower === true && { realPower: true }),
     ...(hasOwnKeys && { registers: { atOnce: register.keysInUse, operations: register.opsPerKey } }),
   };
 }

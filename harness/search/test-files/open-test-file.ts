@@ -121,6 +121,7 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
       ...(steps.length > 0 && { timeLimitMs: Math.ceil(limitMs) }),
       // With `races`, the seed decides the usual number of keys.
       register: { ...(base.races === undefined ? base : prepared(seed)).register, ...keys },
+      ...(file.realPower === true && { hasRealPower: true }),
       seed,
       isEdited: true,
       // A test file passes for years, and its check may go blind in that time.

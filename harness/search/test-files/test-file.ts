@@ -16,6 +16,7 @@ export type TestFile = Readonly<{ system: string }> &
     workload: string;
     options: Optional<Record<string, string>>;
     registers: Readonly<{ atOnce: number; operations: number }>;
+    realPower: boolean;
     windows: boolean;
     rounds: number;
     failure: readonly string[];
@@ -128,6 +129,7 @@ export const testFileSchema: is.Schema<TestFile> = is.fields({
     }),
     'The keys of the workload `register` (default: as in `run`).',
   ),
+  realPower: is.optional(is.flag, 'Power failures tear and reorder no writes, as on real nodes.'),
   windows: is.optional(is.flag, 'Each step has an interval of its own, as in a run without `--when`.'),
   steps: is.optional(
     is.items(is.either(is.text, is.fields(stepShape))),

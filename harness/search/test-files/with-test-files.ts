@@ -1,7 +1,7 @@
 /** Gives the new findings of a simulated hunt their test files. A file has the steps of the explanation, with round numbers if those fail as often. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
-import { errorLine, OperatingError, shellQuoted } from '#foundation';
+import { commandOn, errorLine, OperatingError } from '#foundation';
 import type { PlannedTest, RunPlan, TestedSystem } from '#harness/plan';
 import type { Explained } from '#harness/report';
 import { readPlan, runFiles } from '#harness/stored';
@@ -9,7 +9,7 @@ import type { HuntedSystem, ReportedFailure } from '../hunt/report/hunt-report.t
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { isSameViolation } from '../lab/related-violations.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
-import { type Draft, explainedDraft, needsBaseline } from './drafts-of-run.ts';
+import { type Draft, explainedDrafts, needsBaseline } from './drafts-of-run.ts';
 import { failedChecks } from './failed-checks.ts';
 import { ownRate, rateIfAsOften } from './file-rate.ts';
 import { type FileRun, fileRun } from './file-run.ts';
@@ -58,8 +58,9 @@ export async function withTestFiles(
   return { ...report, failures, ...(fresh.length > 0 && { otherFailures: [...seen, ...fresh] }) };
 }
 
-async function testOf(
-  { directory, explanations, sentence }: ReportedFailure,
+/** Writes the test file of one explained failure into its run. @throws UsageError */
+export async function testOf(
+  { directory, explanations, sentence }: Pick<ReportedFailure, 'directory' | 'explanations' | 'sentence'>,
   system: TestedSystem,
   trying: Trying | null,
 ): Promise<Pick<ReportedFailure, 'test' | 'whyNoTest'>> {
@@ -72,9 +73,9 @@ async function testOf(
   // One run may have two findings.
   const home = runFiles(existsSync(runFiles(directory).test) ? source : directory);
   const path = home.test;
-  const draft = explained === undefined ? null : await explainedDraft(run, { path, system, explained });
-  const exporting = `Try: npx ballotproof export ${shellQuoted(directory)} --test FILE`;
-  if (explained === undefined || draft === null || existsSync(path)) {
+  const drafts = explained === undefined ? [] : await explainedDrafts(run, { path, system, explained });
+  const exporting = `Try: ${commandOn('export', directory)} --test FILE`;
+  if (explained === undefined || drafts.length === 0 || existsSync(path)) {
     const why = explanations.length === 0 ? 'it has no explanation' : 'no steps are known that bring it back';
     return { whyNoTest: `${why}. ${exporting}` };
   }
@@ -82,8 +83,7 @@ async function testOf(
   if (profile.command !== undefined) return { whyNoTest: 'a test file needs a definition, and this system has none.' };
   const { seeds = [], failedSeeds = [] } = explained.enough ?? {};
   const checks = failedChecks(files, profile.oracles?.allowedAssertions ?? []);
-  const found: Draft = {
-    ...draft,
+  const common = {
     ...(profile.isBundled !== true && { system: portablePath(profile.source, home.directory) }),
     ...(checks.length > 0 && { checks }),
     ...(seeds.length > 0 && { failed: { failed: failedSeeds.length, runs: seeds.length } }),
@@ -92,11 +92,14 @@ async function testOf(
   // A file that `retest` would refuse is not written.
   const open = (one: Draft): Promise<OpenTestFile> =>
     openTestFile(path, { load: async () => system, text: testFileText(one) });
-  const { plan } = (await open(found)).plan(0);
-  const tried = trying === null ? found : await triedDraft(found, open, trying);
-  if (tried === null) return { whyNoTest: `its steps did not fail as a file. ${exporting}` };
-  writeFileSync(path, testFileText(tried, { sentence, explained, plan }));
-  return { test: path };
+  for (const found of drafts.map((draft): Draft => ({ ...draft, ...common }))) {
+    const { plan } = (await open(found)).plan(0);
+    const tried = trying === null ? found : await triedDraft(found, open, trying);
+    if (tried === null) continue;
+    writeFileSync(path, testFileText(tried, { sentence, explained, plan }));
+    return { test: path };
+  }
+  return { whyNoTest: `its steps did not fail as a file. ${exporting}` };
 }
 
 /** The draft with the rate of its own runs, and with round numbers if those fail as often. Null: it does not fail. */

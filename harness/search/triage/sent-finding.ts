@@ -1,4 +1,4 @@
-import { shellQuoted } from '#foundation';
+import { commandOn } from '#foundation';
 import { fingerprintOfCheck, type SentFinding, type Standing, type Violation } from '#harness/judge';
 import { fingerprintToList } from './known-findings.ts';
 
@@ -25,6 +25,6 @@ export function sentFinding(
     sentence,
     exitWords: violation.exitWords,
     directory,
-    reproduce: reproduce ?? `npx ballotproof replay ${shellQuoted(directory ?? '')}`,
+    reproduce: reproduce ?? commandOn('replay', directory ?? ''),
   };
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -72,6 +72,17 @@ describe('a run with kills and pauses on processes', () => {
     expect(drawPaxosViolation(plan, incomplete, { instance, sentence: 'the end' }, run)?.notes).toContainEqual(
       expect.stringMatching(/^The record is incomplete: n1 left no journal/),
     );
+  });
+
+  test('is never valid in a replay if it has failed', async () => {
+    const copy = join(store, 'failed');
+    cpSync(files.directory, copy, { recursive: true, dereference: true });
+    writeFileSync(join(copy, 'results.json'), JSON.stringify({ verdict: 'invalid' }));
+    const same = await startBallotproof('replay', copy).ended;
+    expect([same.status, same.stdout]).toEqual([1, expect.stringMatching(/^INVALID: /)]);
+    rmSync(join(copy, 'nodes/n1'), { recursive: true });
+    const other = await startBallotproof('replay', copy).ended;
+    expect([other.status, other.stdout]).toEqual([2, expect.stringMatching(/^UNKNOWN: .* in 1 try/)]);
   });
 
   test('is replayed from the command line, with the messages of an instance', async () => {

@@ -4,7 +4,7 @@ import type { NodeReplay } from './replay-node.ts';
 import type { RunReplay } from './replay-run.ts';
 
 /** The outcome, the processes that differ, and as many of the others as fit the screen. */
-export function replayText({ nodes, isSame }: RunReplay): string {
+export function replayText({ nodes, isSame }: RunReplay, head: readonly string[] = []): string {
   const sentence = isSame
     ? `As recorded: every node behaved identically, bit for bit${isAllThere(nodes) ? '' : ', as far as its inputs were recorded'}.`
     : 'At least one node diverged from the record.';
@@ -14,7 +14,11 @@ export function replayText({ nodes, isSame }: RunReplay): string {
     );
   const problems = nodes.flatMap(({ node, problem }) => (problem === null ? [] : `${node}: ${problem}`));
   return oneScreen([
-    [{ items: [sentence, ...problems] }, { items: linesOf(false), itemsMin: 5 }, { items: linesOf(true), itemsMin: 0 }],
+    [
+      { items: [...head, sentence, ...problems] },
+      { items: linesOf(false), itemsMin: 5 },
+      { items: linesOf(true), itemsMin: 0 },
+    ],
   ]);
 }
 

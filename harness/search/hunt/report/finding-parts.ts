@@ -14,6 +14,7 @@ import {
 } from '#harness/report';
 import { explanationLine } from '../../explain/explanation-words.ts';
 import { briefColumns } from '../../lab/answer-parts.ts';
+import { exactParts } from '../../lab/exact-parts.ts';
 import { wholeChange } from './change-answer.ts';
 import { type HuntedSystem, type ReportedFailure, standingOf, storeCommand } from './hunt-report.ts';
 import { listed } from './listed.ts';
@@ -53,6 +54,7 @@ export function stepsParts(failure: ReportedFailure, isCrowded: boolean): readon
   return [
     ...parts.map((part) => (isCrowded ? { ...part, items: part.items.slice(0, part.itemsMin) } : part)),
     codePart(failureWords(failure)),
+    ...exactParts(failure.exact),
   ];
 }
 
@@ -64,11 +66,10 @@ export function othersPart(lead: ReportedFailure, others: readonly ReportedFailu
 }
 
 /** The paths and commands of a finding, in the order in which a user needs them. */
-export function commandParts(failure: ReportedFailure, { repeats, store }: HuntedSystem): readonly AnswerPart[] {
+export function commandParts(failure: ReportedFailure, { store }: HuntedSystem): readonly AnswerPart[] {
   const { directory, reproduce, replay, shrink, test, explanations, violations: [own] = [] } = failure;
   const isExplained = explanations.some(({ gap }) => gap === null);
-  // Only a simulated run can be retested.
-  const retested = test ?? (repeats === undefined || standingOf(failure) !== 'new' ? null : directory);
+  const retested = (failure.exact ? directory : test) ?? (standingOf(failure) === 'new' ? directory : null);
   return [
     toCopy('Files', directory),
     toCopy('Reproduce', reproduce === undefined || isTooLongToPrint(reproduce) ? replay : reproduce),

@@ -1,5 +1,5 @@
 import type { VerdictKind } from '#checker';
-import { type ReasonId, shellQuoted } from '#foundation';
+import { commandOn, type ReasonId, shellQuoted, shownPath } from '#foundation';
 import type { CoverageReport } from '#harness/coverage';
 import {
   type CommandEvidence,
@@ -13,6 +13,7 @@ import {
 } from '#harness/judge';
 import type { Explained } from '#harness/report';
 import type { KnownBug, Property } from '#interfaces';
+import type { ExactFinding } from '../../lab/exact-parts.ts';
 import { mayFollow } from '../../lab/related-violations.ts';
 import type { RunDifference } from '../../lab/run-difference.ts';
 import type { Attempt } from '../../lab/search.ts';
@@ -52,9 +53,11 @@ export type ReportedFailure = ReportedRun &
     /** Those of its first run. The faults have their names in `--nemesis`. Absent in the reports of earlier releases. */
     workload?: string;
     faults?: readonly string[];
-    /** Only of a new finding in `sim`: the path of its test file, or else why it has none, as a sentence. */
+    /** Only of a new finding: the path of its test file, or else why it has none, as a sentence. */
     test?: string;
     whyNoTest?: string;
+    /** Only on real nodes. The explanation and the test file are those of this run. */
+    exact?: ExactFinding | undefined;
     /** One for each trigger that was seen; empty: no experiments were made. */
     explanations: readonly Explained[];
     /** The sentences of the other violations that were counted for this finding. */
@@ -308,7 +311,8 @@ export function standingOf({ violations: [own] = [] }: ReportedFailure): Standin
 
 /** A command about a path, which keeps its runs in the results folder of the hunt. */
 export function storeCommand(name: string, path: string, store = 'store'): string {
-  return `npx ballotproof ${name} ${shellQuoted(path)}${store === 'store' ? '' : ` --store ${shellQuoted(store)}`}`;
+  const shown = shownPath(store);
+  return `${commandOn(name, path)}${shown === 'store' ? '' : ` --store ${shellQuoted(shown)}`}`;
 }
 
 /** The subjects that the runs of a finding could not show. */

@@ -195,7 +195,7 @@ test('a finding without experiments names its faults, and the command that finds
   expect(screen).toMatch(
     /^Steps: +Run the workload register with the faults of run 2: kill, pause\.[^]*^Shrink: npx /m,
   );
-  expect(screen).not.toContain('retest');
+  expect(screen).toContain('After a fix: npx ballotproof retest /store/run');
 });
 
 test('a finding whose experiments were cut short names its faults too', () => {

@@ -4,6 +4,7 @@ import { changeLines, coverageLines } from '#harness/coverage';
 import { knownEntryLine } from '#harness/judge';
 import { type Explained, explainedLines, labelled } from '#harness/report';
 import { runFiles } from '#harness/stored';
+import { exactLines } from '../../lab/exact-parts.ts';
 import { differenceLines } from '../../lab/run-difference.ts';
 import { sideFailureLines } from '../../lab/side-failures.ts';
 import { memoryLines } from '../memory/memory-report.ts';
@@ -59,7 +60,7 @@ function findingLines(failure: ReportedFailure, index: number): readonly string[
   return [
     '',
     `${index + 1}. ${sentence}   (${counted(count, 'run')})`,
-    ...explanationLines(failure).map((line) => `   ${line}`),
+    ...[...explanationLines(failure), ...exactLines(failure.exact)].map((line) => `   ${line}`),
     `Files: ${directory}`,
     `Reproduce: ${reproduce ?? replay}`,
     `Shrink: ${shrink}`,

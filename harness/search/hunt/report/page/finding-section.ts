@@ -1,7 +1,16 @@
 /** The parts of a hunt's page about its findings and its runs that ended `unknown`, with their commands. */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { type Content, counted, type Markup, markup, shellQuoted, wholeSentence, withShortNames } from '#foundation';
+import {
+  type Content,
+  commandOn,
+  counted,
+  type Markup,
+  markup,
+  shownPath,
+  wholeSentence,
+  withShortNames,
+} from '#foundation';
 import { knownEntryLine } from '#harness/judge';
 import { explainedList } from '#harness/report';
 import { runFiles } from '#harness/stored';
@@ -15,7 +24,7 @@ export type LinkTo = (run: string | null, text: string) => Content;
 type Surroundings = Readonly<{ linkTo: LinkTo; hasBaseline: boolean; heading: string }>;
 
 export function findingSection(failure: ReportedFailure, { linkTo, hasBaseline, heading }: Surroundings): Markup {
-  const { sentence, count, explanations, alsoSeen, difference, ticket, violations: [own] = [] } = failure;
+  const { sentence, count, explanations, alsoSeen, difference, exact, ticket, violations: [own] = [] } = failure;
   const { standing = 'new', evidence } = own ?? {};
   const title = [
     ...(hasBaseline || standing !== 'new' ? [standingLabels[standing]] : []),
@@ -26,6 +35,7 @@ export function findingSection(failure: ReportedFailure, { linkTo, hasBaseline, 
 ${evidence !== undefined && markup`<p>${evidence}</p>`}
 ${difference !== undefined && markup`<pre class="wrapped">${difference.lines.join('\n')}</pre><p>${linkTo(dirname(difference.page), 'Both builds side by side')}</p>`}
 ${explanations.map((explained, place) => [place > 0 && markup`<p>It also came in another way:</p>`, explainedList(explained, linkTo)])}
+${exact !== undefined && markup`<p>It came back in ${linkTo(exact.directory, 'a simulated run')}. ${exact.tie} ${exact.onRealNodes ?? ''}</p>`}
 ${alsoSeen.map((other) => markup`<p>Also seen: ${other}</p>`)}
 <p>${linkTo(failure.directory, `Run ${failure.run}`)} has the operations, the logs and the faults.${count > 1 && ` ${counted(count - 1, 'more run')} failed in this way.`}</p>
 ${findingCommands(failure)}</section>`;
@@ -47,9 +57,9 @@ function findingCommands(failure: ReportedFailure): Content {
   return [
     command('Reproduce:', replay),
     command('Make it smaller:', shrink),
-    test !== undefined && command('After a fix:', `npx ballotproof retest ${shellQuoted(test)}`),
+    test !== undefined && command('After a fix:', commandOn('retest', (failure.exact && failure.directory) ?? test)),
     test !== undefined && markup`<p class="faint">Commit that test file to keep the bug from coming back.</p>`,
-    sceneTests.map((path) => command('Test file of the scene:', path)),
+    sceneTests.map((path) => command('Test file of the scene:', shownPath(path))),
     whyNoTest !== undefined && markup`<p>No test file: ${whyNoTest}</p>`,
     entries.length > 0 && [
       entries.map((entry) => command('Entry for "known":', entry)),

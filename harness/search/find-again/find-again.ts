@@ -1,0 +1,258 @@
+/** The one search for a stored failure that does not simply repeat: it is from real nodes, another architecture or another build. */
+
+import { counted, errorLine, invariant, StoreFull, shownPath, UsageError } from '#foundation';
+import { CannotSimulate, consent } from '#harness/cluster';
+import type { Violation } from '#harness/judge';
+import { type RunPlan, simulatedWith, simulatorName } from '#harness/plan';
+import { type Explained, readExplained } from '#harness/report';
+import { readPlan, runFiles } from '#harness/stored';
+import type { Place } from '#interfaces';
+import { faultName } from '#nemesis';
+import { explainStored } from '../explain/explain-stored.ts';
+import { shortLine } from '../lab/answer-parts.ts';
+import { Laboratory, type LaboratoryContext, type Trial } from '../lab/laboratory.ts';
+import { readPlaces } from '../lab/reached-places.ts';
+import { saysLittle, type WantedViolation } from '../lab/related-violations.ts';
+import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
+import { placeKey } from '../lab/retest-demands.ts';
+import type { Attempt } from '../lab/search.ts';
+import { servedAttempt } from '../lab/served-attempt.ts';
+import { type SideFailure, SideFailures, sideFailure } from '../lab/side-failures.ts';
+import { attemptText } from '../lab/tally.ts';
+import { counterpart, signOf } from './counterpart.ts';
+import { type Course, courseOf } from './course.ts';
+import { type LikelyPlan, planOfRivals, plansOfRealRun, plansOfSimulation } from './likely-plans.ts';
+import { hasPlaces, withLocalPlaces } from './local-places.ts';
+import { isDoubtful, rivalsOf, type Tie, tieOf } from './tie.ts';
+
+/** `tries`: the most runs (default: `usualFindingTries`, or more while they are cheap). `workers`: for the explanation. */
+export type FindRequest = LaboratoryContext & Readonly<{ tries?: number | undefined; workers: number }>;
+
+/** A simulated run with the stored failure. `name`: its plan, in words. `explained` null: no experiments were made. */
+export type FoundRun = Readonly<{
+  run: RepeatableRun;
+  name: string;
+  attempt: Attempt;
+  tie: Tie;
+  explained: Explained | null;
+  isDoubtful?: boolean;
+}>;
+
+/** `obstacle`: why the system cannot be simulated here; null: it can. `others`: the first run of each other failure. */
+export type Searched = Readonly<{
+  found: FoundRun | null;
+  attempts: readonly Attempt[];
+  others: readonly SideFailure[];
+  obstacle: string | null;
+}>;
+
+export const usualFindingTries = 20;
+/** The search for a failure of real nodes ends after so many runs, or at this cost, which takes about a minute and a half. */
+const budget = { runs: 80, cost: 2_500_000 } as const;
+/** A failure that is only loosely tied to the stored one waits for so many runs of the likelier faults. */
+const closerRuns = 9;
+const rivalRuns = 3;
+const whyLoose =
+  'It may be another bug, because it does not need the very fault that came closest to the stored violation.';
+export const whyAside = 'It came up in the search for the stored failure, and may be another bug.';
+export const whyUntied = 'Its trigger did not come near the stored violation, so it may be another bug.';
+
+/** Simulates likely plans with the local build, until one has the failure of `run`. That of real nodes is explained too. @throws UsageError */
+export async function findAgain(run: RepeatableRun, request: FindRequest): Promise<Searched> {
+  const wanted = await storedFailure(run.files);
+  if (wanted === null) throw new UsageError(`there is nothing to look for: ${run.files.directory} did not fail.`);
+  const sign = saysLittle(wanted) ? signOf(run.files, wanted) : null;
+  const course = await courseOf(run, sign?.isTelling === true ? { ...wanted, place: sign.words } : wanted);
+  using search = new FailureSearch(run, course, wanted, request);
+  const ended = await search.find().then(
+    (found) => ({ found, obstacle: null }),
+    (error: unknown) => {
+      if (!cannotSimulate(error) || run.isSupervised || search.attempts.length > 0) throw error;
+      return { found: null, obstacle: errorLine(error) };
+    },
+  );
+  const others = search.others.all;
+  const kept = [ended.found?.attempt, ...others].map((one) => one?.directory ?? null);
+  for (const directory of kept) search.lab.settle(directory, true);
+  const attempts = search.attempts.map((one) => (kept.includes(one.directory) ? one : { ...one, directory: null }));
+  return { ...ended, attempts, others };
+}
+
+/** Whether only real nodes are left after this error. With the user's consent, the command moves into a container instead. */
+export function cannotSimulate(error: unknown): boolean {
+  return (
+    (error instanceof UsageError && !(error instanceof StoreFull)) ||
+    (error instanceof CannotSimulate && consent() !== true)
+  );
+}
+
+class FailureSearch implements Disposable {
+  readonly lab: Laboratory;
+  readonly attempts: Attempt[] = [];
+  readonly others = new SideFailures();
+  readonly #run: RepeatableRun;
+  readonly #defined: NonNullable<RepeatableRun['defined']>;
+  readonly #course: Course;
+  readonly #wanted: Violation & WantedViolation;
+  readonly #request: FindRequest;
+  readonly #places: Place[] = [];
+  readonly #struck = new Set<string>();
+  #cost = 0;
+
+  constructor(run: RepeatableRun, course: Course, wanted: Violation & WantedViolation, request: FindRequest) {
+    invariant(run.defined !== undefined, 'only the failure of a definition is looked for');
+    this.lab = new Laboratory(request);
+    this.#run = run;
+    this.#defined = run.defined;
+    this.#course = course;
+    this.#wanted = wanted;
+    this.#request = request;
+  }
+
+  async find(): Promise<FoundRun | null> {
+    const { tries } = this.#request;
+    let loose = null as FoundRun | null;
+    let patience = closerRuns;
+    for (const likely of await this.#plans()) {
+      const isSpent = tries === undefined && !this.#run.isSupervised && this.#cost > budget.cost;
+      if (isSpent || this.lab.isOver || this.attempts.length >= (tries ?? budget.runs)) break;
+      if (loose !== null && likely.isNarrow !== true && this.#course.plan.schedule.kind !== 'scenes') continue;
+      const found = await this.#try(likely);
+      if (found !== null && this.#run.isSupervised) return found;
+      if (found?.tie.isClose === true && (likely.mayStray !== true || !saysLittle(this.#course.violation))) {
+        const confirmed = await this.#explained(found);
+        // Another run may give the steps that this one has not.
+        const lacksSteps = confirmed?.explained?.enough === null && !confirmed.explained.needsNoFault;
+        const better = lacksSteps && loose?.tie.isClose === true ? await this.#explained(loose) : null;
+        if (better?.explained?.enough) return better;
+        if (confirmed !== null && loose?.tie.isClose === false) this.#setAside(loose.attempt, whyAside);
+        if (confirmed !== null) return confirmed;
+      } else if (found !== null && (loose === null || (found.tie.isClose && !loose.tie.isClose))) loose = found;
+      if (loose !== null && patience-- === 0) break;
+    }
+    return loose && this.#explained(loose);
+  }
+
+  [Symbol.dispose](): void {
+    this.lab[Symbol.dispose]();
+  }
+
+  async #plans(): Promise<Iterable<LikelyPlan>> {
+    const run = this.#run;
+    if (run.isSupervised) return plansOfSimulation(run, this.#request.tries ?? usualFindingTries);
+    const test = await run.open(await this.#defined.placed(run.plan, simulatorName));
+    return plansOfRealRun(test, await this.#defined.system(), this.#course);
+  }
+
+  /** Null: the run has not failed in a way that is tied to the stored failure. */
+  async #try(likely: LikelyPlan): Promise<FoundRun | null> {
+    const { attempt, judged } = (await this.#simulate(likely)) ?? {};
+    if (attempt === undefined || !judged) return null;
+    const violation = this.#counterpart(attempt);
+    if (violation === undefined) {
+      this.lab.settle(attempt.directory, this.others.addOthers(attempt, [], whyAside));
+      return null;
+    }
+    const run = this.#defined.runAt(judged.files.directory);
+    const tie = likely.isExplained
+      ? { isClose: true, sentence: 'It has the steps that explain the stored failure.' }
+      : tieOf(this.#course, await courseOf(run, violation));
+    return tie === null
+      ? this.#setAside(attempt)
+      : { run, name: likely.name, attempt: { ...attempt, ...told(violation) }, tie, explained: null };
+  }
+
+  async #simulate({ name, plan: planned, turn }: LikelyPlan): Promise<Trial | null> {
+    const { runner } = this.#request;
+    const stored = readPlaces(this.#run.files).map(({ place }) => place);
+    const hasStruck = (one: Place): boolean => this.#struck.has(placeKey(one));
+    const plan = withLocalPlaces(planned, { stored, local: this.#places, hasStruck }, turn);
+    runner.show?.({ doing: `simulation ${this.attempts.length + 1}: ${name}` });
+    const open = async (one: RunPlan) =>
+      simulatedWith(await this.#run.open(one), { listsPlaces: hasPlaces(one) && 'calls' });
+    const trial = await this.lab.run(plan, open, { mustStart: this.attempts.length === 0 });
+    const ended = await servedAttempt(trial);
+    if (trial === null || ended === null) return null;
+    this.attempts.push(trial.attempt);
+    this.#cost += ended.cost;
+    (runner.log ?? runner.say)(
+      shortLine(`${name}, seed ${plan.seed}: ${attemptText(ended, this.#counterpart(ended) ?? this.#wanted)}`),
+    );
+    if (trial.judged !== null) this.#places.push(...readPlaces(trial.judged.files).map(({ place }) => place));
+    for (const key of ended.met ?? []) this.#struck.add(key);
+    return trial;
+  }
+
+  /** So far the faults before the violation were only suspects. Null: the experiments have shown another trigger. */
+  async #explained(found: FoundRun): Promise<FoundRun | null> {
+    const { runner, store, workers, deadline = new AbortController().signal } = this.#request;
+    runner.say(shortLine(`it fails in the simulator too: ${shownPath(found.run.files.directory)}`));
+    runner.show?.({ doing: 'experiments with the simulated failure' });
+    await explainStored(found.run, { runner, store, workers, deadline }, this.others, found.attempt.kind);
+    const explained = readExplained(found.run.files);
+    const tie = explained === null ? found.tie : await this.#tieOfTrigger(explained, found.tie);
+    if (tie === null) return this.#setAside(found.attempt);
+    const sentence = tie.isClose ? tie.sentence : `${whyLoose} ${tie.sentence}`;
+    const rivals = rivalsOf(this.#course, tie, explained?.needs);
+    const whole = await this.#besideRivals({ ...tie, sentence }, rivals);
+    const isUnproved = !explained?.trigger && explained?.needsNoFault !== true;
+    return {
+      ...found,
+      tie: whole,
+      explained,
+      isDoubtful: isUnproved || rivals.length > 0 || isDoubtful(this.#course, tie, explained?.enough?.steps.length),
+    };
+  }
+
+  /** The steps that are enough come from other runs than the trigger, so they need their own tie. */
+  async #tieOfTrigger({ kind, trigger, needsNoFault, directories }: Explained, soFar: Tie): Promise<Tie | null> {
+    const tieIn = async (directory: string | null, number?: number): Promise<Tie | null> => {
+      const violation = directory === null ? null : await storedFailure(runFiles(directory), kind);
+      if (directory === null || violation === null) return soFar;
+      const files = runFiles(directory);
+      const course = await courseOf({ files, plan: readPlan(files) }, violation);
+      const step = course.steps.find(({ window }) => window.number === number);
+      return tieOf(this.#course, course, needsNoFault ? [] : step ? [step] : course.nearest);
+    };
+    const { result, failingTwin } = directories;
+    const ofSteps = trigger !== null && result === failingTwin ? soFar : await tieIn(result);
+    return ofSteps === null || trigger === null ? ofSteps : tieIn(failingTwin, trigger.window);
+  }
+
+  /** Says whether other faults of the same time fail like that too. */
+  async #besideRivals(tie: Tie, rivals: Course['steps']): Promise<Tie> {
+    if (rivals.length === 0) return tie;
+    const plan = await this.#defined.placed(this.#run.plan, simulatorName);
+    const names = [...new Set(rivals.map(({ fault }) => faultName(fault)))].join(', ');
+    const saying = (end: string): Tie => ({
+      ...tie,
+      sentence: `${tie.sentence} Other faults came in that time (${names}), ${end}.`,
+    });
+    let turn = 0;
+    for (; turn < rivalRuns && this.attempts.length < (this.#request.tries ?? Infinity); turn++) {
+      const { attempt } = (await this.#simulate(planOfRivals(plan, rivals, turn))) ?? {};
+      if (attempt === undefined) break;
+      if (this.#counterpart(attempt) !== undefined) {
+        this.#setAside(attempt, 'It has other faults of the stored run, and may be the true cause.');
+        return saying('and they fail so too. It is not known which was the cause');
+      }
+      this.lab.settle(attempt.directory, this.others.addOthers(attempt, [], whyAside));
+    }
+    return saying(turn === 0 ? 'and were not tried alone' : `but did not fail so in ${counted(turn, 'run')}`);
+  }
+
+  #counterpart(attempt: Attempt): Violation | undefined {
+    return counterpart(this.#run.files, this.#wanted, attempt);
+  }
+
+  #setAside(attempt: Attempt, why = whyUntied): null {
+    const { runner } = this.#request;
+    if (why === whyUntied) (runner.log ?? runner.say)(`  ${why}`);
+    this.lab.settle(attempt.directory, this.others.add(sideFailure(attempt, why)));
+    return null;
+  }
+}
+
+function told({ kind, sentence, exitWords }: Violation): Pick<Attempt, 'kind' | 'sentence' | 'exitWords'> {
+  return { kind, sentence, exitWords };
+}
