@@ -33,6 +33,8 @@ export type SystemVersion = Readonly<{
   /** The setting `version`. */
   version?: string;
   image?: string;
+  /** A hash of the programs and the definition. It is the same on each machine while their sources are. */
+  build?: string;
 }>;
 
 /** What the harness knows about the system of a plan. It follows from the plan alone, so a stored run is judged without starting anything. */

@@ -10,6 +10,6 @@ export function testedSystems(records: readonly NightRecord[]): ReadonlyMap<stri
   return new Map(Array.from(byName, ([name, all]) => [name, [...new Set(all.map(versionText))].join('; ')]));
 }
 
-function versionText({ name: _name, ...known }: SystemVersion): string {
+function versionText({ name: _name, build: _build, ...known }: SystemVersion): string {
   return Array.from(Object.entries(known), (entry) => entry.join(' ')).join(', ') || 'version unknown';
 }

@@ -22,6 +22,8 @@ export type SentFinding = Readonly<{
   fingerprint: string;
   /** Its own fingerprint, and the one that earlier releases gave it. The records of those releases have neither. */
   names?: Readonly<{ own: string; earlier: string }>;
+  /** Whether experiments have shown the trigger that its own fingerprint names. Otherwise that names all earlier faults (default: false). */
+  isExplained?: boolean;
   /** Why it counts as it does, as a sentence (default: its fingerprint says it all). */
   evidence?: string;
   /** `undecided`: it may or may not be a known one. `baseline`: the baseline of its hunt has it too. Absent: its fingerprint decides. */

@@ -77,6 +77,8 @@ export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing'
     isCutOff?: boolean;
     /** The signal with which something else has ended it, such as the kernel when memory ran out (default: none). */
     lostTo?: string;
+    /** For each of its runs that the runner has spoiled, what was wrong there, as a part of a sentence (default: none). */
+    spoiledBy?: readonly string[];
     /** Whether it found its store full. It removes the run that did not fit, so the disk may have room again (default: false). */
     hasMetFullStore?: boolean;
     tookMs: number;
@@ -108,6 +110,7 @@ export async function runCommand({ command, seed, store, ...request }: CommandRe
     ...details,
     ...(['unknown', 'failed'].includes(verdict) && main !== undefined && { doubt: sentence }),
     ...(result.lostTo !== undefined && { lostTo: result.lostTo }),
+    ...(result.spoiledBy.length > 0 && { spoiledBy: result.spoiledBy }),
     ...(result.hasMetFullStore && { hasMetFullStore: true }),
     systems: result.systems,
     ...(result.shown !== null && { shown: result.shown }),
@@ -141,6 +144,7 @@ export async function resultOfCommand(
       passed: readonly string[];
       page?: string;
       lostTo?: string;
+      spoiledBy: readonly string[];
       hasMetFullStore: boolean;
     }>
 > {
@@ -200,6 +204,7 @@ export async function resultOfCommand(
     systems,
     findings,
     shown,
+    spoiledBy: messages.flatMap((one) => (one.kind === 'spoiled' ? one.by : [])),
     hasMetFullStore: ended.stderr.includes(endingMarks.fullStore),
     passed: messages.flatMap((one) =>
       one.kind === 'run' && one.results.verdict === 'valid' ? one.results.directory : [],

@@ -19,6 +19,8 @@ export type CommandMessage =
   | (Readonly<{ kind: 'evidence' }> & CommandEvidence)
   /** All findings so far. They count if the command does not reach its end. `isStored`: the journal of its night has them. */
   | Readonly<{ kind: 'found'; findings: readonly SentFinding[]; isStored: boolean }>
+  /** Trouble of the machine that runs the test has spoiled one run. `by` is a part of a sentence, such as "the engine did not answer". */
+  | Readonly<{ kind: 'spoiled'; by: string }>
   /** The command ends early, because it has got this signal, or each try of its run has. */
   | Readonly<{ kind: 'signal'; signal: string }>
   | Readonly<{ kind: 'findings'; findings: readonly SentFinding[] }>;

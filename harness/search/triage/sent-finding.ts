@@ -20,6 +20,7 @@ export function sentFinding(
   return {
     fingerprint: knownAs ?? own,
     names: { own, earlier: fingerprintOfCheck(check, system) },
+    ...(needs !== undefined && { isExplained: true }),
     standing: is,
     ...(evidence !== undefined && { evidence }),
     sentence,
