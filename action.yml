@@ -17,6 +17,15 @@ outputs:
   status:
     description: The exit status of the command. 0 means passed, 1 a violation, and 2 that nothing was proved.
     value: ${{ steps.job.outputs.status }}
+  new-bugs:
+    description: The bugs that this nightly run has seen first, or again after their fix. It is a JSON list of objects with "id", "fingerprint" and "sentence".
+    value: ${{ steps.job.outputs.new-bugs }}
+  open-bugs:
+    description: All bugs that are neither fixed nor known, in the same form.
+    value: ${{ steps.job.outputs.open-bugs }}
+  fixed-bugs:
+    description: The bugs that this nightly run has shown to be fixed, in the same form.
+    value: ${{ steps.job.outputs.fixed-bugs }}
 
 runs:
   using: composite
@@ -43,7 +52,7 @@ runs:
           ballotproof-memory:${{ inputs.name }}:
           ballotproof-memory:
 
-    # A night repeats the failures of the night before it, so it must never get the nights of another job.
+    # The summaries have the ledger of bugs, so a night must never get the nights of another job.
     - name: Restore earlier nights
       uses: actions/cache/restore@v5
       with:

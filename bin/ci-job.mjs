@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { constants } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { reserveRoom, setOutputs, writeSummary } from './ci-files.mjs';
@@ -89,6 +89,7 @@ async function runJob() {
     status: ended.status,
     'has-memory': existsSync('store/memory'),
     'has-nights': nightFiles('summary.json').length > 0,
+    ...bugOutputs(ownNight(earlierNights)),
   });
   return ended;
 }
@@ -181,11 +182,39 @@ function nightVersions() {
   return new Map(nightFiles('summary.md').map((path) => [path, statSync(path, { throwIfNoEntry: false })?.mtimeMs]));
 }
 
+/** The path of the `summary.md` that this job has written; undefined: it has made no night. */
+function ownNight(earlierNights) {
+  return [...nightVersions()].findLast(
+    ([one, version]) => version !== undefined && version !== earlierNights.get(one),
+  )?.[0];
+}
+
+/** The lists of bugs, each as one line of JSON. A job without a ledger has none, so that no workflow takes it for an empty one. */
+function bugOutputs(night) {
+  try {
+    const { bugs, startedAt } = JSON.parse(readFileSync(join(dirname(night), 'summary.json'), 'utf8'));
+    const list = (some) =>
+      JSON.stringify(
+        some.map(({ id, fingerprint, sighting }) => ({
+          id,
+          fingerprint,
+          sentence: sighting.sentence.replaceAll(/\s+/g, ' '),
+        })),
+      );
+    const open = bugs.filter(({ state, isKnown }) => state !== 'fixed' && !isKnown);
+    return {
+      'new-bugs': list(open.filter(({ state }) => state !== 'open')),
+      'open-bugs': list(open),
+      'fixed-bugs': list(bugs.filter(({ fixed }) => fixed?.at === startedAt)),
+    };
+  } catch {
+    return {};
+  }
+}
+
 /** The summary of this job's night, or the report of the command. A night that was cut short gets both. */
 function jobSummary(ended, earlierNights) {
-  const [path] =
-    [...nightVersions()].findLast(([one, version]) => version !== undefined && version !== earlierNights.get(one)) ??
-    [];
+  const path = ownNight(earlierNights);
   const night = path === undefined ? '' : forSummary(readFileSync(path, 'utf8'));
   if (night !== '' && !isCancelled && meanings.has(ended.status)) return night;
   return `${commandSummary(ended)}\n\n${night}`.trimEnd();

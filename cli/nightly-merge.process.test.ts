@@ -26,8 +26,6 @@ function storeWith(shard: string, ...records: readonly NightRecord[]): string {
   const night = {
     suite: readSuite(files.suitePath),
     records,
-    earlier: [],
-    shrunk: new Map(),
     startedAt: '',
     tookMs: 2,
   };

@@ -70,7 +70,7 @@ test('a night that does not start replaces the last night as the newest one, unt
   const store = join(folder, 'store');
   const nights = join(store, 'nights');
   const earlier = NightFiles.create(store, 'tests: [hunt]', new Date(0));
-  const results = { records: [], earlier: [], shrunk: new Map(), startedAt: '', tookMs: 0 };
+  const results = { records: [], startedAt: '', tookMs: 0 };
   earlier.finish(summarizeNight({ ...results, suite: readSuite(earlier.suitePath) }));
 
   await callBallotproof('nightly', suiteWith('  - run bnak'), '--store', store);
@@ -85,6 +85,6 @@ test('a night that does not start replaces the last night as the newest one, unt
   expect(merged).toMatchObject({ status: 254, stderr: expect.stringContaining('did not start') });
 
   using _ = NightFiles.claim(store);
-  expect(NightFiles.create(store, 'tests: [hunt]', new Date()).earlier).toHaveLength(1);
+  expect(NightFiles.create(store, 'tests: [hunt]', new Date()).earlier.damaged).toEqual([]);
   expect(readdirSync(nights)).not.toContain(newest);
 });

@@ -107,6 +107,8 @@ export const remedies = {
     undecidedFinding:
       'Raise the time limit, so that the experiments can tell. If you know this bug, list it under `known`.',
     nightStopped: 'Repeat the command to continue.',
+    damagedNight: 'Restore the file that the message names. Without it, a bug of that nightly run may be lost.',
+    manySpoiledRuns: 'Repair the runner, or give the nightly run a machine of its own.',
     fullDisk: 'Make room, and repeat the command.',
     killed: 'Check whether memory ran out.',
     error: 'Remove the cause of the error, and repeat the command.',

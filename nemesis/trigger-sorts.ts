@@ -27,6 +27,11 @@ export function triggerSorts(fault: WindowFault | FaultPlan): readonly string[] 
   return [...new Set([own, ...(losesPower ? ['power'] : []), ...(losesPower || ending !== null ? ['restart'] : [])])];
 }
 
+/** Whether a fault of one sort does all that one of the other does. */
+export function canReplace(sort: string, other: string): boolean {
+  return ladder.includes(other) && ladder.indexOf(sort) >= ladder.indexOf(other);
+}
+
 /** The sorts that say most about a bug that needs all of these. Nearly any fault can take the place of a partition, and few that of a wrong clock. */
 export function tellingSorts(needed: readonly string[]): readonly string[] {
   const special = [...new Set(needed)].filter((sort) => !ladder.includes(sort));

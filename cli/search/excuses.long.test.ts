@@ -48,8 +48,6 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
     const summary = summarizeNight({
       suite: { tests: [{ command, weight: 1 }], controls: [], known },
       records: [{ ...outcome, kind: 'test', command, seed: 1 }],
-      earlier: [],
-      shrunk: new Map(),
       startedAt: '2027-01-01T00:00:00.000Z',
       tookMs: 1,
     });

@@ -37,6 +37,8 @@ async function bench(args: readonly string[]): Promise<number> {
   if (args.join(' ') === 'collisions') return measured('dev/bench/measure-collisions.ts', []);
   if (args[0] === 'changes' && !args.includes('--help'))
     return measured('quorums/testing/sweep-changes.ts', args.slice(1));
+  if (args[0] === 'ledger' && !args.includes('--help'))
+    return measured('harness/nightly/testing/score-nights.ts', args.slice(1));
   if (args.join(' ') === 'trace') {
     const { benchmarkTracing } = await import('./trace-benchmark.ts');
     return (await benchmarkTracing(console.log)) ? 0 : 1;

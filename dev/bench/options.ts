@@ -36,6 +36,8 @@ export const benchUsage = `Usage: npm run bench [-- start]
                         throughput of etcd with and without a traced leader; exit status 1: under 80 %
        npm run bench -- changes [sizes | members | weights | others]… [--checkout DIR]
                         compares the calculation of changes of quorums with a search over all runs; exit status 1: they disagree
+       npm run bench -- ledger [YEARS]
+                        counts the wrong answers of nightly runs on a model of a project (default: 20 years)
        npm run bench -- collisions
                         waiting times of colliding writes while three of ten nodes are down
        npm run bench -- sim [--seconds NUMBER] [--rate NUMBER] [--seed NUMBER] [--oracles on|off]

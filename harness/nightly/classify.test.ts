@@ -4,8 +4,9 @@ import { evidenceOfRun, fingerprintOfSentence, type WantedProof } from '#harness
 import { violationOfKind } from '../judge/failure/testing/violation-of-kind.ts';
 import { type MadeRun, madeRun } from '../judge/verdict/testing/made-run.ts';
 import { type NightResults, summarizeNight } from './classify.ts';
-import type { NightlyFailure, NightRecord, NightSummary } from './night.ts';
-import { junitXml, summaryMarkdown } from './night-reports.ts';
+import type { NightRecord, NightSummary } from './night.ts';
+import { junitXml } from './night-junit.ts';
+import { summaryMarkdown } from './night-markdown.ts';
 import { nightScreen } from './night-screen.ts';
 
 const passed: NightRecord = {
@@ -25,11 +26,7 @@ const control: NightRecord = { ...failed, kind: 'control' };
 function summarize(records: readonly NightRecord[], changes: Partial<NightResults> = {}): NightSummary {
   const suite = { tests: [], known: [], controls: [] };
   const startedAt = '2026-12-21T00:00:00.000Z';
-  return summarizeNight({ suite, records, earlier: [], shrunk: new Map(), startedAt, tookMs: 60_000, ...changes });
-}
-
-function earlier(...fingerprints: readonly string[]): Pick<NightSummary, 'findings'> {
-  return { findings: fingerprints.map((fingerprint) => ({ fingerprint }) as NightlyFailure) };
+  return summarizeNight({ suite, records, startedAt, tookMs: 60_000, ...changes });
 }
 
 describe('a nightly run', () => {
@@ -155,11 +152,9 @@ describe('a nightly run', () => {
     );
   });
 
-  test('reports each finding once, and whether it is new', () => {
-    const state = (...nights: readonly Pick<NightSummary, 'findings'>[]): string | undefined =>
-      summarize([failed, { ...failed, seed: 2 }], { earlier: nights }).findings[0]?.state;
-    expect(summarize([failed, { ...failed, seed: 2 }])).toMatchObject({ verdict: 'red', findings: [{ times: 2 }] });
-    expect([state(), state(earlier('f')), state(earlier(), earlier('f'))]).toEqual(['new', 'again', 'back']);
+  test('reports each finding once', () => {
+    const findings = [{ times: 2, state: 'new' }];
+    expect(summarize([failed, { ...failed, seed: 2 }])).toMatchObject({ verdict: 'red', findings });
   });
 
   test('is green despite a known finding, until its entry expires', () => {
@@ -181,10 +176,43 @@ describe('a nightly run', () => {
     const again: NightRecord = { ...failed, kind: 'regression', expects: 'f' };
     expect(summarize([again, { ...passed, verdict: 'unknown' }], knowing('f')).verdict).toBe('unknown');
   });
+});
 
-  test('reports a finding as gone once its regression test passes', () => {
-    const again: NightRecord = { ...passed, kind: 'regression', expects: 'f' };
-    expect(summarize([again], { earlier: [earlier('f', 'g')] }).gone).toEqual(['f']);
+describe('trouble of the runner', () => {
+  const many = Array.from({ length: 100 }, (_, seed) => ({ ...passed, seed }));
+  const broken: NightRecord = { ...passed, verdict: 'failed', sentence: 'no start' };
+  const spoiled: NightRecord = { ...broken, spoiledBy: ['the engine did not answer'] };
+  const suite = { tests: [], known: [], controls: [{ command: 'run register', weight: 1 }] };
+
+  test('is counted and named, and makes a night unknown only in more than a few of a hundred runs', () => {
+    const night = (count: number): NightSummary =>
+      summarize([...many, ...Array.from({ length: count }, () => spoiled)]);
+    expect(nightScreen(night(5), 'store')).toMatch(/^GREEN[^]*^Runner: .*5 of 105 runs, because the engine did not/m);
+    expect(junitXml(night(5))).toContain('failures="0" errors="0" skipped="5"');
+    expect(nightScreen(night(6), 'store')).toMatch(/^UNKNOWN: the runner spoiled 6 of 106 runs[^]*To do: +Repair/);
+  });
+
+  test('proves no test, and drops neither a finding nor a complaint', () => {
+    const evidence = evidenceOfRun(madeRun({ findings: [{ verdict: 'unknown', sentence: 'x', isComplaint: true }] }));
+    expect(summarize([spoiled]).verdict).toBe('unknown');
+    expect(summarize([{ ...spoiled, shown: { wanted: [], evidence } }, ...many]).verdict).toBe('unknown');
+    expect(summarize([{ ...failed, spoiledBy: ['the machine stood still'] }, ...many]).verdict).toBe('red');
+  });
+
+  test('that is not shown makes a night red only if a command fails in all its tries', () => {
+    expect(summarize([broken, broken, ...many]).verdict).toBe('green');
+    expect(summarize([broken, broken, broken, ...many]).reasons).toContain('run register failed: no start');
+    expect(summarize([broken]).verdict).toBe('red');
+  });
+
+  test.each<[string, Partial<NightRecord>]>([
+    ['spoiled', spoiled],
+    ['unknown', { verdict: 'unknown' }],
+    ['cut off', { verdict: 'failed', isCutOff: true }],
+  ])('in a canary that was %s makes no red night', (_, changes) => {
+    const tried: NightRecord = { ...passed, ...changes, kind: 'control' };
+    expect(summarize([tried, passed], { suite }).verdict).toBe('unknown');
+    expect(summarize([tried, control, passed], { suite }).verdict).toBe('green');
   });
 });
 

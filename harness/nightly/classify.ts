@@ -1,100 +1,64 @@
 import { counted, type Reason, type ReasonId } from '#foundation';
-import { doubtFields, isExpired, noEvidence, partSubject, verdictOf } from '#harness/judge';
-import { doubtHeadline, type Headline, hasTrigger, headlineText, untestedOf, untestedText } from '#harness/search';
-import type { KnownBug } from '#interfaces';
+import { doubtFields, noEvidence, partSubject, verdictOf } from '#harness/judge';
+import { doubtHeadline, type Headline, headlineText, untestedOf, untestedText } from '#harness/search';
+import { type Bug, emptyLedger, isOpen, isSeen, type Ledger, reportedFingerprint } from './ledger/bug.ts';
+import { ledgerAfter, withBugsOf } from './ledger/ledger-after.ts';
+import type { Retry } from './ledger/retries.ts';
+import { isSpoiled, type NightlyFailure, type NightRecord, type NightSummary, type TestLimit } from './night.ts';
 import {
-  findingRecords,
-  isDetected,
-  type NightlyFailure,
-  type NightRecord,
-  type NightSummary,
-  type TestLimit,
-  type WideEntry,
-} from './night.ts';
-import { findingReason } from './night-words.ts';
+  type FindingSources,
+  findingsOfNight,
+  isKnownBug,
+  isStillThere,
+  unexpired,
+  wideEntries,
+  withFingerprintOfBug,
+} from './night-findings.ts';
+import { problemsOfNight } from './night-problems.ts';
+import { findingReason, openReason } from './night-words.ts';
 import type { Suite } from './suite.ts';
 import { type TestOfNight, testsOfNight } from './tests-of-night.ts';
 
-/** `earlier`: the summaries of earlier nights, newest first. `shrunk`: by fingerprint, the command that repeats the smallest scenario. */
-export type NightResults = Readonly<{
-  suite: Pick<Suite, 'known' | 'controls' | 'tests'>;
-  records: readonly NightRecord[];
-  earlier: readonly Pick<NightSummary, 'findings'>[];
-  shrunk: ReadonlyMap<string, string>;
-  /** The lines that explain the run of a record; empty: it has none (default: none has). */
-  explanationOf?: (record: NightRecord) => readonly string[];
-  /** The number of the records from before an interruption (default: 0). */
-  resumedAt?: number;
-  /** Why the night itself cannot be green (default: none). */
-  doubts?: readonly Reason[];
-  /** Whether it had to try the findings of the last night again. A merge leaves that to its shards (default: false). */
-  retries?: boolean;
-  startedAt: string;
-  tookMs: number;
-}>;
+export type NightResults = Pick<FindingSources, 'startedAt' | 'shrunkOf' | 'explanationOf'> &
+  Readonly<{
+    suite: Pick<Suite, 'known' | 'controls' | 'tests'>;
+    records: readonly NightRecord[];
+    /** The ledger before this night (default: an empty one). */
+    ledger?: Ledger;
+    /** The ledgers that its shards have after it (default: none). */
+    ofShards?: readonly Ledger[];
+    /** The files of earlier nights that could not be read, in sentences (default: none). */
+    damaged?: readonly string[];
+    /** The number of the records from before an interruption (default: 0). */
+    resumedAt?: number;
+    /** Why the night itself cannot be green (default: none). */
+    doubts?: readonly Reason[];
+    /** What it had to try again. A merge leaves that to its shards (default: nothing). */
+    retries?: readonly Retry[];
+    tookMs: number;
+  }>;
 
 const colours = { valid: 'green', invalid: 'red', unknown: 'unknown' } as const;
 
-/** Groups the findings of a night, and decides whether it needs attention. Pure. */
+/** Adds a night to the ledger, and decides whether it needs attention. Pure. */
 export function summarizeNight(results: NightResults): NightSummary {
-  const { suite, earlier, shrunk, explanationOf = () => [], startedAt, tookMs, resumedAt = 0 } = results;
-  const records = results.records.filter(
-    ({ isCutOff, kind, fingerprint }) => isCutOff !== true || (kind !== 'control' && fingerprint !== null),
+  const { suite, startedAt, tookMs, resumedAt = 0, damaged = [] } = results;
+  const { bugs, passedRuns, records, findings } = bugsOfNight(results);
+  const problems = problemsOfNight(
+    results.records,
+    { ...suite, known: unexpired(suite.known, startedAt) },
+    results.doubts ?? [],
   );
-  const doubts = [...(results.doubts ?? []), ...withId('killed', lostCommands(results.records))];
-  // The suite is not to blame if a cancellation or a killed command has taken the time of a canary.
-  const isDisturbed = doubts.length > 0 || results.records.some(({ lostTo }) => lostTo !== undefined);
-  const late = lateControls(suite.controls.length, records);
-  if (isDisturbed && doubts.length === 0) doubts.push(...withId('noTime', late));
-  const violations = records
-    .filter(({ kind, verdict, standing }) => kind !== 'control' && (verdict === 'invalid' || standing !== undefined))
-    .flatMap(findingRecords);
-  const groups = Map.groupBy(violations, ({ fingerprint }) => fingerprint ?? '');
-  const [last] = earlier;
-  const findings = Array.from(groups, ([fingerprint, group]): NightlyFailure | null => {
-    const [first, ...more] = group.toSorted((one, other) => urgency(other) - urgency(one));
-    if (first === undefined) return null;
-    // Experiments may have shown that it is another bug than the listed one.
-    const isRefuted = first.standing === 'new' && first.evidence !== undefined;
-    // A definition speaks only for the tests of its own file.
-    const entry = group.every((one) => one.entry !== undefined) ? first.entry : undefined;
-    const listed = [...unexpired(suite.known, startedAt), ...(entry ? [entry] : []), ...suite.known].find(
-      (known) => !isRefuted && [fingerprint, first.names?.earlier].includes(known.fingerprint),
-    );
-    const isIn = (night: Pick<NightSummary, 'findings'> | undefined): boolean =>
-      night?.findings.some((finding) => [fingerprint, first.names?.earlier].includes(finding.fingerprint)) === true;
-    const ofEntry = listed !== undefined && listed !== entry && isExpired(listed, startedAt) ? 'expired' : 'known';
-    const bySuite = listed === undefined ? stateOf(isIn(last), earlier.some(isIn)) : ofEntry;
-    const state = first.standing === 'undecided' ? 'undecided' : first.standing === 'baseline' ? 'known' : bySuite;
-    const explanation = [first, ...more].map(explanationOf).find(({ length }) => length > 0);
-    return {
-      fingerprint,
-      sentence: first.sentence,
-      times: more.length + 1,
-      state,
-      ticket: listed?.ticket ?? null,
-      first,
-      shrunk: shrunk.get(fingerprint) ?? null,
-      ...(explanation !== undefined && { explanation }),
-    };
-  }).filter((finding) => finding !== null);
+  const untried = untriedBugs(bugs, results.retries ?? [], records);
+  const doubts = problems.doubts.length > 0 ? problems.doubts : withId('noTime', lateRetries(untried));
   const reasons = [
-    ...controlReasons(records, unexpired(suite.known, startedAt)),
-    ...(isDisturbed ? [] : late),
-    ...failureReasons(records),
-    ...findingReasons(findings),
+    ...problems.reasons,
+    ...findings.filter(({ state }) => state !== 'known' && state !== 'undecided').map(findingReason),
+    ...bugs.filter(isStillThere).map(openReason),
   ];
-  const passed = records.filter(({ verdict }) => verdict === 'valid').map(({ expects }) => expects);
   const undecided = findings.filter(({ state }) => state === 'undecided').map(findingReason);
   const tests = testsOfNight(suite.tests, records, findings);
   const open = tests.find(({ verdict }) => verdict !== 'valid');
-  const absent = (last?.findings ?? []).filter(
-    ({ fingerprint }) => !groups.has(fingerprint) && violations.every(({ names }) => names?.earlier !== fingerprint),
-  );
-  const tried = doubts.length === 0 ? records.map(({ expects }) => expects) : passed;
-  const untried = absent.filter(({ fingerprint }) => !tried.includes(fingerprint));
-  if (results.retries === true && doubts.length === 0)
-    doubts.push(...withId('noTime', lateRetries(untried, unexpired(suite.known, startedAt))));
   const openId = open?.records.length === 0 ? 'noTime' : (open?.reasonId ?? 'notTested');
   const ofOpen = withId(openId, open === undefined ? [] : [testDoubt(open) ?? open.command]);
   // Each test counts as one run of the night.
@@ -108,7 +72,7 @@ export function summarizeNight(results: NightResults): NightSummary {
     ...doubtFields([...doubts, ...withId('undecidedFinding', undecided), ...ofOpen]),
   });
   const limits = tests.flatMap((test) => limitOf(test) ?? []);
-  const warnings = wideEntries(suite.known, violations);
+  const warnings = wideEntries(suite.known, records);
   const lacking = [...tests.flatMap(({ missing }) => missing), ...notResumed(tests, results.records.slice(resumedAt))];
   const limitParts = open === undefined ? { head: '', untested: untestedOf(lacking) } : testHeadline(open);
   const limit = headlineText(limitParts);
@@ -119,110 +83,63 @@ export function summarizeNight(results: NightResults): NightSummary {
     verdict: colours[verdict],
     reasonId,
     ...(doubts.length > 0 && doubtFields(doubts)),
-    ...(untried.length > 0 && { untried }),
+    ...(untried.length > 0 && { untried: untried.map(earlierFinding) }),
     ...(limit !== '' && { limit, limitParts }),
     reasons,
     notes: [
-      ...doubtFields(doubts).doubts,
+      ...new Set([...doubtFields(doubts).doubts, ...damaged]),
       ...undecided,
-      ...untried.map(untriedNote),
+      ...untried.map(({ fingerprint, sighting }) => `not tried again yet (${fingerprint}): ${sighting.sentence}`),
       ...tests.flatMap(notesOf),
-      ...lossNotes(results.records),
+      ...problems.notes,
     ],
     ...(limits.length > 0 && { limits }),
     ...(warnings.length > 0 && { warnings }),
+    ...(damaged.length > 0 && { damaged }),
     findings,
-    gone: absent.map(({ fingerprint }) => fingerprint).filter((each) => passed.includes(each)),
+    gone: bugs.filter(({ fixed }) => fixed?.at === startedAt).map(reportedFingerprint),
+    bugs,
+    passedRuns,
     records,
   };
 }
 
-/** The entries that still hold in a night that begins at this time. */
-export function unexpired(known: readonly KnownBug[], startedAt: string): readonly KnownBug[] {
-  return known.filter((entry) => !isExpired(entry, startedAt));
+function bugsOfNight(results: NightResults): Ledger & Pick<NightSummary, 'records' | 'findings'> {
+  const { suite, startedAt, ledger = emptyLedger, ofShards = [] } = results;
+  const counting = results.records.filter(
+    ({ isCutOff, kind, fingerprint }) => isCutOff !== true || (kind !== 'control' && fingerprint !== null),
+  );
+  const after = ledgerAfter(ledger, { startedAt, records: counting, known: unexpired(suite.known, startedAt) });
+  const { bugs, passedRuns } = ofShards.reduce<Ledger>(withBugsOf, after);
+  const sources = { ...results, bugs, known: suite.known };
+  const records = after.records.map((record) => withFingerprintOfBug(record, sources));
+  const findings = findingsOfNight(records, sources);
+  const withStanding = (bug: Bug): Bug => ({ ...bug, isKnown: isKnownBug(bug, records, findings, sources) });
+  return { bugs: bugs.map(withStanding), passedRuns, records, findings };
+}
+
+/** The open bugs that this night had to try again, and has neither seen nor tried. */
+function untriedBugs(bugs: readonly Bug[], retries: readonly Retry[], records: readonly NightRecord[]): readonly Bug[] {
+  const isMissed = ({ isDue, command, fingerprint }: Retry): boolean =>
+    isDue && !records.some((one) => one.expects === fingerprint && one.command === command && !isSpoiled(one));
+  const missed = retries.filter(isMissed).map(({ bug }) => bug);
+  return bugs.filter((bug) => isOpen(bug) && !isSeen(bug) && missed.includes(bug.id));
+}
+
+/** Nothing shows that these bugs are fixed. */
+function lateRetries(untried: readonly Bug[]): readonly string[] {
+  const { length } = untried.filter(({ isKnown }) => !isKnown);
+  return length === 0 ? [] : [`the retry of ${counted(length, 'earlier finding')} had no time to run`];
+}
+
+function earlierFinding(bug: Bug): NightlyFailure {
+  const { sighting: first, isKnown } = bug;
+  const found = { fingerprint: reportedFingerprint(bug), sentence: first.sentence, times: 1, first };
+  return { ...found, state: isKnown ? 'known' : 'again', ticket: first.entry?.ticket ?? null, shrunk: null };
 }
 
 function withId(id: ReasonId, sentences: readonly string[]): readonly Reason[] {
   return sentences.map((sentence) => ({ id, sentence }));
-}
-
-function stateOf(wasInLast: boolean, wasInAny: boolean): NightlyFailure['state'] {
-  if (wasInLast) return 'again';
-  return wasInAny ? 'back' : 'new';
-}
-
-/** A night whose checks do not notice broken nodes proves nothing. */
-function controlReasons(records: readonly NightRecord[], known: readonly KnownBug[]): readonly string[] {
-  const controls = records.filter(({ kind }) => kind === 'control');
-  const missed = controls.filter((control) => !isDetected(control, known));
-  return missed.map(({ command, verdict, fingerprint }) =>
-    fingerprint === null
-      ? `a canary was ${verdict} and should have been invalid: ${command}`
-      : `a canary failed only with an old bug (${fingerprint}), so it does not show that a new one is noticed: ${command}`,
-  );
-}
-
-function lateControls(wanted: number, records: readonly NightRecord[]): readonly string[] {
-  const { length } = records.filter(({ kind }) => kind === 'control');
-  return length < wanted ? [`${wanted - length} of ${wanted} canaries had no time to run`] : [];
-}
-
-/** Nothing shows that these bugs are fixed. */
-function lateRetries(untried: readonly NightlyFailure[], known: readonly KnownBug[]): readonly string[] {
-  const { length } = untried.filter(
-    ({ state, fingerprint, first }) =>
-      state !== 'known' && !known.some((entry) => [fingerprint, first.names?.earlier].includes(entry.fingerprint)),
-  );
-  return length === 0 ? [] : [`the retry of ${counted(length, 'earlier finding')} had no time to run`];
-}
-
-/** The commands that were killed, and have not reached their end since. */
-function lostCommands(records: readonly NightRecord[]): readonly string[] {
-  const telling = records.filter(({ isCutOff, lostTo }) => isCutOff !== true || lostTo !== undefined);
-  const latest = new Map(telling.map((record) => [`${record.kind} ${record.expects} ${record.command}`, record]));
-  return [...latest.values()].flatMap(({ command, lostTo }) =>
-    lostTo === undefined ? [] : `a command was killed by ${lostTo}, and no further try has ended: ${command}`,
-  );
-}
-
-function lossNotes(records: readonly NightRecord[]): readonly string[] {
-  return [
-    ...new Set(
-      records.flatMap(({ command, lostTo }) => (lostTo === undefined ? [] : `killed by ${lostTo}: ${command}`)),
-    ),
-  ];
-}
-
-function untriedNote({ fingerprint, sentence }: NightlyFailure): string {
-  return `not tried again yet (${fingerprint}): ${sentence}`;
-}
-
-function failureReasons(records: readonly NightRecord[]): readonly string[] {
-  const failed = records.filter(({ kind, verdict }) => kind !== 'control' && verdict === 'failed');
-  return failed.map(({ command, sentence, doubt }) => `${command} failed: ${doubt ?? sentence}`);
-}
-
-function findingReasons(findings: readonly NightlyFailure[]): readonly string[] {
-  return findings.filter(({ state }) => state !== 'known' && state !== 'undecided').map(findingReason);
-}
-
-/** Of the records with one fingerprint, the one that needs most attention stands for all. */
-function urgency({ standing = 'known' }: NightRecord): number {
-  return ['baseline', 'known', 'undecided', 'new'].indexOf(standing);
-}
-
-/** The entries without a trigger that have covered a finding with another fingerprint, as those of earlier releases do. */
-function wideEntries(known: readonly KnownBug[], violations: readonly NightRecord[]): readonly WideEntry[] {
-  return known.flatMap(({ fingerprint }) => {
-    const covered = violations.flatMap(({ fingerprint: listed, names, sentence }) => {
-      if (names === undefined || hasTrigger(fingerprint) || names.own === fingerprint) return [];
-      return [listed, names.earlier].includes(fingerprint) ? { fingerprint: names.own, sentence } : [];
-    });
-    const once = covered.filter(
-      (one, at) => covered.findIndex((other) => other.fingerprint === one.fingerprint) === at,
-    );
-    return once.length === 0 ? [] : { fingerprint, covered: once };
-  });
 }
 
 /** The system may have been rebuilt during an interruption. `later`: the records since then. */
@@ -265,5 +182,5 @@ function notesOf(test: TestOfNight): readonly string[] {
 }
 
 function unknownRecords({ records }: TestOfNight): readonly NightRecord[] {
-  return records.filter(({ verdict, kind }) => verdict === 'unknown' && kind === 'test');
+  return records.filter((one) => ['unknown', 'failed'].includes(one.verdict) && one.kind === 'test' && !isSpoiled(one));
 }

@@ -5,7 +5,7 @@ import { partialResults } from '#harness/report';
 import { runFiles } from '#harness/stored';
 import { compareRuns } from './compare-runs.ts';
 import type { NightSummary } from './night.ts';
-import { readNight } from './night-files.ts';
+import { readNight } from './read-night.ts';
 import { testedSystems } from './tested-systems.ts';
 
 /** Two nights or two runs side by side. */

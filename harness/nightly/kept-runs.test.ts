@@ -43,8 +43,13 @@ test('keep counts each passed run of a command', () => {
 test('large old nights get a line, and its command removes only their passed runs in this store', () => {
   run('by-hand');
   const night = { records: [run('1'), run('2'), run('3', { verdict: 'invalid' }), run('../../shard/register/4')] };
+  const rest = { startedAt: '', verdict: 'red', reasons: [], findings: [] };
+  const command = { kind: 'test', command: 'run set', seed: 1 };
   mkdirSync(join(store, 'nights/1'), { recursive: true });
-  writeFileSync(join(store, 'nights/1/summary.json'), JSON.stringify(night));
+  writeFileSync(
+    join(store, 'nights/1/summary.json'),
+    JSON.stringify({ ...rest, records: night.records.map((one) => ({ ...command, ...one })) }),
+  );
   expect(oldNightsLine(store, [{ summary: night }], 200)).toBeNull();
   expect(oldNightsLine(store, [{ summary: night }], 199)).toContain('clean --passed');
   expect(removePassedOfNights(store, expect.unreachable)).toBe(2);

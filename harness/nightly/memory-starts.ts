@@ -21,10 +21,10 @@ export class MemoryStarts {
   }
 
   /** Runs a command. `run` gets the folder that it begins with; undefined: it needs none. */
-  async around(
+  async around<Outcome extends CommandOutcome>(
     { kind, command, seed }: Pick<NightRecord, 'kind' | 'command' | 'seed'>,
-    run: (memory: string | undefined) => Promise<CommandOutcome>,
-  ): Promise<CommandOutcome> {
+    run: (memory: string | undefined) => Promise<Outcome>,
+  ): Promise<Outcome> {
     const folder = this.#folderOf(String(seed));
     if (kind === 'regression') return run(existsSync(folder) ? folder : undefined);
     const names = namesIn(this.#memory).filter((name) => name.endsWith('.json'));

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import {
   claimFolder,
   fileTextOrNull,
@@ -12,10 +12,15 @@ import {
 } from '#foundation';
 import { listInIndex } from '#harness/report';
 import { makeStore } from '#harness/stored';
-import { nextName } from './adapters/night-names.ts';
+import { nextName, timeOfName } from './adapters/night-names.ts';
+import { type Bug, isOpen, type Ledger } from './ledger/bug.ts';
+import { ledgerOfNights } from './ledger/stored-ledger.ts';
 import { type NightSummary, type Shard, wholeSuite } from './night.ts';
 import { NightJournal } from './night-journal.ts';
-import { indexedNight, indexOfNights, junitXml, summaryMarkdown } from './night-reports.ts';
+import { junitXml } from './night-junit.ts';
+import { summaryMarkdown } from './night-markdown.ts';
+import { indexedNight, indexOfNights } from './night-page.ts';
+import { journalName, type ReadSource, readNight, readSource, summaryName } from './read-night.ts';
 
 const nightsName = 'nights';
 /** Ends the directory name of a night that did not start. */
@@ -24,20 +29,27 @@ const notStartedSuffix = '_not-started';
 /** The content of `shard.json`. `isMerged`: `nightly merge` has made the night. */
 type Part = Shard & Readonly<{ isMerged?: boolean }>;
 
-/** `unanswered`: its own findings, if it was killed before it gave its answer. */
-type EarlierNight = Readonly<Record<'findings' | 'unanswered', NightSummary['findings']>>;
+/** What earlier nights leave to a night. */
+type Earlier = Readonly<{
+  ledger: Ledger;
+  /** The findings of the last one, if it was killed before it gave its answer. */
+  unanswered: NightSummary['findings'];
+  /** A sentence for each file that cannot be read. With those that are `lost`, the ledger may lack a bug. */
+  damaged: readonly string[];
+  lost: readonly string[];
+}>;
 
 /** The nights of a store, one directory each, named after their start time. */
 export class NightFiles {
   readonly directory: string;
   readonly store: string;
   readonly journal: NightJournal;
-  #earlier: readonly EarlierNight[] | undefined;
+  #earlier: Earlier | undefined;
 
   private constructor(store: string, name: string) {
     this.store = store;
     this.directory = join(store, nightsName, name);
-    this.journal = new NightJournal(join(this.directory, 'night.jsonl'));
+    this.journal = new NightJournal(join(this.directory, journalName));
   }
 
   /** Makes this process the only one that writes nights to the store. @throws UsageError if another one does */
@@ -69,7 +81,8 @@ export class NightFiles {
     const last = NightFiles.all(store).find((night) => !areBeside(night.#part, shard));
     if (last === undefined || !existsSync(last.journal.path) || last.#part?.isMerged === true) return null;
     const { summary } = last;
-    return summary === null || summary.isUnfinished === true ? last : null;
+    const isOver = summary === null ? existsSync(join(last.directory, summaryName)) : summary.isUnfinished !== true;
+    return isOver ? null : last;
   }
 
   /**
@@ -93,7 +106,7 @@ export class NightFiles {
     mkdirSync(directory);
     writeFileSync(join(directory, 'summary.md'), summaryMarkdown(summary));
     writeFileSync(join(store, nightsName, 'index.html'), indexOfNights([summary, ...summariesIn(store)], store));
-    listInIndex(store, directory, indexedNight(summary));
+    listInIndex(store, directory, indexedNight(summary, store));
   }
 
   /** The nights of a store, newest first. */
@@ -129,17 +142,20 @@ export class NightFiles {
     return readNight(this.directory);
   }
 
-  /** The findings that earlier nights have left open, newest night first. They are read once. */
-  get earlier(): readonly EarlierNight[] {
-    const own = this.#part ?? wholeSuite;
-    this.#earlier ??= NightFiles.all(this.store)
-      .filter((night) => night.directory < this.directory && !areBeside(night.#part, own))
-      .flatMap(({ summary }) => {
-        if (summary === null) return [];
-        const { findings, untried = [], isUnanswered = false } = summary;
-        return { findings: [...findings, ...untried], unanswered: isUnanswered ? findings : [] };
-      });
+  /** It is read once. */
+  get earlier(): Earlier {
+    this.#earlier ??= this.#readEarlier();
     return this.#earlier;
+  }
+
+  /** Where this night keeps the test file of a bug. */
+  testPath({ id }: Pick<Bug, 'id'>): string {
+    return join(this.directory, `bug-${id}.yaml`);
+  }
+
+  /** False: the disk has refused one. */
+  writeTests(bugs: readonly Bug[]): boolean {
+    return bugs.filter(isOpen).every((bug) => bug.test === null || writeEssential(this.testPath(bug), bug.test.text));
   }
 
   /** Stores which part of the suite the night has. */
@@ -152,9 +168,9 @@ export class NightFiles {
     const room = usesReserve ? this.directory : join(this.store, nightsName);
     // The last one marks the night as finished, so a kill between them leaves a night that can be continued.
     const texts = {
-      'summary.md': summaryMarkdown(summary, this.store),
+      'summary.md': summaryMarkdown(summary, this.store, (bug) => this.testPath(bug)),
       'junit.xml': junitXml(summary, this.store),
-      'summary.json': `${JSON.stringify(summary, null, 2)}\n`,
+      [summaryName]: `${JSON.stringify(summary, null, 2)}\n`,
     };
     return Object.entries(texts)
       .map(([name, text]) => writeEssential(join(this.directory, name), text, room))
@@ -164,7 +180,30 @@ export class NightFiles {
   /** Writes the reports of the night, and the page of all nights. False: one could not be written. */
   finish(summary: NightSummary): boolean {
     const hasReports = this.writeReports(summary, { usesReserve: true });
-    return orElse(() => this.#writePages(), false) && hasReports;
+    return orElse(() => this.#writePages(), false) && this.writeTests(summary.bugs ?? []) && hasReports;
+  }
+
+  #readEarlier(): Earlier {
+    const own = this.#part ?? wholeSuite;
+    const nights = NightFiles.all(this.store)
+      .filter((night) => night.directory < this.directory && night.hasStarted && timeOfName(basename(night.directory)))
+      .filter((night) => !areBeside(night.#part, own))
+      .map((night) => ({ night, summary: night.summary }));
+    // A ledger has all that came before it, unless it is that of another split of the suite.
+    const newest = nights.findIndex(
+      ({ night, summary }) => summary?.bugs && summary.isUnanswered !== true && night.#part?.parts === own.parts,
+    );
+    const read = (some: typeof nights): readonly ReadSource[] =>
+      some.map(({ night, summary }) => readSource(night.directory, this.store, summary));
+    const needed = read(newest < 0 ? nights : nights.slice(0, newest + 1));
+    const older = read(newest < 0 ? [] : nights.slice(newest).filter(({ summary }) => summary === null));
+    const last = nights.find(({ summary }) => summary !== null)?.summary;
+    return {
+      ledger: ledgerOfNights(needed.flatMap(({ source }) => source).toReversed()),
+      unanswered: last?.isUnanswered === true ? last.findings : [],
+      damaged: [...needed, ...older].flatMap(({ damage }) => damage ?? []),
+      lost: needed.flatMap(({ damage, isLost }) => (isLost ? (damage ?? []) : [])),
+    };
   }
 
   #writePages(): boolean {
@@ -178,7 +217,7 @@ export class NightFiles {
     );
     const isWritten = writeEssential(join(store, nightsName, 'index.html'), page, this.directory);
     // Earlier releases did not list their nights.
-    for (const { directory, summary } of nights) listInIndex(store, directory, indexedNight(summary));
+    for (const { directory, summary } of nights) listInIndex(store, directory, indexedNight(summary, store));
     return isWritten;
   }
 }
@@ -186,11 +225,6 @@ export class NightFiles {
 /** The summaries of all nights of a store, newest first. */
 function summariesIn(store: string): readonly NightSummary[] {
   return namesIn(store).flatMap((name) => readNight(join(store, nightsName, name)) ?? []);
-}
-
-/** The summary in the directory of a night; null: there is none. */
-export function readNight(directory: string): NightSummary | null {
-  return jsonOrNull(fileTextOrNull(join(directory, 'summary.json')) ?? '') as NightSummary | null;
 }
 
 /** Whether two nights are different parts of one suite, or a part and the merged whole. Then neither follows the other. */

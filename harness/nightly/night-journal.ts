@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { appendEssential, isObject, jsonOrNull, orElse } from '#foundation';
+import { appendEssential, jsonOrNull, orElse } from '#foundation';
+import { isRecord } from './ledger/stored-ledger.ts';
 import type { NightRecord } from './night.ts';
 import { journalLine } from './subcommand/record-findings.ts';
 
@@ -26,9 +27,14 @@ export class NightJournal {
 
   /** The latest record of each command, from an earlier size of the file on. A torn line is skipped. */
   records(fromBytes: number = 0): readonly NightRecord[] {
-    const lines: readonly unknown[] = this.#text(fromBytes).split('\n').map(jsonOrNull).filter(isObject);
-    const all = [...(lines as readonly NightRecord[]), ...this.#unwritten];
+    const all = [...this.#text(fromBytes).split('\n').map(jsonOrNull).filter(isRecord), ...this.#unwritten];
     return [...new Map(all.map((record, place) => [record.id ?? place, record])).values()];
+  }
+
+  /** A kill may tear the last line, and loses no record by that. */
+  hasTornLine({ isLastCounted }: Readonly<{ isLastCounted: boolean }>): boolean {
+    const lines = orElse(() => this.#text(0), '?\n').split('\n');
+    return lines.slice(0, isLastCounted ? undefined : -1).some((line) => line !== '' && !isRecord(jsonOrNull(line)));
   }
 
   #text(fromBytes: number): string {

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { evidenceOfRun } from '#harness/judge';
+import { explainedLines } from '#harness/report';
 import { writeExplained } from '#harness/search/testing';
 import { runFiles } from '#harness/stored';
 import { expectOneScreen, expectShortLines } from '../../cli/testing/screen-limits.ts';
@@ -12,7 +13,8 @@ import { longCrash, longExplained } from '../report/testing/long-failure.ts';
 import { progressLine } from './adapters/run-night.ts';
 import { summarizeNight } from './classify.ts';
 import type { NightRecord, NightSummary } from './night.ts';
-import { indexOfNights, summaryMarkdown } from './night-reports.ts';
+import { summaryMarkdown } from './night-markdown.ts';
+import { indexOfNights } from './night-page.ts';
 import { nightScreen } from './night-screen.ts';
 
 const store = suiteFolder('ballotproof-screen-');
@@ -61,8 +63,7 @@ function summarize(records: readonly NightRecord[], knownCount: number): NightSu
   return summarizeNight({
     suite: { tests: commands.map((command) => ({ command, weight: 1 })), known, controls: [] },
     records,
-    earlier: [],
-    shrunk: new Map([['f00000000005', 'npx ballotproof replay small']]),
+    shrunkOf: ({ fingerprint }) => (fingerprint === 'f00000000005' ? 'npx ballotproof replay small' : null),
     startedAt: '2027-01-01T00:00:00.000Z',
     tookMs: 1_800_000,
   });
@@ -126,7 +127,9 @@ test('summary.md shows the lines of a check as text', () => {
   const [record] = failed;
   const records = record ? [{ ...record, sentence: hostile, command: 'run \u001b', reproduce: 'npx \r\n\u202e' }] : [];
   const text = summaryMarkdown(summarize(records, 0));
-  expect(['\u001b', '\r', '\u202e', '~~', ' &amp;'].filter((raw) => text.includes(raw))).toEqual([]);
+  const outsideCode = text.replaceAll(/^ {4}.*$/gm, '');
+  expect(['\u001b', '\r', '\u202e'].filter((raw) => text.includes(raw))).toEqual([]);
+  expect(['~~', ' &amp;'].filter((raw) => outsideCode.includes(raw))).toEqual([]);
   expect(text).toContain(String.raw`b\\u000d c\\u202e \~\~d\~\~ \&amp; \$e\$`);
 });
 
@@ -162,4 +165,25 @@ test('each report offers to replay and to retest a failure on real nodes', () =>
   );
   for (const report of [screenOf(summary), summaryMarkdown(summary, store), indexOfNights([summary], store)])
     for (const name of ['replay', 'retest']) expect(report).toContain(`npx ballotproof ${name} ${real.directory}`);
+});
+
+test.each([
+  ['red', [...failed.slice(4, 5), ...passed]],
+  ['unknown', passed.slice(0, 10)],
+])('summary.md has each part of the screen of a night that is %s', (_, records) => {
+  const summary = summarize(records, 0);
+  const labels = nightScreen(summary, store).match(/^(?!RED|UNKNOWN|Page)[A-Z][\w "]+:/gm) ?? [];
+  const explanation = explainedLines(longExplained);
+  const findings = summary.findings.map((finding) => ({ ...finding, explanation }));
+  const text = summaryMarkdown({ ...summary, findings }, store);
+  expect(labels.length).toBeGreaterThan(2);
+  expect(labels.filter((label) => !text.includes(label))).toEqual([]);
+  expect(text).toContain('Runs that passed with each fault: kill');
+});
+
+test('the page lists each bug with its trend, and links only to pages that are there', () => {
+  writeFileSync(files.report.html, '');
+  const page = indexOfNights([summarize(failed, 0)], store);
+  expect(page.match(/class="trend"/g)).toHaveLength(failed.length);
+  expect(new Set(page.match(/href="[^"]*"/g))).toEqual(new Set(['href="../tries/register/4/report.html"']));
 });

@@ -9,6 +9,7 @@ import {
   oneLine,
   oneScreen,
   remedyPart,
+  shownPath,
   spanText,
   toCopy,
   withShortNames,
@@ -24,9 +25,11 @@ import {
   withEarlierExit,
 } from '#harness/report';
 import { entryPart, exactFinding, exactParts, listPart, verdictParts } from '#harness/search';
+import { bugFacts, bugsToReport, stateWord } from './bug-words.ts';
 import { reproduceCommand, retestCommand, runsOfFinding } from './finding-commands.ts';
-import { type NightlyFailure, type NightSummary } from './night.ts';
-import { countsText, nightHeadline, pageOf, problemsOf } from './night-words.ts';
+import { type Bug, isOpen, isSeen } from './ledger/bug.ts';
+import { isSpoiled, type NightlyFailure, type NightSummary, runCount } from './night.ts';
+import { countsText, nightHeadline, pageOf, problemsOf, spoiledSentence } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
 
 /** The findings that need attention, the most urgent first, with their labels. */
@@ -41,33 +44,63 @@ const limitWords = {
 
 /** `store`: the results folder, in which the runs of the findings have their explanations. */
 export function nightScreen(summary: NightSummary, store: string): string {
-  const { verdict, findings, records } = summary;
-  const isRed = verdict === 'red';
+  const { verdict, findings } = summary;
   const open = Object.keys(labels).flatMap((state) => findings.filter((finding) => finding.state === state));
   // An undecided finding is not the reason for red.
-  const first = open.find(({ state }) => !isRed || state !== 'undecided');
+  const first = open.find(({ state }) => verdict !== 'red' || state !== 'undecided');
   const [told = [], commands = []] = first === undefined ? [] : findingAnswer(first, summary, store);
-  const [head, untested] = verdictParts(verdict, nightHeadline(summary));
-  const tests = new Set(records.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
-  const ran = `${counted(tests.size, 'test')} in ${spanText(summary.tookMs)}: ${countsText(records, findings)}.`;
-  const tested = [ran, ...(first === undefined ? testedLines(summary) : [])];
+  const [head] = verdictParts(verdict, nightHeadline(summary));
+  const quiet = bugsToReport(summary).filter((bug) => !isSeen(bug) && stateWord(bug) !== 'known');
+  const bugPart = (label: string, bugs: readonly Bug[], itemsMin: number): AnswerPart => ({
+    label,
+    items: bugs.map((bug) => `${bug.id}  ${briefFailure(bug.sighting, columns.finding)}  ${bugFacts(bug)}`),
+    itemsMin,
+  });
   return oneScreen([
     // The other findings need the room of the experiments.
     [head, ...(open.length > 1 ? told.map((part) => ({ ...part, items: part.items.slice(0, part.itemsMin) })) : told)],
     [
       listPart('Also', open.filter((one) => one !== first).map(findingLine), 3),
-      { label: 'Problems', items: problemsOf(summary).map(withShortNames), itemsMin: 1 },
-      listPart('Incomplete', summary.doubts?.slice(isRed ? 0 : 1) ?? [], 1),
-      { label: 'Tested', items: tested, itemsMin: first === undefined ? 2 : 1 },
-      { label: 'Not tested', items: [...untested.items, ...limitLines(summary)], ...(isRed && { itemsMin: 0 }) },
-      ...knownParts(summary),
-      remedyPart(verdict, summary.reasonId),
+      bugPart('Open', quiet.filter(isOpen), first === undefined ? 3 : 1),
+      bugPart(
+        'Fixed',
+        quiet.filter((bug) => !isOpen(bug)),
+        1,
+      ),
+      ...nightParts(summary, { hasFinding: first !== undefined }),
     ],
     [toCopy('Page', join(store, 'nights', 'index.html')), ...commands],
   ]);
 }
 
-function findingAnswer(finding: NightlyFailure, { records }: NightSummary, store: string): Answer {
+/** All but the bugs. With `hasFinding`, they leave room for its explanation. */
+export function nightParts(
+  summary: NightSummary,
+  { hasFinding }: Readonly<{ hasFinding: boolean }>,
+): readonly AnswerPart[] {
+  const { verdict, findings, records, doubts = [], damaged = [] } = summary;
+  const isRed = verdict === 'red';
+  const [, untested] = verdictParts(verdict, nightHeadline(summary));
+  const tests = new Set(records.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
+  const runs = runCount(records);
+  const ofHunts = runs > records.length ? ` They made ${runs} runs.` : '';
+  const ran = `${counted(tests.size, 'test')} in ${spanText(summary.tookMs)}: ${countsText(records, findings)}.${ofHunts}`;
+  const spoiled = spoiledSentence(records);
+  const repeats = records.filter(isSpoiled).length > 0 ? ' Each got up to two more tries.' : '';
+  return [
+    { label: 'Problems', items: problemsOf(summary).map(withShortNames), itemsMin: 1 },
+    listPart('Incomplete', doubts.slice(isRed ? 0 : 1), 1),
+    { label: 'Damaged', items: damaged.filter((sentence) => !doubts.includes(sentence)), itemsMin: 1 },
+    { label: 'Runner', items: spoiled === null || doubts.includes(spoiled) ? [] : [`T${spoiled.slice(1)}.${repeats}`] },
+    { label: 'Tested', items: [ran, ...(hasFinding ? [] : testedLines(summary))], itemsMin: hasFinding ? 1 : 2 },
+    { label: 'Not tested', items: [...untested.items, ...limitLines(summary)], ...(isRed && { itemsMin: 0 }) },
+    ...knownParts(summary),
+    remedyPart(verdict, summary.reasonId),
+  ];
+}
+
+/** What is known about a finding, and then its paths and commands. */
+export function findingAnswer(finding: NightlyFailure, { records, bugs = [] }: NightSummary, store: string): Answer {
   const { state, sentence, times, first } = finding;
   const failure = failureWords(withEarlierExit({ ...first, sentence }));
   const runs = runsOfFinding(finding, records, store);
@@ -75,19 +108,21 @@ function findingAnswer(finding: NightlyFailure, { records }: NightSummary, store
   const directory = first.directory === null ? null : join(store, first.directory);
   const isReplayed = directory !== null && pageOf(first) !== null && isTooLongToPrint(first.reproduce);
   const label = state === 'known' ? 'Known' : labels[state];
+  const bug = bugs.find(({ id }) => id === first.bug);
   return [
     [
       { label, items: [failure.what, ...(first.evidence === undefined ? [] : [withShortNames(first.evidence)])] },
       listPart('Found', [`${counted(times, 'time')}, by: ${first.command}`], 1),
+      { label: 'Bug', items: bug === undefined ? [] : [`${bug.id}  ${bugFacts(bug)}`] },
       ...(explained ? explanationParts(explained) : []),
       codePart(failure),
       ...exactParts(runs[0] && exactFinding(runs[0], first.sentence)),
     ],
     [
-      toCopy('Files', directory),
+      toCopy('Files', directory && shownPath(directory)),
       toCopy('Reproduce', isReplayed ? commandOn('replay', directory) : reproduceCommand(first, store)),
       toCopy('After a fix', retestCommand(first, runs)),
-      entryPart([finding]),
+      ...(state === 'known' ? [] : [entryPart([finding])]),
     ],
   ];
 }
@@ -128,7 +163,7 @@ function limitLines({ limits = [], limit }: NightSummary): readonly string[] {
   });
 }
 
-function knownParts({ findings, gone, untried = [], warnings = [] }: NightSummary): readonly AnswerPart[] {
+function knownParts({ findings, untried = [], warnings = [] }: NightSummary): readonly AnswerPart[] {
   const known = findings
     .filter(({ state }) => state === 'known')
     .map(({ fingerprint, ticket }) => (ticket ? `${fingerprint} (${ticket})` : fingerprint));
@@ -142,11 +177,10 @@ function knownParts({ findings, gone, untried = [], warnings = [] }: NightSummar
       'Not retried',
       countedList(
         untried.map(({ fingerprint }) => fingerprint),
-        ' of the previous nightly run',
+        ' of earlier nightly runs',
       ),
       1,
     ),
-    listPart('Gone', countedList(gone, ' of the previous nightly run'), 0),
     {
       label: 'Warning',
       items:

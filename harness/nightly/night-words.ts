@@ -3,6 +3,7 @@
 import { counted } from '#foundation';
 import { type Headline, headlineText } from '#harness/search';
 import { triesFolder } from '#harness/stored';
+import { type Bug, isOpen, isSeen } from './ledger/bug.ts';
 import {
   findingRecords,
   isDetected,
@@ -10,6 +11,7 @@ import {
   type NightRecord,
   type NightSummary,
   nightVerdicts,
+  runCount,
 } from './night.ts';
 
 /** The doubts of a night that has not reached its end. */
@@ -19,6 +21,9 @@ export const endingWords = {
   fullDisk: { id: 'fullDisk', sentence: 'the nightly run stopped, because the disk of the store is full' },
   error: { id: 'nightStopped', sentence: 'the nightly run stopped after an error' },
 } as const;
+
+/** The first line names this many open bugs. */
+const idsMax = 3;
 
 /** The sentence after the verdict, without its full stop. */
 export function nightSentence(summary: NightSummary): string {
@@ -31,28 +36,57 @@ export function nightHeadline(summary: NightSummary): Headline {
   const { sentence } = nightVerdicts[verdict];
   const count = (...states: readonly NightlyFailure['state'][]): number =>
     findings.filter(({ state }) => states.includes(state)).length;
-  if (verdict === 'green') return { head: head === '' ? sentence : `${sentence}; ${head}`, untested };
-  if (verdict === 'unknown' && summary.doubts?.[0] !== undefined) return { head: summary.doubts[0] };
-  if (verdict === 'unknown' && count('undecided') > 0)
-    return { head: 'a finding may be new, and the experiments could not tell' };
-  if (verdict === 'unknown') return { head: head === '' ? sentence : `a test has shown too little: ${head}`, untested };
-  const [fresh, earlier, problems] = [count('new'), count('back', 'again', 'expired'), problemsOf(summary).length];
+  const open = (summary.bugs ?? []).filter((bug) => isOpen(bug) && !bug.isKnown);
+  const ids =
+    open.length > idsMax
+      ? `${open
+          .slice(0, idsMax)
+          .map(({ id }) => id)
+          .join(', ')}, …`
+      : open.map(({ id }) => id).join(', ');
+  const stillOpen = `${counted(open.length, 'bug')} ${open.length === 1 ? 'is' : 'are'} still open (${ids})`;
+  if (verdict === 'green') {
+    const start = open.length === 0 ? sentence : `no bug has shown tonight, but ${stillOpen}`;
+    return { head: head === '' ? start : `${start}; ${head}`, untested };
+  }
+  if (verdict === 'unknown') {
+    const unseen = open.length > 0 && !open.some(isSeen) ? `; ${stillOpen}` : '';
+    if (summary.doubts?.[0] !== undefined) return { head: `${summary.doubts[0]}${unseen}` };
+    if (count('undecided') > 0) return { head: 'a finding may be new, and the experiments could not tell' };
+    return { head: `${head === '' ? sentence : `a test has shown too little: ${head}`}${unseen}`, untested };
+  }
+  const [fresh, problems] = [count('new'), problemsOf(summary).length];
+  const earlier = count('back', 'again', 'expired') + open.filter((bug) => !isSeen(bug)).length;
   const parts = [
     ...(fresh === 0 ? [] : [counted(fresh, 'new finding')]),
-    ...(earlier === 0 ? [] : [`${counted(earlier, 'earlier finding')} that no entry of "known" covers`]),
+    ...(earlier === 0 ? [] : [counted(earlier, 'open bug')]),
     ...(problems === 0 ? [] : [`${counted(problems, 'problem')} with the tests`]),
   ];
-  return { head: parts.length === 0 ? sentence : new Intl.ListFormat('en-GB').format(parts) };
+  const all = new Intl.ListFormat('en-GB').format(parts) || sentence;
+  return { head: fresh === 0 && earlier > 0 && problems === 0 ? `${all}, and no new one` : all };
 }
 
 /** The reasons for `red` that are not findings, such as a canary that has passed. Each comes once. */
-export function problemsOf({ reasons, findings }: NightSummary): readonly string[] {
-  const ofFindings = findings.map(findingReason);
+export function problemsOf({ reasons, findings, bugs = [] }: NightSummary): readonly string[] {
+  const ofFindings = [...findings.map(findingReason), ...bugs.map(openReason)];
   return [...new Set(reasons)].filter((reason) => !ofFindings.includes(reason));
 }
 
 export function findingReason({ state, sentence, fingerprint, first: { evidence } }: NightlyFailure): string {
   return `${state} (${fingerprint}): ${sentence}${evidence === undefined ? '' : ` (${evidence})`}`;
+}
+
+export function openReason({ id, fingerprint, sighting }: Bug): string {
+  return `open (${fingerprint}): the bug ${id} has not shown tonight, but the build is the same: ${sighting.sentence}`;
+}
+
+/** How many runs the runner has spoiled, and by what; null: none. */
+export function spoiledSentence(records: readonly NightRecord[]): string | null {
+  const causes = records.flatMap(({ spoiledBy = [] }) => spoiledBy);
+  if (causes.length === 0) return null;
+  const groups = [...Map.groupBy(causes, (cause) => cause)];
+  const why = groups.map(([cause, { length }]) => (groups.length === 1 ? cause : `${cause} (${length})`));
+  return `the runner spoiled ${causes.length} of ${counted(runCount(records), 'run')}, because ${new Intl.ListFormat('en-GB').format(why)}`;
 }
 
 /** Relative to the store. A failure of a hunt on the built-in node has no page. */
@@ -67,8 +101,10 @@ export function countsText(records: readonly NightRecord[], findings: readonly N
   const controls = records.filter(({ kind }) => kind === 'control');
   const alarmed = records.filter((record) => hasOnlyKnownAlarms(record, findings)).length;
   const note = alarmed === 0 ? '' : ` (${alarmed} had only a known alarm or assertion, and passed all other checks)`;
-  const detected = controls.filter((control) => isDetected(control)).length;
-  const canaries = controls.length === 0 ? '' : `; ${detected} of ${controls.length} canaries detected`;
+  const [detected, all] = [controls.filter((control) => isDetected(control)), controls].map(
+    (some) => new Set(some.map(({ command }) => command)).size,
+  );
+  const canaries = all === 0 ? '' : `; ${detected} of ${all} canaries detected`;
   return `${count('valid')} valid, ${count('invalid')} invalid${note}, ${count('unknown')} unknown, ${count('failed')} failed${canaries}`;
 }
 

@@ -1,11 +1,15 @@
 import type { ReasonId } from '#foundation';
-import type { Headline } from '#harness/search';
+import type { SentFinding } from '#harness/judge';
+import type { Headline, ProvenTest } from '#harness/search';
 import type { KnownBug } from '#interfaces';
+import type { Ledger } from './ledger/bug.ts';
 import type { CommandOutcome } from './subcommand/run-command.ts';
 
 /** One command of a night and how it ended: a line of `night.jsonl`. */
-export type NightRecord = CommandOutcome &
+export type NightRecord = Omit<CommandOutcome, 'moreFindings'> &
+  Learned &
   Readonly<{
+    moreFindings?: readonly (SentFinding & Learned)[];
     /** A later line with the same id replaces this one. Earlier releases wrote none. */
     id?: string;
     kind: 'test' | 'control' | 'regression';
@@ -13,13 +17,59 @@ export type NightRecord = CommandOutcome &
     seed: number;
     /** For a regression: its fingerprint from an earlier night. */
     expects?: string;
-    /** Whether it is the retry of an `unknown` command. */
+    /** For a regression that runs the test file of a bug: the `hash` of that test. */
+    retests?: string;
+    /** Whether it repeats a command that reached no verdict. */
     isRepetition?: boolean;
+    /** The commit or the version of Ballotproof, which is that of the built-in node. Earlier releases wrote none. */
+    ownCommit?: string;
   }>;
+
+/** What the night adds to a finding of a command. `bug`: its id in the ledger; only a summary has it. */
+type Learned = Readonly<{ bug?: string; test?: ProvenTest & Readonly<{ hash: string }> }>;
+
+export function hasFinding({ kind, verdict, standing }: NightRecord): boolean {
+  return kind !== 'control' && (verdict === 'invalid' || standing !== undefined);
+}
+
+export function hasVerdict({ verdict, isCutOff }: NightRecord): boolean {
+  return isCutOff !== true && (verdict === 'valid' || verdict === 'invalid');
+}
+
+/** Whether trouble of the runner has kept it from a verdict. A finding counts in spite of that. */
+export function isSpoiled(record: NightRecord): boolean {
+  return record.spoiledBy !== undefined && !hasVerdict(record) && record.fingerprint === null;
+}
+
+/** A hunt and a retest make many runs. */
+export function runCount(records: readonly NightRecord[]): number {
+  const runsOf = ({ shown, spoiledBy = [] }: NightRecord): number =>
+    Math.max(
+      1,
+      spoiledBy.length,
+      Object.values(shown?.evidence.runs ?? {}).reduce((sum: number, runs) => sum + Number(runs), 0),
+    );
+  return records.reduce((sum, record) => sum + runsOf(record), 0);
+}
+
+/** Of several sightings, the one that needs most attention stands for all. */
+export function urgency({ standing = 'known' }: NightRecord): number {
+  return ['baseline', 'known', 'undecided', 'new'].indexOf(standing);
+}
+
+/** The record with further fields in each of its findings. */
+export function withEachFinding(
+  record: NightRecord,
+  fieldsOf: (finding: NightRecord) => Partial<Learned & Pick<SentFinding, 'fingerprint' | 'names' | 'isExplained'>>,
+): NightRecord {
+  const [main, ...more] = findingRecords(record).map(fieldsOf);
+  const moreFindings = record.moreFindings?.map((finding, at) => ({ ...finding, ...more[at] }));
+  return { ...record, ...main, ...(moreFindings && { moreFindings }) };
+}
 
 /** A record for each finding of a command. */
 export function findingRecords({ moreFindings = [], ...record }: NightRecord): readonly NightRecord[] {
-  const { evidence: _evidence, ...shared } = record;
+  const { evidence: _evidence, entry: _entry, isExplained: _isExplained, test: _test, bug: _bug, ...shared } = record;
   return [record, ...moreFindings.map((finding) => ({ ...shared, ...finding, tookMs: 0 }))];
 }
 
@@ -37,7 +87,7 @@ export type NightlyFailure = Readonly<{
   sentence: string;
   times: number;
   /**
-   * `new`: not seen in any earlier night; `back`: seen earlier, but not in the last night; `again`: also seen in the last night; `known`:
+   * `new`: its bug was not seen in any earlier night; `back`: its bug had been fixed; `again`: its bug was still open; `known`:
    * listed, or also on the baseline of its hunt; `expired`: listed for too long; `undecided`: it may or may not be a known one.
    */
   state: 'new' | 'back' | 'again' | 'known' | 'expired' | 'undecided';
@@ -49,44 +99,47 @@ export type NightlyFailure = Readonly<{
   explanation?: readonly string[];
 }>;
 
-/** The content of a night's `summary.json`. */
-export type NightSummary = Readonly<{
-  version: 1;
-  startedAt: string;
-  tookMs: number;
-  /** `unknown`: a test has shown too little, or a finding is undecided. */
-  verdict: keyof typeof nightVerdicts;
-  /** Why it is `unknown`, or what a green night has not tested, as a part of a sentence (default: nothing). */
-  limit?: string;
-  /** The parts of `limit`. Absent in the summaries of earlier releases. */
-  limitParts?: Headline;
-  /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
-  notes?: readonly string[];
-  /** The same tests as data (default: none). */
-  limits?: readonly TestLimit[];
-  /** One for each entry of `known` that covers more than one bug could, with the entries to write instead (default: none). */
-  warnings?: readonly WideEntry[];
-  /** Default: the whole suite. */
-  shard?: Shard;
-  /** Why the night itself cannot be green, such as a cancellation, as parts of sentences (default: none). */
-  doubts?: readonly string[];
-  /** Their ids, in the same order. */
-  doubtIds?: readonly ReasonId[];
-  /** Why it is `unknown`. */
-  reasonId?: ReasonId | undefined;
-  /** Whether it has not reached its end, so that its command continues it (default: false). */
-  isUnfinished?: boolean;
-  /** Whether it has given no answer, because it still runs or was killed (default: false). */
-  isUnanswered?: boolean;
-  /** The findings of the last night that this one has not tried again. The next one does (default: none). */
-  untried?: readonly NightlyFailure[];
-  /** The reasons why the night failed. */
-  reasons: readonly string[];
-  findings: readonly NightlyFailure[];
-  /** Fingerprints of the last night that were tried again and did not occur. */
-  gone: readonly string[];
-  records: readonly NightRecord[];
-}>;
+/** The content of a night's `summary.json`. Those of earlier releases have no ledger. */
+export type NightSummary = Partial<Ledger> &
+  Readonly<{
+    version: 1;
+    startedAt: string;
+    tookMs: number;
+    /** `unknown`: a test has shown too little, or a finding is undecided. */
+    verdict: keyof typeof nightVerdicts;
+    /** Why it is `unknown`, or what a green night has not tested, as a part of a sentence (default: nothing). */
+    limit?: string;
+    /** The parts of `limit`. Absent in the summaries of earlier releases. */
+    limitParts?: Headline;
+    /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
+    notes?: readonly string[];
+    /** The same tests as data (default: none). */
+    limits?: readonly TestLimit[];
+    /** One for each entry of `known` that covers more than one bug could, with the entries to write instead (default: none). */
+    warnings?: readonly WideEntry[];
+    /** Default: the whole suite. */
+    shard?: Shard;
+    /** Why the night itself cannot be green, such as a cancellation, as parts of sentences (default: none). */
+    doubts?: readonly string[];
+    /** Their ids, in the same order. */
+    doubtIds?: readonly ReasonId[];
+    /** Why it is `unknown`. */
+    reasonId?: ReasonId | undefined;
+    /** Whether it has not reached its end, so that its command continues it (default: false). */
+    isUnfinished?: boolean;
+    /** Whether it has given no answer, because it still runs or was killed (default: false). */
+    isUnanswered?: boolean;
+    /** The files of earlier nights that could not be read, in sentences (default: none). */
+    damaged?: readonly string[];
+    /** The findings of open bugs that this night has not tried again. The next one does (default: none). */
+    untried?: readonly NightlyFailure[];
+    /** The reasons why the night failed. */
+    reasons: readonly string[];
+    findings: readonly NightlyFailure[];
+    /** The fingerprints of the bugs that this night has shown to be fixed. */
+    gone: readonly string[];
+    records: readonly NightRecord[];
+  }>;
 
 /** A test that has shown less than it should. `why` null: its kind says it all. */
 export type TestLimit = Readonly<{ command: string; kind: 'not-run' | 'not-proved' | 'flaky'; why: string | null }>;

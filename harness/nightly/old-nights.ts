@@ -5,7 +5,7 @@ import { orElse, shellQuoted, shownPath } from '#foundation';
 import { removeRuns } from '#harness/report';
 import { folderBytes, hasPassed, runsOf } from './kept-runs.ts';
 import type { NightSummary } from './night.ts';
-import { readNight } from './night-files.ts';
+import { readNight } from './read-night.ts';
 
 /** The advice to give if the passed runs of earlier nights take more than `keepBytes`, or null. It measures no more runs than that takes. */
 export function oldNightsLine(

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Retry } from './ledger/retries.ts';
 import type { NightRecord } from './night.ts';
 import { type NightPerformance, performNight } from './perform-night.ts';
 import type { CommandOutcome } from './subcommand/run-command.ts';
@@ -17,6 +18,15 @@ const suite: Suite = {
   places: new Map(),
 };
 
+const retry: Retry = {
+  bug: 'f',
+  fingerprint: 'f',
+  command: 'run a --time-limit 10',
+  seed: 77,
+  isKnown: false,
+  isDue: true,
+};
+
 /** Performs a night in which each command takes 30 seconds. */
 async function night(changes: Partial<NightPerformance> = {}): Promise<readonly NightRecord[]> {
   let nowMs = 0;
@@ -25,7 +35,8 @@ async function night(changes: Partial<NightPerformance> = {}): Promise<readonly 
   await performNight({
     suite,
     done: [],
-    regressions: [],
+    retries: [],
+    pause: async (delayMs) => void (nowMs += delayMs),
     nowMs: () => nowMs,
     newSeed: () => (seed += 1),
     record: (record) => void records.push(record),
@@ -53,13 +64,7 @@ function outcome(changes: Partial<CommandOutcome>): CommandOutcome {
 }
 
 test('controls run first, then failures from earlier nights, then tests by weight until time runs out', async () => {
-  const regression = {
-    ...outcome({ fingerprint: 'f' }),
-    kind: 'test',
-    command: 'run a --time-limit 10',
-    seed: 77,
-  } as const;
-  const records = await night({ regressions: [regression] });
+  const records = await night({ retries: [retry] });
   expect(records.slice(0, 2)).toMatchObject([
     { kind: 'control', command: 'run broken --time-limit 10' },
     { kind: 'regression', seed: 77, expects: 'f' },
@@ -112,18 +117,31 @@ test('the first failure of each kind is shrunk within the time limit, and contro
   expect(shrunk).toEqual([['test', 540_000]]);
 });
 
-test('if time is short, a failure that is not listed is tried again before a known one', async () => {
-  const regressions = ['old', 'new'].map(
-    (fingerprint): NightRecord => ({
-      ...outcome({ fingerprint }),
-      kind: 'test',
-      command: 'run a --time-limit 10',
-      seed: 1,
-    }),
-  );
-  const known = [{ fingerprint: 'old', ticket: '', until: null }];
-  const [first] = await night({ suite: { ...suite, controls: [], known }, regressions });
-  expect(first?.expects).toBe('new');
+test('bugs that earlier nights have tried again leave most of the time to the tests', async () => {
+  const retries = Array.from({ length: 30 }, (_, at) => ({ ...retry, fingerprint: `f${at}`, isDue: false }));
+  expect((await night({ retries })).filter(({ kind }) => kind === 'test')).toHaveLength(13);
+});
+
+test.each<[string, Partial<CommandOutcome>]>([
+  ['spoiled', { verdict: 'unknown', spoiledBy: ['the machine stood still'] }],
+  ['failed', { verdict: 'failed' }],
+])('a %s command gets up to two more tries with its seed', async (_, changes) => {
+  const seeds = async (times: number): Promise<readonly number[]> => {
+    const outcomes = Array.from({ length: times }, () => outcome(changes));
+    return (await night({ run: async () => outcomes.shift() ?? outcome({}) })).slice(0, 4).map(({ seed }) => seed);
+  };
+  expect([await seeds(1), await seeds(3)]).toEqual([
+    [1, 1, 2, 3],
+    [1, 1, 1, 2],
+  ]);
+});
+
+test('a run that the deadline ends is cut off, unless it has a finding', async () => {
+  const isCut = async (changes: Partial<CommandOutcome>): Promise<boolean | undefined> => {
+    const short = { ...suite, controls: [], timeLimitMs: 30_000 };
+    return (await night({ suite: short, run: async () => outcome(changes) }))[0]?.isCutOff;
+  };
+  expect([await isCut({ verdict: 'failed' }), await isCut({ verdict: 'invalid' })]).toEqual([true, undefined]);
 });
 
 test('a known failure is not shrunk', async () => {

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { type Reason, UsageError } from '#foundation';
 import { storedDoubts } from '#harness/judge';
+import { isOpen, type Ledger } from './ledger/bug.ts';
 import { type NightRecord, type NightSummary, type Shard, wholeSuite, withDirectories } from './night.ts';
 import { NightFiles } from './night-files.ts';
 import type { SuiteTest } from './suite.ts';
@@ -20,13 +21,14 @@ export function testsOfShard(tests: readonly SuiteTest[], { part, parts }: Shard
 }
 
 /**
- * The last nights of several stores: their suite, their doubts, and all records, with run paths relative to `store`.
+ * The last nights of several stores: their suite, their doubts, their ledgers before and after, and all records, with run paths relative to `store`.
  * @throws UsageError if a shard is missing or has no answer, because the rest could look like a green night
  */
 export function readShards(
   stores: readonly string[],
   store: string,
-): Readonly<{ suitePath: string; records: readonly NightRecord[]; doubts: readonly Reason[] }> {
+): Readonly<{ suitePath: string; records: readonly NightRecord[]; doubts: readonly Reason[] }> &
+  Readonly<Record<'before' | 'after', readonly Ledger[]>> {
   const paths = [...new Map(stores.map((path) => [resolve(path), path])).values()];
   const nights = paths.map((path) => answered(path, NightFiles.all(resolve(path))[0]));
   // Shards may have run one after the other in one store.
@@ -49,7 +51,9 @@ export function readShards(
       sentence: `in shard ${shard.part}/${shard.parts}, ${sentence}`,
     })),
   );
-  return { suitePath: nights[0]?.files.suitePath ?? '', records, doubts };
+  const before = nights.map(({ files }) => files.earlier.ledger);
+  const after = nights.map(({ summary: { bugs = [] } }) => ({ bugs: bugs.filter(isOpen), passedRuns: {} }));
+  return { suitePath: nights[0]?.files.suitePath ?? '', records, doubts, before, after };
 }
 
 function answered(

@@ -1,20 +1,27 @@
 import { join } from 'node:path';
-import { orElse } from '#foundation';
+import { orElse, type Reason } from '#foundation';
 import { explainedLines, readExplained } from '#harness/report';
 import { exactFinding, exactLines } from '#harness/search';
 import { runFiles } from '#harness/stored';
 import { type NightResults, summarizeNight } from './classify.ts';
 import type { NightRecord, NightSummary } from './night.ts';
 import type { NightFiles } from './night-files.ts';
-import { shrunkCommands } from './shrink-finding.ts';
+import { shrunkCommand } from './shrink-finding.ts';
 
 /** `records`: by default those of the journal. */
-export type Ending = Pick<NightResults, 'suite' | 'startedAt' | 'resumedAt' | 'doubts' | 'retries'> &
+export type Ending = Pick<
+  NightResults,
+  'suite' | 'startedAt' | 'resumedAt' | 'doubts' | 'retries' | 'ledger' | 'ofShards'
+> &
   Partial<Pick<NightSummary, 'records' | 'isUnfinished'>>;
 
 /** The answer of a night, however it ends. */
 export function summaryOfFiles(files: NightFiles, { isUnfinished, ...ending }: Ending): NightSummary {
   const { store, earlier, shard } = files;
+  const doubts = [
+    ...(ending.doubts ?? []),
+    ...earlier.lost.map((sentence): Reason => ({ id: 'damagedNight', sentence })),
+  ];
   const { records = files.journal.records() } = ending;
   const explanationOf = ({ directory, sentence }: NightRecord): readonly string[] => {
     if (directory === null) return [];
@@ -25,9 +32,14 @@ export function summaryOfFiles(files: NightFiles, { isUnfinished, ...ending }: E
     return [...(explained === null ? [] : explainedLines(explained)), ...exactLines(exact)];
   };
   const tookMs = records.reduce((sum, record) => sum + record.tookMs, 0);
-  const shrunk = shrunkCommands(records, store);
+  // Only the first finding of a run is shrunk.
+  const shrunkOf = (record: NightRecord): string | null =>
+    records.some(({ directory, sentence }) => directory === record.directory && sentence === record.sentence)
+      ? shrunkCommand(record, store)
+      : null;
+  const { ledger, damaged } = earlier;
   return {
-    ...summarizeNight({ ...ending, records, earlier, shrunk, explanationOf, tookMs }),
+    ...summarizeNight({ ledger, ...ending, records, doubts, damaged, shrunkOf, explanationOf, tookMs }),
     ...(shard !== null && { shard }),
     ...(isUnfinished === true && { isUnfinished }),
   };

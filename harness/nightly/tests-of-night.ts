@@ -12,7 +12,7 @@ import {
   verdictOf,
 } from '#harness/judge';
 import type { KnownBug } from '#interfaces';
-import { findingRecords, type NightlyFailure, type NightRecord } from './night.ts';
+import { findingRecords, isSpoiled, type NightlyFailure, type NightRecord } from './night.ts';
 import type { SuiteTest } from './suite.ts';
 
 /** `records`: its executions, also those that tried an earlier finding again. */
@@ -48,11 +48,12 @@ function standingInNight({ state }: NightlyFailure, standing: NightRecord['stand
   return state === 'undecided' ? state : 'new';
 }
 
-function shownBy({ shown, verdict, sentence, doubt, isRepetition }: NightRecord): CommandEvidence {
+function shownBy(record: NightRecord): CommandEvidence {
+  const { shown, verdict, sentence, doubt, isRepetition } = record;
   const plain = { verdict: verdict === 'failed' ? 'unknown' : verdict, sentence: doubt ?? sentence } as const;
   const own = shown ?? { wanted: [], evidence: evidenceOfVerdict(plain) };
-  // The same seed with the same result is no further run.
-  const isSame = isRepetition === true && verdict === 'unknown';
+  // The same seed with the same result is no further run. Neither is a spoiled one, but a complaint of the system stays.
+  const isNoRun = isSpoiled(record) || (isRepetition === true && plain.verdict === 'unknown');
   const { complaint, complaintId } = own.evidence;
-  return isSame ? { ...own, evidence: { ...noEvidence, complaint, complaintId } } : own;
+  return isNoRun ? { ...own, evidence: { ...noEvidence, complaint, complaintId } } : own;
 }

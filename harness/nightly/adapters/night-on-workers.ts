@@ -53,9 +53,9 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
     if (ofCommand.length > 0) versions.set(command, found.flat());
   }
   using _ = NightFiles.claim(store);
-  using night = new RunningNight(path, { store, suite, shard, signal, say });
-  const { done, regressions } = night;
-  const ownCommands = new Set([...suite.controls, ...suite.tests, ...regressions].map(({ command }) => command));
+  using night = new RunningNight(path, { store, suite, shard, isOnWorkers: true, signal, say });
+  const { done, retries } = night;
+  const ownCommands = new Set([...suite.controls, ...suite.tests, ...retries].map(({ command }) => command));
   const timeLimitMs = suite.timeLimitMs - done.reduce((sum, { tookMs }) => sum + tookMs, 0) / count;
   let startMs: number | null = null;
   const leftMs = (): number => timeLimitMs - (startMs === null ? 0 : performance.now() - startMs);
@@ -92,7 +92,7 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
     const isCopied = (run: string): boolean => copied.has(`${worker.name} ${run}`);
     const add = (): void =>
       night.add({
-        ...withDirectories(record, (run) => (isCopied(run) ? relative(store, worker.pathOf(run)) : null)),
+        ...withDirectories(withoutTests(record), (run) => (isCopied(run) ? relative(store, worker.pathOf(run)) : null)),
         systems: versions.get(command) ?? record.systems ?? [],
       });
     add(); // the night may end during the copy
@@ -175,7 +175,12 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
   return night.finish(night.signal.aborted ? [] : doubts);
 }
 
-/** A night repeats the failures of the last one. */
+/** A later night would run a test file, perhaps on this machine. */
+function withoutTests({ test: _test, moreFindings, ...record }: NightRecord): NightRecord {
+  return { ...record, ...(moreFindings && { moreFindings: moreFindings.map(({ test: _own, ...one }) => one) }) };
+}
+
+/** It has the ledger, whose open bugs a night tries again. */
 function lastSummary(store: string): readonly string[] {
   const names = orElse(() => readdirSync(join(store, 'nights')), []).toSorted();
   return names

@@ -1,16 +1,19 @@
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { durationMs, errorLine, oneLine, type Reason, screenSize } from '#foundation';
 import { isWorker } from '#harness/search';
-import { unexpired } from '../classify.ts';
+import { withLearnedFacts } from '../learned-facts.ts';
+import { isOpen } from '../ledger/bug.ts';
+import { withBugsOf } from '../ledger/ledger-after.ts';
 import { MemoryStarts } from '../memory-starts.ts';
 import { type NightRecord, type NightSummary, wholeSuite } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
+import { unexpired } from '../night-findings.ts';
 import { performNight } from '../perform-night.ts';
 import { parseShard, readShards, testsOfShard } from '../shards.ts';
 import { type ShrinkContext, shrinkFinding } from '../shrink-finding.ts';
-import type { CommandOutcome } from '../subcommand/run-command.ts';
 import { readSuite, type Suite, type SuiteTest } from '../suite.ts';
 import { summaryOfFiles } from '../summary-of-files.ts';
 import { runRecorded } from './run-recorded.ts';
@@ -36,36 +39,39 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
   const store = resolve(options.store);
   const { suite, shard } = await beforeNight(store, options.say, () => planNight(path, options));
   using _ = NightFiles.claim(store);
-  using night = new RunningNight(path, { ...options, store, suite, shard });
+  using night = new RunningNight(path, { ...options, store, suite, shard, isOnWorkers: isWorker() });
   await runCommands(night, suite, options).catch((error: unknown) => night.fail(error));
   if (night.signal.aborted) tellOwner({ kind: 'stopped', doubt: night.signal.reason as Reason });
   return night.finish();
 }
 
 async function runCommands(night: RunningNight, suite: Suite, { say, shrinksPlan }: NightRequest): Promise<void> {
-  const { files, done, regressions, signal } = night;
+  const { files, done, retries, signal } = night;
   const { store } = files;
   const spentMs = done.reduce((sum, { tookMs }) => sum + tookMs, 0);
   const startMs = performance.now();
   const nowMs = (): number => spentMs + performance.now() - startMs;
 
+  const sightings = files.earlier.ledger.bugs.filter(isOpen).map(({ sighting }) => sighting);
   // The store of a worker ends with it, so its hunts start afresh.
-  const starts = isWorker() ? null : new MemoryStarts(store, [...regressions, ...night.before]);
+  const starts = isWorker() ? null : new MemoryStarts(store, [...sightings, ...night.before]);
   await performNight({
     // With an expired entry, hunts would go on avoiding its trigger.
     suite: { ...suite, known: unexpired(suite.known, night.startedAt) },
     done,
-    regressions,
+    retries,
     nowMs,
     newSeed: () => randomInt(2 ** 31),
-    run: (request) => {
-      const run = (memory?: string): Promise<CommandOutcome> =>
+    pause: (delayMs) => sleep(delayMs, undefined, { signal }).catch(() => undefined),
+    run: async (request) => {
+      const run = (memory?: string): Promise<NightRecord> =>
         runRecorded(night, { ...request, memory }, (record) => tellOwner({ kind: 'found', record }));
-      return starts?.around(request, run) ?? run();
+      return withLearnedFacts(await (starts?.around(request, run) ?? run()), store);
     },
     shrink: async (record, leftMs) => {
       say(`shrinking the finding ${record.fingerprint}`);
       await shrinkFinding(record, { store, leftMs, signal, shrinksPlan });
+      if (record.id !== undefined) files.journal.add(withLearnedFacts(record, store));
       tellOwner({ kind: 'shrunk', record });
     },
     record: (record) => {
@@ -89,12 +95,17 @@ export async function mergeNights(
   };
   // In the store of a shard, a record of the failure would hide that shard's night from the next try.
   const isShard = stores.some((path) => resolve(path) === store);
-  const { suite, suitePath, records, doubts } = isShard ? read() : await beforeNight(store, options.say, read);
+  const { suite, suitePath, records, doubts, before, after } = isShard
+    ? read()
+    : await beforeNight(store, options.say, read);
   const started = new Date();
   using _ = NightFiles.claim(store);
   const files = NightFiles.create(store, readFileSync(suitePath, 'utf8'), started);
   files.markAs({ ...wholeSuite, isMerged: true });
-  const summary = summaryOfFiles(files, { suite, records, doubts, startedAt: started.toISOString() });
+  // The store of the merge, or those of the shards, may have lost their earlier nights.
+  const ledger = before.reduce(withBugsOf, files.earlier.ledger);
+  const startedAt = started.toISOString();
+  const summary = summaryOfFiles(files, { suite, records, doubts, ledger, ofShards: after, startedAt });
   if (!files.finish(summary)) options.say(`some reports could not be written to ${files.directory}`);
   return summary;
 }
@@ -131,13 +142,13 @@ export async function planNight(path: string, options: NightRequest): Promise<Pi
 
 /** The line for a command that has ended. */
 export function progressLine(
-  { kind, command, verdict, tookMs, isCutOff, lostTo }: NightRecord,
+  { kind, command, verdict, tookMs, isCutOff, lostTo, spoiledBy }: NightRecord,
   leftMs: number,
 ): string {
   const what = kind === 'test' ? '' : `${kind === 'control' ? 'canary' : kind}: `;
   const left = Math.max(0, Math.round(leftMs / 60_000));
   const cut = lostTo === undefined ? 'cut off after ' : `killed by ${lostTo} after `;
-  const times = ` (${isCutOff === true ? cut : ''}${Math.round(tookMs / 1000)} s; ${left} min left)`;
+  const times = ` (${isCutOff === true ? cut : ''}${spoiledBy ? `${spoiledBy[0]}; ` : ''}${Math.round(tookMs / 1000)} s; ${left} min left)`;
   return `${oneLine(`${verdict.toUpperCase().padEnd(7)} ${what}${command}`, screenSize.columns - times.length)}${times}`;
 }
 

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { storeFull } from '#foundation';
+import { packageVersion, sourceCommit, storeFull } from '#foundation';
 import type { SentFinding } from '#harness/judge';
 import type { NightRecord } from '../night.ts';
 import { endingWords } from '../night-words.ts';
@@ -7,7 +7,7 @@ import { outcomeSoFar } from '../subcommand/record-findings.ts';
 import { type CommandOutcome, type CommandRequest, runCommand } from '../subcommand/run-command.ts';
 import type { RunningNight } from './running-night.ts';
 
-type Request = Omit<CommandRequest, 'signal'> & Pick<NightRecord, 'kind' | 'seed'>;
+type Request = Omit<CommandRequest, 'signal'> & Pick<NightRecord, 'kind' | 'seed' | 'retests' | 'isRepetition'>;
 
 /**
  * Runs a command of a night, whose findings go to the journal and to `onFound` as they appear. Returns its final record, which has them however the
@@ -19,8 +19,14 @@ export async function runRecorded(
   onFound: (record: NightRecord) => void,
 ): Promise<NightRecord> {
   const { journal, store } = night.files;
-  const { kind, command, seed, expects } = request;
-  const stub = { id: randomUUID(), kind, command, seed, ...(expects !== undefined && { expects }) };
+  const { kind, command, seed, expects, retests, isRepetition } = request;
+  const ownCommit = (await sourceCommit()) ?? packageVersion();
+  const details = {
+    ...(expects !== undefined && { expects }),
+    ...(retests && { retests }),
+    ...(isRepetition && { isRepetition }),
+  };
+  const stub = { id: randomUUID(), kind, command, seed, ownCommit, ...details };
   const fromBytes = journal.sizeBytes;
   const onFindings = (findings: readonly SentFinding[], isStored: boolean): void => {
     const record = { ...stub, ...outcomeSoFar(findings, store) };
@@ -55,9 +61,12 @@ function finalRecord(ended: NightRecord, soFar: NightRecord | undefined): NightR
 }
 
 function findingsOf(record: NightRecord): readonly SentFinding[] {
-  const { fingerprint, sentence, directory, reproduce, names, evidence, standing, entry, hinders } = record;
+  const { fingerprint, sentence, directory, reproduce, names, isExplained, evidence, standing, entry, hinders } =
+    record;
   if (fingerprint === null) return [];
-  const details = Object.entries({ names, evidence, standing, entry, hinders }).filter(([, one]) => one !== undefined);
+  const details = Object.entries({ names, isExplained, evidence, standing, entry, hinders }).filter(
+    ([, one]) => one !== undefined,
+  );
   return [
     { ...Object.fromEntries(details), fingerprint, sentence, exitWords: record.exitWords, directory, reproduce },
     ...(record.moreFindings ?? []),

@@ -1,6 +1,7 @@
-import { appendFileSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import type { NightRecord, NightSummary } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
@@ -20,6 +21,8 @@ const common = { kind: 'test', command: 'run set', seed: 1, directory: null, rep
 const passed: NightRecord = { ...common, verdict: 'valid', sentence: 'fine', fingerprint: null };
 const cutOff: NightRecord = { ...passed, verdict: 'unknown', isCutOff: true };
 const found: NightRecord = { ...cutOff, id: 'a', verdict: 'invalid', sentence: 'Lost write', fingerprint: 'f' };
+
+const built = (commit: string): Pick<NightRecord, 'systems'> => ({ systems: [{ name: 'kv', commit }] });
 
 type Options = Readonly<{ text?: string; shard?: string; isCancelled?: boolean }>;
 
@@ -80,18 +83,18 @@ test('the summary of a cancelled night alone passes on its findings and those of
   for (const { directory } of NightFiles.all(store))
     for (const name of readdirSync(directory)) if (name !== 'summary.json') rmSync(join(directory, name));
   night([]).finish(); // it has no time to try them
-  expect(night([]).regressions).toMatchObject([{ fingerprint: 'f' }, { fingerprint: 'old' }]);
+  expect(night([]).retries).toMatchObject([{ fingerprint: 'f' }, { fingerprint: 'old' }]);
 });
 
 test('a killed night whose suite has changed gets its report, and its findings are tried again', () => {
   const killed = night([]);
   killed.files.journal.add(found);
-  expect(night([], { text: 'tests: [run bank]' })).toMatchObject({ before: [], regressions: [found] });
+  expect(night([], { text: 'tests: [run bank]' })).toMatchObject({ before: [], retries: [{ fingerprint: 'f' }] });
   expect(fileOf(killed, 'summary.md')).toContain('Lost write');
 });
 
 test.each(['suite.yaml', 'night.jsonl'])(
-  'without its %s, a killed night makes the next one red, and no other',
+  'without its %s, a killed night passes its finding on to the next one, and to no other',
   (name) => {
     const retried: NightRecord = { ...passed, kind: 'regression', expects: 'f' };
     rmSync(join(night([found]).files.directory, name));
@@ -100,13 +103,13 @@ test.each(['suite.yaml', 'night.jsonl'])(
       verdict: 'red',
       findings: [{ fingerprint: 'f', times: 1 }],
     });
-    expect(night([retried, passed]).finish()).toMatchObject({ verdict: 'green', gone: ['f'] });
+    expect(night([retried, passed]).finish()).toMatchObject({ findings: [], bugs: [{ id: 'f', state: 'open' }] });
   },
 );
 
 test('a finding that was not tried again keeps a night from being green, unless it is known', () => {
-  night([found]).finish();
-  expect(nightScreen(night([passed]).finish(), store)).toMatch(
+  night([{ ...found, ...built('a') }]).finish();
+  expect(nightScreen(night([{ ...passed, ...built('b') }]).finish(), store)).toMatch(
     /^UNKNOWN: the retry of 1 earlier finding.*To do: +Raise/s,
   );
   expect(night([passed], { text: 'tests: [run set]\nknown: [{ fingerprint: f }]' }).finish().verdict).toBe('green');
@@ -142,7 +145,7 @@ test('shards in one store keep their own nights, and a cancelled one keeps their
   expect(night([found], { shard: '1/2' }).done).toEqual([passed]);
   expect(await merge()).toMatchObject({ verdict: 'red', findings: [{ fingerprint: 'f' }] });
   night([], { shard: '1/2' }).finish();
-  expect(['1/2', '2/2'].map((shard) => night([], { shard }).regressions)).toEqual([[found], []]);
+  expect(['1/2', '2/2'].map((shard) => night([], { shard }).retries)).toMatchObject([[{ bug: 'f' }], []]);
 });
 
 test('a second night is refused and changes nothing, even if its suite is wrong', async () => {
@@ -164,4 +167,69 @@ test.each(['1/1', '2/2'])('shard %s continues a night that an earlier release ha
   cpSync(join(import.meta.dirname, '../testing/unfinished-night'), directory, { recursive: true });
   const continued = night([], { shard, text: readFileSync(join(directory, 'suite.yaml'), 'utf8') });
   expect([continued.files.directory, continued.done.length, continued.finish().verdict]).toEqual([directory, 1, 'red']);
+});
+
+/** Two nights, of which the second has a new bug. Returns the folder of that one. */
+function twoNights(): string {
+  night([{ ...found, fingerprint: 'old' }]).finish();
+  const second = night([found]);
+  second.finish();
+  return second.files.directory;
+}
+
+test('the ledger is made again from the journals, and from the summaries of earlier releases', () => {
+  const last = twoNights();
+  const { bugs = [] } = JSON.parse(readFileSync(join(last, 'summary.json'), 'utf8')) as NightSummary;
+  for (const { directory, summary } of NightFiles.all(store))
+    writeFileSync(join(directory, 'summary.json'), JSON.stringify({ ...summary, bugs: undefined }));
+  expect(night([]).files.earlier.ledger.bugs).toEqual(bugs);
+  for (const { directory } of NightFiles.all(store)) rmSync(join(directory, 'summary.json'), { force: true });
+  expect(night([]).files.earlier.ledger.bugs.map(({ id }) => id)).toEqual(['old', 'f']);
+});
+
+test.each([
+  ['cut', (path: string) => truncateSync(path, 300)],
+  ['of another shape', (path: string) => writeFileSync(path, '{"bugs":[{}]}')],
+])('a summary that is %s is named, and its journal stands in for it', (_, damage) => {
+  const last = twoNights();
+  damage(join(last, 'summary.json'));
+  const summary = night([passed]).finish();
+  expect(summary).toMatchObject({ verdict: 'red', bugs: [{ id: 'old' }, { id: 'f' }] });
+  expect(unwrapped(nightScreen(summary, store))).toMatch(
+    /^Damaged: .*summary\.json is damaged, and its bugs were read/m,
+  );
+});
+
+test.each([
+  ['a cut summary', (folder: string) => truncateSync(join(folder, 'summary.json'), 300)],
+  ['no summary', (folder: string) => rmSync(join(folder, 'summary.json'))],
+])('after a night with %s and no journal, the next one is not green, and the one after it is', (_, damage) => {
+  const first = night([found]);
+  first.finish();
+  rmSync(first.files.journal.path);
+  damage(first.files.directory);
+  expect(unwrapped(nightScreen(night([passed]).finish(), store))).toMatch(
+    /^UNKNOWN: .*summary\.json is .*To do: +Restore/s,
+  );
+  expect(night([passed]).finish().verdict).toBe('green');
+});
+
+test('the newest summary alone has the ledger, and gives a later night the test file of a bug', () => {
+  const test = { text: 'system: kv.yaml', hash: 'h', symptom: 'f', failed: 3, runs: 3 };
+  night([{ ...found, test }]).finish();
+  night([passed]).finish();
+  rmSync(NightFiles.all(store).at(-1)?.directory ?? '', { recursive: true });
+  const [, path = ''] = night([]).retries[0]?.command.split(' ') ?? [];
+  expect(readFileSync(path, 'utf8')).toBe(test.text);
+});
+
+test('a suite that was split keeps the bugs of all its shards, and so does a merge without earlier nights', async () => {
+  for (const [shard, fingerprint] of Object.entries({ '1/2': 'one', '2/2': 'two' })) {
+    night([{ ...found, fingerprint }], { shard }).finish();
+    night([passed], { shard }).finish();
+  }
+  const merged = await mergeNights([store], { store: join(store, 'merged'), say });
+  const idsOf = ({ bugs = [] }: NightSummary): readonly string[] => bugs.map(({ id }) => id).toSorted();
+  expect([merged.verdict, idsOf(merged)]).toEqual(['red', ['one', 'two']]);
+  expect(idsOf(night([passed]).finish())).toEqual(['one', 'two']);
 });

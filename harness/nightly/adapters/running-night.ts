@@ -1,8 +1,20 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { counted, decodedText, errorLine, lacksRoom, orElse, type Reason, ReservedRoom, StoreFull } from '#foundation';
+import {
+  counted,
+  decodedText,
+  errorLine,
+  lacksRoom,
+  orElse,
+  type Reason,
+  ReservedRoom,
+  StoreFull,
+  shownPath,
+} from '#foundation';
 import { storedDoubts } from '#harness/judge';
 import { KeptRuns } from '../kept-runs.ts';
+import type { Bug } from '../ledger/bug.ts';
+import { type Retry, retriesOf } from '../ledger/retries.ts';
 import {
   findingRecords,
   type NightRecord,
@@ -12,6 +24,7 @@ import {
   withDirectories,
 } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
+import { unexpired } from '../night-findings.ts';
 import { endingWords } from '../night-words.ts';
 import { oldNightsLine } from '../old-nights.ts';
 import { testsOfShard } from '../shards.ts';
@@ -24,6 +37,8 @@ export type NightPlace = Readonly<{
   store: string;
   suite: Suite;
   shard: Shard;
+  /** Workers cannot run test files (default: false). */
+  isOnWorkers?: boolean;
   signal: AbortSignal;
   say: (line: string) => void;
 }>;
@@ -37,8 +52,8 @@ export class RunningNight implements Disposable {
   readonly startedAt: string;
   /** The records from before an interruption. */
   readonly before: readonly NightRecord[];
-  /** The findings of earlier nights that have to be tried again. */
-  readonly regressions: readonly NightRecord[];
+  /** How the open bugs are tried again. */
+  readonly retries: readonly Retry[];
   /** Aborts when the night has to end early. */
   readonly signal: AbortSignal;
   readonly #place: NightPlace;
@@ -63,7 +78,12 @@ export class RunningNight implements Disposable {
     this.#room = resources.use(new ReservedRoom(this.files.directory));
     this.startedAt = now.toISOString();
     this.before = this.files.journal.records();
-    this.regressions = this.files.earlier[0]?.findings.map(({ first }) => first) ?? [];
+    const { ledger, damaged } = this.files.earlier;
+    const testPath = (bug: Bug): string => shownPath(this.files.testPath(bug));
+    const hasTests = place.isOnWorkers !== true && this.files.writeTests(ledger.bugs);
+    const known = unexpired(place.suite.known, this.startedAt);
+    this.retries = retriesOf(ledger.bugs, { ...place.suite, known }, hasTests ? testPath : null);
+    for (const sentence of damaged) say(sentence);
     this.signal = this.#stop.signal;
     if (this.before.length > 0) say(`continuing the nightly run: ${this.done.length} commands are done`);
     for (const record of unansweredBefore(this.files)) this.files.journal.add(record);
@@ -138,7 +158,7 @@ export class RunningNight implements Disposable {
     return summaryOfFiles(this.files, {
       suite: this.#place.suite,
       startedAt: this.startedAt,
-      retries: true,
+      retries: this.retries,
       resumedAt: this.before.length,
       doubts: stoppedBy === null ? doubts : [stoppedBy, ...doubts],
       isUnfinished: stoppedBy !== null,
@@ -147,9 +167,9 @@ export class RunningNight implements Disposable {
 }
 
 /** The findings of a killed night that could not be continued. They count in the next one, because a rare bug may pass its second try. */
-function unansweredBefore({ earlier: [last], store }: NightFiles): readonly NightRecord[] {
-  const open = (last?.unanswered ?? []).filter(({ state }) => state !== 'known');
-  return open.map(({ fingerprint, first: { lostTo: _lostTo, expects: _expects, ...first } }) => ({
+function unansweredBefore({ earlier: { unanswered }, store }: NightFiles): readonly NightRecord[] {
+  const open = unanswered.filter(({ state }) => state !== 'known');
+  return open.map(({ fingerprint, first: { lostTo: _lostTo, expects: _expects, retests: _retests, ...first } }) => ({
     ...withDirectories(first, (run) => (existsSync(join(store, run)) ? run : null)),
     id: `unanswered ${fingerprint}`,
     kind: 'regression',

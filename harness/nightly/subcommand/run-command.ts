@@ -49,7 +49,10 @@ export type CommandRequest = Readonly<{
 }>;
 
 /** How a command ended. */
-export type CommandOutcome = Pick<SentFinding, 'names' | 'evidence' | 'standing' | 'entry' | 'hinders'> &
+export type CommandOutcome = Pick<
+  SentFinding,
+  'names' | 'isExplained' | 'evidence' | 'standing' | 'entry' | 'hinders'
+> &
   Readonly<{
     /** `failed`: an error in Ballotproof itself. */
     verdict: VerdictKind | 'failed';

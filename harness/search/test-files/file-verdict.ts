@@ -27,10 +27,10 @@ const unknownReach: WantedProof = {
 };
 
 /** The runs after which the bug would have shown in 99 of 100 tests. A rate from few runs may be luck, so Laplace's rule corrects it. */
-export function neededRuns(rate: Rate | null): number {
+export function neededRuns(rate: Rate | null, missedMax: number = missedChanceMax): number {
   if (rate === null) return runs.withoutRate;
   let count = 0;
-  for (let missed = 1; missed > missedChanceMax; count++)
+  for (let missed = 1; missed > missedMax; count++)
     missed *= (rate.runs - rate.failed + 1 + count) / (rate.runs + 2 + count);
   return Math.max(runs.least, count);
 }

@@ -180,7 +180,7 @@ export function askedRun(
 }
 
 /** A definition that is not beside the file is looked for in the working directory, so a file may be copied to another folder. */
-function systemOfFile(path: string, name: string): string {
+export function systemOfFile(path: string, name: string): string {
   const beside = besideFile(path, name);
   return !isFile(beside) && isFile(name) ? name : beside;
 }

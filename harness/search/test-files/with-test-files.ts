@@ -147,7 +147,7 @@ function failsAgain({ needsNoFault, enough }: Explained): boolean {
 }
 
 /** From the working directory, so that a copy of the file works anywhere in the project. A file in `folder` would come first. */
-function portablePath(source: string, folder: string): string {
+export function portablePath(source: string, folder: string): string {
   const path = relative('.', source);
   const isPortable = !path.startsWith('..') && !isAbsolute(path) && !existsSync(join(folder, path));
   return isPortable ? path : resolve(source);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NightRecord } from './night.ts';
-import { junitXml } from './night-reports.ts';
+import { junitXml } from './night-junit.ts';
 
 function record(changes: Partial<NightRecord>): NightRecord {
   return {
@@ -30,7 +30,7 @@ test('the JUnit report conforms to the Ant and Jenkins schemas', () => {
     startedAt: '2026-12-21T12:00:00.000Z',
     tookMs: 5000,
     verdict: 'red',
-    reasons: [],
+    reasons: ['run "a" failed'],
     findings: [],
     gone: [],
     records,

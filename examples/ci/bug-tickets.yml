@@ -1,0 +1,47 @@
+# .github/workflows/nightly.yml
+# A nightly run that keeps one issue for each open bug. It finds an issue by the id in its title.
+name: nightly
+on:
+  schedule:
+    - cron: '0 2 * * *'
+  workflow_dispatch:
+permissions:
+  contents: read
+  issues: write
+concurrency: nightly
+jobs:
+  night:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      # Build your system here, if it needs a build.
+      - uses: OWNER/ballotproof@main
+        id: night
+        with:
+          command: nightly nightly.yaml
+      - name: Open and close the issues
+        if: always() && steps.night.outputs.open-bugs != ''
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+          JOB: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}
+          # The sentences have values of your system, so they must not become a part of the script.
+          OPEN: ${{ steps.night.outputs.open-bugs }}
+          FIXED: ${{ steps.night.outputs.fixed-bugs }}
+        run: |
+          gh label create ballotproof --force
+          issues=$(gh issue list --label ballotproof --state all --limit 1000 --json number,title,state)
+          issue() { jq -r --arg start "[$1] " 'map(select(.title | startswith($start)))[0] // empty | "\(.number) \(.state)"' <<<"$issues"; }
+          jq -r '.[] | "\(.id) \(.sentence[:200])"' <<<"$OPEN" | while read -r id sentence; do
+            read -r number state <<<"$(issue "$id")"
+            if [ -z "$number" ]; then
+              gh issue create --label ballotproof --title "[$id] $sentence" --body "The report and the commands are in $JOB"
+            elif [ "$state" = CLOSED ]; then
+              gh issue reopen "$number" --comment "This bug is open in $JOB"
+            fi
+          done
+          for id in $(jq -r '.[].id' <<<"$FIXED"); do
+            read -r number state <<<"$(issue "$id")"
+            if [ "$state" = OPEN ]; then gh issue close "$number" --comment "This bug is fixed, as $JOB shows."; fi
+          done

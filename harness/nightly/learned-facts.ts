@@ -1,0 +1,23 @@
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { hasTrigger, provenFacts } from '#harness/search';
+import { runFiles } from '#harness/stored';
+import { signOf, symptomOf } from './ledger/same-bug.ts';
+import { hasFinding, type NightRecord, withEachFinding } from './night.ts';
+
+/** The record with the trigger and the test file of each finding, as far as the files of its run have them. */
+export function withLearnedFacts(record: NightRecord, store: string): NightRecord {
+  if (!hasFinding(record)) return record;
+  return withEachFinding(record, (finding) => {
+    const { directory, sentence, names, isExplained } = finding;
+    if (directory === null) return {};
+    const { fingerprint } = signOf(finding);
+    const symptom = symptomOf(fingerprint);
+    const { sorts, test } = provenFacts(runFiles(join(store, directory)), { symptom, sentence });
+    const isNamed = sorts !== undefined && names !== undefined && isExplained !== true && hasTrigger(fingerprint);
+    return {
+      ...(isNamed && { names: { ...names, own: `${symptom}-${sorts.join('+')}` }, isExplained: true }),
+      ...(test && { test: { ...test, hash: createHash('sha256').update(test.text).digest('hex').slice(0, 12) } }),
+    };
+  });
+}

@@ -1,0 +1,35 @@
+/** Whether the code under test has changed. Pure. */
+import type { SystemVersion } from '#interfaces';
+import type { NightRecord } from '../night.ts';
+
+const buildsMax = 20;
+
+/** The versions that a command has tested. That of the built-in node is Ballotproof's own. A killed command has told none. */
+export function buildOf({ systems, ownCommit }: NightRecord): readonly SystemVersion[] {
+  if (systems?.length !== 0) return systems ?? [];
+  return [{ name: '', ...(ownCommit !== undefined && { commit: ownCommit }) }];
+}
+
+/** Earlier releases stored fewer fields, and nothing that is missing shows a change. */
+export function isAmong(record: NightRecord, builds: readonly SystemVersion[]): boolean {
+  return builds.length === 0 || buildOf(record).every((own) => builds.some((one) => isLike(own, one)));
+}
+
+/** A build replaces those that look like it, so that later changes show in all its fields. */
+export function withBuilds(
+  builds: readonly SystemVersion[],
+  records: readonly NightRecord[],
+): readonly SystemVersion[] {
+  return records
+    .flatMap(buildOf)
+    .reduce((all, own) => {
+      const like = all.filter((one) => isLike(own, one));
+      return [Object.assign({}, ...like, own) as SystemVersion, ...all.filter((one) => !like.includes(one))];
+    }, builds)
+    .slice(0, buildsMax);
+}
+
+function isLike(one: SystemVersion, other: SystemVersion): boolean {
+  const keys = ['name', 'commit', 'version', 'image', 'build'] as const;
+  return keys.every((key) => one[key] === undefined || other[key] === undefined || one[key] === other[key]);
+}

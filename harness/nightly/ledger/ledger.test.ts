@@ -1,0 +1,187 @@
+import { describe, expect, test } from 'vitest';
+import { unwrapped } from '#foundation';
+import { noEvidence } from '#harness/judge';
+import { summarizeNight } from '../classify.ts';
+import type { NightRecord, NightSummary } from '../night.ts';
+import { junitXml } from '../night-junit.ts';
+import { nightScreen } from '../night-screen.ts';
+import { emptyLedger } from './bug.ts';
+import { retriesOf } from './retries.ts';
+
+type Night = readonly [commit: string, records: readonly NightRecord[], known?: string];
+
+const common = { kind: 'test', command: 'run set', seed: 1, directory: null, reproduce: '', tookMs: 1 } as const;
+const passed: NightRecord = { ...common, verdict: 'valid', sentence: 'fine', fingerprint: null };
+const file = { text: '', hash: 'h', symptom: 'abcdef12', failed: 3, runs: 3 };
+const retest = { kind: 'regression', command: 'retest bug.yaml', retests: file.hash } as const;
+
+function after(faults: string, changes: Partial<NightRecord> = {}): NightRecord {
+  const own = `abcdef12-${faults}`;
+  const names = { own, earlier: 'old' };
+  return {
+    ...common,
+    verdict: 'invalid',
+    sentence: 'Lost write.',
+    fingerprint: own,
+    names,
+    standing: 'new',
+    ...changes,
+  };
+}
+
+function needs(trigger: string, changes: Partial<NightRecord> = {}): NightRecord {
+  return after(trigger, { isExplained: true, ...changes });
+}
+
+function times(count: number, record: NightRecord): readonly NightRecord[] {
+  return Array.from({ length: count }, () => record);
+}
+
+/** The summary of the last of these nights. */
+function last(...nights: readonly Night[]): NightSummary {
+  const summaries: NightSummary[] = [];
+  for (const [commit, records, fingerprint] of nights) {
+    const { bugs = [], passedRuns = {} } = summaries.at(-1) ?? emptyLedger;
+    const known = fingerprint === undefined ? [] : [{ fingerprint, ticket: '', until: null }];
+    summaries.push(
+      summarizeNight({
+        suite: { tests: [], controls: [], known },
+        records: records.map((record) => ({ systems: [{ name: 'kv', commit }], ...record })),
+        ledger: { bugs, passedRuns },
+        startedAt: `2027-01-1${summaries.length}T02:00:00.000Z`,
+        tookMs: 1,
+      }),
+    );
+  }
+  return summaries.at(-1) as NightSummary;
+}
+
+const screenOf = (...nights: readonly Night[]): string => unwrapped(nightScreen(last(...nights), 'store'));
+const statesOf = (...nights: readonly Night[]): readonly string[] =>
+  (last(...nights).bugs ?? []).map(({ state }) => state);
+
+describe('the identity of a bug', () => {
+  test('does not depend on the faults that merely came before it', () => {
+    expect(last(['a', [after('network+restart'), after('clock')]]).findings).toMatchObject([
+      { state: 'new', times: 2 },
+    ]);
+    const second = last(['a', [after('network+restart')]], ['a', [after('network')]]);
+    expect(second).toMatchObject({ findings: [{ state: 'again' }], bugs: [{ id: 'abcdef' }] });
+  });
+
+  test('has its explained trigger, which tells it from another bug with its symptom', () => {
+    const first: Night = ['a', [after('network+power'), needs('power')]];
+    expect(last(first).findings).toMatchObject([{ fingerprint: 'abcdef12-power', times: 2 }]);
+    expect(statesOf(first, ['a', [needs('network')]])).toEqual(['open', 'new']);
+    expect(statesOf(first, ['a', [after('network')]])).toEqual(['open', 'new']);
+    expect(statesOf(first, ['a', [after('clock+power')]])).toEqual(['open']);
+  });
+
+  test('lets a restart take the place of a partition, unless that would hide a sighting behind a known bug', () => {
+    const first: Night = ['a', [needs('network')]];
+    const known = 'abcdef12-network';
+    expect(statesOf(first, ['a', [after('restart')]])).toEqual(['open']);
+    expect(last(first, ['a', [after('restart')], known], ['a', [passed], known]).verdict).toBe('red');
+  });
+});
+
+describe('a bug that has not shown', () => {
+  const first: Night = ['a', [passed, after('power'), passed]];
+
+  test('keeps the night red on the same build, however many runs pass, unless it is known', () => {
+    const quiet: Night = ['a', times(1000, passed)];
+    expect(screenOf(first, quiet)).toMatch(
+      /^RED: 1 open bug, and no new one\.\n+Open: +abcdef +Lost write\. +Since 2027-01-10 \(a\)\. 1 of 1003 runs, none tonight\./,
+    );
+    expect(junitXml(last(first, ['a', [passed]]))).toContain('failures="1"');
+    expect(last(first, ['a', [passed], 'abcdef12-network+power']).verdict).toBe('green');
+    expect(last(first, ['a', [passed], 'abcdef12-network']).verdict).toBe('red');
+  });
+
+  test('is named in the first line on another build, and is red again on the old one', () => {
+    expect(screenOf(first, ['b', [passed]])).toMatch(
+      /^GREEN: no bug has shown tonight, but 1 bug is still open \(abcdef\)/,
+    );
+    expect(last(first, ['b', [passed]], ['a', [passed]]).verdict).toBe('red');
+  });
+
+  test('has the same build if an earlier release has only stored less about it', () => {
+    const hashed = (build: string): Night => ['a', [{ ...passed, systems: [{ name: 'kv', commit: 'a', build }] }]];
+    expect([last(first, hashed('1')).verdict, last(first, hashed('1'), hashed('2')).verdict]).toEqual(['red', 'green']);
+  });
+
+  test('is fixed after enough runs for its rate, which may take several nights, and can come back', () => {
+    const frequent: Night = ['a', times(5, after('power'))];
+    const fixed: readonly Night[] = [frequent, ['b', times(8, passed)], ['c', times(8, passed)]];
+    expect(statesOf(...fixed.slice(0, 2))).toEqual(['open']);
+    expect(last(...fixed)).toMatchObject({ gone: ['abcdef12-power'], bugs: [{ fixed: { commit: 'c', by: 'runs' } }] });
+    expect(last(...fixed, ['c', [passed]]).gone).toEqual([]);
+    expect(last(...fixed, ['d', [after('power')]]).findings).toMatchObject([{ state: 'back' }]);
+    expect(statesOf(first, ['b', times(300, passed)])).toEqual(['open']);
+  });
+
+  test('gets no higher rate from repeated seeds, and no passes from other tests or from hunts that avoid it', () => {
+    const again = times(5, after('power', { kind: 'regression' }));
+    expect(statesOf(first, ['a', again], ['b', times(50, passed)])).toEqual(['open']);
+    const hunt = { command: 'hunt --system kv.yaml' };
+    const frequent: Night = ['a', times(5, after('power', hunt))];
+    expect(statesOf(frequent, ['b', times(50, passed)])).toEqual(['open']);
+    expect(statesOf(frequent, ['b', times(50, { ...passed, ...hunt }), 'abcdef12-power'])).toEqual(['open']);
+    expect(statesOf(frequent, ['b', times(50, { ...passed, ...hunt })])).toEqual(['fixed']);
+  });
+});
+
+describe('the test file of a bug', () => {
+  const first: Night = ['a', [needs('power', { test: file })]];
+  const passing = [{ ...passed, ...retest }, passed];
+  const failing = [needs('restart', retest), passed];
+
+  test('closes it in the first night after its fix', () => {
+    expect(screenOf(first, ['b', passing])).toMatch(
+      /^GREEN: nothing[^]*^Fixed: +abcdef .*test file passes on 2027-01-11 \(b\)/m,
+    );
+  });
+
+  test('keeps the night red while it fails, and gets more runs if it has failed only late', () => {
+    expect(screenOf(first, ['b', failing])).toMatch(/^RED: 1 open bug[^]*none tonight\. Its test file still fails/);
+    const seeds = (...nights: readonly Night[]): number => {
+      const [retry] = retriesOf(last(...nights).bugs ?? [], { known: [], tests: [], timeLimitMs: 1 }, () => 'bug.yaml');
+      return Number(/--seeds (\d+)/.exec(retry?.command ?? '')?.[1]);
+    };
+    const evidence = { ...noEvidence, runs: { passed: 2, failed: 1, inconclusive: 0 } };
+    const late = needs('power', { ...retest, shown: { wanted: [], evidence } });
+    expect([seeds(first), seeds(first, ['b', [late]]) > 12]).toEqual([8, true]);
+  });
+
+  test('closes nothing on a build that has the bug, and is dropped then', () => {
+    expect(statesOf(first, ['a', passing], ['b', passing])).toEqual(['open']);
+    expect(statesOf(first, ['b', failing], ['b', passing])).toEqual(['open']);
+    expect(last(first, ['b', [...passing, after('power')]]).bugs).toMatchObject([{ state: 'open', test: null }]);
+  });
+
+  test('is not enough if it may be that of another bug', () => {
+    const doubtful: Night = ['a', [after('power', { test: { ...file, isDoubtful: true } })]];
+    expect(statesOf(doubtful, ['b', passing])).toEqual(['open']);
+    expect(statesOf(doubtful, ['b', [...passing, { ...passed, kind: 'regression' }]])).toEqual(['fixed']);
+  });
+
+  test('that cannot run makes no red night, and closes nothing', () => {
+    const broken: NightRecord = { ...passed, ...retest, verdict: 'failed' };
+    expect(last(first, ['b', [broken, passed]])).toMatchObject({ verdict: 'green', bugs: [{ state: 'open' }] });
+  });
+
+  test('that shows another bug becomes the test of that one too', () => {
+    const crash = { ...after('power', retest), fingerprint: 'c0ffee', names: { own: 'c0ffee', earlier: '' } };
+    const { bugs = [] } = last(first, ['b', [crash, passed]]);
+    expect(bugs).toMatchObject([{ test: { result: 'unknown' } }, { state: 'new', test: { symptom: 'c0ffee' } }]);
+    const own = { ...passed, ...retest, retests: bugs[1]?.test?.hash ?? '' };
+    expect(statesOf(first, ['b', [crash, passed]], ['c', [own, ...passing]])).toEqual(['fixed', 'fixed']);
+  });
+});
+
+test('a bug that is not listed is tried again before a known one', () => {
+  const { bugs = [] } = last(['a', [needs('network'), needs('power')]]);
+  const known = [{ fingerprint: 'abcdef12-network', ticket: '', until: null }];
+  const retries = retriesOf(bugs, { known, tests: [], timeLimitMs: 1 }, null);
+  expect(retries.map(({ fingerprint }) => fingerprint)).toEqual(['abcdef12-power', 'abcdef12-network']);
+});

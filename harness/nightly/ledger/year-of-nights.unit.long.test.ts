@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { summarizeNight } from '../classify.ts';
+import type { NightRecord } from '../night.ts';
+import { recorded, scoreYears } from '../testing/model-nights.ts';
+
+test('with a mishap in one of a hundred runs, 99 of 100 nights without a bug are green', async () => {
+  const { nightsWithoutBug, ofThemNotGreen } = await scoreYears(1, false);
+  expect(nightsWithoutBug).toBe(365);
+  expect(ofThemNotGreen).toBeLessThanOrEqual(3);
+}, 300_000);
+
+test('bugs are new once, and are closed soon after their fix, but not before', async () => {
+  const score = await scoreYears(5, true);
+  expect(score.bugsSeen).toBeGreaterThanOrEqual(100);
+  expect(score.greenWithSighting).toBe(0);
+  expect(score.fixedTooEarly).toBeLessThanOrEqual(score.bugsSeen / 100);
+  expect(score.newTwice).toBeLessThanOrEqual(score.bugsSeen / 100);
+  expect(score.ofThemClosedNextNight).toBeGreaterThanOrEqual(0.9 * score.fixesWithTest);
+}, 600_000);
+
+test('a node that has crashed at its start keeps a night from being green, although all repeats pass', () => {
+  const [valid, crash] = recorded.map((one): NightRecord => ({ ...one, kind: 'test', command: 'run', seed: 1 }));
+  const verdictWith = (first: readonly (NightRecord | undefined)[]): string => {
+    const records = [...first, ...Array.from({ length: 300 }, () => valid)].filter((one) => one !== undefined);
+    return summarizeNight({ suite: { tests: [], controls: [], known: [] }, records, startedAt: '', tookMs: 1 }).verdict;
+  };
+  expect([verdictWith([]), verdictWith([crash])]).toEqual(['green', 'unknown']);
+});

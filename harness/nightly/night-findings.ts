@@ -1,0 +1,119 @@
+/** The findings of a night, and how the bugs of its ledger stand in it. Pure. */
+import { isExpired } from '#harness/judge';
+import { hasTrigger } from '#harness/search';
+import type { KnownBug } from '#interfaces';
+import { type Bug, isOpen, isSeen } from './ledger/bug.ts';
+import { entryOf } from './ledger/same-bug.ts';
+import {
+  findingRecords,
+  hasFinding,
+  type NightlyFailure,
+  type NightRecord,
+  urgency,
+  type WideEntry,
+  withEachFinding,
+} from './night.ts';
+
+/** `known`: all entries of the suite. */
+export type FindingSources = Readonly<{
+  bugs: readonly Bug[];
+  known: readonly KnownBug[];
+  startedAt: string;
+  /** The command that repeats the smallest scenario of a record; null: there is none (default: none has one). */
+  shrunkOf?: (record: NightRecord) => string | null;
+  /** The lines that explain the run of a record; empty: it has none (default: none has). */
+  explanationOf?: (record: NightRecord) => readonly string[];
+}>;
+
+/** The entries that still hold in a night that begins at this time. */
+export function unexpired(known: readonly KnownBug[], startedAt: string): readonly KnownBug[] {
+  return known.filter((entry) => !isExpired(entry, startedAt));
+}
+
+/** Gives all sightings of a bug its fingerprint, so that they make one finding. That must not change whether an entry of `known` covers one. */
+export function withFingerprintOfBug(record: NightRecord, { bugs, known }: FindingSources): NightRecord {
+  if (!hasFinding(record)) return record;
+  return withEachFinding(record, (finding) => {
+    const { fingerprint } = bugs.find(({ id }) => id === finding.bug) ?? {};
+    const isListed = known.some((entry) => [fingerprint, finding.fingerprint].includes(entry.fingerprint));
+    return fingerprint && (finding.standing ?? 'new') === 'new' && !isListed ? { fingerprint } : {};
+  });
+}
+
+/** One finding for each fingerprint. */
+export function findingsOfNight(records: readonly NightRecord[], sources: FindingSources): readonly NightlyFailure[] {
+  const { bugs, known, startedAt, shrunkOf = () => null, explanationOf = () => [] } = sources;
+  const violations = records.filter(hasFinding).flatMap(findingRecords);
+  return [...Map.groupBy(violations, ({ fingerprint }) => fingerprint ?? '')].flatMap(([fingerprint, group]) => {
+    // A run of the suite says more than one of the bug's test file.
+    const [first, ...more] = group.toSorted(
+      (one, other) => urgency(other) - urgency(one) || Number(!!one.retests) - Number(!!other.retests),
+    );
+    if (first === undefined) return [];
+    // Experiments may have shown that it is another bug than the listed one.
+    const isRefuted = first.standing === 'new' && first.evidence !== undefined;
+    // A definition speaks only for the tests of its own file.
+    const entry = group.every((one) => one.entry !== undefined) ? first.entry : undefined;
+    const listed = [...unexpired(known, startedAt), ...(entry ? [entry] : []), ...known].find(
+      (one) => !isRefuted && [fingerprint, first.names?.earlier].includes(one.fingerprint),
+    );
+    const { state: ofBug = 'new' } = bugs.find(({ id }) => id === first.bug) ?? {};
+    const ofEntry = listed !== undefined && listed !== entry && isExpired(listed, startedAt) ? 'expired' : 'known';
+    const bySuite = listed !== undefined ? ofEntry : ofBug === 'new' || ofBug === 'back' ? ofBug : 'again';
+    const explanation = [first, ...more].map(explanationOf).find(({ length }) => length > 0);
+    return {
+      fingerprint,
+      sentence: first.sentence,
+      times: more.length + 1,
+      state: first.standing === 'undecided' ? 'undecided' : first.standing === 'baseline' ? 'known' : bySuite,
+      ticket: listed?.ticket ?? null,
+      first,
+      shrunk: group.map(shrunkOf).find((command) => command !== null) ?? null,
+      ...(explanation !== undefined && { explanation }),
+    };
+  });
+}
+
+/** If the bug has shown in this night, its findings decide. */
+export function isKnownBug(
+  bug: Bug,
+  records: readonly NightRecord[],
+  findings: readonly NightlyFailure[],
+  { known, startedAt }: FindingSources,
+): boolean {
+  const { entry, standing } = bug.sighting;
+  if (!isSeen(bug))
+    return (
+      standing === 'baseline' ||
+      (entry !== undefined && !isExpired(entry, startedAt)) ||
+      entryOf(bug, unexpired(known, startedAt)) !== undefined
+    );
+  const own = records
+    .filter(hasFinding)
+    .flatMap(findingRecords)
+    .filter((one) => one.bug === bug.id);
+  return findings.every(
+    (one) => one.state === 'known' || own.every(({ fingerprint }) => fingerprint !== one.fingerprint),
+  );
+}
+
+/** Whether a bug that has not shown keeps the night red. One that may be a known one does not. */
+export function isStillThere(bug: Bug): boolean {
+  const mayBeKnown = bug.isKnown || (bug.sighting.standing === 'undecided' && !bug.isExplained);
+  return isOpen(bug) && !isSeen(bug) && bug.isSameBuild === true && !mayBeKnown;
+}
+
+/** The entries without a trigger that have covered a finding with another fingerprint, as those of earlier releases do. */
+export function wideEntries(known: readonly KnownBug[], records: readonly NightRecord[]): readonly WideEntry[] {
+  const violations = records.filter(hasFinding).flatMap(findingRecords);
+  return known.flatMap(({ fingerprint }) => {
+    const covered = violations.flatMap(({ fingerprint: listed, names, sentence }) => {
+      if (names === undefined || hasTrigger(fingerprint) || names.own === fingerprint) return [];
+      return [listed, names.earlier].includes(fingerprint) ? { fingerprint: names.own, sentence } : [];
+    });
+    const once = covered.filter(
+      (one, at) => covered.findIndex((other) => other.fingerprint === one.fingerprint) === at,
+    );
+    return once.length === 0 ? [] : { fingerprint, covered: once };
+  });
+}
