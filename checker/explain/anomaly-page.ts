@@ -1,6 +1,7 @@
 import { htmlPage, htmlRow, htmlTable, markup, styleOf, trusted } from '#foundation';
 import { contents, cycleSvg, header } from './cycle-svg.ts';
 import type { TransactionsExplanation } from './explain-transactions.ts';
+import { endRows, withLeftOutNote } from './left-out.ts';
 import { transactionsHeadline } from './transactions-headline.ts';
 
 /**
@@ -36,12 +37,12 @@ export function anomalyPage(explanation: TransactionsExplanation, heading?: stri
   });
   return htmlPage(
     { title: `${anomaly} in ${model}`, style: styleOf('explanation') },
-    markup`<h1>${heading ?? `${anomaly} (${model})`}</h1>
+    withLeftOutNote(markup`<h1>${heading ?? `${anomaly} (${model})`}</h1>
 <p class="lead">${transactionsHeadline(explanation)}</p>
 <p>${lead}</p>
 <div class="scroll">${trusted(cycleSvg(explanation))}</div>
 <ol>${sentences.map((sentence) => markup`<li>${sentence}</li>`)}</ol>
 <p>${transactions.length} of ${transactionCount} transactions.</p>
-${htmlTable(['Transaction', 'Micro-operations', 'Role'], rows, 'Transactions')}`,
+${htmlTable(['Transaction', 'Micro-operations', 'Role'], endRows(rows), 'Transactions')}`),
   );
 }

@@ -1,4 +1,4 @@
-import { type Content, drawingStyle, type Markup, markup, svgDocument } from '#foundation';
+import { abridged, type Content, drawingStyle, type Markup, markup, svgDocument } from '#foundation';
 import type { ExplainedTransaction, TransactionsExplanation } from './explain-transactions.ts';
 import { shortened } from './shortened.ts';
 
@@ -83,15 +83,14 @@ export function header({ name, process, node, invokeIndex, completeIndex, type }
 export function contents({ input, output, type }: ExplainedTransaction): string {
   const value = type === 'ok' && output !== undefined ? output : input;
   if (!Array.isArray(value)) return 'micro-operations unknown';
-  return value
-    .map((access: unknown) => {
-      const [f, key, held]: unknown[] = Array.isArray(access) ? access : [];
-      const name = JSON.stringify(key);
-      if (f === 'append') return `append ${JSON.stringify(held)} to ${name}`;
-      if (f === 'w') return `write ${name} = ${JSON.stringify(held)}`;
-      return type === 'ok' ? `read ${name} = ${JSON.stringify(held)}` : `read ${name}`;
-    })
-    .join(', ');
+  const accesses = value.map((access: unknown) => {
+    const [f, key, held]: unknown[] = Array.isArray(access) ? access : [];
+    const name = JSON.stringify(key);
+    if (f === 'append') return `append ${JSON.stringify(held)} to ${name}`;
+    if (f === 'w') return `write ${name} = ${JSON.stringify(held)}`;
+    return type === 'ok' ? `read ${name} = ${JSON.stringify(held)}` : `read ${name}`;
+  });
+  return abridged(accesses.join(', '));
 }
 
 function arrowHead(id: string, colour: string): Markup {

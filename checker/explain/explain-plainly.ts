@@ -8,6 +8,7 @@ import { partitions } from '../linearizability/partitions.ts';
 import type { InitialState, PlainChecker } from '../plain/plain-checker.ts';
 import { plainVerdict } from '../plain/plain-verdict.ts';
 import { ddmin } from './ddmin.ts';
+import { elementWitnesses } from './element-witnesses.ts';
 import type { ExplainOptions } from './explain-linearizability.ts';
 
 /** A few operations that a plain checker rejects for a reason that also applies to the whole history. JSON-serializable. */
@@ -33,20 +34,25 @@ export type PlainQuestion = Readonly<{
   isMeant: (part: OperationTable) => boolean;
 }>;
 
+/** A guessed witness with at most this many operations is shrunk even after the time limit. */
+const smallGuessMax = 6;
+
 /**
  * Shrinks a history that a plain checker found `invalid`, by delta debugging the operations of the first invalid key.
- * Returns null if no key is invalid. O(n log n) if few operations are at fault, O(n³) at worst; stops at the time
- * limit.
+ * Returns null if no key is invalid. O(n log n) if few operations are at fault, O(n³) at worst; at the time
+ * limit it goes on with the operations on one wrong element, if the checker names one.
  */
 export function explainPlainly(
   table: OperationTable,
   { model, checker, initial, isMeant }: PlainQuestion,
   { now = monotonicMs, timeLimitMs = 5_000 }: ExplainOptions = {},
 ): PlainExplanation | null {
-  const deadlineMs = now() + timeLimitMs;
+  let deadlineMs = now() + timeLimitMs;
   const isOver = (): boolean => now() > deadlineMs;
+  let result: Readonly<Record<string, unknown>> = {};
   const wrong = partitions(table).find(({ rows }) => {
-    return checker.judge(onlyRows(table, Array.from(rows)), initial).kind === 'invalid';
+    result = checker.judge(onlyRows(table, Array.from(rows)), initial);
+    return result['kind'] === 'invalid';
   });
   if (wrong === undefined) return null;
   const all = Array.from(wrong.rows);
@@ -55,7 +61,12 @@ export function explainPlainly(
     const part = onlyRows(table, rows);
     return isAsWrong(part) && isMeant(part);
   };
-  const rows = fails(all) ? ddmin(all, fails, isOver) : Array.from({ length: table.size }, (_, row) => row);
+  let rows = fails(all) ? ddmin(all, fails, isOver) : Array.from({ length: table.size }, (_, row) => row);
+  const guess = isOver() ? elementWitnesses(table, all, result).find(fails) : undefined;
+  if (guess !== undefined && guess.length < rows.length) {
+    if (guess.length <= smallGuessMax) deadlineMs = Number.POSITIVE_INFINITY;
+    rows = ddmin(guess, fails, isOver);
+  }
   const verdict = plainVerdict(onlyRows(table, rows), checker, initial);
   return {
     kind: 'plain',

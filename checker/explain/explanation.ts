@@ -1,10 +1,10 @@
-import type { Operation } from '../history/operation.ts';
 import { anomalyPage } from './anomaly-page.ts';
 import { cycleSvg } from './cycle-svg.ts';
 import type { LinearizabilityExplanation } from './explain-linearizability.ts';
 import type { PlainExplanation } from './explain-plainly.ts';
 import type { TransactionsExplanation } from './explain-transactions.ts';
 import { type ExplanationInWords, explanationSentences } from './explanation-sentences.ts';
+import { withShortStrings } from './left-out.ts';
 import { minimalHistory, minimalSessions } from './minimal-history.ts';
 import { plainPage } from './plain-page.ts';
 import { timelineSvg } from './timeline-svg.ts';
@@ -13,7 +13,7 @@ import { violationPage } from './violation-page.ts';
 /** Explains why a history is invalid, for any kind of model. JSON-serializable. */
 export type Explanation = LinearizabilityExplanation | TransactionsExplanation | PlainExplanation;
 
-/** An explanation in every output format. The page and the diagram are drawn when they are read. */
+/** An explanation in every output format. The page and the diagram are drawn when they are read. Only `minimal` has long values in full. */
 export type ExplanationForms = Readonly<{
   words: ExplanationInWords;
   /** A self-contained page. */
@@ -38,8 +38,11 @@ export type ExplanationForms = Readonly<{
  * ```
  */
 export function explanationForms(explanations: readonly Explanation[], anomaly?: string): ExplanationForms | null {
-  const [first] = explanations;
-  if (first === undefined) return null;
+  const [whole] = explanations;
+  const shown = withShortStrings(explanations);
+  const [first] = shown;
+  if (whole === undefined || first === undefined) return null;
+  const witness = whole.kind === 'transactions' ? whole.transactions : whole.operations;
   if (first.kind === 'transactions') {
     const { transactions, transactionCount } = first;
     const size = `${transactions.length} of ${transactionCount} transactions are enough to show the anomaly.`;
@@ -51,7 +54,7 @@ export function explanationForms(explanations: readonly Explanation[], anomaly?:
       get svg() {
         return cycleSvg(first);
       },
-      minimal: first.hasRealTime ? minimalHistory(transactions) : minimalSessions(transactions),
+      minimal: first.hasRealTime ? minimalHistory(witness) : minimalSessions(witness),
     };
   }
   if (first.kind === 'plain') {
@@ -63,11 +66,10 @@ export function explanationForms(explanations: readonly Explanation[], anomaly?:
         return plainPage(first, anomaly);
       },
       svg: null,
-      minimal: minimalHistory(operations),
+      minimal: minimalHistory(witness),
     };
   }
-  const others = explanations.filter((each) => each.kind === 'linearizability');
-  const operations: readonly Operation[] = first.operations;
+  const others = shown.filter((each) => each.kind === 'linearizability');
   return {
     words: explanationSentences(first),
     get html() {
@@ -76,6 +78,6 @@ export function explanationForms(explanations: readonly Explanation[], anomaly?:
     get svg() {
       return timelineSvg(first);
     },
-    minimal: minimalHistory(operations),
+    minimal: minimalHistory(witness),
   };
 }

@@ -2,6 +2,7 @@ import { htmlPage, htmlRow, htmlTable, type Markup, markup, styleOf } from '#fou
 import type { LinearizabilityExplanation } from './explain-linearizability.ts';
 import { explanationSentences } from './explanation-sentences.ts';
 import { headline } from './headline.ts';
+import { endRows, withLeftOutNote } from './left-out.ts';
 import type { PartialOrder } from './partial-orders.ts';
 import { processName } from './timeline-layout.ts';
 import { timelineWithOrders } from './timeline-svg.ts';
@@ -33,7 +34,7 @@ export function violationPage(explanations: readonly LinearizabilityExplanation[
     }),
   );
   const style = [styleOf('explanation', 'timeline'), ...rules].join('\n');
-  return htmlPage({ title: 'Not linearizable', style }, sections);
+  return htmlPage({ title: 'Not linearizable', style }, withLeftOutNote(markup`${sections}`));
 }
 
 function section(explanation: LinearizabilityExplanation, id: string, heading: string | undefined): Markup {
@@ -83,7 +84,7 @@ function orderTable(
     return htmlRow(['✗', operations[misfit]?.label ?? '', code(state), `not legal (tried ${where})`], 'wrong');
   });
   const head = ['Step', 'Operation', 'State before', 'State after'];
-  return markup`<div class="order order-${number}">${htmlTable(head, [...rows, ...tried], `Order ${number + 1} and its states`)}</div>`;
+  return markup`<div class="order order-${number}">${htmlTable(head, [...endRows(rows), ...endRows(tried)], `Order ${number + 1} and its states`)}</div>`;
 }
 
 function operationsTable({ operations, proof, isMinimal }: LinearizabilityExplanation): Markup {
@@ -103,5 +104,5 @@ function operationsTable({ operations, proof, isMinimal }: LinearizabilityExplan
     ]);
   });
   const heads = ['Operation', 'Process', 'Invoked at position', 'Returned at position', 'Ended', 'Error', 'Role'];
-  return htmlTable(heads, rows, 'Operations');
+  return htmlTable(heads, endRows(rows), 'Operations');
 }

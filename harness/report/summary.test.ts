@@ -64,3 +64,9 @@ test('the file has the tables, and a command however long it is', () => {
   expect(text()).toMatch(/^Operations$[^]*^Fault windows$[^]*^Coverage$/m);
   expect(text({}, { nemesis, timeLimit: '1000' })).toContain(nemesis);
 });
+
+test('a long value is shortened, and the summary says where it is', () => {
+  const reported = text({ alarms: [{ node: 'n2', message: `lost ${'7'.repeat(100_000)} at the restart` }] });
+  expect(reported.length).toBeLessThan(5000);
+  expect(reported).toMatch(/lost 7+ … \(\d+ characters left out\) … 7+ at the restart.*results\.json/);
+});

@@ -54,6 +54,8 @@ export type Lane = Readonly<{
 }>;
 
 const textMax = 120;
+/** The characters for the texts of all operations, and the fewest that one of them keeps. */
+const textBudget = { all: 600_000, eachMin: 24 } as const;
 const outcomes = ['ok', 'fail', 'info'] as const;
 
 /** `blamed`: positions in the history of the invocations that the verdict is based on. */
@@ -90,7 +92,7 @@ export function pageData(
       key: column(({ key }) => (key === null ? -1 : keys.placeOf(String(key)))),
       node: column(({ node, answeredBy = node }) => (answeredBy === null ? -1 : nodes.indexOf(answeredBy))),
       process: column(({ process }) => process),
-      text: column(operationText),
+      text: withinBudget(column(operationText)),
       isBlamed: column(({ invokeIndex }) => (blamed.has(invokeIndex) ? 1 : 0)),
     },
     functions: functions.all,
@@ -140,6 +142,13 @@ function operationText({ input, output, type, error }: Operation): string {
   const asked = input === null || input === undefined ? '' : JSON.stringify(input);
   const answer = type === 'ok' && output !== undefined && output !== null ? JSON.stringify(output) : (error ?? '');
   return shortened(answer === '' || answer === asked ? asked : `${asked} → ${answer}`.trim());
+}
+
+/** A run with many long values shows less of each. */
+function withinBudget(texts: readonly string[]): readonly string[] {
+  const longCount = texts.filter(({ length }) => length > textBudget.eachMin).length;
+  const lengthMax = Math.max(textBudget.eachMin, Math.floor(textBudget.all / Math.max(1, longCount)));
+  return texts.map((text) => (text.length > lengthMax + 1 ? `${text.slice(0, lengthMax)}…` : text));
 }
 
 /** User values may be megabytes long. */

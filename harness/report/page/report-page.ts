@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import type { ExplanationForms } from '#checker';
 import {
+  abridged,
   type Content,
   htmlList,
   htmlPage,
@@ -66,6 +67,7 @@ export function reportPage(parts: ReportPageParts): string {
   const { explained = null, twins = null, builds = null } = parts;
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
+  const sentence = abridged(cause.sentence);
   const title = `${verdict.toUpperCase()}: ${plan.scenario}, seed ${plan.seed}`;
   const style = styleOf(
     'run',
@@ -77,7 +79,7 @@ export function reportPage(parts: ReportPageParts): string {
     ...(explained === null ? cause.faults : []),
   ];
   return htmlPage({ title, style }, [
-    markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${withShortNames(cause.sentence)}</h1>${wholeSentence(cause.sentence)}
+    markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${withShortNames(sentence)}</h1>${wholeSentence(sentence)}
 <p class="faint">${where}${facts.isInterrupted && ' (interrupted)'}</p></header>
 <p class="command"><span>Reproduce:</span><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
     builds !== null && buildsSection(builds),
