@@ -3,7 +3,7 @@
 import { WorkerLost } from '#foundation';
 import type { SentFinding } from '#harness/judge';
 import { sendResult, sendsResults } from '#harness/run';
-import type { KnownBug, SystemProfile } from '#interfaces';
+import type { EndedRun, KnownBug, SystemProfile } from '#interfaces';
 
 /** Sends the `sentence` about an error that has ended a run or the command. */
 export async function sendError(error: unknown, sentence: string): Promise<void> {
@@ -11,10 +11,19 @@ export async function sendError(error: unknown, sentence: string): Promise<void>
   await sendResult({ kind: 'error', sentence });
 }
 
-/** Sends the version of a system to the parent process, if it has asked for results. */
-export async function sendVersion(profile: SystemProfile): Promise<void> {
-  if (!sendsResults() || profile.version === undefined) return;
-  await sendResult({ kind: 'system', system: await profile.version() });
+/** The systems whose build the parent knows, with their settings. */
+const sentBuilds = new Set<string>();
+
+/**
+ * Sends the version of a system to the parent process, if it has asked for results. The build of an image may be known only after a run, so
+ * a version without one waits for the call with `ended`: the files of the run, or null if it has failed.
+ */
+export async function sendVersion(profile: SystemProfile, ended?: EndedRun | null): Promise<void> {
+  const key = JSON.stringify([profile.source, profile.options]);
+  if (!sendsResults() || profile.version === undefined || sentBuilds.has(key)) return;
+  const system = await profile.version(ended ?? undefined);
+  if (system.build !== undefined) sentBuilds.add(key);
+  if (system.build !== undefined || ended !== undefined) await sendResult({ kind: 'system', system });
 }
 
 /** The finding with the entry of the definition that covers it. A night reads no definition, so its commands tell it. */

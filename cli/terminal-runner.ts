@@ -36,11 +36,13 @@ export function terminalRunner(
           if (options?.isQuiet !== true) sayPhase(event, progress.phaseLine(test.plan));
           observe?.(event);
         },
-      }).catch((error: unknown) => {
+      }).catch(async (error: unknown) => {
         end(null);
+        await sendVersion(test.profile, null);
         throw error;
       });
       end(run.results.verdict);
+      await sendVersion(test.profile, run.files);
       if (run.results.verdict === 'invalid') await keepFailingRun(run.files.directory);
       return run;
     },

@@ -8,7 +8,7 @@ import { systemVersion } from './system-version.ts';
 
 const folder = suiteFolder('ballotproof-version-');
 
-const nodes = { settings: {}, image: null, runsImage: false };
+const nodes = { settings: {}, image: null, runsImage: false, secrets: {} };
 const loaded = (path: string, keys: Partial<SystemDefinition> = {}) => ({
   name: 'shop',
   source: join(folder, path),
@@ -44,7 +44,7 @@ test.each([
   [{ versions: { conda: ['shop'] } }, {}, {}],
   [{ versions: { conda: ['shop'] } }, { isUnpacked: true }, { version: '3.10' }],
 ])('%j with %j has only what the nodes really run: %j', async (keys, run, known) => {
-  const version = await systemVersion(loaded('absent/shop.yaml', keys), {
+  const { build: _build, ...version } = await systemVersion(loaded('absent/shop.yaml', keys), {
     ...nodes,
     settings: { version: '3.10' },
     ...run,

@@ -191,9 +191,11 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           ...([definition, firstBuild?.definition ?? definition].every((one) => one.sendsOnlyRequests === true) && {
             sendsOnlyRequests: true,
           }),
-          version: () =>
+          version: (run) =>
             systemVersion(loaded, {
               settings,
+              secrets,
+              run,
               image,
               isUnpacked: unpackedVersion !== undefined && definition.versions !== undefined,
               runsImage: form === 'image',

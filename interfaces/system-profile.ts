@@ -30,12 +30,15 @@ export type SystemVersion = Readonly<{
   name: string;
   /** The commit of the definition's folder, followed by `+` if there are uncommitted changes. */
   commit?: string;
-  /** The setting `version`. */
+  /** The setting `version`, or else the installed package with its version. */
   version?: string;
   image?: string;
   /** A hash of the programs and the definition. It is the same on each machine while their sources are. */
   build?: string;
 }>;
+
+/** The folder with the nodes' files of a run that has ended, and its `images.json`. */
+export type EndedRun = Readonly<{ nodes: string; images: string }>;
 
 /** What the harness knows about the system of a plan. It follows from the plan alone, so a stored run is judged without starting anything. */
 export type SystemProfile = Readonly<{
@@ -46,8 +49,8 @@ export type SystemProfile = Readonly<{
   source: string;
   /** Whether `source` names a bundled system, even if a file has that name; absent: no. */
   isBundled?: boolean;
-  /** Looks up its version now; absent: the run is a stored one, or the system is part of Ballotproof. */
-  version?(): Promise<SystemVersion>;
+  /** Looks up its version now, and in the files of `run`; absent: the run is a stored one, or the system is part of Ballotproof. */
+  version?(run?: EndedRun): Promise<SystemVersion>;
   /** The options of `run` that choose this system and its setting. */
   options: readonly GivenOption[];
   /** Another command than `run` that repeats the run; absent: there is none. */

@@ -41,7 +41,7 @@ function wordsOf({ source, definition, form, settings, image }: Launch, keys: re
 }
 
 /** Relative paths begin at `start`, until the text changes the folder. */
-function wordsIn(script: string, start: string): readonly Word[] {
+export function wordsIn(script: string, start: string): readonly Word[] {
   let folder = start;
   return [...script.matchAll(/\bcd +(?:'([^']*)'|([^\s;&|]+))|[\p{L}\d_./+@-]+/gu)].flatMap(([text, quoted, bare]) => {
     const next = quoted ?? bare;

@@ -30,6 +30,7 @@ export { type ProjectSource, readProject, type UserProject } from './compose/rea
 export { type StackService, stackService } from './compose/stack-service.ts';
 export { storedFiles } from './compose/stored-files.ts';
 export { unfitServices } from './compose/unfit-services.ts';
+export { imageId } from './docker/build-image.ts';
 export { askConsent } from './docker/controller/ask-consent.ts';
 export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
 export { consent, consentVariable } from './docker/controller/consent.ts';
@@ -45,6 +46,7 @@ export {
   faultsOfPlan,
   refuseMissingFaults,
 } from './environment-named.ts';
+export { contextDigest } from './images/context-digest.ts';
 export { cachedImage } from './images/image-cache.ts';
 export { imageIn } from './images/image-name.ts';
 export { imagesForWorker } from './images/images-for-worker.ts';

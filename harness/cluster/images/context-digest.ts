@@ -4,8 +4,15 @@ import { join, resolve } from 'node:path';
 import dockerignore from '@balena/dockerignore';
 import { fileHash, fileTextOrNull, orElse } from '#foundation';
 
-/** The names and contents of what a build of `folder` may read, wherever that lies. Stored runs and `.git` do not count. */
-export async function contextDigest(folder: string, store: string): Promise<string> {
+/**
+ * The names and contents of what a build of `folder` may read, wherever that lies. Stored runs and `.git` do not count, nor
+ * do the files and folders that `counts` refuses.
+ */
+export async function contextDigest(
+  folder: string,
+  store: string,
+  counts: (path: string) => boolean = () => true,
+): Promise<string> {
   const rules = fileTextOrNull(join(folder, '.dockerignore')) ?? '';
   const ignored = dockerignore.default({ ignorecase: false }).add(rules);
   const hasExceptions = /^\s*!/m.test(rules);
@@ -15,7 +22,7 @@ export async function contextDigest(folder: string, store: string): Promise<stri
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
       const name = join(inside, entry.name);
       const path = join(folder, inside, entry.name);
-      if (name === '.git' || name === 'store' || path === resolve(store)) continue;
+      if (name === '.git' || name === 'store' || path === resolve(store) || !counts(path)) continue;
       const isIgnored = name !== 'Dockerfile' && ignored.ignores(name);
       if (entry.isDirectory() && (!isIgnored || hasExceptions)) await visit(name);
       if (entry.isDirectory() || isIgnored) continue;

@@ -11,7 +11,7 @@ export type CommandResult =
   | Readonly<{ kind: 'empty-hunt'; verdict: RunOutcome; sentence: string }>
   | Readonly<{ kind: 'error'; sentence: string }>;
 
-/** A result, the version of the system before each run, the page of a hunt, findings, or what the command has shown. */
+/** A result, the version of a system, the page of a hunt, findings, or what the command has shown. */
 export type CommandMessage =
   | CommandResult
   | Readonly<{ kind: 'system'; system: SystemVersion }>

@@ -1,0 +1,82 @@
+/** Nobody sees which files real nodes read. These are guessed from names, so that logs, data and other stray files stay out. */
+import { existsSync, realpathSync, statSync } from 'node:fs';
+import { basename, delimiter, dirname, extname, join } from 'node:path';
+import { fileTextOrNull, orElse } from '#foundation';
+import { wordsIn } from './shared-launch.ts';
+
+const script = /\.(?:[cm]?[jt]s|py|rb|php|pl|lua|sh|bash)$/;
+const code =
+  /\.(?:c|cc|cpp|h|hpp|go|rs|zig|java|kt|scala|clj|cs|exs?|erl|hs|ml|sql|jar|class|dll|so|wasm)$|\/(?:go\.(?:mod|sum)|Cargo\.(?:toml|lock)|package(?:-lock)?\.json|pom\.xml|requirements\.txt|Makefile)$/;
+const configuration = /\.(?:conf|cnf|cfg|ini|toml|ya?ml|json|xml|properties|tmpl|template)$/;
+/** The first word of each shell command. */
+const command = /(?:^|[;&|({]|[[,]"|-c ['"])\s*(?:(?:then|do|else|exec|env|nice|nohup|\w+=\S*) +)*([\w.+-]+)/gm;
+/** These find the sources by themselves. */
+const buildTool = /\b(?:(?:go|cargo|dotnet) run|npm|pnpm|yarn|mvn|gradlew?|mix|make|python[\d.]* -m) /g;
+const output = /(?<![=-])>>? *[\w./-]+/g;
+
+/** The programs, configuration files and folders that a shell command names, and the programs that it finds on the PATH. */
+export function filesOfCommand(text: string, folder: string, usesPath: boolean = true): readonly string[] {
+  const words = wordsIn(text.replaceAll(output, ' ').replaceAll(buildTool, '$& . '), folder);
+  const named = words.flatMap(({ text: word, path }) => {
+    if (path === null) return [];
+    return (isFolder(path) ? !word.startsWith('/') : isProgram(path) || configuration.test(path)) ? path : [];
+  });
+  const places = [...words.flatMap(({ path }) => path ?? []), ...(process.env['PATH'] ?? '').split(delimiter)];
+  const installed = [...(usesPath ? text.matchAll(command) : [])].flatMap(
+    ([, name = '']) => places.map((place) => join(place, name)).find(isProgram) ?? [],
+  );
+  return [...named, ...installed];
+}
+
+/** The files and folders that a Dockerfile copies from its context. */
+export function filesOfDockerfile(path: string, context: string): readonly string[] {
+  const lines = (fileTextOrNull(path) ?? '').replaceAll(/\\\r?\n/g, ' ').split('\n');
+  const copied = lines
+    .filter((line) => /^\s*(?:COPY|ADD)\s/i.test(line) && !line.includes('--from='))
+    .flatMap((line) => line.match(/[^\s"[\],]+/g)?.slice(1, -1) ?? []);
+  return [path, ...copied.map((name) => join(context, name.replace(/[^/]*[*?].*/, '')))];
+}
+
+/** The real paths of `files` that exist, and of the programs that the scripts among them import or start. `root`: the project's folder. */
+export function withImports(files: readonly string[], root: string): readonly string[] {
+  const real = (path: string): readonly string[] => orElse(() => [realpathSync(path)], []);
+  const all = new Set(files.flatMap(real));
+  for (const path of all) {
+    if (!script.test(path) || path.includes('/node_modules/')) continue;
+    const text = (fileTextOrNull(path) ?? '').replaceAll(/^\s*(?:#|\/\/).*/gm, '');
+    const started = /\.(?:ba)?sh$/.test(path) ? filesOfCommand(text, root).filter((one) => !isFolder(one)) : [];
+    const imported = [dirname(path), root].flatMap((from) =>
+      importsIn(text, extname(path)).map((to) => join(from, to)),
+    );
+    for (const found of [...started, ...imported.filter(isProgram)].flatMap(real)) all.add(found);
+  }
+  return [...all];
+}
+
+/** Whether an entry of a folder may be a part of a build. A store ignores itself in Git, and has runs with their plans. */
+export function isSource(path: string): boolean {
+  if (/^(?:\..*|node_modules|target|venv|store)$/.test(basename(path))) return false;
+  if (!isFolder(path)) return isProgram(path) || /\.(?:conf|cnf|cfg|ini|toml|properties)$/.test(path);
+  return fileTextOrNull(join(path, '.gitignore')) !== '*\n' && !existsSync(join(path, 'plan.json'));
+}
+
+export function isFolder(path: string): boolean {
+  return orElse(() => statSync(path).isDirectory(), false);
+}
+
+/** The relative paths that the words of a script may stand for. */
+function importsIn(text: string, extension: string): readonly string[] {
+  const paths = (text.match(/[\p{L}\w./@+-]+/gu) ?? []).filter((word) => word.includes('/') || script.test(word));
+  const modules = [...text.matchAll(/^\s*(?:from +(\S+) +)?(?:import|require\w*) +\(?([\w.,'" ]+)/gm)].flatMap(
+    ([, from = '', names = '']) => [from, ...(names.match(/[\w.]+/g) ?? []).map((name) => `${from}.${name}`)],
+  );
+  return [...new Set([...paths, ...modules.map((name) => name.replaceAll('.', '/'))])].flatMap((name) => [
+    name,
+    ...['', '/index', '/__init__'].map((inside) => `${name.replace(/\.js$/, '')}${inside}${extension}`),
+  ]);
+}
+
+function isProgram(path: string): boolean {
+  const status = orElse(() => statSync(path, { throwIfNoEntry: false }), undefined);
+  return status?.isFile() === true && (script.test(path) || code.test(path) || (status.mode & 0o100) !== 0);
+}

@@ -1,0 +1,122 @@
+import { execFile } from 'node:child_process';
+import { hash } from 'node:crypto';
+import { readdirSync } from 'node:fs';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { fileHash, fileTextOrNull, orElse, type Secrets } from '#foundation';
+import { contextDigest, engineOrThrow, imageId, readProject } from '#harness/cluster';
+import type { EndedRun, ImageSource, SystemVersion } from '#interfaces';
+import type { Settings } from './definition.ts';
+import type { LoadedDefinition } from './definition-file.ts';
+import { externalNodes } from './nodes/node-origins.ts';
+import { filesOfCommand, filesOfDockerfile, isFolder, isSource, withImports } from './nodes/program-files.ts';
+import { sampleLaunch } from './nodes/sample-launch.ts';
+import { declaredRoles } from './roles/declared-roles.ts';
+
+/** `images`: null if the nodes are programs. `isUnpacked`: those come from their version, and not from the PATH. */
+export type BuiltNodes = Readonly<{
+  settings: Settings;
+  images: readonly ImageSource[] | null;
+  isUnpacked: boolean;
+  secrets: Secrets;
+  run: EndedRun | undefined;
+}>;
+
+/** `names`: those of the images that are not built here. */
+type Inputs = Readonly<{ files: readonly string[]; names: readonly string[] }>;
+
+/**
+ * The `build` of a system, and the `version` of its package. The hash has contents only, and of an image that is built here only the inputs.
+ * An image may be known only after a run, which pulls or builds it. @throws if the engine or Compose fails
+ */
+export async function systemBuild(
+  { source, definition, isBundled = false }: LoadedDefinition,
+  { settings, images, isUnpacked, secrets, run }: BuiltNodes,
+): Promise<Pick<SystemVersion, 'build' | 'version'>> {
+  const folder = definition.folder ?? resolve(dirname(source));
+  const external = images === null ? null : externalNodes(definition);
+  const launches = declaredRoles(definition).map(({ definition: role }) =>
+    images === null ? sampleLaunch(role, 'program', settings).replaceAll(/\\[nt]/g, '\n') : '',
+  );
+  // The text names the clients and the files of containers. Its absolute paths may be those of a container.
+  const text = isBundled ? '' : (fileTextOrNull(source) ?? '').replaceAll(/^\s*(?:#|\/\/).*|(?<![\w.])\/\S*/gm, '');
+  const all: readonly Inputs[] = [
+    {
+      files: isBundled ? [] : [source, ...filesOfCommand(text, folder, false).filter((one) => !isFolder(one))],
+      names: [],
+    },
+    { files: launches.flatMap((launch) => filesOfCommand(launch, folder, !isUnpacked)), names: [] },
+    ...(images ?? []).map(inputsOfImage),
+    ...(external !== null && 'compose' in external ? inputsOfProject(await readProject(external, secrets)) : []),
+  ];
+  const files = withImports(
+    all.flatMap((one) => one.files),
+    folder,
+  );
+  const ids = await Promise.all(all.flatMap(({ names }) => names.map(idOfImage)));
+  const hasPackages = images?.some((image) => 'packages' in image || 'version' in image) === true;
+  const packages = hasPackages ? versionsIn(run) : [];
+  const running = external !== null && 'containers' in external ? run && fileTextOrNull(run.images) : '';
+  if ((hasPackages && packages.length === 0) || typeof running !== 'string' || (ids.includes(null) && !run)) return {};
+  const contents = await Promise.all(files.map(digestOf));
+  const parts = [...contents, ...ids, ...packages, running, isUnpacked ? settings['version'] : ''].flatMap(
+    (part) => part || [],
+  );
+  const version = images === null ? await installedVersion(definition.packages ?? [], files) : packages.join(', ');
+  return {
+    ...(version !== '' && { version }),
+    ...(parts.length > 0 && { build: hash('sha256', JSON.stringify([...new Set(parts)].sort())).slice(0, 12) }),
+  };
+}
+
+function inputsOfImage(image: ImageSource): Inputs {
+  if ('folder' in image) return { files: filesOfDockerfile(join(image.folder, 'Dockerfile'), image.folder), names: [] };
+  const named = 'name' in image ? [image.name] : [];
+  return named[0]?.endsWith('.tar') === true ? { files: named, names: [] } : { files: [], names: named };
+}
+
+/** A mounted folder outside of the project belongs to the machine. */
+function inputsOfProject({ paths, folder, file }: Awaited<ReturnType<typeof readProject>>): readonly Inputs[] {
+  const services = Object.values(file.services);
+  const built = services.flatMap(({ image, build }) => (build === undefined ? [] : image));
+  return services.map(({ image, build, volumes = [] }) => {
+    const mounted = volumes.flatMap((one) => (typeof one === 'string' ? one.split(':')[0] : one.source) ?? []);
+    const own = mounted.filter(
+      (path) =>
+        [folder, `${dirname(folder)}/`].some((top) => path.startsWith(top)) &&
+        (isSource(path) || /\.(?:ya?ml|json)$/.test(path)),
+    );
+    const { context = '', dockerfile = 'Dockerfile' } = typeof build === 'string' ? { context: build } : (build ?? {});
+    const copied = isAbsolute(context) ? filesOfDockerfile(resolve(context, dockerfile), context) : [];
+    return { files: [...paths, ...own, ...copied], names: image === undefined || built.includes(image) ? [] : [image] };
+  });
+}
+
+/** Null: the engine does not have it. */
+async function idOfImage(name: string): Promise<string | null> {
+  const engine = await engineOrThrow();
+  return imageId(engine.withTimeout(5000), name);
+}
+
+/** A folder without sources counts like a missing one, because a program may have made it. */
+async function digestOf(path: string): Promise<string | null> {
+  if (!isFolder(path)) return fileHash(path);
+  const digest =
+    fileTextOrNull(join(path, '.gitignore')) === '*\n' ? null : await contextDigest(path, 'store', isSource);
+  return digest === hash('sha256', '') ? null : digest;
+}
+
+/** Such as `etcd-server 3.4.23-4 from Debian`, as the images of the nodes have said. */
+function versionsIn(run: EndedRun | undefined): readonly string[] {
+  const paths = run && orElse(() => readdirSync(run.nodes), []).map((node) => join(run.nodes, node, 'version.txt'));
+  return [...new Set(paths?.flatMap((path) => fileTextOrNull(path)?.trim() ?? []))].sort();
+}
+
+/** The version of the first package on this machine, if one of `files` belongs to it. Otherwise it is empty. */
+async function installedVersion([name]: readonly string[], files: readonly string[]): Promise<string> {
+  if (name === undefined) return '';
+  const args = ['-W', '-f', '${Package} ${Version}\n${db-fsys:Files}', '--', name];
+  const { stdout } = await promisify(execFile)('dpkg-query', args, { timeout: 5000 }).catch(() => ({ stdout: '' }));
+  const [version = '', ...owned] = stdout.split('\n').map((line) => line.trim());
+  return owned.some((path) => files.includes(path)) ? version : '';
+}
