@@ -6,13 +6,14 @@ const longWord = new RegExp(String.raw`(?<!\S)\S{${wordMax + 1}}\S*`, 'g');
 export function abridged(text: string): string {
   if (text.length <= wordMax) return text;
   return withoutMiddle(
-    text.replaceAll(longWord, (word) => withoutMiddle(word, wordMax)),
+    text.replaceAll(longWord, (word) => withoutMiddle(word, wordMax, 40)),
     textMax,
+    textMax / 4,
   );
 }
 
-function withoutMiddle(text: string, lengthMax: number): string {
+/** `kept`: the characters that stay at each end. */
+function withoutMiddle(text: string, lengthMax: number, kept: number): string {
   if (text.length <= lengthMax) return text;
-  const kept = lengthMax / 4;
   return `${text.slice(0, kept)} … (${text.length - 2 * kept} characters left out) … ${text.slice(-kept)}`;
 }

@@ -164,7 +164,7 @@ function chart(data: PageData, logs: PageLogs | null): Markup {
 <label>Process <input id="process" inputmode="numeric"></label><label>Key or value <input id="text" type="search"></label></div>
 <div class="tools"><button id="closer" type="button">Zoom in</button><button id="farther" type="button">Zoom out</button><button id="earlier" type="button">Earlier</button><button id="later" type="button">Later</button><button id="all" type="button">Whole run</button>${hasBlamed ? markup`<button id="blamed" type="button">The violation</button>` : ''}</div>
 <div id="frame"><canvas id="chart" tabindex="0" role="img" aria-label="Latency of each operation, operations over time, and faults of each node. The list below has the same operations."></canvas><div id="tip" hidden></div></div>
-<p class="faint">Each point is an operation: when it began, and how long it took. Blue: ok, grey: definitely failed, orange: unknown${hasBlamed ? ', red: part of the violation' : ''}. Drag to zoom; with the keyboard: arrows, + and -, 0 for the whole run.</p>
+<p class="faint">Each point is an operation: when it began, and how long it took. Blue: ok, grey: definitely failed, orange: unknown${hasBlamed ? ', red: part of the violation' : ''}. Drag to zoom; with the keyboard: arrows, + and -, 0 for the whole run. Long values are cut; history.jsonl has them.</p>
 ${logs !== null && [logSection(logs), markup`<h2>Operations in view</h2>`]}
 <p id="count" aria-live="polite"></p>
 <div id="list" class="scroll" tabindex="0"><table><thead><tr><th>Second</th><th>Process</th><th>Node</th><th>Operation</th><th>Key</th><th>Request → response</th><th>Outcome</th><th>ms</th></tr></thead><tbody id="rows"></tbody></table></div>
