@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import type { ExplanationForms } from '#checker';
 import {
+  abridged,
   type Content,
   htmlList,
   htmlPage,
@@ -66,6 +67,7 @@ export function reportPage(parts: ReportPageParts): string {
   const { explained = null, twins = null, builds = null } = parts;
   const { verdict, plan, facts, evidence } = judgement;
   const where = `${plan.scenario} with ${facts.system.title}, on ${plan.environment}, seed ${plan.seed}`;
+  const sentence = abridged(cause.sentence);
   const title = `${verdict.toUpperCase()}: ${plan.scenario}, seed ${plan.seed}`;
   const style = styleOf(
     'run',
@@ -77,7 +79,7 @@ export function reportPage(parts: ReportPageParts): string {
     ...(explained === null ? cause.faults : []),
   ];
   return htmlPage({ title, style }, [
-    markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${withShortNames(cause.sentence)}</h1>${wholeSentence(cause.sentence)}
+    markup`<header class="verdict ${verdict}"><h1><strong>${verdict.toUpperCase()}</strong> ${withShortNames(sentence)}</h1>${wholeSentence(sentence)}
 <p class="faint">${where}${facts.isInterrupted && ' (interrupted)'}</p></header>
 <p class="command"><span>Reproduce:</span><code id="command">${reproduce}</code><button id="copy" type="button">Copy</button></p>`,
     builds !== null && buildsSection(builds),
@@ -162,7 +164,7 @@ function chart(data: PageData, logs: PageLogs | null): Markup {
 <label>Process <input id="process" inputmode="numeric"></label><label>Key or value <input id="text" type="search"></label></div>
 <div class="tools"><button id="closer" type="button">Zoom in</button><button id="farther" type="button">Zoom out</button><button id="earlier" type="button">Earlier</button><button id="later" type="button">Later</button><button id="all" type="button">Whole run</button>${hasBlamed ? markup`<button id="blamed" type="button">The violation</button>` : ''}</div>
 <div id="frame"><canvas id="chart" tabindex="0" role="img" aria-label="Latency of each operation, operations over time, and faults of each node. The list below has the same operations."></canvas><div id="tip" hidden></div></div>
-<p class="faint">Each point is an operation: when it began, and how long it took. Blue: ok, grey: definitely failed, orange: unknown${hasBlamed ? ', red: part of the violation' : ''}. Drag to zoom; with the keyboard: arrows, + and -, 0 for the whole run.</p>
+<p class="faint">Each point is an operation: when it began, and how long it took. Blue: ok, grey: definitely failed, orange: unknown${hasBlamed ? ', red: part of the violation' : ''}. Drag to zoom; with the keyboard: arrows, + and -, 0 for the whole run. Long values are cut; history.jsonl has them.</p>
 ${logs !== null && [logSection(logs), markup`<h2>Operations in view</h2>`]}
 <p id="count" aria-live="polite"></p>
 <div id="list" class="scroll" tabindex="0"><table><thead><tr><th>Second</th><th>Process</th><th>Node</th><th>Operation</th><th>Key</th><th>Request → response</th><th>Outcome</th><th>ms</th></tr></thead><tbody id="rows"></tbody></table></div>
