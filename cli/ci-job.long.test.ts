@@ -59,11 +59,14 @@ describe('the job of the action', { tags: ['simulator', 'python3', 'cc'], timeou
     expect(readFileSync(join(folder, cached, '../junit.xml'), 'utf8')).toContain('<failure');
     expect(existsSync(join(folder, 'store', first.directory, 'plan.json'))).toBe(true);
 
+    expect(JSON.parse(outputs['new-bugs'] ?? '')).toContainEqual(expect.objectContaining({ id: first.bug }));
+
     rmSync(join(project, 'store'), { recursive: true });
     cpSync(join(folder, cached), join(project, cached));
     const next = await job(checkout, 'nightly nightly.yaml --time-limit 1s');
     const [latest = ''] = globSync('store/nights/*/junit.xml', { cwd: project });
     expect([1, 2], next.log).toContain(next.status);
+    expect(next.outputs).toMatchObject({ 'new-bugs': '[]', 'open-bugs': outputs['new-bugs'], 'fixed-bugs': '[]' });
     expect(readFileSync(join(project, latest, '../summary.json'), 'utf8')).toContain(first.fingerprint);
   });
 

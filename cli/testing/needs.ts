@@ -53,6 +53,7 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
     jacoco: fromDebian('libjacoco-java', '/usr/share/java/org.jacoco.core.jar', '/usr/share/java/asm-all.jar'),
     gdb: fromDebian('gdb', 'gdb'),
     tshark: fromDebian('tshark', 'tshark'),
+    jq: fromDebian('jq', 'jq'),
     etcd: fromDebian('etcd-server', '/usr/bin/etcd'),
     redis: fromDebian('redis-server', '/usr/bin/redis-server'),
     zookeeper: fromDebian('zookeeper', '/usr/share/java/zookeeper.jar'),

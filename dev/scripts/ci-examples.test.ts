@@ -20,7 +20,9 @@ const textOf = (path: string): string => readFileSync(join(import.meta.dirname, 
 const stepsOf = (path: string): readonly Step[] =>
   Object.values((parse(textOf(path)) as { jobs: Record<string, { steps: Step[] }> }).jobs).flatMap((job) => job.steps);
 const action = parse(textOf('action.yml')) as Action;
-const examples = ['pull-request', 'github-actions', 'quorum-change'].map((name) => `examples/ci/${name}.yml`);
+const examples = ['pull-request', 'github-actions', 'quorum-change', 'bug-tickets'].map(
+  (name) => `examples/ci/${name}.yml`,
+);
 const workflows = [...examples, '.github/workflows/ci.yml', '.github/workflows/acceptance.yml'];
 const placeholder = 'OWNER/ballotproof@main';
 
@@ -130,6 +132,26 @@ test('the baseline of a pull request is the target branch that it was merged int
   await execa('bash', ['-e', '-c', script.join('\n')], { cwd: repository });
   const texts = ['readme.md', 'other.md'].map((name) => readFileSync(join(repository, 'baseline', name), 'utf8'));
   expect(texts).toEqual(['old', 'somebody else']);
+});
+
+test('the workflow for tickets keeps one issue for each id', { tags: ['jq'] }, async () => {
+  const bugs = (...ids: readonly string[]): string =>
+    JSON.stringify(ids.map((id) => ({ id, sentence: '$(false) "x"' })));
+  const issues = Object.entries({ old: 'OPEN', back: 'CLOSED', fixed: 'OPEN' }).map(([id, state], number) => ({
+    number,
+    title: `[${id}] a bug`,
+    state,
+  }));
+  const gh = `gh() { if [ "$2" = list ]; then echo "$ISSUES"; else echo "$@"; fi; }`;
+  const env = { OPEN: bugs('new', 'old', 'back'), FIXED: bugs('fixed', 'unlisted'), ISSUES: JSON.stringify(issues) };
+  const script = stepsOf('examples/ci/bug-tickets.yml').at(-1)?.run;
+  const { stdout } = await execa('bash', ['-e', '-c', `${gh}\n${script}`], { env });
+  expect(stdout.split('\n').map((line) => line.replace(/ --(?:body|comment).*/, ''))).toEqual([
+    'label create ballotproof --force',
+    'issue create --label ballotproof --title [new] $(false) "x"',
+    'issue reopen 1',
+    'issue close 2',
+  ]);
 });
 
 describe('the job for changes of the quorums', () => {

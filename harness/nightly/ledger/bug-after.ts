@@ -1,7 +1,7 @@
 /** What one night adds to one bug, and whether that fixes it. Pure. */
 import { findingRecords, hasFinding, hasVerdict, type NightRecord, urgency } from '../night.ts';
 import type { Bug, BugTest, Moment, Tally } from './bug.ts';
-import { buildOf, isAmong, withBuilds } from './builds.ts';
+import { buildOf, isAmong, looksAmong, withBuilds } from './builds.ts';
 import { hasEnoughPasses } from './ruled-out.ts';
 
 /** Each finding of `records` has the id of its bug. `passedRuns`: in earlier nights. `isListed`: the suite lists the bug as known. */
@@ -39,12 +39,12 @@ export function bugAfter(bug: Bug, night: BugNight): Bug {
     sighting: urgent === undefined ? sighting : kept(sighting, urgent),
     isRetried: seen.length === 0 && (bug.isRetried || [...own, ...retests].some(isRetry)),
     builds,
-    isSameBuild: latest === undefined ? null : isAmong(latest, builds),
+    isSameBuild: latest === undefined ? null : looksAmong(latest, builds),
     tallies: [...commands].flatMap((command) => tallyAfter({ ...bug, builds }, command, night, seen.length > 0) ?? []),
     trend: [...bug.trend.slice(0, -1), seen.length],
     test,
   };
-  if (seen.length > 0 || latest === undefined || after.isSameBuild === true) return after;
+  if (seen.length > 0 || latest === undefined || isAmong(latest, builds)) return after;
   const by = proofOfFix(after, latest, own);
   return by === null ? after : { ...after, state: 'fixed', fixed: { ...momentOf(latest, startedAt), by } };
 }

@@ -15,6 +15,13 @@ export function isAmong(record: NightRecord, builds: readonly SystemVersion[]): 
   return builds.length === 0 || buildOf(record).every((own) => builds.some((one) => isLike(own, one)));
 }
 
+/** The same, but for a commit that has left the hash of the build alone. That hash cannot see all files, so such a commit may still be a fix. */
+export function looksAmong(record: NightRecord, builds: readonly SystemVersion[]): boolean {
+  const hasHash = ({ build }: SystemVersion): boolean =>
+    build !== undefined && builds.some((one) => one.build === build);
+  return isAmong(record, builds) || buildOf(record).every(hasHash);
+}
+
 /** A build replaces those that look like it, so that later changes show in all its fields. */
 export function withBuilds(
   builds: readonly SystemVersion[],

@@ -110,6 +110,16 @@ describe('a bug that has not shown', () => {
     expect([last(first, hashed('1')).verdict, last(first, hashed('1'), hashed('2')).verdict]).toEqual(['red', 'green']);
   });
 
+  test('keeps the night red after a commit that leaves the programs alone, which may still be shown to be a fix', () => {
+    const on = (commit: string, record: NightRecord): NightRecord => ({
+      ...record,
+      systems: [{ name: 'kv', commit, build: '1' }],
+    });
+    const frequent: Night = ['', times(5, on('a', after('power')))];
+    const verdictAfter = (passes: number): string => last(frequent, ['', times(passes, on('b', passed))]).verdict;
+    expect([verdictAfter(2), verdictAfter(20)]).toEqual(['red', 'green']);
+  });
+
   test('is fixed after enough runs for its rate, which may take several nights, and can come back', () => {
     const frequent: Night = ['a', times(5, after('power'))];
     const fixed: readonly Night[] = [frequent, ['b', times(8, passed)], ['c', times(8, passed)]];

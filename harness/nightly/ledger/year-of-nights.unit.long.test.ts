@@ -7,7 +7,7 @@ test('with a mishap in one of a hundred runs, 99 of 100 nights without a bug are
   const { nightsWithoutBug, ofThemNotGreen } = await scoreYears(1, false);
   expect(nightsWithoutBug).toBe(365);
   expect(ofThemNotGreen).toBeLessThanOrEqual(3);
-}, 300_000);
+});
 
 test('bugs are new once, and are closed soon after their fix, but not before', async () => {
   const score = await scoreYears(5, true);
@@ -16,7 +16,7 @@ test('bugs are new once, and are closed soon after their fix, but not before', a
   expect(score.fixedTooEarly).toBeLessThanOrEqual(score.bugsSeen / 100);
   expect(score.newTwice).toBeLessThanOrEqual(score.bugsSeen / 100);
   expect(score.ofThemClosedNextNight).toBeGreaterThanOrEqual(0.9 * score.fixesWithTest);
-}, 600_000);
+});
 
 test('a node that has crashed at its start keeps a night from being green, although all repeats pass', () => {
   const [valid, crash] = recorded.map((one): NightRecord => ({ ...one, kind: 'test', command: 'run', seed: 1 }));
