@@ -72,6 +72,7 @@ async function night(file: string, options: Options, cluster: ClusterAccess | nu
   if (cluster === null && workers !== undefined) throw new UsageError('--workers needs --on kubernetes.');
   if (cluster !== null && shard !== undefined) throw new UsageError('--shard and --on kubernetes cannot be combined.');
   using runner = terminalRunner(store, {
+    hasDecoys: false, // its command has them, and then gets some seconds to check the run so far
     stopping: 'stopping; the same command continues the nightly run later',
     isQuiet: true,
   });

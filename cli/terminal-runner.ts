@@ -14,7 +14,7 @@ export function terminalRunner(
   store: string,
   options?: InterruptsOptions & Readonly<{ isQuiet?: boolean }>,
 ): TestRunner & Disposable & Readonly<{ abandon: AbortSignal }> {
-  const interrupts = new Interrupts(say, options);
+  const interrupts = new Interrupts(say, { hasDecoys: true, ...options });
   const { stop } = interrupts;
   const runner: TestRunner = {
     stop,
@@ -29,6 +29,7 @@ export function terminalRunner(
         store,
         ...rest,
         stop,
+        sinceSigtermMs: () => interrupts.sinceSigtermMs,
         abandon: AbortSignal.any([interrupts.abandon, abandon]),
         observe: (event) => {
           if (event.kind === 'opened') CommandGuard.current?.lostFolder(); // a new store is watched from its first run on

@@ -57,6 +57,8 @@ export type UnexpectedExit = Readonly<{
   startsAfter?: string;
   /** Whether it has not exited, but never became ready after that (default: false). */
   isStuck?: boolean;
+  /** Whether it may have answered a SIGTERM that was sent to all processes of a cancelled job (default: false). */
+  isOfCancelledJob?: boolean;
 }>;
 
 /** How often a node of a role with `restarts` has ended by itself, and how it did so last. `isLooping`: it did not stay up at the end. */

@@ -27,7 +27,7 @@ export async function certifyCommand(file: string, given: CertifyCommandOptions)
     throw new UsageError(
       `--today ${given.today}: it has different nodes, which the built-in node cannot change; name your system with --system.`,
     );
-  using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far' });
+  using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far', hasDecoys: true });
   const progress = commandProgress();
   const tell = (line: string): void => {
     sayEvent(line);

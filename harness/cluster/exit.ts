@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import type { Exit } from '#interfaces';
+import type { Exit, UnexpectedExit } from '#interfaces';
 import { changesMembers, mayFailMappedFiles } from '#nemesis';
 
 /** How the harness ended a node's process. */
@@ -42,6 +42,11 @@ export async function isCrashOfMember(
   return (
     isBy(exit, abortSignals) || ('code' in exit && exit.code > 0 && exit.code < 128 && panicLines.test(await logTail()))
   );
+}
+
+/** Whether a server may end in this way after a SIGTERM that it handles: with a status, and without a sign of a crash. */
+export function mayAnswerSigterm({ exit, logTail }: Pick<UnexpectedExit, 'exit' | 'logTail'>): boolean {
+  return exit !== undefined && 'code' in exit && isAskedEnd('stop', exit) && !panicLines.test(logTail);
 }
 
 /** Whether a shell has not found a program, or may not run it. */

@@ -9,13 +9,14 @@ type UnexpectedExit = RunFacts['unexpectedExits'][number];
 
 /** SIGKILL and SIGTERM come from outside, for example when memory runs out. */
 export function isCrash(
-  { exit, hasFailedRead = false, isStuck = false }: UnexpectedExit,
+  { exit, hasFailedRead = false, isStuck = false, isOfCancelledJob = false }: UnexpectedExit,
   { isExitViolation = false, system }: Partial<Pick<RunFacts, 'isExitViolation' | 'system'>>,
 ): boolean {
   if (isStuck) return isExitViolation && system?.promisesRecovery === true;
   return (
     isExitViolation &&
     !hasFailedRead &&
+    !isOfCancelledJob &&
     exit !== undefined &&
     ('code' in exit || !['SIGKILL', 'SIGTERM'].includes(exit.signal))
   );
@@ -56,6 +57,7 @@ export function exitSentence(exit: UnexpectedExit): string {
   const { message } = crash;
   const quoted =
     message === '' ? '' : `; ${firstErrorLine([message]) < 0 ? 'last log' : 'first error'} line: ${message}`;
+  if (exit.isOfCancelledJob === true) return `the job was cancelled, which may have ended ${node} (${status})${quoted}`;
   const excuse = hasFailedRead === true ? ', perhaps because it gave up a file that it could not read earlier' : '';
   return `${node} ${startsAfter === undefined ? 'ended by itself' : `cannot start after ${startsAfter}`} (${crashText(crash, status)})${excuse}${quoted}`;
 }

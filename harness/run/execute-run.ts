@@ -26,6 +26,8 @@ export type RunOptions = Readonly<{
   timeUp?: AbortSignal;
   /** Aborts the run immediately; nothing is left running. */
   abandon: AbortSignal;
+  /** The time since the job got SIGTERM; null: it got none. Absent: the caller cannot tell, so each exit counts at once. */
+  sinceSigtermMs?: () => number | null;
   /** Replaces the one that the plan names. */
   environment?: Environment;
   observe?: RunObserver;
@@ -73,6 +75,7 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
     stop: room.orFull(stop),
     abandon: room.orFull(abandon),
     observe: observeHidden,
+    sinceSigtermMs: options.sinceSigtermMs,
   };
   observe({ kind: 'opened', directory: files.directory });
   try {

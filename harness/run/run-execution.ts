@@ -4,12 +4,13 @@ import type { Environment, Interferences } from '#interfaces';
 
 export type RunObserver = (event: RunEvent) => void;
 
-/** A test and its surroundings. `stop` and `abandon` are as in `RunOptions`. `onStuck` is called while nodes that run serve nobody. */
+/** A test and its surroundings. `stop`, `abandon` and `sinceSigtermMs` are as in `RunOptions`. `onStuck` is called while nodes that run serve nobody. */
 export type RunExecution = PlannedTest &
   Readonly<{
     environment: Environment;
     stop: AbortSignal;
     abandon: AbortSignal;
+    sinceSigtermMs?: (() => number | null) | undefined;
     observe: RunObserver;
     onStuck?: () => void;
     interferences?: Interferences;

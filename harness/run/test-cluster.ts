@@ -3,6 +3,7 @@ import { RefusedCluster, startWatchdog } from '#harness/cluster';
 import { workloadOfRun } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import type { RunLoss, RunObservations, StoredRun } from '#harness/stored';
+import { cancelledExits } from './cancelled-exits.ts';
 import { NodeReports } from './clients/node-reports.ts';
 import { firstStartOf } from './first-start.ts';
 import { LiveRun, type StartedRun } from './live-run.ts';
@@ -33,9 +34,13 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
     const observations = await observeCluster({ run, cluster, workload, reports, firstStart }, watched).finally(() =>
       lost?.throwIfAborted(),
     );
-    writeJson(run.files.observations, observations);
+    const cancelled = await cancelledExits(cluster.unexpectedExits(), execution, cluster.clock);
+    writeJson(run.files.observations, { ...observations, ...cancelled });
   } catch (error) {
-    if (error instanceof RefusedCluster) writeJson(run.files.observations, observationsUntil(error, run, reports));
+    if (error instanceof RefusedCluster) {
+      const cancelled = await cancelledExits(error.seen.unexpectedExits, execution);
+      writeJson(run.files.observations, { ...observationsUntil(error, run, reports), ...cancelled });
+    }
     if (!(error instanceof NodeLost)) throw error;
     writeJson(run.files.loss, { version: 1, sentence: error.message } satisfies RunLoss);
   }

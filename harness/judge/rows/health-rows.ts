@@ -175,6 +175,7 @@ export const healthRows: readonly VerdictRow[] = [
         .map((one) => ({
           sentence: exitSentence(one),
           ...(one.exit && 'memoryLimitBytes' in one.exit && { reasonId: 'outOfMemory' }),
+          ...(one.isOfCancelledJob === true && { reasonId: 'cancelled' }),
         })),
   },
   {

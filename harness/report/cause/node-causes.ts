@@ -47,6 +47,8 @@ export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: C
   const text = crashText(crash, exit.status);
   const [status, quote] = crash.sanitizer === undefined ? [text, gistOfLine(crash.message)] : [exit.status, text];
   const moment = momentAt(atNs === undefined ? undefined : atNs / 1e6, node);
+  if (exit.isOfCancelledJob === true)
+    return { what: `The job was cancelled, which may have ended ${node} (${status})`, quote, moment };
   const deed = startsAfter === undefined ? null : `cannot start after ${startsAfter}`;
   const frames = crash.sanitizer === undefined ? crashFrames(crash) : null;
   const told = {
