@@ -37,6 +37,9 @@ export function simulate(request: SimulationRequest, { input, core, cpuBeforeMs,
   every(world, lookEveryNs, () => {
     processor.speedUpSwitches?.();
     if (input.look().hasEnded) world.end ??= { kind: 'abandoned' };
+    // The run is spoiled, and a cancelled job waits for the end of that process.
+    if (world.outsideSignal === 'SIGTERM')
+      world.end ??= { kind: 'refused', sentence: 'a process was killed by SIGTERM' };
     if (input.takeStop()) world.control.send({ kind: 'stop' });
     core.reconsider(() => world.hosts.flatMap((host) => Array.from(host.threads(), ({ tid }) => tid)));
   });

@@ -10,6 +10,11 @@ type Status = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>;
 
 /** The time that an abandoned supervisor has to save the logs and the data. */
 const savingMs = 10_000;
+/**
+ * GitLab sends SIGTERM to the newest process first, and waits for its end. `unshare` and the first process of a namespace ignore that signal.
+ * So their reaper starts after both, and its end by SIGTERM kills them.
+ */
+const reaperDelayMs = 100;
 /** How long a supervisor waits for another run. */
 const idleMs = 30_000;
 /**
@@ -34,7 +39,7 @@ const ending = new Set<Promise<Status>>();
 export class SupervisorProcess {
   readonly #surroundings: string;
   readonly #child: ChildProcessWithoutNullStreams;
-  readonly #reaper: ChildProcess;
+  #reaper: ChildProcess | null = null;
   readonly #lines: AsyncIterator<string>;
   readonly #ended: Promise<Status>;
   #isEnding = false;
@@ -65,10 +70,14 @@ export class SupervisorProcess {
     this.#surroundings = inherited;
     this.#child = child;
     this.#lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-    this.#reaper = reaperOf(child.pid);
-    const reaperEnd = statusOf(this.#reaper);
+    let reaperEnd: Promise<Status> | undefined;
+    const reaperStart = setTimeout(() => {
+      this.#reaper = reaperOf(child.pid).once('exit', (_, signal) => signal === 'SIGTERM' && child.kill('SIGKILL'));
+      reaperEnd = statusOf(this.#reaper);
+    }, reaperDelayMs);
     this.#ended = statusOf(child).then(async (status) => {
-      this.#reaper.kill('SIGKILL');
+      clearTimeout(reaperStart);
+      this.#reaper?.kill('SIGKILL');
       await reaperEnd;
       return isKilled ? { code: null, signal: 'SIGKILL' } : status;
     });
@@ -125,7 +134,9 @@ export class SupervisorProcess {
   }
 
   get #handles(): readonly (ChildProcess | Socket)[] {
-    return [this.#child, this.#reaper].flatMap((child) => [child, ...(child.stdio.filter(Boolean) as Socket[])]);
+    return [this.#child, this.#reaper]
+      .filter((child) => child !== null)
+      .flatMap((child) => [child, ...(child.stdio.filter(Boolean) as Socket[])]);
   }
 }
 
