@@ -13,7 +13,7 @@ export const binDirectory = join(projectRoot, 'node_modules', '.bin');
 /**
  * Runs a program in the foreground, in the project's directory and on the project's Node, and resolves with its exit status (128 +
  * n after signal n; 255 when it cannot be started). Signals to this process are forwarded to the program, and its messages to
- * the parent of this process.
+ * the parent of this process. If this process is killed, the program is aborted.
  */
 export async function runProgram(file, args, { cwd = projectRoot, path = projectPath(), env = {} } = {}) {
   const stdio = ['inherit', 'inherit', 'inherit', ...(process.send === undefined ? [] : ['ipc'])];
@@ -21,6 +21,7 @@ export async function runProgram(file, args, { cwd = projectRoot, path = project
   const sent = [];
   child.on('message', (message) => sent.push(new Promise((resolve) => process.send(message, resolve))));
   const stopPassingSignals = passSignalsOn(child);
+  const tether = child.pid === undefined ? null : tetherOf(child.pid);
   try {
     return await new Promise((resolve) => {
       child.once('error', (error) => {
@@ -30,9 +31,17 @@ export async function runProgram(file, args, { cwd = projectRoot, path = project
       child.once('close', (status, signal) => resolve(status ?? 128 + constants.signals[signal]));
     });
   } finally {
+    tether?.kill('SIGKILL');
     await Promise.all(sent);
     stopPassingSignals();
   }
+}
+
+/** A shell that signals `pid` when this process has died. At the second signal, a command removes its nodes and ends. */
+function tetherOf(pid) {
+  const script = 'read -r _; kill -s TERM "$1" && sleep 1 && kill -s TERM "$1"';
+  const options = { detached: true, stdio: ['pipe', 'ignore', 'ignore'] };
+  return spawn('/bin/sh', ['-c', script, 'ballotproof-tether', String(pid)], options).on('error', () => {});
 }
 
 function projectPath() {
