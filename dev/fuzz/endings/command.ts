@@ -8,6 +8,8 @@ import type { Ending } from './law.ts';
 /** This only ends a command that hangs. It is far more than a busy machine needs. */
 const patienceMs = 180_000;
 const lookEveryMs = 40;
+/** A checkout takes this Node for an older one, so it starts its own Node as a child. */
+const asOlderNode = `--import=data:text/javascript,Object.defineProperty(process.versions,'node',{value:'22.12.0'})`;
 
 /** A running command of a checkout, with `--json`. */
 export class Command {
@@ -19,8 +21,13 @@ export class Command {
   #wake = (): void => undefined;
   readonly #child: ChildProcess;
 
-  constructor(checkout: string, words: readonly string[]) {
-    const child = spawn(process.execPath, [join(checkout, 'bin/ballotproof.mjs'), ...words, '--json']);
+  constructor(
+    checkout: string,
+    words: readonly string[],
+    { hasLauncher = false }: Readonly<{ hasLauncher?: boolean }> = {},
+  ) {
+    const program = [...(hasLauncher ? [asOlderNode] : []), join(checkout, 'bin/ballotproof.mjs')];
+    const child = spawn(process.execPath, [...program, ...words, '--json']);
     this.#child = child;
     this.note(`$ ballotproof ${words.join(' ')}`);
     for (const stream of ['stdout', 'stderr'] as const) {
@@ -30,6 +37,10 @@ export class Command {
         this.#wake();
       });
     }
+    // The child of a killed launcher keeps the output open.
+    child.once('exit', (_, signal) => {
+      if (hasLauncher && signal === 'SIGKILL') this.#status = 'killed';
+    });
     child.once('close', (status, signal) => {
       this.#status = signal === 'SIGKILL' ? 'killed' : (status ?? 128 + constants.signals[signal ?? 'SIGTERM']);
       this.note(`status ${this.#status}`);
@@ -40,6 +51,10 @@ export class Command {
   /** Whether it has neither answered nor ended. */
   get isWorking(): boolean {
     return this.#status === null && this.stdout === '' && !this.#isHung;
+  }
+
+  get hasEnded(): boolean {
+    return this.#status !== null;
   }
 
   /** Adds a line to `log.txt`. */

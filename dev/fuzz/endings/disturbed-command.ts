@@ -1,14 +1,13 @@
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { assertNever, isObject, jsonOrNull, lacksRoom, oneLine, waitUntil } from '#foundation';
+import { cancelJob } from './cancel-job.ts';
 import { Command } from './command.ts';
 import { type Disturbance, type EndingCase, endsCommand, isNight } from './draw-case.ts';
 import type { Ending, Observation } from './law.ts';
 import { announcement, failingRuns, nightReports, resultCount } from './outputs.ts';
-import { processes, subcommands, workers } from './processes.ts';
+import { processes, servers, subcommands, workers } from './processes.ts';
 
-const options = '--system tiny.yaml --environment sim --nemesis kill --nemesis-interval 1 --rate 10';
-const hunt = `hunt ${options} --workers 1 --continue --no-explain`;
 const certify = 'quorum certify 1/1/1 --system quorums.yaml --environment sim --no-explain';
 const night = 'nightly suite.yaml';
 const filler = 'store/other-files';
@@ -26,6 +25,7 @@ export class DisturbedCommand {
   readonly #neighbours: Ending['status'][] = [];
   readonly #left = new Set<string>();
   #announced: string | null = null;
+  #delays: readonly string[] = [];
   #filling: NodeJS.Timeout | undefined;
 
   constructor(checkout: string, one: EndingCase) {
@@ -35,13 +35,17 @@ export class DisturbedCommand {
 
   /** Starts the command, disturbs it, continues it, and replays its failure. */
   async observe(): Promise<Observation> {
-    const { subject, hasBug } = this.#case;
-    const test = subject === 'night of hunts' ? `${hunt} --seeds 3` : `run register ${options} --time-limit 2`;
+    const { subject, hasBug, steps } = this.#case;
+    const test =
+      subject === 'night of hunts'
+        ? `${this.#hunt} --seeds 3`
+        : `run register ${this.#options} --time-limit ${this.#isSimulated ? 2 : 10}`;
     writeFileSync('suite.yaml', `time-limit: 1h\nkeep: 300KB\ntests:\n  - ${test}\n`);
     setBug(hasBug);
-    await this.#perform(this.#words(), (command) => this.#disturb(command));
+    const hasLauncher = steps.some(({ disturbance }) => disturbance === 'SIGKILL to the launcher');
+    await this.#perform(this.#words(), (command) => this.#disturb(command), { hasLauncher });
     if (isNight(subject)) await this.#continueNight();
-    else if (this.#endings[0]?.status === 'killed') await this.#startAgain();
+    else if (this.#endings[0]?.status === 'killed' && this.#isSimulated) await this.#startAgain();
     setBug(hasBug);
     const replayProblem = await this.#replay();
     return {
@@ -50,7 +54,22 @@ export class DisturbedCommand {
       neighbours: this.#neighbours,
       replayProblem,
       leftProcesses: [...this.#left],
+      delays: this.#delays,
     };
+  }
+
+  get #isSimulated(): boolean {
+    return this.#case.environment === 'sim';
+  }
+
+  get #options(): string {
+    // A server that the test kills would seldom get the signal of the job.
+    const nemesis = this.#isSimulated ? 'kill' : 'pause';
+    return `--system tiny.yaml --environment ${this.#case.environment} --nemesis ${nemesis} --nemesis-interval 1 --rate 10`;
+  }
+
+  get #hunt(): string {
+    return `hunt ${this.#options}${this.#isSimulated ? ' --workers 1' : ''} --continue --no-explain`;
   }
 
   get #getsSignal(): boolean {
@@ -60,13 +79,17 @@ export class DisturbedCommand {
   #words(): string {
     const { subject, seed } = this.#case;
     if (isNight(subject)) return night;
-    if (subject === 'hunt') return `${hunt} --seed ${seed} ${this.#getsSignal ? '--time-limit 1h' : '--seeds 3'}`;
+    if (subject === 'hunt') return `${this.#hunt} --seed ${seed} ${this.#getsSignal ? '--time-limit 1h' : '--seeds 3'}`;
     return `${certify} --seed ${seed}`;
   }
 
-  async #perform(words: string, meanwhile?: (command: Command) => Promise<void>): Promise<void> {
+  async #perform(
+    words: string,
+    meanwhile?: (command: Command) => Promise<void>,
+    start?: Readonly<{ hasLauncher: boolean }>,
+  ): Promise<void> {
     const { subject } = this.#case;
-    const command = new Command(this.#checkout, words.split(' '));
+    const command = new Command(this.#checkout, words.split(' '), start);
     // A page may show a failure only for a moment.
     using _watch = setInterval(() => this.#hasAnnounced(command), 250);
     await meanwhile?.(command);
@@ -88,7 +111,8 @@ export class DisturbedCommand {
 
   async #disturb(command: Command): Promise<void> {
     const { subject, hasBug, moment, steps } = this.#case;
-    if (moment === 'before') await command.until(() => workers().length > 0);
+    const started = this.#isSimulated ? workers : servers;
+    if (moment === 'before') await command.until(() => started().length > 0);
     else await command.until(() => (hasBug ? this.#hasAnnounced(command) : resultCount(command.stderr) > 0));
     for (const { delayMs, disturbance } of steps) {
       if (delayMs > 0) await sleep(delayMs);
@@ -111,7 +135,11 @@ export class DisturbedCommand {
     switch (disturbance) {
       case 'SIGTERM to the command':
       case 'SIGKILL to the command':
+      case 'SIGKILL to the launcher':
         return command.signal(signal);
+      case 'SIGTERM to each process in turn':
+        this.#delays = await cancelJob(command);
+        return true;
       case 'SIGTERM to all processes':
       case 'SIGKILL to all processes':
         return command.signal(signal, processes());
@@ -141,7 +169,7 @@ export class DisturbedCommand {
     const { subject, seed } = this.#case;
     const words = isNight(subject)
       ? `${night} --time-limit 1s${seed % 2 === 0 ? ' --shard 2/2' : ''}`
-      : `${hunt} --seed ${seed} --seeds 1 --set build=correct`;
+      : `${this.#hunt} --seed ${seed} --seeds 1 --set build=correct`;
     const status = await new Command(this.#checkout, words.split(' ')).ended();
     if (!isNight(subject) || status === 'hung') this.#neighbours.push(status);
   }
@@ -149,7 +177,9 @@ export class DisturbedCommand {
   async #startAgain(): Promise<void> {
     const { subject, seed } = this.#case;
     setBug(false);
-    await this.#perform(`${subject === 'hunt' ? `${hunt} --seeds 1` : `${certify} --time-limit 1s`} --seed ${seed}`);
+    await this.#perform(
+      `${subject === 'hunt' ? `${this.#hunt} --seeds 1` : `${certify} --time-limit 1s`} --seed ${seed}`,
+    );
   }
 
   /** The bug is rare, so it does not show again. */

@@ -6,7 +6,7 @@ import { judgeCase } from './judge-case.ts';
 import { buildStores } from './testing/build-stores.ts';
 
 const checkout = resolve(import.meta.dirname, '../../..');
-const cases = [5, 7, 16, 19, 21, 46, 47, 48, 50, 52].map(drawCase);
+const cases = [5, 7, 16, 19, 21, 29, 46, 47, 48, 50, 52, 57, 275].map(drawCase);
 /** These commands end by themselves soon after their failure. The others have an hour. */
 const mayBeLate = [7, 50];
 
@@ -35,9 +35,10 @@ describe('the law holds', { tags: ['simulator', 'cc', 'mount'] }, () => {
   });
 });
 
-function traitsOf({ subject, moment, hasBug, runsOn, steps }: EndingCase): readonly string[] {
+function traitsOf({ subject, environment, moment, hasBug, runsOn, steps }: EndingCase): readonly string[] {
   return [
     subject,
+    environment,
     moment,
     `bug: ${hasBug}`,
     `runs on: ${runsOn}`,

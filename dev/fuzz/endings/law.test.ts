@@ -6,7 +6,14 @@ const green: Ending = { ...red, status: 0, runs: [], announced: null };
 const empty: Ending = { ...red, status: 2, runs: [] };
 const killed: Ending = { ...red, status: 'killed', runs: null };
 const cancelled: Ending = { ...red, isCancelled: true, reports: { 'summary.md': 'with failure' } };
-const usual: Observation = { hasBug: true, endings: [red], neighbours: [], replayProblem: null, leftProcesses: [] };
+const usual: Observation = {
+  hasBug: true,
+  endings: [red],
+  neighbours: [],
+  replayProblem: null,
+  leftProcesses: [],
+  delays: [],
+};
 
 test.for<readonly [string, Partial<Observation>, readonly string[]]>([
   ['a reported failure', {}, []],
@@ -25,6 +32,7 @@ test.for<readonly [string, Partial<Observation>, readonly string[]]>([
   ['a false alarm', { hasBug: false, endings: [empty] }, ['accused']],
   ['a failing second command', { neighbours: [1] }, ['accused']],
   ['a command without an end', { endings: [{ ...red, status: 'hung' }] }, ['hung']],
+  ['a job that is killed before its answer', { endings: [killed, red], delays: ['it was killed'] }, ['late']],
   ['a process that stays', { leftProcesses: ['node'] }, ['left over']],
 ])('the law judges %s', ([, seen, rules]) => {
   expect(breachesOf({ ...usual, ...seen }).map((breach) => breach.split(':')[0])).toEqual(rules);

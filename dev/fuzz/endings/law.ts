@@ -22,10 +22,13 @@ export type Observation = Readonly<{
   /** Why the run of the last answer did not replay; null: it did, or there is none. */
   replayProblem: string | null;
   leftProcesses: readonly string[];
+  /** What has used up the time of a cancelled job. */
+  delays: readonly string[];
 }>;
 
 /** The rules that a case has broken. Each line has the name of a rule, a colon and the details. */
-export function breachesOf({ hasBug, endings, neighbours, replayProblem, leftProcesses }: Observation): string[] {
+export function breachesOf(seen: Observation): string[] {
+  const { hasBug, endings, neighbours, replayProblem, leftProcesses, delays } = seen;
   const announced = endings.find((ending) => ending.announced !== null)?.announced;
   const isReported = endings.some(hasFailure);
   // A night that was cut short is continued. One that has ended by itself may be followed by a new one.
@@ -43,6 +46,7 @@ export function breachesOf({ hasBug, endings, neighbours, replayProblem, leftPro
       `accused: the store is correct, but ${announced ?? 'an answer'} blames it`,
     neighbours.includes(1) && 'accused: the second command blames a correct store',
     [...statuses, ...neighbours].includes('hung') && 'hung: a command did not end',
+    delays.length > 0 && `late: ${delays.join('; ')}`,
     leftProcesses.length > 0 && `left over: ${leftProcesses.join('; ')}`,
     ...endings.flatMap((ending, index) => breachesOfEnding(ending, `command ${index + 1}`)),
   ].filter((breach) => breach !== false);

@@ -23,6 +23,11 @@ export function workers(): readonly Process[] {
   );
 }
 
+/** The tiny stores, real or simulated. */
+export function servers(): readonly Process[] {
+  return processes().filter(({ command }) => /^\S+\/server /.test(command));
+}
+
 /** The commands that a night has started. */
 export function subcommands(): readonly Process[] {
   return processes().filter(({ command }) => /ballotproof\.mjs (run|hunt|shrink) /.test(command));
