@@ -10,11 +10,11 @@ const faceSizes = {
   plan: 48,
   stored: 51,
   coverage: 18,
-  cluster: 87,
+  cluster: 88,
   judge: 123,
   report: 72,
   run: 31,
-  search: 75,
+  search: 80,
   nightly: 20,
   doctor: 7,
 };

@@ -46,6 +46,7 @@ export {
   faultsOfPlan,
   refuseMissingFaults,
 } from './environment-named.ts';
+export { mayAnswerSigterm } from './exit.ts';
 export { contextDigest } from './images/context-digest.ts';
 export { cachedImage } from './images/image-cache.ts';
 export { imageIn } from './images/image-name.ts';
