@@ -34,8 +34,9 @@ import {
   type TestRequest,
   type TestRunner,
 } from '#harness/run';
-import { findingsOfRun, unsortedFindings } from '#harness/search';
+import { carrySighting, findingsOfRun, unsortedFindings } from '#harness/search';
 import type { RunFiles } from '#harness/stored';
+import { repeatableRun } from '#systems';
 import { cancelledRun } from './cancelled-run.ts';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { introAnswer, introLines } from './intro.ts';
@@ -76,7 +77,14 @@ export async function runCommand(
     const shown = evidenceOfCommand({ judgement, violations: cause.violations, ops }, asked);
     await sendResult({ kind: 'evidence', ...shown });
     if (!sortsFindings || judgement.verdict !== 'invalid') return;
-    const found = await findingsOfRun(test, run, { runner, store, known, open: async (plan) => system.open(plan) });
+    const carry = carrySighting((directory) => repeatableRun(directory, 'replay'));
+    const found = await findingsOfRun(test, run, {
+      runner,
+      store,
+      known,
+      carry,
+      open: async (plan) => system.open(plan),
+    });
     const hinders = hinderedIn(shown.evidence);
     const findings = found.map((one) => withEntry({ ...one, hinders }, system));
     earlier.push(...findings);

@@ -105,7 +105,7 @@ export const remedies = {
       'A program or client uses something that is not simulated, such as the instruction `rdrand` or a file that a client changes.',
     sameFiles: 'Let the baseline start its own build, with its own libraries.',
     undecidedFinding:
-      'Raise the time limit, so that the experiments can tell. If you know this bug, list it under `known`.',
+      'Raise the time limit, so that the experiments can tell. On real nodes, give the known trigger its own test with `--nemesis`. If you know this bug, list it under `known`.',
     nightStopped: 'Repeat the command to continue.',
     fullDisk: 'Make room, and repeat the command.',
     killed: 'Check whether memory ran out.',

@@ -7,6 +7,7 @@ import { hasResults, resultsAsWritten } from '#harness/report';
 import { memoryFolder, memoryStart, sendResult, sendsResults } from '#harness/run';
 import {
   type BaselineSystem,
+  carrySighting,
   type FixedOptions,
   type HuntContext,
   type HuntedSystem,
@@ -157,13 +158,13 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const deadline = AbortSignal.timeout(Math.ceil(Math.min(limits.timeLimitMs ?? 2 ** 31, 2 ** 31 - 1)));
   const startMs = performance.now();
   const trying = cluster === null ? { runner, store, deadline } : null;
+  const open = (directory: string) => repeatableRun(directory, 'replay');
   const complete = async (ended: HuntedSystem): Promise<HuntedSystem> => {
     if (asksForVirtualTime(options)) return isPart ? ended : withTestFiles(ended, system, trying);
     // A night makes the first finding of each kind exact when it shrinks it.
     if (!explains || sendsResults() || isWorker()) return ended;
     const leftMs = Math.min(exactMaxMs, startMs + (limits.timeLimitMs ?? Infinity) - performance.now());
     const end = leftMs < 1 ? AbortSignal.abort() : AbortSignal.timeout(Math.floor(leftMs));
-    const open = (directory: string) => repeatableRun(directory, 'replay');
     return withExactRuns(ended, { runner, store, workers: limits.workers, deadline: end, open });
   };
   const place: HuntContext = {
@@ -174,6 +175,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
     explains,
     baseline,
     known,
+    carry: explains && !asksForVirtualTime(options) ? carrySighting(open) : undefined,
     expects: expectedFinding(),
     hasPage: !isWorker(),
     onFindings: isPart ? undefined : (findings) => recordFindings(findings.map((one) => withEntry(one, system))),

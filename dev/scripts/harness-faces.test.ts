@@ -14,7 +14,7 @@ const faceSizes = {
   judge: 123,
   report: 72,
   run: 31,
-  search: 75,
+  search: 76,
   nightly: 20,
   doctor: 7,
 };

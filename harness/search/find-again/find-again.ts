@@ -25,8 +25,11 @@ import { type LikelyPlan, planOfRivals, plansOfRealRun, plansOfSimulation } from
 import { hasPlaces, withLocalPlaces } from './local-places.ts';
 import { isDoubtful, rivalsOf, type Tie, tieOf } from './tie.ts';
 
-/** `tries`: the most runs (default: `usualFindingTries`, or more while they are cheap). `workers`: for the explanation. */
-export type FindRequest = LaboratoryContext & Readonly<{ tries?: number | undefined; workers: number }>;
+/**
+ * `tries`: the most runs (default: `usualFindingTries`, or more while they are cheap). `workers`: for the explanation. `kind`: that of the
+ * wanted violation (default: as in `storedFailure`).
+ */
+export type FindRequest = LaboratoryContext & Readonly<{ tries?: number | undefined; workers: number; kind?: string }>;
 
 /** A simulated run with the stored failure. `name`: its plan, in words. `explained` null: no experiments were made. */
 export type FoundRun = Readonly<{
@@ -59,7 +62,7 @@ export const whyUntied = 'Its trigger did not come near the stored violation, so
 
 /** Simulates likely plans with the local build, until one has the failure of `run`. That of real nodes is explained too. @throws UsageError */
 export async function findAgain(run: RepeatableRun, request: FindRequest): Promise<Searched> {
-  const wanted = await storedFailure(run.files);
+  const wanted = await storedFailure(run.files, request.kind);
   if (wanted === null) throw new UsageError(`there is nothing to look for: ${run.files.directory} did not fail.`);
   const sign = saysLittle(wanted) ? signOf(run.files, wanted) : null;
   const course = await courseOf(run, sign?.isTelling === true ? { ...wanted, place: sign.words } : wanted);

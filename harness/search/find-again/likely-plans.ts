@@ -93,11 +93,16 @@ export function* plansOfRealRun(test: PlannedTest, system: TestedSystem, course:
   }
 }
 
-/** A plan that repeats only these steps of a run on real nodes. */
-export function planOfRivals(plan: RunPlan, rivals: readonly BegunStep[], turn: number): LikelyPlan {
+/** A plan that repeats only these steps of a run on real nodes. Its operations are doubled `doublings` times. */
+export function planOfRivals(
+  plan: RunPlan,
+  rivals: readonly BegunStep[],
+  turn: number,
+  doublings: number = 0,
+): LikelyPlan {
   const aimed = aimedAsHit(plan, rivals);
   const fresh = freshPlan(aimed, lastEpisodes(aimed, rivals, rivals.length), laterSeed(plan, -1 - turn)).plan;
-  return { name: 'only the other faults of that time', turn, plan: affordable(fresh, 0) };
+  return { name: 'only the other faults of that time', turn, plan: affordable(fresh, doublings) };
 }
 
 function affordable(plan: RunPlan, turn: number): RunPlan {

@@ -23,7 +23,11 @@ const confirming = { tries: 3, patienceMs: 60_000 } as const;
 
 /** Finds the failure of a run in the simulator, and lets the run point there. One from real nodes also gets its test file. @throws UsageError */
 export async function makeExact(run: RepeatableRun, request: ExactRequest): Promise<MadeExact> {
-  const searched = await findAgain(run, request);
+  return linkFound(run, await findAgain(run, request), request);
+}
+
+/** The part of `makeExact` after its search. */
+export async function linkFound(run: RepeatableRun, searched: Searched, request: ExactRequest): Promise<MadeExact> {
   const { found } = searched;
   if (found === null || run.defined === undefined) return { ...searched, link: null };
   const link = standFor(run, found.run.files, found.tie.sentence, found.isDoubtful);

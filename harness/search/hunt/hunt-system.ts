@@ -3,6 +3,7 @@ import type { TestedSystem } from '#harness/plan';
 import type { TestRunner } from '#harness/run';
 import type { KnownBug } from '#interfaces';
 import type { BaselineSystem } from '../triage/baseline.ts';
+import type { Carry } from '../triage/suspect.ts';
 import type { FixedOptions } from './draws/combinations.ts';
 import type { MemoryFolders, WorkerUpdate } from './hunt-learning.ts';
 import { HuntLoop } from './hunt-loop.ts';
@@ -28,6 +29,8 @@ export type HuntContext = Readonly<{
   explains?: boolean;
   /** The bugs that the definition or a suite lists. The hunt goes on after those findings (default: none). */
   known?: readonly KnownBug[];
+  /** Finds the trigger of a violation on real nodes that may be known (default: such a one stays undecided). */
+  carry?: Carry | undefined;
   /** The known finding at which it ends all the same (default: none). */
   expects?: string | undefined;
   /** The earlier build whose findings are not new (default: none). */

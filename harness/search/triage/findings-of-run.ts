@@ -11,7 +11,7 @@ import { sentFinding } from './sent-finding.ts';
 import { isNew } from './suspect.ts';
 import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
 
-type Sorting = Pick<TriageParts, 'runner' | 'store' | 'known' | 'open' | 'namesTriggers'>;
+type Sorting = Pick<TriageParts, 'runner' | 'store' | 'known' | 'open' | 'namesTriggers' | 'carry'>;
 
 /** The findings of a single run, and of the experiments that have sorted them. The new ones come first. An error loses only the experiments. */
 export async function findingsOfRun(
@@ -58,7 +58,7 @@ async function sortedFindings(
     .map(({ directory, violation }) =>
       sentFinding(violation, {
         system: systemOfPlan(test.plan),
-        needs: exactNeeds(violation.failure?.explained),
+        needs: violation.needs ?? exactNeeds(violation.failure?.explained),
         directory,
         reproduce: directory === own.directory ? results.reproduce : null,
       }),

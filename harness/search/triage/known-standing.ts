@@ -23,16 +23,23 @@ export async function knownStanding(suspect: Suspect, entries: readonly KnownEnt
     const calm = await suspect.attempt(withMuted(withoutRaces(run.plan), () => true));
     if (calm !== null && outcomeOf(calm, violation) === 'same') needs = [];
   }
-  const trigger = needs === undefined ? await possibleTrigger(suspect, listed) : triggerOf(violation, needs);
+  let trigger = needs === undefined ? await possibleTrigger(suspect, listed) : triggerOf(violation, needs);
   // Earlier releases gave the failures of `stall:code` the sort of all stalls.
   const isOfStalls = run.plan.races === undefined && !hasOtherFaults(run.plan);
   const covers = (sorts: readonly string[], sort: string): boolean =>
     sorts.includes(sort) ||
     (plainSort(sort) === raceSort && (sorts.includes(raceSort) || (isOfStalls && sorts.includes('network'))));
-  const entry = entries.find(({ sorts }) => trigger.some((sort) => covers(sorts ?? [], sort)));
-  const isListed = entry !== undefined && trigger.every((sort) => covers(listed, sort));
+  const entryOf = (own: readonly string[]): KnownEntry | undefined =>
+    own.every((sort) => covers(listed, sort))
+      ? entries.find(({ sorts }) => own.some((sort) => covers(sorts ?? [], sort)))
+      : undefined;
+  const isListed = (needed: readonly string[]): boolean => entryOf(triggerOf(violation, needed)) !== undefined;
+  const isOpen = needs === undefined && entryOf(trigger) === undefined;
+  const carried = isOpen ? await suspect.carry?.({ listed, isListed }) : null;
+  if (carried && 'needs' in carried) [needs, trigger] = [carried.needs, triggerOf(violation, carried.needs)];
+  const entry = entryOf(trigger);
   const [own, known] = [trigger, listed].map((sorts) => `"${sorts.join('+')}"`);
-  if (needs !== undefined && !isListed)
+  if (needs !== undefined && entry === undefined)
     return { is: 'new', evidence: `its trigger is ${own}, and that of the known finding is ${known}` };
 
   // A run shows only the first violation of a kind, so the known one may have hidden another.
@@ -43,11 +50,12 @@ export async function knownStanding(suspect: Suspect, entries: readonly KnownEnt
   const racing = listed.includes(raceSort) ? 'all' : (failure?.explained.racing ?? []);
   const without = withoutHoldsIn(withoutSceneSorts(muted, listed), racing);
   if (without !== run.plan) await suspect.alsoTest(without);
-  if (isListed) return { is: 'known', knownAs: entry.fingerprint };
+  if (entry !== undefined) return { is: 'known', knownAs: entry.fingerprint };
+  const why = carried && 'doubt' in carried ? `: ${carried.doubt}` : '';
   // A run without some steps has another timing, so its passing does not clear the other faults.
   return {
     is: 'undecided',
-    evidence: `it came after faults of the kinds ${own}, and no experiment has shown that its trigger is the known one, ${known}`,
+    evidence: `it came after faults of the kinds ${own}, and no experiment has shown that its trigger is the known one, ${known}${why}`,
   };
 }
 

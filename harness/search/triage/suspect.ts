@@ -1,6 +1,8 @@
 import type { Standing, Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain/explain-failure.ts';
+import type { LaboratoryContext } from '../lab/laboratory.ts';
+import type { SideFailure } from '../lab/side-failures.ts';
 import type { ReportedDifference } from '../replay/show-difference.ts';
 import type { Observed } from './observed.ts';
 
@@ -18,11 +20,33 @@ export type Suspect = Readonly<{
   attempt(plan: RunPlan): Promise<Observed | null>;
   /** Runs another plan as a test of its own: if it has this violation too, that gets a new standing. */
   alsoTest(plan: RunPlan): Promise<void>;
+  /** Looks for its trigger in the simulator. Null or absent: that is only for real nodes, or switched off. */
+  carry?(question: Pick<Sighting, 'listed' | 'isListed'>): Promise<Carried | null>;
 }>;
+
+/** A violation on real nodes that an entry of `known` may cover. `listed`: the sorts of trigger of those entries. */
+export type Sighting = Required<LaboratoryContext> &
+  Readonly<{
+    directory: string;
+    violation: Violation;
+    workers: number;
+    listed: readonly string[];
+    isListed: (needs: readonly string[]) => boolean;
+    /** Takes a failure that an experiment has met by chance. True: its files have to stay. */
+    takeOther: (other: SideFailure) => boolean;
+  }>;
+
+/** The sorts of faults that a sighting needs, or why they are not known, as a part of a sentence. */
+export type Carried = Readonly<{ needs: readonly string[] }> | Readonly<{ doubt: string }>;
+
+/** Carries a sighting into the simulator. Null: its nodes are not real ones on this machine. */
+export type Carry = (sighting: Sighting) => Promise<Carried | null>;
 
 /** `standing` is absent if nobody has asked for it. `failure`: the explanation that was made for it. `shown` and `newRound`: only of a new one. */
 export type Triaged = Violation &
   Readonly<{ standing?: Standing; failure?: ExplainedFailure; shown?: ReportedDifference }> &
+  /** What the simulator has shown that a violation on real nodes needs. */
+  Readonly<{ needs?: readonly string[] }> &
   Pick<ExplainRequest, 'newRound'>;
 
 export function isNew({ standing }: Pick<Triaged, 'standing'>): boolean {

@@ -2,7 +2,7 @@
 
 import { oneLine } from '#foundation';
 import { type Standing, systemOfPlan, type Violation } from '#harness/judge';
-import type { RunPlan } from '#harness/plan';
+import { type RunPlan, traitsOf } from '#harness/plan';
 import { briefFailure } from '#harness/report';
 import { readPlan, runFiles } from '#harness/stored';
 import { discardOthers, type ExplainedFailure, explainFailure, type FailingRun } from '../explain/explain-failure.ts';
@@ -15,7 +15,7 @@ import { entriesFor } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
 import { observed, type Symptom } from './observed.ts';
 import { isKin } from './outcome-in.ts';
-import { isNew, type Suspect, type Triaged } from './suspect.ts';
+import { type Carry, isNew, type Suspect, type Triaged } from './suspect.ts';
 
 export type TriageParts = Required<LaboratoryContext> &
   Readonly<{
@@ -26,6 +26,8 @@ export type TriageParts = Required<LaboratoryContext> &
     explains: boolean;
     /** Whether each violation that says little is explained up to its trigger, which its fingerprint names (default: false). */
     namesTriggers?: boolean;
+    /** Absent: a violation on real nodes is not looked for in the simulator. */
+    carry?: Carry | undefined;
     /** The fingerprints that a suite lists. */
     known: readonly string[];
     /** Null: there is no baseline. */
@@ -144,7 +146,12 @@ export class Triage {
   }
 
   async #triaged(violation: Violation, run: FailingRun, all: readonly Violation[]): Promise<Triaged> {
-    const { runner, lab, explains, known, baseline, continues = false, namesTriggers = false } = this.#parts;
+    const { runner, store, deadline, workers, lab, carry, known, baseline } = this.#parts;
+    const { continues = false, namesTriggers = false } = this.#parts;
+    // The search for a violation of real nodes may meet other ones in the simulator.
+    const explains = this.#parts.explains || (carry !== undefined && traitsOf(run.plan.environment).isVirtual);
+    const takeOther = (other: SideFailure): boolean => this.addStray(other);
+    let needs: Triaged['needs'];
     let failure = null as ExplainedFailure | null;
     const suspect: Suspect = {
       violation,
@@ -156,8 +163,23 @@ export class Triage {
         const subject = isOwnPage ? 'its trigger' : `the trigger of: ${briefFailure(violation)}`;
         (runner.log ?? runner.say)(oneLine(`  experiments look for ${subject}`));
         failure = await explainFailure(run, { ...this.#parts, violation, ignored: [], isOwnPage, ...question });
-        discardOthers(failure, (other) => this.addStray(other), runner.say);
+        discardOthers(failure, takeOther, runner.say);
         return failure;
+      },
+      carry: async (question) => {
+        const { directory } = run.files;
+        const carried = await carry?.({
+          runner,
+          store,
+          deadline,
+          workers,
+          directory,
+          violation,
+          takeOther,
+          ...question,
+        });
+        if (carried && 'needs' in carried) ({ needs } = carried);
+        return carried ?? null;
       },
       ...this.#attempts(violation, all),
     };
@@ -169,7 +191,6 @@ export class Triage {
       if (earlier !== undefined) standing = earlier;
       else ({ standing, newRound } = this.#noted(await baseline.standingOf(suspect, { isBrief }), suspect));
     }
-    const { store, deadline } = this.#parts;
     const shown =
       standing.is === 'new'
         ? await baseline?.show(run, { store, abandon: AbortSignal.any([deadline, runner.stop]) })
@@ -183,6 +204,7 @@ export class Triage {
       ...violation,
       standing,
       ...(failure !== null && { failure }),
+      ...(needs && { needs }),
       ...(shown && { shown }),
       ...(newRound && { newRound }),
     };

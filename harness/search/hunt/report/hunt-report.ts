@@ -234,7 +234,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       (first.kind === violation.kind ? null : explanations[0]?.directories.failingTwin) ?? first.directory;
     const source = {
       system,
-      needs: exactNeeds(explanations[0] ?? violation.failure?.explained),
+      needs: violation.needs ?? exactNeeds(explanations[0] ?? violation.failure?.explained),
       directory,
       reproduce: seeded(first).reproduce ?? command('replay', directory),
     };

@@ -1,0 +1,102 @@
+/** Real nodes do not repeat, so the trigger of a violation that may be a known one is looked for in the simulator. */
+import { counted, errorLine, shownPath } from '#foundation';
+import { simulatorName } from '#harness/plan';
+import { hasLocalNodes } from '#harness/report';
+import { tellingSorts } from '#nemesis';
+import { discardOthers, explainFailure } from '../explain/explain-failure.ts';
+import { isWorker } from '../lab/ask-owner.ts';
+import { Laboratory } from '../lab/laboratory.ts';
+import { isSameViolation } from '../lab/related-violations.ts';
+import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
+import { SideFailures } from '../lab/side-failures.ts';
+import { exactNeeds } from '../triage/known-findings.ts';
+import type { Carried, Carry, Sighting } from '../triage/suspect.ts';
+import { counterpart } from './counterpart.ts';
+import { courseOf } from './course.ts';
+import { findAgain } from './find-again.ts';
+import { planOfRivals } from './likely-plans.ts';
+import { linkFound, standFor } from './make-exact.ts';
+import { type Suspected, suspectedTrigger, withoutSorts } from './suspected-trigger.ts';
+
+/** For one sighting. The search alone may take a minute and a half, and its explanation as long. */
+const timeLimitMs = 5 * 60_000;
+
+/** `open` reads a stored run with its system. An error of the search only leaves a doubt. */
+export function carrySighting(open: (directory: string) => Promise<RepeatableRun | null>): Carry {
+  return async (sighting) => {
+    const deadline = AbortSignal.any([sighting.deadline, AbortSignal.timeout(timeLimitMs)]);
+    try {
+      const run = await open(sighting.directory);
+      // The owner of a hunt on workers accepts only runs that it can plan itself.
+      if (!run?.defined || !hasLocalNodes(run.plan) || isWorker()) return null;
+      return await carried(run, run.defined, { ...sighting, deadline });
+    } catch (error) {
+      return { doubt: `the search in the simulator has failed: ${errorLine(error).replace(/\.$/, '')}` };
+    }
+  };
+}
+
+type Defined = NonNullable<RepeatableRun['defined']>;
+
+async function carried(run: RepeatableRun, defined: Defined, sighting: Sighting): Promise<Carried> {
+  const { runner, deadline, violation, listed, isListed, takeOther } = sighting;
+  runner.say('it may be a known bug; looking for its trigger in the simulator');
+  const searched = await findAgain(run, { ...sighting, kind: violation.kind });
+  const { found, others } = searched;
+  // In the simulator, a crash may have another kind.
+  for (const other of others) if (other.kind !== found?.attempt.kind) takeOther(other);
+  const suspected = suspectedTrigger(searched, runner.stop.aborted || deadline.aborted);
+  let result: Carried = suspected;
+  if ('needs' in suspected && suspected.passes > 0) {
+    const sorts = isListed(suspected.needs) ? listed : tellingSorts(suspected.needs);
+    result = await besideOtherFaults(run, defined, { ...suspected, sorts }, sighting);
+  }
+  // The link of a run is about its first violation.
+  const [first] = await storedViolations(run.files);
+  if (found === null || first === undefined || !isSameViolation(violation, first)) return result;
+  if ('needs' in result && isListed(result.needs)) standFor(run, found.run.files, found.tie.sentence, found.isDoubtful);
+  else await linkFound(run, searched, { ...sighting, confirms: false });
+  return result;
+}
+
+/**
+ * Simulates the faults near the violation without those of these `sorts`. A failure counts like a pass if its own trigger has these sorts,
+ * as when a kill can take the place of its power failure.
+ */
+async function besideOtherFaults(
+  run: RepeatableRun,
+  defined: Defined,
+  { needs, passes, since, sorts }: Suspected & Readonly<{ sorts: readonly string[] }>,
+  sighting: Sighting,
+): Promise<Carried> {
+  const { runner, violation: wanted, takeOther } = sighting;
+  const placed = await defined.placed(run.plan, simulatorName);
+  const { plan, steps } = withoutSorts({ ...(await courseOf(run, wanted)), plan: placed }, sorts, since);
+  const doubt = (end: string): Carried => ({
+    doubt: `its trigger in the simulator is "${tellingSorts(needs).join('+')}", but the other faults of that time ${end}`,
+  });
+  using lab = new Laboratory(sighting);
+  let passed = 0;
+  for (let turn = 0; steps.length > 0 && passed < passes; turn++) {
+    runner.show?.({ doing: `simulation ${turn + 1} of the other faults` });
+    const trial = turn < 2 * passes ? await lab.run(planOfRivals(plan, steps, turn, turn % 3).plan, run.open) : null;
+    if (trial === null) return doubt(`have passed only ${passed} of the ${counted(passes, 'simulation')} needed`);
+    const { attempt } = trial;
+    const violation = counterpart(run.files, wanted, attempt);
+    const others = new SideFailures();
+    others.addOthers(attempt, violation === undefined ? [] : [violation], '');
+    if (others.all.map(takeOther).includes(true)) lab.settle(attempt.directory, true);
+    if (violation !== undefined && attempt.directory !== null) {
+      const question = { violation, ignored: [], isOwnPage: false, suspected: sorts, endsAtSuspect: true };
+      const failure = await explainFailure(defined.runAt(attempt.directory), { ...sighting, ...question });
+      discardOthers(failure, takeOther, runner.say);
+      const own = tellingSorts((failure.isSettled && exactNeeds(failure.explained)) || []);
+      if (own.length === 0 || !own.every((sort) => sorts.includes(sort))) {
+        lab.settle(attempt.directory, true);
+        return doubt(`fail so too, in ${shownPath(attempt.directory)}`);
+      }
+    }
+    if (violation !== undefined || attempt.verdict === 'valid') passed++;
+  }
+  return { needs };
+}
