@@ -6,15 +6,20 @@ import type { ExplainedFailure, FailingRun } from '../explain/explain-failure.ts
 import { densePlan, faultsOf, on } from '../explain/testing/model-laboratory.ts';
 import { entriesFor, fingerprintToList } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
+import type { Carried } from './suspect.ts';
 
 const lost = (...after: readonly string[]): Violation => violationOfKind('lost write', 'data', after);
 const knownAs = (...needs: readonly string[]): string => fingerprintToList(lost(), 'kv', needs);
 const afterBoth = lost('power', 'restart', 'network');
 
 /** `needs`: what an explanation shows (default: none can be made). `tested` gets the faults of each further test. */
-type Truth = Readonly<{ needs?: readonly string[]; tested?: string[] }>;
+type Truth = Readonly<{ needs?: readonly string[]; tested?: string[]; carried?: Carried }>;
 
-async function standingOf(violation: Violation, entry: string, { needs, tested }: Truth = {}): Promise<string> {
+async function standingOf(
+  violation: Violation,
+  entry: string,
+  { needs, tested, carried }: Truth = {},
+): Promise<string> {
   const run = { plan: densePlan([on('power', 'n1'), on('pause', 'n2')]) } as FailingRun;
   const standing = await knownStanding(
     {
@@ -24,6 +29,7 @@ async function standingOf(violation: Violation, entry: string, { needs, tested }
       explain: async () =>
         needs === undefined ? null : ({ isSettled: true, explained: { needs } } as ExplainedFailure),
       attempt: async () => null,
+      carry: async () => carried ?? null,
       alsoTest: async (plan) => void tested?.push(...faultsOf(plan).map(({ kind }) => kind)),
     },
     entriesFor(violation, 'kv', [entry]),
@@ -65,6 +71,21 @@ test('without an explanation, a lost write is known only if no other sort of fau
   expect(await standingOf(afterBoth, knownAs('power'))).toBe('undecided');
   expect(await standingOf(lost('network'), knownAs('no-fault'))).toBe('undecided');
   expect(await standingOf(lost('network'), knownAs('network'))).toBe('known');
+});
+
+test.each([
+  [{ needs: ['power', 'restart'] }, 'known'],
+  [{ needs: ['restart'] }, 'new'],
+  [{ needs: [] }, 'new'],
+  [{ doubt: 'it did not come back' }, 'undecided'],
+])('on real nodes, a lost write for which the simulator shows %j is %s', async (carried, standing) => {
+  const tested: string[] = [];
+  expect(await standingOf(afterBoth, knownAs('power'), { carried, tested })).toBe(standing);
+  expect(tested).toEqual(standing === 'new' ? [] : ['pause']);
+});
+
+test('the simulator is not asked about a violation that is decided without it', async () => {
+  expect(await standingOf(lost('network'), knownAs('network'), { carried: { needs: [] } })).toBe('known');
 });
 
 /** The standing in a run with `--races` and a pause, and the plans of the further tests. */
