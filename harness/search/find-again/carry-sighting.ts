@@ -18,8 +18,8 @@ import { planOfRivals } from './likely-plans.ts';
 import { linkFound, standFor } from './make-exact.ts';
 import { type Suspected, suspectedTrigger, withoutSorts } from './suspected-trigger.ts';
 
-/** For one sighting. The search alone may take a minute and a half, and its explanation as long. */
-const timeLimitMs = 5 * 60_000;
+/** For one sighting. The search, its explanation and the other faults may each take a minute and a half, and longer on a busy machine. */
+const timeLimitMs = 10 * 60_000;
 
 /** `open` reads a stored run with its system. An error of the search only leaves a doubt. */
 export function carrySighting(open: (directory: string) => Promise<RepeatableRun | null>): Carry {
