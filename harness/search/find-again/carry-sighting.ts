@@ -13,7 +13,7 @@ import { exactNeeds } from '../triage/known-findings.ts';
 import type { Carried, Carry, Sighting } from '../triage/suspect.ts';
 import { counterpart } from './counterpart.ts';
 import { courseOf } from './course.ts';
-import { findAgain } from './find-again.ts';
+import { findAgain, type Searched } from './find-again.ts';
 import { planOfRivals } from './likely-plans.ts';
 import { linkFound, standFor } from './make-exact.ts';
 import { type Suspected, suspectedTrigger, withoutSorts } from './suspected-trigger.ts';
@@ -42,14 +42,14 @@ async function carried(run: RepeatableRun, defined: Defined, sighting: Sighting)
   const { runner, deadline, violation, listed, isListed, takeOther } = sighting;
   runner.say('it may be a known bug; looking for its trigger in the simulator');
   const searched = await findAgain(run, { ...sighting, kind: violation.kind });
-  const { found, others } = searched;
+  const { found, others, rival } = searched;
   // In the simulator, a crash may have another kind.
   for (const other of others) if (other.kind !== found?.attempt.kind) takeOther(other);
   const suspected = suspectedTrigger(searched, runner.stop.aborted || deadline.aborted);
   let result: Carried = suspected;
   if ('needs' in suspected && suspected.passes > 0) {
     const sorts = isListed(suspected.needs) ? listed : tellingSorts(suspected.needs);
-    result = await besideOtherFaults(run, defined, { ...suspected, sorts }, sighting);
+    result = await besideOtherFaults(run, defined, { ...suspected, sorts, rival }, sighting);
   }
   // The link of a run is about its first violation.
   const [first] = await storedViolations(run.files);
@@ -66,7 +66,7 @@ async function carried(run: RepeatableRun, defined: Defined, sighting: Sighting)
 async function besideOtherFaults(
   run: RepeatableRun,
   defined: Defined,
-  { needs, passes, since, sorts }: Suspected & Readonly<{ sorts: readonly string[] }>,
+  { needs, passes, since, sorts, rival }: Suspected & Pick<Searched, 'rival'> & Readonly<{ sorts: readonly string[] }>,
   sighting: Sighting,
 ): Promise<Carried> {
   const { runner, violation: wanted, takeOther } = sighting;
@@ -79,9 +79,10 @@ async function besideOtherFaults(
   let passed = 0;
   for (let turn = 0; steps.length > 0 && passed < passes; turn++) {
     runner.show?.({ doing: `simulation ${turn + 1} of the other faults` });
-    const trial = turn < 2 * passes ? await lab.run(planOfRivals(plan, steps, turn, turn % 3).plan, run.open) : null;
-    if (trial === null) return doubt(`have passed only ${passed} of the ${counted(passes, 'simulation')} needed`);
-    const { attempt } = trial;
+    const next = planOfRivals(plan, steps, turn, turn % 3).plan;
+    const attempt = turn === 0 && rival !== undefined ? rival : (await lab.run(next, run.open))?.attempt;
+    if (attempt === undefined || turn >= 2 * passes)
+      return doubt(`have passed only ${passed} of the ${counted(passes, 'simulation')} needed`);
     const violation = counterpart(run.files, wanted, attempt);
     const others = new SideFailures();
     others.addOthers(attempt, violation === undefined ? [] : [violation], '');

@@ -47,6 +47,8 @@ export type Searched = Readonly<{
   attempts: readonly Attempt[];
   others: readonly SideFailure[];
   obstacle: string | null;
+  /** A run in which other faults of the same time have failed so too. */
+  rival?: Attempt | undefined;
 }>;
 
 export const usualFindingTries = 20;
@@ -78,7 +80,7 @@ export async function findAgain(run: RepeatableRun, request: FindRequest): Promi
   const kept = [ended.found?.attempt, ...others].map((one) => one?.directory ?? null);
   for (const directory of kept) search.lab.settle(directory, true);
   const attempts = search.attempts.map((one) => (kept.includes(one.directory) ? one : { ...one, directory: null }));
-  return { ...ended, attempts, others };
+  return { ...ended, attempts, others, rival: search.rival };
 }
 
 /** Whether only real nodes are left after this error. With the user's consent, the command moves into a container instead. */
@@ -93,6 +95,7 @@ class FailureSearch implements Disposable {
   readonly lab: Laboratory;
   readonly attempts: Attempt[] = [];
   readonly others = new SideFailures();
+  rival: Attempt | undefined;
   readonly #run: RepeatableRun;
   readonly #defined: NonNullable<RepeatableRun['defined']>;
   readonly #course: Course;
@@ -236,6 +239,8 @@ class FailureSearch implements Disposable {
       const { attempt } = (await this.#simulate(planOfRivals(plan, rivals, turn))) ?? {};
       if (attempt === undefined) break;
       if (this.#counterpart(attempt) !== undefined) {
+        this.rival = attempt;
+        this.lab.settle(attempt.directory, true);
         this.#setAside(attempt, 'It has other faults of the stored run, and may be the true cause.');
         return saying('and they fail so too. It is not known which was the cause');
       }

@@ -35,7 +35,8 @@ test.each([
 
 function course(plan: Course['plan'], harmMs: number): Course {
   const steps = stepsOf(plan);
-  return { plan, steps, nearest: steps.slice(-1), harmMs } as Course;
+  const violation = { kind: 'lost', family: 'data', sentence: '', check: '', atMs: null } as const;
+  return { plan, steps, nearest: steps.slice(-1), harmMs, violation };
 }
 
 test('the other faults are those that may have done the harm, or came after the trigger', () => {
