@@ -14,7 +14,7 @@ const faceSizes = {
   judge: 123,
   report: 72,
   run: 31,
-  search: 80,
+  search: 81,
   nightly: 20,
   doctor: 7,
 };

@@ -25,8 +25,11 @@ import { type LikelyPlan, planOfRivals, plansOfRealRun, plansOfSimulation } from
 import { hasPlaces, withLocalPlaces } from './local-places.ts';
 import { isDoubtful, rivalsOf, type Tie, tieOf } from './tie.ts';
 
-/** `tries`: the most runs (default: `usualFindingTries`, or more while they are cheap). `workers`: for the explanation. */
-export type FindRequest = LaboratoryContext & Readonly<{ tries?: number | undefined; workers: number }>;
+/**
+ * `tries`: the most runs (default: `usualFindingTries`, or more while they are cheap). `workers`: for the explanation. `kind`: that of the
+ * wanted violation (default: as in `storedFailure`).
+ */
+export type FindRequest = LaboratoryContext & Readonly<{ tries?: number | undefined; workers: number; kind?: string }>;
 
 /** A simulated run with the stored failure. `name`: its plan, in words. `explained` null: no experiments were made. */
 export type FoundRun = Readonly<{
@@ -44,6 +47,8 @@ export type Searched = Readonly<{
   attempts: readonly Attempt[];
   others: readonly SideFailure[];
   obstacle: string | null;
+  /** A run in which other faults of the same time have failed so too. */
+  rival?: Attempt | undefined;
 }>;
 
 export const usualFindingTries = 20;
@@ -59,7 +64,7 @@ export const whyUntied = 'Its trigger did not come near the stored violation, so
 
 /** Simulates likely plans with the local build, until one has the failure of `run`. That of real nodes is explained too. @throws UsageError */
 export async function findAgain(run: RepeatableRun, request: FindRequest): Promise<Searched> {
-  const wanted = await storedFailure(run.files);
+  const wanted = await storedFailure(run.files, request.kind);
   if (wanted === null) throw new UsageError(`there is nothing to look for: ${run.files.directory} did not fail.`);
   const sign = saysLittle(wanted) ? signOf(run.files, wanted) : null;
   const course = await courseOf(run, sign?.isTelling === true ? { ...wanted, place: sign.words } : wanted);
@@ -75,7 +80,7 @@ export async function findAgain(run: RepeatableRun, request: FindRequest): Promi
   const kept = [ended.found?.attempt, ...others].map((one) => one?.directory ?? null);
   for (const directory of kept) search.lab.settle(directory, true);
   const attempts = search.attempts.map((one) => (kept.includes(one.directory) ? one : { ...one, directory: null }));
-  return { ...ended, attempts, others };
+  return { ...ended, attempts, others, rival: search.rival };
 }
 
 /** Whether only real nodes are left after this error. With the user's consent, the command moves into a container instead. */
@@ -90,6 +95,7 @@ class FailureSearch implements Disposable {
   readonly lab: Laboratory;
   readonly attempts: Attempt[] = [];
   readonly others = new SideFailures();
+  rival: Attempt | undefined;
   readonly #run: RepeatableRun;
   readonly #defined: NonNullable<RepeatableRun['defined']>;
   readonly #course: Course;
@@ -233,6 +239,8 @@ class FailureSearch implements Disposable {
       const { attempt } = (await this.#simulate(planOfRivals(plan, rivals, turn))) ?? {};
       if (attempt === undefined) break;
       if (this.#counterpart(attempt) !== undefined) {
+        this.rival = attempt;
+        this.lab.settle(attempt.directory, true);
         this.#setAside(attempt, 'It has other faults of the stored run, and may be the true cause.');
         return saying('and they fail so too. It is not known which was the cause');
       }
