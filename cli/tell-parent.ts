@@ -1,14 +1,29 @@
 /** What a command tells the process that has started it. */
 
-import { WorkerLost } from '#foundation';
-import type { SentFinding } from '#harness/judge';
+import { OperatingError, WorkerLost } from '#foundation';
+import { evidenceOfVerdict, type SentFinding } from '#harness/judge';
 import { sendResult, sendsResults } from '#harness/run';
 import type { KnownBug, SystemProfile } from '#interfaces';
 
 /** Sends the `sentence` about an error that has ended a run or the command. */
 export async function sendError(error: unknown, sentence: string): Promise<void> {
   if (error instanceof WorkerLost) await sendResult({ kind: 'signal', signal: error.signal });
+  await sendSpoiled(error);
+  if (error instanceof OperatingError && error.hasNodeEnded === true) {
+    const evidence = evidenceOfVerdict({ verdict: 'unknown', sentence, reasonId: 'complaint' }, { isComplaint: true });
+    await sendResult({ kind: 'evidence', wanted: [], evidence });
+  }
   await sendResult({ kind: 'error', sentence });
+}
+
+/** An error may end first a run and then its command. */
+const sentErrors = new WeakSet<Error>();
+
+/** Tells of a run that could not begin, if trouble of the machine is the cause of `error`. */
+export async function sendSpoiled(error: unknown): Promise<void> {
+  if (!(error instanceof OperatingError) || error.spoiledBy === undefined || sentErrors.has(error)) return;
+  sentErrors.add(error);
+  await sendResult({ kind: 'spoiled', by: error.spoiledBy });
 }
 
 /** Sends the version of a system to the parent process, if it has asked for results. */

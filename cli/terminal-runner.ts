@@ -1,5 +1,5 @@
 import { keepFailingRun } from '#harness/cluster';
-import { runAndReport, type TestRunner } from '#harness/run';
+import { runAndReport, sendResult, type TestRunner } from '#harness/run';
 import { isWorker, withOwnersFiles } from '#harness/search';
 import type { RunEvent } from '#harness/stored';
 import { CommandGuard } from './guard/command-guard.ts';
@@ -7,7 +7,7 @@ import { Interrupts, type InterruptsOptions } from './interrupts.ts';
 import { say } from './print.ts';
 import { RunProgress } from './progress/run-progress.ts';
 import { commandProgress, logOnly, logStep, sayEvent } from './progress/show-progress.ts';
-import { sendVersion } from './tell-parent.ts';
+import { sendSpoiled, sendVersion } from './tell-parent.ts';
 
 /** Performs runs with their progress on the terminal. Until it is disposed, Ctrl-C ends them. `isQuiet`: a log gets no lines about the phases of a run. */
 export function terminalRunner(
@@ -36,11 +36,14 @@ export function terminalRunner(
           if (options?.isQuiet !== true) sayPhase(event, progress.phaseLine(test.plan));
           observe?.(event);
         },
-      }).catch((error: unknown) => {
+      }).catch(async (error: unknown) => {
         end(null);
+        await sendSpoiled(error);
         throw error;
       });
       end(run.results.verdict);
+      const { spoiledBy: by } = run.judgement.facts;
+      if (by !== undefined) await sendResult({ kind: 'spoiled', by });
       if (run.results.verdict === 'invalid') await keepFailingRun(run.files.directory);
       return run;
     },

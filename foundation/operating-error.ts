@@ -5,16 +5,23 @@
 export class OperatingError extends Error {
   override readonly name = 'OperatingError';
   readonly code: string;
+  /** The trouble of the machine that has caused it, from `spoilers`. Absent: none was shown. */
+  declare spoiledBy?: string | undefined;
+  /** Whether a node has ended by itself during its first start, which may be a bug of the system (default: false). */
+  declare hasNodeEnded?: boolean;
 
-  constructor(code: string, message: string, options?: ErrorOptions) {
+  constructor(code: string, message: string, options?: OperatingOptions) {
     super(message, options);
     this.code = code;
+    if (options?.spoiledBy !== undefined) this.spoiledBy = options.spoiledBy;
   }
 }
 
+type OperatingOptions = ErrorOptions & Pick<OperatingError, 'spoiledBy'>;
+
 /** Wrong usage or an impossible scenario: one line for the user, exit status 254. */
 export class UsageError extends OperatingError {
-  constructor(message: string, options?: ErrorOptions) {
+  constructor(message: string, options?: OperatingOptions) {
     super('USAGE', message, options);
   }
 }

@@ -85,6 +85,7 @@ export const remedies = {
     wrongRecord:
       'If the message points to your clients, correct those. Otherwise please report this as a bug in Ballotproof.',
     filesDiffer: 'Read the logs in `nodes/`, and run it again.',
+    spoiledRun: 'Run it again. If it comes back, find out what disturbs Docker or pauses this machine.',
     lostNode: 'Check the machines of the nodes and workers, and run it again.',
   },
   'A hunt or a nightly run proves too little': {

@@ -1,3 +1,4 @@
+import type { spoilers } from '#foundation';
 import type { Cluster } from './cluster.ts';
 import type { ClockMode, FaultKind } from './fault-injector.ts';
 import type { System } from './system.ts';
@@ -11,7 +12,26 @@ export type Capabilities = Readonly<{
   faults: readonly FaultKind[];
   /** The faults that do not work here, as `kind` or `kind:variant`, each with the reason and the remedy. */
   missing: Readonly<Record<string, string>>;
+  /** The trouble that makes it unavailable, from `spoilers`. Absent: it is available, or is not set up. */
+  spoiledBy?: string | undefined;
 }>;
+
+/** Trouble of the machine that runs a test, as the engine or a clock has shown it. */
+export type RunnerTrouble = Readonly<{
+  kind: keyof typeof spoilers;
+  /** The container: the name of a node, or one such as `n1-holder`. */
+  part?: string;
+  atMs: number;
+  /** Absent: its effect lasts until the end of the run. */
+  forMs?: number;
+}>;
+
+/** Takes that trouble until `over` aborts. */
+export interface RunnerWatch {
+  readonly over: AbortSignal;
+  /** `forMs`: it has lasted that long, and has just ended. */
+  note(trouble: Pick<RunnerTrouble, 'kind' | 'part'>, forMs?: number): void;
+}
 
 /** Crashes nodes until `started` resolves, at most `count` times. `strike` returns the nodes that it has struck. */
 export type FirstStartFaults = Readonly<{
@@ -39,6 +59,8 @@ export type RunContext = Readonly<{
   intervalMs?: number | undefined;
   /** Only a simulation of a definition has them (default: none). */
   firstStartFaults?: FirstStartFaults | undefined;
+  /** Absent: nobody watches the machine. */
+  runner?: RunnerWatch | undefined;
   /** Extra delay of each message between nodes (default 0). */
   linkDelayMs?: number;
   /** Extra delay per link, indexed by sender (row) and receiver (column); replaces `linkDelayMs`. */

@@ -162,7 +162,7 @@ export interface System extends NodesInRoles {
   /** Called once with the first node, when all nodes are ready for the first time. */
   prepare?(at: NodeAddress, signal?: AbortSignal): Promise<void>;
   /** The error for a node whose first start failed (default: NODE_NOT_READY, a failure of the harness). */
-  failedStart?(failure: FailedStart): Error;
+  failedStart?(failure: FailedStart): Error | undefined;
   /** Opens a client of a node. It connects on its first attempt. */
   connect(at: NodeAddress): Endpoint;
   /** Whether the node serves clients now. Applies its own timeout. */

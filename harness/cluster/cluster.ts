@@ -43,6 +43,8 @@ export type NodeClusterParts = Readonly<{
   /** As in `NodeParts`. */
   intervalMs?: number | undefined;
   firstStartFaults?: FirstStartFaults | undefined;
+  /** Awaited before the driver removes anything. It does not fail. */
+  beforeRemoval?: (() => Promise<void>) | undefined;
 }>;
 
 const stopTimeoutMs = 5_000;
@@ -61,6 +63,7 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
       const hint = await parts.driver.startHint().catch(() => null);
       if (hint !== null) error.message = `${error.message.replace(/\.?$/, '.')} ${hint}`;
     }
+    if (cluster === null) await parts.beforeRemoval?.();
     await (cluster?.[Symbol.asyncDispose]() ?? parts.driver.remove().finally(() => assertions[Symbol.dispose]()));
     throw error;
   }
@@ -254,6 +257,7 @@ class NodeCluster implements Cluster {
 
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isRemoved) return;
+    if (this.#parts.beforeRemoval !== undefined) await this.#parts.beforeRemoval();
     this.#resources.router?.end();
     await Promise.all(this.#members.map((node) => node.close()));
     this.#parts.system.endProbes?.();

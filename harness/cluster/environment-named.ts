@@ -14,9 +14,12 @@ const docker = new DockerEnvironment({ announce: (line) => void process.stderr.w
 export const environments: readonly Environment[] = [docker, new ProcessEnvironment(), new KubernetesEnvironment()];
 
 /** The default for `--environment`, with the reason: `docker` if a container engine can be used, else `process`. */
-export async function defaultEnvironment(): Promise<Readonly<{ name: string; reason: string }>> {
+export async function defaultEnvironment(): Promise<
+  Readonly<{ name: string; reason: string; spoiledBy?: string | undefined }>
+> {
   const found = await findEngine();
-  if (!isEngine(found)) return { name: 'process', reason: found.reason };
+  if (!isEngine(found))
+    return { name: 'process', reason: found.reason, ...(found.spoiledBy && { spoiledBy: found.spoiledBy }) };
   try {
     await docker.prepare();
     return { name: 'docker', reason: `Docker ${found.version} answers` };
@@ -29,10 +32,11 @@ export async function defaultEnvironment(): Promise<Readonly<{ name: string; rea
 /** The default for `--environment` among those in which `system` runs, with the reason. @throws UsageError if this machine has none */
 export async function environmentFor(system: TestedSystem): ReturnType<typeof defaultEnvironment> {
   const usual = usualEnvironment(system);
-  const { name, reason } = traitsOf(usual).hasContainers
+  const { name, reason, spoiledBy } = traitsOf(usual).hasContainers
     ? await defaultEnvironment()
-    : { name: usual, reason: `the definition of ${system.name} specifies no image` };
-  if (!system.runsIn(name)) throw new UsageError(`${system.name} runs in containers only, and ${reason}`);
+    : { name: usual, reason: `the definition of ${system.name} specifies no image`, spoiledBy: undefined };
+  if (!system.runsIn(name))
+    throw new UsageError(`${system.name} runs in containers only, and ${reason}`, { spoiledBy });
   return { name, reason };
 }
 
@@ -63,10 +67,11 @@ export async function environmentNamed(
 /** Checks the capabilities of an environment. @throws UsageError with the remedy when it cannot inject one of `faults` */
 export function refuseMissingFaults(
   name: string,
-  { available, remedies, missing }: Capabilities,
+  { available, remedies, missing, spoiledBy }: Capabilities,
   faults: readonly string[],
 ): void {
-  if (!available) throw new UsageError(`environment "${name}" cannot be used here: ${remedies.join(' ')}`);
+  if (!available)
+    throw new UsageError(`environment "${name}" cannot be used here: ${remedies.join(' ')}`, { spoiledBy });
   for (const fault of faults) {
     const reason = missing[fault] ?? missing[fault.split(':')[0] ?? ''];
     if (reason === undefined) continue;

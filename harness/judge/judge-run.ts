@@ -1,14 +1,22 @@
 import { type HistoryVerdict, type Op, type OperationSummary, readHistory, type VerdictKind } from '#checker';
 import { exitStatus, seededRng } from '#foundation';
 import { loggedNodes, type RunPlan } from '#harness/plan';
-import { nodeFiles, type RunFiles, readLoss, readObservations, readSimulationRecord } from '#harness/stored';
+import {
+  nodeFiles,
+  type RunFiles,
+  readLoss,
+  readObservations,
+  readRunnerRecord,
+  readSimulationRecord,
+} from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
 import { clientNodes, leaderNodes } from '#nemesis';
 import { discountIgnored } from './discount-ignored.ts';
+import { discountSpoiled } from './discount-spoiled.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
 import { type CalmRun, disturbances } from './disturbances.ts';
 import { evidenceOf } from './evidence.ts';
-import { faultWindows } from './fault-windows.ts';
+import { faultWindows, nemesisEvent } from './fault-windows.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
 import { judgeFinalCheck } from './judge-final-check.ts';
@@ -125,7 +133,12 @@ export async function judgeRun({ files, plan, profile, truth }: JudgedRun, limit
       ? findings(seen)
       : [{ row: rowOf('lostNode'), verdict: 'unknown', exitStatus: exitStatus.unknown, sentence: loss }];
   const ignored = simulation?.ignoredSettings ?? [];
-  const { facts, found } = discountIgnored({ facts: seen, found: ofRules }, ignored, faultWindows(ops));
+  const stop = ops.find((op) => nemesisEvent(op)?.phase === 'stop');
+  const { facts, found } = discountSpoiled(
+    discountIgnored({ facts: seen, found: ofRules }, ignored, faultWindows(ops)),
+    readRunnerRecord(files),
+    { lastMs: (ops.at(-1)?.timeNs ?? 0) / 1e6, stopMs: stop && stop.timeNs / 1e6 },
+  );
   const verdict = finalVerdict(facts, found);
   return {
     verdict,

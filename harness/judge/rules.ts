@@ -48,6 +48,7 @@ const rules = {
   calmError: { row: 'error without a fault', family: 'report' },
   failedTakeover: { row: "no service on the baseline's data", family: 'report' },
   lostNode: { row: 'a lost node', isOfHarness: true },
+  spoiledRun: { row: 'a run that trouble of the machine has spoiled', isOfHarness: true },
   wrongRecord: { row: 'the record of the run is wrong', isOfHarness: true },
   filesDiffer: { row: 'the files of the nodes differ from the record', isOfHarness: true },
   ignoredSetting: { row: 'a finding that an ignored setting could explain', isOfHarness: true },

@@ -9,6 +9,7 @@ import {
   opHider,
   type RunFiles,
   readObservations,
+  readRunnerRecord,
   readSimulationRecord,
   type StoredRun,
 } from '#harness/stored';
@@ -88,7 +89,9 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
     return { files, judgement };
   } catch (error) {
     room.throwIfFull(error);
-    throw errorForUser(error, files, stop);
+    const thrown = errorForUser(error, files, stop);
+    if (thrown instanceof OperatingError && readRunnerRecord(files)?.hasNodeEnded === true) thrown.hasNodeEnded = true;
+    throw thrown;
   }
 }
 

@@ -24,7 +24,14 @@ export { NodeFiles } from './node-files.ts';
 export { opHider, valueSecrets } from './op-hider.ts';
 export { readScenes } from './read-scenes.ts';
 export type { RunEvent, RunPhase } from './run-event.ts';
-export { assertionRecords, nodeFiles, type RunLoss, type RunObservations, relativeTo } from './run-observations.ts';
+export {
+  assertionRecords,
+  nodeFiles,
+  type RunLoss,
+  type RunnerRecord,
+  type RunObservations,
+  relativeTo,
+} from './run-observations.ts';
 export {
   copyDefinition,
   createRun,
@@ -46,4 +53,4 @@ export {
   simulationModel,
   simulationRecord,
 } from './simulation-record.ts';
-export { readLoss, readObservations, readPlan } from './stored-run.ts';
+export { readLoss, readObservations, readPlan, readRunnerRecord } from './stored-run.ts';

@@ -5,6 +5,7 @@ import type {
   CollectedNode,
   NodeRestarts,
   RoleReach,
+  RunnerTrouble,
   SeenActivity,
   SeenFinalCheck,
   SeenSetUp,
@@ -80,6 +81,18 @@ export type RunObservations = Readonly<{
 
 /** Stored instead of the observations if somebody else has taken a node away. `sentence` says what happened. */
 export type RunLoss = Readonly<{ version: 1; sentence: string }>;
+
+/** The trouble of the machine during a run, stored as `runner.json`. Its times are those of the history. */
+export type RunnerRecord = Readonly<{
+  version: 1;
+  troubles: readonly RunnerTrouble[];
+  /** When the run began to stop its nodes. Absent: it did not get that far. */
+  endMs?: number;
+  /** The error with which the trouble has ended the run or its clean-up. Absent: there was none, or it has another cause. */
+  error?: string;
+  /** As in `OperatingError`. */
+  hasNodeEnded?: boolean;
+}>;
 
 /** The same nodes with paths relative to the run directory, so that it can be moved. */
 export function relativeTo(directory: string, nodes: readonly CollectedNode[]): readonly CollectedNode[] {

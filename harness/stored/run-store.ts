@@ -11,6 +11,8 @@ export type RunFiles = Readonly<{
   history: string;
   /** Only in a run that has lost a node. */
   loss: string;
+  /** Only if the machine had trouble during the run, or a node has ended during its first start. */
+  runner: string;
   observations: string;
   summary: string;
   /** Only in the result of `shrink`: which faults are needed. */
@@ -65,6 +67,7 @@ export function runFiles(directory: string): RunFiles {
     plan: inside('plan.json'),
     history: inside('history.jsonl'),
     loss: inside('loss.json'),
+    runner: inside('runner.json'),
     observations: inside('observations.json'),
     summary: inside('summary.txt'),
     shrink: inside('shrink.json'),

@@ -1,7 +1,7 @@
 import { OperatingError, readJson } from '#foundation';
 import { appendDefaults, planOfStored, type RunPlan, type StoredPlan } from '#harness/plan';
 import { withPaxosRoles } from '#quorums';
-import type { RunLoss, RunObservations } from './run-observations.ts';
+import type { RunLoss, RunnerRecord, RunObservations } from './run-observations.ts';
 import type { RunFiles } from './run-store.ts';
 
 /**
@@ -37,6 +37,14 @@ export function readLoss({ loss }: RunFiles): string | null {
   if (value === undefined) return null;
   assertVersion1(value, loss);
   return (value as RunLoss).sentence;
+}
+
+/** Null: there was nothing to record. @throws OperatingError RUN_UNREADABLE */
+export function readRunnerRecord({ runner }: RunFiles): RunnerRecord | null {
+  const value = readJson(runner);
+  if (value === undefined) return null;
+  assertVersion1(value, runner);
+  return value as RunnerRecord;
 }
 
 /** @throws OperatingError RUN_UNREADABLE */

@@ -10,6 +10,7 @@ import { containerExit, containerLife, containerStopRule, exitOf, signalContaine
 import { stampedOutput } from '../docker/container-output.ts';
 import { containerProcess } from '../docker/container-process.ts';
 import { unlessRefused } from '../docker/engine.ts';
+import { ownRequests } from '../docker/own-requests.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
 import { hasOtherSdkLibrary } from '../docker/sdk-library-mount.ts';
 import { logText, type StampedLines } from '../docker/stamped-lines.ts';
@@ -196,6 +197,7 @@ export class ExternalNode implements NodeDriver {
 
   /** Stops the node as the engine does, with its own signal. */
   stop(timeoutMs: number): Promise<void> {
+    ownRequests.ended.add(this.#network.container.id);
     return unlessRefused([304, 404], () => this.#network.container.stop({ t: Math.ceil(timeoutMs / 1000) }));
   }
 
@@ -231,6 +233,7 @@ export class ExternalNode implements NodeDriver {
     const copied = storedFiles(file, this.node).flatMap(([path, stored]) => (stored.file === undefined ? path : []));
     this.#network.container = await newContainer(this.#parts.docker, old, copied);
     this.#earlierOutput = output;
+    ownRequests.removed.add(old.id);
     await old.remove({ force: true });
     return { before, after: await containerFiles(this.#network.container) };
   }

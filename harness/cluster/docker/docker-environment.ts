@@ -22,6 +22,7 @@ import { reachContainers, reachLabelled } from './reach-containers.ts';
 import { missingTunnels, needsRelay, tunnelPackages } from './relay/relayed-links.ts';
 import { addressPool, addressPoolError } from './run-network.ts';
 import { systemImage } from './system-image.ts';
+import { watchEngine } from './watch-engine.ts';
 
 export type DockerEnvironmentOptions = Readonly<{
   /** Time limit for a node to become ready after a start (default 20 000). */
@@ -45,7 +46,10 @@ export class DockerEnvironment implements Environment {
 
   async capabilities({ hidesClocks = false }: Pick<System, 'hidesClocks'> = {}): Promise<Capabilities> {
     const found = await findEngine();
-    if (!isEngine(found)) return { available: false, remedies: [`${found.reason}.`, found.remedy], ...noFaults };
+    if (!isEngine(found)) {
+      const { reason, remedy, spoiledBy } = found;
+      return { available: false, remedies: [`${reason}.`, remedy], ...noFaults, ...(spoiledBy && { spoiledBy }) };
+    }
     const poolError = addressPoolError();
     if (poolError !== null) return { available: false, remedies: [poolError], ...noFaults };
     const needsRoot = 'changing the limits of a process in a container requires root: use sudo';
@@ -86,8 +90,13 @@ export class DockerEnvironment implements Environment {
     const route = label ?? addressPool();
     if (this.#reached.has(route)) return;
     const { engine, holderImage: image } = await this.prepare(signal);
-    if (label === null) await reachContainers(engine.docker, { image }, signal);
-    else await reachLabelled(engine.docker, { image, label }, signal);
+    try {
+      if (label === null) await reachContainers(engine.docker, { image }, signal);
+      else await reachLabelled(engine.docker, { image, label }, signal);
+    } catch (error) {
+      if (!signal.aborted) await engineOrThrow(); // an engine that has gone away is the better explanation
+      throw error;
+    }
     this.#reached.add(route);
   }
 
@@ -100,9 +109,11 @@ export class DockerEnvironment implements Environment {
     const name = `ballotproof-${place.runId}-${randomBytes(3).toString('hex')}`;
     const labels = labelsOf({ runId: place.runId, runDirectory: directory, cluster: name });
     const parts = { ...prepared, name, labels, system, place: { ...place, directory } };
-    const start = (driver: ClusterDriver): Promise<Cluster> =>
-      startCluster({ driver, system, runDirectory: directory, readyTimeoutMs }, signal);
     const { engine } = prepared;
+    const start = async (driver: ClusterDriver): Promise<Cluster> => {
+      const beforeRemoval = place.runner && (await watchEngine(engine, { name, nodes: system.nodes }, place.runner));
+      return startCluster({ driver, system, runDirectory: directory, readyTimeoutMs, beforeRemoval }, signal);
+    };
     const { image: source } = setup;
     await this.reach(system, signal);
     if ('compose' in source || 'containers' in source) {

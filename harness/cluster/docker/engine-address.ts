@@ -12,8 +12,8 @@ export type EngineAddress = Readonly<{
   variables: Readonly<Record<string, string>>;
 }>;
 
-/** Why no engine can be used, and what to do. */
-export type NoEngine = Readonly<{ reason: string; remedy: string }>;
+/** Why no engine can be used, and what to do. `spoiledBy`: as in `OperatingError`. */
+export type NoEngine = Readonly<{ reason: string; remedy: string; spoiledBy?: string }>;
 
 export type EngineSurroundings = Readonly<{ env: Readonly<Record<string, string | undefined>>; home: string }>;
 

@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import { errorMessage, OperatingError } from '#foundation';
+import { errorMessage, OperatingError, spoilers } from '#foundation';
 import { negotiatedVersion } from './api-version.ts';
 import { engineAddress, type NoEngine, setupRemedy } from './engine-address.ts';
 
@@ -52,8 +52,9 @@ export async function findEngine(): Promise<Engine | NoEngine> {
     };
   } catch (error) {
     const message = errorMessage(error);
-    const remedy = message.includes('EACCES') ? permissionRemedy : setupRemedy;
-    return { reason: `the container engine at ${address.name} does not answer (${message})`, remedy };
+    const reason = `the container engine at ${address.name} does not answer (${message})`;
+    if (message.includes('EACCES')) return { reason, remedy: permissionRemedy };
+    return { reason, remedy: setupRemedy, spoiledBy: spoilers.engine };
   }
 }
 
@@ -76,7 +77,8 @@ export function isEngine(found: Engine | NoEngine): found is Engine {
 export async function engineOrThrow(): Promise<Engine> {
   const found = await findEngine();
   if (isEngine(found)) return found;
-  throw new OperatingError('ENVIRONMENT_UNAVAILABLE', `${found.reason}. ${found.remedy}`);
+  const { reason, remedy, spoiledBy } = found;
+  throw new OperatingError('ENVIRONMENT_UNAVAILABLE', `${reason}. ${remedy}`, { spoiledBy });
 }
 
 /** The HTTP status with which the engine refused a request; null for other errors. */

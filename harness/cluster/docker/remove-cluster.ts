@@ -3,6 +3,7 @@ import { OperatingError } from '#foundation';
 import { releaseAttached } from './attached-containers.ts';
 import { unlessRefused } from './engine.ts';
 import { clusterLabel, inheritedLabel } from './labels.ts';
+import { ownRequests } from './own-requests.ts';
 import { removeNetwork } from './run-network.ts';
 
 /** Already removed, or being removed by another process. */
@@ -25,6 +26,7 @@ export async function removeCluster(docker: Docker, name: string, release?: () =
 
 /** Removes a container, running or not. A missing container is not an error. */
 export async function removeContainer(docker: Docker, id: string): Promise<void> {
+  ownRequests.removed.add(id);
   await unlessRefused(alreadyRemoved, () => docker.getContainer(id).remove({ force: true, v: true }));
 }
 

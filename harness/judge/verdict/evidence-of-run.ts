@@ -56,6 +56,9 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
   const outcome =
     hasViolation && !hasGoneOn(violations, facts) ? 'failed' : doubts.length > 0 ? 'inconclusive' : 'passed';
   const complaint = complaintIn(outcome === 'failed' ? unexplained(unknown, violations, facts) : doubts, facts);
+  const spoiled = unknown.find((one) => ruleOf(one).id === 'spoiledRun');
+  // It owes no proof, because its faults and checks had no fair chance.
+  if (spoiled !== undefined && !hasViolation && complaint === null) return evidenceOfVerdict(spoiled);
   // A run that was cut short says nothing for or against the system.
   if (outcome === 'inconclusive' && facts.isInterrupted && complaint === null) return noEvidence;
   const faults = faultsOf(sources);
@@ -110,6 +113,7 @@ export function evidenceOfVerdict(
       complaintId: isComplaint ? reasonId : undefined,
       doubt: sentence,
       doubtId: reasonId,
+      ...(reasonId === 'spoiledRun' && { spoiled: 1 }),
     };
   return { ...noEvidence, runs: { ...runs, passed: 1 }, shown: Object.fromEntries(shown.map((one) => [one, 1])) };
 }

@@ -36,6 +36,8 @@ export type Evidence = Readonly<{
   doubtId?: ReasonId | undefined;
   /** The number of inconclusive runs whose trouble the baseline has too (default: 0). */
   oldInconclusive?: number;
+  /** The number of inconclusive runs that trouble of the machine has spoiled (default: 0). */
+  spoiled?: number;
 }>;
 
 export const noEvidence: Evidence = {
@@ -55,8 +57,10 @@ export function together(all: readonly Evidence[]): Evidence {
   const { complaint, complaintId } = all.find((one) => one.complaint !== null) ?? noEvidence;
   const { doubt, doubtId } = all.find((one) => one.doubt !== null) ?? noEvidence;
   const oldInconclusive = all.reduce((sum, one) => sum + (one.oldInconclusive ?? 0), 0);
+  const spoiled = all.reduce((sum, one) => sum + (one.spoiled ?? 0), 0);
   return {
     ...(oldInconclusive > 0 && { oldInconclusive }),
+    ...(spoiled > 0 && { spoiled }),
     runs: { passed: total('passed'), failed: total('failed'), inconclusive: total('inconclusive') },
     shown: Object.fromEntries(shown),
     wanted: mergedProofs(all.flatMap(({ wanted }) => wanted)),

@@ -68,7 +68,7 @@ export function verdictOf({ wanted, evidence, findings, doubts = [], doubtIds = 
   if (complaint !== null) return unknown(complaintId, { kind: 'complaint', sentence: complaint });
   if (doubts[0] !== undefined) return unknown(doubtIds[0] ?? 'error', { kind: 'doubt', sentence: doubts[0] });
   // Something that we do not understand is going on then, and it may hide a bug.
-  if (runs.inconclusive - (runs.passed > 0 ? oldInconclusive : 0) > runs.passed)
+  if (runs.inconclusive - (runs.passed > 0 ? oldInconclusive + (evidence.spoiled ?? 0) : 0) > runs.passed)
     return unknown(doubtId, { kind: 'inconclusive' });
   if (runs.passed === 0) return unknown(runs.failed === 0 ? 'noRun' : 'onlyOldBugs', { kind: 'no-pass' });
   const proof = missing.find(({ isRequired }) => isRequired);

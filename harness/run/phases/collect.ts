@@ -88,7 +88,7 @@ function recordsOf(
 
 /** The observations of a run whose cluster has failed its start or its first requests. */
 export function observationsUntil(
-  { seen, message }: RefusedCluster,
+  { seen, message }: Pick<RefusedCluster, 'seen' | 'message'>,
   run: StoredRun,
   reports: NodeReports | null,
 ): RunObservations {

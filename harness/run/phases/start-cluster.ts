@@ -1,6 +1,6 @@
 import { faultsOfPlan } from '#harness/cluster';
 import type { StoredRun } from '#harness/stored';
-import type { Cluster } from '#interfaces';
+import type { Cluster, RunnerWatch } from '#interfaces';
 import { plannedNeeds } from '#nemesis';
 import type { FirstStart } from '../first-start.ts';
 import type { RunExecution } from '../run-execution.ts';
@@ -11,6 +11,7 @@ export function startCluster(
   execution: RunExecution,
   signal: AbortSignal,
   firstStartFaults?: FirstStart['faults'],
+  runner?: RunnerWatch,
 ): Promise<Cluster> {
   const { plan, environment, system, profile } = execution;
   const { seed, clock: clockMode, linkDelayMs, linkDelaysMs } = plan;
@@ -22,6 +23,7 @@ export function startCluster(
     faults: faultsOfPlan(plan),
     clockMode,
     firstStartFaults,
+    runner,
     intervalMs: plan.schedule.kind === 'dense' ? plan.nemesisIntervalMs : undefined,
     linkDelayMs,
     ...(linkDelaysMs !== undefined && { linkDelaysMs }),

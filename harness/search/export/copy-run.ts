@@ -9,7 +9,7 @@ import { archived, type Cleaners, isInAny } from './cleaners.ts';
 import { replacedInJson } from './replacer.ts';
 import type { Stage } from './stage.ts';
 
-const data = /^(?:observations|loss|shrink|images|network|history-verdict|nodes\/[^/]+\/node\.log)\.json$/;
+const data = /^(?:observations|loss|runner|shrink|images|network|history-verdict|nodes\/[^/]+\/node\.log)\.json$/;
 const log = /^nodes\/[^/]+\/[^/]+\.log$|^network\.log$|^commands\/(?:[^/]+\.log|history\.json)$/;
 /** Others write these into the archive, from the cleaned files. */
 const madeAnew =

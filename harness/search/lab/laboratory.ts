@@ -84,7 +84,8 @@ export class Laboratory implements Disposable {
       // After a second interrupt, `clean` may need the directory to find real nodes.
       if (runner.stop.aborted && !traitsOf(plan.environment).isVirtual) this.settle(directory, true);
       const failed = { verdict: 'unknown', sentence: errorLine(error), fingerprint: null, directory } as const;
-      const reasonId = error instanceof WorkerLost ? 'killed' : 'error';
+      const isSpoiled = error instanceof OperatingError && error.spoiledBy !== undefined;
+      const reasonId = error instanceof WorkerLost ? 'killed' : isSpoiled ? 'spoiledRun' : 'error';
       return { attempt: { ...failed, reasonId, tookMs: performance.now() - startMs }, judged: null, error };
     }
   }

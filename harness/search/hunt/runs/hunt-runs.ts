@@ -1,5 +1,5 @@
 import { readHistory } from '#checker';
-import { OperatingError, StoreFull, UsageError } from '#foundation';
+import { OperatingError, StoreFull, SystemClock, UsageError } from '#foundation';
 import { NotSimulated } from '#harness/cluster';
 import type { Coverage } from '#harness/coverage';
 import {
@@ -85,6 +85,8 @@ type HuntRunsContext = Required<LaboratoryContext> & Readonly<{ coverage?: Cover
 
 /** After this many runs without a report, the system cannot run here. */
 const brokenMax = 3;
+/** A plan whose run the machine has spoiled is tried again after each of these pauses, in which an engine may come back. */
+const repeatPausesMs = [1000, 10_000];
 
 /** Runs the plans of a hunt. */
 export class HuntRuns {
@@ -150,8 +152,22 @@ export class HuntRuns {
     return { ...one, second: { directory: other.directory, difference } };
   }
 
-  /** A machine may refuse a kind of fault, so an error is `unknown`, unless no run works at all. Null: the hunt is over. */
+  /** Runs a plan, and repeats it if the machine has spoiled the run: it may be the only one with its faults. Null: the hunt is over. */
   async once(plan: RunPlan, unwanted: AbortSignal, coverage: Coverage | null = null): Promise<PlanAttempt | null> {
+    const { runner, deadline } = this.#context;
+    let ended = await this.#attempt(plan, unwanted, coverage);
+    for (const pauseMs of repeatPausesMs) {
+      if (ended?.evidence?.spoiled === undefined) break;
+      runner.say(`repeating a run: ${ended.sentence}`);
+      this.#lab.settle(ended.directory, false);
+      await new SystemClock().sleep(pauseMs, AbortSignal.any([runner.stop, deadline, unwanted])).catch(() => undefined);
+      ended = await this.#attempt(plan, unwanted, coverage);
+    }
+    return ended?.evidence?.spoiled === undefined ? ended : { ...ended, injected: [], proved: [], missingProofs: [] };
+  }
+
+  /** A machine may refuse a kind of fault, so an error is `unknown`, unless no run works at all. */
+  async #attempt(plan: RunPlan, unwanted: AbortSignal, coverage: Coverage | null): Promise<PlanAttempt | null> {
     const { runner, deadline } = this.#context;
     const isOver = (): boolean => runner.stop.aborted || deadline.aborted || unwanted.aborted;
     if (isOver()) return null;
@@ -190,6 +206,8 @@ export class HuntRuns {
       if (plain !== null && isComparable(plain)) coverage.giveUp();
       return plain;
     }
+    if (attempt.reasonId === 'spoiledRun')
+      return { ...attempt, kind: 'spoiled', reached: [], evidence: evidenceOfVerdict(attempt) };
     this.#broken += 1;
     if (error instanceof NotSimulated || error instanceof StoreFull) throw error;
     if (!(error instanceof OperatingError) || (!this.#hasRun && this.#broken >= brokenMax)) {

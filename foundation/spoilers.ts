@@ -1,0 +1,9 @@
+/** The kinds of trouble of the machine that runs a test, each as a part of a sentence. Nights count equal texts together. */
+export const spoilers = {
+  removed: 'a container of the run was removed',
+  engine: 'the engine did not answer',
+  stopped: 'a container of the run was stopped',
+  network: 'a network of the run was taken away',
+  port: 'another process took a port of the run',
+  standstill: 'the machine stood still',
+} as const;

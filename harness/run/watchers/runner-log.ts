@@ -1,0 +1,90 @@
+import { errorLine, hiddenSecrets, OperatingError, SystemClock, writeJson } from '#foundation';
+import { traitsOf } from '#harness/plan';
+import type { RunFiles, RunnerRecord } from '#harness/stored';
+import type { Clock, FailedStart, RunnerTrouble, RunnerWatch } from '#interfaces';
+import type { RunExecution } from '../run-execution.ts';
+import { watchStandstills } from './standstills.ts';
+
+type Place = Pick<RunExecution, 'plan' | 'environment' | 'system'>;
+
+/** An error and its clean-up may end this long after the pause that has used up a time limit. */
+const errorDelayMs = 30_000;
+/** The engine picks the ports of holders itself, so only another process can have taken one. */
+const isTakenPort = /HTTP code 500.*(port is already allocated|bind: address already in use)/;
+
+/** Collects the trouble of the machine during one run, from its start to its clean-up, and stores it when it is disposed. */
+export class RunnerLog implements RunnerWatch, Disposable {
+  readonly #ended = new AbortController();
+  readonly over: AbortSignal = this.#ended.signal;
+  readonly #files: RunFiles;
+  readonly #place: Place;
+  readonly #clock = new SystemClock();
+  readonly #standstills: Disposable | null;
+  readonly #troubles: RunnerTrouble[] = [];
+  readonly #failedStarts: FailedStart[] = [];
+  /** The time at which the history begins; null: the nodes have not started. */
+  #zeroMs: number | null = null;
+  #outcome: Pick<RunnerRecord, 'endMs' | 'error' | 'hasNodeEnded'> = {};
+
+  constructor(files: RunFiles, place: Place) {
+    this.#files = files;
+    this.#place = place;
+    const { isVirtual } = traitsOf(place.plan.environment);
+    this.#standstills = isVirtual ? null : watchStandstills((forMs) => this.note({ kind: 'standstill' }, forMs));
+  }
+
+  note(trouble: Pick<RunnerTrouble, 'kind' | 'part'>, forMs?: number): void {
+    this.#troubles.push({ ...trouble, atMs: this.#nowMs - (forMs ?? 0), ...(forMs !== undefined && { forMs }) });
+  }
+
+  noteFailedStart(failure: FailedStart): void {
+    this.#failedStarts.push(failure);
+  }
+
+  /** `clock`: that of the history. */
+  noteStarted(clock: Pick<Clock, 'nowNs'>): void {
+    this.#zeroMs = this.#nowMs - clock.nowNs() / 1e6;
+  }
+
+  /** Later trouble explains nothing that the clients have seen. */
+  noteEndOfWork(): void {
+    this.#outcome = { endMs: Math.round(this.#nowMs - (this.#zeroMs ?? 0)) };
+  }
+
+  /** Whether trouble of the machine explains the error that has ended the run. It never explains a node that has ended by itself. */
+  async explains(error: unknown): Promise<boolean> {
+    const { plan, environment, system } = this.#place;
+    const { hasContainers, isVirtual } = traitsOf(plan.environment);
+    const isAway = hasContainers && !isVirtual && (await environment.capabilities()).spoiledBy !== undefined;
+    if (isAway || (error instanceof OperatingError && error.spoiledBy !== undefined)) this.note({ kind: 'engine' });
+    if (!(error instanceof OperatingError) && isTakenPort.test(errorLine(error))) this.note({ kind: 'port' });
+    const hasNodeEnded = this.#failedStarts.some((failure) => this.#isOwnExit(failure));
+    const isRecent = ({ atMs, forMs = Infinity }: RunnerTrouble): boolean => atMs + forMs + errorDelayMs >= this.#nowMs;
+    const isExplained = !hasNodeEnded && this.#troubles.some(isRecent);
+    this.#outcome = {
+      ...this.#outcome,
+      ...(hasNodeEnded && { hasNodeEnded }),
+      ...(isExplained && { error: hiddenSecrets(errorLine(error), system.secrets ?? {}) }),
+    };
+    return isExplained;
+  }
+
+  [Symbol.dispose](): void {
+    this.#ended.abort();
+    this.#standstills?.[Symbol.dispose]();
+    if (this.#troubles.length === 0 && this.#outcome.hasNodeEnded !== true) return;
+    const zeroMs = this.#zeroMs ?? this.#nowMs;
+    const troubles = this.#troubles.map((one) => ({ ...one, atMs: Math.round(one.atMs - zeroMs) }));
+    writeJson(this.#files.runner, { version: 1, troubles, ...this.#outcome } satisfies RunnerRecord);
+  }
+
+  get #nowMs(): number {
+    return this.#clock.nowNs() / 1e6;
+  }
+
+  /** A server may rightly give up when it loses its network. */
+  #isOwnExit({ node, exit }: FailedStart): boolean {
+    if (exit === null || exit.startsWith('is no longer watched')) return false;
+    return !this.#troubles.some(({ part }) => part === node || part === `${node}-holder`);
+  }
+}
