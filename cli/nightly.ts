@@ -15,6 +15,7 @@ import {
 import type { Trial } from '#harness/search';
 import { runFiles } from '#harness/stored';
 import { repeatableRun } from '#systems';
+import { buildNightImages } from './build-night-images.ts';
 import { type HelpPage, withHelp } from './help-page.ts';
 import { jsonHelp, storeDefault, storeHelp } from './help-texts.ts';
 import { printResult, say } from './print.ts';
@@ -22,6 +23,7 @@ import { refuseWrongCommands } from './refuse-wrong-commands.ts';
 import { terminalRunner } from './terminal-runner.ts';
 import { onOption, workersCluster } from './workers-cluster.ts';
 
+type NightImages = Parameters<typeof runNight>[1]['buildImages'];
 type Options = NightlyOptions & Readonly<{ json?: boolean; workers?: string }>;
 
 /** Adds options and the action to the `nightly` command. */
@@ -75,7 +77,8 @@ async function night(file: string, options: Options, cluster: ClusterAccess | nu
     stopping: 'stopping; the same command continues the nightly run later',
     isQuiet: true,
   });
-  const request = { ...options, refuseWrongCommands, shrinksPlan, signal: runner.stop, say };
+  const buildImages: NightImages = (tests, signal) => buildNightImages(tests, { store, signal, say });
+  const request = { ...options, refuseWrongCommands, buildImages, shrinksPlan, signal: runner.stop, say };
   if (cluster === null) return printNight(await runNight(file, request), options);
   const trials = new Map<string, readonly Trial[]>();
   const summary = await nightOnWorkers(file, {

@@ -41,7 +41,8 @@ export async function refuseWrongCommands(
     );
 }
 
-async function objectionTo(command: string, check: (parsed: Command) => Promise<void>): Promise<string | null> {
+/** Parses a command of a suite, and gives it to `check`. Null: neither has found a wrong usage. */
+export async function objectionTo(command: string, check: (parsed: Command) => Promise<void>): Promise<string | null> {
   const silent = { writeOut: () => undefined };
   const program = commandLine(() => undefined).configureOutput(silent);
   program.hook('preSubcommand', (_program, named) => void named.configureOutput(silent).action(() => check(named)));

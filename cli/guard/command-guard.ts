@@ -11,7 +11,7 @@ export class CommandGuard implements Disposable {
   /** That of the command which this process runs. */
   static current: CommandGuard | null = null;
   readonly #lost = new AbortController();
-  readonly #beats = new Int32Array(new SharedArrayBuffer(4));
+  readonly #beats = new Int32Array(new SharedArrayBuffer(8));
   readonly #signals = new Int32Array(new SharedArrayBuffer(4));
   readonly #resources = new DisposableStack();
   readonly #folders: Map<string, WatchedFolder>;
@@ -60,6 +60,12 @@ export class CommandGuard implements Disposable {
   /** For a command that is about to remove its store by itself. */
   releaseStore(): void {
     this.#folders.delete('store');
+  }
+
+  /** Until the result is disposed, the time does not count for the limit of the command. */
+  outsideTimeLimit(): Disposable {
+    Atomics.store(this.#beats, 1, 1);
+    return { [Symbol.dispose]: () => void Atomics.store(this.#beats, 1, 0) };
   }
 
   /** Tells the thread how many interrupts were handled. With 2, the command is aborted. */

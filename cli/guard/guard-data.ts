@@ -6,7 +6,10 @@ export type GuardLimit = Readonly<{
   mark?: string;
 }>;
 
-/** The main thread counts in shared memory: in `beats` the ticks at which it ran, and in `signals` the interrupts that it has handled. */
+/**
+ * The main thread counts in shared memory: in `beats` the ticks at which it ran, and in `signals` the interrupts that it has handled. The
+ * second number of `beats` is 1 while the time does not count for the limit.
+ */
 export type GuardData = GuardLimit & Readonly<{ beats: Int32Array; signals: Int32Array }>;
 
 export const tickMs = 500;

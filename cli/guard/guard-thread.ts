@@ -13,8 +13,8 @@ let [elapsedMs, stuckMs, abortedMs, lastBeat] = [0, 0, 0, -1];
 
 setInterval(() => {
   const beat = Atomics.load(beats, 0);
-  elapsedMs += tickMs;
   stuckMs = beat === lastBeat ? stuckMs + tickMs : 0;
+  if (stuckMs > 0 || Atomics.load(beats, 1) === 0) elapsedMs += tickMs;
   lastBeat = beat;
   const handled = Atomics.load(signals, 0);
   if (handled >= 2) abortedMs += tickMs;

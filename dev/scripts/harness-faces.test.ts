@@ -10,7 +10,7 @@ const faceSizes = {
   plan: 48,
   stored: 53,
   coverage: 18,
-  cluster: 85,
+  cluster: 86,
   judge: 123,
   report: 72,
   run: 31,

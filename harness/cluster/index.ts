@@ -45,6 +45,7 @@ export {
   faultsOfPlan,
   refuseMissingFaults,
 } from './environment-named.ts';
+export { buildImages } from './images/build-images.ts';
 export { cachedImage } from './images/image-cache.ts';
 export { imageIn } from './images/image-name.ts';
 export { imagesForWorker } from './images/images-for-worker.ts';

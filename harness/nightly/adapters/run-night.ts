@@ -24,6 +24,8 @@ export type NightRequest = NightlyOptions &
   Readonly<{
     /** Checks all commands of the suite before the first one runs. `ownTests`: the tests of this shard. @throws UsageError */
     refuseWrongCommands: (suite: Suite, ownTests: readonly SuiteTest[]) => Promise<void>;
+    /** Builds the images of these tests before their time begins. It ends soon after `signal`, and only says its errors. */
+    buildImages: (tests: readonly SuiteTest[], signal: AbortSignal) => Promise<void>;
     signal: AbortSignal;
     say: (line: string) => void;
   }>;
@@ -37,7 +39,10 @@ export async function runNight(path: string, options: NightRequest): Promise<Nig
   const { suite, shard } = await beforeNight(store, options.say, () => planNight(path, options));
   using _ = NightFiles.claim(store);
   using night = new RunningNight(path, { ...options, store, suite, shard });
-  await runCommands(night, suite, options).catch((error: unknown) => night.fail(error));
+  await options
+    .buildImages([...suite.controls, ...suite.tests], night.signal)
+    .then(() => runCommands(night, suite, options))
+    .catch((error: unknown) => night.fail(error));
   if (night.signal.aborted) tellOwner({ kind: 'stopped', doubt: night.signal.reason as Reason });
   return night.finish();
 }

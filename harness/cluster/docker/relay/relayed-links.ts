@@ -33,7 +33,10 @@ export function missingTunnels(): string | null {
 }
 
 /** Nodes with known ports use proxies instead, which parse their messages. */
-export function needsRelay({ container, nodes }: System, place: RunContext): boolean {
+export function needsRelay(
+  { container, nodes }: System,
+  place: Pick<RunContext, 'hasBadLinks' | 'hasScenes' | 'linkDelayMs' | 'linkDelaysMs'>,
+): boolean {
   const isSlowOrBad = place.hasBadLinks === true || linkDelays(nodes, place) !== noDelays;
   return container?.ports === undefined && nodes.length > 1 && (isSlowOrBad || place.hasScenes === true);
 }
