@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import type { RunPlan } from '#harness/plan';
+import type { RunnerRecord } from '#harness/stored';
+import type { Exit, RunnerTrouble } from '#interfaces';
+import { discountSpoiled } from './discount-spoiled.ts';
+import { finalVerdict } from './final-verdict.ts';
+import type { RunFacts } from './run-facts.ts';
+import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
+import { type Evidence, together } from './verdict/evidence.ts';
+import { evidenceOfRun, evidenceOfVerdict } from './verdict/evidence-of-run.ts';
+import { verdictOf } from './verdict/verdict-of.ts';
+import { findings } from './verdict-table.ts';
+
+/** The history ends after 60 s, and n2 has answered nothing for the last 30 s. */
+const silent: Partial<RunFacts> = {
+  outages: {
+    withoutWrites: null,
+    silentNodes: [{ forMs: 30_000, attempts: 9, nodes: ['n2'], lastError: 'timeout' }],
+    isSimulated: false,
+  },
+  final: { wanted: 30, ok: 20, waitedMs: 10_000 },
+};
+const lostWrite: Partial<RunFacts> = {
+  verdicts: [{ checker: 'set', verdict: { kind: 'invalid', evidence: ['7 is lost'] } }],
+};
+const exitOf = (exit?: Exit): Partial<RunFacts> => ({
+  isExitViolation: true,
+  unexpectedExits: [{ node: 'n2', atNs: 20e9, ...(exit && { exit }), status: 'ended', logTail: '' }],
+});
+const holder: RunnerTrouble = { kind: 'removed', part: 'n2-holder', atMs: 30_000 };
+const removed: RunnerTrouble = { kind: 'removed', part: 'n2', atMs: 20_500 };
+const stopped: RunnerTrouble = { kind: 'stopped', part: 'n2', atMs: 19_000 };
+const pause = (atMs: number, forMs: number): RunnerTrouble => ({ kind: 'standstill', atMs, forMs });
+
+/** `outcome` is the verdict, or `complaint` or `spoiled` in place of `unknown`. */
+function judged(
+  changes: Partial<RunFacts>,
+  troubles: readonly RunnerTrouble[],
+): Readonly<{ outcome: string; evidence: Evidence; facts: RunFacts }> {
+  const seen = factsOfAGoodRun(changes);
+  const record: RunnerRecord = { version: 1, troubles, endMs: 61_000 };
+  const { facts, found } = discountSpoiled({ facts: seen, found: findings(seen) }, record, { lastMs: 60_000 });
+  const verdict = finalVerdict(facts, found);
+  const plan = { schedule: { steps: [] } } as unknown as RunPlan;
+  const evidence = evidenceOfRun({ judgement: { findings: found, facts, proved: [], plan }, violations: [], ops: [] });
+  const kind = evidence.complaint === null ? (evidence.doubtId === 'spoiledRun' ? 'spoiled' : verdict) : 'complaint';
+  return { outcome: verdict === 'unknown' ? kind : verdict, evidence, facts };
+}
+
+test.each<[string, Partial<RunFacts>, RunnerTrouble, string]>([
+  ['a node that is silent without its holder', silent, holder, 'invalid'],
+  ['a node that is silent during a standstill', silent, pause(32_000, 25_000), 'invalid'],
+  ['a silent node on a busy machine', { ...silent, hostLoad: 9 }, holder, 'complaint'],
+  ['a node that is killed with its container', exitOf({ signal: 'SIGKILL' }), removed, 'complaint'],
+  ['a node that obeys "docker stop"', exitOf({ code: 0 }), stopped, 'invalid'],
+  ['a node that the engine no longer tells of', exitOf(), { kind: 'engine', atMs: 20_000 }, 'complaint'],
+])('%s is excused', (_name, facts, trouble, without) => {
+  expect([judged(facts, []).outcome, judged(facts, [trouble]).outcome]).toEqual([without, 'spoiled']);
+});
+
+test.each<[string, Partial<RunFacts>, RunnerTrouble, string]>([
+  ['a lost write', { ...silent, ...lostWrite }, holder, 'invalid'],
+  ['an alarm', { alarms: [{ node: 'n2', message: 'two values' }] }, holder, 'invalid'],
+  ['a crash just before the removal of its container', exitOf({ code: 2 }), removed, 'invalid'],
+  ['a crash during "docker stop"', exitOf({ code: 139 }), stopped, 'invalid'],
+  ['an exit before "docker stop"', exitOf({ code: 0 }), { ...stopped, atMs: 25_000 }, 'invalid'],
+  ['a crash during a standstill', exitOf({ code: 1 }), pause(10_000, 35_000), 'invalid'],
+  ['a killed node beside a removed one', exitOf({ signal: 'SIGKILL' }), { ...removed, part: 'n1' }, 'complaint'],
+  ['a node that hangs long after a standstill', silent, pause(5000, 10_000), 'invalid'],
+  ['a node that hung for 20 s before its holder was removed', silent, { ...holder, atMs: 55_000 }, 'invalid'],
+  ['a node that hangs while the engine is slow', silent, { kind: 'engine', atMs: 35_000, forMs: 20_000 }, 'invalid'],
+  [
+    'a missing read before the clean-up',
+    { final: { wanted: 3, ok: 2, waitedMs: 9 } },
+    { ...holder, atMs: 62_000 },
+    'complaint',
+  ],
+])('%s is not excused', (_name, facts, trouble, outcome) => {
+  expect(judged(facts, [trouble]).outcome).toBe(outcome);
+});
+
+test('a good run stays valid after a standstill, but not after the loss of a container', () => {
+  expect([pause(5000, 35_000), holder].map((one) => judged({}, [one]).outcome)).toEqual(['valid', 'spoiled']);
+});
+
+test('the events of one removal give one cause', () => {
+  expect(judged({}, [stopped, removed]).facts.spoiledBy).toBe('a container of the run was removed');
+});
+
+test('spoiled runs make a command unknown only if no run has passed', () => {
+  const { evidence } = judged(silent, [holder]);
+  const passed = evidenceOfVerdict({ verdict: 'valid', sentence: '' });
+  const decided = (...runs: readonly Evidence[]): unknown =>
+    verdictOf({ wanted: [], evidence: together(runs), findings: [] });
+  expect(decided(evidence, evidence, passed)).toMatchObject({ verdict: 'valid' });
+  expect(decided(evidence)).toMatchObject({ verdict: 'unknown', reasonId: 'spoiledRun' });
+});
