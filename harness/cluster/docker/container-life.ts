@@ -8,6 +8,7 @@ import { ownRequests } from './own-requests.ts';
 
 /** The engine's information about a container's process. */
 export type ContainerState = Readonly<{
+  Status?: string;
   Running: boolean;
   Paused: boolean;
   Restarting: boolean;

@@ -2,6 +2,7 @@ import { createInterface } from 'node:readline';
 import { jsonOrNull, SystemClock } from '#foundation';
 import type { RunnerWatch } from '#interfaces';
 import { serviceLabel } from '../compose/external-containers.ts';
+import { containerState } from './container-life.ts';
 import type { Engine } from './engine.ts';
 import { clusterLabel } from './labels.ts';
 import { ownRequests } from './own-requests.ts';
@@ -52,9 +53,11 @@ export async function watchEngine(
   };
   ping().catch(() => undefined); // it ends with the watch
   return async () => {
-    // The event of a removal comes only at its end.
-    const filters = { label: [`${clusterLabel}=${cluster.name}`], status: ['removing'] };
+    // The event of a removal comes only at its end, and the list of containers does not show it earlier either.
+    const filters = { label: [`${clusterLabel}=${cluster.name}`], status: ['created', 'exited', 'removing'] };
     for (const { Id, Names, Labels } of await docker.listContainers({ all: true, filters }).catch(() => [])) {
+      const state = await containerState(docker.getContainer(Id)).catch(() => undefined);
+      if (state !== null && state?.Status !== 'removing') continue;
       const Attributes = { ...Labels, name: Names[0]?.slice(1) ?? '' };
       events.take({ Type: 'container', Action: 'destroy', Actor: { ID: Id, Attributes } });
     }
