@@ -32,6 +32,7 @@ export async function buildNightImages(
   const signal = AbortSignal.any([stop, AbortSignal.timeout(timeLimitMs)]);
   const said = new Set<string>();
   const announce = (line: string): void => {
+    if (signal.aborted) return;
     if (said.size === 0) say('preparing the images; this time does not count for the tests');
     if (!said.has(line)) say(visibleText(line));
     said.add(line);

@@ -59,7 +59,9 @@ test('a store that drops writes is convicted in a spoiled run', options, async (
   const store = testFolder('ballotproof-spoiled-');
   const command = storeIn(store);
   const server = join(store, 'my-kv/server.py');
-  writeFileSync(server, readFileSync(server, 'utf8').replace('store(self.command, key, value)', 'pass'));
+  const write = 'store(self.command, key, value)';
+  // The first writes have to work, or the definition is refused.
+  writeFileSync(server, readFileSync(server, 'utf8').replace(write, `log.tell() < 200 and ${write}`));
   const [outcome] = await Promise.all([
     runCommand({ command, store, timeLimitMs: 200_000, signal }),
     removeNode(store),
