@@ -18,7 +18,8 @@ export class RunnerLog implements RunnerWatch, Disposable {
   readonly over: AbortSignal = this.#ended.signal;
   readonly #files: RunFiles;
   readonly #place: Place;
-  readonly #clock = new SystemClock();
+  /** Null: time is simulated, and no trouble of the machine reaches the run. */
+  readonly #clock: SystemClock | null;
   readonly #standstills: Disposable | null;
   readonly #troubles: RunnerTrouble[] = [];
   readonly #failedStarts: FailedStart[] = [];
@@ -30,6 +31,7 @@ export class RunnerLog implements RunnerWatch, Disposable {
     this.#files = files;
     this.#place = place;
     const { isVirtual } = traitsOf(place.plan.environment);
+    this.#clock = isVirtual ? null : new SystemClock();
     this.#standstills = isVirtual ? null : watchStandstills((forMs) => this.note({ kind: 'standstill' }, forMs));
   }
 
@@ -43,7 +45,7 @@ export class RunnerLog implements RunnerWatch, Disposable {
 
   /** `clock`: that of the history. */
   noteStarted(clock: Pick<Clock, 'nowNs'>): void {
-    this.#zeroMs = this.#nowMs - clock.nowNs() / 1e6;
+    if (this.#clock !== null) this.#zeroMs = this.#nowMs - clock.nowNs() / 1e6;
   }
 
   /** Later trouble explains nothing that the clients have seen. */
@@ -79,7 +81,7 @@ export class RunnerLog implements RunnerWatch, Disposable {
   }
 
   get #nowMs(): number {
-    return this.#clock.nowNs() / 1e6;
+    return (this.#clock?.nowNs() ?? 0) / 1e6;
   }
 
   /** A server may rightly give up when it loses its network. */
