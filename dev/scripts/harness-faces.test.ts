@@ -8,9 +8,9 @@ const root = join(import.meta.dirname, '../..');
 /** The number of names in each face. Before you raise one, try to move the code to the part that uses it. */
 const faceSizes = {
   plan: 48,
-  stored: 51,
+  stored: 53,
   coverage: 18,
-  cluster: 88,
+  cluster: 89,
   judge: 123,
   report: 72,
   run: 31,

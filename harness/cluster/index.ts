@@ -47,6 +47,7 @@ export {
   refuseMissingFaults,
 } from './environment-named.ts';
 export { mayAnswerSigterm } from './exit.ts';
+export { buildImages } from './images/build-images.ts';
 export { contextDigest } from './images/context-digest.ts';
 export { cachedImage } from './images/image-cache.ts';
 export { imageIn } from './images/image-name.ts';

@@ -4,9 +4,11 @@ import type { StopRule } from '../drivers.ts';
 import { stopSignalOf } from '../images/image-settings.ts';
 import type { NodeLife } from '../injectors/faulty-node.ts';
 import { unlessRefused } from './engine.ts';
+import { ownRequests } from './own-requests.ts';
 
 /** The engine's information about a container's process. */
 export type ContainerState = Readonly<{
+  Status?: string;
   Running: boolean;
   Paused: boolean;
   Restarting: boolean;
@@ -74,6 +76,7 @@ export function signalContainer(
   name: NodeJS.Signals,
   { isOneProcess = false }: System,
 ): Promise<void> {
+  if (name !== 'SIGSTOP' && name !== 'SIGCONT') ownRequests.ended.add(container.id);
   return unlessRefused([404, 409, 500], () => {
     if (isOneProcess || (name !== 'SIGSTOP' && name !== 'SIGCONT')) return container.kill({ signal: name });
     return name === 'SIGSTOP' ? container.pause() : container.unpause();
