@@ -4,14 +4,14 @@ import { bugFacts, bugsToReport, stateWord } from './bug-words.ts';
 import { type Bug, isOpen, isSeen } from './ledger/bug.ts';
 import type { NightlyFailure, NightSummary } from './night.ts';
 import { findingAnswer, nightParts } from './night-screen.ts';
-import { minuteOf, testedLines, testRows, warningLines } from './night-tables.ts';
+import { minuteOf, testRows, warningLines } from './night-tables.ts';
 import { nightSentence } from './night-words.ts';
 
 /** The summary for a CI job's page. It has all parts of the screen, for each finding. `testPath`: where the test file of a bug is kept. */
 export function summaryMarkdown(summary: NightSummary, store = 'store', testPath?: (bug: Bug) => string): string {
   const { verdict, records, startedAt, notes = [], warnings } = summary;
   const bugs = bugsToReport(summary);
-  const parts = nightParts(summary, { hasFinding: false }).filter(({ items }) => items.length > 0);
+  const parts = nightParts(summary, 'whole').filter(({ items }) => items.length > 0);
   const sections = [
     [`# ${plain(`${verdict.toUpperCase()}: ${nightSentence(summary)}.`)}`],
     [`Nightly run of ${minuteOf(startedAt)} UTC.`],
@@ -19,8 +19,7 @@ export function summaryMarkdown(summary: NightSummary, store = 'store', testPath
       ['bug', 'state', 'what', 'history'],
       bugs.map((bug) => [bug.id, stateWord(bug), plain(bug.sighting.sentence), plain(bugFacts(bug))]),
     ),
-    parts.flatMap(({ label, items }) => items.map((item) => `- **${label}:** ${plain(item)}`)),
-    ...testedLines(records).map((line) => [plain(line)]),
+    parts.flatMap(({ label, items }) => items.map((item) => `- ${label}: ${plain(item)}`)),
     ...summary.findings.flatMap((finding) => findingSections(finding, summary, store)),
     ...bugs.filter((bug) => isOpen(bug) && !isSeen(bug)).flatMap((bug) => unseenSections(bug, testPath)),
     ...(warnings === undefined ? [] : [['## Warnings'], block(warningLines(warnings))]),

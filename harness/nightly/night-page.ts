@@ -7,7 +7,7 @@ import { bugFacts, stateWord } from './bug-words.ts';
 import { reproduceCommand, retestCommand, runsOfFinding } from './finding-commands.ts';
 import { type Bug, isOpen } from './ledger/bug.ts';
 import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
-import { minuteOf, testedLines, testRows, warningLines } from './night-tables.ts';
+import { minuteOf, testRows, warningLines } from './night-tables.ts';
 import { countsText, nightSentence, pageOf, spoiledSentence } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
 
@@ -109,6 +109,10 @@ function testsTable(records: readonly NightRecord[], store: string): Markup {
     ]),
   );
   return htmlTable(['Kind', 'Command', 'Verdicts', 'Time', 'Latest page'], rows);
+}
+
+function testedLines(records: readonly NightRecord[]): readonly string[] {
+  return Array.from(testedSystems(records), ([name, versions]) => `Tested: ${name}: ${versions}`);
 }
 
 function link(pages: readonly (string | null)[], store: string): Markup | false {

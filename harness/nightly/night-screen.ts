@@ -67,19 +67,16 @@ export function nightScreen(summary: NightSummary, store: string): string {
         quiet.filter((bug) => !isOpen(bug)),
         1,
       ),
-      ...nightParts(summary, { hasFinding: first !== undefined }),
+      ...nightParts(summary, first === undefined ? 'screen' : 'beside finding'),
     ],
     [toCopy('Page', join(store, 'nights', 'index.html')), ...commands],
   ]);
 }
 
-/** All but the bugs. With `hasFinding`, they leave room for its explanation. */
-export function nightParts(
-  summary: NightSummary,
-  { hasFinding }: Readonly<{ hasFinding: boolean }>,
-): readonly AnswerPart[] {
+/** All but the bugs. Beside a finding, they leave room for its explanation. */
+export function nightParts(summary: NightSummary, room: 'whole' | 'screen' | 'beside finding'): readonly AnswerPart[] {
   const { verdict, findings, records, doubts = [], damaged = [] } = summary;
-  const isRed = verdict === 'red';
+  const [isRed, hasFinding] = [verdict === 'red', room === 'beside finding'];
   const [, untested] = verdictParts(verdict, nightHeadline(summary));
   const tests = new Set(records.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
   const runs = runCount(records);
@@ -92,7 +89,11 @@ export function nightParts(
     listPart('Incomplete', doubts.slice(isRed ? 0 : 1), 1),
     { label: 'Damaged', items: damaged.filter((sentence) => !doubts.includes(sentence)), itemsMin: 1 },
     { label: 'Runner', items: spoiled === null || doubts.includes(spoiled) ? [] : [`T${spoiled.slice(1)}.${repeats}`] },
-    { label: 'Tested', items: [ran, ...(hasFinding ? [] : testedLines(summary))], itemsMin: hasFinding ? 1 : 2 },
+    {
+      label: 'Tested',
+      items: [ran, ...(hasFinding ? [] : testedLines(summary, room === 'whole'))],
+      itemsMin: hasFinding ? 1 : 2,
+    },
     { label: 'Not tested', items: [...untested.items, ...limitLines(summary)], ...(isRed && { itemsMin: 0 }) },
     ...knownParts(summary),
     remedyPart(verdict, summary.reasonId),
@@ -132,7 +133,7 @@ function findingLine({ state, fingerprint, sentence, first }: NightlyFailure): s
 }
 
 /** The faults that runs have survived, and the versions. */
-function testedLines({ records }: NightSummary): readonly string[] {
+function testedLines({ records }: NightSummary, isWhole: boolean): readonly string[] {
   const { shown } = together(
     records.flatMap(({ kind, shown: own }) => (kind === 'control' ? [] : (own?.evidence ?? []))),
   );
@@ -146,7 +147,7 @@ function testedLines({ records }: NightSummary): readonly string[] {
     ...(faults.length === 0
       ? []
       : [`Runs that passed with each fault: ${faults.map(({ name, runs }) => `${name} ${runs}`).join(', ')}.`]),
-    ...(systems.length === 0 ? [] : [oneLine(systems.join('; '), columns.systems)]),
+    ...(systems.length === 0 || isWhole ? systems : [oneLine(systems.join('; '), columns.systems)]),
   ];
 }
 

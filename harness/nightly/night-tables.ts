@@ -2,7 +2,6 @@
 import { knownEntryLine } from '#harness/judge';
 import type { NightRecord, NightSummary } from './night.ts';
 import { pageOf } from './night-words.ts';
-import { testedSystems } from './tested-systems.ts';
 
 /** `pages`: those of its runs, the latest last. */
 type TestRow = Readonly<{ kind: string; command: string; verdicts: string; tookMs: number; pages: readonly string[] }>;
@@ -26,10 +25,6 @@ export function warningLines(warnings: NightSummary['warnings'] = []): readonly 
     `Warning: the known entry ${fingerprint} is too wide, and can hide a new bug. It has covered these findings. Replace it by those that you know:`,
     ...covered.map((one) => `  ${knownEntryLine(one.fingerprint, one.sentence)}`),
   ]);
-}
-
-export function testedLines(records: readonly NightRecord[]): readonly string[] {
-  return Array.from(testedSystems(records), ([name, versions]) => `Tested: ${name}: ${versions}`);
 }
 
 export function minuteOf(isoTime: string): string {
