@@ -40,7 +40,8 @@ function merge(...stores: readonly string[]): ReturnType<typeof callBallotproof>
 test('two merged shards equal one nightly run, and failures are logged even if stdout is JSON', async () => {
   const { status, stdout, stderr } = await merge(storeWith('1/2', passed), storeWith('2/2', failed));
   const whole = NightFiles.all(storeWith('1/1', passed, failed))[0]?.summary;
-  expect({ ...(JSON.parse(stdout) as NightSummary), startedAt: '' }).toEqual(whole);
+  const { startedAt } = JSON.parse(stdout) as NightSummary;
+  expect(JSON.parse(stdout.replaceAll(startedAt, ''))).toEqual(whole);
   expect([status, stderr]).toEqual([
     1,
     expect.stringMatching(/^RED: .*New: +lost.*Page: .*Reproduce: .*run set.*fingerprint: "f"/s),

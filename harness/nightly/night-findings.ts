@@ -3,7 +3,7 @@ import { isExpired } from '#harness/judge';
 import { hasTrigger } from '#harness/search';
 import type { KnownBug } from '#interfaces';
 import { type Bug, isOpen, isSeen } from './ledger/bug.ts';
-import { entryOf } from './ledger/same-bug.ts';
+import { entryOf, symptomOf } from './ledger/same-bug.ts';
 import {
   findingRecords,
   hasFinding,
@@ -36,7 +36,8 @@ export function withFingerprintOfBug(record: NightRecord, { bugs, known }: Findi
   return withEachFinding(record, (finding) => {
     const { fingerprint } = bugs.find(({ id }) => id === finding.bug) ?? {};
     const isListed = known.some((entry) => [fingerprint, finding.fingerprint].includes(entry.fingerprint));
-    return fingerprint && (finding.standing ?? 'new') === 'new' && !isListed ? { fingerprint } : {};
+    const isOwn = symptomOf(fingerprint ?? '') === symptomOf(finding.fingerprint ?? '');
+    return fingerprint && isOwn && (finding.standing ?? 'new') === 'new' && !isListed ? { fingerprint } : {};
   });
 }
 

@@ -56,7 +56,10 @@ export function nightHeadline(summary: NightSummary): Headline {
     return { head: `${head === '' ? sentence : `a test has shown too little: ${head}`}${unseen}`, untested };
   }
   const [fresh, problems] = [count('new'), problemsOf(summary).length];
-  const earlier = count('back', 'again', 'expired') + open.filter((bug) => !isSeen(bug)).length;
+  const again = findings.filter(({ state }) => ['back', 'again', 'expired'].includes(state));
+  const earlier =
+    new Set(again.map(({ first, fingerprint }) => first.bug ?? fingerprint)).size +
+    open.filter((bug) => !isSeen(bug)).length;
   const parts = [
     ...(fresh === 0 ? [] : [counted(fresh, 'new finding')]),
     ...(earlier === 0 ? [] : [counted(earlier, 'open bug')]),

@@ -69,7 +69,15 @@ export function withEachFinding(
 
 /** A record for each finding of a command. */
 export function findingRecords({ moreFindings = [], ...record }: NightRecord): readonly NightRecord[] {
-  const { evidence: _evidence, entry: _entry, isExplained: _isExplained, test: _test, bug: _bug, ...shared } = record;
+  const {
+    evidence: _evidence,
+    entry: _entry,
+    isExplained: _isExplained,
+    isWrongData: _isWrongData,
+    test: _test,
+    bug: _bug,
+    ...shared
+  } = record;
   return [record, ...moreFindings.map((finding) => ({ ...shared, ...finding, tookMs: 0 }))];
 }
 

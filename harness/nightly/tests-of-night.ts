@@ -52,8 +52,10 @@ function shownBy(record: NightRecord): CommandEvidence {
   const { shown, verdict, sentence, doubt, isRepetition } = record;
   const plain = { verdict: verdict === 'failed' ? 'unknown' : verdict, sentence: doubt ?? sentence } as const;
   const own = shown ?? { wanted: [], evidence: evidenceOfVerdict(plain) };
-  // The same seed with the same result is no further run. Neither is a spoiled one, but a complaint of the system stays.
-  const isNoRun = isSpoiled(record) || (isRepetition === true && plain.verdict === 'unknown');
   const { complaint, complaintId } = own.evidence;
-  return isNoRun ? { ...own, evidence: { ...noEvidence, complaint, complaintId } } : own;
+  const evidence = { ...noEvidence, complaint, complaintId };
+  // A spoiled run shows and demands nothing, but a complaint of the system stays.
+  if (isSpoiled(record)) return { wanted: [], evidence };
+  // The same seed with the same result is no further run.
+  return isRepetition === true && plain.verdict === 'unknown' ? { ...own, evidence } : own;
 }

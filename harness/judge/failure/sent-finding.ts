@@ -24,6 +24,8 @@ export type SentFinding = Readonly<{
   names?: Readonly<{ own: string; earlier: string }>;
   /** Whether experiments have shown the trigger that its own fingerprint names. Otherwise that names all earlier faults (default: false). */
   isExplained?: boolean;
+  /** Whether it is wrong data, which is the usual consequence of other wrong data in its run (default: false). */
+  isWrongData?: boolean;
   /** Why it counts as it does, as a sentence (default: its fingerprint says it all). */
   evidence?: string;
   /** `undecided`: it may or may not be a known one. `baseline`: the baseline of its hunt has it too. Absent: its fingerprint decides. */

@@ -22,6 +22,7 @@ test.each([
     runner: { stop: signal, say, log: say, show: say, run: () => Promise.reject(new Error('no run is expected')) },
     trials: new Map(),
     refuseWrongCommands: async () => {},
+    buildImages: async () => {},
     shrinksPlan: async () => false,
     signal,
     abandon: signal,

@@ -61,12 +61,10 @@ function finalRecord(ended: NightRecord, soFar: NightRecord | undefined): NightR
 }
 
 function findingsOf(record: NightRecord): readonly SentFinding[] {
-  const { fingerprint, sentence, directory, reproduce, names, isExplained, evidence, standing, entry, hinders } =
-    record;
+  const { fingerprint, sentence, directory, reproduce } = record;
   if (fingerprint === null) return [];
-  const details = Object.entries({ names, isExplained, evidence, standing, entry, hinders }).filter(
-    ([, one]) => one !== undefined,
-  );
+  const keys = ['names', 'isExplained', 'isWrongData', 'evidence', 'standing', 'entry', 'hinders'] as const;
+  const details = keys.flatMap((key) => (record[key] === undefined ? [] : [[key, record[key]] as const]));
   return [
     { ...Object.fromEntries(details), fingerprint, sentence, exitWords: record.exitWords, directory, reproduce },
     ...(record.moreFindings ?? []),

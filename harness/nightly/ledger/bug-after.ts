@@ -41,7 +41,7 @@ export function bugAfter(bug: Bug, night: BugNight): Bug {
     builds,
     isSameBuild: latest === undefined ? null : looksAmong(latest, builds),
     tallies: [...commands].flatMap((command) => tallyAfter({ ...bug, builds }, command, night, seen.length > 0) ?? []),
-    trend: [...bug.trend.slice(0, -1), seen.length],
+    trend: [...bug.trend.slice(0, -1), records.filter((record) => sightingsIn(record, bug).length > 0).length],
     test,
   };
   if (seen.length > 0 || latest === undefined || isAmong(latest, builds)) return after;

@@ -56,12 +56,9 @@ function sorted(
   let bugs = earlier;
   const ids = new Map<string, string>();
   const keyOf = (one: NightRecord): string => JSON.stringify([signOf(one), one.retests]);
-  const sightings = records
-    .filter(hasFinding)
-    .flatMap(findingRecords)
-    .toSorted(
-      (one, other) => Number(other.isExplained ?? 0) - Number(one.isExplained ?? 0) || urgency(other) - urgency(one),
-    );
+  const sightings = withoutConsequences(records.filter(hasFinding), earlier).toSorted(
+    (one, other) => Number(other.isExplained ?? 0) - Number(one.isExplained ?? 0) || urgency(other) - urgency(one),
+  );
   for (const sighting of sightings) {
     if (ids.has(keyOf(sighting))) continue;
     const sign = signOf(sighting);
@@ -73,8 +70,26 @@ function sorted(
     else if (!isOfTest) bugs = bugs.map((one) => (one === bug ? sighted(bug, sighting) : one));
   }
   const withBug = (record: NightRecord): NightRecord =>
-    withEachFinding(record, (finding) => ({ bug: ids.get(keyOf(finding)) ?? '', ...borrowedTest(earlier, finding) }));
+    withEachFinding(record, (finding) => {
+      const bug = ids.get(keyOf(finding));
+      return bug === undefined ? { bug: ids.get(keyOf(record)) ?? '' } : { bug, ...borrowedTest(earlier, finding) };
+    });
   return { bugs, records: records.map((record) => (hasFinding(record) ? withBug(record) : record)) };
+}
+
+/** One bug may spoil the data of a run in several ways. So a symptom that has only ever come after another one belongs to the bug of that one. */
+function withoutConsequences(records: readonly NightRecord[], bugs: readonly Bug[]): readonly NightRecord[] {
+  const isNewData = ({ isWrongData, standing }: NightRecord): boolean => isWrongData === true && standing === 'new';
+  const all = records.flatMap((main) =>
+    findingRecords(main).map((finding, at) => ({
+      finding,
+      symptom: symptomOf(signOf(finding).fingerprint),
+      isAlone: at === 0 || finding.directory !== main.directory || ![main, finding].every(isNewData),
+    })),
+  );
+  const own = new Set(bugs.map(({ fingerprint }) => symptomOf(fingerprint)));
+  for (const { symptom, isAlone } of all) if (isAlone) own.add(symptom);
+  return all.filter(({ symptom }) => own.has(symptom)).map(({ finding }) => finding);
 }
 
 function retestedBug(bugs: readonly Bug[], { retests }: NightRecord): Bug | undefined {

@@ -77,6 +77,22 @@ describe('the identity of a bug', () => {
     expect(statesOf(first, ['a', [after('clock+power')]])).toEqual(['open']);
   });
 
+  test('has other wrong data of its runs, until that comes alone', () => {
+    const garbage = {
+      ...after('power', { isWrongData: true }),
+      fingerprint: 'bad0-power',
+      names: { own: 'bad0-power', earlier: '' },
+    };
+    const both = (isWrongData: boolean): Night => ['a', [after('power', { isWrongData, moreFindings: [garbage] })]];
+    const first: Night = ['a', [after('power')]];
+    expect(last(first, both(true))).toMatchObject({
+      findings: [{ state: 'again' }, { state: 'again' }],
+      bugs: [{ trend: [1, 1] }],
+    });
+    expect(statesOf(first, both(false))).toEqual(['open', 'new']);
+    expect(statesOf(first, both(true), ['a', [garbage]])).toEqual(['open', 'new']);
+  });
+
   test('lets a restart take the place of a partition, unless that would hide a sighting behind a known bug', () => {
     const first: Night = ['a', [needs('network')]];
     const known = 'abcdef12-network';

@@ -51,7 +51,7 @@ export type CommandRequest = Readonly<{
 /** How a command ended. */
 export type CommandOutcome = Pick<
   SentFinding,
-  'names' | 'isExplained' | 'evidence' | 'standing' | 'entry' | 'hinders'
+  'names' | 'isExplained' | 'isWrongData' | 'evidence' | 'standing' | 'entry' | 'hinders'
 > &
   Readonly<{
     /** `failed`: an error in Ballotproof itself. */

@@ -173,7 +173,10 @@ class Project {
       trigger: this.rng.pick(free),
       rate: rates.most * (rates.least / rates.most) ** this.rng.fraction(),
       testRate: this.#happens(chances.simulated) ? 0.2 + 0.8 * this.rng.fraction() : null,
-      ...{ fixNight: Infinity, hasTest: false, timesNew: 0, isClosedEarly: false },
+      fixNight: Infinity,
+      hasTest: false,
+      timesNew: 0,
+      isClosedEarly: false,
     });
   }
 

@@ -1,5 +1,6 @@
 import { commandOn } from '#foundation';
 import { fingerprintOfCheck, type SentFinding, type Standing, type Violation } from '#harness/judge';
+import { mayFollow } from '../lab/related-violations.ts';
 import { fingerprintToList } from './known-findings.ts';
 
 /** `needs`: as in its explanation. `reproduce` null: only its files repeat the run. */
@@ -21,6 +22,7 @@ export function sentFinding(
     fingerprint: knownAs ?? own,
     names: { own, earlier: fingerprintOfCheck(check, system) },
     ...(needs !== undefined && { isExplained: true }),
+    ...(mayFollow(violation, violation) && { isWrongData: true }),
     standing: is,
     ...(evidence !== undefined && { evidence }),
     sentence,
