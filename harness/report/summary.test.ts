@@ -68,5 +68,5 @@ test('the file has the tables, and a command however long it is', () => {
 test('a long value is shortened, and the summary says where it is', () => {
   const reported = text({ alarms: [{ node: 'n2', message: `lost ${'7'.repeat(100_000)} at the restart` }] });
   expect(reported.length).toBeLessThan(5000);
-  expect(reported).toMatch(/lost 7+ … \(\d+ characters left out\) … 7+ at the restart.*results\.json/);
+  expect(reported).toMatch(/lost 7+ … \(\d+ characters left out\) … 7+ at the restart.*check --json/);
 });
