@@ -17,7 +17,10 @@ export async function readyCheckout() {
   const node = join(modules, `node-${process.platform}-${process.arch}`, 'bin', 'node');
   if (Number.parseInt(process.versions.node, 10) < 24 && existsSync(node)) {
     const { runProgram } = await import('./run-program.mjs');
-    process.exit(await runProgram(node, process.argv.slice(1), { cwd: process.cwd() }));
+    const [, program, ...args] = process.argv;
+    const store = args.filter((word, at) => /^--store(?:=|$)/.test(word) || args[at - 1] === '--store');
+    const afterKill = [node, program, 'clean', ...store];
+    process.exit(await runProgram(node, [program, ...args], { cwd: process.cwd(), afterKill }));
   }
   process.env.NODE_COMPILE_CACHE ??= join(modules, '.cache', 'node-compile');
   if (!areBundlesFresh()) await (await import('./bundle.mjs')).makeBundles();

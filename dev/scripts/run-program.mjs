@@ -13,15 +13,15 @@ export const binDirectory = join(projectRoot, 'node_modules', '.bin');
 /**
  * Runs a program in the foreground, in the project's directory and on the project's Node, and resolves with its exit status (128 +
  * n after signal n; 255 when it cannot be started). Signals to this process are forwarded to the program, and its messages to
- * the parent of this process. If this process is killed, the program is aborted.
+ * the parent of this process. If this process is killed, the program ends, and then the command line `afterKill` runs.
  */
-export async function runProgram(file, args, { cwd = projectRoot, path = projectPath(), env = {} } = {}) {
+export async function runProgram(file, args, { cwd = projectRoot, path = projectPath(), env = {}, afterKill } = {}) {
   const stdio = ['inherit', 'inherit', 'inherit', ...(process.send === undefined ? [] : ['ipc'])];
   const child = spawn(file, args, { cwd, stdio, env: { ...process.env, ...env, PATH: path } });
   const sent = [];
   child.on('message', (message) => sent.push(new Promise((resolve) => process.send(message, resolve))));
   const stopPassingSignals = passSignalsOn(child);
-  const tether = child.pid === undefined ? null : tetherOf(child.pid);
+  const tether = child.pid === undefined ? null : tetherOf(child.pid, afterKill, cwd);
   try {
     return await new Promise((resolve) => {
       child.once('error', (error) => {
@@ -37,11 +37,20 @@ export async function runProgram(file, args, { cwd = projectRoot, path = project
   }
 }
 
-/** A shell that signals `pid` when this process has died. At the second signal, a command removes its nodes and ends. */
-function tetherOf(pid) {
-  const script = 'read -r _; kill -s TERM "$1" && sleep 1 && kill -s TERM "$1"';
-  const options = { detached: true, stdio: ['pipe', 'ignore', 'ignore'] };
-  return spawn('/bin/sh', ['-c', script, 'ballotproof-tether', String(pid)], options).on('error', () => {});
+/**
+ * A shell that ends `pid` when this process has died. With `afterKill` it is killed too, because a command that may finish would give its
+ * answer to nobody, and the next one would not report its findings.
+ */
+function tetherOf(pid, afterKill, cwd) {
+  const end =
+    afterKill === undefined
+      ? 'kill -s TERM "$0" && sleep 1 && kill -s TERM "$0"'
+      : 'kill -s KILL "$0" && sleep 1 && exec "$@"';
+  const options = { cwd, detached: true, stdio: ['pipe', 'ignore', 'ignore'] };
+  return spawn('/bin/sh', ['-c', `read -r _; ${end}`, String(pid), ...(afterKill ?? [])], options).on(
+    'error',
+    () => {},
+  );
 }
 
 function projectPath() {
