@@ -41,7 +41,7 @@ import { cancelledRun } from './cancelled-run.ts';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { introAnswer, introLines } from './intro.ts';
 import { printResult, say } from './print.ts';
-import { sendError, withEntry } from './tell-parent.ts';
+import { sendError, sendListed, withEntry } from './tell-parent.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
 /** The options of `run` as parsed by commander. It also has those of the system. */
@@ -60,6 +60,7 @@ export async function runCommand(
   // By itself, `run` reports any violation. Only a nightly run excuses the known ones.
   const hasSuite = knownFindings() !== null;
   const known = hasSuite || sendsResults() ? knownBugs(system).map(({ fingerprint }) => fingerprint) : [];
+  await sendListed(system);
   const sortsFindings = hasSuite || known.length > 0;
   // A suite may have the `Reproduce:` command of a hunt. If that ended at a known violation, it would hide a new one.
   const toTheEnd = known.length > 0 && request.endAt === 'violation' && { endAt: 'time-limit' };

@@ -2,6 +2,7 @@
 
 import { OperatingError, WorkerLost } from '#foundation';
 import { evidenceOfVerdict, type SentFinding } from '#harness/judge';
+import { recordSystem } from '#harness/nightly';
 import { sendResult, sendsResults } from '#harness/run';
 import type { EndedRun, KnownBug, SystemProfile } from '#interfaces';
 
@@ -38,7 +39,12 @@ export async function sendVersion(profile: SystemProfile, ended?: EndedRun | nul
   if (!sendsResults() || profile.version === undefined || sentBuilds.has(key)) return;
   const system = await profile.version(ended ?? undefined);
   if (system.build !== undefined) sentBuilds.add(key);
-  if (system.build !== undefined || ended !== undefined) await sendResult({ kind: 'system', system });
+  if (system.build !== undefined || ended !== undefined) await recordSystem(system);
+}
+
+/** Tells a night which bugs the definition lists, also those that will not show. */
+export async function sendListed({ known = [] }: Readonly<{ known?: readonly KnownBug[] }>): Promise<void> {
+  if (known.length > 0) await sendResult({ kind: 'listed', entries: known });
 }
 
 /** The finding with the entry of the definition that covers it. A night reads no definition, so its commands tell it. */

@@ -26,7 +26,7 @@ import { addSetUpOptions, chosenSystem, type SystemChoice } from '../chosen-syst
 import { collected } from '../help-texts.ts';
 import { lookPlace } from '../look-place.ts';
 import { printResult } from '../print.ts';
-import { withEntry } from '../tell-parent.ts';
+import { sendListed, withEntry } from '../tell-parent.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { workersCluster } from '../workers-cluster.ts';
 
@@ -152,6 +152,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   const memory = { folder: memoryFolder(store), from: memoryStart(store, options.seed !== undefined && !isPart) };
   const explains = options.explain !== false;
   const known = knownBugs(system);
+  await sendListed(system);
   for (const { fingerprint, until } of system.known?.filter((entry) => !known.includes(entry)) ?? [])
     runner.say(visibleText(`the entry ${fingerprint} of "known" has expired on ${until}, so its bug counts as new`));
   // The runs that try round numbers in a test file keep to the time limit too.

@@ -13,7 +13,7 @@ import {
 import { openTestFiles, type SystemChange } from '#systems';
 import { lookPlace } from '../look-place.ts';
 import { printResult } from '../print.ts';
-import { sendVersion, withEntry } from '../tell-parent.ts';
+import { sendListed, sendVersion, withEntry } from '../tell-parent.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 
 /** `runs` null: as many as each file needs. `timeLimitMs`: for each file. */
@@ -37,6 +37,7 @@ export async function retestFiles(
   const retestFile = async (file: OpenTestFile): Promise<TestedFile> => {
     const { system, failed, path } = file;
     await sendVersion(system.open(file.plan(request.seed).plan).profile);
+    await sendListed(system);
     const within = (share: number) => ({
       ...request,
       runner,

@@ -15,7 +15,7 @@ const faceSizes = {
   report: 72,
   run: 31,
   search: 81,
-  nightly: 20,
+  nightly: 21,
   doctor: 7,
 };
 

@@ -2,16 +2,16 @@ import { counted, type Reason, type ReasonId } from '#foundation';
 import { doubtFields, noEvidence, partSubject, verdictOf } from '#harness/judge';
 import { doubtHeadline, type Headline, headlineText, untestedOf, untestedText } from '#harness/search';
 import { type Bug, emptyLedger, isOpen, isSeen, type Ledger, reportedFingerprint } from './ledger/bug.ts';
-import { ledgerAfter, withBugsOf } from './ledger/ledger-after.ts';
+import { ledgerAfter, withBugsOfShard } from './ledger/ledger-after.ts';
 import type { Retry } from './ledger/retries.ts';
 import { isSpoiled, type NightlyFailure, type NightRecord, type NightSummary, type TestLimit } from './night.ts';
 import {
   type FindingSources,
   findingsOfNight,
-  isKnownBug,
   isStillThere,
   unexpired,
   wideEntries,
+  withExcuse,
   withFingerprintOfBug,
 } from './night-findings.ts';
 import { problemsOfNight } from './night-problems.ts';
@@ -110,12 +110,11 @@ function bugsOfNight(results: NightResults): Ledger & Pick<NightSummary, 'record
     ({ isCutOff, kind, fingerprint }) => isCutOff !== true || (kind !== 'control' && fingerprint !== null),
   );
   const after = ledgerAfter(ledger, { startedAt, records: counting, known: unexpired(suite.known, startedAt) });
-  const { bugs, passedRuns } = ofShards.reduce<Ledger>(withBugsOf, after);
+  const { bugs, passedRuns } = ofShards.reduce<Ledger>(withBugsOfShard, after);
   const sources = { ...results, bugs, known: suite.known };
   const records = after.records.map((record) => withFingerprintOfBug(record, sources));
   const findings = findingsOfNight(records, sources);
-  const withStanding = (bug: Bug): Bug => ({ ...bug, isKnown: isKnownBug(bug, records, findings, sources) });
-  return { bugs: bugs.map(withStanding), passedRuns, records, findings };
+  return { bugs: bugs.map((bug) => withExcuse(bug, records, findings, sources)), passedRuns, records, findings };
 }
 
 /** The open bugs that this night had to try again, and has neither seen nor tried. */

@@ -16,7 +16,7 @@ export { type NightSummary, nightVerdicts } from './night.ts';
 export { nightScreen } from './night-screen.ts';
 export { removePassedOfNights } from './old-nights.ts';
 export { expectedFinding, knownBugs, knownFindings } from './subcommand/known-today.ts';
-export { recordFindings } from './subcommand/record-findings.ts';
+export { recordFindings, recordSystem } from './subcommand/record-findings.ts';
 export { retestCommands } from './subcommand/retest-commands.ts';
 export { resultOfCommand, runCommand } from './subcommand/run-command.ts';
 export type { Suite, SuiteTest } from './suite.ts';

@@ -7,6 +7,7 @@ import { entryOf, symptomOf } from './ledger/same-bug.ts';
 import {
   findingRecords,
   hasFinding,
+  hasVerdict,
   type NightlyFailure,
   type NightRecord,
   urgency,
@@ -75,33 +76,36 @@ export function findingsOfNight(records: readonly NightRecord[], sources: Findin
   });
 }
 
-/** If the bug has shown in this night, its findings decide. */
-export function isKnownBug(
+/** The bug with `isKnown` and `mayBeKnown` as they are in this night. If it has shown, its findings decide. */
+export function withExcuse(
   bug: Bug,
   records: readonly NightRecord[],
   findings: readonly NightlyFailure[],
   { known, startedAt }: FindingSources,
-): boolean {
-  const { entry, standing } = bug.sighting;
-  if (!isSeen(bug))
-    return (
-      standing === 'baseline' ||
-      (entry !== undefined && !isExpired(entry, startedAt)) ||
-      entryOf(bug, unexpired(known, startedAt)) !== undefined
-    );
+): Bug {
+  const { command, entry, standing } = bug.sighting;
+  // A definition tells its entries only through the commands that use it.
+  const latest = records.findLast((one) => one.command === command && hasVerdict(one));
+  const entries = unexpired(
+    [...known, ...(latest === undefined ? (entry ? [entry] : []) : (latest.listed ?? []))],
+    startedAt,
+  );
   const own = records
     .filter(hasFinding)
     .flatMap(findingRecords)
     .filter((one) => one.bug === bug.id);
-  return findings.every(
-    (one) => one.state === 'known' || own.every(({ fingerprint }) => fingerprint !== one.fingerprint),
-  );
+  const isKnown = isSeen(bug)
+    ? findings.every((one) => one.state === 'known' || own.every(({ fingerprint }) => fingerprint !== one.fingerprint))
+    : standing === 'baseline' || entryOf(bug, entries) !== undefined;
+  const hasRival =
+    command.includes('--baseline') || entries.some((one) => symptomOf(one.fingerprint) === symptomOf(bug.fingerprint));
+  const { mayBeKnown: _earlier, ...rest } = bug;
+  return { ...rest, isKnown, ...(standing === 'undecided' && hasRival && { mayBeKnown: true }) };
 }
 
-/** Whether a bug that has not shown keeps the night red. One that may be a known one does not. */
+/** Whether a bug that has not shown keeps the night red. */
 export function isStillThere(bug: Bug): boolean {
-  const mayBeKnown = bug.isKnown || (bug.sighting.standing === 'undecided' && !bug.isExplained);
-  return isOpen(bug) && !isSeen(bug) && bug.isSameBuild === true && !mayBeKnown;
+  return isOpen(bug) && !isSeen(bug) && bug.isSameBuild === true && !bug.isKnown && bug.mayBeKnown !== true;
 }
 
 /** The entries without a trigger that have covered a finding with another fingerprint, as those of earlier releases do. */

@@ -25,8 +25,8 @@ export function summaryMarkdown(summary: NightSummary, store = 'store', testPath
     ...(warnings === undefined ? [] : [['## Warnings'], block(warningLines(warnings))]),
     ...(records.length === 0 ? [] : [['## Tests']]),
     table(
-      ['command', 'verdicts'],
-      testRows(records).map(({ command, verdicts }) => [code(command), verdicts]),
+      ['command', 'verdicts', 'kind'],
+      testRows(records).map(({ command, verdicts, kind }) => [code(command), verdicts, kind]),
     ),
     notes.map((note) => `- ${plain(note)}`),
   ];

@@ -100,13 +100,7 @@ function findingRow(finding: NightlyFailure, records: readonly NightRecord[], st
 
 function testsTable(records: readonly NightRecord[], store: string): Markup {
   const rows = testRows(records).map(({ kind, command, verdicts, tookMs, pages }) =>
-    htmlRow([
-      kind === 'control' ? 'canary' : kind,
-      markup`<code>${command}</code>`,
-      verdicts,
-      spanText(tookMs),
-      link(pages, store),
-    ]),
+    htmlRow([kind, markup`<code>${command}</code>`, verdicts, spanText(tookMs), link(pages, store)]),
   );
   return htmlTable(['Kind', 'Command', 'Verdicts', 'Time', 'Latest page'], rows);
 }

@@ -9,7 +9,7 @@ type TestRow = Readonly<{ kind: string; command: string; verdicts: string; tookM
 /** A row for each command, with the verdicts of its runs. */
 export function testRows(records: readonly NightRecord[]): readonly TestRow[] {
   return [...Map.groupBy(records, ({ kind, command }) => `${kind} ${command}`).values()].map((all) => ({
-    kind: all[0]?.kind ?? '',
+    kind: all[0]?.kind.replace('control', 'canary') ?? '',
     command: all[0]?.command ?? '',
     verdicts: [...Map.groupBy(all, ({ verdict }) => verdict)]
       .map(([verdict, some]) => `${some.length} ${verdict}`)

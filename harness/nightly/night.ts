@@ -21,6 +21,8 @@ export type NightRecord = Omit<CommandOutcome, 'moreFindings'> &
     retests?: string;
     /** Whether it repeats a command that reached no verdict. */
     isRepetition?: boolean;
+    /** The number of records from before the last interruption of its night, during which the build may have changed (default: 0). */
+    resumedAt?: number;
     /** The commit or the version of Ballotproof, which is that of the built-in node. Earlier releases wrote none. */
     ownCommit?: string;
   }>;

@@ -10,6 +10,7 @@ export function testedSystems(records: readonly NightRecord[]): ReadonlyMap<stri
   return new Map(Array.from(byName, ([name, all]) => [name, [...new Set(all.map(versionText))].join('; ')]));
 }
 
-function versionText({ name: _name, build: _build, ...known }: SystemVersion): string {
-  return Array.from(Object.entries(known), (entry) => entry.join(' ')).join(', ') || 'version unknown';
+function versionText({ name: _name, build, ...known }: SystemVersion): string {
+  const ofBuild = build === undefined ? 'version unknown' : `build ${build}`;
+  return Array.from(Object.entries(known), (entry) => entry.join(' ')).join(', ') || ofBuild;
 }

@@ -25,6 +25,7 @@ export async function runRecorded(
     ...(expects !== undefined && { expects }),
     ...(retests && { retests }),
     ...(isRepetition && { isRepetition }),
+    ...(night.before.length > 0 && { resumedAt: night.before.length }),
   };
   const stub = { id: randomUUID(), kind, command, seed, ownCommit, ...details };
   const fromBytes = journal.sizeBytes;

@@ -26,11 +26,13 @@ export function bugAfter(bug: Bug, night: BugNight): Bug {
   const tests =
     sighting.retests === undefined ? records.filter((one) => commands.has(one.command) && !one.retests) : retests;
   const own = tests.filter(hasVerdict);
-  const test = testAfter(bug, seen, retests);
-  // A failing test file shows that the build of this night has the bug.
-  const having = [...seen, ...own.filter((one) => test?.result === 'fails' || isAmong(one, bug.builds))];
-  const builds = withBuilds(bug.builds, having);
-  const latest = own.at(-1);
+  const test = testAfter({ ...bug, sighting }, seen, retests);
+  // A failing test file shows that the builds of its time have the bug.
+  const failing = seen.find((one) => one.retests !== undefined && one.retests === bug.test?.hash);
+  const isShown = (one: NightRecord): boolean => failing !== undefined && failing.resumedAt === one.resumedAt;
+  const builds = withBuilds(bug.builds, [...seen, ...own.filter((one) => isShown(one) || isAmong(one, bug.builds))]);
+  // Its tests may have different builds, such as two versions of one system.
+  const latest = [...new Map(own.map((one) => [one.command, one])).values()];
   const [urgent] = seen.toSorted((one, other) => urgency(other) - urgency(one));
   const isRetry = (one: NightRecord): boolean => one.kind === 'regression' && hasVerdict(one);
   const after: Bug = {
@@ -39,14 +41,15 @@ export function bugAfter(bug: Bug, night: BugNight): Bug {
     sighting: urgent === undefined ? sighting : kept(sighting, urgent),
     isRetried: seen.length === 0 && (bug.isRetried || [...own, ...retests].some(isRetry)),
     builds,
-    isSameBuild: latest === undefined ? null : looksAmong(latest, builds),
+    isSameBuild: latest.length === 0 ? null : latest.some((one) => looksAmong(one, builds)),
     tallies: [...commands].flatMap((command) => tallyAfter({ ...bug, builds }, command, night, seen.length > 0) ?? []),
     trend: [...bug.trend.slice(0, -1), records.filter((record) => sightingsIn(record, bug).length > 0).length],
     test,
   };
-  if (seen.length > 0 || latest === undefined || isAmong(latest, builds)) return after;
-  const by = proofOfFix(after, latest, own);
-  return by === null ? after : { ...after, state: 'fixed', fixed: { ...momentOf(latest, startedAt), by } };
+  const [proving] = latest;
+  if (seen.length > 0 || proving === undefined || latest.some((one) => isAmong(one, builds))) return after;
+  const by = proofOfFix(after, own);
+  return by === null ? after : { ...after, state: 'fixed', fixed: { ...momentOf(proving, startedAt), by } };
 }
 
 export function momentOf(record: NightRecord, at: string): Moment {
@@ -59,13 +62,10 @@ export function passedIn({ kind, isRepetition, isCutOff, shown, verdict }: Night
   return shown?.evidence.runs.passed ?? Number(verdict === 'valid');
 }
 
-function proofOfFix({ test, tallies }: Bug, latest: NightRecord, own: readonly NightRecord[]): 'test' | 'runs' | null {
+function proofOfFix({ test, tallies }: Bug, own: readonly NightRecord[]): 'test' | 'runs' | null {
   // The steps of a doubtful test may be those of another bug, so the command and the seed of the sighting have to pass too.
   const isConfirmed = own.some(({ kind, verdict }) => kind === 'regression' && verdict === 'valid');
   if (test?.result === 'passes' && (test.isDoubtful !== true || isConfirmed)) return 'test';
-  // The suite itself may have a test file.
-  const isOfFiles = own.every(({ command, verdict }) => command.startsWith('retest') && verdict === 'valid');
-  if (isOfFiles && tallies.every(({ command }) => command === latest.command)) return 'test';
   const [most] = tallies.toSorted((one, other) => other.hits - one.hits);
   return most !== undefined && hasEnoughPasses(most) ? 'runs' : null;
 }
@@ -83,8 +83,11 @@ function testAfter(bug: Bug, seen: readonly NightRecord[], retests: readonly Nig
     return { ...test, failed: test.failed + 1, runs, nights: test.nights + 1, result: 'fails' };
   }
   if (tried === undefined || tried.isCutOff === true) return { ...test, result: null };
-  if (tried.verdict !== 'valid') return first ?? { ...test, result: 'unknown' };
-  return seen.length > 0 || isAmong(tried, bug.builds) ? first : { ...test, result: 'passes' };
+  const isRefuted = seen.length > 0 || isAmong(tried, bug.builds);
+  if (tried.verdict === 'valid' && !isRefuted) return { ...test, result: 'passes' };
+  // Without it, a bug that no test of the suite has shown would never be tried again.
+  const isKept = tried.verdict !== 'valid' || bug.sighting.retests !== undefined;
+  return first ?? (isKept ? { ...test, result: 'unknown' } : null);
 }
 
 function tallyAfter(bug: Bug, command: string, night: BugNight, isSeen: boolean): Tally | undefined {
@@ -114,6 +117,14 @@ function sightingsIn(record: NightRecord, { id }: Bug): readonly NightRecord[] {
 
 /** The ledger needs no evidence of a sighting. Its standing is that of the `urgent` one, which may be from the test file. */
 function kept(sighting: NightRecord, { standing, entry }: NightRecord): NightRecord {
-  const { shown: _shown, test: _test, morePassed: _passed, standing: _standing, entry: _entry, ...rest } = sighting;
+  const {
+    shown: _shown,
+    test: _test,
+    morePassed: _passed,
+    listed: _listed,
+    standing: _standing,
+    entry: _entry,
+    ...rest
+  } = sighting;
   return { ...rest, ...(standing && { standing }), ...(entry && { entry }) };
 }

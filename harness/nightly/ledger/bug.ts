@@ -19,6 +19,8 @@ export type Bug = Readonly<{
   state: 'new' | 'back' | 'open' | 'fixed';
   /** Whether an entry of `known` or the baseline of its hunt excused it in this night. */
   isKnown: boolean;
+  /** Whether experiments could not tell it from such a bug (default: false). */
+  mayBeKnown?: boolean;
   first: Moment;
   last: Moment;
   fixed?: Moment & Readonly<{ by: 'test' | 'runs' }>;

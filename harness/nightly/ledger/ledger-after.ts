@@ -1,7 +1,7 @@
 /** The ledger is a function of the records of all nights, so it can be made again from their journals. Pure. */
 import type { KnownBug } from '#interfaces';
 import { findingRecords, hasFinding, type NightRecord, urgency, withEachFinding } from '../night.ts';
-import { type Bug, isOpen, type Ledger } from './bug.ts';
+import { type Bug, isOpen, isSeen, type Ledger } from './bug.ts';
 import { bugAfter, momentOf, passedIn } from './bug-after.ts';
 import { bugOf, entryOf, newId, signOf, symptomOf } from './same-bug.ts';
 
@@ -29,15 +29,24 @@ export function ledgerAfter(before: Ledger, night: LedgerNight): Ledger & Pick<L
   return { bugs: bugs.map(after), passedRuns: Object.fromEntries(passedRuns), records };
 }
 
+/** The merged ledger of a night, with the bugs that one of its shards knows better. That may have a build which has not changed. */
+export function withBugsOfShard(ledger: Ledger, shard: Ledger): Ledger {
+  return joined(ledger, shard, (own, other) => other.isSameBuild === true && own.isSameBuild !== true && !isSeen(own));
+}
+
 /** The ledger with those bugs of another one that it lacks, or has closed before they last showed there. */
 export function withBugsOf(ledger: Ledger, other: Ledger): Ledger {
+  return joined(ledger, other, ({ fixed }, { last }) => fixed !== undefined && fixed.at < last.at);
+}
+
+function joined(ledger: Ledger, other: Ledger, isOutdated: (own: Bug, other: Bug) => boolean): Ledger {
   let { bugs } = ledger;
   for (const bug of other.bugs) {
     const own = bugOf(ledger.bugs, bug);
     if (own === undefined) {
       const id = bugs.some((one) => one.id === bug.id) ? newId(bugs, bug.fingerprint) : bug.id;
       bugs = [...bugs, { ...bug, id }];
-    } else if (isOpen(bug) && own.fixed !== undefined && own.fixed.at < bug.last.at)
+    } else if (isOpen(bug) && isOutdated(own, bug))
       bugs = bugs.map((one) => (one === own ? { ...bug, id: own.id, first: own.first } : one));
   }
   return { bugs, passedRuns: { ...other.passedRuns, ...ledger.passedRuns } };
@@ -55,7 +64,7 @@ function sorted(
 ): Readonly<{ bugs: readonly Bug[]; records: readonly NightRecord[] }> {
   let bugs = earlier;
   const ids = new Map<string, string>();
-  const keyOf = (one: NightRecord): string => JSON.stringify([signOf(one), one.retests]);
+  const keyOf = (one: NightRecord): string => JSON.stringify([signOf(one), one.retests, one.standing]);
   const sightings = withoutConsequences(records.filter(hasFinding), earlier).toSorted(
     (one, other) => Number(other.isExplained ?? 0) - Number(one.isExplained ?? 0) || urgency(other) - urgency(one),
   );
@@ -64,7 +73,13 @@ function sorted(
     const sign = signOf(sighting);
     const retested = retestedBug(earlier, sighting);
     const isOfTest = retested?.test?.symptom === symptomOf(sign.fingerprint);
-    const bug = isOfTest ? retested : bugOf(bugs, sign, known);
+    const bug = isOfTest
+      ? retested
+      : bugOf(
+          bugs.filter((one) => mayTake(sighting, one, known)),
+          sign,
+          known,
+        );
     ids.set(keyOf(sighting), bug?.id ?? newId(bugs, sign.fingerprint));
     if (bug === undefined) bugs = [...bugs, newBug(newId(bugs, sign.fingerprint), sighting, startedAt)];
     else if (!isOfTest) bugs = bugs.map((one) => (one === bug ? sighted(bug, sighting) : one));
@@ -75,6 +90,16 @@ function sorted(
       return bug === undefined ? { bug: ids.get(keyOf(record)) ?? '' } : { bug, ...borrowedTest(earlier, finding) };
     });
   return { bugs, records: records.map((record) => (hasFinding(record) ? withBug(record) : record)) };
+}
+
+/** A sighting with an excuse must not pass it on to another bug, which has none. */
+function mayTake(sighting: NightRecord, bug: Bug, known: readonly KnownBug[]): boolean {
+  const { standing = 'new', fingerprint, command, expects } = sighting;
+  if (standing === 'new' || !isOpen(bug) || (bug.sighting.standing ?? 'new') !== 'new') return true;
+  if (standing === 'baseline') return command === bug.sighting.command;
+  const own = standing === 'known' ? [{ fingerprint: fingerprint ?? '', ticket: '', until: null }] : [];
+  const isOfItsSeed = standing === 'known' && expects === bug.fingerprint;
+  return isOfItsSeed || entryOf(bug, [...known, ...own, ...(sighting.listed ?? [])]) !== undefined;
 }
 
 /** One bug may spoil the data of a run in several ways. So a symptom that has only ever come after another one belongs to the bug of that one. */

@@ -6,7 +6,9 @@ import type { NightRecord, NightSummary } from '../night.ts';
 import { junitXml } from '../night-junit.ts';
 import { nightScreen } from '../night-screen.ts';
 import { emptyLedger } from './bug.ts';
+import { withBugsOfShard } from './ledger-after.ts';
 import { retriesOf } from './retries.ts';
+import { ledgerOfNights } from './stored-ledger.ts';
 
 type Night = readonly [commit: string, records: readonly NightRecord[], known?: string];
 
@@ -157,6 +159,79 @@ describe('a bug that has not shown', () => {
   });
 });
 
+describe('an excuse', () => {
+  const first: Night = ['a', [after('clock+network')]];
+  const entry = { fingerprint: 'abcdef12-network', ticket: '', until: null };
+
+  test.each(['known', 'undecided', 'baseline'] as const)(
+    'of a sighting that is %s does not cover an earlier bug',
+    (standing) => {
+      const other = needs('network', { standing, command: 'hunt' });
+      expect(last(first, ['a', [other], entry.fingerprint], ['a', [passed], entry.fingerprint]).verdict).toBe('red');
+    },
+  );
+
+  test('covers it if its own seed shows the listed trigger', () => {
+    const retry = needs('network', { standing: 'known', kind: 'regression', expects: 'abcdef12-clock+network' });
+    expect(last(first, ['a', [retry], entry.fingerprint], ['a', [passed], entry.fingerprint]).verdict).toBe('green');
+  });
+
+  test('for an undecided finding ends with its entry', () => {
+    const open: Night = ['a', [after('clock+network', { standing: 'undecided' })], entry.fingerprint];
+    expect([last(open, ['a', [passed], entry.fingerprint]).verdict, last(open, ['a', [passed]]).verdict]).toEqual([
+      'green',
+      'red',
+    ]);
+  });
+
+  test('of a definition holds while that has the entry', () => {
+    const isKnown = (...nights: readonly Night[]): boolean | undefined => last(...nights).bugs?.[0]?.isKnown;
+    expect(isKnown(['a', [needs('network')]], ['b', [{ ...passed, listed: [entry] }]])).toBe(true);
+    expect(isKnown(['a', [needs('network', { standing: 'known', entry })]], ['b', [passed]])).toBe(false);
+  });
+});
+
+describe('the build of a bug', () => {
+  const on = (commit: string, record: NightRecord): NightRecord => ({ ...record, systems: [{ name: 'kv', commit }] });
+
+  test('is unchanged while that of one of its tests is, also in another shard', () => {
+    const other = { command: 'run set --set version=old' };
+    const first: Night = ['a', [needs('power', { test: file }), on('old', needs('power', other))]];
+    const fixed = [{ ...passed, ...retest }, passed];
+    expect(last(first, ['b', [on('old', { ...passed, ...other }), ...fixed]]).verdict).toBe('red');
+    const [merged, shard] = [
+      last(['a', [needs('power', { test: file })]], ['b', fixed]),
+      last(['a', [needs('power')]], ['a', [passed]]),
+    ].map(({ bugs = [] }) => ({ bugs, passedRuns: {} }));
+    expect(merged && shard && withBugsOfShard(merged, shard).bugs).toMatchObject([
+      { state: 'open', isSameBuild: true },
+    ]);
+  });
+
+  test('is not one that came after an interruption, although the test file had failed before it', () => {
+    const continued: Night = ['a', [needs('power', retest), on('b', { ...passed, resumedAt: 1 })]];
+    expect(
+      statesOf(['a', [needs('power', { test: file })]], continued, ['b', [{ ...passed, ...retest }, passed]]),
+    ).toEqual(['fixed']);
+  });
+
+  test('is not known if an earlier release has stored none, and has called the bug gone', () => {
+    const old = (record: NightRecord) => ({ startedAt: '', records: [{ ...record, systems: [{ name: 'kv' }] }] });
+    const verdictAfter = (...records: readonly NightRecord[]): string =>
+      summarizeNight({
+        suite: { tests: [], controls: [], known: [] },
+        records: [{ ...passed, systems: [{ name: 'kv', build: '1' }] }],
+        ledger: ledgerOfNights(records.map(old)),
+        startedAt: 'now',
+        tookMs: 1,
+      }).verdict;
+    expect([verdictAfter(after('power')), verdictAfter(after('power'), { ...passed, kind: 'regression' })]).toEqual([
+      'red',
+      'green',
+    ]);
+  });
+});
+
 describe('the test file of a bug', () => {
   const first: Night = ['a', [needs('power', { test: file })]];
   const passing = [{ ...passed, ...retest }, passed];
@@ -191,6 +266,13 @@ describe('the test file of a bug', () => {
     expect(statesOf(doubtful, ['b', [...passing, { ...passed, kind: 'regression' }]])).toEqual(['fixed']);
   });
 
+  test('that is a test of the suite needs as many passes as its rate', () => {
+    const line = { command: 'retest faults/x.yaml' };
+    const passes = (count: number): readonly NightRecord[] => times(count, { ...passed, ...line });
+    expect(statesOf(['a', [...passes(50), after('power', line)]], ['b', passes(60)])).toEqual(['open']);
+    expect(statesOf(['a', [after('power', line)]], ['b', passes(60)])).toEqual(['fixed']);
+  });
+
   test('that cannot run makes no red night, and closes nothing', () => {
     const broken: NightRecord = { ...passed, ...retest, verdict: 'failed' };
     expect(last(first, ['b', [broken, passed]])).toMatchObject({ verdict: 'green', bugs: [{ state: 'open' }] });
@@ -201,6 +283,10 @@ describe('the test file of a bug', () => {
     const { bugs = [] } = last(first, ['b', [crash, passed]]);
     expect(bugs).toMatchObject([{ test: { result: 'unknown' } }, { state: 'new', test: { symptom: 'c0ffee' } }]);
     const own = { ...passed, ...retest, retests: bugs[1]?.test?.hash ?? '' };
+    expect(last(first, ['b', [crash, passed]], ['b', [own, passed]])).toMatchObject({
+      verdict: 'red',
+      bugs: [{}, { test: { result: 'unknown' } }],
+    });
     expect(statesOf(first, ['b', [crash, passed]], ['c', [own, ...passing]])).toEqual(['fixed', 'fixed']);
   });
 });

@@ -8,14 +8,17 @@ import type { BugTest, Tally } from './bug.ts';
 const luckMax = 0.01;
 
 /** Whether the passes are too many for the lowest rate that the hits allow. */
-export function hasEnoughPasses({ hits, before, runs, passes }: Tally): boolean {
+export function hasEnoughPasses({ command, hits, before, beforeThatNight, runs, passes }: Tally): boolean {
+  // A test file of the suite is judged like that of a bug.
+  const ofFile = { failed: hits, runs: beforeThatNight + 1 + runs, nights: hits };
+  if (command.startsWith('retest') && passes >= runsOfTest(ofFile)) return true;
   // The bug may be as old as the ledger, or have come just before its first hit. Then that hit says nothing about its rate.
   const least = Math.min(luck(hits, before + 1 + runs, passes), luck(hits - 1, runs, passes));
   return least <= chance(hits) / 2;
 }
 
 /** The runs that a test file has to pass in this night. */
-export function runsOfTest({ failed, runs, nights }: BugTest): number {
+export function runsOfTest({ failed, runs, nights }: Pick<BugTest, 'failed' | 'runs' | 'nights'>): number {
   return neededRuns({ failed, runs }, chance(nights + 1) / 2);
 }
 

@@ -36,6 +36,7 @@ export function entryOf({ fingerprint, sighting }: Bug, known: readonly KnownBug
     (entry) =>
       entry.fingerprint === sighting.names?.earlier ||
       entry.fingerprint === symptomOf(fingerprint) ||
+      (sighting.standing === 'known' && entry.fingerprint === sighting.fingerprint) ||
       (symptomOf(entry.fingerprint) === symptomOf(fingerprint) && isWithin(fingerprint, entry.fingerprint)),
   );
 }

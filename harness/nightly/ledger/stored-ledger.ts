@@ -1,7 +1,8 @@
 /** The ledger of a store: that of its newest summary, and the records of the nights that have none. Pure. */
 import * as z from 'zod/mini';
+import type { SystemVersion } from '#interfaces';
 import type { NightRecord, NightSummary } from '../night.ts';
-import { emptyLedger, type Ledger } from './bug.ts';
+import { type Bug, emptyLedger, type Ledger } from './bug.ts';
 import { ledgerAfter, withBugsOf } from './ledger-after.ts';
 
 /** A night of an earlier release has no ledger. Neither has one that was killed, or whose summary is damaged. */
@@ -12,8 +13,15 @@ export function ledgerOfNights(nights: readonly LedgerSource[]): Ledger {
   return nights.reduce<Ledger>((before, night) => {
     const { bugs, passedRuns } =
       'bugs' in night ? withBugsOf(night, before) : ledgerAfter(before, { ...night, known: [] });
-    return { bugs, passedRuns };
+    return { bugs: 'bugs' in night ? bugs : bugs.map(withoutOldBuild), passedRuns };
   }, emptyLedger);
+}
+
+/** Earlier releases may have stored nothing that shows a change. If such a bug has passed its retry, later builds are not taken for its own. */
+function withoutOldBuild(bug: Bug): Bug {
+  const unlike = (one: SystemVersion): SystemVersion =>
+    (one.commit ?? one.build) === undefined ? { ...one, commit: '', build: '' } : one;
+  return bug.isRetried ? { ...bug, builds: bug.builds.map(unlike) } : bug;
 }
 
 const count = z.number().check(z.nonnegative());

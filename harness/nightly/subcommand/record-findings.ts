@@ -3,6 +3,7 @@ import { relative } from 'node:path';
 import { appendEssential, orElse } from '#foundation';
 import type { SentFinding } from '#harness/judge';
 import { sendResult } from '#harness/run';
+import type { SystemVersion } from '#interfaces';
 import type { CommandOutcome } from './run-command.ts';
 
 /** Set for a command of a night: a `JournalPlace` as JSON. */
@@ -10,6 +11,14 @@ export const journalVariable = 'BALLOTPROOF_JOURNAL';
 
 /** `path`: the night's `night.jsonl`. `stub`: the fields that name this command in each of its records. */
 export type JournalPlace = Readonly<{ path: string; store: string; stub: object }>;
+
+const systems = new Map<string, SystemVersion>();
+
+/** Sends the version of a tested system. The journal gets it with each finding, because this command may be killed before its end. */
+export async function recordSystem(system: SystemVersion): Promise<void> {
+  systems.set(JSON.stringify(system), system);
+  await sendResult({ kind: 'system', system });
+}
 
 /**
  * Stores all findings that this command has so far in the journal of its night, if it has one. Call it before a failure is announced. The final
@@ -19,7 +28,12 @@ export function recordFindings(findings: readonly SentFinding[]): void {
   if (findings.length === 0) return;
   const place = process.env[journalVariable];
   const append = ({ path, store, stub }: JournalPlace): boolean => {
-    const record = { ...stub, ...outcomeSoFar(findings, store), tookMs: Math.round(process.uptime() * 1000) };
+    const record = {
+      ...stub,
+      ...outcomeSoFar(findings, store),
+      systems: [...systems.values()],
+      tookMs: Math.round(process.uptime() * 1000),
+    };
     return appendEssential(path, journalLine(path, record));
   };
   // A command in a container does not see the journal, so its night has to store them.

@@ -20,7 +20,7 @@ import {
   verdictOfResult,
 } from '#harness/run';
 import { askOwner, type QuestionMessage, sentFinding } from '#harness/search';
-import type { SystemVersion } from '#interfaces';
+import type { KnownBug, SystemVersion } from '#interfaces';
 import { expectsVariable, knownVariable } from './known-today.ts';
 import { type JournalPlace, journalVariable } from './record-findings.ts';
 import { tether } from './tether.ts';
@@ -70,6 +70,8 @@ export type CommandOutcome = Pick<
     reproduce: string;
     /** The versions that it tested; none for the built-in node. Earlier releases did not store them. */
     systems?: readonly SystemVersion[];
+    /** The entries of `known` in its definition (default: none). */
+    listed?: readonly KnownBug[];
     /** The page of a hunt, relative to the store; absent: there is none. */
     page?: string;
     /** Its other findings, with directories as above; absent: none. */
@@ -116,6 +118,7 @@ export async function runCommand({ command, seed, store, ...request }: CommandRe
     ...(result.spoiledBy.length > 0 && { spoiledBy: result.spoiledBy }),
     ...(result.hasMetFullStore && { hasMetFullStore: true }),
     systems: result.systems,
+    ...(result.listed.length > 0 && { listed: result.listed }),
     ...(result.shown !== null && { shown: result.shown }),
     ...(result.page !== undefined && { page: store === undefined ? result.page : relative(store, result.page) }),
     directory: inStore(directory),
@@ -147,6 +150,7 @@ export async function resultOfCommand(
       passed: readonly string[];
       page?: string;
       lostTo?: string;
+      listed: readonly KnownBug[];
       spoiledBy: readonly string[];
       hasMetFullStore: boolean;
     }>
@@ -207,6 +211,7 @@ export async function resultOfCommand(
     systems,
     findings,
     shown,
+    listed: messages.flatMap((one) => (one.kind === 'listed' ? one.entries : [])),
     spoiledBy: messages.flatMap((one) => (one.kind === 'spoiled' ? one.by : [])),
     hasMetFullStore: ended.stderr.includes(endingMarks.fullStore),
     passed: messages.flatMap((one) =>

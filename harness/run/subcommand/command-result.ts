@@ -1,7 +1,7 @@
 import type { RunOutcome } from '#foundation';
 import type { CommandEvidence, SentFinding } from '#harness/judge';
 import type { RunResults } from '#harness/report';
-import type { SystemVersion } from '#interfaces';
+import type { KnownBug, SystemVersion } from '#interfaces';
 
 /** What a command sends to the process that started it with `resultOfCommand`. `error`: it reached no verdict. */
 export type CommandResult =
@@ -15,6 +15,8 @@ export type CommandResult =
 export type CommandMessage =
   | CommandResult
   | Readonly<{ kind: 'system'; system: SystemVersion }>
+  /** The entries of `known` in its definition. */
+  | Readonly<{ kind: 'listed'; entries: readonly KnownBug[] }>
   | Readonly<{ kind: 'page'; page: string }>
   | (Readonly<{ kind: 'evidence' }> & CommandEvidence)
   /** All findings so far. They count if the command does not reach its end. `isStored`: the journal of its night has them. */
