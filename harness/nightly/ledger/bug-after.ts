@@ -72,22 +72,25 @@ function proofOfFix({ test, tallies }: Bug, own: readonly NightRecord[]): 'test'
 
 /** A test file that passes although the bug is there does not test it. */
 function testAfter(bug: Bug, seen: readonly NightRecord[], retests: readonly NightRecord[]): BugTest | null {
-  const [fresh] = seen
-    .flatMap(({ test }) => test ?? [])
-    .toSorted((one, other) => Number(one.isDoubtful ?? 0) - Number(other.isDoubtful ?? 0));
+  const [fresh] = seen.flatMap(({ test }) => test ?? []).toSorted((one, other) => worth(other) - worth(one));
   const first = fresh === undefined ? null : { ...fresh, nights: 0, result: null };
   const [{ test }, tried] = [bug, retests.at(-1)];
-  if (test === null || (test.isDoubtful === true && first !== null && first.isDoubtful !== true)) return first;
+  if (test === null || (first !== null && worth(first) > worth(test))) return first;
   if (seen.some((one) => one.retests === test.hash)) {
     const runs = test.runs + 1 + (tried?.shown?.evidence.runs.passed ?? 0);
     return { ...test, failed: test.failed + 1, runs, nights: test.nights + 1, result: 'fails' };
   }
   if (tried === undefined || tried.isCutOff === true) return { ...test, result: null };
   const isRefuted = seen.length > 0 || isAmong(tried, bug.builds);
-  if (tried.verdict === 'valid' && !isRefuted) return { ...test, result: 'passes' };
+  // A file that has never failed proves nothing by a pass.
+  if (tried.verdict === 'valid' && !isRefuted) return { ...test, result: test.failed > 0 ? 'passes' : 'unknown' };
   // Without it, a bug that no test of the suite has shown would never be tried again.
   const isKept = tried.verdict !== 'valid' || bug.sighting.retests !== undefined;
   return first ?? (isKept ? { ...test, result: 'unknown' } : null);
+}
+
+function worth({ failed, isDoubtful = false }: Pick<BugTest, 'failed' | 'isDoubtful'>): number {
+  return 2 * Number(failed > 0) + Number(!isDoubtful);
 }
 
 function tallyAfter(bug: Bug, command: string, night: BugNight, isSeen: boolean): Tally | undefined {

@@ -273,6 +273,12 @@ describe('the test file of a bug', () => {
     expect(statesOf(['a', [after('power', line)]], ['b', passes(60)])).toEqual(['fixed']);
   });
 
+  test('that was never tried has to fail once before its pass counts', () => {
+    const untried: Night = ['a', [needs('power', { test: { ...file, failed: 0, runs: 0 } })]];
+    expect(statesOf(untried, ['b', passing])).toEqual(['open']);
+    expect(statesOf(untried, ['a', failing], ['b', passing])).toEqual(['fixed']);
+  });
+
   test('that cannot run makes no red night, and closes nothing', () => {
     const broken: NightRecord = { ...passed, ...retest, verdict: 'failed' };
     expect(last(first, ['b', [broken, passed]])).toMatchObject({ verdict: 'green', bugs: [{ state: 'open' }] });

@@ -19,7 +19,7 @@ export function hasEnoughPasses({ command, hits, before, beforeThatNight, runs, 
 
 /** The runs that a test file has to pass in this night. */
 export function runsOfTest({ failed, runs, nights }: Pick<BugTest, 'failed' | 'runs' | 'nights'>): number {
-  return neededRuns({ failed, runs }, chance(nights + 1) / 2);
+  return neededRuns(failed === 0 ? null : { failed, runs }, chance(nights + 1) / 2);
 }
 
 /** For the turns 1, 2, 3 and so on, these are 1/2, 1/6, 1/12 and so on of `luckMax`. */

@@ -36,10 +36,10 @@ export function provenFacts(
   return { ...sorts, test: { ...file, symptom: fingerprintOf({ kind }, system), ...(isDoubtful && { isDoubtful }) } };
 }
 
-/** Null: the file does not say how it fails, or how often. */
+/** Null: the file does not say how it fails. It has no rate if the time ended before it was tried. */
 function testIn(path: string): (Rate & Readonly<Record<'text' | 'kind', string>>) | null {
-  const { system, failed, failure: [kind] = [] } = YamlValue.read(path).parsed(testFileSchema);
-  if (failed === undefined || kind === undefined) return null;
+  const { system, failed = { failed: 0, runs: 0 }, failure: [kind] = [] } = YamlValue.read(path).parsed(testFileSchema);
+  if (kind === undefined) return null;
   const source = systemOfFile(path, system);
   const line = `system: ${JSON.stringify(existsSync(source) ? portablePath(source, dirname(path)) : source)}`;
   return { ...failed, kind, text: readFileSync(path, 'utf8').replace(/^system: .*$/m, () => line) };
