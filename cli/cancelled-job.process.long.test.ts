@@ -5,7 +5,6 @@ import { fileTextOrNull, orElse } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { type Started, startBallotproof } from './testing/start-ballotproof.ts';
 
-const patience = { timeout: 60_000 };
 const options = ['--environment', 'process', '--nemesis', 'none', '--rate', '20', '--time-limit', '600'];
 
 /** A register that runs `onSigterm` at that signal. It writes the file `pid` at its 30th read. `served`: the expression for its answers. */
@@ -43,13 +42,13 @@ async function startJob(command: 'run' | 'nightly', onSigterm: string, served = 
     at('store'),
   );
   onTestFinished(() => void started.child.kill('SIGTERM'));
-  await expect.poll(() => fileTextOrNull(at('pid')), patience).toBeTruthy();
+  await expect.poll(() => fileTextOrNull(at('pid'))).toBeTruthy();
   return { ...started, store: at('store'), server: Number(fileTextOrNull(at('pid'))) };
 }
 
 async function endServer({ server }: Job): Promise<void> {
   process.kill(server, 'SIGTERM');
-  await expect.poll(() => existsSync(`/proc/${server}`), patience).toBe(false);
+  await expect.poll(() => existsSync(`/proc/${server}`)).toBe(false);
 }
 
 test.for<readonly [string, string, string, number, RegExp]>([
@@ -96,7 +95,7 @@ test('SIGTERM to a decoy stops the command', { tags: ['simulator'] }, async () =
       .split(' ')
       .map(Number)
       .findLast((pid) => orElse(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'), '').includes('ballotproof-decoy'));
-  await expect.poll(decoy, patience).toBeDefined();
+  await expect.poll(decoy).toBeDefined();
   process.kill(Number(decoy()), 'SIGTERM');
   expect(await ended).toMatchObject({ status: 2, stdout: expect.stringContaining('cancelled') });
 });
