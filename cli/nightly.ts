@@ -56,7 +56,7 @@ const nightlyHelp: HelpPage = {
     'A test without --system tests the built-in node. After an interruption, the same command continues the nightly run.',
   ],
   statuses:
-    '0 nothing needs attention, 1 something is new, 2 nothing was proved or it was interrupted, 254 wrong usage',
+    '0 nothing needs attention, 1 a bug or a broken test needs attention, 2 nothing was proved or it was interrupted, 254 wrong usage',
   example: [exampleNight],
 };
 

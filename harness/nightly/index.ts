@@ -1,10 +1,11 @@
 /**
- * Runs a suite of commands for a night, and reports which findings are new.
+ * Runs a suite of commands for a night, and keeps the ledger of bugs.
  *
  * Entry point: `runNight`.
  *
  * Invariant: each result is stored at once, so an interrupted night can go on.
  *
+ * - `ledger` decides which findings are one bug, and when a bug is fixed.
  * - `subcommand` runs a whole command in a process of its own. It ends at its time limit, and its result comes as data and not as text.
  */
 

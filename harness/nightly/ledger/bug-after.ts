@@ -4,7 +4,7 @@ import type { Bug, BugTest, Moment, Tally } from './bug.ts';
 import { buildOf, isAmong, looksAmong, withBuilds } from './builds.ts';
 import { hasEnoughPasses } from './ruled-out.ts';
 
-/** Each finding of `records` has the id of its bug. `passedRuns`: in earlier nights. `isListed`: the suite lists the bug as known. */
+/** Each finding of `records` has the id of its bug. `passedRuns`: in earlier nights. `isListed`: the suite or a definition lists the bug as known. */
 export type BugNight = Readonly<{
   startedAt: string;
   records: readonly NightRecord[];
@@ -70,7 +70,7 @@ function proofOfFix({ test, tallies }: Bug, own: readonly NightRecord[]): 'test'
   return most !== undefined && hasEnoughPasses(most) ? 'runs' : null;
 }
 
-/** A test file that passes although the bug is there does not test it. */
+/** A test file is dropped if it passes although the bug is there. */
 function testAfter(bug: Bug, seen: readonly NightRecord[], retests: readonly NightRecord[]): BugTest | null {
   const [fresh] = seen.flatMap(({ test }) => test ?? []).toSorted((one, other) => worth(other) - worth(one));
   const first = fresh === undefined ? null : { ...fresh, nights: 0, result: null };

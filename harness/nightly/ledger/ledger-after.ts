@@ -18,13 +18,14 @@ export function ledgerAfter(before: Ledger, night: LedgerNight): Ledger & Pick<L
   const passedRuns = new Map(Object.entries(before.passedRuns));
   for (const record of counting.filter(({ kind }) => kind === 'test'))
     passedRuns.set(record.command, (passedRuns.get(record.command) ?? 0) + passedIn(record));
+  const entries = [...known, ...counting.flatMap(({ listed = [] }) => listed)];
   const after = (bug: Bug): Bug =>
     bugAfter(bug, {
       startedAt,
       records: counting,
       passedRuns: before.passedRuns,
       retests: counting.filter((record) => retestedBug(bugs, record) === bug),
-      isListed: entryOf(bug, known) !== undefined,
+      isListed: entryOf(bug, entries) !== undefined,
     });
   return { bugs: bugs.map(after), passedRuns: Object.fromEntries(passedRuns), records };
 }

@@ -155,6 +155,8 @@ describe('a bug that has not shown', () => {
     const frequent: Night = ['a', times(5, after('power', hunt))];
     expect(statesOf(frequent, ['b', times(50, passed)])).toEqual(['open']);
     expect(statesOf(frequent, ['b', times(50, { ...passed, ...hunt }), 'abcdef12-power'])).toEqual(['open']);
+    const listed = [{ fingerprint: 'abcdef12-power', ticket: '', until: null }];
+    expect(statesOf(frequent, ['b', times(50, { ...passed, ...hunt, listed })])).toEqual(['open']);
     expect(statesOf(frequent, ['b', times(50, { ...passed, ...hunt })])).toEqual(['fixed']);
   });
 });
