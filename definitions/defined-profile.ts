@@ -37,6 +37,7 @@ export function definedProfile(
     ...(system.hasOwnWorkload === true && { customWorkloads }),
     ...(system.hasFinalCheck === true && { hasFinalCheck: true }),
     promisesRecovery,
+    times: system.times,
     ...(system.agreeMs !== undefined && { agreeMs: system.agreeMs }),
     oracles: {
       hasLocalReads: system.hasLocalRead === true,

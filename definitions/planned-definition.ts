@@ -1,4 +1,4 @@
-import type { GivenOption, WorkloadDefinition } from '#interfaces';
+import type { GivenOption, PromisedTimes, WorkloadDefinition } from '#interfaces';
 import type { SystemDefinition } from './definition.ts';
 import type { Settled } from './look/settled.ts';
 import type { SpokenCluster } from './speaks/spoken-cluster.ts';
@@ -56,6 +56,8 @@ export type PlannedDefinition = Readonly<{
   leaderLog?: string;
   allowedAssertions?: readonly string[];
   promisesRecovery?: boolean;
+  /** Absent: an earlier release made the run, with the same times for every system. */
+  times?: PromisedTimes;
   /** From `agreeSeconds`; absent: the final reads do not wait. */
   agreeMs?: number;
   /** Whether one of the run's workloads is a custom workload of the definition. */

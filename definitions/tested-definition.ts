@@ -44,6 +44,7 @@ import { planChangedNodes } from './quorums/plan-changed-nodes.ts';
 import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { asksForScenes, planRollingChange } from './quorums/plan-rolling-change.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
+import { promisesRecovery, timesOfDefinition } from './recovery-keys.ts';
 import { declaresMembers } from './roles/declared-roles.ts';
 import { planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
@@ -286,7 +287,8 @@ function planned(
     ...(definition.pasted !== undefined && { markedWrite: definition.pasted.request }),
     ...(definition.leaderLog !== undefined && { leaderLog: definition.leaderLog }),
     ...(definition.allowedAssertions !== undefined && { allowedAssertions: [definition.allowedAssertions].flat() }),
-    promisesRecovery: definition.promisesRecovery === true,
+    promisesRecovery: promisesRecovery(definition),
+    times: timesOfDefinition(definition),
     ...(definition.agreeSeconds !== undefined && { agreeMs: definition.agreeSeconds * 1000 }),
     hasOwnWorkload: given.workload?.split(',').some((workload) => custom.includes(workload)) === true,
     ...(failStatuses !== undefined && { failStatuses }),

@@ -11,6 +11,8 @@ const ruleKeys = [
   'allowedExits',
   'allowedAssertions',
   'promisesRecovery',
+  'failoverSeconds',
+  'recoverySeconds',
   'agreeSeconds',
   'leaderLog',
   'needs',

@@ -3,6 +3,7 @@ import type { BrokenInstance, HarnessRecord, SystemAudit, SystemDrawing } from '
 import type { Cluster, CollectedNode } from './cluster.ts';
 import type { Demand } from './demand.ts';
 import type { Environment } from './environment.ts';
+import type { PromisedTimes } from './promised-times.ts';
 import type { Recorder } from './recorder.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
 
@@ -72,8 +73,10 @@ export type SystemProfile = Readonly<{
   customWorkloads?(): Promise<Readonly<Record<string, WorkloadDefinition>>>;
   /** Whether the run is valid only if the command of `eventually` has passed (default: false). */
   readonly hasFinalCheck?: boolean;
-  /** Whether it promises to serve clients again within 20 seconds after all faults have been healed. */
+  /** Whether it promises to serve clients again within its times. */
   promisesRecovery: boolean;
+  /** Absent: it is the built-in node, or an earlier release made the plan. */
+  times?: PromisedTimes | undefined;
   /** The errors with which a healthy node refuses an object that has grown too large (default: none). */
   limitErrors?: readonly string[];
   /** The time that its replicas may take to agree after the last write and heal (default: none). */

@@ -125,6 +125,8 @@ export const judgingKeys: readonly string[] = [
   'needs',
   'promises',
   'promisesRecovery',
+  'failoverSeconds',
+  'recoverySeconds',
   'agreeSeconds',
   'deduplicates',
   'allowedAlarms',

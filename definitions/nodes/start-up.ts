@@ -3,6 +3,7 @@ import type { ClusterNode, NodeAddress, System } from '#interfaces';
 import { marksName } from '#workloads';
 import { textOf, within } from '../clients/session-endpoint.ts';
 import type { SystemDefinition } from '../definition.ts';
+import { startSecondsDefault } from '../recovery-keys.ts';
 import { listens } from '../roles/listens.ts';
 import { declaredRoleOf } from '../roles/node-roles.ts';
 import { roleSteps } from '../roles/role-steps.ts';
@@ -12,7 +13,6 @@ import { DefinedFirstSteps } from './first-steps.ts';
 import { tryRequest } from './own-state.ts';
 
 const readyTimeoutMs = 3_000;
-const startSecondsDefault = 60;
 
 type Readiness = Pick<System, 'isReady' | 'hasOnlyConnected' | 'refusal' | 'failedStart'>;
 type StartUp = Readiness & Pick<System, 'readyTimeoutMs' | 'firstSteps' | 'roleSteps' | 'prepare'>;

@@ -242,8 +242,18 @@ export const dataKeys: is.Shape = {
   ),
   promisesRecovery: optional(
     flag,
-    'Whether the system promises to serve clients again within 20 seconds after the last fault has ended.',
+    'Whether the system promises to recover by itself (default: true if one of the next two keys is set).',
     'A run that does not recover is `invalid` if this is set, and `unknown` otherwise.',
+  ),
+  failoverSeconds: optional(
+    seconds(1, 3600),
+    'The time within which the nodes that a fault leaves together take writes again, if they are enough.',
+    'Without it, more than 30 seconds make a run `unknown`, and the run gives up 30 seconds after `startSeconds`.',
+  ),
+  recoverySeconds: optional(
+    seconds(1, 3600),
+    'The time within which all nodes serve again after the faults have ended.',
+    'Without it, more than 20 seconds make a run `unknown`, and the run gives up 30 seconds after `startSeconds`.',
   ),
   agreeSeconds: optional(
     seconds(0.001, 3600),

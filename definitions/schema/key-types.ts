@@ -197,10 +197,20 @@ export type DefinitionData = Readonly<{
   /** What the workload `log` expects. With `at-least-once`, a message may come twice. */
   delivery?: 'exactly-once' | 'at-least-once';
   /**
-   * Whether the system promises to serve clients again within 20 seconds after the last fault has ended. A run that does not recover
+   * Whether the system promises to recover by itself (default: true if one of the next two keys is set). A run that does not recover
    * is `invalid` if this is set, and `unknown` otherwise.
    */
   promisesRecovery?: boolean;
+  /**
+   * The time within which the nodes that a fault leaves together take writes again, if they are enough. Without it, more than 30
+   * seconds make a run `unknown`, and the run gives up 30 seconds after `startSeconds`.
+   */
+  failoverSeconds?: number;
+  /**
+   * The time within which all nodes serve again after the faults have ended. Without it, more than 20 seconds make a run `unknown`,
+   * and the run gives up 30 seconds after `startSeconds`.
+   */
+  recoverySeconds?: number;
   /**
    * The time that replicas may take to agree. The final reads wait this long (default: no wait). It begins after the last write and
    * heal. A node may also be empty for a while after a restart. It does not relax a check of linearizability.

@@ -20,6 +20,8 @@ export type RunFiles = Readonly<{
   /** Only in a failing simulated run that was explained: what the experiments have shown, and in one such run its twins side by side. */
   explanation: string;
   twins: string;
+  /** What each node and link has used, second by second. The runs of earlier releases lack it. */
+  costs: string;
   /** Only in a failing run that did not repeat: the simulated run in which its failure came back. */
   exact: string;
   /** Only in a failing run on real nodes that was tried there again: how often each build has failed. */
@@ -69,6 +71,7 @@ export function runFiles(directory: string): RunFiles {
     loss: inside('loss.json'),
     runner: inside('runner.json'),
     observations: inside('observations.json'),
+    costs: inside('costs.json'),
     summary: inside('summary.txt'),
     shrink: inside('shrink.json'),
     explanation: inside('explanation.json'),

@@ -1,0 +1,14 @@
+/**
+ * `dials`, `packets`, `failedCalls` and `bytesWritten` count what has happened within one step. `memory` (bytes) and `openFiles` (without
+ * the sockets of clients) are levels at the end of a step.
+ */
+export type CostKind = 'dials' | 'packets' | 'failedCalls' | 'bytesWritten' | 'memory' | 'openFiles';
+
+/**
+ * One count of a node, or with `peer` of its link to another node. The value at index i is that of the step that begins i steps after time
+ * zero of the history. Null: it could not be read, or the node was down and has no such level.
+ */
+export type CostSeries = Readonly<{ kind: CostKind; node: string; peer?: string; values: readonly (number | null)[] }>;
+
+/** The content of `costs.json`. A kind that the environment cannot count has no series. */
+export type RunCosts = Readonly<{ version: 1; stepMs: number; series: readonly CostSeries[] }>;
