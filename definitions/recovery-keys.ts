@@ -16,5 +16,9 @@ export function promisesRecovery(keys: RecoveryKeys): boolean {
 }
 
 export function timesOfDefinition(keys: RecoveryKeys): PromisedTimes {
-  return promisedTimes({ ...keys, startSeconds: keys.startSeconds ?? startSecondsDefault });
+  return promisedTimes({
+    ...keys,
+    startSeconds: keys.startSeconds ?? startSecondsDefault,
+    promisesRecovery: promisesRecovery(keys),
+  });
 }

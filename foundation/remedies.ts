@@ -25,7 +25,7 @@ export const remedies = {
     noSuccess: 'Check the requests and the port in the definition. `history.jsonl` has the error of each operation.',
     noOperation: 'Raise `--rate` or `--time-limit`.',
     noProgressUnderFault:
-      'The fault may be shorter than an election, so raise `--nemesis-interval`. If your system needs more nodes to work, correct `needs`.',
+      'The fault may be shorter than an election, so raise `--nemesis-interval`, or state `failoverSeconds`. If your system needs more nodes to work, correct `needs`.',
     noProgressAfterHeal:
       'The faults came too fast. Set `--nemesis-interval` to at least the time that your system needs to replace a leader.',
     unreadState: 'Find out why the reads after that fault failed, or raise `--nemesis-interval`.',
@@ -38,7 +38,9 @@ export const remedies = {
   },
   'The cluster did not recover': {
     maybeStuck:
-      'This may be a real bug, so read the logs in `nodes/`. With `promisesRecovery: true` in the definition, a stuck system is `invalid`.',
+      'This may be a real bug, so read the logs in `nodes/`. With `promisesRecovery: true` in the definition, a stuck system is `invalid`. If it is only slow, state `recoverySeconds`.',
+    unstatedTime:
+      'If the system may take so long, state `failoverSeconds` and `recoverySeconds`. `systems check` measures both.',
     maybeFollower: 'If it is a follower, declare that with `notLeader`, or with `errorKind` in your own client.',
     maybeOverloaded: 'Run it again on a quiet machine, or with `--environment sim`.',
     notHealed: 'Read the log of the node in `nodes/`. If it is only slow to start, raise `startSeconds`.',

@@ -11,6 +11,7 @@ import type {
 import type { ReasonId, Secrets } from '#foundation';
 import type { QuorumFamily } from '#quorums';
 import type { Demand } from './demand.ts';
+import type { Outage } from './outage.ts';
 
 /** The verdict of one checker, under its name in the summary. Some checkers add an explanation, a sentence that names the anomaly, and its time. */
 export type NamedVerdict = Readonly<{
@@ -51,6 +52,8 @@ export type AuditFinding = Readonly<{
   node?: string;
   /** The lines of that node's log that report a crash, counted from 1. */
   lines?: readonly number[];
+  /** The outage that it is about. Earlier releases did not store it. */
+  outage?: Outage;
 }>;
 
 /** The harness's record of a run. `digests`: the state digests of the nodes at the end; null: not requested. */

@@ -29,6 +29,7 @@ export type * from './interference.ts';
 export type { KnownBug } from './known-bug.ts';
 export type * from './line-router.ts';
 export type * from './message-gate.ts';
+export type * from './outage.ts';
 export type * from './place.ts';
 export type * from './promised-times.ts';
 export type * from './quorum-control.ts';

@@ -1,6 +1,8 @@
+import type { PromisedTimes } from '#interfaces';
 import { type DensePerformance, performDense } from './dense/perform-dense.ts';
 import type { Schedule } from './fault-schedule.ts';
 import { performSchedule, type SchedulePerformance } from './perform-schedule.ts';
+import { failoverPatienceMs } from './promised-times.ts';
 
 /** The part of a run's plan that the nemesis performs. */
 export type PlannedFaults = Readonly<{
@@ -15,17 +17,17 @@ export type PlannedFaults = Readonly<{
 export type FaultSurroundings = Omit<SchedulePerformance, 'schedule'> &
   Pick<DensePerformance, 'readyTimeoutMs' | 'isDecided'> &
   Partial<Pick<DensePerformance, 'writes' | 'burst'>> &
-  Readonly<{ isVirtual: boolean; judgesProgress?: boolean }>;
+  Readonly<{ isVirtual: boolean; judgesProgress?: boolean; times?: PromisedTimes | undefined }>;
 
 /** How long a heal of a dense schedule waits for the last probe. */
 const probeMsMax = { simulated: 1, real: 500 } as const;
-/** How long a connected quorum may take no write. */
-const patience = { afterStartMs: 10_000, intervals: 20 } as const;
+/** A plan without times waits this long for a write, in addition to the time for a start. */
+const afterStartMs = 10_000;
 
 /** Performs the faults of a plan, in windows or densely, and heals all of them at the end. @throws InvariantViolation of an injector */
 export function performFaults(
   { schedule, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs, isComparable }: PlannedFaults,
-  { isVirtual, judgesProgress = false, ...given }: FaultSurroundings,
+  { isVirtual, judgesProgress = false, times, ...given }: FaultSurroundings,
 ): Promise<void> {
   const { ended } = given;
   // An early end is a calm that lasts. Unlike an abort, it lets each fault be probed and healed.
@@ -40,13 +42,11 @@ export function performFaults(
     writes = () => ({ [Symbol.dispose]: () => undefined }),
     burst = () => undefined,
   } = surroundings;
-  // A node may have to start first, and a client may have to give up twice before it finds the leader.
-  const patienceMs = Math.max(
-    readyTimeoutMs + patience.afterStartMs,
-    patience.intervals * intervalMs,
-    2.5 * opTimeoutMs,
-  );
-  const progress = judgesProgress && quorums ? { quorums, patienceMs } : undefined;
+  const { ms, waitMs = readyTimeoutMs + afterStartMs, isStated = false } = times?.failover ?? {};
+  const patienceOf = (timeMs: number): number =>
+    failoverPatienceMs({ waitMs: timeMs, isStated }, { opTimeoutMs, nemesisIntervalMs: intervalMs });
+  const lateMs = ms === undefined || ms === waitMs ? undefined : patienceOf(ms);
+  const progress = judgesProgress && quorums ? { quorums, patienceMs: patienceOf(waitMs), lateMs } : undefined;
   const timing = { intervalMs, timeLimitMs, probeMs, givesUpOnRenames, ignoresLog: isComparable === true };
   return performDense({ ...surroundings, ...timing, schedule: schedule.steps, writes, burst, progress });
 }

@@ -1,6 +1,8 @@
 import type { PromisedTime, PromisedTimes } from '#interfaces';
 
-type StatedSeconds = Readonly<{ [Key in PromisedTime['key']]?: number | undefined } & { startSeconds: number }>;
+type StatedSeconds = Readonly<
+  { [Key in PromisedTime['key']]?: number | undefined } & { startSeconds: number; promisesRecovery?: boolean }
+>;
 
 /** Most systems are much faster, so a definition has to state a longer time. */
 const usualSeconds = { failoverSeconds: 30, recoverySeconds: 20 } as const;
@@ -13,7 +15,12 @@ export function promisedTimes(stated: StatedSeconds): PromisedTimes {
     const seconds = stated[key];
     if (seconds !== undefined) return { key, ms: seconds * 1000, waitMs: seconds * 1000, isStated: true };
     const waitMs = (stated.startSeconds + afterStartSeconds) * 1000;
-    return { key, ms: usualSeconds[key] * 1000, waitMs, isStated: false };
+    const ms = usualSeconds[key] * 1000;
+    if (stated.promisesRecovery !== false) return { key, ms, waitMs, isStated: false };
+    // Nothing can convict such a system. A slow failover is no doubt about it, and a longer wait at the end would not change its verdict.
+    return key === 'failoverSeconds'
+      ? { key, ms: waitMs, waitMs, isStated: false }
+      : { key, ms, waitMs: ms, isStated: false };
   };
   return { failover: timeOf('failoverSeconds'), recovery: timeOf('recoverySeconds') };
 }
@@ -23,4 +30,15 @@ export function timesOf({ times }: Readonly<{ times?: PromisedTimes | undefined 
   if (times !== undefined) return times;
   const { failover, recovery } = promisedTimes({ ...usualSeconds, startSeconds: 0 });
   return { failover: { ...failover, isStated: false }, recovery: { ...recovery, isStated: false } };
+}
+
+/**
+ * How long a run waits for a write of a connected quorum. A client may have to give up twice before it finds the leader. Without a stated
+ * time, the interval of the faults tells how slow the system may be.
+ */
+export function failoverPatienceMs(
+  { waitMs, isStated }: Pick<PromisedTime, 'waitMs' | 'isStated'>,
+  { opTimeoutMs, nemesisIntervalMs }: Readonly<{ opTimeoutMs: number; nemesisIntervalMs: number }>,
+): number {
+  return Math.max(waitMs, 2.5 * opTimeoutMs, isStated ? 0 : 20 * nemesisIntervalMs);
 }

@@ -35,6 +35,17 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     expect([run.status, unwrapped(run.stdout)]).toEqual([status, expect.stringMatching(text)]);
   });
 
+  test.each([
+    [3, 1, `^INVALID: ${stop} \\(failoverSeconds is 3\\)`],
+    [30, 0, '^VALID: '],
+  ])('in a window of 8 s, that stop with failoverSeconds %i ends with %i', async (failoverSeconds, status, text) => {
+    const faults = '--nemesis pause@n1 --nemesis-interval 8 --time-limit 16';
+    const run = await withDefinition({ needs: 'majority', failoverSeconds }).call(
+      `run ${faults} --op-timeout 1 --rate 8 --seed 1`,
+    );
+    expect([run.status, unwrapped(run.stdout)]).toEqual([status, expect.stringMatching(text)]);
+  });
+
   test('a hunt goes on from the hunts before it, unless it has a seed', async () => {
     const { store, call } = withDefinition({ nodes: 1 });
     const hunt = async (more: string): Promise<HuntedSystem> => {

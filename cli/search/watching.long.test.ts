@@ -47,7 +47,10 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     const { options } = optionsFor('my-kv', { nodes: 1, before, ...keys });
     const words = 'run --environment sim --nemesis power --nemesis-interval 2 --time-limit 20 --rate 5'.split(' ');
     const ended = await startBallotproof(...words, ...options).ended;
-    expect([ended.status, ended.stdout.split('\n')[0]]).toEqual([status, `${word}: n1 did not start again.`]);
+    expect([ended.status, ended.stdout.split('\n')[0]]).toEqual([
+      status,
+      `${word}: n1 runs, but has served nobody since its restart.`,
+    ]);
     expect(ended.stdout).toMatch(/n1 logged last .*: reading the log\n[^]*Faults that took effect: 1 of 1 /);
   });
 

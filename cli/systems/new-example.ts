@@ -69,7 +69,7 @@ ${exampleText('my-jobs.yaml').replaceAll('my-jobs', code)}`;
 
 const notes = {
   process: 'CHANGE: the command of a node. It listens on the port, and keeps its files in the data folder.',
-  recovery: 'A system that serves no clients 20 s after the last fault is invalid.',
+  recovery: 'A system that does not recover after the faults is invalid. "systems check" proposes times for that.',
   power: 'If your system promises that acknowledged writes survive a power failure, let hunts test that:',
 } as const;
 

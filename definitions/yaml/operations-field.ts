@@ -4,6 +4,7 @@ import type { OperationRules, WorkloadDefinition } from '#interfaces';
 import { checkByCommand } from '#workloads';
 import type { SystemDefinition } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';
+import { promisesRecovery } from '../recovery-keys.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { ownWorkloadName } from '../workload-definition.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
@@ -42,7 +43,7 @@ export function operationsField(
     return { f, isRead, weight, statusBelow, line, next };
   });
   if (all.length === 0) throw place.error('"operations" is empty; add one, such as "pay: POST /pay/{unique}".');
-  if (keys.eventually === undefined && keys.promisesRecovery !== true)
+  if (keys.eventually === undefined && !promisesRecovery(keys))
     throw place.error(
       '"operations" need a check; add one, such as "eventually: python3 check.py {history}", or "promisesRecovery: true" to test only for crashes and recovery.',
     );

@@ -11,7 +11,7 @@ const faceSizes = {
   stored: 53,
   coverage: 18,
   cluster: 89,
-  judge: 123,
+  judge: 122,
   report: 72,
   run: 31,
   search: 81,

@@ -15,7 +15,7 @@ import { findings } from './verdict-table.ts';
 const silent: Partial<RunFacts> = {
   outages: {
     withoutWrites: null,
-    silentNodes: [{ forMs: 30_000, attempts: 9, nodes: ['n2'], lastError: 'timeout' }],
+    silentNodes: [{ sinceMs: 30_000, forMs: 30_000, attempts: 9, nodes: ['n2'], lastError: 'timeout' }],
     isSimulated: false,
   },
   final: { wanted: 30, ok: 20, waitedMs: 10_000 },
@@ -39,7 +39,7 @@ function judged(
 ): Readonly<{ outcome: string; evidence: Evidence; facts: RunFacts }> {
   const seen = factsOfAGoodRun(changes);
   const record: RunnerRecord = { version: 1, troubles, endMs: 61_000 };
-  const { facts, found } = discountSpoiled({ facts: seen, found: findings(seen) }, record, { lastMs: 60_000 });
+  const { facts, found } = discountSpoiled({ facts: seen, found: findings(seen) }, record, 60_000);
   const verdict = finalVerdict(facts, found);
   const plan = { schedule: { steps: [] } } as unknown as RunPlan;
   const evidence = evidenceOfRun({ judgement: { findings: found, facts, proved: [], plan }, violations: [], ops: [] });

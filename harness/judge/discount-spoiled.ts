@@ -1,41 +1,39 @@
 import { exitStatus, spoilers } from '#foundation';
 import type { RunnerRecord } from '#harness/stored';
-import type { RunnerTrouble } from '#interfaces';
+import type { Outage, RunnerTrouble } from '#interfaces';
+import { timesOf } from '#nemesis';
 import { exitSentence } from './node-exits.ts';
-import { type Outage, recoveryMs } from './outages/failure-streak.ts';
 import { type RuleId, rowOf, ruleOf } from './rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import type { RuleResult } from './verdict-table.ts';
 
 type Judged = Readonly<{ facts: RunFacts; found: readonly RuleResult[] }>;
+type Subject = RuleId | Outage['what'];
 type NodeExit = RunFacts['unexpectedExits'][number];
-
-/** The times of the last line of the history, and of the line that tells of a stop during faults. */
-export type HistoryTimes = Readonly<{ lastMs: number; stopMs?: number | undefined }>;
 
 /** The engine reports a removal only when it is done, which may be this long after the exit of the node. */
 const removalMs = 10_000;
 /** These say that something did not work at the end of the run. */
-const ofLastPhase: readonly RuleId[] = ['notHealed', 'missingFinalReads', 'noSuccessAtEnd', 'stall', 'unreadyRole'];
+const ofLastPhase: readonly Subject[] = ['notHealed', 'missingFinalReads', 'final reads', 'ready'];
 /** These may follow from a missing peer or network, but not from a pause. */
-const ofLostPeers: readonly RuleId[] = ['lostRole', 'restartLoop', 'failingNode', 'stoppedRole', 'failedTakeover'];
+const ofLostPeers: readonly Subject[] = ['starts', 'restartLoop', 'failingNode', 'stoppedRole', 'failedTakeover'];
 
 /**
  * Replaces the findings that trouble of the machine can explain by one that names this trouble. Wrong data, alarms and a node's own
- * crashes stay, and so does all that was complete before the trouble. Pure.
+ * crashes stay, and so does all that was complete before the trouble. `lastMs`: the time of the last line of the history. Pure.
  */
-export function discountSpoiled(judged: Judged, record: RunnerRecord | null, times: HistoryTimes): Judged {
+export function discountSpoiled(judged: Judged, record: RunnerRecord | null, lastMs: number): Judged {
   if (record === null) return judged;
   const { troubles, endMs = Infinity, error } = record;
   const { facts, found } = judged;
   const early = troubles.filter(({ atMs }) => atMs <= endMs);
-  const exits = facts.unexpectedExits.filter((exit) => troubles.some((one) => explainsExit(one, exit)));
+  const exits = facts.unexpectedExits.filter((exit) => troubles.some((one) => explainsExit(one, exit, facts)));
   const own = facts.unexpectedExits.filter((exit) => !exits.includes(exit));
   const isExcused = (finding: RuleResult): boolean => {
     const { id } = ruleOf(finding);
     if (id === 'crash' || id === 'unexpectedExit') return !own.some((exit) => exitSentence(exit) === finding.sentence);
     const blames = finding.verdict === 'invalid' || finding.isComplaint === true;
-    return blames && early.some((one) => explains(one, finding, facts, times));
+    return blames && early.some((one) => explains(one, finding, facts, lastMs));
   };
   const kept = found.filter((finding) => !isExcused(finding));
   // A run that has come through a pause has shown all that it had to.
@@ -61,10 +59,14 @@ export function discountSpoiled(judged: Judged, record: RunnerRecord | null, tim
   };
 }
 
-function explainsExit(trouble: RunnerTrouble, { node, exit, atNs = Infinity, isStuck }: NodeExit): boolean {
+function explainsExit(
+  trouble: RunnerTrouble,
+  { node, exit, atNs = Infinity, isStuck }: NodeExit,
+  facts: RunFacts,
+): boolean {
   const { kind, part, atMs } = trouble;
   const exitMs = atNs / 1e6;
-  if (isStuck === true) return touches(trouble, exitMs - recoveryMs, exitMs);
+  if (isStuck === true) return touches(trouble, exitMs - timesOf(facts).recovery.waitMs, exitMs);
   // Without an exit, only the connection to the engine has ended.
   if (exit === undefined) return kind === 'engine' || part === node;
   if (part !== node) return false;
@@ -74,26 +76,28 @@ function explainsExit(trouble: RunnerTrouble, { node, exit, atNs = Infinity, isS
   return (isKilled || hasObeyed) && atMs <= exitMs + 1000;
 }
 
-function explains(trouble: RunnerTrouble, finding: RuleResult, facts: RunFacts, times: HistoryTimes): boolean {
-  const { id, suspects = id } = ruleOf(finding);
-  const { lastMs, stopMs = lastMs } = times;
-  const { withoutWrites, silentNodes = [], lostKinds = [], stop } = facts.outages ?? {};
+function explains(trouble: RunnerTrouble, finding: RuleResult, facts: RunFacts, lastMs: number): boolean {
+  const { outage } = finding;
+  const id = outage?.what ?? ruleOf(finding).id;
+  const { waitMs } = timesOf(facts).recovery;
   // Clients and nodes do not need the engine, so a slow one delays only starts and faults.
   if (trouble.kind === 'engine' && trouble.forMs !== undefined && id !== 'notHealed') return false;
-  // An outage proves a violation if it was long enough before the trouble, or after it.
-  const breaksUp = ({ forMs }: Pick<Outage, 'forMs'>): boolean =>
-    Math.max(trouble.atMs - (lastMs - forMs), lastMs - trouble.atMs - (trouble.forMs ?? Infinity)) < recoveryMs;
-  if (suspects === 'noWrite') return withoutWrites !== null && withoutWrites !== undefined && breaksUp(withoutWrites);
-  if (suspects === 'silentNode') return silentNodes.every(breaksUp);
-  if (suspects === 'lostOperation') return lostKinds.every(breaksUp);
-  if (suspects === 'noWriteDuringFaults') return touches(trouble, stopMs - (stop?.forMs ?? 0), stopMs);
+  if (outage?.sinceMs !== undefined && id !== 'messages') {
+    const { sinceMs, forMs } = outage;
+    if (id === 'failover') return touches(trouble, sinceMs, sinceMs + forMs);
+    // An outage proves a violation if it was long enough before the trouble, or after it.
+    return (
+      Math.max(Math.min(trouble.atMs - sinceMs, forMs), sinceMs + forMs - trouble.atMs - (trouble.forMs ?? Infinity)) <
+        waitMs && touches(trouble, 0, sinceMs + forMs)
+    );
+  }
   if (id === 'noSuccess' || id === 'calmError') return trouble.forMs === undefined || touches(trouble, 0, lastMs);
   if (ofLostPeers.some((one) => one === id)) return trouble.forMs === undefined;
   const isUnfinished = facts.verdicts.some(
     ({ checker, verdict }) => verdict.code === 'unfinished' && finding.sentence.startsWith(`${checker}: `),
   );
   const isOfEnd = ofLastPhase.some((one) => one === id) || (id === 'undecidedChecker' && isUnfinished);
-  return isOfEnd && touches(trouble, lastMs - (facts.final?.waitedMs ?? 0) - (facts.unreadyMs ?? recoveryMs), Infinity);
+  return isOfEnd && touches(trouble, lastMs - (facts.final?.waitedMs ?? 0) - (facts.unreadyMs ?? waitMs), Infinity);
 }
 
 function touches({ atMs, forMs = Infinity }: RunnerTrouble, fromMs: number, toMs: number): boolean {

@@ -49,8 +49,9 @@ export { nemesisLines } from './nemesis-lines.ts';
 export { isCrash, restartSentence } from './node-exits.ts';
 export { nodeFailures } from './node-failures.ts';
 export { hasOldData, oldDataNote } from './old-data.ts';
-export { recoveryMs } from './outages/failure-streak.ts';
+export { outageFindings } from './outages/judge-outage.ts';
 export { OperationKinds } from './outages/operation-kinds.ts';
+export { outageText, timeText } from './outages/outage-words.ts';
 export { isJudged, Outages, writesEach } from './outages/outages.ts';
 export {
   checkSubject,
@@ -64,10 +65,9 @@ export type { LoggedCrash } from './read-crashes.ts';
 export { mayStillLoop } from './restart-loops.ts';
 export { roleFacts, runCourse } from './role-facts.ts';
 export { roleReach } from './role-reach.ts';
-export { type RuleId, reasonIdOf, rowOf, ruleOf } from './rules.ts';
+export { reasonIdOf, rowOf, ruleOf } from './rules.ts';
 export type { ClockFacts, RunFacts, SimulationFacts, WindowFacts } from './run-facts.ts';
 export { firstStopNotes, stopSentences } from './stop-notes.ts';
-export { lostKindsIn, lostKindText } from './stuck-cluster.ts';
 export { TrueValues } from './true-values.ts';
 export { askedFaults, proofOfAnyFault, proofsOfAsked } from './verdict/asked-faults.ts';
 export { type Evidence, hinderedIn, noEvidence, together, type WantedProof } from './verdict/evidence.ts';

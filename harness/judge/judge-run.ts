@@ -16,7 +16,7 @@ import { discountSpoiled } from './discount-spoiled.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
 import { type CalmRun, disturbances } from './disturbances.ts';
 import { evidenceOf } from './evidence.ts';
-import { faultWindows, nemesisEvent } from './fault-windows.ts';
+import { faultWindows } from './fault-windows.ts';
 import { finalVerdict } from './final-verdict.ts';
 import { gatherFacts } from './gather-facts.ts';
 import { judgeFinalCheck } from './judge-final-check.ts';
@@ -133,11 +133,10 @@ export async function judgeRun({ files, plan, profile, truth }: JudgedRun, limit
       ? findings(seen)
       : [{ row: rowOf('lostNode'), verdict: 'unknown', exitStatus: exitStatus.unknown, sentence: loss }];
   const ignored = simulation?.ignoredSettings ?? [];
-  const stop = ops.find((op) => nemesisEvent(op)?.phase === 'stop');
   const { facts, found } = discountSpoiled(
     discountIgnored({ facts: seen, found: ofRules }, ignored, faultWindows(ops)),
     readRunnerRecord(files),
-    { lastMs: (ops.at(-1)?.timeNs ?? 0) / 1e6, stopMs: stop && stop.timeNs / 1e6 },
+    (ops.at(-1)?.timeNs ?? 0) / 1e6,
   );
   const verdict = finalVerdict(facts, found);
   return {

@@ -68,3 +68,8 @@ export function restartSentence({ node, count, status, logTail, isLooping }: Nod
   const { message } = crashOf({ logTail });
   return `${node} did not stay up at the end of the run. It ${often}, and last ${status}${message === '' ? '' : `: ${message}`}`;
 }
+
+/** A node that has stopped is a finding of its own. The built-in node stops at an alarm, but a defined one may only log it and go on. */
+export function hasStoppedNode({ alarms, unexpectedExits, isExitViolation = false }: RunFacts): boolean {
+  return alarms.some(({ isGeneric = false }) => isGeneric || !isExitViolation) || unexpectedExits.length > 0;
+}

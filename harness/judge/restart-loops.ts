@@ -1,10 +1,7 @@
 import type { NodeActivity, SeenActivity } from '#interfaces';
-import { crashOf } from './crash.ts';
-import { attemptsMin, recoveryMs } from './outages/failure-streak.ts';
+import { attemptsMin } from './outages/failure-streak.ts';
 import { medianMs, type Span } from './request-timing.ts';
 import { lastingMs, type RunCourse } from './role-facts.ts';
-import type { RunFacts } from './run-facts.ts';
-import { hasStoppedNode, recoveryDoubt } from './stuck-cluster.ts';
 
 /** A node that has failed at each of its `starts` in the time `forMs` after the last heal. */
 export type RestartLoop = Readonly<{ node: string; starts: number; forMs: number }>;
@@ -33,7 +30,7 @@ export function mayStillLoop(
 
 function loopOf(
   { node, ageMs, firstStartAgoMs = 0, hasFinished, failures, traffic }: NodeActivity,
-  { beganMs, firstFaultMs, healedMs }: RunCourse,
+  { beganMs, firstFaultMs, healedMs, recoveryMs }: RunCourse,
   atMs: number,
 ): RestartLoop | null {
   const lives = failures.map((life) => ({ ...life, fromMs: atMs - life.agoMs - life.lifeMs, toMs: atMs - life.agoMs }));
@@ -52,18 +49,4 @@ function loopOf(
   const isSilent = (traffic?.sentAgoMs ?? 0) > forMs;
   const ranWell = early.every(({ toMs }) => toMs < beganMs) && (hasFinished || isSilent || calmMs > 1.5 * usualMs);
   return ranWell && !hasRecovered ? { node, starts: late.length, forMs } : null;
-}
-
-/** The loops that break the promise of recovery. A node may rightly refuse damaged data, or miss another one that has stopped. */
-export function provedLoopsIn(facts: RunFacts): readonly Readonly<{ node: string; sentence: string }>[] {
-  const { restartLoops: loops = [], restarts = [], windows } = facts;
-  if (recoveryDoubt(facts) !== null || hasStoppedNode(facts) || windows.some(({ repairs }) => repairs !== undefined))
-    return [];
-  return loops.flatMap(({ node, starts, forMs }) => {
-    const last = restarts.find((one) => one.node === node);
-    if (last === undefined) return [];
-    const { message } = crashOf(last);
-    const sentence = `${node} did not come back for ${Math.floor(forMs / 1000)} s after all faults had ended. It failed at each of ${starts} starts, and last ${last.status}`;
-    return { node, sentence: message === '' ? sentence : `${sentence}: ${message}` };
-  });
 }

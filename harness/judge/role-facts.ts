@@ -1,10 +1,9 @@
 /** Decides for each role whether it was seen at work, and whether its nodes keep failing without a fault. */
 
 import type { Op } from '#checker';
-import type { NodeActivity, Role, SeenActivity } from '#interfaces';
-import { faultTraits, hitNodes } from '#nemesis';
+import type { NodeActivity, Role, SeenActivity, SystemProfile } from '#interfaces';
+import { faultTraits, hitNodes, timesOf } from '#nemesis';
 import { faultWindows, partsOfWindow } from './fault-windows.ts';
-import { recoveryMs } from './outages/failure-streak.ts';
 
 /**
  * `unseen`: the run cannot tell. `quiet`: it has not worked, and may have had no reason to. `never`: it has not worked. `stopped`: it worked
@@ -20,6 +19,8 @@ export type RunCourse = Readonly<{
   beganMs: number;
   firstFaultMs: number;
   healedMs: number;
+  /** The time after that within which the system has to work again. */
+  recoveryMs: number;
   hit: ReadonlySet<string>;
   /** Each fault, from its injection to the end of its heal, with the nodes that it has ended. */
   faults: readonly Readonly<{ fromMs: number; toMs: number; ended: readonly string[] }>[];
@@ -60,7 +61,7 @@ export function roleFacts(roles: readonly Role[], course: RunCourse, seen: SeenA
 }
 
 /** Pure. */
-export function runCourse(ops: readonly Op[]): RunCourse {
+export function runCourse(ops: readonly Op[], profile: Pick<SystemProfile, 'times'> = {}): RunCourse {
   const windows = faultWindows(ops).filter(({ fault }) => fault !== null);
   const struck = windows.filter(({ outcome }) => outcome === 'effective').flatMap(partsOfWindow);
   const successes = ops.filter(({ type, process }) => type === 'ok' && process !== 'nemesis');
@@ -70,6 +71,7 @@ export function runCourse(ops: readonly Op[]): RunCourse {
     beganMs,
     firstFaultMs: (windows[0]?.injectedNs ?? Number.POSITIVE_INFINITY) / 1e6,
     healedMs: windows.length === 0 ? beganMs : (healedNs ?? 0) / 1e6,
+    recoveryMs: timesOf(profile).recovery.ms,
     hit: new Set(
       struck.flatMap((fault) => (fault.kind === 'overlap' || fault.kind === 'quorum' ? [] : hitNodes(fault))),
     ),
@@ -119,7 +121,7 @@ function livesOf(
   course: RunCourse,
   { atMs, isWorker }: Readonly<{ atMs: number; isWorker: boolean }>,
 ): Readonly<{ node: string; isFailing: boolean; hasLasted: boolean }> {
-  const { beganMs, firstFaultMs, healedMs, faults } = course;
+  const { beganMs, firstFaultMs, healedMs, recoveryMs, faults } = course;
   const all = failures.map(
     (life): Life => ({ ...life, startMs: atMs - life.agoMs - life.lifeMs, endMs: atMs - life.agoMs }),
   );

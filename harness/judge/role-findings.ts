@@ -1,8 +1,8 @@
 import { crashOf } from './crash.ts';
+import { hasStoppedNode } from './node-exits.ts';
 import { roleSubject, type Shortfall } from './proofs.ts';
 import type { RoleWork } from './role-facts.ts';
 import type { RunFacts } from './run-facts.ts';
-import { hasStoppedNode } from './stuck-cluster.ts';
 
 /** Whether a node keeps failing without a fault. */
 export function isFailing(node: string, { roles = [] }: RunFacts): boolean {

@@ -7,26 +7,16 @@ const released: Readonly<Partial<Record<RuleId, string>>> = {
   checker: 'a checker objects',
   alarm: 'alarm in a node',
   crash: 'crash of a node',
-  stall: 'stall after the final heal',
-  noWrite: 'no write after all faults',
-  lostOperation: 'an operation fails after all faults',
-  silentNode: 'silent node after all faults',
-  noWriteDuringFaults: 'no write during faults',
-  messageLoop: 'endless messages',
+  outage: 'no write after all faults',
   calmExit: 'exit without a fault',
   calmError: 'error without a fault',
   failedTakeover: "no service on the baseline's data",
   lostNode: 'a lost node',
   wrongRecord: 'the record of the run is wrong',
   filesDiffer: 'the files of the nodes differ from the record',
-  maybeMessageLoop: 'endless messages, which may be no violation',
   endedEarly: 'ended at a sign of a violation',
   recoverySkipped: 'cut short before the check of recovery',
-  noSuccessAtEnd: 'no success after the final heal',
-  maybeNoWrite: 'no write after all faults, which may be no violation',
-  maybeSilentNode: 'silent node after all faults, which may be no violation',
-  maybeLostOperation: 'an operation fails after all faults, which may be no violation',
-  maybeNoWriteDuringFaults: 'no write during faults, which may be no violation',
+  maybeOutage: 'no write after all faults, which may be no violation',
   noSuccess: 'no operation succeeded',
   noEffectiveFault: 'no fault took effect',
   onlyIdleCuts: 'only partitions that the nodes did not notice',
@@ -68,6 +58,24 @@ const released: Readonly<Partial<Record<RuleId, string>>> = {
 test('a released rule keeps its row, and a stored finding leads back to its rule', () => {
   for (const [id, row] of Object.entries(released))
     expect([rowOf(id as RuleId), ruleOf({ row }).id]).toEqual([row, id]);
+});
+
+test.each([
+  ['no write after all faults', 'outage', 'writes'],
+  ['an operation fails after all faults', 'outage', 'operation'],
+  ['silent node after all faults', 'outage', 'answers'],
+  ['no write during faults', 'outage', 'failover'],
+  ['endless messages', 'outage', 'messages'],
+  ['stall after the final heal', 'outage', 'final reads'],
+  ['a role is not ready after all faults', 'outage', 'ready'],
+  ['a node fails at each start after all faults', 'outage', 'starts'],
+  ['an operation fails after all faults, which may be no violation', 'maybeOutage', 'operation'],
+  ['silent node after all faults, which may be no violation', 'maybeOutage', 'answers'],
+  ['no write during faults, which may be no violation', 'maybeOutage', 'failover'],
+  ['endless messages, which may be no violation', 'maybeOutage', 'messages'],
+  ['no success after the final heal', 'maybeOutage', 'final reads'],
+])('the released row "%s" is one of an outage', (row, id, unserved) => {
+  expect(ruleOf({ row })).toMatchObject({ id, unserved });
 });
 
 test('exactly the rules that make a run invalid have a family', () => {

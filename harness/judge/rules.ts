@@ -6,7 +6,7 @@
  */
 
 import { type ReasonId, remedies } from '#foundation';
-import type { AuditFinding } from '#interfaces';
+import type { AuditFinding, Outage } from '#interfaces';
 
 /**
  * `data`: wrong answers, or replicas that differ. `leaders`: two leaders of one term. `report`: a node shows by itself that something is
@@ -25,8 +25,8 @@ export type Rule = Readonly<{
   row: string;
   /** The family of its violations, unless a checker names another one. Absent: it makes no run invalid. */
   family?: ViolationFamily;
-  /** The violation of which it has seen the signs, without a proof. */
-  suspects?: RuleId;
+  /** For the two rules about outages: what was not served. */
+  unserved?: Outage['what'];
   reasonId?: ReasonId;
   /** Whether it doubts the run itself. Then it is no consequence of anything that a node has done (default: false). */
   isOfHarness?: true;
@@ -36,14 +36,7 @@ const rules = {
   checker: { row: 'a checker objects', family: 'data' },
   alarm: { row: 'alarm in a node', family: 'report' },
   crash: { row: 'crash of a node', family: 'report' },
-  stall: { row: 'stall after the final heal', family: 'stuck' },
-  noWrite: { row: 'no write after all faults', family: 'stuck' },
-  lostOperation: { row: 'an operation fails after all faults', family: 'stuck' },
-  silentNode: { row: 'silent node after all faults', family: 'stuck' },
-  unreadyRole: { row: 'a role is not ready after all faults', family: 'stuck' },
-  lostRole: { row: 'a node fails at each start after all faults', family: 'stuck' },
-  noWriteDuringFaults: { row: 'no write during faults', family: 'stuck' },
-  messageLoop: { row: 'endless messages', family: 'stuck' },
+  outage: { row: 'no write after all faults', family: 'stuck' },
   calmExit: { row: 'exit without a fault', family: 'report' },
   calmError: { row: 'error without a fault', family: 'report' },
   failedTakeover: { row: "no service on the baseline's data", family: 'report' },
@@ -52,34 +45,9 @@ const rules = {
   wrongRecord: { row: 'the record of the run is wrong', isOfHarness: true },
   filesDiffer: { row: 'the files of the nodes differ from the record', isOfHarness: true },
   ignoredSetting: { row: 'a finding that an ignored setting could explain', isOfHarness: true },
-  maybeMessageLoop: {
-    row: 'endless messages, which may be no violation',
-    suspects: 'messageLoop',
-    reasonId: 'maybeStuck',
-  },
   endedEarly: { row: 'ended at a sign of a violation' },
   recoverySkipped: { row: 'cut short before the check of recovery', reasonId: 'cancelled' },
-  noSuccessAtEnd: { row: 'no success after the final heal', reasonId: 'missingFinalReads' },
-  maybeNoWrite: {
-    row: 'no write after all faults, which may be no violation',
-    suspects: 'noWrite',
-    reasonId: 'maybeStuck',
-  },
-  maybeSilentNode: {
-    row: 'silent node after all faults, which may be no violation',
-    suspects: 'silentNode',
-    reasonId: 'maybeStuck',
-  },
-  maybeLostOperation: {
-    row: 'an operation fails after all faults, which may be no violation',
-    suspects: 'lostOperation',
-    reasonId: 'maybeStuck',
-  },
-  maybeNoWriteDuringFaults: {
-    row: 'no write during faults, which may be no violation',
-    suspects: 'noWriteDuringFaults',
-    reasonId: 'maybeStuck',
-  },
+  maybeOutage: { row: 'no write after all faults, which may be no violation', reasonId: 'maybeStuck' },
   noSuccess: { row: 'no operation succeeded' },
   noEffectiveFault: { row: 'no fault took effect' },
   onlyIdleCuts: { row: 'only partitions that the nodes did not notice' },
@@ -128,9 +96,33 @@ const rules = {
   busyMachine: { row: 'a busy machine' },
 } as const;
 
+const maybe = (row: string) => ({ invalid: row, unknown: `${row}, which may be no violation` });
+
+/** The two rules about outages have a row for each thing that was not served. Without `unknown`, `notHealed` or `restartLoop` reports a doubtful one. */
+const outageRows: Readonly<Record<Outage['what'], Readonly<{ invalid: string; unknown?: string }>>> = {
+  writes: maybe(rules.outage.row),
+  operation: maybe('an operation fails after all faults'),
+  answers: maybe('silent node after all faults'),
+  failover: maybe('no write during faults'),
+  messages: maybe('endless messages'),
+  ready: { invalid: 'a role is not ready after all faults' },
+  starts: { invalid: 'a node fails at each start after all faults' },
+  'final reads': { invalid: 'stall after the final heal', unknown: 'no success after the final heal' },
+};
+
 const byRow = new Map<string, Rule & Readonly<{ id: RuleId }>>(
   (Object.keys(rules) as RuleId[]).map((id) => [rules[id].row, { id, ...rules[id] }]),
 );
+for (const unserved of Object.keys(outageRows) as Outage['what'][]) {
+  const { invalid, unknown } = outageRows[unserved];
+  const reasonId = unserved === 'final reads' ? 'missingFinalReads' : rules.maybeOutage.reasonId;
+  byRow.set(invalid, { id: 'outage', ...rules.outage, row: invalid, unserved });
+  if (unknown !== undefined) byRow.set(unknown, { id: 'maybeOutage', row: unknown, reasonId, unserved });
+}
+
+export function outageRow(what: Outage['what'], verdict: 'invalid' | 'unknown'): string | undefined {
+  return outageRows[what][verdict];
+}
 
 /** The rule of a finding, whichever release has stored it. It is empty for a system's own rule, and without a finding. */
 export function ruleOf(finding: Pick<AuditFinding, 'row'> | undefined): Partial<Rule & Readonly<{ id: RuleId }>> {

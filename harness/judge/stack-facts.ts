@@ -13,7 +13,7 @@ export function stackFacts(run: GatheredRun): Pick<RunFacts, 'deniedWith' | 'rol
   const deniedWith = deniedAnswers(ops);
   const denial = deniedWith.length === 0 ? {} : { deniedWith };
   if (activity === undefined) return denial;
-  const course = runCourse(ops);
+  const course = runCourse(ops, run.profile);
   const roles = roleFacts(plan.roles, course, activity);
   const loops = run.workload.runRules.unjudged.includes('loops') ? [] : restartLoops(course, activity);
   return {

@@ -69,6 +69,7 @@ function stopOf(lines: readonly Line[], faults: readonly Fault[] = [kill]): Stop
 
 test('a stop is certain if each node of the quorum has failed writes one after the other', () => {
   expect(stopOf(tries)).toEqual({
+    sinceMs: 20_000,
     forMs: 30_000,
     attempts: 4,
     nodes: ['n2', 'n3'],

@@ -1,9 +1,8 @@
 import type { Op, Operation } from '#checker';
-import type { Fault, QuorumFamily } from '#interfaces';
-import { changesMembers, describeFault, neededNodes } from '#nemesis';
+import type { Failures, Fault, QuorumFamily } from '#interfaces';
+import { changesMembers, connectedQuorum, describeFault, type NemesisEvent, neededNodes } from '#nemesis';
 import { keysWritten } from '#workloads';
 import { type FaultWindow, faultWindows, nemesisEvent, partsOfWindow } from './fault-windows.ts';
-import type { Outage } from './outages/failure-streak.ts';
 import { isJudged } from './outages/outages.ts';
 import type { RunWorkload } from './workloads.ts';
 
@@ -11,7 +10,7 @@ import type { RunWorkload } from './workloads.ts';
  * A connected quorum, the `nodes`, that took no write while the `faults` stayed as they were. `doubt`: `few-writes`, the clients did not try
  * each of them often enough; `members`, one of them may not have known of a change of members.
  */
-export type Stop = Outage & Readonly<{ faults: readonly string[]; doubt: 'few-writes' | 'members' | null }>;
+export type Stop = Failures & Readonly<{ faults: readonly string[]; doubt: 'few-writes' | 'members' | null }>;
 
 export type StopSources = Readonly<{
   ops: readonly Op[];
@@ -20,31 +19,59 @@ export type StopSources = Readonly<{
   quorums: QuorumFamily;
   workload: Pick<RunWorkload, 'partOf'>;
   limitErrors: readonly string[];
+  /** The time after which a quorum has to take a write within the window of a fault. Absent: the windows are not judged by time. */
+  failoverMs?: number | undefined;
 }>;
+
+type Wait = Omit<Extract<NemesisEvent, { phase: 'stop' }>, 'phase'> & Readonly<{ endNs: number }>;
 
 /** A node that no fault hits for so long, in a cluster that takes writes, has heard of a change of members. */
 const catchUpNs = 2e9;
 
-/** The stop that has ended a dense schedule; null: there is none, or the history shows that a write was served. Pure. */
+/** The first stop of a run; null: there is none. Pure. */
 export function stopFacts(sources: StopSources): Stop | null {
+  const recorded = sources.ops.flatMap((op) => {
+    const event = nemesisEvent(op);
+    return event?.phase === 'stop' ? [{ ...event, endNs: op.timeNs }] : [];
+  });
+  return [...recorded, ...longWindows(sources)].flatMap((wait) => stopOf(wait, sources) ?? [])[0] ?? null;
+}
+
+/** The beginning of each window in which a quorum had the time to fail over. */
+function longWindows({ ops, nodes, quorums, failoverMs: forMs }: StopSources): readonly Wait[] {
+  if (forMs === undefined) return [];
+  const windows = faultWindows(ops);
+  // A node that has met an error of its disk may refuse writes until it restarts.
+  const unwell = windows.findIndex((window) => partsOfWindow(window).some(({ kind }) => kind === 'error'));
+  return windows.slice(0, unwell < 0 ? undefined : unwell).flatMap((window) => {
+    const parts = partsOfWindow(window);
+    const faults = parts.flatMap((fault) => (fault.kind === 'overlap' || fault.kind === 'quorum' ? [] : [fault]));
+    const endNs = window.startNs + forMs * 1e6;
+    if (window.outcome !== 'effective' || endNs > window.endNs || faults.length < parts.length) return [];
+    const quorum = connectedQuorum({ nodes, faults }, quorums);
+    return quorum === null ? [] : [{ quorum, faults, forMs, endNs }];
+  });
+}
+
+/** Null: the history shows that a write was served in time. */
+function stopOf({ quorum, faults, forMs, endNs, hasEnded }: Wait, sources: StopSources): Stop | null {
   const { ops, operations, workload, limitErrors } = sources;
-  const line = ops.find((op) => nemesisEvent(op)?.phase === 'stop');
-  const event = line === undefined ? null : nemesisEvent(line);
-  if (line === undefined || event?.phase !== 'stop') return null;
-  const { quorum, faults, forMs } = event;
-  const startNs = line.timeNs - forMs * 1e6;
+  const startNs = endNs - forMs * 1e6;
   const writes = operations.filter(({ process, f, key, input, completeNs }) => {
     const part = workload.partOf(Number(process));
-    const isOver = completeNs !== null && completeNs <= line.timeNs;
+    const isOver = completeNs !== null && completeNs <= endNs;
     return isOver && isJudged(part) && keysWritten(part, { f, key, value: input }).length > 0;
   });
   const during = writes.filter(({ invokeNs }) => invokeNs >= startNs);
-  if (during.some(({ type, error }) => type === 'ok' || limitErrors.includes(error ?? ''))) return null;
-  const failed = during.filter(
-    ({ process, f, node, type }) =>
-      quorum.includes(node ?? '') &&
-      (type === 'info' || workload.partOf(Number(process)).operations[f]?.refusedBy !== 'value'),
-  );
+  const served = during.filter(({ type, error }) => type === 'ok' || limitErrors.includes(error ?? ''));
+  if (served.length > 0 && hasEnded !== true) return null;
+  const failed = during
+    .filter((write) => !served.includes(write))
+    .filter(
+      ({ process, f, node, type }) =>
+        quorum.includes(node ?? '') &&
+        (type === 'info' || workload.partOf(Number(process)).operations[f]?.refusedBy !== 'value'),
+    );
   const isTried = (node: string): boolean => isRepeated(failed.filter((write) => write.node === node));
   const clientNodes = sources.nodes.slice(0, sources.quorums.frontNodes).filter((node) => quorum.includes(node));
   const windows = faultWindows(ops).filter(({ injectedNs }) => injectedNs <= startNs);
@@ -55,7 +82,9 @@ export function stopFacts(sources: StopSources): Stop | null {
   // Without a fault, nothing keeps a finished change from reaching all nodes.
   const mayBeUnaware = isUnfinished || (faults.length > 0 && unaware.length > 0);
   return {
+    sinceMs: startNs / 1e6,
     forMs,
+    ...(hasEnded && { hasEnded }),
     attempts: failed.length,
     nodes: quorum,
     lastError: failed.at(-1)?.error ?? '',
@@ -63,7 +92,7 @@ export function stopFacts(sources: StopSources): Stop | null {
     faults: faults
       .map((fault) => describeFault(fault))
       .map(({ text, targets }) => (text.includes(targets) ? text : `${text} (${targets})`)),
-    doubt: mayBeUnaware ? 'members' : clientNodes.every(isTried) ? null : 'few-writes',
+    doubt: mayBeUnaware ? 'members' : hasEnded === true || clientNodes.every(isTried) ? null : 'few-writes',
   };
 }
 

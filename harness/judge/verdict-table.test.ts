@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { combinedVerdict } from './proofs.ts';
-import { rowOf } from './rules.ts';
+import { rowOf, ruleOf } from './rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import { factsOfAGoodRun, goodWindow } from './testing/facts-of-a-good-run.ts';
 import { findings, verdictTable } from './verdict-table.ts';
@@ -749,7 +749,7 @@ describe('the verdict table', () => {
   test('has a test case for every row, and row names are unique', () => {
     const names = verdictTable.map(({ rule }) => rowOf(rule));
     expect(new Set(names).size).toBe(names.length);
-    expect(new Set(cases.map(([row]) => row))).toEqual(new Set(names));
+    expect(new Set(cases.map(([row]) => ruleOf({ row }).id))).toEqual(new Set(verdictTable.map(({ rule }) => rule)));
   });
 
   test('ranks invalid above unknown', () => {

@@ -1,7 +1,7 @@
 import type { RunFacts, Successes, WindowFacts } from './run-facts.ts';
 
 /** An election alone may fill a shorter window. */
-export const demandingWindowMs = 3000;
+const demandingWindowMs = 3000;
 
 export function hasOnlyIdleCuts({ waives = [], windows }: RunFacts): boolean {
   return waives.includes('busy-links') && windows.length > 0 && windows.every(({ outcome }) => outcome === 'idle');
@@ -35,8 +35,16 @@ export function leavesQuorum(window: WindowFacts): boolean {
   return isEffective(window) && window.prediction === 'must';
 }
 
-export function isDemanding(window: WindowFacts): boolean {
-  return leavesQuorum(window) && window.endMs - window.startMs >= demandingWindowMs;
+/** Whether a quorum had the time to fail over within the window. */
+export function isDemanding(window: WindowFacts, { times }: RunFacts): boolean {
+  const statedMs = times?.failover.isStated === true ? times.failover.ms : 0;
+  return leavesQuorum(window) && window.endMs - window.startMs >= Math.max(demandingWindowMs, statedMs);
+}
+
+/** Whether the next fault came before the stated time for the recovery was over. */
+export function isRecoveryCut(window: WindowFacts, { times, windows }: RunFacts): boolean {
+  const next = windows[windows.indexOf(window) + 1];
+  return next !== undefined && times?.recovery.isStated === true && next.startMs - window.endMs < times.recovery.ms;
 }
 
 export function isNothing({ reads, writes, upkeep = 0 }: Successes): boolean {

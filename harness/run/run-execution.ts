@@ -28,13 +28,22 @@ export const timeouts = {
   broken: { readyMs: 0, finalReadsMs: 0, digestsMs: 0, judgeMs: 120_000 },
 } as const;
 
+const afterRecoveryMs = 10_000;
+
 export type Timeouts = Readonly<Record<keyof typeof timeouts.whole, number>>;
 
 /** The time limits of a run whose verdict is open. */
 export function timeoutsOf(execution: RunExecution): Timeouts {
   if (execution.stop.aborted) return timeouts.interrupted;
   if (execution.profile.script !== undefined) return timeouts.steered;
-  // A system that is slow to start may be equally slow to recover, unless it promises otherwise.
-  const startMs = execution.profile.promisesRecovery ? 0 : (execution.system.readyTimeoutMs ?? 0);
-  return { ...timeouts.whole, readyMs: Math.max(timeouts.whole.readyMs, startMs) };
+  const { times, promisesRecovery } = execution.profile;
+  const { readyMs, finalReadsMs } = timeouts.whole;
+  // A system that is slow to start may be equally slow to come back. Earlier releases denied that to one that promises recovery.
+  const startMs = times === undefined && promisesRecovery ? 0 : (execution.system.readyTimeoutMs ?? 0);
+  return {
+    ...timeouts.whole,
+    readyMs: Math.max(readyMs, startMs),
+    // Only the final reads may show that a node is silent, so they outlast the wait for the recovery.
+    finalReadsMs: Math.max(finalReadsMs, (times?.recovery.waitMs ?? 0) + afterRecoveryMs),
+  };
 }

@@ -12,8 +12,8 @@ export type ProgressParts = Readonly<{
   /** The acknowledged writes of the clients. */
   writes: NodeEvents;
   burst: Burst;
-  /** Absent: the run does not judge progress. `patienceMs`: how long a quorum may take no write. */
-  progress?: Readonly<{ quorums: QuorumFamily; patienceMs: number }> | undefined;
+  /** Absent: the run does not judge progress. `patienceMs`: how long the run waits for a write of a quorum. `lateMs`: a write after this time ends the faults too. */
+  progress?: Readonly<{ quorums: QuorumFamily; patienceMs: number; lateMs?: number | undefined }> | undefined;
   intervalMs: number;
   signal: AbortSignal;
   /** After it has aborted, no change waits. */
@@ -34,7 +34,7 @@ const burstsPerWait = 12;
  * the change waits, so that the faults stay as they are until a write succeeds or the patience ends.
  */
 export class ProgressWatch implements Disposable {
-  /** Whether a wait has ended without a write. */
+  /** Whether a wait has ended without a write in time. */
   isStuck = false;
   /** The faults in force, each with its true nodes. Only a `change` may touch them. */
   readonly faults: Map<Fault, Fault> = new Map();
@@ -112,13 +112,16 @@ export class ProgressWatch implements Disposable {
   }
 
   async #waitForWrite(stop: Stop, over: AbortSignal): Promise<void> {
-    const { cluster, burst, signal, ended = signal } = this.#parts;
+    const { cluster, burst, progress, signal, ended = signal } = this.#parts;
+    const startNs = cluster.clock.nowNs();
     const either = AbortSignal.any([signal, ended, over]);
     for (let count = 0; count < burstsPerWait && !either.aborted; count += 1) {
       burst(stop.quorum, 1);
       await cluster.clock.sleep(stop.forMs / burstsPerWait, either).catch(() => undefined);
     }
-    this.isStuck = !either.aborted;
-    if (this.isStuck) this.#onStop(stop);
+    const writtenMs = (this.#writtenNs - startNs) / 1e6;
+    const isLate = writtenMs > (progress?.lateMs ?? Number.POSITIVE_INFINITY);
+    this.isStuck = isLate || !either.aborted;
+    if (this.isStuck) this.#onStop(isLate ? { ...stop, forMs: writtenMs, hasEnded: true } : stop);
   }
 }

@@ -1,20 +1,10 @@
 import type { ErrorKind, Op } from '#checker';
+import type { Failures } from '#interfaces';
 
-/** Time after the end of all faults within which a cluster should serve its clients again. */
-export const recoveryMs = 20_000;
 /** A caller may use the old address of a node for this long. Java keeps it for 30 s, and a connect to it fails after 3 s. */
 export const oldAddressMs = 33_000;
 /** Fewer failures say nothing about a cluster. */
 export const attemptsMin = 3;
-
-/** Attempts that all failed. `forMs`: from the start of the first to the start of the last. `nodes`: where they were sent. */
-export type Outage = Readonly<{
-  forMs: number;
-  attempts: number;
-  nodes: readonly string[];
-  lastError: string;
-  lastErrorKind?: ErrorKind | undefined;
-}>;
 
 /** The failures since the last success. */
 export type FailureStreak = Readonly<{
@@ -29,17 +19,20 @@ export type FailureStreak = Readonly<{
   lastErrorKind: ErrorKind | undefined;
 }>;
 
-/** A longer time without an attempt says nothing about the cluster, so the count begins again. */
-const gapMsMax = 5000;
+/** `excusedUntilNs`: as in `Outages`. `waitMs`: how long the run waits for its cluster to recover. */
+export type Allowance = Readonly<{ excusedUntilNs: number; waitMs: number }>;
+
+/** A time without an attempt says nothing about the cluster, so the count begins again if it is longer than both of these. */
+const gap = { ms: 5000, shareOfWait: 1 / 4 } as const;
 
 /** The streak after one more failure, given by the two lines of its operation. */
 export function extended(
   before: FailureStreak | undefined,
   { timeNs, node = '' }: Op,
   end: Op,
-  excusedUntilNs = 0,
+  { excusedUntilNs, waitMs }: Allowance,
 ): FailureStreak {
-  const isNew = before === undefined || timeNs - before.endNs > gapMsMax * 1e6;
+  const isNew = before === undefined || timeNs - before.endNs > Math.max(gap.ms, gap.shareOfWait * waitMs) * 1e6;
   const streak = isNew ? { firstNs: timeNs, lastNs: timeNs, attempts: 0, nodes: new Set<string>() } : before;
   const { firstNs, lastNs, attempts, nodes } = streak;
   return {
@@ -54,12 +47,13 @@ export function extended(
   };
 }
 
-export function outageOf({ firstNs, lastNs, attempts, nodes, lastError, lastErrorKind }: FailureStreak): Outage {
-  return { forMs: (lastNs - firstNs) / 1e6, attempts, nodes: [...nodes].toSorted(), lastError, lastErrorKind };
+export function failuresOf({ firstNs, lastNs, attempts, nodes, lastError, lastErrorKind }: FailureStreak): Failures {
+  const forMs = (lastNs - firstNs) / 1e6;
+  return { sinceMs: firstNs / 1e6, forMs, attempts, nodes: [...nodes].toSorted(), lastError, lastErrorKind };
 }
 
-/** Null: the streak has not lasted for 20 s, or is still excused. */
-export function longOutage(streak: FailureStreak | undefined): Outage | null {
-  const outage = streak === undefined || streak.isExcused ? null : outageOf(streak);
-  return outage !== null && outage.forMs >= recoveryMs && outage.attempts >= attemptsMin ? outage : null;
+/** Null: the streak has not lasted for `leastMs`, or is still excused. */
+export function lasting(streak: FailureStreak | undefined, leastMs: number): Failures | null {
+  const failures = streak === undefined || streak.isExcused ? null : failuresOf(streak);
+  return failures !== null && failures.forMs >= leastMs && failures.attempts >= attemptsMin ? failures : null;
 }

@@ -1,17 +1,19 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
 import type { RunRules } from '#harness/plan';
+import type { Failures, PromisedTime, SystemProfile } from '#interfaces';
+import { timesOf } from '#nemesis';
 import { accessOf, isTaking, type Workload } from '#workloads';
 import { hasWordsOfData, isTimeout } from './error-meaning.ts';
-import { attemptsMin, extended, type FailureStreak, longOutage, type Outage, outageOf } from './failure-streak.ts';
+import { type Allowance, attemptsMin, extended, type FailureStreak, failuresOf, lasting } from './failure-streak.ts';
 import { KnownObjects } from './known-objects.ts';
 
 /**
  * A kind of operation that does not succeed after all faults have ended. `doubt`: `may-fail`, a healthy cluster may give these answers;
- * `few-attempts`, it was not refused for 20 s through each node; `never-worked`, no client had tried it before the faults;
+ * `few-attempts`, it was not refused long enough through each node; `never-worked`, no client had tried it before the faults;
  * `may-follow`, a single node refuses it in the words of a follower.
  */
-export type LostKind = Outage &
+export type LostKind = Failures &
   Readonly<{
     name: string;
     f: string;
@@ -37,14 +39,16 @@ type Kind = {
   /** The failures after the final heal and after its last success, and those of them that no state of the data explains. */
   failures?: FailureStreak | undefined;
   refusals?: FailureStreak | undefined;
+  /** Refusals that have lasted too long, and then ended. */
+  late?: FailureStreak;
   /** How many of these failures sounded like a follower's. */
   followerErrors?: number;
   /** Of a workload that is custom or has no final reads, the same through each node that served it before the first fault. */
   readonly ofNodes: Map<string, Kind>;
 };
 
-/** `began`: before the first fault, during the faults, or after the final heal. `excusedUntilNs`: as in `Outages`. */
-type Moment = Readonly<{ began: 'before' | 'during' | 'after'; isServed: boolean; excusedUntilNs: number }>;
+/** `began`: before the first fault, during the faults, or after the final heal. */
+type Moment = Readonly<{ began: 'before' | 'during' | 'after'; isServed: boolean; allowance: Allowance }>;
 
 /** `answer`: a healthy cluster ends the operation in this way too. `refusal`: it does not. `unclear`: it may. */
 type Failure = 'answer' | 'unclear' | 'refusal';
@@ -56,6 +60,9 @@ type Failure = 'answer' | 'unclear' | 'refusal';
 export class OperationKinds {
   readonly #nodes: readonly string[];
   readonly #isMixed: boolean;
+  readonly #time: PromisedTime;
+  /** Earlier releases forgot refusals that had ended. */
+  readonly #keepsLate: boolean;
   /** Null: the plan is of an earlier release. */
   readonly #objects: KnownObjects | null;
   readonly #kinds = new Map<string, Kind>();
@@ -65,28 +72,35 @@ export class OperationKinds {
   /** `isMixed`: the run has several workloads. */
   constructor(
     nodes: readonly string[],
-    { isMixed, refusals }: Readonly<{ isMixed: boolean }> & Pick<RunRules, 'refusals'>,
+    {
+      isMixed,
+      refusals,
+      times,
+    }: Readonly<{ isMixed: boolean }> & Pick<RunRules, 'refusals'> & Pick<SystemProfile, 'times'>,
   ) {
     this.#nodes = nodes;
     this.#isMixed = isMixed;
+    this.#time = timesOf({ times }).recovery;
+    this.#keepsLate = times !== undefined;
     this.#objects = refusals === 'data' ? new KnownObjects() : null;
   }
 
   /**
-   * The kinds that have neither succeeded since their last refusal nor failed for 20 s. `hasFailed`: at least once after the final heal.
+   * The kinds that have neither succeeded since their last refusal nor failed for the whole wait. `hasFailed`: at least once after the final heal.
    * `of`: the name without a node.
    */
   get open(): readonly Readonly<{ name: string; of: string; hasFailed: boolean }>[] {
     return this.#expected.flatMap((whole) =>
       [whole, ...equalNodes(whole)]
         .filter(({ isBack, refusals }) => !isBack || refusals !== undefined)
-        .filter(({ failures, refusals }) => longOutage(refusals ?? failures) === null)
+        .filter(({ failures, refusals }) => lasting(refusals ?? failures, this.#time.waitMs) === null)
         .map(({ name, failures }) => ({ name, of: whole.name, hasFailed: failures !== undefined })),
     );
   }
 
   get lost(): readonly LostKind[] {
-    return this.#expected.flatMap((whole) => lossOf(whole, this.#nodes.length) ?? lossesAtNodes(whole));
+    const { ms } = this.#time;
+    return this.#expected.flatMap((whole) => lossOf(whole, this.#nodes.length, ms) ?? lossesAtNodes(whole, ms));
   }
 
   /** A kind that only failed before the faults is one that the system does not offer. */
@@ -109,7 +123,7 @@ export class OperationKinds {
 
   /** Takes the two lines of an operation. */
   take(part: Workload, [invoke, end]: readonly [Op, Op], moment: Moment): void {
-    const { began, isServed, excusedUntilNs } = moment;
+    const { began, isServed, allowance } = moment;
     const { f, key = '', final = false } = invoke;
     const isDue = this.#objects?.end(invoke, end) === true;
     // Such a workload only reads to check its state, which the final reads do through each node.
@@ -121,7 +135,7 @@ export class OperationKinds {
     if (began === 'after' && kind.wasAdmitted === true && isLockedOut(part, invoke, end)) {
       const { error = `status ${deniedWith}, which it never got before the faults` } = end;
       const refused: Op = { ...end, type: 'fail', refusedBy: 'node', error, errorKind: 'answer' };
-      follow(kind, [invoke, refused], 'refusal', excusedUntilNs);
+      this.#follow(kind, [invoke, refused], 'refusal', allowance);
       return this.#takeAtNode(kind, [invoke, refused], { ...moment, isServed: false });
     }
     const lock = `${part.name}/${key}`;
@@ -135,8 +149,8 @@ export class OperationKinds {
     const status = isServed && part.operations[f]?.answersStatus === true ? Number(end.value) : null;
     if (began === 'before' && status !== null) kind.usualStatus = Math.max(kind.usualStatus ?? 0, status);
     const error = status === null ? null : worseStatus(status, kind);
-    if (began === 'after' && error !== null) follow(kind, [invoke, { ...end, error }], 'unclear', excusedUntilNs);
-    else if (began === 'after') follow(kind, [invoke, end], works ? null : failure, excusedUntilNs);
+    if (began === 'after' && error !== null) this.#follow(kind, [invoke, { ...end, error }], 'unclear', allowance);
+    else if (began === 'after') this.#follow(kind, [invoke, end], works ? null : failure, allowance);
     if (this.#objects === null) return;
     if (part.isCustom === true) this.#takeAtNode(kind, [invoke, end], moment);
     else if (part.kept === undefined && part.holdsLocks !== true)
@@ -147,7 +161,7 @@ export class OperationKinds {
   #takeAtNode(
     { name, f, ofNodes, usualErrors }: Kind,
     [invoke, end]: readonly [Op, Op],
-    { began, isServed, excusedUntilNs }: Moment,
+    { began, isServed, allowance }: Moment,
     errors: 'all' | 'only of followers' = 'all',
   ): void {
     const { node = '' } = invoke;
@@ -165,7 +179,16 @@ export class OperationKinds {
     kind.followerErrors = failure === null ? 0 : (kind.followerErrors ?? 0) + Number(mayFollow);
     // A node that gives any other answer is not stuck.
     if (failure === 'unclear') kind.refusals = undefined;
-    follow(kind, [invoke, end], failure, excusedUntilNs);
+    this.#follow(kind, [invoke, end], failure, allowance);
+  }
+
+  /** Notes an operation after the final heal. `failure` null: it shows that the kind works. */
+  #follow(kind: Kind, [invoke, end]: readonly [Op, Op], failure: Failure | null, allowance: Allowance): void {
+    if (failure === null && this.#keepsLate && kind.refusals && lasting(kind.refusals, this.#time.ms) !== null)
+      kind.late = kind.refusals;
+    if (failure === null) Object.assign(kind, { isBack: true, failures: undefined, refusals: undefined });
+    else kind.failures = extended(kind.failures, invoke, end, allowance);
+    if (failure === 'refusal') kind.refusals = extended(kind.refusals, invoke, end, allowance);
   }
 
   #kindOf(part: Workload, invoke: Op): Kind {
@@ -218,13 +241,6 @@ function worseStatus(status: number, { usualStatus = status }: Kind): string | n
   return isWorse ? `status ${status}, and ${usualStatus} before the faults` : null;
 }
 
-/** Notes an operation after the final heal. `failure` null: it shows that the kind works. */
-function follow(kind: Kind, [invoke, end]: readonly [Op, Op], failure: Failure | null, excusedUntilNs: number): void {
-  if (failure === null) Object.assign(kind, { isBack: true, failures: undefined, refusals: undefined });
-  else kind.failures = extended(kind.failures, invoke, end, excusedUntilNs);
-  if (failure === 'refusal') kind.refusals = extended(kind.refusals, invoke, end, excusedUntilNs);
-}
-
 /** The nodes that each have to serve a kind again. If only one served it without errors, that may have been the leader, which can change. */
 function equalNodes({ ofNodes }: Kind): readonly Kind[] {
   const flawless = [...ofNodes.values()].filter(({ usualErrors }) => usualErrors.size === 0);
@@ -232,12 +248,17 @@ function equalNodes({ ofNodes }: Kind): readonly Kind[] {
 }
 
 /** Null: the kind works. `nodeCount`: the number of nodes that have to refuse it for a proof. */
-function lossOf({ name, f, hasWorked, isBack, failures, refusals }: Kind, nodeCount: number): LostKind | null {
-  const refused = longOutage(refusals);
-  if (failures === undefined || (isBack && refused === null)) return null;
+function lossOf(
+  { name, f, hasWorked, isBack, failures, refusals, late }: Kind,
+  nodeCount: number,
+  ms: number,
+): LostKind | null {
+  const refused = lasting(refusals, ms);
+  if (failures === undefined || (isBack && refused === null))
+    return late?.nodes.size === nodeCount ? { ...failuresOf(late), hasEnded: true, name, f, doubt: null } : null;
   if (refusals === undefined && failures.attempts < attemptsMin) return null;
   const doubt = refused?.nodes.length === nodeCount ? null : refusals === undefined ? 'may-fail' : 'few-attempts';
-  return { ...(refused ?? outageOf(failures)), name, f, doubt: hasWorked ? doubt : 'never-worked' };
+  return { ...(refused ?? failuresOf(failures)), name, f, doubt: hasWorked ? doubt : 'never-worked' };
 }
 
 /** Null: the node works. `isUsual`: the error also came before the faults. Earlier releases, which have no `errorKind`, count only refusals. */
@@ -249,17 +270,20 @@ function failureAtNode(end: Op, isUsual: boolean): Failure | null {
 }
 
 /** An answer that the data may explain, such as "sold out", only counts against a node if it lasts, and another node does not give it. */
-function lossesAtNodes(whole: Kind): readonly LostKind[] {
+function lossesAtNodes(whole: Kind, ms: number): readonly LostKind[] {
   const nodes = equalNodes(whole);
   const isAnyServing = nodes.some(({ isBack, failures }) => isBack && failures === undefined);
   return nodes
-    .filter(({ failures, refusals }) => refusals !== undefined || (isAnyServing && longOutage(failures) !== null))
-    .flatMap((kind) => lossAtNode(kind) ?? []);
+    .filter(
+      ({ failures, refusals, late }) =>
+        (refusals ?? late) !== undefined || (isAnyServing && lasting(failures, ms) !== null),
+    )
+    .flatMap((kind) => lossAtNode(kind, ms) ?? []);
 }
 
 /** Words neither show that a node is a follower, nor that it is broken. A few of them, as from a node that starts, excuse no later errors. */
-function lossAtNode(kind: Kind): LostKind | null {
-  const loss = lossOf(kind, 1);
+function lossAtNode(kind: Kind, ms: number): LostKind | null {
+  const loss = lossOf(kind, 1, ms);
   if (loss === null) return null;
   const mayFollow = loss.lastErrorKind === 'maybe-follower' || 2 * (kind.followerErrors ?? 0) >= loss.attempts;
   return { ...loss, node: loss.nodes[0], doubt: mayFollow ? 'may-follow' : loss.doubt };

@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
-import { equalNodes } from '#nemesis';
+import type { PromisedTimes } from '#interfaces';
+import { equalNodes, promisedTimes } from '#nemesis';
 import { type TimedCall, timedHistory } from '../testing/timed-history.ts';
 import { workloadOf } from '../workloads.ts';
 import { Outages } from './outages.ts';
 
 /** All faults end at second 10. */
-function outagesOf(calls: readonly TimedCall[], workload = 'register'): Outages {
-  const outages = new Outages(equalNodes(['n1', 'n2']), workloadOf({ workload }), { limitErrors: ['list-full'] });
+function outagesOf(calls: readonly TimedCall[], workload = 'register', times?: PromisedTimes): Outages {
+  const outages = new Outages(equalNodes(['n1', 'n2']), workloadOf({ workload }), {
+    limitErrors: ['list-full'],
+    times,
+  });
   for (const op of timedHistory(calls, [[5, 10]])) outages.take(op);
   return outages;
 }
@@ -29,7 +33,13 @@ function failing(
 
 test('writes that fail for 20 s after the final heal are an outage, although reads succeed', () => {
   const calls = [{ at: 10.5, f: 'write' }, ...failing('write', [11, 31]), { at: 20.5, f: 'read' }];
-  expect(outagesOf(calls).withoutWrites).toEqual({ forMs: 20_000, attempts: 21, nodes: ['n1'], lastError: '503' });
+  expect(outagesOf(calls).withoutWrites).toEqual({
+    sinceMs: 11_000,
+    forMs: 20_000,
+    attempts: 21,
+    nodes: ['n1'],
+    lastError: '503',
+  });
   expect(outagesOf(calls).silentNodes.size).toBe(0);
 });
 
@@ -113,4 +123,21 @@ test.each([
 test('followers do not excuse a lost connection that a client reports only in words', () => {
   const calls = failing('read', [11, 40], { error: 'connection refused', errorKind: 'unknown' });
   expect(outagesOf([...beforeFaults['n2 refused'], ...calls]).silentNodes.has('n1')).toBe(true);
+});
+
+test('without a stated time, an outage is recorded after 20 s, and the run waits on for its end', () => {
+  const times = promisedTimes({ startSeconds: 60 });
+  const refused = (f: string, to: number) => ['n1', 'n2'].flatMap((node) => failing(f, [11, to], { node }));
+  const of = (calls: readonly TimedCall[]) =>
+    outagesOf([{ at: 1, f: 'write' }, { at: 2, f: 'read' }, ...calls], 'register', times);
+  expect([45, 101].map((to) => of(refused('write', to)).givesUpOnWrites)).toEqual([false, true]);
+
+  const late = of([...refused('write', 45), { at: 47, f: 'write' }]);
+  expect([late.withoutWrites, late.hasAny]).toMatchObject([{ forMs: 34_000, hasEnded: true }, false]);
+
+  const reads = of([...refused('read', 45), ...['n1', 'n2'].map((node) => ({ at: 47, f: 'read', node }))]);
+  expect([reads.silentNodes.get('n2'), ...reads.kinds.lost]).toMatchObject([
+    { hasEnded: true },
+    { f: 'read', hasEnded: true },
+  ]);
 });

@@ -1,12 +1,12 @@
 import type { Op } from '#checker';
 import type { RunPlan } from '#harness/plan';
-import type { SystemProfile } from '#interfaces';
-import { clientNodes, movesNodes, type NemesisEvent } from '#nemesis';
+import type { Failures, PromisedTime, SystemProfile } from '#interfaces';
+import { clientNodes, movesNodes, type NemesisEvent, timesOf } from '#nemesis';
 import type { Workload } from '#workloads';
 import { keysWritten } from '#workloads';
 import type { RunWorkload } from '../workloads.ts';
 import { isUnanswered, mayBeFollower } from './error-meaning.ts';
-import { extended, type FailureStreak, longOutage, type Outage, oldAddressMs } from './failure-streak.ts';
+import { extended, type FailureStreak, lasting, oldAddressMs } from './failure-streak.ts';
 import { OperationKinds } from './operation-kinds.ts';
 
 /** With fewer writes for each node, chance could explain that all have failed. */
@@ -16,6 +16,8 @@ export const writesEach = 10;
 export class Outages {
   /** The same for each kind of operation. */
   readonly kinds: OperationKinds;
+  /** The time for the recovery. */
+  readonly time: PromisedTime;
   readonly #nodeCount: number;
   readonly #partOf: RunWorkload['partOf'];
   /** Without final reads, any operation is a test of its node. Otherwise only reads are, because a replica may refuse all writes. */
@@ -28,20 +30,21 @@ export class Outages {
   /** Whether a node had refused everything before the first fault. Then any refusal may mean "not the leader". */
   #hasFollowers: boolean | undefined;
   readonly #ofNodes = new Map<string, FailureStreak>();
-  readonly #silent = new Map<string, Outage>();
+  readonly #silent = new Map<string, Failures>();
   #ofWrites: FailureStreak | undefined;
   #healedNs = Number.POSITIVE_INFINITY;
   #excusedUntilNs = 0;
   #writtenNs: number | null = null;
-  #earlier: Outage | null = null;
+  #earlier: Failures | null = null;
 
   constructor(
     plan: Pick<RunPlan, 'nodes' | 'roles'>,
     { parts, partOf, runRules }: Pick<RunWorkload, 'parts' | 'partOf' | 'runRules'>,
-    { limitErrors = [] }: Pick<SystemProfile, 'limitErrors'>,
+    { limitErrors = [], times }: Pick<SystemProfile, 'limitErrors' | 'times'>,
   ) {
     const nodes = clientNodes(plan);
-    this.kinds = new OperationKinds(nodes, { isMixed: parts.length > 1, refusals: runRules.refusals });
+    this.time = timesOf({ times }).recovery;
+    this.kinds = new OperationKinds(nodes, { isMixed: parts.length > 1, refusals: runRules.refusals, times });
     this.#limitErrors = limitErrors;
     this.#nodeCount = nodes.length;
     this.#partOf = partOf;
@@ -58,24 +61,31 @@ export class Outages {
     return this.#writtenNs;
   }
 
-  /** Writes that have failed for 20 s: at the end of the history, or earlier if each node has got enough of them. */
-  get withoutWrites(): Outage | null {
-    return longOutage(this.#ofWrites) ?? this.#earlier;
+  /** Writes that have failed for too long: at the end of the history, or earlier if each node has got enough of them. */
+  get withoutWrites(): Failures | null {
+    return lasting(this.#ofWrites, this.time.ms) ?? this.#earlier;
+  }
+
+  /** Whether the run has waited long enough for a write. */
+  get givesUpOnWrites(): boolean {
+    return this.#isGivenUp(this.withoutWrites);
   }
 
   /** Whether writes, a node or a kind of operation have stopped working. */
   get hasAny(): boolean {
-    return this.withoutWrites !== null || this.#silent.size > 0 || this.kinds.lost.length > 0;
+    const { waitMs, ms } = this.time;
+    const isOver = ({ hasEnded }: Failures): boolean => hasEnded === true && waitMs > ms;
+    return [this.withoutWrites ?? [], ...this.#silent.values(), this.kinds.lost].flat().some((one) => !isOver(one));
   }
 
-  /** The nodes that answered nothing for 20 s. */
-  get silentNodes(): ReadonlyMap<string, Outage> {
+  /** The nodes that answered nothing for too long. */
+  get silentNodes(): ReadonlyMap<string, Failures> {
     return this.#silent;
   }
 
-  /** Whether a node has stopped answering less than 20 s ago, and no final read will ask it. */
+  /** Whether a node has stopped answering and may still come back, and no final read will ask it. */
   get hasDoubtfulNode(): boolean {
-    return !this.#hasFinalReads && [...this.#ofNodes.keys()].some((node) => !this.#silent.has(node));
+    return !this.#hasFinalReads && [...this.#ofNodes.keys()].some((node) => !this.#isGivenUp(this.#silent.get(node)));
   }
 
   /** Takes a line of the history. */
@@ -101,26 +111,39 @@ export class Outages {
     this.#asked.add(node);
     if (type === 'ok') this.#served.add(node);
     if (error === 'interrupted') return;
-    this.kinds.take(part, [invoke, op], { began, isServed, excusedUntilNs: this.#excusedUntilNs });
+    const { ms, waitMs } = this.time;
+    const allowance = { excusedUntilNs: this.#excusedUntilNs, waitMs };
+    this.kinds.take(part, [invoke, op], { began, isServed, allowance });
     if (began !== 'after') return;
     const isWrite = !final && keysWritten(part, invoke).length > 0;
     const canTell = isJudged(part) && part.operations[f]?.refusedBy !== 'value';
     if (isWrite && isJudged(part) && (isServed || canTell)) {
-      const ended = isServed ? longOutage(this.#ofWrites) : null;
-      if (ended?.nodes.length === this.#nodeCount && ended.attempts >= writesEach * this.#nodeCount)
-        this.#earlier = ended;
+      const ended = isServed ? lasting(this.#ofWrites, ms) : null;
+      // A proof needs many writes. One for each node is enough to ask for a stated time.
+      const isTried = ended !== null && (waitMs > ms || ended.attempts >= writesEach * this.#nodeCount);
+      if (isTried && ended.nodes.length === this.#nodeCount) this.#earlier = { ...ended, hasEnded: true };
       this.#writtenNs = isServed ? invoke.timeNs : null;
-      this.#ofWrites = isServed ? undefined : extended(this.#ofWrites, invoke, op, this.#excusedUntilNs);
+      this.#ofWrites = isServed ? undefined : extended(this.#ofWrites, invoke, op, allowance);
     }
     const isTest = final || part.operations[f]?.access === 'read' || (!this.#hasFinalReads && this.#served.has(node));
-    if (isServed || mayBeFollower(op) || (this.#hasFollowers === true && !isUnanswered(op))) this.#ofNodes.delete(node);
     // An error of another node, to which the client has gone on, says nothing about this one.
-    else if (isTest && (canTell || final) && (op.answeredBy ?? node) === node) {
-      const streak = extended(this.#ofNodes.get(node), invoke, op, this.#excusedUntilNs);
+    const isOwn = (op.answeredBy ?? node) === node;
+    if (isServed || mayBeFollower(op) || (this.#hasFollowers === true && !isUnanswered(op))) {
+      const silence = this.#silent.get(node);
+      if (silence !== undefined) this.#silent.set(node, { ...silence, hasEnded: true });
+      this.#ofNodes.delete(node);
+    } else if (isTest && (canTell || final) && isOwn) {
+      const streak = extended(this.#ofNodes.get(node), invoke, op, allowance);
       this.#ofNodes.set(node, streak);
-      const outage = longOutage(streak);
-      if (outage !== null) this.#silent.set(node, outage);
+      const silence = lasting(streak, ms);
+      if (silence !== null) this.#silent.set(node, silence);
     }
+  }
+
+  #isGivenUp(failures: Failures | null | undefined): boolean {
+    return (
+      (failures?.forMs ?? 0) >= this.time.waitMs && (failures?.hasEnded !== true || this.time.waitMs === this.time.ms)
+    );
   }
 }
 

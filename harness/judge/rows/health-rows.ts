@@ -1,22 +1,9 @@
 import { deniedAnswersIn } from '../denied-answers.ts';
 import { exitSentence, isCrash, restartSentence } from '../node-exits.ts';
+import { outageFindings } from '../outages/judge-outage.ts';
 import { checkComplains, checkSubject, type Shortfall } from '../proofs.ts';
-import { provedLoopsIn } from '../restart-loops.ts';
 import { failingNodesIn, isFailing, quietRolesIn, stoppedRolesIn, unprovedRolesIn } from '../role-findings.ts';
 import { stopSentences } from '../stop-notes.ts';
-import {
-  isHeldToRecovery,
-  lostKindSentence,
-  lostKindsIn,
-  messageLoopIn,
-  noWriteIn,
-  silentNodesIn,
-  stallIn,
-  stopDoubt,
-  stopIn,
-  stuckFinding,
-  withRecoveryDoubt,
-} from '../stuck-cluster.ts';
 import { unreachedRolesIn } from '../tested-roles.ts';
 import { hasOnlyIdleCuts, isEffective } from '../window-outcomes.ts';
 import type { VerdictRow } from './verdict-row.ts';
@@ -38,12 +25,6 @@ export const healthRows: readonly VerdictRow[] = [
       doubts.map((sentence) => (offDiskDoubts.includes(sentence) ? { sentence, reasonId: 'fileOffDisk' } : sentence)),
   },
   {
-    rule: 'maybeMessageLoop',
-    verdict: 'unknown',
-    isComplaint: true,
-    find: (facts) => messageLoopIn(facts, 'unknown'),
-  },
-  {
     rule: 'endedEarly',
     verdict: 'unknown',
     find: ({ endedEarlyMs: ms }) =>
@@ -57,43 +38,7 @@ export const healthRows: readonly VerdictRow[] = [
     find: ({ skipsRecovery = false, final }) =>
       skipsRecovery && final !== null ? ['the run was cut short before it had shown that the system recovers'] : [],
   },
-  {
-    rule: 'noSuccessAtEnd',
-    verdict: 'unknown',
-    isComplaint: true,
-    find: (facts) => (isHeldToRecovery(facts) ? [] : stallIn(facts)),
-  },
-  {
-    rule: 'maybeNoWrite',
-    verdict: 'unknown',
-    isComplaint: true,
-    find: (facts) => withRecoveryDoubt(noWriteIn(facts), facts),
-  },
-  {
-    rule: 'maybeSilentNode',
-    verdict: 'unknown',
-    isComplaint: true,
-    find: (facts) => withRecoveryDoubt(silentNodesIn(facts), facts),
-  },
-  {
-    rule: 'maybeLostOperation',
-    verdict: 'unknown',
-    isComplaint: true,
-    find: (facts) =>
-      lostKindsIn(facts, 'unknown').map((kind) => ({
-        ...stuckFinding(lostKindSentence(kind, facts), facts, kind.doubt !== null),
-        ...(kind.doubt === 'may-follow' && { reasonId: 'maybeFollower' }),
-      })),
-  },
-  {
-    rule: 'maybeNoWriteDuringFaults',
-    verdict: 'unknown',
-    find: (facts) =>
-      (stopDoubt(facts) === null ? [] : stopIn(facts)).map((stop) => ({
-        ...stuckFinding(`${stop}. ${stopDoubt(facts)}`, facts, Boolean(facts.outages?.stop?.doubt)),
-        ...(!facts.outages?.stop?.doubt && { isComplaint: true }),
-      })),
-  },
+  { rule: 'maybeOutage', verdict: 'unknown', find: (facts) => outageFindings(facts, 'unknown') },
   {
     rule: 'noSuccess',
     verdict: 'unknown',
@@ -184,7 +129,9 @@ export const healthRows: readonly VerdictRow[] = [
     isComplaint: true,
     find: (facts) =>
       (facts.restarts ?? [])
-        .filter(({ node, isLooping }) => isLooping && !provedLoopsIn(facts).some((one) => one.node === node))
+        .filter(
+          ({ node, isLooping }) => isLooping && !outageFindings(facts, 'invalid').some((one) => one.node === node),
+        )
         .map(restartSentence),
   },
   { rule: 'failingNode', verdict: 'unknown', isComplaint: true, find: failingNodesIn },

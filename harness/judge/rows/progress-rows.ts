@@ -1,6 +1,14 @@
 import { digestProblems } from '#checker';
 import { faultKindText } from '../fault-kind-text.ts';
-import { isDemanding, isEach, isEffective, isNothing, leavesQuorum, windowName } from '../window-outcomes.ts';
+import {
+  isDemanding,
+  isEach,
+  isEffective,
+  isNothing,
+  isRecoveryCut,
+  leavesQuorum,
+  windowName,
+} from '../window-outcomes.ts';
 import type { VerdictRow } from './verdict-row.ts';
 
 /** The rules about the service during and after the faults, and about data that nobody has read. */
@@ -16,12 +24,12 @@ export const progressRows: readonly VerdictRow[] = [
     verdict: 'unknown',
     isOfWindows: true,
     demand: 'progress',
-    find: ({ windows, system }) =>
-      windows
-        .filter((window) => isDemanding(window) && isNothing(window.during))
+    find: (facts) =>
+      facts.windows
+        .filter((window) => isDemanding(window, facts) && isNothing(window.during))
         .map(
           (window) =>
-            `no operation succeeded during ${windowName(window)}, although enough nodes were alive and connected for ${system.quorumText}`,
+            `no operation succeeded during ${windowName(window)}, although enough nodes were alive and connected for ${facts.system.quorumText}`,
         ),
   },
   {
@@ -48,31 +56,41 @@ export const progressRows: readonly VerdictRow[] = [
     verdict: 'unknown',
     isOfWindows: true,
     demand: 'progress',
-    find: ({ faultKinds, windows, hasReads }) =>
-      faultKinds
+    find: (facts) => {
+      const { faultKinds, windows, hasReads } = facts;
+      return faultKinds
         .filter((kind) => {
           const ofKind = windows.filter((window) => window.kind === kind && leavesQuorum(window));
-          return ofKind.some(isDemanding) && !ofKind.some(({ during }) => isEach(during, hasReads));
+          return (
+            ofKind.some((window) => isDemanding(window, facts)) &&
+            !ofKind.some(({ during }) => isEach(during, hasReads))
+          );
         })
         .map((kind) => {
           const withoutReads = windows.some(({ during }) => during.upkeep !== undefined) ? 'a write' : 'an operation';
           return `no window of ${faultKindText(kind, windows)} that leaves a quorum saw ${hasReads ? 'both a read and a write' : withoutReads} succeed`;
-        }),
+        });
+    },
   },
   {
     rule: 'noProgressAfterHeal',
     verdict: 'unknown',
     isOfWindows: true,
     demand: 'progress',
-    find: ({ windows, hasReads, isInterrupted }) =>
-      windows
-        .filter(({ outcome, afterHeal }) => outcome !== 'no-target' && !isEach(afterHeal, hasReads))
-        // An interrupted run stops its workload in the middle of a window.
-        .filter((window) => !(isInterrupted && window === windows.at(-1)))
-        .map((window) => {
-          const withoutReads = isNothing(window.afterHeal) ? 'operation' : 'write';
-          return `no ${hasReads ? 'read and write' : withoutReads} succeeded after ${windowName(window)} was healed`;
-        }),
+    find: (facts) => {
+      const { windows, hasReads, isInterrupted } = facts;
+      return (
+        windows
+          .filter((window) => !isRecoveryCut(window, facts))
+          .filter(({ outcome, afterHeal }) => outcome !== 'no-target' && !isEach(afterHeal, hasReads))
+          // An interrupted run stops its workload in the middle of a window.
+          .filter((window) => !(isInterrupted && window === windows.at(-1)))
+          .map((window) => {
+            const withoutReads = isNothing(window.afterHeal) ? 'operation' : 'write';
+            return `no ${hasReads ? 'read and write' : withoutReads} succeeded after ${windowName(window)} was healed`;
+          })
+      );
+    },
   },
   {
     rule: 'unreadState',

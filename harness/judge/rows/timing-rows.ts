@@ -1,4 +1,4 @@
-import { hostLoadUsual, recorderLagMaxMs } from '../stuck-cluster.ts';
+import { hostLoadUsual, recorderLagMaxMs } from '../outages/judge-outage.ts';
 import { isEffective } from '../window-outcomes.ts';
 import type { VerdictRow } from './verdict-row.ts';
 

@@ -1,19 +1,7 @@
 import { exitSentence, isCrash, restartSentence } from '../node-exits.ts';
-import { provedLoopsIn } from '../restart-loops.ts';
+import { judgeOutage, outageFindings } from '../outages/judge-outage.ts';
+import { outagesOfRun } from '../outages/outages-of-run.ts';
 import type { RunFacts } from '../run-facts.ts';
-import {
-  isHeldToRecovery,
-  lostKindSentence,
-  lostKindsIn,
-  messageLoopIn,
-  noWriteIn,
-  recoveryDoubt,
-  silentNodesIn,
-  stallIn,
-  stopDoubt,
-  stopIn,
-  unreadyRoleIn,
-} from '../stuck-cluster.ts';
 import type { VerdictRow } from './verdict-row.ts';
 
 /** The rules that make a run `invalid`. */
@@ -37,42 +25,7 @@ export const violationRows: readonly VerdictRow[] = [
     verdict: 'invalid',
     find: (facts) => [...new Set(facts.unexpectedExits.filter((exit) => isCrash(exit, facts)).map(exitSentence))],
   },
-  {
-    rule: 'stall',
-    verdict: 'invalid',
-    find: (facts) => (isHeldToRecovery(facts) ? stallIn(facts) : []),
-  },
-  {
-    rule: 'noWrite',
-    verdict: 'invalid',
-    find: (facts) => (recoveryDoubt(facts) === null ? noWriteIn(facts) : []),
-  },
-  {
-    rule: 'lostOperation',
-    verdict: 'invalid',
-    find: (facts) => lostKindsIn(facts, 'invalid').map((kind) => lostKindSentence(kind, facts)),
-  },
-  {
-    rule: 'silentNode',
-    verdict: 'invalid',
-    find: (facts) => (recoveryDoubt(facts) === null ? silentNodesIn(facts) : []),
-  },
-  {
-    rule: 'unreadyRole',
-    verdict: 'invalid',
-    find: (facts) => (recoveryDoubt(facts) === null ? unreadyRoleIn(facts) : []),
-  },
-  { rule: 'lostRole', verdict: 'invalid', find: provedLoopsIn },
-  {
-    rule: 'noWriteDuringFaults',
-    verdict: 'invalid',
-    find: (facts) => (stopDoubt(facts) === null ? stopIn(facts) : []),
-  },
-  {
-    rule: 'messageLoop',
-    verdict: 'invalid',
-    find: (facts) => messageLoopIn(facts, 'invalid'),
-  },
+  { rule: 'outage', verdict: 'invalid', find: (facts) => outageFindings(facts, 'invalid') },
   ...(['calmExit', 'calmError'] as const).map(
     (rule): VerdictRow => ({
       rule,
@@ -94,7 +47,8 @@ function failedTakeoverIn(facts: RunFacts): readonly string[] {
   if (looping !== undefined) return [restartSentence({ ...looping, isLooping: true })];
   if (unreadyNode !== undefined) return [`${unreadyNode} did not become ready`];
   const promised = { ...facts, system: { ...facts.system, promisesRecovery: true } };
-  const refusals = !facts.system.promisesRecovery && recoveryDoubt(promised) === null ? noWriteIn(facts) : [];
-  if (refusals.length > 0) return refusals;
+  const outage = facts.system.promisesRecovery ? undefined : outagesOfRun(facts).find(({ what }) => what === 'writes');
+  const refusal = outage && judgeOutage({ ...outage, time: undefined }, promised);
+  if (refusal?.verdict === 'invalid') return [refusal.sentence];
   return final !== null && final.ok < final.wanted ? [`only ${final.ok} of ${final.wanted} final reads succeeded`] : [];
 }

@@ -2,8 +2,8 @@
 
 export { evidenceOf } from '../evidence.ts';
 export { faultCoverage } from '../fault-coverage.ts';
+export { hostLoadUsual } from '../outages/judge-outage.ts';
 export { combinedVerdict } from '../proofs.ts';
 export { runSelfTests } from '../self-tests.ts';
-export { hostLoadUsual } from '../stuck-cluster.ts';
 export { findings } from '../verdict-table.ts';
 export { checkSchedule } from '../witness/check-schedule.ts';

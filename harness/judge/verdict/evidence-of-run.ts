@@ -6,11 +6,11 @@ import type { Violation } from '../failure/violation.ts';
 import { faultWindows, nemesisEvent, partsOfWindow } from '../fault-windows.ts';
 import { finalChecker, noDataText } from '../judge-final-check.ts';
 import type { Judgement } from '../judge-run.ts';
+import { hasStoppedNode } from '../node-exits.ts';
 import { checkComplains, faultSubject, isOfLongRuns } from '../proofs.ts';
 import { unusedRolesIn } from '../role-findings.ts';
 import { type RuleId, reasonIdOf, ruleOf } from '../rules.ts';
 import type { RunFacts } from '../run-facts.ts';
-import { hasStoppedNode } from '../stuck-cluster.ts';
 import { reachSubject } from '../tested-roles.ts';
 import { type Evidence, mergedProofs, noEvidence, type WantedProof } from './evidence.ts';
 import {

@@ -74,7 +74,7 @@ const exitAt = (second: number, logTail: string): RunFacts['unexpectedExits'] =>
   { node: 'n1', atNs: second * 1e9, exit: { code: 2 }, status: 'exited with status 2', logTail },
 ];
 
-test('a node that does not start again is the cause of an unknown run, and the rest follows from it', () => {
+test('a node that is not ready after its restart is the cause of an unknown run, and the rest follows from it', () => {
   const cause = causeIn({
     faults: [
       [1, kill],
@@ -90,7 +90,7 @@ test('a node that does not start again is the cause of an unknown run, and the r
     notHealed: ['n1 was not ready within 60000 ms'],
     final: { wanted: 9, ok: 6, waitedMs: 1 },
   });
-  expect(cause.sentence).toBe('n1 did not start again.');
+  expect(cause.sentence).toBe('n1 runs, but has served nobody since its restart.');
   expect(cause.errors).toEqual(['n1 logged last at 4.10 s, in line 1: opening the store']);
   expect(cause.consequences.map(({ row }) => row)).toEqual(['final reads missing']);
 });

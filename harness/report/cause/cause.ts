@@ -4,10 +4,8 @@ import {
   faultWindows,
   isCrash,
   type JudgedViolations,
-  lostKindsIn,
-  lostKindText,
   nemesisEvent,
-  type RuleId,
+  outageFindings,
   type RuleResult,
   reasonIdOf,
   rowOf,
@@ -18,7 +16,6 @@ import {
 } from '#harness/judge';
 import { holdsText } from '#harness/plan';
 import { raceSort, sceneSorts, triggerSorts } from '#nemesis';
-import { bundledWorkloads, readNames } from '#workloads';
 import type { PageLogs } from '../page/page-logs.ts';
 import { type FailedScene, failedScene, timedScenes } from '../scene/failed-scene.ts';
 import { crashList } from './crash-list.ts';
@@ -26,15 +23,8 @@ import { failedCheck } from './failed-check.ts';
 import { faultContext, mayHaveHit } from './fault-context.ts';
 import { afterLostMarks } from './lost-marks.ts';
 import { momentAt, violationMoment } from './moment.ts';
-import {
-  type Course,
-  exitTrouble,
-  loggedTrouble,
-  silenceTrouble,
-  startTrouble,
-  type Trouble,
-  writeTrouble,
-} from './node-causes.ts';
+import { type Course, exitTrouble, loggedTrouble, startTrouble, type Trouble } from './node-causes.ts';
+import { outageTrouble } from './outage-causes.ts';
 import { serverErrors, serverWords } from './server-errors.ts';
 import { stuckNodes } from './stuck-nodes.ts';
 import { verdictSentence } from './verdict-sentence.ts';
@@ -84,7 +74,9 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
   const trouble = signs[0]?.trouble ?? (isOfNodes ? troubleOf(judgement, course, sources) : null);
   const violations = signs.map(({ violation }) => violation);
   const stop = signs.find(({ violation }) => violation.family === 'stuck')?.trouble ?? trouble;
-  const isStuck = findings.map(ruleOf).some(({ family, suspects }) => family === 'stuck' || suspects !== undefined);
+  const isStuck = findings
+    .map(ruleOf)
+    .some(({ id, unserved }) => id === 'outage' || (unserved ?? 'final reads') !== 'final reads');
   const stuck =
     isStuck || (verdict !== 'valid' && facts.threads !== undefined)
       ? stuckNodes(facts.threads ?? [], logs, { ...stop?.moment, untilMs: stop?.isLasting ? undefined : stopMs(ops) })
@@ -215,12 +207,9 @@ function sentenceOf({ what, detail, quote = '' }: Trouble, judgement: JudgedViol
 /** Null: nothing went wrong in the system, and the run only proves too little. */
 function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseSources): Trouble | null {
   const { verdict, findings, facts } = judgement;
-  const { outages, unexpectedExits, isFaultLeft = false } = facts;
+  const { unexpectedExits, isFaultLeft = false } = facts;
   const first = findings.find((finding) => finding.verdict === verdict);
-  // A violation and the suspicion of it are described alike.
-  const seen = findings.filter((one) => one.verdict === verdict).map((one) => ruleOf(one).suspects ?? ruleOf(one).id);
-  const [rule] = seen;
-  const has = (...ids: readonly RuleId[]): boolean => ids.some((id) => seen.includes(id));
+  const { id: rule, unserved } = ruleOf(first);
   const asItIs = {
     what: verdictSentence(judgement).replace(/\.$/, '') + afterLostMarks(facts, course.windows),
     moment: violationMoment(facts, course.ops, logs),
@@ -230,38 +219,13 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
   if (report !== undefined) return loggedTrouble(report);
   const exit = unexpectedExits.find((one) => verdict === 'unknown' || isCrash(one, facts));
   if (exit !== undefined) return { ...exitTrouble(exit, course), row: rowOf('unexpectedExit') };
-  const isStuck = has('noWrite', 'noWriteDuringFaults', 'silentNode', 'lostOperation');
-  const unready = isFaultLeft ? undefined : facts.unreadyNode;
-  const unstarted = unready === undefined || (verdict === 'invalid' && !isStuck) ? null : startTrouble(unready, course);
-  if (unstarted !== null) return unstarted;
-  const { withoutWrites = null, stop, silentNodes: [silent] = [], reads = readNames(bundledWorkloads) } = outages ?? {};
-  const isWrite = ({ f, final, process }: Op): boolean => process !== 'nemesis' && final !== true && !reads.includes(f);
-  if (withoutWrites !== null && has('noWrite')) {
-    const what = `the cluster took no write for ${Math.floor(withoutWrites.forMs / 1000)} s after all faults had ended`;
-    return writeTrouble(what, course, isWrite);
-  }
-  const [lost] = verdict === 'valid' ? [] : lostKindsIn(facts, verdict);
-  const isSilent = silent !== undefined && has('silentNode');
-  if (lost !== undefined && (verdict === 'invalid' || !isSilent)) {
-    const isLost = ({ f, final, node }: Op): boolean => f === lost.f && final !== true && node === (lost.node ?? node);
-    return writeTrouble(lostKindText(lost), course, isLost);
-  }
-  if (isSilent) return silenceTrouble(silent, course);
-  if (stop !== undefined && has('noWriteDuringFaults')) {
-    const stopped = course.ops.findIndex(({ f }) => f === 'progress');
-    const what = `${stop.nodes.join(', ')} took no write for ${Math.floor(stop.forMs / 1000)} s, although they were up and connected, and should suffice`;
-    // A node that is cut off is right to refuse writes, so its errors explain nothing.
-    const ops = course.ops
-      .slice(0, stopped)
-      .filter(({ type, node = '', answeredBy = node }) => type === 'ok' || stop.nodes.includes(answeredBy));
-    const trouble = writeTrouble(what, { ...course, ops }, isWrite);
-    const toMs = (course.ops[stopped]?.timeNs ?? 0) / 1e6;
-    return {
-      ...trouble,
-      isLasting: false,
-      moment: { fromMs: Math.min(trouble.moment?.fromMs ?? toMs, toMs - stop.forMs), toMs, operations: [] },
-    };
-  }
-  if (rule === 'messageLoop') return { ...asItIs, moment: momentAt(facts.messageLoop?.fromMs), isLasting: true };
+  const rows = findings.map(({ row }) => row);
+  // The facts of every release give the record, although only later ones have stored it.
+  const outages = verdict === 'valid' ? [] : outageFindings(facts, verdict).filter(({ row }) => rows.includes(row));
+  const [stuck] = outages.flatMap(({ outage }) => outageTrouble(outage, facts, course) ?? []);
+  const unready = isFaultLeft || (verdict === 'invalid' && stuck === undefined) ? undefined : facts.unreadyNode;
+  const trouble = (unready === undefined ? null : startTrouble(unready, facts, course)) ?? stuck;
+  if (trouble !== undefined) return trouble;
+  if (unserved === 'messages') return { ...asItIs, moment: momentAt(facts.messageLoop?.fromMs), isLasting: true };
   return verdict === 'invalid' ? asItIs : null;
 }

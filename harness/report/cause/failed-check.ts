@@ -1,7 +1,8 @@
-import { isCrash, type RuleId, type RuleResult, type RunFacts, ruleOf } from '#harness/judge';
+import { isCrash, type RuleResult, type RunFacts, ruleOf } from '#harness/judge';
+import type { Outage } from '#interfaces';
 
-/** Earlier releases had only the rule `stall` for a cluster that serves nobody, whether or not its writes were tried. */
-const splitFromStall: readonly RuleId[] = ['noWrite', 'lostOperation', 'silentNode'];
+/** Earlier releases had only the rule about final reads for a cluster that serves nobody, whether or not its writes were tried. */
+const splitFromStall: readonly Outage['what'][] = ['writes', 'operation', 'answers'];
 
 /**
  * The check that made a run invalid, in the words from which fingerprints are computed. Nights and suites store fingerprints, so
@@ -20,9 +21,9 @@ export function failedCheck({
   const crash = facts.unexpectedExits.find((exit) => isCrash(exit, facts));
   if (crash !== undefined) return `${crash.node} ended by itself (status); last log line`;
   const first = findings.find(({ verdict }) => verdict === 'invalid');
-  const { id } = ruleOf(first);
+  const { unserved } = ruleOf(first);
   const isAllSilent = facts.final !== null && facts.final.wanted > 0 && facts.final.ok === 0;
-  return id === 'stall' || (isAllSilent && splitFromStall.some((one) => one === id))
+  return unserved === 'final reads' || (isAllSilent && splitFromStall.some((one) => one === unserved))
     ? 'no final read succeeded within 20 s although everything was healed and every node answered'
     : (first?.row ?? '');
 }

@@ -1,4 +1,4 @@
-/** The causes in which a node or the whole cluster stops working. */
+/** The causes in which a node stops working. */
 
 import type { Op } from '#checker';
 import { gistOfLine } from '#foundation';
@@ -37,10 +37,6 @@ export type Course = Readonly<{ ops: readonly Op[]; windows: readonly FaultWindo
 
 /** An exit within this time is told as a part of the restart. */
 const restartMs = 10_000;
-const typicalShare = 1 / 8;
-/** These errors only say that the node is away, or that another one leads. */
-const isUsualError =
-  /time.?out|timed out|connect|ECONN|socket|closed|does not answer|leader\b|primary|master|redirect/i;
 
 export function exitTrouble(exit: RunFacts['unexpectedExits'][number], course: Course): Trouble {
   const { node, atNs, startsAfter, crash = crashOf(exit) } = exit;
@@ -78,52 +74,17 @@ export function loggedTrouble(report: LoggedCrash): Trouble {
 }
 
 /** A node that is not ready at the end; null: it has served a client since the last fault that ended it. */
-export function startTrouble(node: string, course: Course): Trouble | null {
+export function startTrouble(node: string, { restarts = [] }: RunFacts, course: Course): Trouble | null {
   const ends = endsSinceService(node, course, Number.POSITIVE_INFINITY);
   const [first] = ends;
   if (first === undefined) return null;
   const toMs = Math.max(...ends.map(({ endNs }) => endNs)) / 1e6;
-  return { what: `${node} did not start again`, moment: { fromMs: first.startNs / 1e6, toMs, operations: [], node } };
+  // Other causes tell of an exit that nobody has planned, so only a node that restarts by itself may be down.
+  const what = restarts.some((one) => one.node === node)
+    ? 'did not start again'
+    : 'runs, but has served nobody since its restart';
+  return { what: `${node} ${what}`, moment: { fromMs: first.startNs / 1e6, toMs, operations: [], node } };
 }
-
-/** A node that runs, and serves no client. */
-export function silenceTrouble({ nodes: [node = ''], forMs }: Outage, { ops }: Course): Trouble {
-  // It may only have passed requests on.
-  const served =
-    ops.findLast((op) => isServedBy(op, node)) ?? ops.findLast((op) => op.type === 'ok' && op.node === node);
-  const failed = ops.filter(
-    ({ index, node: home, answeredBy = home }) => index > (served?.index ?? 0) && answeredBy === node,
-  );
-  const what = `${node} answered nothing for ${Math.floor(forMs / 1000)} s after all faults had ended`;
-  return {
-    what,
-    ...tellingError(failed),
-    moment: served === undefined ? null : { ...turn(served, failed), node },
-    isLasting: true,
-  };
-}
-
-/** A cluster that takes no write, or no operation of another kind, until the end of `ops`. */
-export function writeTrouble(what: string, { ops }: Course, isWrite: (op: Op) => boolean): Trouble {
-  const written = ops.findLast((op) => op.type === 'ok' && op.deniedWith === undefined && isWrite(op));
-  const failed = ops
-    .filter((op) => op.index > (written?.index ?? 0) && isWrite(op))
-    .map((op) => (op.deniedWith === undefined ? op : { error: `status ${op.deniedWith}`, ...op }));
-  return {
-    what,
-    ...tellingError(failed),
-    moment: written === undefined ? null : turn(written, failed),
-    isLasting: true,
-  };
-}
-
-/** From the last success to the first failure after it. */
-function turn(success: Op, later: readonly Op[]): Moment {
-  const failure = later.find(({ error }) => error !== undefined) ?? success;
-  return { fromMs: success.timeNs / 1e6, toMs: failure.timeNs / 1e6, operations: [] };
-}
-
-type Outage = NonNullable<RunFacts['outages']>['silentNodes'][number];
 
 /** The faults that have ended a node since it last served a client. */
 function endsSinceService(node: string, { ops, windows }: Course, untilNs: number): readonly FaultWindow[] {
@@ -140,18 +101,6 @@ function endsSinceService(node: string, { ops, windows }: Course, untilNs: numbe
     );
 }
 
-function isServedBy({ type, node: home, answeredBy = home }: Op, node: string): boolean {
+export function isServedBy({ type, node: home, answeredBy = home }: Op, node: string): boolean {
   return type === 'ok' && answeredBy === node;
-}
-
-/** The most frequent error of the later half of these operations. One that a healthy node gives too comes last. */
-function tellingError(ops: readonly Op[]): Pick<Trouble, 'quote' | 'isTypical'> {
-  const errors = ops.slice(Math.floor(ops.length / 2)).flatMap(({ error }) => error ?? []);
-  const kinds = [...Map.groupBy(errors, (error) => error.replace(/^.* was answered with /s, '')).entries()];
-  const rank = ([error, all]: (typeof kinds)[number]): number => all.length / (isUsualError.test(error) ? 100 : 1);
-  const [quote, same = []] = kinds.toSorted((one, other) => rank(other) - rank(one))[0] ?? [];
-  return {
-    quote,
-    isTypical: quote !== undefined && !isUsualError.test(quote) && same.length >= errors.length * typicalShare,
-  };
 }

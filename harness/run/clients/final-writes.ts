@@ -1,5 +1,5 @@
 import type { OperationKinds } from '#harness/judge';
-import { isJudged, recoveryMs, triesEachKind, writesEach } from '#harness/judge';
+import { isJudged, triesEachKind, writesEach } from '#harness/judge';
 import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { keysWritten, stagger, until, type Workload } from '#workloads';
@@ -11,6 +11,8 @@ const opsPerSecond = 40;
 const recentMs = 300;
 /** After the failed writes that prove an outage, a dense run only has to see how long it lasts. */
 const backedOffMs = 250;
+/** After this time, the operations only have to show when an outage ends, so each is followed by a pause. */
+const longWait = { afterMs: 20_000, pauseMs: 200 } as const;
 /** If the workload draws no operation of a kind within this time, it has no use for it, as for the release of a lock that nobody holds. */
 const undrawnMs = 5000;
 /** A run that is cut short waits this long for its cluster to recover. */
@@ -21,7 +23,7 @@ type FinalWrites = Readonly<{ processes: readonly number[]; isCutShort: boolean 
 
 /**
  * The workload goes on until a write has just succeeded, and each kind of operation has succeeded since the final heal. Those operations go
- * through each node in turn. It also ends when an outage has lasted for 20 s, or soon after `stop`.
+ * through each node in turn. It also ends when an outage has lasted for the whole wait, or soon after `stop`.
  */
 export async function tryFinalWrites(
   { cluster, workload, readBack, outages, recorder, receipts, clients, rng, plan, rules }: RunStage,
@@ -29,6 +31,7 @@ export async function tryFinalWrites(
 ): Promise<FinalWrites> {
   if (readBack === null || outages === null || plan.ratePerSecond === 0) return { processes, isCutShort: false };
   const { clock } = cluster;
+  const { waitMs } = outages.time;
   const nodes = clientNodes(cluster);
   const startNs = clock.nowNs();
   const isEachKindTried = triesEachKind(plan, rules);
@@ -44,8 +47,7 @@ export async function tryFinalWrites(
   const isOver = (): boolean => {
     hasWritten ||= outages.writtenNs !== null && outages.writtenNs >= startNs - recentMs * 1e6;
     const isStuck =
-      outages.withoutWrites !== null &&
-      (writes >= writesEach * nodes.length || clock.nowNs() - startNs > recoveryMs * 1e6);
+      outages.givesUpOnWrites && (writes >= writesEach * nodes.length || clock.nowNs() - startNs > waitMs * 1e6);
     const stillOpen = isEachKindTried ? outages.kinds.open : [];
     for (const { name } of open) if (!stillOpen.some((kind) => kind.name === name)) settled.add(name);
     open = stillOpen.filter(({ name }) => !settled.has(name));
@@ -66,6 +68,8 @@ export async function tryFinalWrites(
       if (context.nowNs < dueNs) return { kind: 'pending', untilNs: dueNs, generator: ops };
       const next = readBack.ops.next(context);
       if (next.kind !== 'op') return next.kind === 'done' ? next : { ...next, generator: ops };
+      if (waitMs > longWait.afterMs && context.nowNs - startNs > longWait.afterMs * 1e6)
+        dueNs = context.nowNs + longWait.pauseMs * 1e6;
       const part = workload.partOf(next.op.process);
       const name = outages.kinds.nameOf(part, next.op);
       // A custom check may rely on the node of each client, so its operations only leave that if some node has no client.
@@ -94,7 +98,7 @@ export async function tryFinalWrites(
     },
   };
   if (isOver()) return { processes, isCutShort };
-  const generator = until(startNs + 2 * recoveryMs * 1e6, stagger(opsPerSecond, ops));
+  const generator = until(startNs + 2 * waitMs * 1e6, stagger(opsPerSecond, ops));
   const idle = await interpret({
     generator,
     clients,

@@ -1,7 +1,7 @@
 import { SystemClock, together } from '#foundation';
 import { isJudged } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
-import type { Generator, Interferences } from '#interfaces';
+import type { Generator, Interferences, PromisedTimes } from '#interfaces';
 import { clientNodes, givesOldData, performFaults } from '#nemesis';
 import { Bursts, byTurns, type ClientTurn, keepReaders, listed, SceneRequests, stagger, until } from '#workloads';
 import { interpret } from './interpret.ts';
@@ -17,6 +17,7 @@ const warmUpBurstEveryMs = 400;
 type WorkloadOptions = Readonly<{
   firstProcess: number;
   readyTimeoutMs: number;
+  times: PromisedTimes | undefined;
   isDecided: () => boolean;
   /** When it aborts, the faults are healed, and only the time for recovery follows. */
   ended: AbortSignal | undefined;

@@ -33,8 +33,11 @@ export async function awaitRecovery(live: LiveRun, work: Work): Promise<Recovery
   const written = live.isDecided()
     ? { processes, isCutShort: false }
     : await tryFinalWrites(stage, { processes, stop, signal: abandon });
-  const isStuck = plan.endsAtOutage === true && (stage.outages?.withoutWrites ?? null) !== null;
-  return { ...written, readiness, isReady: readiness.notReady === null, isStuck, limits };
+  const hasGivenUp = stage.outages?.givesUpOnWrites === true;
+  const isStuck = plan.endsAtOutage === true && hasGivenUp;
+  // The nodes have had their time, so the final reads need not wait for them again.
+  const finalReadsMs = hasGivenUp ? Math.min(limits.finalReadsMs, timeouts.whole.finalReadsMs) : limits.finalReadsMs;
+  return { ...written, readiness, isReady: readiness.notReady === null, isStuck, limits: { ...limits, finalReadsMs } };
 }
 
 function patienceMs(live: LiveRun, { hasLostNode }: Work, { readyMs }: Timeouts): number {
@@ -43,5 +46,7 @@ function patienceMs(live: LiveRun, { hasLostNode }: Work, { readyMs }: Timeouts)
   // Only this wait can show that a role without clients is stuck, so a lost node does not shorten it.
   const judgesReady = profile.promisesRecovery && plan.roles.some(({ hasReady }) => hasReady === true);
   if (hasLostNode && !judgesReady) return timeouts.convicted.readyMs;
-  return stop.aborted || live.isDecided() ? readyMs : Math.max(readyMs, excusedMs);
+  if (stop.aborted || live.isDecided()) return readyMs;
+  const { recovery } = profile.times ?? {};
+  return Math.max(recovery && (judgesReady || recovery.isStated) ? recovery.waitMs : readyMs, excusedMs);
 }

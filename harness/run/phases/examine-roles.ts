@@ -14,6 +14,7 @@ export type ExaminedRoles = Pick<RunObservations, 'reach' | 'finalCheck' | 'acti
 const waitMsMax = { virtual: 125_000, real: 30_000 } as const;
 /** `restart: always` hides the exits of a worker, so a simulation watches it for at least this long after the faults. */
 const workerMsMin = 25_000;
+const lastStartMs = 10_000;
 const everyMs = 1000;
 
 /** Examines what no client sees: which roles the work has reached, the check of `eventually`, and whether each role still works. */
@@ -49,17 +50,20 @@ async function watchRoles(live: LiveRun, work: Work, { isReady, readiness }: Rec
   const mayComeBack = judgesLoops && roleOfNode(plan, readiness.unreadyNode ?? '')?.restarts === true;
   const mayWait =
     (isReady || mayComeBack) && work.endedEarlyMs === null && !live.isDecided() && stage.outages?.hasAny !== true;
-  const course = runCourse(ops);
+  const course = runCourse(ops, profile);
   const hasWorker = roles.some(({ restarts, servesClients }) => restarts === true && !servesClients);
   const watched = roles.flatMap(({ restarts, servesClients, nodes }) =>
     judgesLoops && restarts === true && !servesClients ? nodes : [],
   );
   const leastMs = isVirtual && hasWorker ? course.healedMs + workerMsMin : 0;
-  const endMs = clock.nowNs() / 1e6 + waitMsMax[isVirtual ? 'virtual' : 'real'];
+  const usualEndMs = clock.nowNs() / 1e6 + waitMsMax[isVirtual ? 'virtual' : 'real'];
+  // A node that keeps failing gets the whole time for the recovery, and must fail once more after it.
+  const loopEndMs = profile.times === undefined ? 0 : course.healedMs + profile.times.recovery.waitMs + lastStartMs;
   for (;;) {
     const seen = { atMs: clock.nowNs() / 1e6, isWhole: true, nodes: cluster.activity() };
     const isSettled = seen.atMs >= leastMs && roleFacts(roles, course, seen).every((role) => role.isSettled);
     const mayLoop = seen.nodes.some((one) => watched.includes(one.node) && mayStillLoop(one, course, seen.atMs));
+    const endMs = mayLoop || mayComeBack ? Math.max(usualEndMs, loopEndMs) : usualEndMs;
     if ((isSettled && !mayLoop) || seen.atMs >= endMs) return seen;
     if (!mayWait || signal.aborted || cluster.unexpectedExits().length > 0) return { ...seen, isWhole: false };
     await clock.sleep(everyMs, signal).catch(() => undefined);

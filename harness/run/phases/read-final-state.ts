@@ -25,7 +25,10 @@ export async function readFinalState(live: LiveRun, work: Work, recovery: Recove
   const final = await readAllKeys(stage, {
     processes,
     timeLimitMs: isStuck ? 0 : limits.finalReadsMs,
-    backsOff: live.violations !== null || stage.rules.backsOffAfter.some((trouble) => troubles[trouble]),
+    backsOff:
+      live.execution.profile.times !== undefined ||
+      live.violations !== null ||
+      stage.rules.backsOffAfter.some((trouble) => troubles[trouble]),
     skipped: work.endedEarlyMs !== null && !isReady ? exited : [],
     stop: live.execution.stop,
     signal: live.execution.abandon,

@@ -42,6 +42,7 @@ export async function workUnderFaults(live: LiveRun): Promise<Work> {
       runWorkload(stage, {
         firstProcess: profile.script?.operations ?? 0,
         readyTimeoutMs: timeoutsOf(execution).readyMs,
+        times: profile.times,
         isDecided: () => live.isDecided(),
         interferences: execution.interferences,
         ended: violations?.seen ?? lostWrite?.signal,
