@@ -1,13 +1,16 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { allHelps } from './testing/all-helps.ts';
-import { commandsPage } from './testing/commands-page.ts';
+import { commandsPage, protocolCommandsPage } from './testing/commands-page.ts';
 
 const all = await allHelps(100);
 
-test('docs/reference/commands.md is what the help says; "npm run docs:generate" writes it', async () => {
-  await expect(commandsPage(all)).toMatchFileSnapshot(
-    join(import.meta.dirname, '../docs/reference/commands.md'),
+test.each([
+  { page: 'docs/reference/commands.md', textOf: commandsPage },
+  { page: 'docs/contributing/protocol-commands.md', textOf: protocolCommandsPage },
+])('$page is what the help says; "npm run docs:generate" writes it', async ({ page, textOf }) => {
+  await expect(textOf(all)).toMatchFileSnapshot(
+    join(import.meta.dirname, '..', page),
     'the page is stale; run "npm run docs:generate"',
   );
 });

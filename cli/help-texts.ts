@@ -49,3 +49,6 @@ export function inLines(words: readonly string[], indent = 2): string {
   }
   return lines.join('\n');
 }
+
+export const sizesNote =
+  'In N/L/R/F, N is the number of nodes. A leader change needs L of them, a classic round R, and a fast round F. F is optional.';

@@ -1,6 +1,14 @@
 import type { Command } from 'commander';
 import { type HelpPage, withHelp } from '../help-page.ts';
-import { builtInHeading, collected, environmentHelp, jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
+import {
+  builtInHeading,
+  collected,
+  environmentHelp,
+  jsonHelp,
+  sizesNote,
+  storeDefault,
+  storeHelp,
+} from '../help-texts.ts';
 import { askedFile } from './asked-system.ts';
 import type { BreakOptions } from './break.ts';
 import type { CertifyCommandOptions } from './certify.ts';
@@ -199,8 +207,6 @@ function withPrices(command: Command): Command {
   return command.optionsGroup('Options:');
 }
 
-const sizesNote =
-  'In N/L/R/F, N is the number of nodes. A leader change needs L of them, a classic round R, and a fast round F. F is optional.';
 const rareSizes = ['--eF', '--eC', '--quorums'];
 const allSizes = [...rareSizes, '--nodes', '--phase1', '--classic', '--fast'];
 
