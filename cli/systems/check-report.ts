@@ -17,9 +17,12 @@ const pagesMax = 3;
 export class CheckReport implements Disposable {
   readonly #title: string;
   readonly #findings: CheckFinding[] = [];
+  readonly #isJson: boolean;
   #conclusion: readonly AnswerPart[] = [];
+  #data: object = {};
 
-  constructor(title: string) {
+  constructor(title: string, { json }: Readonly<{ json: boolean }>) {
+    this.#isJson = json;
     this.#title = title;
   }
 
@@ -31,12 +34,18 @@ export class CheckReport implements Disposable {
     return this.#findings.filter((one) => one.kind === kind).length;
   }
 
-  end(conclusion: readonly AnswerPart[]): void {
+  /** `data`: the conclusion for `--json`. */
+  end(conclusion: readonly AnswerPart[], data: object): void {
+    this.#data = data;
     this.#conclusion = conclusion;
   }
 
   /** If the findings do not fit the screen, the log gets all of them, and the answer only names those that are fine. */
   [Symbol.dispose](): void {
+    if (this.#isJson) {
+      process.stdout.write(`${JSON.stringify({ title: this.#title, findings: this.#findings, ...this.#data })}\n`);
+      return;
+    }
     const rows = { items: this.#findings.map(rowOf) };
     const whole = wholeAnswer(this.#around([rows]));
     if (whole.trimEnd().split('\n').length <= screenSize.lines) {

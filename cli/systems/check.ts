@@ -10,6 +10,7 @@ import {
   checkSimulation,
   checkSystem,
   type Declarations,
+  TimeTrial,
   TrialRuns,
 } from '#harness/doctor';
 import { workloadOfRun } from '#harness/judge';
@@ -40,12 +41,13 @@ export type CheckSystemOptions = Readonly<{
   quorums?: string;
   unsafeQuorums?: boolean;
   store: string;
+  json?: boolean;
 }>;
 
 /** Tries each feature that a run needs and all that the definition declares, and prints the findings. Returns the exit status. */
 export async function checkSystemCommand(
   source: string,
-  { environment: asked, workload: named, set, store, ...quorumOptions }: CheckSystemOptions,
+  { environment: asked, workload: named, set, store, json = false, ...quorumOptions }: CheckSystemOptions,
 ): Promise<number> {
   const created = [resolve(store, 'checks'), resolve(store)].filter((folder) => !existsSync(folder));
   const settled = await settledKeys(source, { ...lookPlace({ environment: asked, store }), showsKeys: true });
@@ -61,29 +63,30 @@ export async function checkSystemCommand(
   };
   const withoutFaults = await planned(calmCheckOptions);
   const { isVirtual } = traitsOf(name);
-  const test = isVirtual
-    ? await planned(simulationCheckOptions(withoutFaults.plan, loaded.definition.hunt?.without))
-    : withoutFaults;
+  const without = loaded.definition.hunt?.without ?? [];
+  const test = isVirtual ? await planned(simulationCheckOptions(withoutFaults.plan, without)) : withoutFaults;
   const { plan, profile } = test;
   const environment = await environmentNamed(plan.environment, ['kill'], isVirtual ? profile : {});
   using runner = terminalRunner(store, { stopping: 'stopping: removing the nodes', isQuiet: true });
   await environment.reach?.(test.system, runner.stop);
   const directory = checkDirectory(resolve(store, 'checks'));
-  using report = new CheckReport(`${profile.title}, workload ${plan.workload}`);
+  using report = new CheckReport(`${profile.title}, workload ${plan.workload}`, { json });
   const tell = (finding: CheckFinding): void => report.add(finding);
   const runs = new TrialRuns(directory, tell, runner);
+  const clients = await workloadOfRun(plan, profile);
+  const times = new TimeTrial({ test, workload: clients, plan: planned, without });
   // Only an ordinary run has invariant checks, and shows a violation at the start.
   const hasRun = isVirtual
-    ? await checkSimulation(test, planned, runs)
+    ? await checkSimulation(test, planned, runs, times)
     : (await runs.run(test)).judgement.facts.final !== null;
   if (!isVirtual && (hasRun || report.count('violation') === 0)) {
-    const parts = { workload: await workloadOfRun(plan, profile), environment, runId: basename(directory) };
-    runner.show?.({ doing: 'trying the clients, a kill and a restart' });
+    const parts = { workload: clients, environment, times, runId: basename(directory) };
+    runner.show?.({ doing: 'trying the clients, and measuring the recovery' });
     try {
       await checkSystem({ test, directory, tell, ...parts }, runner.stop);
     } catch (error) {
       if (!(error instanceof NodeLost)) throw error;
-      report.end([{ items: [`UNKNOWN: ${error.message}.`] }]);
+      report.end([{ items: [`UNKNOWN: ${error.message}.`] }], { unknown: error.message });
       return exitStatus.unknown;
     } finally {
       maskData(directory, test.system.secrets);
@@ -100,6 +103,7 @@ export async function checkSystemCommand(
     runs.tellSum();
     declared.leftOut.forEach(tell);
   }
+  const proposal = times.conclude(tell);
   const violations = report.count('violation');
   const problems = report.count('problem');
   const unseen = report.count('unseen');
@@ -109,10 +113,14 @@ export async function checkSystemCommand(
       ...(problems === 0 ? [] : [counted(problems, 'problem')]),
       ...(unseen === 0 ? [] : [`${counted(unseen, 'declaration')} not seen at work`]),
     ];
-    report.end([
-      { items: [`${sums.join(', ') || 'The first run did not end'}. The files have the logs of the nodes.`] },
-      toCopy('Files', directory),
-    ]);
+    report.end(
+      [
+        proposal,
+        { items: [`${sums.join(', ') || 'The first run did not end'}. The files have the logs of the nodes.`] },
+        toCopy('Files', directory),
+      ],
+      { times: times.times, directory },
+    );
     return violations + problems > 0 ? exitStatus.invalid : exitStatus.unknown;
   }
   rmSync(directory, { recursive: true, force: true });
@@ -130,7 +138,7 @@ export async function checkSystemCommand(
     ...(store === storeDefault ? [] : ['--store', shellQuoted(store)]),
     ...clusterOptions().map(shellQuoted),
   ];
-  report.end([{ items: ['No problems.'] }, toCopy('Next', next.join(' '))]);
+  report.end([proposal, { items: ['No problems.'] }, toCopy('Next', next.join(' '))], { times: times.times });
   return 0;
 }
 
@@ -184,7 +192,7 @@ function checkRate(declared: string = 'max'): string {
 }
 
 /** A short run with a kill and, if there are links to cut, a partition. `without`: faults that the system need not survive. */
-function simulationCheckOptions(cluster: NodesInRoles, without: readonly string[] = []): RunRequest {
+function simulationCheckOptions(cluster: NodesInRoles, without: readonly string[]): RunRequest {
   const faults = (cluster.nodes.length > 1 ? ['kill', 'partition'] : ['kill']).filter(
     (kind) => !without.includes(kind) && exposedNodes(cluster, { kind }).length > 0,
   );

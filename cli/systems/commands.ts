@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { type HelpPage, withHelp } from '../help-page.ts';
-import { collected, exampleSystem, storeDefault } from '../help-texts.ts';
+import { collected, exampleSystem, jsonHelp, storeDefault } from '../help-texts.ts';
 import type { CheckSystemOptions } from './check.ts';
 import type { NewOptions } from './new.ts';
 
@@ -39,6 +39,7 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .option('--quorums <N/L/R/F or file>', 'quorums of the nodes, instead of those in the definition')
     .option('--unsafe-quorums', 'allow unsafe quorums')
     .option('--store <dir>', 'directory that keeps the logs after a problem, in STORE/checks', storeDefault)
+    .option('--json', jsonHelp)
     .action(async (system: string, options: CheckSystemOptions) =>
       end(await (await import('./check.ts')).checkSystemCommand(system, options)),
     );
@@ -55,6 +56,7 @@ const checkHelp: HelpPage = {
   rare: ['--quorums', '--unsafe-quorums'],
   notes: [
     'It also tries each workload, fault and check of the definition in a short run. With --environment sim it simulates one seed twice, and reports whether the run repeats.',
+    'It measures the failover and the recovery, and proposes times for the definition.',
   ],
   details: [
     'With real nodes it restarts each node, and tests that a client never sends a write twice. It follows load.rate, up to 40 operations a second.',

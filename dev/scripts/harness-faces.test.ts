@@ -16,7 +16,7 @@ const faceSizes = {
   run: 31,
   search: 81,
   nightly: 21,
-  doctor: 7,
+  doctor: 8,
 };
 
 test('harness has at most ten parts', () => {

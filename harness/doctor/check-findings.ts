@@ -14,6 +14,8 @@ export type CheckFinding = Readonly<{
 const good = (text: string): CheckFinding => ({ kind: 'ok', text });
 const problem = (text: string): CheckFinding => ({ kind: 'problem', text });
 
+export const isProblem = ({ kind }: CheckFinding): boolean => kind === 'problem';
+
 /** With fewer attempts, all may fail by chance: a cas often finds a different value. */
 const triesMin = 5;
 

@@ -9,9 +9,11 @@ import {
   answersFinding,
   type CheckFinding,
   finalCheckProblems,
+  isProblem,
   operationFindings,
   restartFindings,
 } from './check-findings.ts';
+import type { TimeTrial } from './time-trial.ts';
 import type { TrialRuns } from './trial-runs.ts';
 
 /**
@@ -19,7 +21,12 @@ import type { TrialRuns } from './trial-runs.ts';
  * nodes cannot be simulated, or did not get through the run.
  * @throws like `runAndReport`
  */
-export async function checkSimulation(test: PlannedTest, plan: PlanTrial, runs: TrialRuns): Promise<boolean> {
+export async function checkSimulation(
+  test: PlannedTest,
+  plan: PlanTrial,
+  runs: TrialRuns,
+  times: TimeTrial,
+): Promise<boolean> {
   const { tell } = runs;
   try {
     const first = await runs.run(test);
@@ -33,7 +40,8 @@ export async function checkSimulation(test: PlannedTest, plan: PlanTrial, runs: 
     });
     const { ops } = await readHistory(first.files.history);
     const calm = ops.filter(({ timeNs }) => timeNs / 1e6 < (facts.windows[0]?.injectedMs ?? Number.POSITIVE_INFINITY));
-    operationFindings(calm.filter(({ process }) => process !== 'nemesis')).forEach(tell);
+    const ofOperations = operationFindings(calm.filter(({ process }) => process !== 'nemesis'));
+    ofOperations.forEach(tell);
     answersFinding(facts).forEach(tell);
     faultFindings(facts).forEach(tell);
     finalCheckProblems(facts).forEach(tell);
@@ -41,6 +49,7 @@ export async function checkSimulation(test: PlannedTest, plan: PlanTrial, runs: 
     tell(repeatFinding(runDifference(first.files, second.files, test.plan.nodes)));
     const hasIdleCut = facts.windows.some(({ kind, outcome }) => kind === 'partition' && outcome === 'idle');
     if (hasIdleCut && needsSeveralNodes(test)) tell(await trafficFinding(test, plan, runs));
+    if (![...ofOperations, ...faultFindings(facts)].some(isProblem)) await times.inSimulation(runs, ops);
     return true;
   } catch (error) {
     if (!(error instanceof NotSimulated)) throw error;

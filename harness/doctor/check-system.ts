@@ -7,8 +7,9 @@ import { valueSecrets } from '#harness/stored';
 import type { Cluster, Environment, Generator, Recorder } from '#interfaces';
 import { clientNodes, exposedNodes } from '#nemesis';
 import { checkByCommand, stagger, until } from '#workloads';
-import { type CheckFinding, cutFinding, operationFindings, restartFindings } from './check-findings.ts';
+import { type CheckFinding, cutFinding, isProblem, operationFindings, restartFindings } from './check-findings.ts';
 import { cutRequest } from './cut-request.ts';
+import type { TimeTrial } from './time-trial.ts';
 
 export type SystemCheck = Readonly<{
   test: PlannedTest;
@@ -16,6 +17,7 @@ export type SystemCheck = Readonly<{
   environment: Environment;
   directory: string;
   runId: string;
+  times: TimeTrial;
   tell(finding: CheckFinding): void;
 }>;
 
@@ -25,6 +27,8 @@ const opsWanted = 80;
 const readsMs = 15_000;
 const readsPerSecond = 50;
 const judgeMs = 30_000;
+/** The measurement of times has its own, shorter limits. */
+const measuringMsMax = 24 * 3_600_000;
 
 /** Starts a system and tries each feature that a run needs once. Reports each finding immediately. @throws UsageError, NodeLost */
 export async function checkSystem(check: SystemCheck, signal: AbortSignal): Promise<void> {
@@ -40,7 +44,7 @@ export async function checkSystem(check: SystemCheck, signal: AbortSignal): Prom
   try {
     await checkCluster({ ...check, tell }, cluster, either);
     for (const failure of await nodeFailures(cluster, { profile: test.profile, directory, secrets }, either))
-      tell({ kind: 'violation', text: `${failure} (while the nodes were killed one at a time)` });
+      tell({ kind: 'violation', text: `${failure} (while one node at a time was killed or cut off)` });
     restartFindings(cluster.restarts?.()).forEach(tell);
   } finally {
     lost.throwIfAborted();
@@ -57,23 +61,26 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   const first = system.finalCheck === undefined ? null : await runFirstCheck(system.finalCheck, checked);
   const ops: Op[] = [];
   const warmUp = new WarmUp({ ...plan, concurrency: clientCount(check) }, workload, profile);
-  const perform = performer(check, cluster, (op) => {
+  const record: Recorder['record'] = (op) => {
     const stamped = { ...op, index: ops.length, timeNs: cluster.clock.nowNs() };
     ops.push(stamped);
     warmUp.take(stamped);
     return stamped;
-  });
+  };
+  const perform = performer(check, cluster, record);
+  const load = stagger(Number(plan.ratePerSecond), resumable(workload.generator(plan)));
   let isWarm = false;
   // Each operation has two entries.
   const timeLimitMs = (): number => (isWarm && ops.length >= 2 * opsWanted ? workloadMs.min : workloadMs.max);
   await together(signal, [
-    (either) => perform(stagger(Number(plan.ratePerSecond), workload.generator(plan)), timeLimitMs, either),
+    (either) => perform(load, timeLimitMs, either),
     async (either) => {
       await warmUp.wait(cluster, either);
       isWarm = true;
     },
   ]);
-  operationFindings(ops).forEach(tell);
+  const ofOperations = operationFindings(ops);
+  ofOperations.forEach(tell);
 
   if (!(await killEach(check, cluster, signal))) return;
   const countBefore = ops.length;
@@ -114,6 +121,27 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   }
   const cut = cutFinding(await cutRequest({ system, cluster, node: plan.nodes[0] ?? '', workloads: workload.parts }));
   if (cut !== null) tell(cut);
+  if (silent.length > 0 || ofOperations.some(isProblem)) return;
+  const work = (isOver: () => boolean, either: AbortSignal): Promise<void> =>
+    perform(load, () => (isOver() ? 0 : measuringMsMax), either);
+  await check.times.onCluster({ cluster, ops, recorder: { record }, work }, signal);
+}
+
+/** Goes on where its last use has ended, so that no unique value is sent twice. */
+function resumable(source: Generator): Generator {
+  let rest = source;
+  const generator: Generator = {
+    next(context) {
+      const next = rest.next(context);
+      if (next.kind !== 'done') rest = next.generator;
+      return next.kind === 'done' ? next : { ...next, generator };
+    },
+    update(event, context) {
+      rest = rest.update(event, context);
+      return generator;
+    },
+  };
+  return generator;
 }
 
 /** Kills and restarts each node in sequence. Returns false if one does not start again. */
