@@ -21,7 +21,7 @@ export class CheckReport implements Disposable {
   #conclusion: readonly AnswerPart[] = [];
   #data: object = {};
 
-  constructor(title: string, { json }: Readonly<{ json: boolean }>) {
+  constructor(title: string, { json = false }: Readonly<{ json?: boolean }> = {}) {
     this.#isJson = json;
     this.#title = title;
   }
@@ -35,7 +35,7 @@ export class CheckReport implements Disposable {
   }
 
   /** `data`: the conclusion for `--json`. */
-  end(conclusion: readonly AnswerPart[], data: object): void {
+  end(conclusion: readonly AnswerPart[], data: object = {}): void {
     this.#data = data;
     this.#conclusion = conclusion;
   }

@@ -60,7 +60,7 @@ test('nodes that need a majority and never talk are a problem', { tags: ['simula
 
 test('a slow failover is measured, also beyond its stated time', { tags: ['simulator', 'python3'] }, async () => {
   const folder = testFolder('check-');
-  // A node is ready while it hears both peers, or when one has been silent for 12 s. Clients share their counters, and ask it first.
+  // A node refuses from 1 s to 12 s after a peer has fallen silent. Clients share their counters, and first ask it for 2 s.
   const server = `import socket, sys, threading, time
 heard, peers = {}, [peer.split(":") for peer in sys.argv[2].split(",")]
 def ask(host, port):
@@ -74,7 +74,7 @@ for peer in peers: threading.Thread(target=ask, args=peer).start()
 listener = socket.create_server(("127.0.0.1", int(sys.argv[1])))
 while True:
     with listener.accept()[0] as client:
-        client.send(b"n" if any(1.5 < time.monotonic() - at < 12 for at in list(heard.values())) else b"y")
+        client.send(b"n" if any(1 < time.monotonic() - at < 12 for at in list(heard.values())) else b"y")
 `;
   const definition = `import { connect } from 'node:net';
     const values = new Map();

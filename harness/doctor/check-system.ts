@@ -27,8 +27,6 @@ const opsWanted = 80;
 const readsMs = 15_000;
 const readsPerSecond = 50;
 const judgeMs = 30_000;
-/** The measurement of times has its own, shorter limits. */
-const measuringMsMax = 24 * 3_600_000;
 
 /** Starts a system and tries each feature that a run needs once. Reports each finding immediately. @throws UsageError, NodeLost */
 export async function checkSystem(check: SystemCheck, signal: AbortSignal): Promise<void> {
@@ -122,8 +120,9 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   const cut = cutFinding(await cutRequest({ system, cluster, node: plan.nodes[0] ?? '', workloads: workload.parts }));
   if (cut !== null) tell(cut);
   if (silent.length > 0 || ofOperations.some(isProblem)) return;
+  // The clock is always ahead of the time that has passed, so only `isOver` ends the work.
   const work = (isOver: () => boolean, either: AbortSignal): Promise<void> =>
-    perform(load, () => (isOver() ? 0 : measuringMsMax), either);
+    perform(load, () => (isOver() ? 0 : cluster.clock.nowNs() / 1e6), either);
   await check.times.onCluster({ cluster, ops, recorder: { record }, work }, signal);
 }
 

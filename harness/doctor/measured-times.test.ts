@@ -7,8 +7,9 @@ import { proposedTime } from './proposed-time.ts';
 
 type Line = Omit<Op, 'index'>;
 
+const register = bundledWorkload('register') ?? expect.unreachable();
 const clients = ['n1', 'n2', 'n3'];
-const fault = { kind: 'partition', variant: 'isolate', grudge: isolate('n1', clients) };
+const fault = { kind: 'partition', variant: 'isolate', grudge: isolate(clients, ['n1']) };
 const event = (seconds: number, value: object): Line => ({
   process: 'nemesis',
   type: 'info',
@@ -36,7 +37,7 @@ function measure(...calls: readonly Line[][]) {
     ...call('n2', 'read', [49, 50]),
   ];
   const history = lines.toSorted((a, b) => a.timeNs - b.timeNs).map((line, index) => ({ ...line, index }));
-  return measuredTimes(history, { kind: 'partition', clients, partOf: () => bundledWorkload('register') });
+  return measuredTimes(history, { kind: 'partition', clients, partOf: () => register });
 }
 
 test('the failover ends with the first write that another node has taken during the cut', () => {

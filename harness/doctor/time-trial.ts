@@ -59,16 +59,18 @@ export class TimeTrial {
       const history = (): readonly Op[] => ops.filter(({ process }, index) => index >= from || process !== 'nemesis');
       const end = new AbortController();
       let isOver = false;
+      let deadlineNs = Infinity;
       const watch = async (either: AbortSignal): Promise<void> => {
         for (; !isOver; await cluster.clock.sleep(everyMs, either)) {
           const { window, failover, recovery } = this.#read(history(), attempt) ?? {};
           if (window === undefined || recovery === undefined) continue;
           if (failover?.ms !== null && window.endNs - window.injectedNs >= heldMsMin * 1e6) end.abort();
-          isOver ||= recovery.ms !== null || recovery.watchedMs > this.#waitSeconds * 1000;
+          isOver ||= recovery.ms !== null || cluster.clock.nowNs() > deadlineNs;
         }
       };
       const disturb = async (either: AbortSignal): Promise<void> => {
         await performSchedule({ schedule: schedule.steps, cluster, recorder, signal: either, calm: () => end.signal });
+        deadlineNs = cluster.clock.nowNs() + this.#waitSeconds * 1e9;
         isOver ||= this.#read(history(), attempt)?.window.outcome !== 'effective';
       };
       await together(signal, [(either) => work(() => isOver, either), watch, disturb]);
