@@ -5,10 +5,19 @@
 export type CostKind = 'dials' | 'packets' | 'failedCalls' | 'bytesWritten' | 'memory' | 'openFiles';
 
 /**
- * One count of a node, or with `peer` of its link to another node. The value at index i is that of the step that begins i steps after time
- * zero of the history. Null: it could not be read, or the node was down and has no such level.
+ * One count of a node, or with `peer` of its link to another node. Only `dials` and `packets` have a `peer`, and `node` is their sender.
+ * The value at index i is that of the step that begins i steps after time zero of the history. Null: it could not be read, or the node
+ * was down and has no such level.
  */
 export type CostSeries = Readonly<{ kind: CostKind; node: string; peer?: string; values: readonly (number | null)[] }>;
 
-/** The content of `costs.json`. A kind that the environment cannot count has no series. */
-export type RunCosts = Readonly<{ version: 1; stepMs: number; series: readonly CostSeries[] }>;
+/**
+ * The content of `costs.json`. A step is a second, and doubles while the run is too long for that. The last one may be cut short. All series
+ * have the same length. A series that is never above zero is left out. So are those of the `uncounted` kinds, which the environment cannot see.
+ */
+export type RunCosts = Readonly<{
+  version: 1;
+  stepMs: number;
+  series: readonly CostSeries[];
+  uncounted?: readonly CostKind[];
+}>;

@@ -21,6 +21,7 @@ import type {
   ReachedPlace,
   RoutedMessage,
   RuleHits,
+  RunCosts,
   SeenCalls,
   Strike,
 } from '#interfaces';
@@ -253,6 +254,8 @@ export type SimulationEnd = Readonly<{
   /** Only after `Control.readThreadStacks`. */
   threads?: readonly ThreadStack[];
   messageLoop?: MessageLoop;
+  /** Absent: the history has not begun. */
+  costs?: RunCosts;
   /** Only if a fault has asked for holds. */
   holds?: HoldSummary;
   holdLog?: readonly Hold[];

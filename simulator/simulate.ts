@@ -92,6 +92,7 @@ function run(world: World): EndReason {
 
 function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 'memoryBytes'> {
   const { request } = world;
+  const costs = world.costs.finish();
   const inspected = world.inspector?.close();
   for (const host of world.hosts) killProcesses([...host.processes.values()]);
   for (const host of world.hosts) host.log.save();
@@ -117,6 +118,7 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
     ...(world.wantsCrashStacks && { crashes: world.crashStacks.named() }),
     ...(threads.length > 0 && { threads }),
     ...(world.chatter.loop !== null && { messageLoop: world.chatter.loop }),
+    ...(costs !== null && { costs }),
     ...(holds !== null && { holds, holdLog: world.holds.log }),
     ...(world.holds.hasBusyThreads && { hasBusyThreads: true }),
     ...(world.request.tracesEffects === true && { hosts: world.request.nodes }),

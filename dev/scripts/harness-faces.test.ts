@@ -8,7 +8,7 @@ const root = join(import.meta.dirname, '../..');
 /** The number of names in each face. Before you raise one, try to move the code to the part that uses it. */
 const faceSizes = {
   plan: 48,
-  stored: 53,
+  stored: 54,
   coverage: 18,
   cluster: 89,
   judge: 123,

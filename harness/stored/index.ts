@@ -22,6 +22,7 @@ export { LogLines, lineBytesMax } from './log-lines.ts';
 export { makeStore, triesFolder } from './make-store.ts';
 export { NodeFiles } from './node-files.ts';
 export { opHider, valueSecrets } from './op-hider.ts';
+export { readCosts } from './read-costs.ts';
 export { readScenes } from './read-scenes.ts';
 export type { RunEvent, RunPhase } from './run-event.ts';
 export {

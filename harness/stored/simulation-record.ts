@@ -9,7 +9,7 @@ import { assertVersion1 } from './stored-run.ts';
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
 export type SimulationRecord = Omit<
   SimulationEnd,
-  'kind' | 'reason' | 'files' | 'gaps' | 'needs' | 'machine' | 'inspected' | 'seen' | 'nodeFiles' | 'holdLog'
+  'kind' | 'reason' | 'files' | 'gaps' | 'needs' | 'machine' | 'inspected' | 'seen' | 'nodeFiles' | 'holdLog' | 'costs'
 > &
   Readonly<{
     version: 1;
@@ -66,6 +66,7 @@ export async function simulationRecord(
     places: _places,
     needs: _needs,
     holdLog: _holdLog,
+    costs: _costs,
     files: paths,
     gaps,
     ...figures

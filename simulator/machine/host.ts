@@ -2,6 +2,7 @@ import { createCipheriv, hash } from 'node:crypto';
 import type { Rng } from '#foundation';
 import { makeFolder } from '#foundation';
 import { HostClock } from '../clock/host-clock.ts';
+import { HostCosts } from '../costs/host-costs.ts';
 import { Disk } from '../disk/disk.ts';
 import { FileUses } from '../disk/file-uses.ts';
 import { ReadWatch } from '../disk/read-watch.ts';
@@ -63,6 +64,7 @@ export class Host {
   readonly reads: ReadWatch = new ReadWatch(this);
   readonly uses: FileUses = new FileUses(this);
   readonly traffic: Traffic = new Traffic(this);
+  readonly costs: HostCosts = new HostCosts(this);
   readonly identities: FileIdentities = new FileIdentities();
   readonly streams: KnownStreams = new KnownStreams();
   /** Decides when its threads lose their turn, and which of them a futex wakes. */

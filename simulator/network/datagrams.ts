@@ -53,6 +53,7 @@ function transmit(ends: readonly [Endpoint, Endpoint], kind: PacketKind, data: B
   const { agenda, network, trace, inspector } = from.world;
   const route = network.route(from, to);
   trace.addPacket(from, to, kind, data);
+  from.costs.notePacket(to);
   from.world.chatter.notePacket(from, to, data.length);
   const captured = inspector?.capture?.packet(kind, ends, data, { write: inspector.lastWriteOf(ends[0]) });
   const note = (fate: Fate): void => inspector?.capture?.fate(captured, fate);

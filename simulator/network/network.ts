@@ -108,6 +108,7 @@ export class Network {
     const other = new ConnectionEnd(this.#ends++, to, address);
     [own.peer, other.peer, socket.end] = [other, own, own];
     if (from !== to && from.isNode && to.isNode) own.conversation = other.conversation = new Conversation(from, to);
+    from.costs.noteDial(to);
     own.options = socket.options;
     own.dial(copy, from.sockets.join(copy));
     return own;

@@ -18,7 +18,6 @@ export type AsyncRequest = Readonly<{
 export class AsyncCall extends Thread {
   readonly #request: AsyncRequest;
   readonly #cancel = (): void => this.#finish(null);
-  #result = 0;
 
   static start(owner: Process, request: AsyncRequest): void {
     new AsyncCall(owner, request).wake();
@@ -35,7 +34,7 @@ export class AsyncCall extends Thread {
   }
 
   override answer(result: number): void {
-    this.#result = result;
+    this.result = result;
     this.isCallDone = true;
   }
 
@@ -43,7 +42,7 @@ export class AsyncCall extends Thread {
     const values = [...this.#request.values];
     for (const [name, value] of Object.entries(changes)) values[placeOf(call, name).index] = value;
     this.answer(syscall(call, ...values));
-    return this.#result;
+    return this.result;
   }
 
   override copyOf(descriptor: number): number {
@@ -56,7 +55,8 @@ export class AsyncCall extends Thread {
 
   /** In place of the step that would return to the program. */
   complete(): true {
-    this.#finish(this.isCallDone ? this.#result : this.execute());
+    this.#finish(this.isCallDone ? this.result : this.execute());
+    this.host.costs.noteResult(this);
     return true;
   }
 

@@ -64,6 +64,8 @@ export class Thread {
   hasNewCall = false;
   /** Whether its call is complete, so that the kernel will not run it. */
   isCallDone = false;
+  /** The result of its call, if the supervisor has seen one; otherwise 0. */
+  result = 0;
   /** Whether its next step may end or replace the other threads of its process. */
   mayEndOthers = false;
   /** Whether a signal may be pending for it. */
@@ -111,6 +113,7 @@ export class Thread {
   answer(result: number): void {
     this.world.turns.requireTurn(this);
     this.registers.answer(result);
+    this.result = result;
     this.isCallDone = true;
   }
 
@@ -133,6 +136,7 @@ export class Thread {
     if (report?.kind !== 'stopped' || report.signal !== RETURN_TRAP) throw this.refusal('was killed from outside');
     const result = own.load().word(REGISTER.result);
     if (changes !== undefined) this.answer(result); // and gives the program its own arguments back
+    this.result = result;
     this.isCallDone = true;
     return result;
   }

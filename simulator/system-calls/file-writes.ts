@@ -68,6 +68,9 @@ export function writeFile(
   thread.host.uses.noteWrite(file);
   thread.world.inspector?.atWrite(thread, file, length);
   const disk = diskOf(thread, file);
+  // Off the disk, the kernel runs the call unseen. The length of a `sendfile` is only a limit.
+  if (disk === null && !thread.host.log.isOutput(file) && thread.callName !== 'sendfile')
+    thread.host.costs.bytesWritten += Math.max(0, length);
   if (disk === null) return thread.host.touch(file.device, file.inode);
   const flags = flagsOfWrite(file, thread.args.writeFlags);
   if (!isWritable(flags) || length <= 0 || (offset ?? 0) < 0) return;
@@ -84,6 +87,7 @@ export function writeFile(
     isShort ? writePart(thread, file, { from, room, moves: offset === null }) : thread.execute();
   const written = disk.unsynced(file).write({ from, to: from + length }, run);
   if (written <= 0) return;
+  thread.host.costs.bytesWritten += written;
   if (isData) thread.world.trace.addEffect(thread.host, 'write', written, () => writtenBytes(thread));
   disk.touch(file.inode);
   if ((flags & O_DSYNC) === 0) return;

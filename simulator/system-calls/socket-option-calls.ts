@@ -106,7 +106,11 @@ function optionOf(thread: Thread, args: Arguments<'getsockopt setsockopt'>, sock
 
 function valueOf(socket: Socket, descriptor: Descriptor, option: string): Buffer {
   const { inbox, family, queue, options } = socket;
-  if (option === OPTION.SO_ERROR) return intBytes(inbox?.takeError(descriptor.copy) ?? takeError(socket, descriptor));
+  if (option === OPTION.SO_ERROR) {
+    const error = inbox?.takeError(descriptor.copy) ?? takeError(socket, descriptor);
+    if (error !== 0) socket.host.costs.failedCalls += 1; // a non-blocking `connect` fails in this way
+    return intBytes(error);
+  }
   if (option === OPTION.TCP_INFO) return Buffer.alloc(optionBytesMax).fill(socket.state, 0, 1);
   const facts: Readonly<Record<string, number>> = {
     [OPTION.SO_TYPE]: inbox === null ? SOCK_STREAM : SOCK_DGRAM,

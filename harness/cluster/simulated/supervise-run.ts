@@ -295,6 +295,7 @@ async function simulate(
     ...(isOfModel8 && { model: isOfModel6 ? 6 : 8 }),
   });
   if (end.holdLog !== undefined) writeFileSync(files.holds, JSON.stringify(end.holdLog));
+  if (end.costs !== undefined) writeFileSync(files.costs, JSON.stringify(end.costs));
   if (end.places !== undefined) writeFileSync(files.places, JSON.stringify(end.places));
   if (place !== null && profile.isBundled !== true && profile.keepsScripts !== false)
     keepScripts(files, place, { system, seen: end.files, record });

@@ -1,0 +1,44 @@
+import type { RunCosts } from '#interfaces';
+import { MS } from '../linux.ts';
+import type { World } from '../world.ts';
+import { CostTable } from './cost-table.ts';
+
+/** Takes the counts of all nodes at the end of each step. It sets no timer and draws no number, so the run does not depend on it. */
+export class Costs {
+  readonly #world: World;
+  readonly #table: CostTable;
+  #nextNs = Number.POSITIVE_INFINITY;
+
+  constructor(world: World) {
+    this.#world = world;
+    this.#table = new CostTable(world.request.nodes.length);
+  }
+
+  /** Forgets what the nodes have done before. */
+  beginHistory(): void {
+    for (const { costs } of this.#world.nodes) costs.take();
+    this.#planStep();
+  }
+
+  /** Call it between turns. */
+  endDueSteps(): void {
+    while (this.#world.agenda.nowNs >= this.#nextNs) this.#endStep();
+  }
+
+  /** Null: the history has not begun. */
+  finish(): RunCosts | null {
+    if (!Number.isFinite(this.#nextNs)) return null;
+    this.#endStep();
+    return this.#table.costs;
+  }
+
+  #endStep(): void {
+    const readings = this.#world.nodes.flatMap(({ costs }) => costs.take());
+    this.#table.endStep(readings, 0);
+    this.#planStep();
+  }
+
+  #planStep(): void {
+    this.#nextNs = this.#world.beganNs + this.#table.nextMs * MS;
+  }
+}
