@@ -47,6 +47,7 @@ describe('a run', () => {
     expect(results.evidence.join('\n')).toContain('kill: 1 of 1 faults took effect');
     expect(readdirSync(results.directory).toSorted()).toEqual(
       [
+        'costs.json',
         'history.jsonl',
         'nodes',
         'observations.json',

@@ -206,7 +206,7 @@ export function commandLine(end: (status: number) => void): Command {
   program.command('check').description('check a stored run or a history file');
   withHelp(program.command('compare'), {
     notes: [
-      'For two runs it prints the throughput and latency without faults, and the throughput during each kind of fault, with 95 % confidence intervals.',
+      'For two runs it prints the throughput and latency without faults, and the throughput during each kind of fault, with 95 % confidence intervals. It also prints the costs of nodes and links that differ most, such as dials and open files.',
     ],
     example: [
       ...['before', 'after'].map((store) => `run --system ${exampleSystem} --store ${store}`),

@@ -5,7 +5,7 @@
 export type CostKind = 'dials' | 'packets' | 'failedCalls' | 'bytesWritten' | 'memory' | 'openFiles';
 
 /**
- * One count of a node, or with `peer` of its link to another node. Only `dials` and `packets` have a `peer`, and `node` is their sender.
+ * One count of a node, or with `peer` of its link to another node. Only `dials` and `packets` can have a `peer`, and `node` is their sender.
  * The value at index i is that of the step that begins i steps after time zero of the history. Null: it could not be read, or the node
  * was down and has no such level.
  */
@@ -13,7 +13,7 @@ export type CostSeries = Readonly<{ kind: CostKind; node: string; peer?: string;
 
 /**
  * The content of `costs.json`. A step is a second, and doubles while the run is too long for that. The last one may be cut short. All series
- * have the same length. A series that is never above zero is left out. So are those of the `uncounted` kinds, which the environment cannot see.
+ * have the same length. A series that is zero throughout is left out. So are those of the `uncounted` kinds, which the environment cannot see.
  */
 export type RunCosts = Readonly<{
   version: 1;

@@ -12,7 +12,7 @@ const faceSizes = {
   coverage: 18,
   cluster: 89,
   judge: 123,
-  report: 72,
+  report: 73,
   run: 31,
   search: 81,
   nightly: 21,

@@ -1,5 +1,5 @@
 import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
-import { LogTimer } from '#harness/stored';
+import { LogTimer, runFiles } from '#harness/stored';
 import type {
   Clock,
   Cluster,
@@ -23,6 +23,7 @@ import type {
 import { roleOfNode } from '#nemesis';
 import { AdminPorts } from './admin-ports.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
+import { CostSampler } from './costs/cost-sampler.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './injectors/node-fault-injector.ts';
 import { Node } from './node.ts';
@@ -90,6 +91,8 @@ class NodeCluster implements Cluster {
   /** Without the nodes that only a change of the quorums starts. */
   readonly #first: readonly Node[];
   readonly #logTimers: readonly LogTimer[];
+  /** Null: the simulator counts. */
+  readonly #costs: CostSampler | null;
   readonly #order: StartOrder;
   readonly #adminPorts: AdminPorts;
   readonly #assertions: ClusterAssertions;
@@ -141,6 +144,7 @@ class NodeCluster implements Cluster {
     const adminPort = (node: string): number | null => this.#named(node).driver.address.adminPort;
     this.steering = steering?.support.steer(this.nodes, steering.gate, adminPort) ?? null;
     this.#logTimers = drivers.map((driver) => new LogTimer(driver, this.clock));
+    this.#costs = parts.isSimulated === true ? null : new CostSampler(resources, this.clock);
   }
 
   async start(signal: AbortSignal): Promise<void> {
@@ -234,6 +238,7 @@ class NodeCluster implements Cluster {
   }
 
   async collect(signal: AbortSignal): Promise<readonly CollectedNode[]> {
+    this.#costs?.save(runFiles(this.#parts.runDirectory).costs);
     const restarting = this.#members.filter(({ comesBack }) => comesBack);
     if (restarting.length > 0) await Promise.all(restarting.map(({ lives }) => lives.staysUp(signal)));
     this.#resources.router?.end();
@@ -257,6 +262,7 @@ class NodeCluster implements Cluster {
 
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isRemoved) return;
+    this.#costs?.[Symbol.dispose]();
     if (this.#parts.beforeRemoval !== undefined) await this.#parts.beforeRemoval();
     this.#resources.router?.end();
     await Promise.all(this.#members.map((node) => node.close()));

@@ -131,6 +131,8 @@ export type ClusterResources = Pick<
     drivers: readonly NodeDriver[];
     /** The proxies between nodes; null or absent: there are none. */
     proxies?: ProxyNetwork | null;
+    /** How often each node has dialled each other one so far; absent: no proxy sees that. */
+    dials?: () => readonly Readonly<{ from: string; to: string; count: number }>[];
     /** Holds the messages between nodes; null or absent: the cluster is not steered. */
     steering?: LinkSteering | null;
     /** Gets the events that the environment sees itself; absent: only starts and exits are seen. */

@@ -11,6 +11,7 @@
  * - `simulated` has the drivers that run in the simulated controller. Nothing there depends on real time or on the machine.
  * - `kubernetes` runs inside the cluster. It has no credentials, and asks the user's machine for every pod.
  * - `remote` runs on the user's machine, which obeys no pod: it reads no file and creates no pod that it did not decide on.
+ * - `costs` reads what real nodes use from /proc, without their help.
  * - `left-overs` ends only a process that a run has recorded, and whose identity still matches.
  * - `injectors` has `NodeFaultInjector`, with one entry for each kind of fault. A probe observes the cluster, and never trusts the success of
  *   a command. A fault reaches only the clocks and the disk of its node. A tracer dies with the controller, and its node with the tracer.

@@ -1,8 +1,18 @@
 import { existsSync } from 'node:fs';
 import { type Op, readHistory } from '#checker';
-import { type MedianInterval, oneScreen, screenTable, textTable, toCopy, UsageError } from '#foundation';
+import {
+  type AnswerPart,
+  type MedianInterval,
+  oneScreen,
+  screenTable,
+  textTable,
+  toCopy,
+  UsageError,
+} from '#foundation';
 import { partialResults } from '#harness/report';
-import { runFiles } from '#harness/stored';
+import { readCosts, runFiles } from '#harness/stored';
+import type { RunCosts } from '#interfaces';
+import { type ComparedCost, compareCosts } from './compare-costs.ts';
 import { compareRuns } from './compare-runs.ts';
 import type { NightSummary } from './night.ts';
 import { readNight } from './read-night.ts';
@@ -16,7 +26,19 @@ export type StoredComparison =
       runs: readonly string[];
       verdicts: readonly string[];
       figures: ReturnType<typeof compareRuns>;
+      /** Null: a run has not recorded them, or the environments differ, which count in different ways. */
+      costs: readonly ComparedCost[] | null;
     }>;
+
+type StoredFigures = Readonly<{
+  ops: readonly Op[];
+  verdict: string;
+  environment: string | undefined;
+  costs: RunCosts | null;
+}>;
+
+/** The screen shows at most so many costs, and none with a smaller difference. */
+const shownCosts = { most: 6, differenceMin: 1.25 } as const;
 
 /** Compares the two nights, or the two runs, in these directories. @throws UsageError */
 export async function compareStored(one: string, other: string): Promise<StoredComparison> {
@@ -28,7 +50,10 @@ export async function compareStored(one: string, other: string): Promise<StoredC
   if (nights.length === 2) return { version: 1, nights: [one, other], rows: compareNights(nights) };
   const [first, second] = await Promise.all([storedRun(one), storedRun(other)]);
   const verdicts = [first.verdict, second.verdict];
-  return { version: 1, runs: [one, other], verdicts, figures: compareRuns(first.ops, second.ops) };
+  const isAlike = first.environment === second.environment;
+  const costs =
+    isAlike && first.costs !== null && second.costs !== null ? compareCosts(first.costs, second.costs) : null;
+  return { version: 1, runs: [one, other], verdicts, figures: compareRuns(first.ops, second.ops), costs };
 }
 
 /** The comparison as a table. Of two nightly runs it has the verdicts, and the rows in which they differ. */
@@ -45,7 +70,7 @@ export function storedComparisonText(compared: StoredComparison): string {
     const same = `Systems, findings and tests that are the same in both: ${compared.rows.length - shown.length}. --json has all rows.`;
     return oneScreen([names, [{ items: table.flat(), itemsMin: 2 }], [{ items: [same] }]]);
   }
-  const { verdicts, figures } = compared;
+  const { verdicts, figures, costs } = compared;
   const rows = figures.map(({ name, unit, one: left, other: right, isDifferent }) => [
     name,
     intervalText(left, unit),
@@ -54,15 +79,27 @@ export function storedComparisonText(compared: StoredComparison): string {
   ]);
   const table = textTable([['', 'A', 'B', 'change'], ['verdict', ...verdicts, ''], ...rows]);
   const note = 'Medians of the per-second values of each run, with their 95 % intervals.';
-  return oneScreen([names, [{ items: table, itemsMin: 2 }], [{ items: [note] }]]);
+  return oneScreen([names, [{ items: table, itemsMin: 2 }], [{ items: [note] }], [costsPart(costs)]]);
 }
 
-async function storedRun(directory: string): Promise<Readonly<{ ops: readonly Op[]; verdict: string }>> {
+function costsPart(costs: readonly ComparedCost[] | null): AnswerPart {
+  if (costs === null)
+    return { items: ['Costs are not compared. That needs costs.json in both runs, from one environment.'] };
+  const different = costs.filter(({ difference }) => difference >= shownCosts.differenceMin);
+  if (different.length === 0)
+    return { items: [`Costs of nodes and links: ${costs.length} compared, and none differs much.`] };
+  const rows = different.map(({ name, one, other }) => [name, one.text, other.text]);
+  const items = textTable([['peak costs that differ most', 'A', 'B'], ...rows]);
+  return { items, itemsMin: Math.min(items.length, 4), itemsMax: shownCosts.most + 1, hasHeading: true };
+}
+
+async function storedRun(directory: string): Promise<StoredFigures> {
   const files = runFiles(directory);
   if (!existsSync(files.history))
     throw new UsageError(`${directory} is not a run; specify a directory such as store/latest.`);
   const { ops } = await readHistory(files.history);
-  return { ops, verdict: partialResults(files).verdict ?? 'not judged' };
+  const { verdict = 'not judged', plan } = partialResults(files);
+  return { ops, verdict, environment: plan?.environment, costs: readCosts(files) };
 }
 
 function intervalText({ median, low, high }: MedianInterval, unit: string): string {

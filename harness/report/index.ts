@@ -11,6 +11,7 @@ export { type Cause, causeOf } from './cause/cause.ts';
 export { faultPhrase, type NodeWords } from './cause/fault-phrase.ts';
 export { quoted } from './cause/server-errors.ts';
 export { type Steps, stepsOf } from './cause/steps.ts';
+export { costFigure } from './cost-figure.ts';
 export {
   dataLossSentence,
   type Enough,

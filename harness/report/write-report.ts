@@ -4,7 +4,7 @@ import { type ExplanationForms, explanationForms, type Op } from '#checker';
 import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull, readJson, replaceFile } from '#foundation';
 import { type JudgedRun, type Judgement, nemesisEvent, nemesisLines } from '#harness/judge';
 import { planOfStored, storedPlan } from '#harness/plan';
-import { nodeFiles, type RunFiles, readObservations, runFiles } from '#harness/stored';
+import { nodeFiles, type RunFiles, readCosts, readObservations, runFiles } from '#harness/stored';
 import type { SystemDrawing } from '#interfaces';
 import type { BuildsCompared } from './builds-compared.ts';
 import { type Cause, causeOf } from './cause/cause.ts';
@@ -81,6 +81,7 @@ export async function writeReport(
         data,
         logs,
         messages,
+        costs: readCosts(files),
         cause,
         reproduce: shownCommand({ ...judgement, directory, reproduce }),
         explanation,

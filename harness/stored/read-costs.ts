@@ -1,8 +1,7 @@
 import { fileTextOrNull, isCount, isObject, jsonOrNull } from '#foundation';
 import type { CostKind, CostSeries, RunCosts } from '#interfaces';
+import { costKinds } from '#simulator';
 import type { RunFiles } from './run-store.ts';
-
-const kinds: readonly CostKind[] = ['dials', 'packets', 'failedCalls', 'bytesWritten', 'memory', 'openFiles'];
 
 /** What each node and link of a run has used. Null: the run is of an earlier release, or its file is missing or damaged. */
 export function readCosts(files: Pick<RunFiles, 'costs'>): RunCosts | null {
@@ -23,7 +22,7 @@ function isSeries(series: unknown): series is CostSeries {
 }
 
 function isKind(value: unknown): value is CostKind {
-  return kinds.some((kind) => kind === value);
+  return costKinds.some((kind) => kind === value);
 }
 
 function isListOf<Item>(value: unknown, isItem: (item: unknown) => item is Item): value is readonly Item[] {

@@ -1,9 +1,19 @@
+import { isCount } from '#foundation';
 import type { CostKind, CostSeries, RunCosts } from '#interfaces';
 
 /** The values of one series in one step. */
 export type CostReading = Omit<CostSeries, 'values'> & Readonly<{ value: number | null }>;
 
 type Row = Omit<CostSeries, 'values'> & { values: (number | null)[] };
+
+export const costKinds: readonly CostKind[] = [
+  'dials',
+  'packets',
+  'failedCalls',
+  'bytesWritten',
+  'memory',
+  'openFiles',
+];
 
 /** The file has about so many values at most. Links grow with the square of the nodes, so a large cluster gets fewer steps. */
 const valuesMax = 100_000;
@@ -13,10 +23,13 @@ const stepsMax = { least: 120, most: 1800 } as const;
 export class CostTable {
   readonly #rows = new Map<string, Row>();
   readonly #stepsMax: number;
+  readonly #absent: 0 | null;
   #steps = 0;
   #stepMs = 1000;
 
-  constructor(nodeCount: number) {
+  /** `absent`: the value of a series in a step without a reading of it. */
+  constructor(nodeCount: number, absent: 0 | null) {
+    this.#absent = absent;
     const fitting = 2 * Math.floor(valuesMax / (4 * nodeCount * (nodeCount + 1)));
     this.#stepsMax = Math.min(stepsMax.most, Math.max(stepsMax.least, fitting));
   }
@@ -27,12 +40,15 @@ export class CostTable {
   }
 
   get costs(): RunCosts {
-    const series = [...this.#rows.values()].filter(({ values }) => values.some((value) => value !== null && value > 0));
-    return { version: 1, stepMs: this.#stepMs, series };
+    const rows = [...this.#rows.values()];
+    const isCounted = (kind: CostKind): boolean => rows.some((row) => row.kind === kind && row.values.some(isCount));
+    const uncounted = this.#absent === 0 ? [] : costKinds.filter((kind) => !isCounted(kind));
+    const series = rows.filter(({ kind, values }) => !uncounted.includes(kind) && values.some((value) => value !== 0));
+    return { version: 1, stepMs: this.#stepMs, series, ...(uncounted.length > 0 && { uncounted }) };
   }
 
-  /** Ends the present step. A series without a reading gets `absent`, and so do the earlier steps of a new one. */
-  endStep(readings: readonly CostReading[], absent: 0 | null): void {
+  endStep(readings: readonly CostReading[]): void {
+    const absent = this.#absent;
     for (const { value, ...name } of readings) {
       const key = `${name.kind} ${name.node} ${name.peer}`;
       const row = this.#rows.get(key) ?? { ...name, values: Array.from({ length: this.#steps }, () => absent) };

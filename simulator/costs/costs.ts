@@ -11,7 +11,7 @@ export class Costs {
 
   constructor(world: World) {
     this.#world = world;
-    this.#table = new CostTable(world.request.nodes.length);
+    this.#table = new CostTable(world.request.nodes.length, 0);
   }
 
   /** Forgets what the nodes have done before. */
@@ -33,8 +33,7 @@ export class Costs {
   }
 
   #endStep(): void {
-    const readings = this.#world.nodes.flatMap(({ costs }) => costs.take());
-    this.#table.endStep(readings, 0);
+    this.#table.endStep(this.#world.nodes.flatMap(({ costs }) => costs.take()));
     this.#planStep();
   }
 

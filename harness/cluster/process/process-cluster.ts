@@ -1,4 +1,4 @@
-import { OperatingError } from '#foundation';
+import { OperatingError, sum } from '#foundation';
 import type { RunContext } from '#interfaces';
 import { HeldMessages } from '#nemesis';
 import type { ClusterDriver, ClusterResources } from '../drivers.ts';
@@ -75,7 +75,12 @@ export class ProcessCluster implements ClusterDriver {
     networks.set('', network);
     for (const [name, port] of this.#namedPorts) networks.set(name, port.network);
     const links = system.records === undefined ? watchedLinks(networks, drivers) : network;
-    return { drivers, links, badLinks: quality?.links ?? null, proxies: network, steering, gate };
+    const dials: ClusterResources['dials'] = () =>
+      network.linksOfNodes.map((link) => ({
+        ...link,
+        count: sum(Array.from(networks.values(), (each) => each.proxy(link).dials)),
+      }));
+    return { drivers, links, badLinks: quality?.links ?? null, proxies: network, dials, steering, gate };
   }
 
   /** @throws OperatingError NODE_NOT_STOPPED when a process outlives SIGKILL. It stays recorded for `clean`. */

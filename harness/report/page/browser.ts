@@ -245,6 +245,8 @@ function draw(): void {
   drawLanes();
   drawLogTicks();
   drawTimes();
+  for (const plot of document.querySelectorAll<SVGSVGElement>('.cost svg'))
+    Object.assign(plot.viewBox.baseVal, { x: fromMs, width: toMs - fromMs });
 }
 
 function drawWindows(): void {

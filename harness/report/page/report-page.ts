@@ -17,7 +17,7 @@ import {
   withShortNames,
 } from '#foundation';
 import type { Judgement } from '#harness/judge';
-import type { SystemDrawing, SystemTable } from '#interfaces';
+import type { RunCosts, SystemDrawing, SystemTable } from '#interfaces';
 import type { BuildsCompared } from '../builds-compared.ts';
 import type { Cause } from '../cause/cause.ts';
 import { coverageTable } from '../coverage-rows.ts';
@@ -30,6 +30,7 @@ import { sceneTitle } from '../scene/scene-story.ts';
 import { sceneFigure } from '../scene/scene-svg.ts';
 import { findingGroups, simulationSentences } from '../summary.ts';
 import { windowStartMs } from '../window-start.ts';
+import { costPlots } from './cost-plots.ts';
 import { overviewSvg } from './overview-svg.ts';
 import type { PageData } from './page-data.ts';
 import type { PageLogs } from './page-logs.ts';
@@ -43,6 +44,8 @@ export type ReportPageParts = Readonly<{
   logs: PageLogs | null;
   /** Null or absent: the run has none. */
   messages?: PageMessages | null;
+  /** Null or absent: the run has not recorded them. */
+  costs?: RunCosts | null;
   cause: Cause;
   /** The command that repeats the run. */
   reproduce: string;
@@ -61,7 +64,7 @@ type Cell = string | number;
 
 const operationHeads = ['', 'ok', 'fail', 'unknown', 'Median ms', '99 % ms', 'Most ms'];
 
-/** A run as one self-contained page. Without scripts it shows everything except individual operations and log lines. */
+/** A run as one self-contained page. Without scripts it shows everything except individual operations, costs and log lines. */
 export function reportPage(parts: ReportPageParts): string {
   const { judgement, data, logs, messages = null, cause, reproduce, explanation, drawing } = parts;
   const { explained = null, twins = null, builds = null } = parts;
@@ -97,7 +100,7 @@ export function reportPage(parts: ReportPageParts): string {
     systemTable(facts.system.violation),
     drawing !== null && drawingSection(drawing),
     markup`<h2>The run over time</h2>`,
-    chart(data, logs),
+    chart(data, logs, parts.costs ?? null),
     tableSection('Fault windows', windowRows(judgement)),
     facts.windows.length > 0 && systemTable(coverageTable(facts.coverage)),
     listSection('Evidence', evidence),
@@ -154,7 +157,7 @@ function foldedSection(heading: string, sentences: readonly string[], shown: num
   ];
 }
 
-function chart(data: PageData, logs: PageLogs | null): Markup {
+function chart(data: PageData, logs: PageLogs | null, costs: RunCosts | null): Markup {
   const hasBlamed = data.operations.isBlamed.includes(1);
   const choice = (id: string, name: string): Markup =>
     markup`<label>${name} <select id="${id}"><option value="-1">all</option></select></label>`;
@@ -164,6 +167,7 @@ function chart(data: PageData, logs: PageLogs | null): Markup {
 <label>Process <input id="process" inputmode="numeric"></label><label>Key or value <input id="text" type="search"></label></div>
 <div class="tools"><button id="closer" type="button">Zoom in</button><button id="farther" type="button">Zoom out</button><button id="earlier" type="button">Earlier</button><button id="later" type="button">Later</button><button id="all" type="button">Whole run</button>${hasBlamed ? markup`<button id="blamed" type="button">The violation</button>` : ''}</div>
 <div id="frame"><canvas id="chart" tabindex="0" role="img" aria-label="Latency of each operation, operations over time, and faults of each node. The list below has the same operations."></canvas><div id="tip" hidden></div></div>
+${costPlots(costs, data)}
 <p class="faint">Each point is an operation: when it began, and how long it took. Blue: ok, grey: definitely failed, orange: unknown${hasBlamed ? ', red: part of the violation' : ''}. Drag to zoom; with the keyboard: arrows, + and -, 0 for the whole run. Long values are cut; history.jsonl has them.</p>
 ${logs !== null && [logSection(logs), markup`<h2>Operations in view</h2>`]}
 <p id="count" aria-live="polite"></p>

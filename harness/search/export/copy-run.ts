@@ -3,7 +3,7 @@ import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { hiddenNotesOf, jsonOrNull, OperatingError, readJson } from '#foundation';
 import { readExplained, withDirectories } from '#harness/report';
-import { nodeFiles, type RunFiles, readLogTimes, readObservations } from '#harness/stored';
+import { nodeFiles, type RunFiles, readCosts, readLogTimes, readObservations } from '#harness/stored';
 import { cleanedLines, movedOffsets } from './cleaned-lines.ts';
 import { archived, type Cleaners, isInAny } from './cleaners.ts';
 import { replacedInJson } from './replacer.ts';
@@ -45,6 +45,12 @@ export function copyRun(
         ),
       );
   };
+  // With indents, each value would take a line.
+  const putCosts = (member: string): void => {
+    const costs = readCosts(files);
+    if (costs === null) stage.leaveOut(member, 'it is damaged');
+    else stage.put(member, JSON.stringify(replacedInJson(costs, clean.output)));
+  };
   const copy = (name: string): void => {
     const [path, member] = [join(files.directory, name), join(archived.run, name)];
     const status = lstatSync(path);
@@ -60,6 +66,7 @@ export function copyRun(
     // Like the plan, it has private text only in its system, which it lacks.
     else if (['trace.gz', 'short-plan.json', 'found-plan.json'].includes(name)) stage.put(member, readFileSync(path));
     else if (name === 'explanation.json') putExplained(member);
+    else if (path === files.costs) putCosts(member);
     else if (data.test(name)) stage.putJson(member, replacedInJson(readJson(path), clean.output, clean.paths));
     else if (/^definition(?:\.\w+)?$|^project\//.test(name))
       stage.put(clean.input(member), cleanedLines(readFileSync(path), clean.input).bytes, (status.mode & 0o100) !== 0);

@@ -49,6 +49,8 @@ export class LinkProxy implements AsyncDisposable {
   /** The latest cut: the connections that it froze, and the refusals that are not its own or were of probes. */
   #frozen: readonly ProxiedConnection[] = [];
   #otherRefusals = 0;
+  #dials = 0;
+  #awaitedProbes = 0;
 
   private constructor(
     link: Link,
@@ -88,6 +90,11 @@ export class LinkProxy implements AsyncDisposable {
     return { admitted: this.#admitted, refused: this.#refused, passedBytes: this.#passedBytes };
   }
 
+  /** The number of connections that its sender has begun, without those of probes. */
+  get dials(): number {
+    return this.#dials;
+  }
+
   /** The number of connections that the latest cut has refused or kept from sending, without those of probes. */
   get stopped(): number {
     return Math.max(0, this.#refused - this.#otherRefusals) + this.#frozen.filter(({ holdsData }) => holdsData).length;
@@ -101,6 +108,7 @@ export class LinkProxy implements AsyncDisposable {
   /** Notes that the next connection is a probe. */
   expectProbe(): void {
     this.#otherRefusals += 1;
+    this.#awaitedProbes += 1;
   }
 
   /** False while the sender of a steered link has no connection yet, so that its messages are lost before they are held. */
@@ -138,6 +146,8 @@ export class LinkProxy implements AsyncDisposable {
 
   /** Takes a paused connection of the link's sender. */
   accept(socket: Socket): void {
+    if (this.#awaitedProbes > 0) this.#awaitedProbes -= 1;
+    else this.#dials += 1;
     if (this.#isCut) {
       this.#refused += 1;
       turnAway(socket);

@@ -48,6 +48,10 @@ export class ProxyNetwork implements CuttableLinks, AsyncDisposable {
     throw failure.reason;
   }
 
+  get linksOfNodes(): readonly Link[] {
+    return this.#proxies.map(({ link }) => link).filter(({ from }) => from !== clientsSender);
+  }
+
   /** @throws InvariantViolation when there is no such link */
   proxy({ from, to }: Link): LinkProxy {
     const found = this.#proxies.find(({ link }) => link.from === from && link.to === to);
