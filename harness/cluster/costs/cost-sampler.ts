@@ -17,14 +17,14 @@ const lateMsMax = 500;
 /** Reads the costs of real nodes from outside, at the end of each step. */
 export class CostSampler implements Disposable {
   readonly #sampled: Sampled;
-  readonly #clock: Clock;
+  readonly #clock: Pick<Clock, 'nowNs'>;
   readonly #table: CostTable;
   /** Asking a driver is slow, so its answer holds until one of the processes ends. */
   readonly #roots = new Map<string, readonly ProcessIdentity[]>();
   #last = new Map<string, number | null>();
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(sampled: Sampled, clock: Clock) {
+  constructor(sampled: Sampled, clock: Pick<Clock, 'nowNs'>) {
     this.#sampled = sampled;
     this.#clock = clock;
     this.#table = new CostTable(sampled.drivers.length, null);

@@ -60,6 +60,22 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
     await expect.poll(inView).toBeLessThan(writes);
   });
 
+  test('plots the costs on the time axis of the chart, and zooms them with it', async () => {
+    const { judgement, files } = await simulatedRun('register', { timeLimit: '4' });
+    const series = [{ kind: 'dials', node: 'n1', peer: 'n2', values: [0, 0, 9, 0] }];
+    writeFileSync(files.costs, JSON.stringify({ version: 1, stepMs: 1000, series }));
+    await writeReport(readRun(files), judgement, null);
+    await page.goto(`file://${files.report.html}`);
+    await page.locator('#count', { hasText: /\d/ }).waitFor();
+    const [chart, plot] = [await page.locator('#chart').boundingBox(), await page.locator('.cost svg').boundingBox()];
+    expect(plot).toMatchObject({ x: Number(chart?.x) + 68, width: Number(chart?.width) - 72 });
+    const spanMs = async (): Promise<number> =>
+      Number((await page.locator('.cost svg').getAttribute('viewBox'))?.split(' ')[2]);
+    const wholeMs = await spanMs();
+    await page.locator('#closer').click();
+    await expect.poll(spanMs).toBeCloseTo(wholeMs / 2, 0);
+  });
+
   test('can be used with the keyboard and with a pointer', async () => {
     await openRun('register', { timeLimit: '10', nemesis: 'kill' });
     const all = await inView();

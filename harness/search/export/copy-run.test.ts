@@ -41,6 +41,17 @@ test('a cleaned log keeps its other bytes and the times of its lines', () => {
   expect(stage.read('run/history.jsonl').toString()).toBe('{"value":1}\n{"error":"denied to someone"}\n');
 });
 
+test('the costs are copied without private names, unless they are damaged', () => {
+  const costs = (node: string): string =>
+    JSON.stringify({ version: 1, stepMs: 1000, series: [{ kind: 'memory', node, values: [1, null] }] });
+  using stage = new Stage();
+  copied(stage, { 'costs.json': costs('ann') });
+  expect(stage.read('run/costs.json').toString()).toBe(costs('someone'));
+  using other = new Stage();
+  copied(other, { 'costs.json': '{' });
+  expect(other.leftOut.map(({ what }) => what)).toEqual(['run/costs.json']);
+});
+
 test('links, data and unknown files are left out', () => {
   using stage = new Stage();
   copied(stage, { 'nodes/n1/data/wal': 'x', 'notes.txt': 'x' }, ['nodes/n1/node.log', 'nodes/n2', 'project']);

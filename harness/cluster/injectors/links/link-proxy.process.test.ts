@@ -68,6 +68,17 @@ describe('a link', () => {
     expect(await probeLink(proxy)).toBe('passes');
   });
 
+  test('counts the dials of its sender, also refused ones, but no probes', async () => {
+    await dial();
+    await eventually(() => proxy.dials === 1);
+    proxy.cut();
+    proxy.expectProbe();
+    expect(await probeLink(proxy)).toBe('cut');
+    dialled.push(connect(proxy.address).on('error', () => {}));
+    await eventually(() => proxy.counters.refused === 2);
+    expect(proxy.dials).toBe(2);
+  });
+
   test('forwards the end of a stream after all its data', async () => {
     const sender = await dial();
     sender.end('x'.repeat(3_000_000));
