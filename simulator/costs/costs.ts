@@ -8,6 +8,7 @@ export class Costs {
   readonly #world: World;
   readonly #table: CostTable;
   #nextNs = Number.POSITIVE_INFINITY;
+  #finished: RunCosts | null = null;
 
   constructor(world: World) {
     this.#world = world;
@@ -25,11 +26,13 @@ export class Costs {
     while (this.#world.agenda.nowNs >= this.#nextNs) this.#endStep();
   }
 
-  /** Null: the history has not begun. */
+  /** Only the first call counts. It comes before the last stop of the nodes, during which the slowest would dial the others. Null: the history has not begun. */
   finish(): RunCosts | null {
-    if (!Number.isFinite(this.#nextNs)) return null;
+    if (!Number.isFinite(this.#nextNs)) return this.#finished;
+    this.endDueSteps();
     this.#endStep();
-    return this.#table.costs;
+    [this.#nextNs, this.#finished] = [Number.POSITIVE_INFINITY, this.#table.costs];
+    return this.#finished;
   }
 
   #endStep(): void {

@@ -8,12 +8,12 @@ test('a simulation counts what a node uses in the second in which it does so', {
   using run = await simulate('costly.py');
   expect(run.logs[0]).toBe('a log is no file of the node\n');
   const { stepMs, series = [] } = run.end.costs ?? {};
-  // Python starts in the first second, and ends in the last one.
+  // Python starts in the first second, and the last one is cut short.
   const seconds = (kind: CostKind, node: string, peer?: string): readonly (number | null)[] | undefined =>
     series.find((one) => one.kind === kind && one.node === node && one.peer === peer)?.values.slice(1, 6);
   const growth = (kind: CostKind): readonly number[] =>
     (seconds(kind, 'n1') ?? []).map((value, _, [first]) => Number(value) - Number(first));
-  expect(stepMs).toBe(1000);
+  expect([stepMs, series[0]?.values.length]).toEqual([1000, 7]);
   expect(seconds('dials', 'n1', 'n2')).toEqual([7, 0, 3, 0, 0]);
   expect(seconds('dials', 'n1', 'n3')).toEqual([0, 0, 0, 0, 1]);
   expect(seconds('dials', 'n2', 'n1')).toBeUndefined();

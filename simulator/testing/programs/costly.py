@@ -43,3 +43,6 @@ kept.append(dial(20300))
 time.sleep(0.4)
 equal(kept[-1].getsockopt(socket.SOL_SOCKET, socket.SO_ERROR), errno.ECONNREFUSED)
 at(6)
+# The stop of the nodes is no part of the run.
+ask('beginEnd', 'n2')
+at(9)
