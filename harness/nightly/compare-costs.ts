@@ -26,7 +26,8 @@ export function compareCosts(one: RunCosts, other: RunCosts): readonly ComparedC
   const spanMs = Math.max(one.stepMs, other.stepMs);
   const all = new Map([...one.series, ...other.series].map((series) => [keyOf(series), series]));
   const [inOne, inOther] = [seriesFinder(one), seriesFinder(other)];
-  const compared = [...all.values()].flatMap(({ values: _, ...name }): readonly ComparedCost[] => {
+  const compared = [...all.values()].flatMap((series): readonly ComparedCost[] => {
+    const { values: _, ...name } = series;
     const left = costFigure(inOne(name), one.stepMs, spanMs);
     const right = costFigure(inOther(name), other.stepMs, spanMs);
     if (left.peak === null || right.peak === null) return [];
