@@ -35,7 +35,7 @@ export function costPlots(costs: RunCosts | null, { endMs, windows }: Pick<PageD
       .slice(0, lines.named)
       .map(({ place, peakText }, rank) => markup` <span class="rank-${rank}">${place}: ${peakText}</span>`);
     const more = ranked.length > lines.named && markup` <span>${ranked.length - lines.named} more, none higher</span>`;
-    return markup`<figure class="cost"><figcaption><b>${ranked[0]?.title}</b>, at most:${names}${more}</figcaption>
+    return markup`<figure class="cost"><figcaption><b>${ranked[0]?.title ?? ''}</b>, at most:${names}${more}</figcaption>
 <svg viewBox="0 0 ${Math.max(1, endMs)} ${height}" preserveAspectRatio="none" aria-hidden="true"><path class="band" d="${bands}"/>${paths.toReversed()}</svg></figure>`;
   });
 }
