@@ -61,7 +61,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
   });
 
   test('plots the costs on the time axis of the chart, and zooms them with it', async () => {
-    const { judgement, files } = await simulatedRun('register', { timeLimit: '4' });
+    const { judgement, files } = await simulatedRun('register', { timeLimit: '10', nemesis: 'kill' });
     const series = [{ kind: 'dials', node: 'n1', peer: 'n2', values: [0, 0, 9, 0] }];
     writeFileSync(files.costs, JSON.stringify({ version: 1, stepMs: 1000, series }));
     await writeReport(readRun(files), judgement, null);
