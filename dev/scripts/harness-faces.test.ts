@@ -11,7 +11,7 @@ const faceSizes = {
   stored: 54,
   coverage: 18,
   cluster: 89,
-  judge: 123,
+  judge: 125,
   report: 72,
   run: 31,
   search: 81,

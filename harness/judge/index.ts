@@ -6,6 +6,7 @@
  * Invariant: the same files give the same verdict, and a check that saw nothing has not passed.
  *
  * - `witness` derives the record a second time, so it must not reuse the code that it checks.
+ * - `costs` measures what faults have cost, and holds a run to the limit in its plan.
  * - `failure` tells which violations are the same. No identity depends on a sentence of a report, so that reports can be reworded.
  * - `verdict` has `verdictOf`, which decides whether a command with many runs ends green. Only evidence meets a demand. An excuse takes a
  *   violation off the red list, and does nothing else.
@@ -14,6 +15,7 @@
 export { type BuildDifference, type BuildEffect, buildDifference, type FirstDifference } from './build-difference.ts';
 export { hasCheckPassed, hasEndedWell, linesOf, newLineOf } from './check-output.ts';
 export { connectionFailureIn, crashLineOf, sureCrashLineOf } from './command-crash.ts';
+export { type FaultCost, faultCosts } from './costs/fault-costs.ts';
 export {
   crashFrames,
   crashKey,

@@ -4,6 +4,7 @@ import { loggedNodes, type RunPlan } from '#harness/plan';
 import {
   nodeFiles,
   type RunFiles,
+  readCosts,
   readLoss,
   readObservations,
   readRunnerRecord,
@@ -11,6 +12,7 @@ import {
 } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
 import { clientNodes, leaderNodes } from '#nemesis';
+import { costFindings } from './costs/cost-findings.ts';
 import { discountIgnored } from './discount-ignored.ts';
 import { discountSpoiled } from './discount-spoiled.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
@@ -119,7 +121,10 @@ export async function judgeRun({ files, plan, profile, truth }: JudgedRun, limit
   const { calm, roles, schedule } = plan;
   const rulesOf: CalmRun['rulesOf'] = ({ process, f }) => workload.partOf(Number(process)).operations[f];
   const isCalm = calm !== undefined && schedule.steps.length === 0 && observations?.isInterrupted === false;
+  const windows = faultWindows(ops);
+  const { found: ofCosts, ...excess } = costFindings(readCosts(files), plan, windows);
   const seen: RunFacts = {
+    ...excess,
     ...withCrashes(gathered, ofNodes, simulation?.crashes ?? []),
     ...(isCalm && {
       disturbances: disturbances({ ops, roles, observations, rulesOf, logs: ofNodes }).filter(
@@ -130,12 +135,12 @@ export async function judgeRun({ files, plan, profile, truth }: JudgedRun, limit
   // All other findings may follow from the loss.
   const ofRules: readonly RuleResult[] =
     loss === null
-      ? findings(seen)
+      ? [...findings(seen), ...ofCosts]
       : [{ row: rowOf('lostNode'), verdict: 'unknown', exitStatus: exitStatus.unknown, sentence: loss }];
   const ignored = simulation?.ignoredSettings ?? [];
   const stop = ops.find((op) => nemesisEvent(op)?.phase === 'stop');
   const { facts, found } = discountSpoiled(
-    discountIgnored({ facts: seen, found: ofRules }, ignored, faultWindows(ops)),
+    discountIgnored({ facts: seen, found: ofRules }, ignored, windows),
     readRunnerRecord(files),
     { lastMs: (ops.at(-1)?.timeNs ?? 0) / 1e6, stopMs: stop && stop.timeNs / 1e6 },
   );

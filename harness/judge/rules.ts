@@ -47,6 +47,7 @@ const rules = {
   calmExit: { row: 'exit without a fault', family: 'report' },
   calmError: { row: 'error without a fault', family: 'report' },
   failedTakeover: { row: "no service on the baseline's data", family: 'report' },
+  cost: { row: 'cost of faults', family: 'report' },
   lostNode: { row: 'a lost node', isOfHarness: true },
   spoiledRun: { row: 'a run that trouble of the machine has spoiled', isOfHarness: true },
   wrongRecord: { row: 'the record of the run is wrong', isOfHarness: true },

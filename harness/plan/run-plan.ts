@@ -1,6 +1,6 @@
 import type { Delivery } from '#checker';
 import type { Branch } from '#foundation';
-import type { AppendOptions, NodesInRoles, Role } from '#interfaces';
+import type { AppendOptions, CostLimit, NodesInRoles, Role } from '#interfaces';
 import { type DenseOptions, equalNodes, type FaultStep, namedRoles, scheduleOf } from '#nemesis';
 import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
@@ -46,6 +46,8 @@ export type RunPlan = Readonly<
       branch?: Branch;
       /** Present: while the run has no fault, each `Disturbance` is a violation, unless its subject is `excused`. */
       calm?: Readonly<{ excused: readonly string[] }>;
+      /** A run whose faults cost more is invalid. A hunt with a baseline sets it (default: there is no limit). */
+      costLimit?: CostLimit;
       /** The definition with which the nodes begin, and its settings. `upgrade` then gives all of them that of the run (default: they begin with that). */
       firstBuild?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
       /** Whether simulated power failures tear and reorder no writes, because the plan comes from real nodes, where they do not (default: false). */

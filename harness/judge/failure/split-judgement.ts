@@ -7,6 +7,7 @@ import { gistOfLine, maskedText } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { hasSeveralRoles, roleOfNode } from '#nemesis';
 import type { ThreadStack } from '#simulator';
+import { costViolationKind } from '../costs/fault-costs.ts';
 import { type Crash, crashKey, crashOf, framesKey, sanitizerKey, sanitizerText } from '../crash.ts';
 import { finalChecker } from '../judge-final-check.ts';
 import type { Judgement } from '../judge-run.ts';
@@ -104,6 +105,15 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
           },
         ]),
     ...others.flatMap((one): readonly JudgementPart[] => {
+      if (ruleOf(one).id === 'cost' && plan.costLimit !== undefined)
+        return [
+          {
+            kind: costViolationKind(plan.costLimit),
+            place: plan.costLimit.cost,
+            family: 'report',
+            judgement: only([one]),
+          },
+        ];
       const logged = facts.loggedCrashes?.filter(({ row, node }) => row === one.row && node === one.node) ?? [];
       if (logged.length === 0)
         return [{ kind: one.row, family: ruleOf(one).family ?? 'report', judgement: only([one]) }];

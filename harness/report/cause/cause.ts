@@ -262,6 +262,7 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
       moment: { fromMs: Math.min(trouble.moment?.fromMs ?? toMs, toMs - stop.forMs), toMs, operations: [] },
     };
   }
+  if (rule === 'cost' && verdict === 'invalid') return { ...asItIs, moment: momentAt(facts.excessMs) };
   if (rule === 'messageLoop') return { ...asItIs, moment: momentAt(facts.messageLoop?.fromMs), isLasting: true };
   return verdict === 'invalid' ? asItIs : null;
 }

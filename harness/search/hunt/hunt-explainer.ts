@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted } from '#foundation';
-import type { Violation } from '#harness/judge';
+import { ruleOf, type Violation } from '#harness/judge';
 import type { TestedSystem } from '#harness/plan';
 import { removeRun } from '#harness/report';
 import type { TestRunner } from '#harness/run';
@@ -158,7 +158,8 @@ export class HuntExplainer implements Disposable {
     if (run.directory === null || run.second?.difference) return;
     for (const finding of findings) {
       const violation: Triaged | undefined = run.violations?.find(({ kind }) => finding.kinds.has(kind));
-      if (violation === undefined) continue;
+      // No usual run has a limit for costs, so none has to avoid their trigger.
+      if (violation === undefined || (isCost(violation) && !isNew(violation))) continue;
       const hasReturned = run.one.avoided !== undefined && this.#avoided.has(finding.violation.kind);
       const isOld = violation.standing?.is === 'baseline';
       if (isOld && goesOn) this.#recall(finding);
@@ -297,7 +298,11 @@ export class HuntExplainer implements Disposable {
         if (others.every((other) => other.directory !== directory)) removeRun(directory, runner.say);
     if (goesOn)
       say(owner === finding ? explanationLine(explained) : `  it is the finding of run ${owner.first.number}`);
-    if (avoided !== null && (owner === finding || owner.explanations.includes(explained)))
+    if (
+      avoided !== null &&
+      !isCost(sighting.violation) &&
+      (owner === finding || owner.explanations.includes(explained))
+    )
       this.#avoid(owner, [avoided], goesOn);
   }
 
@@ -354,4 +359,8 @@ export class HuntExplainer implements Disposable {
     const wholeMs = tries === 0 && timeLimitMs !== null ? timeLimitMs : performance.now() - this.#startMs;
     return Math.max(0, wholeMs * (tries === 0 ? timeShares.all : timeShares.further) - this.#spentMs);
   }
+}
+
+function isCost({ check }: Violation): boolean {
+  return ruleOf({ row: check }).id === 'cost';
 }

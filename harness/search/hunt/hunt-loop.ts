@@ -60,7 +60,7 @@ export class HuntLoop {
         firstSeed,
         earlierRuns: sum.count,
         continues: () => findings.goesOn,
-        added: () => this.#drawAimed(),
+        added: () => this.#drawCosts() ?? this.#drawAimed(),
         atOnce: isSimulated ? workers : 1,
         ...(runsMax !== null && { runsMax }),
         onStart: ({ number, one }) => {
@@ -72,14 +72,26 @@ export class HuntLoop {
     for (const [number, ended] of this.#uncounted) findings.leaveOut(number, ended);
   }
 
-  /** Null: none is due. A hunt is not `valid` without the faults that it owes, so those come first when time gets short. */
-  #drawAimed(): Combination | null {
-    const { learning, record, findings, slow = [], leftMs, timeLimitMs } = this.#parts;
-    if ((learning.coverage?.change?.hosts.size ?? 0) === 0) return null;
+  /** Null: none is due. */
+  #drawCosts(): Combination | null {
+    const { costs, findings } = this.#parts;
+    return findings.hasTimeFor({}) && !this.#isShortOfTime ? (costs?.draw() ?? null) : null;
+  }
+
+  /** A hunt is not `valid` without the faults that it owes, so those come first when time gets short. */
+  get #isShortOfTime(): boolean {
+    const { record, slow = [], leftMs, timeLimitMs } = this.#parts;
     const owes = record.owedFaults.length > 0 || record.untried.faults.some((name) => !slow.includes(name));
+    return owes && leftMs() < (timeLimitMs ?? 0) * (1 - policy.change.owingShare);
+  }
+
+  /** Null: none is due. */
+  #drawAimed(): Combination | null {
+    const { learning, findings } = this.#parts;
+    if ((learning.coverage?.change?.hosts.size ?? 0) === 0) return null;
     // Short runs use the time that is too short for a usual one.
     if (!findings.hasTimeFor({})) this.#aimed.askForOne();
-    else if (owes && leftMs() < (timeLimitMs ?? 0) * (1 - policy.change.owingShare)) return null;
+    else if (this.#isShortOfTime) return null;
     const one = this.#aimed.draw(this.#draws.dense.intervalMs);
     return one && this.#completed(one);
   }
@@ -95,7 +107,7 @@ export class HuntLoop {
 
   /** Null: the hunt is over. */
   async #perform(drawn: Combination, number: number, unwanted: AbortSignal): Promise<PlanAttempt | null> {
-    const { combinations, isSimulated, findings, record, ending, lab, lines, firstSeed } = this.#parts;
+    const { combinations, isSimulated, findings, record, ending, lab, lines, firstSeed, costs } = this.#parts;
     if (!(await this.#mayRun(drawn))) return null;
     const mustRepeat =
       drawn.isAdded !== true && policy.order.repeated.some((row) => isTurn(row, drawn.seed - firstSeed + 1));
@@ -112,17 +124,19 @@ export class HuntLoop {
         : this.#runs.once(plan, unwanted);
     const run = (one: Combination): Promise<PlanAttempt | null> =>
       perform(combinations.plan(one), (ended) => runsTwice(one, ended));
-    const ended = await this.#values.run(drawn, {
-      calmly: async (one) => {
-        const trial = await perform(
-          combinations.calmPlan(one),
-          (first) => isShownByNode(first) && runsTwice(one, first),
-        );
-        if (trial?.verdict !== 'invalid') lab.settle(trial?.directory ?? null, false);
-        return trial;
-      },
-      asDrawn: (one) => this.#draws.withUsableSize(one, (sized) => this.#draws.races.withUsableHolds(sized, run)),
-    });
+    const usual = (): Promise<PlanAttempt | null> =>
+      this.#values.run(drawn, {
+        calmly: async (one) => {
+          const trial = await perform(
+            combinations.calmPlan(one),
+            (first) => isShownByNode(first) && runsTwice(one, first),
+          );
+          if (trial?.verdict !== 'invalid') lab.settle(trial?.directory ?? null, false);
+          return trial;
+        },
+        asDrawn: (one) => this.#draws.withUsableSize(one, (sized) => this.#draws.races.withUsableHolds(sized, run)),
+      });
+    const ended = await (costs !== null && drawn.sort === 'costs' ? costs.perform(unwanted) : usual());
     if (ended === null) return null;
     this.#uncounted.set(number, ended);
     findings.hold({ ...ended, number, one: drawn, freshCount: 0 });
@@ -172,7 +186,7 @@ export class HuntLoop {
 
   #learn(ended: HuntedPlan): WorkerUpdate['statistics'] {
     const statistics = this.#parts.learning.learnFrom(ended);
-    this.#aimed.count(ended.one);
+    if (ended.one.sort !== 'costs') this.#aimed.count(ended.one);
     if (ended.one.isAdded === true) return statistics;
     this.#failing.learn(ended.one, ended.verdict);
     this.#draws.races.learn(ended);

@@ -3,6 +3,7 @@ import { Change } from '#harness/coverage';
 import type { TestedSystem } from '#harness/plan';
 import { Laboratory } from '../lab/laboratory.ts';
 import { ChangeWatch } from './change/change-watch.ts';
+import { CostSearch } from './costs/cost-search.ts';
 import type { FixedOptions } from './draws/combinations.ts';
 import { HuntEnding } from './hunt-ending.ts';
 import { HuntFindings } from './hunt-findings.ts';
@@ -26,6 +27,8 @@ export type HuntParts = HuntContext &
     learning: HuntLearning;
     /** Null: there is no baseline, or the nodes are real. */
     changeWatch: ChangeWatch | null;
+    /** Null: as above, or other machines make the runs, or the commands of a set-up decide how long a run takes. */
+    costs: CostSearch | null;
     sum: MergedRuns;
     ending: HuntEnding;
     lines: HuntLog;
@@ -85,12 +88,17 @@ export async function prepareHunt(
     change && baseline && findings.baseline
       ? new ChangeWatch({ change, baseline, earlier: findings.baseline, timeLimitMs })
       : null;
+  const costs =
+    findings.baseline !== null && combinations.canEndEarly && context.whole === undefined
+      ? new CostSearch({ ...context, system, combinations, lab, startMs, log, baseline: findings.baseline })
+      : null;
   const sum = new MergedRuns(firstSeed, runsMax);
   const ofOpening: HuntParts['ofOpening'] = {};
   const detailed = (report: HuntedSystem): HuntedSystem => ({
     ...report,
     ...learning.report(),
     ...changeWatch?.report,
+    ...costs?.report,
     ...findings.avoidance,
     ...ofOpening,
   });
@@ -98,5 +106,5 @@ export async function prepareHunt(
     new HuntEnding({ ...context, name: system.name, title: opened.title, startMs, record, sum, detailed }),
   );
   const shared = { system, record, lab, deadline, leftMs, say, log, lines, findings, learning, sum, ending, startMs };
-  return { ...context, ...opened, ...shared, changeWatch, ofOpening, ofEachRun: { ...earlyEnd, ...timing } };
+  return { ...context, ...opened, ...shared, changeWatch, costs, ofOpening, ofEachRun: { ...earlyEnd, ...timing } };
 }

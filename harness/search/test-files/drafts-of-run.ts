@@ -153,6 +153,7 @@ function headOf(test: PlannedTest, { path, system }: Parts): Head {
     ...head,
     options: { ...head.options, ...options(isSpecial) },
     ...(test.plan.hasRealPower === true && { realPower: true }),
+    ...(test.plan.costLimit !== undefined && { costLimit: test.plan.costLimit }),
     ...(hasOwnKeys && { registers: { atOnce: register.keysInUse, operations: register.opsPerKey } }),
   };
 }

@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { orElse, seededRng, UsageError } from '#foundation';
+import { counted, orElse, seededRng, UsageError } from '#foundation';
 import { prepareRun, type RunPlan, runRules, type TestedSystem, YamlValue } from '#harness/plan';
 import { denseOptions, type FaultStep, isDeclared, kindsIn, namesIn, scheduleOf } from '#nemesis';
 import { withWindows } from '../lab/edit-plan.ts';
@@ -70,6 +70,7 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
     at(yaml, () => prepareRun(undefined, { ...asked, seed: String(seed) }, system));
   const keys = file.registers && { keysInUse: file.registers.atOnce, opsPerKey: file.registers.operations };
   const base = prepared(0);
+  refuseIdleLimit(yaml, file, base);
   const planned = system.plan(asked, base.scenario);
   const { checks = [], failure = [], failed = null, reached = null } = file;
   const head = { path, system, checks, failure, failed, reached };
@@ -122,6 +123,7 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
       // With `races`, the seed decides the usual number of keys.
       register: { ...(base.races === undefined ? base : prepared(seed)).register, ...keys },
       ...(file.realPower === true && { hasRealPower: true }),
+      ...(file.costLimit !== undefined && { costLimit: file.costLimit }),
       seed,
       isEdited: true,
       // A test file passes for years, and its check may go blind in that time.
@@ -142,6 +144,26 @@ function refuseMixedKeys(yaml: YamlValue, file: TestFile): void {
   for (const key of ['steps', 'windows', 'registers'] as const)
     if (file.scene !== undefined && file[key] !== undefined)
       throw yaml.at(key).error(`"scene" and "${key}" cannot be combined; remove one.`);
+}
+
+/** A limit that no run can pass would make a test that cannot fail. @throws UsageError */
+function refuseIdleLimit(
+  yaml: YamlValue,
+  { costLimit, steps = [], rounds = usual.rounds }: TestFile,
+  { roles }: RunPlan,
+): void {
+  if (costLimit === undefined) return;
+  const { cost, role } = costLimit;
+  const names = roles.length > 1 ? roles.map(({ name }) => name) : [undefined];
+  if (!names.includes(role))
+    throw yaml
+      .at('costLimit')
+      .error(roles.length > 1 ? `"role" has to be one of ${names.join(', ')}.` : 'the nodes are equal; remove "role".');
+  const faultsMin = cost === 'memory' || cost === 'openFiles' ? 3 : 1;
+  if (steps.length * rounds < faultsMin)
+    throw yaml
+      .at('costLimit')
+      .error(`a limit for ${cost} needs ${counted(faultsMin, 'fault')} in a run; add steps or rounds.`);
 }
 
 /** A run lists only some forms of places. @throws UsageError */

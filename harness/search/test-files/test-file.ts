@@ -2,6 +2,7 @@
 
 import { durationMs, UsageError } from '#foundation';
 import { is, keyName } from '#harness/plan';
+import type { CostLimit } from '#interfaces';
 import type { Reach } from '../retest/reach/reach.ts';
 import type { Rate } from '../triage/failure-rates.ts';
 import { type Optional, sceneStepSchema, type WrittenSceneStep } from './written-scene.ts';
@@ -17,6 +18,7 @@ export type TestFile = Readonly<{ system: string }> &
     options: Optional<Record<string, string>>;
     registers: Readonly<{ atOnce: number; operations: number }>;
     realPower: boolean;
+    costLimit: CostLimit;
     windows: boolean;
     rounds: number;
     failure: readonly string[];
@@ -73,6 +75,7 @@ const time = is.scalar((given) => Math.round(durationMs(keyName, given, { minMs:
   pattern: '^([0-9.]+ *[A-Za-z]+ *)+$',
 });
 const count = is.wholeNumber(1, 100_000);
+const amount = is.wholeNumber(0, 2 ** 50);
 
 const stepShape = {
   fault: is.required(is.text, 'One entry of `--nemesis`, such as `kill@leader`, or `none`.'),
@@ -130,6 +133,19 @@ export const testFileSchema: is.Schema<TestFile> = is.fields({
     'The keys of the workload `register` (default: as in `run`).',
   ),
   realPower: is.optional(is.flag, 'Power failures tear and reorder no writes, as on real nodes.'),
+  costLimit: is.optional(
+    is.fields({
+      cost: is.required(
+        is.word('dials', 'packets', 'failedCalls', 'bytesWritten', 'memory', 'openFiles'),
+        'What is counted.',
+      ),
+      most: is.required(amount, 'The most in a second. For memory and files, the growth with each fault.'),
+      seconds: is.optional(is.wholeNumber(1, 60), 'How long a count has to last (default: 1).'),
+      role: is.optional(is.text, 'The role that is limited.'),
+      baseline: is.optional(amount, 'The cost of the baseline.'),
+    }),
+    'A run fails if its faults cost more.',
+  ),
   windows: is.optional(is.flag, 'Each step has an interval of its own, as in a run without `--when`.'),
   steps: is.optional(
     is.items(is.either(is.text, is.fields(stepShape))),

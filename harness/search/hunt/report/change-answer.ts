@@ -47,7 +47,7 @@ export function wholeChange(hunted: HuntedSystem): readonly string[] {
 }
 
 function tested(hunted: HuntedSystem): readonly string[] {
-  const { aimedFaults, baselineData } = hunted;
+  const { aimedFaults, baselineData, costs } = hunted;
   const lines = linesOf(hunted);
   const ran = lines.filter(({ state }) => state === 'ran');
   const removed = ran.filter(({ isRemoved }) => isRemoved).length;
@@ -60,6 +60,7 @@ function tested(hunted: HuntedSystem): readonly string[] {
       ? []
       : [`The hunt aimed ${counted(aimedFaults, 'fault')} at the change.`]),
     ...(baselineData?.state === 'kept' ? ["The change starts on the baseline's data."] : []),
+    ...(costs?.compared.length ? [`Costs were compared under ${listed(costs.compared)}.`] : []),
   ];
   return sentences.length === 0 ? [] : [sentences.join(' ')];
 }
@@ -105,7 +106,7 @@ function neverRan(hunted: HuntedSystem): readonly Gap[] {
 
 /** What has changed, and may or may not have been tested. */
 function doubts(hunted: HuntedSystem): readonly Gap[] {
-  const { coverage, changedFiles = [], definitionChange, baselineData } = hunted;
+  const { coverage, changedFiles = [], definitionChange, baselineData, costs } = hunted;
   const lines = linesOf(hunted);
   const {
     values = [],
@@ -144,6 +145,17 @@ function doubts(hunted: HuntedSystem): readonly Gap[] {
         ? { head: `${unseen} in ${change.name}`, items: changeLines(change, 0) }
         : gapOf(change.leftOut, null, `changes of ${change.name} that were not compared: ${listed(change.leftOut)}.`),
     ) ?? [{ head: unseen, items: ['The changed lines are not known: that takes a finished run in the simulator.'] }]),
+    ...(costs?.suspected === undefined
+      ? []
+      : [
+          {
+            head: 'faults may cost more',
+            items: [`whether faults cost more ${costs.suspected}. The time ended before that was confirmed.`],
+          },
+        ]),
+    ...(costs?.compared.length === 0
+      ? [{ head: null, items: ['what faults cost: no such run passed on both builds.'] }]
+      : []),
     ...gapOf(keys, null, `the definition of the baseline, which differs in ${listed(keys)}.`),
     ...(baselineData?.state === 'untested' && baselineData.reason !== undefined
       ? [{ head: null, items: [`the start on the baseline's data, because ${baselineData.reason}.`] }]

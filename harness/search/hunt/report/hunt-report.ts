@@ -97,6 +97,8 @@ export type HuntedSystem = Readonly<{
   aimedFaults?: number;
   /** What the tested build did with data that the baseline wrote. `reason` continues "because". */
   baselineData?: Readonly<{ state: 'kept' | 'lost' | 'untested'; reason?: string }>;
+  /** The faults under which the costs of both builds were compared, and the cost that stood out when the time ended. Absent: it compares none. */
+  costs?: Readonly<{ compared: readonly string[]; suspected?: string }>;
   firstSeed: number;
   durationMs: number;
   isInterrupted: boolean;

@@ -1,10 +1,11 @@
 /** The parts of a hunt's screen that say what its runs have tested, and what limits its verdict. Only `Tested` may lose items. */
 
 import { type AnswerPart, counted, oneLine, percentText, withShortNames } from '#foundation';
-import { eventTexts, stopSentences } from '#harness/judge';
+import { eventTexts } from '#harness/judge';
 import { briefFailure } from '#harness/report';
 import type { CueKind } from '#nemesis';
 import { briefColumns } from '../../lab/answer-parts.ts';
+import { noteSentences } from '../runs/tried.ts';
 import { changeAnswer } from './change-answer.ts';
 import type { HuntedSystem } from './hunt-report.ts';
 import { avoidedLines, runsLine } from './hunt-text.ts';
@@ -84,8 +85,8 @@ export function workersPart({ workers }: HuntedSystem): AnswerPart {
   return { label: 'Workers', items: [`${wanted} wanted, ${started} started, ${lost.length} lost.`, ...reasons] };
 }
 
-export function notesPart({ tried: { stopNotes = [] } }: HuntedSystem): AnswerPart {
-  return { label: 'Note', items: stopSentences(stopNotes).map((sentence) => `${sentence}.`), itemsMin: 1 };
+export function notesPart({ tried }: HuntedSystem): AnswerPart {
+  return { label: 'Note', items: noteSentences(tried), itemsMin: 1 };
 }
 
 /** The first line of an unknown answer names only the subjects that the hunt owes. Others may have the same reason. Null: `head` lacks this reason. */

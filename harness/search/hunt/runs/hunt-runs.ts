@@ -8,6 +8,7 @@ import {
   evidenceOfRun,
   evidenceOfVerdict,
   fingerprintOfSentence,
+  ruleOf,
   verdictAmongMany,
 } from '#harness/judge';
 import {
@@ -229,7 +230,12 @@ export async function planAttempt(attempt: Attempt, { judgement, results, files 
   const { plan, facts, findings, proved } = judgement;
   const verdict = verdictAmongMany(findings);
   const { ops } = await readHistory(files.history);
-  const tried = { ...triedIn(ops), ...(facts.stopNotes !== undefined && { stopNotes: facts.stopNotes }) };
+  const growth = findings.find((one) => one.verdict === 'valid' && ruleOf(one).id === 'cost')?.sentence;
+  const tried = {
+    ...triedIn(ops),
+    ...(growth !== undefined && { growth }),
+    ...(facts.stopNotes !== undefined && { stopNotes: facts.stopNotes }),
+  };
   const owed = findings.flatMap(({ subject, sentence: why }) => (subject === undefined ? [] : { subject, why }));
   const situations = reachedSituations(files, ops, plan.nodes);
   return {

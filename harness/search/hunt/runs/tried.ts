@@ -22,6 +22,8 @@ export type Tried = Readonly<{
   onlyReads?: boolean;
   /** Absent: none. */
   stopNotes?: readonly StopNote[];
+  /** The first note on a level that grows with each fault, as a sentence. Absent: no run had one. */
+  growth?: string;
 }>;
 
 export const nothingTried: Tried = { faults: {}, events: {}, recoveries: 0 };
@@ -45,12 +47,14 @@ export function triedIn(ops: readonly Op[]): Tried {
 
 export function triedTogether(one: Tried, other: Tried): Tried {
   const stopNotes = firstStopNotes([one, other].flatMap((tried) => tried.stopNotes ?? []));
+  const growth = one.growth ?? other.growth;
   return {
     faults: totals([one, other].flatMap(({ faults }) => Object.entries(faults))),
     events: totals([one, other].flatMap(({ events }) => Object.entries(events))),
     recoveries: one.recoveries + other.recoveries,
     ...((one.onlyReads ?? other.onlyReads) === true && { onlyReads: true }),
     ...(stopNotes.length > 0 && { stopNotes }),
+    ...(growth !== undefined && { growth }),
   };
 }
 
@@ -73,8 +77,12 @@ export function triedLines({ faults, events, recoveries, onlyReads }: Tried): re
   ];
 }
 
-export function stopLines({ stopNotes = [] }: Tried): readonly string[] {
-  return stopSentences(stopNotes).map((sentence) => `Worth knowing: ${sentence}.`);
+export function stopLines(tried: Tried): readonly string[] {
+  return noteSentences(tried).map((sentence) => `Worth knowing: ${sentence}`);
+}
+
+export function noteSentences({ stopNotes = [], growth }: Tried): readonly string[] {
+  return [...(growth === undefined ? [] : [growth]), ...stopSentences(stopNotes).map((sentence) => `${sentence}.`)];
 }
 
 function totals(counts: readonly (readonly [string, number])[]): Record<string, number> {

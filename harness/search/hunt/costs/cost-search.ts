@@ -1,0 +1,117 @@
+/**
+ * Looks for faults that cost the tested build several times as much as its baseline. It only raises the suspicion, as a run that passes
+ * the limit in its plan. That run is a failure like any other, and `newOrOld` decides about it.
+ */
+
+import { readHistory } from '#checker';
+import { type FaultCost, faultCosts, faultWindows } from '#harness/judge';
+import type { RunPlan } from '#harness/plan';
+import { readCosts } from '#harness/stored';
+import type { Trial } from '../../lab/laboratory.ts';
+import { laterSeed } from '../../lab/later-seed.ts';
+import type { Baseline } from '../../triage/baseline.ts';
+import type { HuntParts } from '../prepare-hunt.ts';
+import type { HuntedSystem } from '../report/hunt-report.ts';
+import type { Combination } from '../runs/combination.ts';
+import { type PlanAttempt, planAttempt } from '../runs/hunt-runs.ts';
+import { type CostPlan, costPlan } from './cost-plans.ts';
+import { type CostPair, type DearerCost, dearerCosts } from './dearer-costs.ts';
+
+type CostSearchParts = Pick<
+  HuntParts,
+  'system' | 'combinations' | 'lab' | 'firstSeed' | 'runsMax' | 'timeLimitMs' | 'startMs' | 'log'
+> &
+  Readonly<{ baseline: Pick<Baseline, 'trial' | 'discard'> }>;
+
+/** The share of the time that it gets. Two early turns may use the share of half the time limit in advance. */
+const budget = { share: 1 / 8, earlyTurns: 2, advance: 1 / 2 } as const;
+/** A cost has to stand out in so many pairs of runs, before a run with one more seed gets a limit. */
+const pairsNeeded = 3;
+/** Its seeds are far from those of the usual runs, of the aimed ones, and of comparisons. */
+const seedOffset = 3_000_000;
+
+export class CostSearch {
+  readonly #parts: CostSearchParts;
+  /** The kinds of violation that the hunt has been given. */
+  readonly #raised = new Set<string>();
+  readonly #compared = new Set<string>();
+  #open: CostPlan | null = null;
+  #suspected: string | undefined;
+  #asked = 0;
+  #turn = 0;
+  #spentMs = 0;
+
+  constructor(parts: CostSearchParts) {
+    this.#parts = parts;
+  }
+
+  get report(): Pick<HuntedSystem, 'costs'> {
+    return {
+      costs: { compared: [...this.#compared], ...(this.#suspected !== undefined && { suspected: this.#suspected }) },
+    };
+  }
+
+  /** The run that `perform` makes next. Null: none is due. The first usual run comes before all, because it finds most bugs. */
+  draw(): Combination | null {
+    const { combinations, firstSeed, runsMax, timeLimitMs, startMs } = this.#parts;
+    const isEarly = this.#turn < budget.earlyTurns && runsMax === null;
+    const wholeMs = Math.max(performance.now() - startMs, isEarly ? budget.advance * (timeLimitMs ?? 0) : 0);
+    if (this.#asked++ === 0 || this.#open !== null || this.#spentMs > budget.share * wholeMs) return null;
+    this.#open = costPlan(combinations, this.#turn, (firstSeed + seedOffset + this.#turn++) % 2 ** 31);
+    return this.#open?.one ?? null;
+  }
+
+  /** The run that counts for the hunt: one that has failed, or else the first. Null: the hunt is over. */
+  async perform(unwanted: AbortSignal): Promise<PlanAttempt | null> {
+    const startMs = performance.now();
+    const trial = this.#open && (await this.#search(this.#open, unwanted));
+    this.#spentMs += performance.now() - startMs;
+    this.#open = null;
+    return (
+      trial && (trial.judged === null ? { ...trial.attempt, reached: [] } : planAttempt(trial.attempt, trial.judged))
+    );
+  }
+
+  async #search({ one, plan }: CostPlan, unwanted: AbortSignal): Promise<Trial | null> {
+    const { system, lab, baseline, log } = this.#parts;
+    const run = (own: RunPlan): Promise<Trial | null> => lab.run(own, (given) => system.open(given), { unwanted });
+    const first = await run(plan);
+    const pairs: CostPair[] = [];
+    let suspect: DearerCost | undefined;
+    for (let [trial, own] = [first, plan]; trial !== null; trial = await run(own)) {
+      if (trial.attempt.verdict === 'invalid') {
+        if (trial !== first) lab.settle(first?.attempt.directory ?? null, false);
+        for (const { kind } of trial.attempt.violations ?? []) this.#raised.add(kind);
+        this.#suspected = undefined;
+        return trial;
+      }
+      const now = own.costLimit === undefined ? await costsIn(trial) : null;
+      if (trial !== first) lab.settle(trial.attempt.directory, false);
+      const twin = now && (await baseline.trial(own));
+      // A baseline that fails may cost little only because it does nothing.
+      const old = twin?.attempt.verdict === 'valid' ? await costsIn(twin) : null;
+      baseline.discard(twin);
+      if (lab.isOver) break;
+      if (now && old) pairs.push({ now, baseline: old });
+      if (now && old) for (const { name } of one.faults) this.#compared.add(name);
+      suspect = now && old ? dearerCosts(pairs).find(({ kind }) => !this.#raised.has(kind)) : undefined;
+      this.#suspected = suspect?.limit.cost;
+      if (suspect === undefined) break;
+      log(`  seed ${own.seed}: far more ${suspect.limit.cost} than the baseline`);
+      own = {
+        ...plan,
+        seed: laterSeed(plan, pairs.length),
+        ...(pairs.length >= pairsNeeded && { costLimit: suspect.limit }),
+      };
+    }
+    return first;
+  }
+}
+
+/** Null: it has counted nothing, or no fault took effect. */
+async function costsIn({ judged }: Trial): Promise<readonly FaultCost[] | null> {
+  const costs = judged && readCosts(judged.files);
+  if (judged === null || costs === null) return null;
+  const all = faultCosts(costs, judged.judgement.plan, faultWindows((await readHistory(judged.files.history)).ops));
+  return all.length === 0 ? null : all;
+}
