@@ -11,7 +11,7 @@ import { downNodes, type FaultCost, faultCosts } from './fault-costs.ts';
 export type CostFindings = Readonly<{ found: readonly RuleResult[]; excessMs?: number }>;
 
 /** Growth over fewer repetitions passes no limit. */
-export const repetitionsMin = 3;
+const repetitionsMin = 3;
 /** Without a baseline, growth is named if it adds up to so many times the noise, and is so many times that of calm times. */
 const named = { noise: 6, calm: 2 } as const;
 

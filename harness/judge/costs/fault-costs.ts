@@ -4,6 +4,7 @@ import { sum } from '#foundation';
 import type { RunPlan } from '#harness/plan';
 import type { CostKind, CostLimit, CostSeries, RunCosts } from '#interfaces';
 import { faultName, faultTraits, hasSeveralRoles } from '#nemesis';
+import { isLevel } from '#simulator';
 import { type FaultWindow, partsOfWindow } from '../fault-windows.ts';
 
 /** A count of the busiest node or link of a role, or the growth of a level on all its nodes together. */
@@ -35,7 +36,7 @@ const noise: Readonly<Record<CostKind, number>> = {
   bytesWritten: 256_000,
   memory: 512_000,
 };
-export const costKinds = Object.keys(noise) as readonly CostKind[];
+const costKinds = Object.keys(noise) as readonly CostKind[];
 /** A backoff begins with quick tries, so its loss shows only in a count that lasts. Half as much is noise then. */
 const lastingSeconds = 3;
 /** A node that starts prepares its files for so many steps. */
@@ -67,10 +68,6 @@ export function faultCosts(
       });
     }),
   );
-}
-
-export function isLevel(cost: CostKind): boolean {
-  return cost === 'memory' || cost === 'openFiles';
 }
 
 /** Fingerprints are made from these words. They name no fault, because one flaw shows under many. */
