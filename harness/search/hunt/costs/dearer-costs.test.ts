@@ -36,6 +36,14 @@ test('a baseline that grows in jumps excuses steady growth', () => {
   expect(kinds(pair({ memory: 100 }, { memory: 0 }, { growth }))).toEqual([]);
 });
 
+test('memory that grows between the faults too does not stand out', () => {
+  const growing = (calm: number): CostPair => ({
+    now: pair({}, { memory: 100 }, { growth: { repetitions: 4, mean: 100, calm } }).baseline,
+    baseline: [],
+  });
+  expect([kinds(growing(90)), kinds(growing(10))]).toEqual([[], ['memory']]);
+});
+
 test('a storm is one finding, and hides no leak', () => {
   const all = { dials: 600, openFiles: 30, packets: 900, failedCalls: 600, memory: 100 };
   expect(kinds(pair(all, {}))).toEqual(['dials', 'openFiles']);
