@@ -96,6 +96,10 @@ test('without a limit, growth with the faults is a note, and growth with the wri
     'valid: With each pause, the nodes keep 2 MB more memory, most of all n1. That may be a leak.',
   ]);
   expect(judged([series('memory', 'n1', (second) => 5e6 + 2e6 * second)])).toEqual([]);
+  expect(
+    judged([series('memory', 'n1', (second) => 2e7 - 16e6 / 2 ** faultsUntil(second))]),
+    'a heap that warms up',
+  ).toEqual([]);
   expect(judged([series('memory', 'n1', (second) => 5e6 + 2e4 * faultsUntil(second))])).toEqual([]);
 });
 

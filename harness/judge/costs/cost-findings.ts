@@ -12,8 +12,8 @@ export type CostFindings = Readonly<{ found: readonly RuleResult[]; excessMs?: n
 
 /** Growth over fewer repetitions passes no limit. */
 const repetitionsMin = 3;
-/** Without a baseline, growth is named if it adds up to so many times the noise, and is so many times that of calm times. */
-const named = { noise: 6, calm: 2 } as const;
+/** Without a baseline, growth is named if it adds up to so many times the noise, is so many times that of calm times, and stays near its mean. */
+const named = { noise: 6, calm: 4, meanShare: 2 / 3 } as const;
 
 /** A run is invalid if it passes the `costLimit` of its plan. Without one, it only gets a note on growth. Pure. */
 export function costFindings(
@@ -48,11 +48,12 @@ export function costFindings(
     : { found: [finding('invalid', excessSentence(excess, limit))], excessMs: excess.atMs };
 }
 
-/** Data that grows with the writes also grows between the faults. A heap grows in jumps, so two of them show nothing. */
+/** Data that grows with the writes also grows between the faults. A heap warms up in jumps, so two faults show nothing. */
 function growsWithFaults({ cost, value, least, growth }: FaultCost): boolean {
   if (growth === undefined || growth.calm === null || (cost === 'memory' && growth.repetitions < repetitionsMin))
     return false;
-  return value >= least && value * growth.repetitions >= named.noise * least && value > named.calm * growth.calm;
+  const isSteady = value >= Math.max(least, named.meanShare * growth.mean);
+  return isSteady && value * growth.repetitions >= named.noise * least && value > named.calm * growth.calm;
 }
 
 function excessSentence(excess: FaultCost, { cost, most, baseline }: CostLimit): string {

@@ -20,8 +20,8 @@ export type FaultCost = Pick<CostLimit, 'cost' | 'seconds' | 'role'> &
     /** The last fault before it, and its time. */
     window: FaultWindow;
     atMs: number;
-    /** Only of a level. `mean` also has growth that comes in jumps. `calm`: the growth in as much time without faults; null: there was none. */
-    growth?: Readonly<{ repetitions: number; mean: number; calm: number | null }>;
+    /** Only of a level. `mean`: of all repetitions, and `late`: of their second half. `calm`: the growth in as much time without faults; null: there was none. */
+    growth?: Readonly<{ repetitions: number; mean: number; late: number; calm: number | null }>;
   }>;
 
 /** A fault and the time until the next one, by the indexes of steps. `first` has the injection. `calm` follows the heal and the recovery. */
@@ -125,14 +125,15 @@ function growthOf(series: readonly CostSeries[], repetitions: readonly Repetitio
   const meanOf = (some: readonly number[]): number => sum(some) / some.length;
   // One repetition in four may miss the flaw. A pool or a cache that fills up stops growing.
   const usual = each.toSorted((one, other) => one - other)[Math.floor(each.length / 4)] ?? 0;
-  const value = Math.floor(Math.min(usual, meanOf(each), meanOf(each.slice(Math.floor(each.length / 2)))));
+  const [mean, late] = [meanOf(each), meanOf(each.slice(Math.floor(each.length / 2)))];
+  const value = Math.floor(Math.min(usual, mean, late));
   const calmRates = repetitions.map((one) =>
     one.end > one.calm
       ? (sum(series.map((own) => riseIn(own, one, one.calm))) * (one.end - one.first)) / (one.end - one.calm)
       : null,
   );
   const calm = calmRates.includes(null) ? null : meanOf(calmRates.map(Number));
-  const growth = { repetitions: each.length, mean: meanOf(each), calm };
+  const growth = { repetitions: each.length, mean, late, calm };
   return { value, node, window: last.window, atMs: last.end * stepMs, growth };
 }
 

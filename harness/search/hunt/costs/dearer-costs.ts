@@ -21,7 +21,8 @@ export function dearerCosts(pairs: readonly CostPair[]): readonly DearerCost[] {
     const highest = (all: readonly FaultCost[], read: (one: FaultCost) => number): number =>
       Math.max(0, ...all.filter((one) => one.kind === kind && one.seconds === seconds).map(read));
     const now = Math.min(...pairs.map((pair) => highest(pair.now, ofFaults)));
-    const old = Math.max(...pairs.map((pair) => highest(pair.baseline, ({ value, growth }) => growth?.mean ?? value)));
+    // The first repetitions of both builds fill heaps and pools, which would hide a leak.
+    const old = Math.max(...pairs.map((pair) => highest(pair.baseline, ({ value, growth }) => growth?.late ?? value)));
     const threshold = Math.max(least, factor * old);
     const limit = { cost, most: Math.floor(limitShare * threshold), seconds, role, baseline: Math.round(old) };
     return now >= threshold ? { kind, limit, margin: now / threshold } : [];
