@@ -95,6 +95,8 @@ test('without a limit, growth with the faults is a note, and growth with the wri
   expect(judged([series('memory', 'n1', (second) => 5e6 + 2e6 * faultsUntil(second))])).toEqual([
     'valid: With each pause, the nodes keep 2 MB more memory, most of all n1. That may be a leak.',
   ]);
+  const pools = [1, 2, 3].map((at) => series('openFiles', `n${at}`, (second) => (faultsUntil(second) < at ? 9 : 15)));
+  expect(judged(pools, undefined, pause, 3), 'the pools of new leaders').toEqual([]);
   expect(judged([series('memory', 'n1', (second) => 5e6 + 2e6 * second)])).toEqual([]);
   expect(
     judged([series('memory', 'n1', (second) => 2e7 - 16e6 / 2 ** faultsUntil(second))]),

@@ -52,7 +52,8 @@ export function costFindings(
 function growsWithFaults({ cost, value, least, growth }: FaultCost): boolean {
   if (growth === undefined || growth.calm === null || (cost === 'memory' && growth.repetitions < repetitionsMin))
     return false;
-  const isSteady = value >= Math.max(least, named.meanShare * growth.mean);
+  // Each new leader fills its pools once, which is no growth of a single node.
+  const isSteady = growth.isOnOneNode && value >= Math.max(least, named.meanShare * growth.mean);
   return isSteady && value * growth.repetitions >= named.noise * least && value > named.calm * growth.calm;
 }
 

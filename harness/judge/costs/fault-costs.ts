@@ -20,9 +20,20 @@ export type FaultCost = Pick<CostLimit, 'cost' | 'seconds' | 'role'> &
     /** The last fault before it, and its time. */
     window: FaultWindow;
     atMs: number;
-    /** Only of a level. `mean`: of all repetitions, and `late`: of their second half. `calm`: the growth in as much time without faults; null: there was none. */
-    growth?: Readonly<{ repetitions: number; mean: number; late: number; calm: number | null }>;
+    /** Only of a level. */
+    growth?: Growth;
   }>;
+
+type Growth = Readonly<{
+  repetitions: number;
+  /** The mean of all repetitions, and of their second half. */
+  mean: number;
+  late: number;
+  /** The growth in as much time between the faults. Null: there was hardly any such time. */
+  calm: number | null;
+  /** Whether one node has grown each time. */
+  isOnOneNode: boolean;
+}>;
 
 /** A fault and the time until the next one, by the indexes of steps. `first` has the injection. `calm` follows the heal and the recovery. */
 type Repetition = Readonly<{ window: FaultWindow; first: number; calm: number; end: number }>;
@@ -86,7 +97,7 @@ function repetitionsIn(windows: readonly FaultWindow[], { stepMs, series }: RunC
     if (outcome !== 'effective' || healedNs === null) return [];
     const endNs = begun[at + 1]?.injectedNs ?? 2 * healedNs - injectedNs;
     const end = Math.min(stepAt(endNs), (series[0]?.values.length ?? 0) - 1);
-    return { window, first: stepAt(injectedNs), calm: stepAt(healedNs) + 2, end };
+    return { window, first: stepAt(injectedNs), calm: stepAt(healedNs) + (end > stepAt(healedNs) + 2 ? 2 : 1), end };
   });
 }
 
@@ -127,13 +138,14 @@ function growthOf(series: readonly CostSeries[], repetitions: readonly Repetitio
   const usual = each.toSorted((one, other) => one - other)[Math.floor(each.length / 4)] ?? 0;
   const [mean, late] = [meanOf(each), meanOf(each.slice(Math.floor(each.length / 2)))];
   const value = Math.floor(Math.min(usual, mean, late));
-  const calmRates = repetitions.map((one) =>
-    one.end > one.calm
-      ? (sum(series.map((own) => riseIn(own, one, one.calm))) * (one.end - one.first)) / (one.end - one.calm)
-      : null,
-  );
-  const calm = calmRates.includes(null) ? null : meanOf(calmRates.map(Number));
-  const growth = { repetitions: each.length, mean, late, calm };
+  const calmRates = repetitions
+    .filter(({ calm, end }) => end > calm)
+    .map(
+      (one) => (sum(series.map((own) => riseIn(own, one, one.calm))) * (one.end - one.first)) / (one.end - one.calm),
+    );
+  const calm = 2 * calmRates.length < each.length ? null : meanOf(calmRates);
+  const isOnOneNode = rises.some((own) => own.every((rise) => rise > 0));
+  const growth = { repetitions: each.length, mean, late, calm, isOnOneNode };
   return { value, node, window: last.window, atMs: last.end * stepMs, growth };
 }
 

@@ -5,26 +5,29 @@
 
 import { readHistory } from '#checker';
 import { type FaultCost, faultCosts, faultWindows } from '#harness/judge';
-import type { RunPlan } from '#harness/plan';
+import type { RunPlan, TestedSystem } from '#harness/plan';
 import { readCosts } from '#harness/stored';
-import type { Trial } from '../../lab/laboratory.ts';
+import type { Laboratory, Trial } from '../../lab/laboratory.ts';
 import { laterSeed } from '../../lab/later-seed.ts';
 import type { Baseline } from '../../triage/baseline.ts';
-import type { HuntParts } from '../prepare-hunt.ts';
+import type { Combinations } from '../draws/combinations.ts';
 import type { HuntedSystem } from '../report/hunt-report.ts';
 import type { Combination } from '../runs/combination.ts';
 import { type PlanAttempt, planAttempt } from '../runs/hunt-runs.ts';
 import { type CostPlan, costPlan } from './cost-plans.ts';
 import { type CostPair, type DearerCost, dearerCosts } from './dearer-costs.ts';
 
-type CostSearchParts = Pick<
-  HuntParts,
-  'system' | 'combinations' | 'lab' | 'firstSeed' | 'runsMax' | 'timeLimitMs' | 'startMs' | 'log'
-> &
-  Readonly<{ baseline: Pick<Baseline, 'trial' | 'discard'> }>;
+type CostSearchParts = Readonly<{
+  system: TestedSystem;
+  baseline: Pick<Baseline, 'trial' | 'discard'>;
+  combinations: Combinations;
+  lab: Laboratory;
+  log: (line: string) => void;
+}> &
+  Readonly<Record<'firstSeed' | 'startMs', number> & Record<'runsMax' | 'timeLimitMs', number | null>>;
 
-/** The share of the time that it gets. Two early turns may use the share of half the time limit in advance. */
-const budget = { share: 1 / 8, earlyTurns: 2, advance: 1 / 2 } as const;
+/** The share of the time that it gets. The second turn comes at once, unless the first has taken `earlyShare` of the time limit. */
+const budget = { share: 1 / 8, earlyShare: 1 / 10 } as const;
 /** A cost has to stand out in so many pairs of runs, before a run with one more seed gets a limit. */
 const pairsNeeded = 3;
 /** Its seeds are far from those of the usual runs, of the aimed ones, and of comparisons. */
@@ -54,9 +57,9 @@ export class CostSearch {
   /** The run that `perform` makes next. Null: none is due. The first usual run comes before all, because it finds most bugs. */
   draw(): Combination | null {
     const { combinations, firstSeed, runsMax, timeLimitMs, startMs } = this.#parts;
-    const isEarly = this.#turn < budget.earlyTurns && runsMax === null;
-    const wholeMs = Math.max(performance.now() - startMs, isEarly ? budget.advance * (timeLimitMs ?? 0) : 0);
-    if (this.#asked++ === 0 || this.#open !== null || this.#spentMs > budget.share * wholeMs) return null;
+    const earlyMs = this.#turn === 1 && runsMax === null ? budget.earlyShare * (timeLimitMs ?? 0) : 0;
+    const allowedMs = Math.max(earlyMs, budget.share * (performance.now() - startMs));
+    if (this.#asked++ === 0 || this.#open !== null || this.#spentMs > allowedMs) return null;
     this.#open = costPlan(combinations, this.#turn, (firstSeed + seedOffset + this.#turn++) % 2 ** 31);
     return this.#open?.one ?? null;
   }

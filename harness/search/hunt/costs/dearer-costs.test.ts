@@ -32,13 +32,14 @@ test('a cost has to stand out with each seed, and from the baseline with any see
 });
 
 test('a baseline that grows in jumps excuses steady growth', () => {
-  const growth = { repetitions: 4, mean: 45, late: 90, calm: null };
+  const growth = { repetitions: 4, mean: 45, late: 90, calm: null, isOnOneNode: false };
   expect(kinds(pair({ memory: 100 }, { memory: 0 }, { growth }))).toEqual([]);
 });
 
 test('memory that grows between the faults too does not stand out', () => {
   const growing = (calm: number): CostPair => ({
-    now: pair({}, { memory: 100 }, { growth: { repetitions: 4, mean: 100, late: 100, calm } }).baseline,
+    now: pair({}, { memory: 100 }, { growth: { repetitions: 4, mean: 100, late: 100, calm, isOnOneNode: true } })
+      .baseline,
     baseline: [],
   });
   expect([kinds(growing(90)), kinds(growing(10))]).toEqual([[], ['memory']]);
