@@ -154,7 +154,7 @@ function refuseIdleLimit(
 ): void {
   if (costLimit === undefined) return;
   const { cost, role } = costLimit;
-  const names = roles.length > 1 ? roles.map(({ name }) => name) : [undefined];
+  const names: readonly (string | undefined)[] = roles.length > 1 ? roles.map(({ name }) => name) : [undefined];
   if (!names.includes(role))
     throw yaml
       .at('costLimit')
