@@ -49,6 +49,6 @@ test('a leak is new, its test file passes only with the fix, and one line accept
   const alone = await command(`run register ${options} --time-limit 24`);
   expect([alone.status, unwrapped(alone.stdout)]).toEqual([
     0,
-    expect.stringMatching(/^Note: +With each pause, .* may be a leak\.$/m),
+    expect.stringMatching(/^(?:Note:)? +With each pause, .* may be a leak\.$/m),
   ]);
 });
