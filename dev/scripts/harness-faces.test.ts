@@ -11,7 +11,7 @@ const faceSizes = {
   stored: 54,
   coverage: 18,
   cluster: 89,
-  judge: 122,
+  judge: 124,
   report: 73,
   run: 31,
   search: 81,

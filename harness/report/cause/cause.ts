@@ -227,5 +227,6 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
   const trouble = (unready === undefined ? null : startTrouble(unready, facts, course)) ?? stuck;
   if (trouble !== undefined) return trouble;
   if (unserved === 'messages') return { ...asItIs, moment: momentAt(facts.messageLoop?.fromMs), isLasting: true };
+  if (rule === 'cost' && verdict === 'invalid') return { ...asItIs, moment: momentAt(facts.excessMs) };
   return verdict === 'invalid' ? asItIs : null;
 }
