@@ -43,6 +43,7 @@ import { declaredQuorums, quorumSettings, quorumsOfRun } from './quorums/declare
 import { planChangedNodes } from './quorums/plan-changed-nodes.ts';
 import { planDeclaredQuorums } from './quorums/plan-declared-quorums.ts';
 import { asksForScenes, planRollingChange } from './quorums/plan-rolling-change.ts';
+import { plannedReliance } from './quorums/planned-reliance.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { promisesRecovery, timesOfDefinition } from './recovery-keys.ts';
 import { declaresMembers } from './roles/declared-roles.ts';
@@ -324,6 +325,7 @@ function planned(
     customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
     portableFaults: faults.filter(([, fault]) => fault.needsContainers === false).map(([key]) => key),
     rollsBack: upgradeImage(definition, settings) !== null,
+    reliance: plannedReliance(definition, cluster, can),
     seeksStaleReads: true,
     triesClients: true,
     hasFinalCheck: system.hasFinalCheck === true,

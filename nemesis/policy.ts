@@ -155,6 +155,11 @@ export const policy = {
     },
     /** A pair that begins with the last heal of the episode before makes another pair at no cost. */
     hasty: { share: 0.5, gap: [0, 0.02] },
+    /**
+     * Before an episode that begins in a calm, the cluster has to rely on the nodes that were hit, because the next election may cure
+     * them. These tests end when they have taken their share of the time limit.
+     */
+    calmTests: { timeShare: 0.07 },
     /** The last try of an action lasts long enough to ask each node several times. It ends sooner if it succeeds. */
     lastTry: { gap: 1, length: 4, extraMs: 2000 },
   },

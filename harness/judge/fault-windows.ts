@@ -82,7 +82,7 @@ export function nemesisEvent(op: Op): NemesisEvent | null {
   return op.process === 'nemesis' ? (op.value as NemesisEvent) : null;
 }
 
-type WindowEvent = Exclude<NemesisEvent, { phase: 'heal-all' | 'audit' | 'stop' | 'muted' }>;
+type WindowEvent = Exclude<Extract<NemesisEvent, { window: number }>, { phase: 'audit' }>;
 type Line = Readonly<{ op: Op; event: WindowEvent }>;
 
 function nemesisLines(ops: readonly Op[]): readonly Line[] {

@@ -32,6 +32,12 @@ export function nemesisLines(
       return [{ nodes: event.quorum, words: `no write for ${Math.round(event.forMs / 1000)} s` }];
     case 'failed':
       return event.step === 'inject' ? [{ nodes: all, words: `no ${event.fault.kind}: ${event.error}` }] : [];
+    case 'away':
+      return [{ nodes: event.without, words: 'taken away' }];
+    case 'back':
+      return [{ nodes: event.without, words: 'ended: taken away', ends: 'taken away' }];
+    case 'relied':
+    case 'unrelied':
     case 'scene':
     case 'muted':
     case 'no-target':

@@ -26,6 +26,8 @@ export type RunRules = Readonly<{
   namesStatements: boolean;
   /** Whether the faults end as soon as a node does not come back from one. */
   endsAtLostNode: boolean;
+  /** Whether the run makes the cluster depend on the nodes that its faults have hit. */
+  reliesOnHitNodes: boolean;
 }>;
 
 const todaysRules: RunRules = {
@@ -42,9 +44,11 @@ const todaysRules: RunRules = {
   backsOffAfter: ['lost node', 'dead node'],
   namesStatements: true,
   endsAtLostNode: true,
+  reliesOnHitNodes: true,
 };
 
 type Switch =
+  | 'reliesOnHitNodes'
   | 'recordsErrorKinds'
   | 'judgesReach'
   | 'readsEveryKey'
@@ -61,6 +65,7 @@ export type PlanSwitches = Readonly<Partial<Record<Switch, boolean>>>;
 
 /** What differs in a plan that lacks a switch. A later row overrides an earlier one. */
 const withoutSwitch: Readonly<Record<Switch, (rules: RunRules) => Partial<RunRules>>> = {
+  reliesOnHitNodes: () => ({ reliesOnHitNodes: false }),
   recordsErrorKinds: ({ unrecorded }) => ({ unrecorded: [...unrecorded, 'errorKind'] }),
   judgesReach: ({ unrecorded, unjudged }) => ({
     unrecorded: [...unrecorded, 'deniedWith'],

@@ -141,6 +141,8 @@ export type SystemPlan<Own> = Readonly<{
   hasFinalCheck?: boolean;
   /** Whether the clients are tried in a warm-up even if there are no faults (default: false). */
   triesClients?: boolean;
+  /** As in the plan. */
+  reliance?: RunPlan['reliance'];
   /** The variants that `partition` stands for (default: all). */
   partitions?: readonly string[];
   /** Whether its clients are its own test commands. They are under test too, and we do not see their writes (default: false). */

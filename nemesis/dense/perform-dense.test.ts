@@ -56,6 +56,29 @@ test('a schedule ends at its cut, after the faults before it have had their time
   expect(await perform(schedule)).toEqual(['0 inject kill n1', '500 heal kill n1']);
 });
 
+test('an episode that waits for a write follows a test of the healed cluster, which may end the schedule', async () => {
+  const calm = { isOpening: true, cue: cue('write', { withinMs: 100 }) };
+  const schedule = [
+    on('kill', 'n1'),
+    on('kill', 'n2', { isOpening: true }),
+    on('kill', 'n3', calm),
+    on('pause', 'n1', calm),
+  ];
+  const testsMs: number[] = [];
+  const lines = await perform(schedule, { betweenEpisodes: async () => testsMs.push(Date.now()) < 2 });
+  expect(testsMs).toEqual([1000, 1600]);
+  expect(lines.at(-1)).toBe('1600 heal kill n3');
+});
+
+test('the tests between episodes end when they have had their share of the time', async () => {
+  const schedule = ['n1', 'n2', 'n3'].map((node) =>
+    on('kill', node, { isOpening: true, cue: cue('write', { withinMs: 100 }) }),
+  );
+  let tests = 0;
+  await perform(schedule, { betweenEpisodes: () => clock.sleep(1500).then(() => ++tests > 0) });
+  expect(tests).toBe(1);
+});
+
 test('a last try is performed only for a fault that has not taken effect', async () => {
   const last = { isOpening: true, isLastTry: true };
   const schedule = [
@@ -187,7 +210,7 @@ test('clients write before or after a step, through its anchor', async () => {
   expect(bursts).toEqual(['0 2 n2', '100 1 n2']);
 });
 
-type Trial = Partial<Pick<DensePerformance, 'progress' | 'burst'>> &
+type Trial = Partial<Pick<DensePerformance, 'betweenEpisodes' | 'progress' | 'burst'>> &
   Readonly<{
     /** When and where each fault at calls strikes. */
     strike?: readonly [atMs: number, node: string];

@@ -2,6 +2,7 @@
 
 export { evidenceOf } from '../evidence.ts';
 export { faultCoverage } from '../fault-coverage.ts';
+export { relianceNotes, reliancesIn, relianceText } from '../outages/reliances.ts';
 export { combinedVerdict } from '../proofs.ts';
 export { runSelfTests } from '../self-tests.ts';
 export { hostLoadUsual } from '../stuck-cluster.ts';

@@ -32,6 +32,8 @@ const impatientTimeoutMs = 1000;
 
 /** The clients of a run, each created for its first operation and with a home node. */
 export class Clients implements AsyncDisposable {
+  /** The time at which the writes that begin now give up at the latest. */
+  writeDeadlineNs: number = Number.POSITIVE_INFINITY;
   readonly #options: ClientsOptions;
   readonly #clients = new Map<number, ProcessClient>();
   /** The current node of each client that has failed over. */
@@ -79,7 +81,8 @@ export class Clients implements AsyncDisposable {
   #send(op: PlannedOp): Promise<Completion> {
     const { rng, resendFraction, opTimeoutMs, isImpatient, findsOtherNodes = false } = this.#options;
     const givesUp = op.node === undefined && isImpatient?.(op.process) === true;
-    const timeoutMs = givesUp ? Math.min(opTimeoutMs, this.#options.impatientMs ?? impatientTimeoutMs) : opTimeoutMs;
+    const usualMs = givesUp ? Math.min(opTimeoutMs, this.#options.impatientMs ?? impatientTimeoutMs) : opTimeoutMs;
+    const timeoutMs = Math.min(usualMs, this.#leftMs(op));
     const home = this.home(op);
     const attempts =
       op.node === undefined
@@ -92,6 +95,12 @@ export class Clients implements AsyncDisposable {
       if (completion.kind === 'rejected' && op.rules?.refusedBy === 'node') nextNode(home);
       return completion;
     });
+  }
+
+  #leftMs(op: PlannedOp): number {
+    const { writeDeadlineNs: endNs } = this;
+    if (endNs === Number.POSITIVE_INFINITY || !accessOf(op).writes) return Number.POSITIVE_INFINITY;
+    return Math.max(1, Math.floor((endNs - this.#options.cluster.clock.nowNs()) / 1e6) - 1);
   }
 
   /** The new home of a client whose node `failed`: the next node, unless another of its operations has already found one. */

@@ -14,6 +14,7 @@ import { isImpatient } from './is-impatient.ts';
 import { ReadBack } from './read-back.ts';
 import { Receipts } from './receipts.ts';
 import { FileRecorder, type OpObserver } from './recorder.ts';
+import { Reliance } from './reliance.ts';
 import { WarmUp } from './warm-up.ts';
 
 export type RunStageOptions = Readonly<{
@@ -44,6 +45,7 @@ export class RunStage implements AsyncDisposable {
   /** Null: the plan lists its operations, plays a scenario, or is from an earlier release. */
   readonly readBack: ReadBack | null;
   readonly outages: Outages | null;
+  readonly reliance: Reliance | null;
   /** The writes that nodes acknowledge. */
   readonly writes: NodeListeners = new NodeListeners();
   readonly #keys = new Set<string>();
@@ -72,6 +74,7 @@ export class RunStage implements AsyncDisposable {
       this.warmUp?.take(op);
       this.readBack?.take(op);
       this.outages?.take(op);
+      this.reliance?.take(op);
       if (plan.schedule.kind === 'dense') this.#tellWrite(op);
       observe({ kind: 'op', op });
     };
@@ -100,6 +103,7 @@ export class RunStage implements AsyncDisposable {
       ...(valueBytes !== undefined && { valueBytes }),
       ...(plan.pipeline !== undefined && { clientOf: (process) => clientOfProcess(process, plan) }),
     });
+    this.reliance = Reliance.of(this, profile);
   }
 
   /** The keys for the final reads: all that operations have used so far, but only some of the scenes. */
