@@ -14,7 +14,7 @@ export type PlannedFaults = Readonly<{
 /** `writes` absent: nobody sees the writes of the clients. `isVirtual`: the cluster is simulated. `judgesProgress`: a dense run waits for a quorum that takes no write (default: false). */
 export type FaultSurroundings = Omit<SchedulePerformance, 'schedule'> &
   Pick<DensePerformance, 'readyTimeoutMs' | 'isDecided'> &
-  Partial<Pick<DensePerformance, 'writes' | 'burst'>> &
+  Partial<Pick<DensePerformance, 'writes' | 'burst' | 'betweenEpisodes'>> &
   Readonly<{ isVirtual: boolean; judgesProgress?: boolean }>;
 
 /** How long a heal of a dense schedule waits for the last probe. */

@@ -87,6 +87,10 @@ function explains(trouble: RunnerTrouble, finding: RuleResult, facts: RunFacts, 
   if (suspects === 'silentNode') return silentNodes.every(breaksUp);
   if (suspects === 'lostOperation') return lostKinds.every(breaksUp);
   if (suspects === 'noWriteDuringFaults') return touches(trouble, stopMs - (stop?.forMs ?? 0), stopMs);
+  if (suspects === 'unreliableNode')
+    return (facts.reliances ?? []).some(
+      (one) => one.isUnreliable && touches(trouble, one.sinceMs, one.sinceMs + one.forMs),
+    );
   if (id === 'noSuccess' || id === 'calmError') return trouble.forMs === undefined || touches(trouble, 0, lastMs);
   if (ofLostPeers.some((one) => one === id)) return trouble.forMs === undefined;
   const isUnfinished = facts.verdicts.some(

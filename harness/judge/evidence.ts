@@ -40,6 +40,7 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
     const of = `${windows - unread.length} of the ${windows} faults that took effect`;
     sentences.push(`After ${of}, the workload ${workload} read state that it had kept from before the fault.`);
   }
+  sentences.push(...(facts.relianceNotes ?? []));
   if (final !== null && final.wanted > 0)
     sentences.push(`${final.ok} of ${final.wanted} final reads (every key through every node) succeeded.`);
   const [first] = digests ?? [];

@@ -43,6 +43,7 @@ const rules = {
   unreadyRole: { row: 'a role is not ready after all faults', family: 'stuck' },
   lostRole: { row: 'a node fails at each start after all faults', family: 'stuck' },
   noWriteDuringFaults: { row: 'no write during faults', family: 'stuck' },
+  unreliableNode: { row: 'a node that the cluster cannot rely on', family: 'stuck' },
   messageLoop: { row: 'endless messages', family: 'stuck' },
   calmExit: { row: 'exit without a fault', family: 'report' },
   calmError: { row: 'error without a fault', family: 'report' },
@@ -78,6 +79,11 @@ const rules = {
   maybeNoWriteDuringFaults: {
     row: 'no write during faults, which may be no violation',
     suspects: 'noWriteDuringFaults',
+    reasonId: 'maybeStuck',
+  },
+  maybeUnreliableNode: {
+    row: 'a node that the cluster cannot rely on, which may be no violation',
+    suspects: 'unreliableNode',
     reasonId: 'maybeStuck',
   },
   noSuccess: { row: 'no operation succeeded' },

@@ -2,6 +2,7 @@ import { counted } from '#foundation';
 import { isTimeout } from './outages/error-meaning.ts';
 import { type Outage, recoveryMs } from './outages/failure-streak.ts';
 import type { LostKind } from './outages/operation-kinds.ts';
+import { relianceText } from './outages/reliances.ts';
 import type { Shortfall } from './proofs.ts';
 import type { RunFacts } from './run-facts.ts';
 
@@ -65,6 +66,12 @@ export function stopDoubt(facts: RunFacts): string | null {
   const doubt = facts.outages?.stop?.doubt;
   if (doubt === 'members') return 'This is no proof, because a change of members may not have reached all of them';
   return doubt === 'few-writes' ? 'This is no proof, because the clients tried too few writes' : recoveryDoubt(facts);
+}
+
+/** The sentence about a node on which the cluster could not rely after its faults, if there is one. */
+export function unreliableNodesIn(facts: RunFacts): readonly string[] {
+  const found = hasStoppedNode(facts) ? [] : (facts.reliances ?? []).filter(({ isUnreliable }) => isUnreliable);
+  return found.filter((one) => !mayBeOfWrongData(one, facts)).map(relianceText);
 }
 
 /** A sentence for each node that answers nothing after all faults have ended. */

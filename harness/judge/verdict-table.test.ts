@@ -34,6 +34,20 @@ const noSendText =
 const silent = { withoutWrites: null, silentNodes: [outage], isSimulated: false };
 const stop = { ...outage, nodes: ['n1', 'n2'], faults: ['kill n3'], doubt: null };
 const stopped = { withoutWrites: null, silentNodes: [], isSimulated: true, stop };
+const reliance = {
+  nodes: ['n1', 'n3'],
+  reliedOn: ['n3'],
+  without: ['n2'],
+  by: 'partition' as const,
+  sinceMs: 0,
+  forMs: 180_000,
+  lastMs: 90_000,
+  attempts: 40,
+  lastError: 'timeout',
+  hasEnded: false,
+  isUnreliable: true,
+};
+const relianceText = 'n3 has not recovered: with n2 cut off, n1 and n3 took no write for 90 s';
 const stopText =
   'n1, n2 took no write for 20 s during kill n3, although they were up, connected and enough for a write: 90 writes failed (the last error: timeout)';
 const noWriteText =
@@ -285,6 +299,14 @@ const cases: readonly Case[] = [
     'unknown',
     2,
     `${stopText}. With "promisesRecovery: true" in the definition, this is a violation`,
+  ],
+  ['a node that the cluster cannot rely on', { reliances: [reliance] }, 'invalid', 1, relianceText],
+  [
+    'a node that the cluster cannot rely on, which may be no violation',
+    { reliances: [reliance], system: { ...factsOfAGoodRun().system, promisesRecovery: false } },
+    'unknown',
+    2,
+    `${relianceText}. With "promisesRecovery: true" in the definition, this is a violation`,
   ],
   ['no write after all faults', { outages: noWrite }, 'invalid', 1, noWriteText],
   ['an operation fails after all faults', { outages: withoutSends(null) }, 'invalid', 1, noSendText],

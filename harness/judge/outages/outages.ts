@@ -31,6 +31,7 @@ export class Outages {
   readonly #silent = new Map<string, Outage>();
   #ofWrites: FailureStreak | undefined;
   #healedNs = Number.POSITIVE_INFINITY;
+  #isHealed = false;
   #excusedUntilNs = 0;
   #writtenNs: number | null = null;
   #earlier: Outage | null = null;
@@ -84,6 +85,11 @@ export class Outages {
     if (process === 'nemesis') {
       this.#hasFollowers ??= this.#asked.size > this.#served.size;
       if (f === 'heal-all') this.#healedNs = timeNs;
+      // While the run takes nodes away, it has a fault. Between episodes, the final heal has not come yet.
+      const { phase } = (op.value as NemesisEvent | null) ?? {};
+      this.#isHealed ||= f === 'heal-all';
+      if (this.#isHealed && (phase === 'away' || phase === 'back'))
+        this.#healedNs = phase === 'back' ? timeNs : Infinity;
       if (isMove(op.value as NemesisEvent | null)) this.#excusedUntilNs = timeNs + oldAddressMs * 1e6;
       return;
     }

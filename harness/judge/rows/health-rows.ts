@@ -15,6 +15,7 @@ import {
   stopDoubt,
   stopIn,
   stuckFinding,
+  unreliableNodesIn,
   withRecoveryDoubt,
 } from '../stuck-cluster.ts';
 import { unreachedRolesIn } from '../tested-roles.ts';
@@ -93,6 +94,12 @@ export const healthRows: readonly VerdictRow[] = [
         ...stuckFinding(`${stop}. ${stopDoubt(facts)}`, facts, Boolean(facts.outages?.stop?.doubt)),
         ...(!facts.outages?.stop?.doubt && { isComplaint: true }),
       })),
+  },
+  {
+    rule: 'maybeUnreliableNode',
+    verdict: 'unknown',
+    isComplaint: true,
+    find: (facts) => withRecoveryDoubt(unreliableNodesIn(facts), facts),
   },
   {
     rule: 'noSuccess',

@@ -13,6 +13,7 @@ import {
   stopDoubt,
   stopIn,
   unreadyRoleIn,
+  unreliableNodesIn,
 } from '../stuck-cluster.ts';
 import type { VerdictRow } from './verdict-row.ts';
 
@@ -67,6 +68,11 @@ export const violationRows: readonly VerdictRow[] = [
     rule: 'noWriteDuringFaults',
     verdict: 'invalid',
     find: (facts) => (stopDoubt(facts) === null ? stopIn(facts) : []),
+  },
+  {
+    rule: 'unreliableNode',
+    verdict: 'invalid',
+    find: (facts) => (recoveryDoubt(facts) === null ? unreliableNodesIn(facts) : []),
   },
   {
     rule: 'messageLoop',

@@ -125,10 +125,10 @@ function hasGoneOn(violations: readonly Violation[], facts: RunFacts): boolean {
 }
 
 /** The judge takes refused writes for a consequence of any failed check, also of an assertion. A report must not excuse them. */
-function outageBesideReport({ outages }: RunFacts): readonly Doubt[] {
+function outageBesideReport({ outages, reliances = [] }: RunFacts): readonly Doubt[] {
   const { withoutWrites = null, stop, lostKinds = [] } = outages ?? {};
   const isStuck = withoutWrites !== null || (stop !== undefined && !stop.doubt) || lostKinds.length > 0;
-  return isStuck
+  return isStuck || reliances.some(({ isUnreliable }) => isUnreliable)
     ? [{ sentence: 'the system stopped serving its clients', reasonId: 'maybeStuck', isComplaint: true }]
     : [];
 }

@@ -262,6 +262,9 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
       moment: { fromMs: Math.min(trouble.moment?.fromMs ?? toMs, toMs - stop.forMs), toMs, operations: [] },
     };
   }
+  const unreliable = facts.reliances?.find(({ isUnreliable }) => isUnreliable);
+  if (unreliable !== undefined && rule === 'unreliableNode')
+    return { ...asItIs, moment: momentAt(unreliable.sinceMs), isLasting: true };
   if (rule === 'messageLoop') return { ...asItIs, moment: momentAt(facts.messageLoop?.fromMs), isLasting: true };
   return verdict === 'invalid' ? asItIs : null;
 }

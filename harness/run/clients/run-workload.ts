@@ -6,6 +6,7 @@ import { clientNodes, givesOldData, performFaults } from '#nemesis';
 import { Bursts, byTurns, type ClientTurn, keepReaders, listed, SceneRequests, stagger, until } from '#workloads';
 import { interpret } from './interpret.ts';
 import type { RunStage } from './run-stage.ts';
+import { sparingOps } from './sparing-ops.ts';
 import { holdThreads } from './steady-holds.ts';
 
 const recoveryMsMax = 4000;
@@ -99,6 +100,7 @@ class RunningWorkload {
         AbortSignal.any([signal, this.done.signal, ended]),
       );
     await this.#performFaults(signal);
+    await this.#rely(signal, { isFinal: true });
     this.#healedNs = clock.nowNs();
   }
 
@@ -113,7 +115,7 @@ class RunningWorkload {
   }
 
   #performFaults(signal: AbortSignal): Promise<void> {
-    const { plan, rules, cluster, recorder, quorums, workload, readBack, writes } = this.#stage;
+    const { plan, rules, cluster, recorder, quorums, workload, readBack, reliance, writes } = this.#stage;
     const { firstProcess: _first, interferences: _interferences, onLostNode, ...forNemesis } = this.#options;
     const endEarly = (): void => {
       this.#leastMs = 0;
@@ -126,6 +128,7 @@ class RunningWorkload {
       recorder,
       quorums,
       writes: writes.listen,
+      betweenEpisodes: reliance === null ? undefined : () => this.#rely(signal, { isFinal: false }),
       judgesProgress: readBack !== null && plan.ratePerSecond !== 0 && workload.parts.some(isJudged),
       isVirtual: traitsOf(plan.environment).isVirtual,
       ...(rules.endsAtLostNode && { onLostNode: endEarly }),
@@ -133,13 +136,26 @@ class RunningWorkload {
     });
   }
 
+  /** Returns whether the nodes that were tested have recovered. */
+  async #rely(signal: AbortSignal, when: Readonly<{ isFinal: boolean }>): Promise<boolean> {
+    const { reliance } = this.#stage;
+    const { ended = signal, isDecided } = this.#options;
+    const over = AbortSignal.any([signal, ended]);
+    if (reliance === null || over.aborted || isDecided()) return true;
+    const { burst } = this.#load.controls;
+    await reliance.test({ burst, signal: over }, when);
+    burst([], 0); // wakes the clients
+    return !reliance.hasFailed;
+  }
+
   // Clients continue for the full recovery time even if the last heal is late on a busy machine.
   // They also do after an early end, because the final reads could otherwise convict a replica that is only behind.
   #endNs(): number {
-    const { plan, cluster } = this.#stage;
+    const { plan, cluster, reliance } = this.#stage;
+    const needsClients = reliance !== null && this.#healedNs === null;
     return Math.max(
       (this.#startNs ?? cluster.clock.nowNs()) + (this.#options.ended?.aborted === true ? 0 : this.#leastMs) * 1e6,
-      (this.#healedNs ?? cluster.clock.nowNs()) + recoveryMs(plan) * 1e6,
+      (this.#healedNs ?? cluster.clock.nowNs()) + (needsClients ? recoveryMsMax : recoveryMs(plan)) * 1e6,
     );
   }
 }
@@ -180,7 +196,7 @@ function sceneClientsOf({ plan, workload, clients }: RunStage, wake: () => void)
 }
 
 function generatorOf(stage: RunStage, current: () => ClientTurn | null, bursts: Bursts): Generator {
-  const { plan, cluster, workload, clients, readBack } = stage;
+  const { plan, cluster, workload, clients, readBack, reliance } = stage;
   const { operations, concurrency, ratePerSecond } = plan;
   const homeOf = (process: number): string => clients.home({ process });
   if (operations !== undefined) {
@@ -193,7 +209,9 @@ function generatorOf(stage: RunStage, current: () => ClientTurn | null, bursts: 
   const ops = keepsReaders ? keepReaders(homeOf, drawn) : drawn;
   const paced = ratePerSecond === 'max' ? ops : stagger(ratePerSecond, ops);
   const hasStages = plan.schedule.steps.some((step) => step.plan.on === 'quorums');
-  const directed = hasStages ? byTurns({ current, homeOf }, paced) : isDense ? bursts.around(paced) : paced;
+  const inTurns = hasStages ? byTurns({ current, homeOf }, paced) : paced;
+  const usual = reliance === null ? inTurns : sparingOps(reliance, workload, inTurns);
+  const directed = isDense || reliance !== null ? bursts.around(usual) : usual;
   return readBack?.around(directed) ?? directed;
 }
 
