@@ -25,6 +25,18 @@ export type Unserved = Readonly<
   | { what: 'starts'; status: string }
   /** A connected quorum took no write while the `faults` stayed as they were. */
   | { what: 'failover'; faults: readonly string[] }
+  /**
+   * A quorum took no write whenever the nodes of `without` were taken away, so that it needed those of `reliedOn`. `lastMs`: the length
+   * of the last absence, which is the only long one. `isCured`: a write has succeeded in it.
+   */
+  | {
+      what: 'reliance';
+      reliedOn: readonly string[];
+      without: readonly string[];
+      by: 'pause' | 'partition';
+      lastMs: number;
+      isCured: boolean;
+    }
   /** The nodes only passed packets to each other. */
   | { what: 'messages'; isCut: boolean }
 >;

@@ -84,12 +84,10 @@ function explains(trouble: RunnerTrouble, finding: RuleResult, facts: RunFacts, 
   if (trouble.kind === 'engine' && trouble.forMs !== undefined && id !== 'notHealed') return false;
   if (outage?.sinceMs !== undefined && id !== 'messages') {
     const { sinceMs, forMs } = outage;
-    if (id === 'failover') return touches(trouble, sinceMs, sinceMs + forMs);
+    if (id === 'failover' || id === 'reliance') return touches(trouble, sinceMs, sinceMs + forMs);
     // An outage proves a violation if it was long enough before the trouble, or after it.
-    return (
-      Math.max(Math.min(trouble.atMs - sinceMs, forMs), sinceMs + forMs - trouble.atMs - (trouble.forMs ?? Infinity)) <
-        waitMs && touches(trouble, 0, sinceMs + forMs)
-    );
+    const [beforeMs, afterMs] = [trouble.atMs - sinceMs, sinceMs + forMs - trouble.atMs - (trouble.forMs ?? Infinity)];
+    return Math.max(beforeMs, afterMs) < waitMs && touches(trouble, 0, sinceMs + forMs);
   }
   if (id === 'noSuccess' || id === 'calmError') return trouble.forMs === undefined || touches(trouble, 0, lastMs);
   if (ofLostPeers.some((one) => one === id)) return trouble.forMs === undefined;

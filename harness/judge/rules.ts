@@ -105,6 +105,7 @@ const outageRows: Readonly<Record<Outage['what'], Readonly<{ invalid: string; un
   operation: maybe('an operation fails after all faults'),
   answers: maybe('silent node after all faults'),
   failover: maybe('no write during faults'),
+  reliance: maybe('a node that the cluster cannot rely on'),
   messages: maybe('endless messages'),
   ready: { invalid: 'a role is not ready after all faults' },
   starts: { invalid: 'a node fails at each start after all faults' },

@@ -16,7 +16,11 @@ const titles: Readonly<Record<CostKind, string>> = {
 const byteUnits = ['B', 'KiB', 'MiB', 'GiB'] as const;
 
 /** Describes a series whose steps take `stepMs`. A count is averaged over `spanMs`, which is a multiple of that. */
-export function costFigure({ kind, node, peer, values }: CostSeries, stepMs: number, spanMs = stepMs): CostFigure {
+export function costFigure(
+  { kind, node, peer, values }: CostSeries,
+  stepMs: number,
+  spanMs: number = stepMs,
+): CostFigure {
   const count = Math.max(1, Math.round(spanMs / stepMs));
   const spans = Array.from({ length: Math.ceil(values.length / count) }, (_, at) =>
     values.slice(at * count, (at + 1) * count).filter((value) => value !== null),

@@ -22,6 +22,13 @@ export function outageText(outage: Outage): string {
       return `${who} did not come back ${after}`;
     case 'failover':
       return `${who} took no write ${span}`;
+    case 'reliance': {
+      const away = `${joined(outage.without)} ${outage.by === 'pause' ? 'paused' : 'cut off'}`;
+      const [head, core] = [`${outage.reliedOn.join(' or ')} has not recovered`, joined(outage.nodes)];
+      return outage.isCured
+        ? `${head}: for ${Math.floor((outage.forMs - outage.lastMs) / 1000)} s, ${core} took no write with ${away} briefly. Only a longer absence cured that`
+        : `${head}: with ${away}, ${core} took no write for ${Math.floor(outage.lastMs / 1000)} s`;
+    }
     case 'final reads':
       return `no final read succeeded within ${Math.round(outage.forMs / 1000)} s although everything was healed and every node answered`;
     case 'messages':
@@ -55,7 +62,12 @@ export function outageSentence(outage: Outage): string {
     case 'messages':
       return `${head}: ${attempts} packets within ${(forMs / 1000).toFixed(1)} s. The simulator then ${outage.isCut ? 'cut' : 'slowed'} their links, so that the run could end`;
     case 'ready':
+    case 'reliance':
     case 'final reads':
       return head;
   }
+}
+
+export function joined(nodes: readonly string[]): string {
+  return nodes.length < 2 ? nodes.join() : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
 }

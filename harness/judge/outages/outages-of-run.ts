@@ -19,6 +19,7 @@ export function outagesOfRun(facts: RunFacts): readonly Outage[] {
     ...silentNodes.map((silence) => ({ what: 'answers' as const, doubt: null, ...silence })),
     ...unreadyRole(facts),
     ...failingStarts(facts),
+    ...(facts.failedReliances ?? []).filter((one) => !mayBeOfWrongData(one, facts)),
   ];
   const duringFaults: readonly Outage[] = stop === undefined ? [] : [{ what: 'failover', ...stop }];
   const ofLiveNodes = [

@@ -3,6 +3,7 @@
 export { evidenceOf } from '../evidence.ts';
 export { faultCoverage } from '../fault-coverage.ts';
 export { hostLoadUsual } from '../outages/judge-outage.ts';
+export { failedReliances, relianceNotes } from '../outages/reliances.ts';
 export { combinedVerdict } from '../proofs.ts';
 export { runSelfTests } from '../self-tests.ts';
 export { findings } from '../verdict-table.ts';

@@ -2,7 +2,7 @@ import type { Op } from '#checker';
 import { outageText, type RunFacts, timeText } from '#harness/judge';
 import type { Outage } from '#interfaces';
 import { bundledWorkloads, readNames } from '#workloads';
-import type { Moment } from './moment.ts';
+import { type Moment, momentAt } from './moment.ts';
 import { type Course, isServedBy, type Trouble } from './node-causes.ts';
 
 type Onset = Omit<Trouble, 'what'>;
@@ -25,6 +25,7 @@ export function outageTrouble(outage: Outage, facts: RunFacts, { ops }: Course):
       f === outage.f && final !== true && node === (outage.node ?? node);
     return { ...said, ...refusals(ops, isLost) };
   }
+  if (outage.what === 'reliance') return { ...said, moment: momentAt(outage.sinceMs), isLasting: true };
   if (outage.what !== 'failover') return null;
   const noticed = ops.find(({ f }) => f === 'progress') ?? ops.at(-1);
   const { nodes, forMs, sinceMs = (noticed?.timeNs ?? 0) / 1e6 - forMs } = outage;
