@@ -3,6 +3,7 @@ import { hitLinks, hitNodes } from '../allowed-faults.ts';
 import { largestGroup } from '../dense/connected-quorum.ts';
 import { describeFault } from '../describe-fault.ts';
 import { faultTraits } from '../fault-kinds.ts';
+import { hitsCalls } from '../faults/call-fault.ts';
 import { changesMembers } from '../faults/changes-members.ts';
 import { movesNodes } from '../faults/moves-nodes.ts';
 import { without } from '../grudge.ts';
@@ -13,6 +14,8 @@ import { votingNodes } from '../roles.ts';
 export class HitNodes {
   /** The voters that a fault has hit since the cluster last relied on them, the latest last. */
   readonly unproved: Set<string> = new Set();
+  /** The nodes that have been refused disk space or a file, or have met an error. A correct one may be of no use until it restarts. */
+  readonly unwell: Set<string> = new Set();
   /** Why even a correct node may be of no use for the rest of the run; null: there is no such reason. */
   excuse: string | null = null;
   /** Whether a node has got another address. */
@@ -28,11 +31,17 @@ export class HitNodes {
   take(event: NemesisEvent): void {
     if (event.phase === 'stop') this.excuse ??= 'the cluster had stopped taking writes';
     if (isUnhealed(event)) this.excuse ??= 'not everything was healed';
+    // Only a restart that begins after the fault has ended is sure to help.
+    if (event.phase === 'heal')
+      for (const node of partsOf(event.fault).filter(refusesCalls).flatMap(hitNodes)) this.unwell.add(node);
     if (event.phase !== 'inject' && event.phase !== 'stage') return;
     if (event.fault.kind === 'quorum' && event.fault.variant === 'old-data') this.excuse ??= 'a node got old data';
     for (const fault of partsOf(event.fault)) {
       this.hasMoved ||= movesNodes(fault);
       if (this.#mayDisable(fault)) this.excuse ??= `a correct node may need help after ${describeFault(fault).text}`;
+      for (const node of hitNodes(fault))
+        if (refusesCalls(fault)) this.unwell.add(node);
+        else if (restartsAtOnce(fault)) this.unwell.delete(node);
       for (const node of this.#victimsOf(fault)) this.unproved.delete(node);
       for (const node of this.#victimsOf(fault)) this.unproved.add(node);
     }
@@ -49,15 +58,24 @@ export class HitNodes {
 
   /** Whether the fault may damage a node, change who votes, or do something that only its definition knows. */
   #mayDisable(fault: Fault): boolean {
-    const { kind } = fault;
-    const variant = 'variant' in fault ? String(fault.variant) : '';
-    const endsNodes = faultTraits(kind).endsNodes === true || ('ending' in fault && fault.ending !== null);
+    const endsNodes = faultTraits(fault.kind).endsNodes === true || ('ending' in fault && fault.ending !== null);
     if ((endsNodes && !this.#keepsData) || changesMembers(fault)) return true;
-    if (kind === 'disk') return variant !== 'slow';
-    return (
-      ['error', 'own', 'quorums'].includes(kind) || ['starve:files', 'upgrade:rollback'].includes(`${kind}:${variant}`)
-    );
+    if (fault.kind === 'disk') return !['disk:slow', 'disk:full'].includes(nameOf(fault));
+    return ['own', 'quorums'].includes(fault.kind) || nameOf(fault) === 'upgrade:rollback';
   }
+}
+
+function refusesCalls(fault: Fault): boolean {
+  return fault.kind === 'error' || ['disk:full', 'starve:files'].includes(nameOf(fault));
+}
+
+/** A crash at a place may never strike. */
+function restartsAtOnce(fault: Fault): boolean {
+  return ['kill', 'stop', 'power'].includes(fault.kind) && !hitsCalls(fault);
+}
+
+function nameOf(fault: Fault): string {
+  return `${fault.kind}:${'variant' in fault ? String(fault.variant) : ''}`;
 }
 
 function isUnhealed(event: NemesisEvent): boolean {

@@ -125,7 +125,7 @@ test('a node that never stores a write again is found', async () => {
   const { findings, found } = await relyOn(needsN2, { faults: [kill('n3', 'n1')] });
   expect(findings).toEqual(['n3 has not recovered: with n2 paused, n1 and n3 took no write for 10 s']);
   expect(found).toMatchObject([
-    { nodes: ['n1', 'n3'], reliedOn: ['n3'], without: ['n2'], hasEnded: false, lastError: 'timeout' },
+    { nodes: ['n1', 'n3'], reliedOn: ['n3'], without: ['n2'], isCured: false, lastError: 'timeout' },
   ]);
 });
 
@@ -150,6 +150,14 @@ test.each<[string, (state: State) => boolean, number]>([
   expect(findings).toEqual([]);
   expect(found).toEqual([]);
   expect(tookMs).toBeLessThan(tookMsMax);
+});
+
+test('a node that has run out of files is taken away first, and counts again after a restart', async () => {
+  const starve: Fault = { kind: 'starve', variant: 'files', nodes: ['n3'] };
+  const away = async (faults: readonly Fault[]) =>
+    (await relyOn(() => true, { faults })).begun.map((fault) => 'nodes' in fault && fault.nodes);
+  expect(await away([kill('n2'), starve])).toEqual([['n3']]);
+  expect(await away([starve, kill('n3')])).toEqual([['n2']]);
 });
 
 test('a partition takes the place of a forbidden pause', async () => {

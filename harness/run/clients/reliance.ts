@@ -113,7 +113,10 @@ export class Reliance {
       if (cluster.unexpectedExits().length > 0) return 'a node has ended by itself';
       const reported = await findLeader(cluster, 0, trial.signal);
       const leader = reported ?? this.#writes.written.node;
-      const core = chooseCore(plan, quorums, { suspects: [...this.#hit.unproved], leader, turn: tries - 1 });
+      const unwell = [...this.#hit.unwell];
+      const core = chooseCore(plan, quorums, { suspects: [...this.#hit.unproved], unwell, leader, turn: tries - 1 });
+      if (core === null && unwell.length > 0)
+        return `${unwell.join(', ')} may need a restart after failed system calls`;
       if (core === null) return 'the quorums let no write depend on that';
       const isDue = restedMs >= recoveryMs;
       if (await this.#writesIn(core, leader, 'try', null, trial)) return this.#end(core, 'proved');
