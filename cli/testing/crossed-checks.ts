@@ -130,7 +130,7 @@ export const columns: Readonly<Record<string, Column>> = {
   },
   needs: {
     // `quorums` is another way to give `needs`.
-    keys: ['needs', 'quorums'],
+    keys: ['needs', 'quorums', 'failoverSeconds'],
     sample: 'register',
     bug: 'waits',
     nemesis: 'pause@n3',
@@ -139,7 +139,7 @@ export const columns: Readonly<Record<string, Column>> = {
     seconds: 30,
     fits: among('register', 'append', 'log'),
   },
-  promisesRecovery: { keys: ['promisesRecovery'], sample: 'log', bug: 'refuses-{f}' },
+  promisesRecovery: { keys: ['promisesRecovery', 'recoverySeconds'], sample: 'log', bug: 'refuses-{f}' },
 };
 
 /** All cells. Columns with the same options share their correct store. */

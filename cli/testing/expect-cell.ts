@@ -22,6 +22,8 @@ const data = {
   delivery: 'at-least-once',
   deduplicates: true,
   promisesRecovery: true,
+  failoverSeconds: 30,
+  recoverySeconds: 20,
 };
 
 const request = (workload: string, f: string, value: string): string =>
