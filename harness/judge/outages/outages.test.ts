@@ -141,3 +141,11 @@ test('without a stated time, an outage is recorded after 20 s, and the run waits
     { f: 'read', hasEnded: true },
   ]);
 });
+
+test('after a whole wait for a failover, the run gives up on writes at the usual time', () => {
+  const outages = outagesOf(failing('write', [11, 35]), 'register', promisedTimes({ startSeconds: 60 }));
+  expect(outages.givesUpOnWrites).toBe(false);
+  const value = { phase: 'stop', quorum: ['n1', 'n2'], faults: [], forMs: 90_000 };
+  outages.take({ index: 0, process: 'nemesis', type: 'info', f: 'progress', value, timeNs: 0 });
+  expect(outages.givesUpOnWrites).toBe(true);
+});

@@ -1,7 +1,7 @@
 import type { Op } from '#checker';
 import type { RunPlan } from '#harness/plan';
 import type { Failures, PromisedTime, SystemProfile } from '#interfaces';
-import { clientNodes, movesNodes, type NemesisEvent, timesOf } from '#nemesis';
+import { changesMembers, clientNodes, movesNodes, type NemesisEvent, timesOf } from '#nemesis';
 import type { Workload } from '#workloads';
 import { keysWritten } from '#workloads';
 import type { RunWorkload } from '../workloads.ts';
@@ -34,6 +34,10 @@ export class Outages {
   #ofWrites: FailureStreak | undefined;
   #healedNs = Number.POSITIVE_INFINITY;
   #isHealed = false;
+  /** Whether a quorum has taken no write during the whole wait for a failover. A second long wait would prove nothing more. */
+  #hasStopped = false;
+  /** After a change of members, such a stop may be no proof. */
+  #hasChangedMembers = false;
   #excusedUntilNs = 0;
   #writtenNs: number | null = null;
   #earlier: Failures | null = null;
@@ -69,7 +73,7 @@ export class Outages {
 
   /** Whether the run has waited long enough for a write. */
   get givesUpOnWrites(): boolean {
-    return this.#isGivenUp(this.withoutWrites);
+    return this.#isGivenUp(this.withoutWrites) || (this.#hasStopped && this.withoutWrites !== null);
   }
 
   /** Whether writes, a node or a kind of operation have stopped working. */
@@ -94,13 +98,16 @@ export class Outages {
     const { process, type, f, timeNs, error = '' } = op;
     if (process === 'nemesis') {
       this.#hasFollowers ??= this.#asked.size > this.#served.size;
+      const event = op.value as NemesisEvent | null;
       if (f === 'heal-all') this.#healedNs = timeNs;
+      this.#hasChangedMembers ||= event?.phase === 'inject' && changesMembers(event.fault);
+      this.#hasStopped ||= event?.phase === 'stop' && event.hasEnded !== true && !this.#hasChangedMembers;
       // While the run takes nodes away, it has a fault. Between episodes, the final heal has not come yet.
-      const { phase } = (op.value as NemesisEvent | null) ?? {};
+      const { phase } = event ?? {};
       this.#isHealed ||= f === 'heal-all';
       if (this.#isHealed && (phase === 'away' || phase === 'back'))
         this.#healedNs = phase === 'back' ? timeNs : Infinity;
-      if (isMove(op.value as NemesisEvent | null)) this.#excusedUntilNs = timeNs + oldAddressMs * 1e6;
+      if (isMove(event)) this.#excusedUntilNs = timeNs + oldAddressMs * 1e6;
       return;
     }
     if (type === 'invoke') {
