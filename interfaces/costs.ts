@@ -33,6 +33,6 @@ export type CostLimit = Readonly<{
   seconds?: number | undefined;
   /** The role whose nodes it limits. Absent: the nodes are equal. */
   role?: string | undefined;
-  /** What the baseline has cost. It only serves the report. */
+  /** What the baseline has cost. It only serves the report and the fingerprint. */
   baseline?: number | undefined;
 }>;

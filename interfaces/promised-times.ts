@@ -9,5 +9,5 @@ export type PromisedTime = Readonly<{
   isStated: boolean;
 }>;
 
-/** `failover`: for a connected quorum while a fault lasts. `recovery`: for all nodes after the faults have ended. */
-export type PromisedTimes = Readonly<Record<'failover' | 'recovery', PromisedTime>>;
+/** `failover`: for a connected quorum while a fault lasts. `recovery`: for all nodes after the faults have ended. `startMs`: for a node to become ready. */
+export type PromisedTimes = Readonly<Record<'failover' | 'recovery', PromisedTime> & { startMs: number }>;

@@ -2,7 +2,7 @@ import type { PromisedTimes } from '#interfaces';
 import { type DensePerformance, performDense } from './dense/perform-dense.ts';
 import type { Schedule } from './fault-schedule.ts';
 import { performSchedule, type SchedulePerformance } from './perform-schedule.ts';
-import { failoverPatienceMs } from './promised-times.ts';
+import { catchUpMs, failoverPatienceMs } from './promised-times.ts';
 
 /** The part of a run's plan that the nemesis performs. */
 export type PlannedFaults = Readonly<{
@@ -46,7 +46,10 @@ export function performFaults(
   const patienceOf = (timeMs: number): number =>
     failoverPatienceMs({ waitMs: timeMs, isStated }, { opTimeoutMs, nemesisIntervalMs: intervalMs });
   const lateMs = ms === undefined || ms === waitMs ? undefined : patienceOf(ms);
-  const progress = judgesProgress && quorums ? { quorums, patienceMs: patienceOf(waitMs), lateMs } : undefined;
+  // In a dense run, a node of the quorum may still recover from an earlier fault. Two times that are not stated share one long wait.
+  const extraMs = (mayBeStarting: boolean): number =>
+    times !== undefined && (isStated || times.recovery.isStated) ? catchUpMs(times, { mayBeStarting }) : 0;
+  const progress = judgesProgress && quorums ? { quorums, patienceMs: patienceOf(waitMs), lateMs, extraMs } : undefined;
   const timing = { intervalMs, timeLimitMs, probeMs, givesUpOnRenames, ignoresLog: isComparable === true };
   return performDense({ ...surroundings, ...timing, schedule: schedule.steps, writes, burst, progress });
 }

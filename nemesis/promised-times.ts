@@ -22,14 +22,18 @@ export function promisedTimes(stated: StatedSeconds): PromisedTimes {
       ? { key, ms: waitMs, waitMs, isStated: false }
       : { key, ms, waitMs: ms, isStated: false };
   };
-  return { failover: timeOf('failoverSeconds'), recovery: timeOf('recoverySeconds') };
+  return {
+    failover: timeOf('failoverSeconds'),
+    recovery: timeOf('recoverySeconds'),
+    startMs: stated.startSeconds * 1000,
+  };
 }
 
 /** The times of a plan. The built-in node and the plans of earlier releases have none of their own, and get the usual ones with no longer wait. */
 export function timesOf({ times }: Readonly<{ times?: PromisedTimes | undefined }>): PromisedTimes {
   if (times !== undefined) return times;
   const { failover, recovery } = promisedTimes({ ...usualSeconds, startSeconds: 0 });
-  return { failover: { ...failover, isStated: false }, recovery: { ...recovery, isStated: false } };
+  return { failover: { ...failover, isStated: false }, recovery: { ...recovery, isStated: false }, startMs: 0 };
 }
 
 /**
@@ -41,4 +45,15 @@ export function failoverPatienceMs(
   { opTimeoutMs, nemesisIntervalMs }: Readonly<{ opTimeoutMs: number; nemesisIntervalMs: number }>,
 ): number {
   return Math.max(waitMs, 2.5 * opTimeoutMs, isStated ? 0 : 20 * nemesisIntervalMs);
+}
+
+/**
+ * How long a node that a fault has hit may be of no use after the heal. The wait for a time that is not stated has room for a start.
+ * `mayBeStarting`: the heal has not waited until the node was ready.
+ */
+export function catchUpMs(
+  { recovery, startMs }: PromisedTimes,
+  { mayBeStarting }: Readonly<{ mayBeStarting: boolean }>,
+): number {
+  return recovery.waitMs + (mayBeStarting && recovery.isStated ? startMs : 0);
 }

@@ -41,6 +41,8 @@ export class TimeTrial {
   readonly #parts: Parts;
   readonly #waitSeconds: number;
   #measured: MeasuredTimes | string = 'the nodes and the clients have to work first';
+  /** The same after a kill, if the cut has taken effect. A node may need much longer to rejoin after a restart. */
+  #restarted: MeasuredTimes | null = null;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -102,9 +104,12 @@ export class TimeTrial {
     if (typeof measured === 'string') tell({ kind: 'skipped', text: `times: nothing was measured: ${measured}` });
     else
       for (const name of ['failover', 'recovery'] as const) {
-        const [time, promised] = [measured[name], timesOf(this.#parts.test.profile)[name]];
+        const restarted = name === 'recovery' ? this.#restarted : null;
+        const slower =
+          restarted && (restarted.recovery.ms ?? Infinity) > (measured.recovery.ms ?? Infinity) ? restarted : measured;
+        const [time, promised] = [slower[name], timesOf(this.#parts.test.profile)[name]];
         if (time === undefined) continue;
-        const [proposal, finding] = proposedTime(promised, time, eventOf(name, measured));
+        const [proposal, finding] = proposedTime(promised, time, eventOf(name, slower));
         this.times[promised.key] = proposal;
         tell(finding);
       }
@@ -115,7 +120,7 @@ export class TimeTrial {
     return { items: lines.length === 0 ? [] : [head, ...lines], isNeverCut: true };
   }
 
-  /** Tries one fault after the other, until one takes effect. */
+  /** Tries one cut after the other, until one takes effect, and then a kill. */
   async #attempt(measure: (attempt: Attempt) => Promise<MeasuredTimes | null>): Promise<void> {
     const { test, workload, without } = this.#parts;
     const holdsLocks = workload.parts.some((part) => part.holdsLocks === true);
@@ -123,14 +128,21 @@ export class TimeTrial {
       ? 'clients may wait for a lock; name another --workload'
       : 'no node may be cut off or killed';
     for (const attempt of holdsLocks ? [] : attemptsOf(test, without)) {
-      try {
-        const seen = await measure(attempt);
-        if (seen?.window.outcome === 'effective') return void (this.#measured = seen);
-        this.#measured = seen === null ? 'no fault was injected' : `"${seen.window.text}": ${seen.window.evidence}`;
-      } catch (error) {
+      const cut = typeof this.#measured === 'string' ? null : this.#measured;
+      // A cluster that has not recovered from the cut would be blamed for the kill too.
+      if (cut !== null && (attempt.kind !== 'kill' || cut.recovery.ms === null)) continue;
+      const seen = await measure(attempt).catch((error: unknown) => {
         if (!(error instanceof UsageError)) throw error;
-        this.#measured = error.message;
-      }
+        return error.message;
+      });
+      const result =
+        typeof seen === 'string' || seen?.window.outcome === 'effective'
+          ? seen
+          : seen === null
+            ? 'no fault was injected'
+            : `"${seen.window.text}": ${seen.window.evidence}`;
+      if (cut === null) this.#measured = result;
+      else if (typeof result !== 'string') this.#restarted = result;
     }
   }
 
@@ -152,7 +164,7 @@ function eventOf(name: 'failover' | 'recovery', { victim, failover }: MeasuredTi
   return failover === undefined ? `the restart of ${victim} began` : 'that cut had ended';
 }
 
-/** A cut of the leader, or else of another node that may be missing. The last resort is a kill. */
+/** A cut of the leader, or else of another node that may be missing. A kill comes last. */
 function attemptsOf({ plan, system: { quorums } }: PlannedTest, without: readonly string[]): readonly Attempt[] {
   const exposed = (kind: string): readonly string[] => (without.includes(kind) ? [] : exposedNodes(plan, { kind }));
   const spare = exposed('partition').filter((node) => {

@@ -1,9 +1,10 @@
 import type { Op, Operation } from '#checker';
 import type { Failures, Fault, QuorumFamily } from '#interfaces';
-import { changesMembers, connectedQuorum, describeFault, type NemesisEvent, neededNodes } from '#nemesis';
+import { changesMembers, describeFault, neededNodes } from '#nemesis';
 import { keysWritten } from '#workloads';
 import { type FaultWindow, faultWindows, nemesisEvent, partsOfWindow } from './fault-windows.ts';
 import { isJudged } from './outages/outages.ts';
+import { type Wait, type WindowTimes, windowWaits } from './outages/window-waits.ts';
 import type { RunWorkload } from './workloads.ts';
 
 /**
@@ -19,59 +20,47 @@ export type StopSources = Readonly<{
   quorums: QuorumFamily;
   workload: Pick<RunWorkload, 'partOf'>;
   limitErrors: readonly string[];
-  /** The time after which a quorum has to take a write within the window of a fault. Absent: the windows are not judged by time. */
-  failoverMs?: number | undefined;
+  /** Absent: the windows of faults are not judged by time. */
+  windowTimes?: WindowTimes | undefined;
 }>;
-
-type Wait = Omit<Extract<NemesisEvent, { phase: 'stop' }>, 'phase'> & Readonly<{ endNs: number }>;
 
 /** A node that no fault hits for so long, in a cluster that takes writes, has heard of a change of members. */
 const catchUpNs = 2e9;
 
-/** The first stop of a run; null: there is none. Pure. */
+/** The first stop of a run that has not ended by itself, or else any; null: there is none. Pure. */
 export function stopFacts(sources: StopSources): Stop | null {
   const recorded = sources.ops.flatMap((op) => {
     const event = nemesisEvent(op);
     return event?.phase === 'stop' ? [{ ...event, endNs: op.timeNs }] : [];
   });
-  return [...recorded, ...longWindows(sources)].flatMap((wait) => stopOf(wait, sources) ?? [])[0] ?? null;
-}
-
-/** The beginning of each window in which a quorum had the time to fail over. */
-function longWindows({ ops, nodes, quorums, failoverMs: forMs }: StopSources): readonly Wait[] {
-  if (forMs === undefined) return [];
-  const windows = faultWindows(ops);
-  // A node that has met an error of its disk may refuse writes until it restarts.
-  const unwell = windows.findIndex((window) => partsOfWindow(window).some(({ kind }) => kind === 'error'));
-  return windows.slice(0, unwell < 0 ? undefined : unwell).flatMap((window) => {
-    const parts = partsOfWindow(window);
-    const faults = parts.flatMap((fault) => (fault.kind === 'overlap' || fault.kind === 'quorum' ? [] : [fault]));
-    const endNs = window.startNs + forMs * 1e6;
-    if (window.outcome !== 'effective' || endNs > window.endNs || faults.length < parts.length) return [];
-    const quorum = connectedQuorum({ nodes, faults }, quorums);
-    return quorum === null ? [] : [{ quorum, faults, forMs, endNs }];
+  const { operations, workload, limitErrors, windowTimes } = sources;
+  const writes = operations.filter(({ process, f, key, input }) => {
+    const part = workload.partOf(Number(process));
+    return isJudged(part) && keysWritten(part, { f, key, value: input }).length > 0;
   });
+  const served = writes.filter(({ type, error }) => type === 'ok' || limitErrors.includes(error ?? ''));
+  const failed = writes.filter(
+    ({ process, f, type, error }) =>
+      !limitErrors.includes(error ?? '') &&
+      (type === 'info' || (type === 'fail' && workload.partOf(Number(process)).operations[f]?.refusedBy !== 'value')),
+  );
+  const ofWindows = windowTimes === undefined ? [] : windowWaits({ ...sources, ...windowTimes, served, failed });
+  const stops = [...recorded, ...ofWindows].flatMap((wait) => stopOf(wait, { served, failed }, sources) ?? []);
+  return stops.find(({ hasEnded }) => hasEnded !== true) ?? stops[0] ?? null;
 }
 
 /** Null: the history shows that a write was served in time. */
-function stopOf({ quorum, faults, forMs, endNs, hasEnded }: Wait, sources: StopSources): Stop | null {
-  const { ops, operations, workload, limitErrors } = sources;
+function stopOf(
+  { quorum, faults, forMs, endNs, hasEnded }: Wait,
+  all: Readonly<Record<'served' | 'failed', readonly Operation[]>>,
+  sources: StopSources,
+): Stop | null {
+  const { ops } = sources;
   const startNs = endNs - forMs * 1e6;
-  const writes = operations.filter(({ process, f, key, input, completeNs }) => {
-    const part = workload.partOf(Number(process));
-    const isOver = completeNs !== null && completeNs <= endNs;
-    return isOver && isJudged(part) && keysWritten(part, { f, key, value: input }).length > 0;
-  });
-  const during = writes.filter(({ invokeNs }) => invokeNs >= startNs);
-  const served = during.filter(({ type, error }) => type === 'ok' || limitErrors.includes(error ?? ''));
-  if (served.length > 0 && hasEnded !== true) return null;
-  const failed = during
-    .filter((write) => !served.includes(write))
-    .filter(
-      ({ process, f, node, type }) =>
-        quorum.includes(node ?? '') &&
-        (type === 'info' || workload.partOf(Number(process)).operations[f]?.refusedBy !== 'value'),
-    );
+  const isOver = ({ completeNs }: Operation): boolean => completeNs !== null && completeNs <= endNs;
+  const writes = all.served.filter(isOver);
+  if (hasEnded !== true && writes.some(({ invokeNs }) => invokeNs >= startNs)) return null;
+  const failed = all.failed.filter((one) => isOver(one) && one.invokeNs >= startNs && quorum.includes(one.node ?? ''));
   const isTried = (node: string): boolean => isRepeated(failed.filter((write) => write.node === node));
   const clientNodes = sources.nodes.slice(0, sources.quorums.frontNodes).filter((node) => quorum.includes(node));
   const windows = faultWindows(ops).filter(({ injectedNs }) => injectedNs <= startNs);

@@ -182,6 +182,17 @@ test('a quorum that stays stuck is recorded, and ends the schedule', async () =>
   ]);
 });
 
+test('a write after the usual time is recorded as late, and the time to catch up comes on top of both times', async () => {
+  const events = [[20_000, { kind: 'write', node: 'n2' }]] as const;
+  const stops = async (more: object, seen: Trial['events'] = []) =>
+    (await perform(longPause, { progress: { ...progress, ...more }, events: seen })).filter((line) =>
+      line.includes('stop'),
+    );
+  expect(await stops({ lateMs: 10_000 }, events)).toEqual(['20000 stop n2,n3']);
+  expect(await stops({ lateMs: 10_000, extraMs: () => 12_000 }, events)).toEqual([]);
+  expect(await stops({ extraMs: () => 12_000 })).toEqual(['41000 stop n2,n3']);
+});
+
 test('nothing waits while the faults leave no quorum, or after a node of it has exited', async () => {
   const both = [on('pause', 'n1', { healAfterMs: 5000 }), on('pause', 'n2', { healAfterMs: 5000 })];
   expect((await perform(both, { progress })).slice(2)).toEqual(['5000 heal pause n1', '5000 heal pause n2']);

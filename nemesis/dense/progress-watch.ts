@@ -7,13 +7,23 @@ import { connectedQuorum, largestGroup, votesOf } from './connected-quorum.ts';
 /** Lets clients send this many writes through each of these nodes now, and the reads that come between them. */
 export type Burst = (nodes: readonly string[], writes: number) => void;
 
+type Patience = Readonly<{
+  quorums: QuorumFamily;
+  /** How long the run waits for a write of a quorum. */
+  patienceMs: number;
+  /** A write after this time ends the faults too (default: none does). */
+  lateMs?: number | undefined;
+  /** Both times are longer by this, depending on whether a node has started again (default: 0). */
+  extraMs?: (hasRestarted: boolean) => number;
+}>;
+
 export type ProgressParts = Readonly<{
   cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'listen' | 'unexpectedExits'>;
   /** The acknowledged writes of the clients. */
   writes: NodeEvents;
   burst: Burst;
-  /** Absent: the run does not judge progress. `patienceMs`: how long the run waits for a write of a quorum. `lateMs`: a write after this time ends the faults too. */
-  progress?: Readonly<{ quorums: QuorumFamily; patienceMs: number; lateMs?: number | undefined }> | undefined;
+  /** Absent: the run does not judge progress. */
+  progress?: Patience | undefined;
   intervalMs: number;
   signal: AbortSignal;
   /** After it has aborted, no change waits. */
@@ -47,6 +57,7 @@ export class ProgressWatch implements Disposable {
   #writtenNs: number;
   #changedNs = 0;
   #changes = 0;
+  #hasRestarted = false;
   #wait: Readonly<{ ended: Promise<void>; over: AbortController }> | null = null;
 
   constructor(parts: ProgressParts, onStop: (stop: Stop) => void) {
@@ -60,6 +71,7 @@ export class ProgressWatch implements Disposable {
         this.#wait?.over.abort();
       }),
       cluster.listen?.(['start', 'exit'], ({ kind, node }) => {
+        this.#hasRestarted ||= kind === 'start';
         if (kind === 'exit') this.#down.add(node);
         else for (const nodes of [this.#down, this.#unwell]) nodes.delete(node);
         this.#wait?.over.abort();
@@ -107,12 +119,14 @@ export class ProgressWatch implements Disposable {
     const quorum = connectedQuorum({ nodes: cluster.nodes, faults, down: [...this.#down] }, progress.quorums);
     if (quorum === null || quorum.some((node) => this.#unwell.has(node))) return;
     const over = new AbortController();
-    const stop = { phase: 'stop', quorum, faults, forMs: progress.patienceMs } as const;
-    this.#wait = { over, ended: this.#waitForWrite(stop, over.signal).finally(() => (this.#wait = null)) };
+    const extraMs = progress.extraMs?.(this.#hasRestarted) ?? 0;
+    const stop = { phase: 'stop', quorum, faults, forMs: progress.patienceMs + extraMs } as const;
+    const lateMs = (progress.lateMs ?? Number.POSITIVE_INFINITY) + extraMs;
+    this.#wait = { over, ended: this.#waitForWrite(stop, lateMs, over.signal).finally(() => (this.#wait = null)) };
   }
 
-  async #waitForWrite(stop: Stop, over: AbortSignal): Promise<void> {
-    const { cluster, burst, progress, signal, ended = signal } = this.#parts;
+  async #waitForWrite(stop: Stop, lateMs: number, over: AbortSignal): Promise<void> {
+    const { cluster, burst, signal, ended = signal } = this.#parts;
     const startNs = cluster.clock.nowNs();
     const either = AbortSignal.any([signal, ended, over]);
     for (let count = 0; count < burstsPerWait && !either.aborted; count += 1) {
@@ -120,7 +134,7 @@ export class ProgressWatch implements Disposable {
       await cluster.clock.sleep(stop.forMs / burstsPerWait, either).catch(() => undefined);
     }
     const writtenMs = (this.#writtenNs - startNs) / 1e6;
-    const isLate = writtenMs > (progress?.lateMs ?? Number.POSITIVE_INFINITY);
+    const isLate = writtenMs > lateMs;
     this.isStuck = isLate || !either.aborted;
     if (this.isStuck) this.#onStop(isLate ? { ...stop, forMs: writtenMs, hasEnded: true } : stop);
   }

@@ -3,6 +3,7 @@ import type { CostKind, CostLimit, CostSeries, WindowFault } from '#interfaces';
 import { equalNodes, scheduleOf } from '#nemesis';
 import type { FaultWindow } from '../fault-windows.ts';
 import { costFindings } from './cost-findings.ts';
+import { costViolationKind } from './fault-costs.ts';
 
 const kill = { kind: 'kill', nodes: ['n3'] } as const;
 const pause = { kind: 'pause', nodes: ['n3'] } as const;
@@ -108,4 +109,9 @@ test('without a limit, growth with the faults is a note, and growth with the wri
 test('a limit that the run has not measured leaves it unknown', () => {
   expect(judged(null, { cost: 'dials', most: 15 })).toEqual([expect.stringMatching(/^unknown: the plan limits dials/)]);
   expect(judged(null)).toEqual([]);
+});
+
+test('a cost that was accepted and merged has another fingerprint when it rises again', () => {
+  const kinds = [4, 5, 10, 24].map((baseline) => costViolationKind({ cost: 'dials', baseline }));
+  expect(kinds.map((kind) => kind === kinds[0])).toEqual([true, true, false, false]);
 });

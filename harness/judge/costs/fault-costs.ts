@@ -11,7 +11,7 @@ import { type FaultWindow, partsOfWindow } from '../fault-windows.ts';
 export type FaultCost = Pick<CostLimit, 'cost' | 'seconds' | 'role'> &
   Pick<CostSeries, 'node' | 'peer'> &
   Readonly<{
-    /** The kind of the violation if it is too high. */
+    /** The same for one cost of one role. */
     kind: string;
     /** In a second, or with each repetition. */
     value: number;
@@ -81,9 +81,13 @@ export function faultCosts(
   );
 }
 
-/** Fingerprints are made from these words. They name no fault, because one flaw shows under many. */
-export function costViolationKind({ cost, role }: Pick<CostLimit, 'cost' | 'role'>): string {
-  return `${role === undefined ? '' : `${role}: `}cost of faults in ${cost}`;
+/**
+ * Fingerprints are made from these words. They name no fault, because one flaw shows under many. They have the size of the baseline's
+ * cost in powers of four, so an accepted cost excuses no further rise once it is part of the baseline.
+ */
+export function costViolationKind({ cost, role, baseline = 0 }: Pick<CostLimit, 'cost' | 'role' | 'baseline'>): string {
+  const size = Math.floor(Math.log2((8 * baseline) / noise[cost]) / 2);
+  return `${role === undefined ? '' : `${role}: `}cost of faults in ${cost}${size > 0 ? `, size ${size}` : ''}`;
 }
 
 /** The last one gets as much time after its heal as it has lasted, but not the step in which the nodes stop. */

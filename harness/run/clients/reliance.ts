@@ -4,6 +4,7 @@ import { isJudged, nemesisEvent } from '#harness/judge';
 import type { Fault, PromisedTimes, SystemProfile } from '#interfaces';
 import {
   type Core,
+  catchUpMs,
   chooseCore,
   clientNodes,
   findLeader,
@@ -97,7 +98,7 @@ export class Reliance {
     const withinMs = isFinal ? this.#times.recovery.ms : firstWriteIntervals * plan.nemesisIntervalMs;
     if (!(await this.#serves(awaited, withinMs, trial))) return 'not all nodes served their clients in time';
     while (unproved.size > 0 && !this.hasFailed) {
-      const reason = await this.#round(trial);
+      const reason = await this.#round(trial, isFinal);
       // Between episodes, one core is enough. It has the nodes of the latest faults, which no election has had a chance to cure.
       if (reason !== null || !isFinal) return reason;
     }
@@ -105,10 +106,10 @@ export class Reliance {
   }
 
   /** Tests the nodes that fit into one core. Returns why it could not. */
-  async #round(trial: Trial): Promise<string | null> {
+  async #round(trial: Trial, isFinal: boolean): Promise<string | null> {
     const { plan, cluster, quorums } = this.#stage;
-    const { failover, recovery } = this.#times;
-    const recoveryMs = Math.max(recovery.waitMs, this.#hit.hasMoved ? movedMs : 0);
+    const { failover } = this.#times;
+    const recoveryMs = Math.max(catchUpMs(this.#times, { mayBeStarting: !isFinal }), this.#hit.hasMoved ? movedMs : 0);
     for (let tries = 1, restedMs = 0; ; tries += 1) {
       if (cluster.unexpectedExits().length > 0) return 'a node has ended by itself';
       const reported = await findLeader(cluster, 0, trial.signal);

@@ -35,11 +35,13 @@ const seedOffset = 3_000_000;
 
 export class CostSearch {
   readonly #parts: CostSearchParts;
-  /** The kinds of violation that the hunt has been given. */
+  /** The kinds of cost that the hunt has been given. */
   readonly #raised = new Set<string>();
   readonly #compared = new Set<string>();
   #open: CostPlan | null = null;
   #suspected: string | undefined;
+  /** A plan that has shown one cost, and has another one left. */
+  #unfinished: CostPlan | null = null;
   #asked = 0;
   #turn = 0;
   #spentMs = 0;
@@ -59,8 +61,11 @@ export class CostSearch {
     const { combinations, firstSeed, runsMax, timeLimitMs, startMs } = this.#parts;
     const earlyMs = this.#turn === 1 && runsMax === null ? budget.earlyShare * (timeLimitMs ?? 0) : 0;
     const allowedMs = Math.max(earlyMs, budget.share * (performance.now() - startMs));
-    if (this.#asked++ === 0 || this.#open !== null || this.#spentMs > allowedMs) return null;
-    this.#open = costPlan(combinations, this.#turn, (firstSeed + seedOffset + this.#turn++) % 2 ** 31);
+    if (this.#asked++ === 0 || this.#open !== null || (this.#spentMs > allowedMs && this.#unfinished === null))
+      return null;
+    this.#open =
+      this.#unfinished ?? costPlan(combinations, this.#turn, (firstSeed + seedOffset + this.#turn++) % 2 ** 31);
+    this.#unfinished = null;
     return this.#open?.one ?? null;
   }
 
@@ -84,8 +89,12 @@ export class CostSearch {
     for (let [trial, own] = [first, plan]; trial !== null; trial = await run(own)) {
       if (trial.attempt.verdict === 'invalid') {
         if (trial !== first) lab.settle(first?.attempt.directory ?? null, false);
-        for (const { kind } of trial.attempt.violations ?? []) this.#raised.add(kind);
-        this.#suspected = undefined;
+        const isRaised =
+          own.costLimit !== undefined && trial.attempt.violations?.some(({ place }) => place === own.costLimit?.cost);
+        if (isRaised && suspect !== undefined) this.#raised.add(suspect.kind);
+        const next = isRaised ? this.#suspectIn(pairs) : undefined;
+        this.#suspected = next?.limit.cost;
+        if (next !== undefined) this.#unfinished = { one, plan };
         return trial;
       }
       const now = own.costLimit === undefined ? await costsIn(trial) : null;
@@ -97,7 +106,7 @@ export class CostSearch {
       if (lab.isOver) break;
       if (now && old) pairs.push({ now, baseline: old });
       if (now && old) for (const { name } of one.faults) this.#compared.add(name);
-      suspect = now && old ? dearerCosts(pairs).find(({ kind }) => !this.#raised.has(kind)) : undefined;
+      suspect = now && old ? this.#suspectIn(pairs) : undefined;
       this.#suspected = suspect?.limit.cost;
       if (suspect === undefined) break;
       log(`  seed ${own.seed}: far more ${suspect.limit.cost} than the baseline`);
@@ -108,6 +117,10 @@ export class CostSearch {
       };
     }
     return first;
+  }
+
+  #suspectIn(pairs: readonly CostPair[]): DearerCost | undefined {
+    return dearerCosts(pairs).find(({ kind }) => !this.#raised.has(kind));
   }
 }
 

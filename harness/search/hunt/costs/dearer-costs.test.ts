@@ -47,5 +47,5 @@ test('memory that grows between the faults too does not stand out', () => {
 
 test('a storm is one finding, and hides no leak', () => {
   const all = { dials: 600, openFiles: 30, packets: 900, failedCalls: 600, memory: 100 };
-  expect(kinds(pair(all, {}))).toEqual(['dials', 'openFiles']);
+  expect(kinds(pair(all, {}))).toEqual(['dials', 'openFiles', 'memory']);
 });

@@ -6,7 +6,7 @@ import type { CostLimit } from '#interfaces';
 /** The costs of both builds with one plan and seed. */
 export type CostPair = Readonly<Record<'now' | 'baseline', readonly FaultCost[]>>;
 
-/** `kind`: that of the violation of a run that passes the limit. */
+/** `kind`: as in `FaultCost`. */
 export type DearerCost = Readonly<{ kind: string; limit: CostLimit }>;
 
 /** Harmless changes have shifted the busiest second by a quarter, and flaws by a factor of five or more. */
@@ -29,7 +29,7 @@ export function dearerCosts(pairs: readonly CostPair[]): readonly DearerCost[] {
   });
   return [...Map.groupBy(dearer, ({ kind }) => kind).values()]
     .flatMap((same) => same.toSorted((one, other) => other.margin - one.margin).slice(0, 1))
-    .filter(({ limit: { cost } }, at) => at === 0 || cost === 'dials' || cost === 'openFiles')
+    .filter(({ limit: { cost } }, at) => at === 0 || ['dials', 'openFiles', 'memory'].includes(cost))
     .map(({ kind, limit }) => ({ kind, limit }));
 }
 

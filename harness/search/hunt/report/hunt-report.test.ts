@@ -235,7 +235,7 @@ test('a known bug does not hide a complaint in its run', () => {
 test('a hunt does not call a run with a known alarm valid', () => {
   const alarmed = { ...kill, violations: [{ ...oldBug, family: 'report' as const }] };
   expect(reportOf([alarmed, alarmed, pause])).toMatch(
-    /^VALID: no new finding in 3 runs, of which 2 had only an old alarm or assertion;[^]*: 1 valid, 0 unknown, 2 invalid/,
+    /^VALID: no new finding in 3 runs, of which 2 had only an old alarm, assertion or cost;[^]*: 1 valid, 0 unknown, 2 invalid/,
   );
 });
 

@@ -43,7 +43,7 @@ export function huntSentence(decided: CommandVerdict, parts: SentenceParts): Hun
   const validRun = hasOnlyShortRuns ? 'short run' : 'valid run';
   const runs =
     alarmed > 0
-      ? `${counted(passed, 'run')}, of which ${alarmed} had only an old alarm or assertion`
+      ? `${counted(passed, 'run')}, of which ${alarmed} had only an old alarm, assertion or cost`
       : counted(passed, validRun);
   const none = `${nothing} in ${runs}`;
   if (doubt !== null) return { sentence: reason.kind === 'missing' ? `${none}; ${doubt}.` : `${doubt}.` };
