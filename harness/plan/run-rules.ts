@@ -20,8 +20,8 @@ export type RunRules = Readonly<{
   finalReadsMax: number;
   /** The same for the keys of `localRead`. */
   localReadsMax: number;
-  /** The troubles after which a node that only fails gets fewer and fewer final reads. A lost node has ended the faults. */
-  backsOffAfter: readonly ('lost node' | 'dead node')[];
+  /** The troubles after which a node that only fails gets fewer and fewer final reads. A lost node has ended the faults. The wait is long if it has to outlast a recovery. */
+  backsOffAfter: readonly ('lost node' | 'dead node' | 'long wait')[];
   /** Whether prepared statements have names, at which faults can aim. */
   namesStatements: boolean;
   /** Whether the faults end as soon as a node does not come back from one. */
@@ -41,7 +41,7 @@ const todaysRules: RunRules = {
   readsOfBatch: 6000,
   finalReadsMax: Number.POSITIVE_INFINITY,
   localReadsMax: Number.POSITIVE_INFINITY,
-  backsOffAfter: ['lost node', 'dead node'],
+  backsOffAfter: ['lost node', 'dead node', 'long wait'],
   namesStatements: true,
   endsAtLostNode: true,
   reliesOnHitNodes: true,

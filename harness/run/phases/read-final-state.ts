@@ -2,6 +2,7 @@ import type { RunObservations } from '#harness/stored';
 import { readAllKeys } from '../clients/final-reads.ts';
 import { type LocalAnswers, readLocally } from '../clients/read-locally.ts';
 import type { LiveRun } from '../live-run.ts';
+import { timeouts } from '../run-execution.ts';
 import type { Recovery } from './await-recovery.ts';
 import type { Work } from './work-under-faults.ts';
 
@@ -20,15 +21,13 @@ export async function readFinalState(live: LiveRun, work: Work, recovery: Recove
   const exited = cluster.unexpectedExits().map(({ node }) => node);
   const troubles = {
     'lost node': work.hasLostNode,
+    'long wait': limits.finalReadsMs > timeouts.whole.finalReadsMs,
     'dead node': !isReady || exited.length > 0 || stage.outages?.hasAny === true,
   };
   const final = await readAllKeys(stage, {
     processes,
     timeLimitMs: isStuck ? 0 : limits.finalReadsMs,
-    backsOff:
-      live.execution.profile.times !== undefined ||
-      live.violations !== null ||
-      stage.rules.backsOffAfter.some((trouble) => troubles[trouble]),
+    backsOff: live.violations !== null || stage.rules.backsOffAfter.some((trouble) => troubles[trouble]),
     skipped: work.endedEarlyMs !== null && !isReady ? exited : [],
     stop: live.execution.stop,
     signal: live.execution.abandon,
