@@ -4,11 +4,11 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 /** Files that start no real node and have no time budget, so that the load of the machine cannot change their results. */
 const computing = [
   'checker/**/*',
-  'cli/{disk-faults,documented-cheap-pages,pre-votes,quorum-fault-runs,repeatable-runs,simulated-definitions,transaction-runs}',
+  'cli/{disk-faults,documented-cheap-pages,pre-votes,promised-times,quorum-fault-runs,repeatable-runs,simulated-definitions,transaction-runs}',
   'cli/{ci-job,disk-bugs,documented-steps,export,logs,maelstrom,marks,node-limits,one-screen,restarted-roles,role-members,stacks}',
   'cli/quorum/simulated-paxos',
   'cli/systems/new',
-  'cli/search/{aimed-runs,coverage,debugging,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,opening,operator-runs,other-architecture,places,retest,round-test-file,simulation,stops-and-memory,test-files,watching}',
+  'cli/search/{aimed-runs,costs,coverage,debugging,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,opening,operator-runs,other-architecture,places,retest,round-test-file,simulation,stops-and-memory,test-files,watching}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
