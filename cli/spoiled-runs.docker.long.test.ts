@@ -17,7 +17,10 @@ function storeIn(folder: string, command?: string): string {
   cpSync(join(examples, 'my-kv'), join(folder, 'my-kv'), { recursive: true });
   const text = readFileSync(join(examples, 'my-kv.yaml'), 'utf8');
   const path = join(folder, 'my-kv.yaml');
-  writeFileSync(path, `${text.replace(/^command: .*/m, (own) => command ?? own)}nodes: 2\npromisesRecovery: true\n`);
+  writeFileSync(
+    path,
+    `${text.replace(/^command: .*/m, (own) => command ?? own)}nodes: 2\npromisesRecovery: true\nrecoverySeconds: 20\n`,
+  );
   return `run register --system ${path} --environment docker --nemesis none --time-limit 6 --rate 50 --op-timeout 1`;
 }
 
