@@ -47,7 +47,8 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
       999,
       { promisesRecovery: true, startSeconds: 5 },
       1,
-      `^INVALID: ${outage.replace('\\d+', '35')} \\(recoverySeconds is not stated\\)`,
+      // The run gives up 30 s after "startSeconds", and that already happens before its next fault.
+      '^INVALID: n1 took no write for 35 s.* \\(failoverSeconds is not stated\\)',
     ],
   ])('a store that needs %i s to recover, with %j, ends with %i', async (seconds, keys, status, text) => {
     const folder = testFolder('promised-times-');

@@ -38,8 +38,8 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
   test.each([
     [3, 1, `^INVALID: ${stop} \\(failoverSeconds is 3\\)`],
     [30, 0, '^VALID: '],
-  ])('in a window of 8 s, that stop with failoverSeconds %i ends with %i', async (failoverSeconds, status, text) => {
-    const faults = '--nemesis pause@n1 --nemesis-interval 8 --time-limit 16';
+  ])('a pause of 6 s with failoverSeconds %i ends with %i', async (failoverSeconds, status, text) => {
+    const faults = '--nemesis pause@n1 --nemesis-interval 12 --time-limit 24';
     const run = await withDefinition({ needs: 'majority', failoverSeconds }).call(
       `run ${faults} --op-timeout 1 --rate 8 --seed 1`,
     );
