@@ -247,3 +247,48 @@ test('a node that redirects in a circle is no follower', async () => {
   const { perform } = await cluster(plain, () => [307, '', { location: '/kv/r0' }]);
   expect(await perform('read')).toMatchObject({ errorKind: 'answer' });
 });
+
+describe('a write that sends a version', () => {
+  const register = (write: string): string =>
+    `register:\n  read: GET /kv/{key} -> v\n  write: ${write}\n  version: rev\n`;
+
+  test.each([
+    ['PUT /kv/{key}?rev={version} {value}', '/kv/r0 5 ', '/kv/r0?rev=7 5 '],
+    ['PUT /kv/{key}?rev={version}&w=2 {value}', '/kv/r0?w=2 5 ', '/kv/r0?rev=7&w=2 5 '],
+    ['PUT /kv/{key}?rev={version:0} {value}', '/kv/r0?rev=0 5 ', '/kv/r0?rev=7 5 '],
+    ['PUT /kv/{key} v={value}&rev={version:}', '/kv/r0 v=5 ', '/kv/r0 v=5&rev=7 '],
+    [`'PUT /kv/{key} {"rev": "{version}", "v": {value}}'`, '/kv/r0 {"v": 5} ', '/kv/r0 {"rev": "7", "v": 5} '],
+    [`'PUT /kv/{key} {"v": {value}, "rev": {version}}'`, '/kv/r0 {"v": 5} ', '/kv/r0 {"v": 5, "rev": 7} '],
+    ['{ request: "PUT /kv/{key} {value}", headers: { If-Match: "{version}" } }', '/kv/r0 5 ', '/kv/r0 5 7'],
+  ])('%s, to a new key and to an old one', async (write, ...expected) => {
+    const writes: string[] = [];
+    const { perform } = await cluster(register(write), ({ method, path, body, headers }) => {
+      if (method === 'GET') return writes.length === 0 ? [404, ''] : [200, { v: 5, rev: 7 }];
+      writes.push(`${path} ${body} ${headers['if-match'] ?? ''}`);
+      return [200, {}];
+    });
+    await perform('write', 5);
+    await perform('write', 5);
+    expect(writes).toEqual(expected);
+  });
+
+  test.each([
+    [409, { kind: 'rejected', receipt: { answers: ['409 conflict'] } }],
+    [412, { kind: 'rejected' }],
+    [404, unknown],
+    [500, unknown],
+  ])('only a conflict is a definite failure: %i', async (status, expected) => {
+    const { perform } = await cluster(register('PUT /kv/{key}?rev={version} {value}'), ({ method }) =>
+      method === 'GET' ? [200, { v: 1, rev: 7 }] : [status, {}],
+    );
+    expect(await perform('write', 5)).toMatchObject(expected);
+  });
+
+  test.each([
+    [`${register('PUT /{key}?rev={version}')}settings: { version: "1" }`, 'or the setting "version"'],
+    [register('PUT /{key}/{version}'), 'as in {version:0}'],
+    [plain.replace('{value}', '{version}'), 'add "version" to "register"'],
+  ])('an unclear definition is refused', async (yaml, expected) => {
+    await expect(cluster(yaml)).rejects.toThrow(expected);
+  });
+});

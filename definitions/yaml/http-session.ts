@@ -25,6 +25,7 @@ import { type HttpRules, HttpSender, RedirectedAway, type RequestKind } from './
 import { isMissing, missingAdvice, wordingOf } from './missing-answer.ts';
 import { contentType, type RequestLine } from './request-line.ts';
 import { filled, type Placeholders } from './template.ts';
+import type { VersionedWrite } from './versioned-write.ts';
 
 /** The requests of a register, and how their answers are read. */
 export type HttpRequests = Readonly<{
@@ -34,8 +35,10 @@ export type HttpRequests = Readonly<{
   write: RequestLine;
   /** Null: the system has none. */
   cas: RequestLine | null;
-  /** The location of the version in a read response, if `cas` names the version instead of the old value. */
+  /** The location of the version in a read response, if `write` or `cas` sends it. */
   version: AnswerPart | null;
+  /** Null or absent: a write sends no version. */
+  versioned?: VersionedWrite | null;
   /** The part of answers with a revision; null or absent: there is none. */
   revision?: AnswerPart | null;
   /** Present in the sessions of the key `operations`, by name. */
@@ -61,8 +64,10 @@ export type HttpSessionParts = Readonly<{
   cluster: HttpCluster;
 }>;
 
-/** These statuses mean that the value did not match: not found, conflict, precondition failed. */
-const refusals: readonly number[] = [404, 409, 412];
+/** These statuses mean that the version did not match: conflict, precondition failed. */
+const conflicts: readonly number[] = [409, 412];
+/** A `cas` also fails if its key is not found. */
+const refusals: readonly number[] = [404, ...conflicts];
 /** The server has taken the request, and may or may not perform it. */
 const acceptedOnly = 202;
 const notModified = 304;
@@ -81,7 +86,7 @@ export class HttpSession implements WitnessedSession {
   readonly #parts: HttpSessionParts;
   readonly #sender: HttpSender;
   /** What the last answer to a write has meant besides its status, for the receipt. */
-  #meaning: 'false' | 'missing' | 'accepted' | null = null;
+  #meaning: 'false' | 'missing' | 'accepted' | 'conflict' | null = null;
   #isOwnRead = false;
 
   constructor(parts: HttpSessionParts) {
@@ -138,7 +143,7 @@ export class HttpSession implements WitnessedSession {
     { id }: Readonly<{ id: number }> = { id: newRequestId() },
   ): Promise<unknown> {
     const requestId = String(id);
-    const { read, write, cas, log = null, leases = null } = this.#parts.register;
+    const { read, cas, log = null, leases = null } = this.#parts.register;
     this.#sender.sent = [];
     this.#meaning = null;
     const own = this.#parts.register.operations?.get(f);
@@ -147,7 +152,7 @@ export class HttpSession implements WitnessedSession {
     if (leases !== null) return leases.perform(this.#requests({ key, requestId }), f, value);
     if (f === 'read') return valueOf(await this.#read({ key, requestId }, 'read'), read);
     if (f === 'write') {
-      this.#confirm(await this.#send(write, { key, requestId, value: JSON.stringify(value) }, 'write'), write);
+      await this.#write({ key, requestId, value: JSON.stringify(value) });
       return value;
     }
     if (f !== 'cas' && log !== null) return performOnLog(log, this.#requests({ key, requestId }), f, value);
@@ -257,13 +262,29 @@ export class HttpSession implements WitnessedSession {
     };
   }
 
+  /** A write that sends a version is refused if another one came between it and its read. */
+  async #write(values: Settings & Readonly<{ key: string }>): Promise<void> {
+    const { write, versioned = null, notLeader } = this.#parts.register;
+    if (versioned === null) return this.#confirm(await this.#send(write, values, 'write'), write);
+    const { value, version } = await this.#versioned(values.key);
+    if (version === null && value !== null) throw new DefiniteFailure('the answer to its read has no "version"');
+    const line = version === null ? versioned.first : write;
+    const versions = version === null ? [] : versioned.names.map((name) => [name, version]);
+    const answer = await this.#send(line, { ...values, ...Object.fromEntries(versions) }, 'write');
+    const isFalse = answer.status === 200 && line.part === null && valueOf(answer, line) === false;
+    if (!isFalse && (!conflicts.includes(answer.status) || isOfFollower(answer, notLeader)))
+      return this.#confirm(answer, line);
+    this.#meaning = 'conflict';
+    throw withKind(new DefiniteFailure(`another version (${answer.status})`), 'answer');
+  }
+
   async #compareAndSet(
     cas: RequestLine,
     { key, requestId, from, to }: Readonly<{ key: string; requestId: string; from: unknown; to: unknown }>,
   ): Promise<unknown> {
     const { version: versionPart, notLeader, write, missing = null } = this.#parts.register;
-    const version = versionPart === null ? '' : await this.#versionOf(key, from);
-    const values = { key, requestId, from: JSON.stringify(from), to: JSON.stringify(to), version };
+    const version = versionPart === null ? {} : { version: await this.#versionOf(key, from) };
+    const values = { key, requestId, from: JSON.stringify(from), to: JSON.stringify(to), ...version };
     const answer = await this.#send(cas, values, 'write');
     if (refusals.includes(answer.status) && !isOfFollower(answer, notLeader)) {
       throw new DefiniteFailure(`another value (${answer.status})`);
@@ -278,16 +299,21 @@ export class HttpSession implements WitnessedSession {
     return to;
   }
 
-  /** The version of `expected`. A failure is definite, because nothing was changed yet. */
   async #versionOf(key: string, expected: unknown): Promise<string> {
+    const { value, version } = await this.#versioned(key);
+    if (version === null || value !== expected) throw new DefiniteFailure('another value');
+    return version;
+  }
+
+  /** The value of a key, and its version if it has one. A failure is definite, because nothing was changed yet. */
+  async #versioned(key: string): Promise<Readonly<{ value: unknown; version: string | null }>> {
     const answer = await this.#read({ key }, 'read').catch((error: unknown) => {
       throw withKind(new DefiniteFailure(`not read: ${errorMessage(error)}`), errorKindOf(error));
     });
     const { read, version } = this.#parts.register;
     const found = version === null ? null : literalIn(answer, version);
-    if (found === null || found === '' || valueOf(answer, read) !== expected)
-      throw new DefiniteFailure('another value');
-    return typeof found === 'string' ? found : JSON.stringify(found);
+    const text = typeof found === 'string' ? found : JSON.stringify(found);
+    return { value: valueOf(answer, read), version: found === null || found === '' ? null : text };
   }
 
   async #send(line: RequestLine, given: Placeholders, kind: RequestKind): Promise<HttpAnswer> {

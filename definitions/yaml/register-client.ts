@@ -10,6 +10,7 @@ import type { YamlSource } from './node-fields.ts';
 import type { RequestLine } from './request-line.ts';
 import { tryLog } from './try-log.ts';
 import { tryRegister } from './try-register.ts';
+import { versionNames, writeField } from './versioned-write.ts';
 import { leasesField, logField, partAt } from './workload-fields.ts';
 
 type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'without' | 'workloads'>;
@@ -68,7 +69,13 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
       const remedy = 'the request, or name the part of the answer with "-> PART" or "-> PART == TEXT".';
       const mayBeMissing = failed.isFirst === true && last?.wasAnswered === true;
       const advice = mayBeMissing ? `${missingAdvice} Otherwise correct ${remedy}` : `Correct ${remedy}`;
-      throw file.at('register', failed.f).error(`${failed.what}. The last answer was "${last?.lastAnswer}". ${advice}`);
+      const ofNewKey =
+        failed.f === 'write' && register.versioned !== null
+          ? ' The key was new; for that, {version:0} sends 0, and {version} is left out.'
+          : '';
+      throw file
+        .at('register', failed.f)
+        .error(`${failed.what}. The last answer was "${last?.lastAnswer}".${ofNewKey} ${advice}`);
     },
     without: [
       ...(register.cas === null ? ['cas'] : []),
@@ -110,21 +117,23 @@ function readRegister(source: YamlSource, request: HttpClient['parse']): Require
   if (read === undefined)
     throw file.error('"register" is missing: the requests of the clients, such as "read: GET /kv/{key}".');
   if (read.expected !== null) throw at('read').error('a read returns its part, so "==" has no effect here; remove it.');
-  const ofCas = ['key', 'from', 'to', ...(version === null ? [] : ['version'])];
+  const { write, versioned } =
+    register === undefined
+      ? { write: { ...(log?.send ?? leases?.lines.attach ?? read), part: null }, versioned: null }
+      : writeField(source, register.write, request);
+  const ofCas = ['key', 'from', 'to', ...versionNames(source, register?.cas ?? '', at('cas'))];
   const cas = register?.cas === undefined ? null : request(register.cas, at('cas'), ofCas);
-  if (version !== null && !JSON.stringify(cas).includes('{version')) {
+  if (version !== null && versioned === null && !JSON.stringify(cas).includes('{version')) {
     warnOnce(
       at('version').place,
-      '"version" has no effect unless "cas" contains {version}; use it there, or remove it.',
+      '"version" has no effect unless "write" or "cas" contains {version}; use it there, or remove it.',
     );
   }
   return {
     ready: null,
     read,
-    write:
-      register === undefined
-        ? { ...(log?.send ?? leases?.lines.attach ?? read), part: null }
-        : request(register.write, at('write'), ['key', 'value']),
+    write,
+    versioned,
     log,
     leases,
     cas,

@@ -9,6 +9,8 @@ const redirects: readonly string[] = ['301', '302', '307', '308'];
 const otherValue = /^(404|409|412|2\d\d false)$/;
 /** The definition names this answer under `missing`. For a lease that is a result, and the request has had no effect. */
 const missing = /^\d{3} missing$/;
+/** A write has sent a version that its key no longer had. */
+const conflict = /^(200|409|412) conflict$/;
 const success = /^(ok|202 accepted|2(?!02)\d\d)$/;
 
 /** Checks the nodes and outcomes in the history of a defined system against the answers that its clients got. */
@@ -42,7 +44,7 @@ function objectionToOutcome({ kind, type, receipt }: ReceiptCount, noEffect: rea
   const last = answers.at(-1);
   if (kind === 'cas' && missing.test(last ?? '')) return null;
   if (type === 'ok' && !success.test(last ?? '')) return `is recorded as ok after ${answerText(last ?? 'none')}`;
-  if (type !== 'fail' || last === undefined || noEffect.includes(last)) return null;
+  if (type !== 'fail' || last === undefined || noEffect.includes(last) || conflict.test(last)) return null;
   if (kind === 'cas' && otherValue.test(last)) return null;
   return `is recorded as failed after ${answerText(last)}, which the definition does not name as a definite failure`;
 }
