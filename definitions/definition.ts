@@ -107,7 +107,7 @@ export type SystemDefinition = DefinitionData &
     localFiles?: (at: LocalNode, s: Settings) => Readonly<Record<string, string>>;
     /** @internal What a YAML definition with `proposers` says of the other nodes. Absent: they are asked with `ready`. */
     acceptors?: RoleDefinition;
-    /** @internal Warns of the keys of a YAML definition that such a run ignores. */
+    /** @internal Warns of the keys of a YAML definition that such a run ignores, and of addresses that it cannot make equal. */
     warnOfIgnoredKeys?: (run: Readonly<{ runsImage: boolean; isVirtual: boolean }>) => void;
   }>;
 

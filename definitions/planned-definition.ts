@@ -40,6 +40,8 @@ export type PlannedDefinition = Readonly<{
   asksLeavingMember?: boolean;
   /** Whether an HTTP request that fails at another node names it as `answeredBy`. Absent: only if that node has answered. */
   namesFailedNode?: boolean;
+  /** Whether other nodes stand in for one that refuses a user's own client as a follower. Absent: it has to answer itself. */
+  acceptsFollowers?: boolean;
   /** Absent: an earlier release made the run. It knew fewer secrets, and judged what was left after hiding them. */
   hidesAfterJudging?: boolean;
   hasLeader: boolean;

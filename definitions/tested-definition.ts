@@ -279,6 +279,8 @@ function planned(
     allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
     ...(declaresMembers(definition) && { asksLeavingMember: true }),
     namesFailedNode: true,
+    // Our own clients go on to the leader.
+    ...(!isBundled && (failStatuses ?? definition.speaks) === undefined && { acceptsFollowers: true }),
     hidesAfterJudging: true,
     hasLeader: can.has('leader'),
     ...(definition.digest !== undefined && { hasDigest: true }),

@@ -55,6 +55,8 @@ export type ClusterNode = PaxosPlace &
     namedPorts?: Readonly<Record<string, number>>;
     /** For commands: the `host:port` at which nodes reach each named port of each node, by port name and node. It is the same for all nodes. */
     advertised?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+    /** @internal For the clients of a local process: its ports in `advertised`. */
+    advertisedPorts?: Readonly<Record<string, number>>;
     /** For clients: all nodes that have an address now, including this one. */
     cluster?: readonly ClusterNode[];
     /** For commands: false if the node runs a named image without /bin/sh. The command then has to be a list. */
@@ -96,6 +98,8 @@ export type NodeAddress = Readonly<{
   sharesConnections?: boolean;
   /** The ports at which clients reach the named ports of a local process. */
   namedPorts?: Readonly<Record<string, number>>;
+  /** @internal The ports at which its peers reach them. Client programs may use these too. */
+  advertisedPorts?: Readonly<Record<string, number>>;
   /** The addresses of all nodes, including this one. */
   cluster?: readonly NodeAddress[];
   /** The admin port on this machine; null: the node has not reported it yet, or has none. */

@@ -7,6 +7,7 @@ import type { QuorumSystem } from '#quorums';
 import { usualAliases } from '#workloads';
 import { definedClaims } from '../claims/defined-claims.ts';
 import { LeaseHandles } from '../clients/lease-handles.ts';
+import { PassingEndpoint } from '../clients/passing-endpoint.ts';
 import { SessionEndpoint, textOf, within } from '../clients/session-endpoint.ts';
 import { type WitnessedSession, witnessed } from '../clients/witnessed-session.ts';
 import { repeatCheck } from '../commands/repeat-check.ts';
@@ -203,7 +204,7 @@ function probesAndClients(state: SystemState): Pick<System, 'connect' | 'status'
 }
 
 function connector(
-  { parts, definition, secrets, rules, directory }: SystemState,
+  { parts, definition, secrets, rules, directory, servesClients }: SystemState,
   open: (address: NodeAddress, workload: string) => Promise<WitnessedSession>,
 ): System['connect'] {
   const [firstWorkload = ''] = parts.workload.split(',');
@@ -213,7 +214,7 @@ function connector(
     isPassedOn,
     answers,
   });
-  return (address) =>
+  const connect: System['connect'] = (address) =>
     new SessionEndpoint(address.node, (asked = firstWorkload) => open(address, asked), {
       secrets,
       receiptOf,
@@ -223,6 +224,15 @@ function connector(
       declaresFollowers: definition.declaresFollowers === true,
       nodeCalled: (said) => directory.called(said)?.name ?? null,
     });
+  if (!rules.acceptsFollowers) return connect;
+  const latest = new Map<string, NodeAddress>();
+  return (home) => {
+    const { node, cluster = [] } = home;
+    for (const one of cluster) latest.set(one.node, { ...one, cluster });
+    const others = (): readonly NodeAddress[] =>
+      [...latest.values()].filter((one) => one.node !== node && one.client.host !== '' && servesClients(one));
+    return new PassingEndpoint(home, { connect, others });
+  };
 }
 
 function checkAtEnd({ parts, settings, secrets, hidesAfterJudging, at }: SystemState): Pick<System, 'finalCheck'> {

@@ -1,6 +1,7 @@
 import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import type { ClusterNode, NodeAddress, System } from '#interfaces';
 import { marksName } from '#workloads';
+import { errorKindOf } from '../clients/error-kind.ts';
 import { textOf, within } from '../clients/session-endpoint.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { startSecondsDefault } from '../recovery-keys.ts';
@@ -53,6 +54,9 @@ function readiness(state: SystemState, readyOf: (node: string) => SystemDefiniti
   const { name, definition, settings, at, directory, explain } = state;
   const refusals = new Map<string, string>();
   const onlyConnected = new Map<string, boolean>();
+  const served = new Set<string>();
+  const roleOf = (node: string): string => declaredRoleOf(state.parts, node).name;
+  const hasServingPeer = (node: string): boolean => [...served].some((other) => roleOf(other) === roleOf(node));
   return {
     isReady: async (address) => {
       try {
@@ -60,9 +64,12 @@ function readiness(state: SystemState, readyOf: (node: string) => SystemDefiniti
         const ready = readyOf(address.node);
         const answer = await within(ready.call(definition, at(address), settings), readyTimeoutMs);
         onlyConnected.set(address.node, answer === 'listening');
+        if (answer) served.add(address.node);
         if (answer) return true;
         refusals.set(address.node, '"ready" was not true');
       } catch (error) {
+        if (state.rules.acceptsFollowers && errorKindOf(error) === 'not-leader' && hasServingPeer(address.node))
+          return true;
         refusals.set(address.node, explain(error));
       }
       return false;

@@ -22,7 +22,10 @@ export const registerKeys: is.Shape = {
   read: required(request, 'Returns the value, such as `GET /kv/{key}`.'),
   write: required(request, 'Sets the value, such as `PUT /kv/{key} {value}`.'),
   cas: optional(request, 'Sets `{to}` only if the value is `{from}`.'),
-  version: optional(text, 'Where the answer to a read has the version of the key. `cas` can send it as `{version}`.'),
+  version: optional(
+    text,
+    'Where the answer to a read has the version of the key. `write` and `cas` can send it as `{version}`.',
+  ),
   revision: optional(
     text,
     'Where answers have a revision number. A run is `invalid` if the revision of a key goes back.',

@@ -140,7 +140,7 @@ const speaksKeys = {
 const topKeys: is.Shape = {
   port: optional(
     port,
-    'The client port of a container. An image needs it, unless the definition has `roles`.',
+    'The client port of a container. An image needs it, unless the definition has `roles` or uses only named ports.',
     'Clients reach a Compose service at its first port by default.',
   ),
   command: optional(

@@ -13,6 +13,7 @@ import { clientPlaceValues, portPlaceholders } from './port-placeholders.ts';
 import { parseRequestLine } from './request-line.ts';
 import { filled, type Placeholders } from './template.ts';
 import { tlsFields } from './tls-fields.ts';
+import { advertisedNames } from './used-ports.ts';
 
 const nodePlaceholders = ['node', 'index', 'number', 'other', 'otherIndex', 'otherNumber'];
 
@@ -66,9 +67,10 @@ function attemptOf(given: Given, place: YamlValue, source: YamlSource): ActionAt
   const places = ['address', 'port', 'nodes', 'peers', ...portPlaceholders(keys)];
   checkPlaceholders(text.place, text.template, [...placeholdersOf(keys), ...places]);
   const secretsOf = secretsAmong(keys.secrets ?? []);
+  const shared = advertisedNames(source);
   return (at, s, { other, run }) => {
     const own = { node: at.name, index: String(at.index), number: String(at.index + 1) };
-    const addresses = clientPlaceValues(at, (node) => clientPort(keys.port ?? null, node));
+    const addresses = clientPlaceValues(at, (node) => clientPort(keys.port ?? null, node), shared);
     const secrets = secretsOf(s);
     const script = filled(text.template, {
       ...otherValues(other),

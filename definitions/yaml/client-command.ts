@@ -9,6 +9,7 @@ import { clientPort } from './client-port.ts';
 import { namesIn, withQuotedQuorums, type YamlSource } from './node-fields.ts';
 import { clientPlaceValues, portPlaceholders } from './port-placeholders.ts';
 import { filled } from './template.ts';
+import { advertisedNames } from './used-ports.ts';
 
 /** Fills a command for a node. `word` is the value of its own placeholder. */
 export type ClientCommand = (at: ClusterNode, s: Settings, word?: string) => string;
@@ -16,7 +17,9 @@ export type ClientCommand = (at: ClusterNode, s: Settings, word?: string) => str
 const mark = '\0';
 
 /** A shell command that reaches the nodes as a client does. `own`: the name of one more placeholder. @throws UsageError */
-export function clientCommand({ keys }: YamlSource, place: YamlValue, template: string, own?: string): ClientCommand {
+export function clientCommand(source: YamlSource, place: YamlValue, template: string, own?: string): ClientCommand {
+  const { keys } = source;
+  const shared = advertisedNames(source);
   const places = ['node', 'index', 'number', 'address', 'port', 'nodes', 'peers', ...portPlaceholders(keys)];
   checkPlaceholders(place, template, [...places, ...(own === undefined ? [] : [own]), ...namesIn(keys)]);
   if (template.trim() === '') throw place.error('the command is empty; write one, or remove this key.');
@@ -33,7 +36,11 @@ export function clientCommand({ keys }: YamlSource, place: YamlValue, template: 
       ...secretMarks(secrets),
       node: at.name,
       // A role may have no port.
-      ...clientPlaceValues(at, (node) => (node.role === undefined ? portOf(node) : orElse(() => portOf(node), 0))),
+      ...clientPlaceValues(
+        at,
+        (node) => (node.role === undefined ? portOf(node) : orElse(() => portOf(node), 0)),
+        shared,
+      ),
     });
     const whole = replacedInShell(script, mark, (quoting) => literalText(word, quoting));
     return withSecretVariables(withQuotedQuorums(whole, keys, s), secrets);

@@ -1,7 +1,7 @@
 import type { SystemDefinition } from '../definition.ts';
 import { hasSpeaks } from '../speaks/speaks-field.ts';
-import { clientPort } from './client-port.ts';
-import { connected, proxyHoldMs } from './connected.ts';
+import { portCheck } from './awaited-ports.ts';
+import { proxyHoldMs } from './connected.ts';
 import { httpClient } from './http-client.ts';
 import type { YamlSource } from './node-fields.ts';
 import { eventuallyField, operationsField } from './operations-field.ts';
@@ -27,6 +27,7 @@ export function clientFields(source: YamlSource): ClientFields {
   const own = operationsField(source, clients);
   const probes = probeFields(source, clients);
   const ready = probes.ready ?? bundled?.ready;
+  const listens = portCheck(source);
   return {
     ...bundled,
     ...own,
@@ -38,7 +39,7 @@ export function clientFields(source: YamlSource): ClientFields {
     ready: (at, s) => {
       http.cluster.routes.nodes.add(at);
       if (ready !== undefined) return ready(at, s);
-      return connected(at.address, clientPort(keys.port ?? null, at), proxyHoldMs).then(() => 'listening');
+      return listens(at, proxyHoldMs).then(() => 'listening');
     },
   };
 }

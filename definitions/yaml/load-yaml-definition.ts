@@ -14,6 +14,7 @@ import { resolvedData, withKeysOfRoles } from '../schema/resolved-data.ts';
 import { keysOfProgram, keysOfRequests } from '../schema/yaml-keys.ts';
 import { speaksField } from '../speaks/speaks-field.ts';
 import { actionFields } from './action-fields.ts';
+import { portOfProgram } from './awaited-ports.ts';
 import { clientFields } from './client-fields.ts';
 import { followerAnswer } from './follower-answer.ts';
 import { HttpRoutes } from './http-routes.ts';
@@ -50,8 +51,11 @@ export function loadYamlDefinition(
     if (acceptedIn !== 'both') throw file.at(...steps).error(message);
     warnOnce(file.at(...steps).place, message);
   }
-  checkKeysInUse(file, keys);
-  const source = { file, keys: withKeysOfRoles(keys), folder: resolve(dirname(path)), routes };
+  const given = { file, keys: withKeysOfRoles(keys), folder: resolve(dirname(path)), routes };
+  const port =
+    keys.port === undefined && keys.roles === undefined && !isExternal(keys) ? portOfProgram(given) : undefined;
+  checkKeysInUse(file, keys, port !== undefined);
+  const source = port === undefined ? given : { ...given, keys: { ...given.keys, port } };
   loadKeptSecrets(source.folder, keys.secrets ?? []);
   const follower = followerAnswer(keys);
   const definition = {
@@ -70,7 +74,7 @@ export function loadYamlDefinition(
 }
 
 /** Reports keys that have no effect beside the others, and a missing port. @throws UsageError if the nodes or clients would lack something */
-function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
+function checkKeysInUse(file: YamlValue, keys: YamlDefinition, hasDefaultPort: boolean): void {
   const refuse = (names: readonly (keyof YamlDefinition)[], why: string): void => {
     const name = names.find((one) => keys[one] !== undefined);
     if (name !== undefined) throw file.at(name).error(`"${name}" has no effect ${why}`);
@@ -92,7 +96,7 @@ function checkKeysInUse(file: YamlValue, keys: YamlDefinition): void {
     // `versions` also has the programs of processes, which are told their ports.
     const isOfProcess =
       keys.process !== undefined && [...origins, 'command' as const].every((key) => keys[key] === undefined);
-    if (keys.port === undefined && !isOfProcess)
+    if (keys.port === undefined && !isOfProcess && !hasDefaultPort)
       throw file.error('"port" is missing: the client port, such as "port: 8080".');
   } else {
     if (keys.command !== undefined)

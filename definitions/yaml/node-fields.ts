@@ -10,6 +10,7 @@ import { quorumPlaceholders } from '../quorums/declared-quorums.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { claimsField } from './claims-field.ts';
+import { warnOfDifferingAddresses } from './differing-addresses.ts';
 import { filesField } from './files-field.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import { warnOfIgnoredKeys } from './ignored-keys.ts';
@@ -74,7 +75,10 @@ export function nodeFields(source: YamlSource): Partial<SystemDefinition> {
     ...(once !== undefined && { once: (at, s) => script(once, at, s) }),
     ...(proposers !== undefined && { proposers: { ...proposerData, ...commandsIn(proposers) } }),
     ...(claims !== undefined && { claims: claimsField(claims, file.at('claims')) }),
-    warnOfIgnoredKeys: (run) => warnOfIgnoredKeys(source, files, run),
+    warnOfIgnoredKeys: (run) => {
+      warnOfIgnoredKeys(source, files, run);
+      warnOfDifferingAddresses(source, run);
+    },
   };
 }
 

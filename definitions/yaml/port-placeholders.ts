@@ -79,12 +79,21 @@ function listedValues(node: string, listPort: string | null, at: ClusterNode, pl
   };
 }
 
-/** The same placeholders for a client, with the addresses at which it reaches the nodes. `portOf`: the client port of a node. */
-export function clientPlaceValues(at: ClusterNode, portOf: (node: ClusterNode) => number): Placeholders {
+/**
+ * The same placeholders for a client, with the addresses at which it reaches the nodes. `portOf`: the client port of a node. `shared`: the
+ * named ports whose advertised addresses the nodes know, so that their clients have to use them too.
+ */
+export function clientPlaceValues(
+  at: ClusterNode,
+  portOf: (node: ClusterNode) => number,
+  shared: readonly string[] = [],
+): Placeholders {
   const addresses = (port: (node: ClusterNode) => number | undefined): Readonly<Record<string, string>> =>
     Object.fromEntries((at.cluster ?? [at]).map((node) => [node.name, `${node.address}:${port(node)}`]));
   const names = Object.keys(at.namedPorts ?? {});
-  const advertised = Object.fromEntries(names.map((name) => [name, addresses((node) => node.namedPorts?.[name])]));
+  const namedPort = (node: ClusterNode, name: string): number | undefined =>
+    (shared.includes(name) ? node.advertisedPorts?.[name] : undefined) ?? node.namedPorts?.[name];
+  const advertised = Object.fromEntries(names.map((name) => [name, addresses((node) => namedPort(node, name))]));
   // Another node may have no known port yet. That is no error of a client that does not ask for it.
   const hosts = addresses((node) => ((node.port ?? node.ports?.[0]) === undefined ? portOf(at) : portOf(node)));
   return placeValues({ ...at, advertised }, { port: String(portOf(at)), hosts, formOf: () => '@' });

@@ -6,9 +6,10 @@ import type { FirstStep } from '../nodes/first-steps.ts';
 import { secretMarks, secretsAmong, withSecretVariables } from '../nodes/secrets.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
 import { actionText, otherValues, placeholdersOf, requestSender } from './action-fields.ts';
+import { portCheck } from './awaited-ports.ts';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { clientPort } from './client-port.ts';
-import { connected, proxyHoldMs } from './connected.ts';
+import { proxyHoldMs } from './connected.ts';
 import { placeholdersOfNode, withQuotedQuorums, type YamlSource } from './node-fields.ts';
 import { containerPort, filledScript, nodeValues, placesOf } from './node-values.ts';
 import { filled, type Placeholders, placeholdersIn } from './template.ts';
@@ -25,10 +26,11 @@ export function prepareField(
 ): Pick<SystemDefinition, 'firstSteps'> {
   const { keys } = source;
   if (keys.prepare === undefined) return {};
+  const checkPort = portCheck(source);
   const listens = async (at: ClusterNode, s: Settings): Promise<unknown> => {
     // The others need more of the first node than its port.
     if (keys.start === 'first-alone' && keys.ready !== undefined && at.index === 0) return ready(at, s);
-    await connected(at.address, clientPort(keys.port ?? null, at), proxyHoldMs);
+    await checkPort(at, proxyHoldMs);
     return 'listening';
   };
   return { firstSteps: { listens, steps: prepareSteps(source) } };

@@ -4,8 +4,7 @@ import type { Settings, StateHash, SystemDefinition } from '../definition.ts';
 import { excerpt, secretsAmong } from '../nodes/secrets.ts';
 import type { YamlProbe } from '../schema/key-types.ts';
 import { type AnswerPart, type HttpAnswer, literalIn, textIn, valueIn, wholeBody } from './answer-part.ts';
-import { clientPort } from './client-port.ts';
-import { connected } from './connected.ts';
+import { portCheck } from './awaited-ports.ts';
 import type { YamlSource } from './node-fields.ts';
 import { type Clients, type Probe, probeOf } from './probe.ts';
 import { isRequestLine } from './request-line.ts';
@@ -34,9 +33,10 @@ export function probeFields(source: YamlSource, clients: Clients): Partial<Probe
 }
 
 function readyOf(probe: Probe, source: YamlSource): Probes['ready'] {
+  const listens = portCheck(source);
   return async (at, s) => {
     // This is much cheaper than starting the program until the node listens.
-    if (probe.kind === 'ask') await connected(at.address, clientPort(source.keys.port ?? null, at));
+    if (probe.kind === 'ask') await listens(at);
     const answer = await probe.ask(at, s);
     const said = textIn(answer, probe.part ?? wholeBody);
     const isPlainYes = probe.part === null ? !/^(false|f|no)$/i.test(said) : yes.test(said);

@@ -3,6 +3,7 @@ import { connectionFailureIn, crashLineOf, sureCrashLineOf } from '#harness/judg
 import type { YamlValue } from '#harness/plan';
 import { exitText } from '#harness/stored';
 import type { ClusterNode } from '#interfaces';
+import { errorKindOf } from '../clients/error-kind.ts';
 import { runScript } from '../commands/run-script.ts';
 import type { Settings } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';
@@ -126,13 +127,20 @@ function commandAsker({ command = '' }: Given, { name, place, source }: Context)
   };
 }
 
-function programAsker({ ask: f = '' }: Given, { place, program }: Context): Probe['ask'] {
+function programAsker({ ask: f = '' }: Given, { name, place, program }: Context): Probe['ask'] {
   if (program === null)
     throw place.at('ask').error('"ask" goes to the client program; add "client", or write a request or a command.');
   if (!/^\S+$/.test(f))
     throw place.at('ask').error('"ask" takes the name of an operation; name a part of its answer in "part".');
   const open = program();
-  return async (at, s, key) => answerWith(JSON.stringify(await askProgram(at, () => open(at, s), f, key)));
+  return async (at, s, key) => {
+    try {
+      return answerWith(JSON.stringify(await askProgram(at, () => open(at, s), f, key)));
+    } catch (error) {
+      if (name === 'leader' && errorKindOf(error) === 'not-leader') return { ...answerWith(''), verdict: false };
+      throw error;
+    }
+  };
 }
 
 /** The key `part` has the same form as the end of a request. */

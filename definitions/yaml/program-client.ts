@@ -4,9 +4,8 @@ import type { Settings, SystemDefinition } from '../definition.ts';
 import { secretsAmong } from '../nodes/secrets.ts';
 import { ownWorkloadName } from '../workload-definition.ts';
 import { answersInTime } from './answers-in-time.ts';
+import { portCheck } from './awaited-ports.ts';
 import { clientCommand } from './client-command.ts';
-import { clientPort } from './client-port.ts';
-import { connected } from './connected.ts';
 import { followerAnswer } from './follower-answer.ts';
 import type { YamlSource } from './node-fields.ts';
 import { EndedError, NonsenseError, ProgramSession } from './program-session.ts';
@@ -47,14 +46,16 @@ export function programOpener(source: YamlSource): ProgramOpener | null {
 }
 
 /** The clients of the bundled workloads that a client program implements. */
-export function programClient({ keys, file }: YamlSource, program: ProgramOpener): ClientPart {
-  const { port = null, workloads: names = ['register'], without = [] } = keys;
+export function programClient(source: YamlSource, program: ProgramOpener): ClientPart {
+  const { keys, file } = source;
+  const listens = portCheck(source);
+  const { workloads: names = ['register'], without = [] } = keys;
   const client = file.at('client');
   const open = (workload: string, at: ClusterNode, s: Settings): ProgramSession => program(workload)(at, s);
   let hasWorked = false;
   return {
     ready: async (at, s) => {
-      await connected(at.address, clientPort(port, at)); // much cheaper than polling with the program until the node listens
+      await listens(at); // much cheaper than polling with the program until the node listens
       const read = names.flatMap(harmlessReads)[0];
       if (read === undefined) return 'listening';
       try {
@@ -68,13 +69,36 @@ export function programClient({ keys, file }: YamlSource, program: ProgramOpener
       return true;
     },
     prepare: async (at, s) => {
-      const ofLog = names.includes('log') ? await tryLog(() => open('log', at, s), !without.includes('commit')) : null;
+      const ofLog = names.includes('log')
+        ? await tryLog(
+            pastFollowers(at, (node) => open('log', node, s)),
+            !without.includes('commit'),
+          )
+        : null;
       if (ofLog !== null) throw client.error(`${ofLog.what}. Correct the client program.`);
       if (!names.includes('register')) return;
-      const failed = await tryRegister({ open: () => open('register', at, s), hasCas: !without.includes('cas') });
+      const failed = await tryRegister({
+        open: pastFollowers(at, (node) => open('register', node, s)),
+        hasCas: !without.includes('cas'),
+      });
       if (failed !== null) throw client.error(`${failed.what}. Correct the client program.`);
     },
     workloads: Object.fromEntries(names.map((name) => [name, (at, s) => open(name, at, s)])),
+  };
+}
+
+/** Opens clients at `first`. After one was refused by a follower, the next one goes to the next node of that role. */
+function pastFollowers(first: ClusterNode, open: (at: ClusterNode) => ProgramSession): () => ProgramSession {
+  const nodes = [
+    first,
+    ...(first.cluster ?? []).filter(({ name, role }) => name !== first.name && role === first.role),
+  ];
+  let turn = 0;
+  let last: ProgramSession | undefined;
+  return () => {
+    if (last?.hasMetFollower === true) turn += 1;
+    last = open({ ...first, ...nodes[turn % nodes.length] });
+    return last;
   };
 }
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { waitUntil } from '#foundation';
+import { readProcessStat, waitUntil } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { type ClientProgram, ProgramSession } from './program-session.ts';
 
@@ -95,4 +95,29 @@ test('the kind of an error comes from the result, or from the text of "notLeader
   using session = sessionOf('JSON.stringify({ type: "fail", ...op.value })', { followerText: 'standby' });
   await expect(session.perform('write', { error: 'a standby' })).rejects.toHaveProperty('errorKind', 'not-leader');
   await expect(session.perform('write', { errorKind: 'unsent' })).rejects.toHaveProperty('errorKind', 'unsent');
+});
+
+test.each([
+  'echo starting >&2; CLIENT',
+  'cd . && CLIENT # a comment',
+  'MODE=a CLIENT',
+  'exec CLIENT',
+  'true\nCLIENT\n',
+  'if true; then CLIENT; fi',
+])('the client is a shell command: %j', async (command) => {
+  const client = `sh -c 'read line; echo "{\\"type\\":\\"ok\\",\\"value\\":5}"'`;
+  const session = new ProgramSession({ command: command.replace('CLIENT', client), folder, workload: 'register' });
+  expect(await session.perform('read', null, 'r0').finally(() => session.close())).toBe(5);
+});
+
+test.each([
+  ['is closed', 'sleep 100', true],
+  ['ends by itself', 'exit 3', false],
+])('the children of a client end when it %s', async (_how, rest, closes) => {
+  const command = `read line; sleep 100 & echo "{\\"type\\":\\"ok\\",\\"value\\":$!}"; ${rest}`;
+  const session = new ProgramSession({ command, folder, workload: 'register' });
+  const pid = Number(await session.perform('read', null, 'r0'));
+  if (closes) session.close();
+  else await expect(session.perform('read', null, 'r0')).rejects.toThrow('ended with status 3');
+  expect(await waitUntil(() => (readProcessStat(pid)?.state ?? 'Z') === 'Z', { timeoutMs: 20_000 })).toBe(true);
 });

@@ -5,6 +5,7 @@ import { bundledWorkload, keysOfTransaction } from '#workloads';
 import { newRequestId } from '../clients/request-id.ts';
 import { DefiniteFailure, type Session } from '../definition.ts';
 import { excerpt, secretVariables } from '../nodes/secrets.ts';
+import { clientScript } from './client-script.ts';
 import { jsonWithDigits } from './json-with-digits.ts';
 import { keyNumber } from './key-number.ts';
 
@@ -46,6 +47,8 @@ type Result = Readonly<{
  */
 export class ProgramSession implements Session {
   answeredBy: string | undefined;
+  /** Whether an operation has failed with the `errorKind` `not-leader`. */
+  hasMetFollower = false;
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #secrets: Secrets;
   readonly #workload: string;
@@ -53,6 +56,7 @@ export class ProgramSession implements Session {
   readonly #followerText: string | undefined;
   #answer: PromiseWithResolvers<string> | null = null;
   #lastError = '';
+  #isKilled = false;
   #end: Error | null = null;
 
   constructor({ command, folder, secrets = {}, workload, hasNumberKeys = false, followerText }: ClientProgram) {
@@ -61,13 +65,14 @@ export class ProgramSession implements Session {
     this.#hasNumberKeys = hasNumberKeys;
     this.#secrets = secrets;
     // Its process group can be killed as a whole, and Ctrl-C reaches only this program.
-    this.#child = spawn('/bin/sh', ['-c', `exec ${command}`], {
+    this.#child = spawn('/bin/sh', ['-c', clientScript(command)], {
       cwd: folder,
       env: { ...process.env, PYTHONUNBUFFERED: '1', ...secretVariables(secrets) },
       detached: true,
     });
     this.#child.stdin.on('error', () => undefined); // its exit is reported below
     this.#child.on('error', (error) => this.#stop(error));
+    this.#child.on('exit', () => this.close()); // its children may keep the pipes open
     this.#child.on('close', (status, signal) => {
       const how = status === null ? `was ended by ${signal}` : `ended with status ${status}`;
       const why = this.#lastError === '' ? '' : `: ${this.#lastError}`;
@@ -120,12 +125,14 @@ export class ProgramSession implements Session {
     const error = typeof result.error === 'string' ? result.error : 'the client program gave no reason';
     const isFollower = this.#followerText !== undefined && error.includes(this.#followerText);
     const errorKind = isFollower ? 'not-leader' : result.errorKind;
+    this.hasMetFollower ||= errorKind === 'not-leader';
     throw Object.assign(result.type === 'fail' ? new DefiniteFailure(error) : new Error(error), { errorKind });
   }
 
   close(): void {
     const { pid } = this.#child;
-    if (pid === undefined || this.#end !== null) return;
+    if (pid === undefined || this.#isKilled) return;
+    this.#isKilled = true;
     try {
       process.kill(-pid, 'SIGKILL');
     } catch {

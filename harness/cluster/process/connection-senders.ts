@@ -1,4 +1,7 @@
+import { readdirSync } from 'node:fs';
 import type { Socket } from 'node:net';
+import { readProcessStat } from '#foundation';
+import { clientsSender } from '#nemesis';
 import { establishedConnections, socketsOf } from './direct-connections.ts';
 
 export type NodeProcesses = Readonly<{ node: string; pids(): readonly number[] }>;
@@ -17,7 +20,7 @@ export class ConnectionSenders {
     this.#nodes = nodes;
   }
 
-  /** Null: no node has the other end of `socket`. */
+  /** The node that has the other end of `socket`, or `clientsSender` for a client program; null: neither has it. */
   senderOf(socket: Socket): string | null {
     const known = this.#ownerOf(this.#otherEnd(socket));
     if (known !== null) return known;
@@ -25,7 +28,13 @@ export class ConnectionSenders {
     const inode = this.#otherEnd(socket);
     const owner = this.#ownerOf(inode);
     if (owner !== null || inode === undefined) return owner;
-    this.#processes = this.#nodes().flatMap((each) => each.pids().map((pid) => ({ node: each.node, pid })));
+    const ofNodes = this.#nodes().flatMap((each) => each.pids().map((pid) => ({ node: each.node, pid })));
+    this.#processes = ofNodes;
+    if (this.#ownerOf(inode) === null)
+      this.#processes = [
+        ...ofNodes,
+        ...clientPids(ofNodes.map(({ pid }) => pid)).map((pid) => ({ node: clientsSender, pid })),
+      ];
     return this.#ownerOf(inode);
   }
 
@@ -39,4 +48,15 @@ export class ConnectionSenders {
       ? null
       : (this.#processes.find(({ pid }) => socketsOf(pid).includes(inode))?.node ?? null);
   }
+}
+
+/** The processes that this one has started, with their children, but without those of the nodes. */
+function clientPids(ofNodes: readonly number[]): readonly number[] {
+  const pids = readdirSync('/proc')
+    .map(Number)
+    .filter((pid) => Number.isInteger(pid) && !ofNodes.includes(pid));
+  const children = Map.groupBy(pids, (pid) => readProcessStat(pid)?.parentPid);
+  const below = (parent: number): readonly number[] =>
+    (children.get(parent) ?? []).flatMap((pid) => [pid, ...below(pid)]);
+  return below(process.pid);
 }

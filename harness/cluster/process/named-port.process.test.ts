@@ -1,4 +1,6 @@
+import { execFile } from 'node:child_process';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { definedSystem, type SystemDefinition } from '#definitions';
 import { shellQuoted } from '#foundation';
@@ -53,6 +55,9 @@ test('a named port has one address for all peers, and is cut by sender, also aft
   await (await cluster.faults.inject({ kind: 'kill', nodes: ['n1', 'n2', 'n3'] }, never)).heal(never);
   await expect.poll(() => answersOfN3(1)).toBeGreaterThan(3);
   expect(await answersOfN3(0)).toBe(0);
+  // A client program is not cut off from the address that the peers use.
+  const script = `fetch('http://127.0.0.1:${known[2]?.advertisedPorts?.['gossip']}').then((one) => one.text()).then(console.log)`;
+  expect((await promisify(execFile)(process.execPath, ['-e', script])).stdout).toBe('n3\n');
   expect(await cut.probe(never)).toEqual({ effective: true, healed: false, evidence: '1 of 1 links let nothing pass' });
   await cut.heal(never);
   await expect.poll(() => answersOfN3(0)).toBeGreaterThan(0);

@@ -10,7 +10,7 @@ export type NamedPortParts = Readonly<{
   nodes: readonly string[];
   /** The links that lead to this port of the nodes. */
   network: ProxyNetwork;
-  /** The node that opened a connection; null: no node did, or it has already closed it. */
+  /** The node that opened a connection, or `clientsSender`; null: somebody else did, or it is already closed. */
   senderOf(socket: Socket): string | null;
 }>;
 

@@ -139,7 +139,16 @@ export class ProcessDriver implements NodeDriver {
       ),
     ]);
     const namedPorts = this.#byName((port) => port.network.clientAddress(node).port);
-    return { node, client, adminPort: ports?.admin ?? null, hasGivenPort: true, published, namedPorts };
+    const advertisedPorts = this.#byName((port) => port.advertisedPort(node));
+    return {
+      node,
+      client,
+      adminPort: ports?.admin ?? null,
+      hasGivenPort: true,
+      published,
+      namedPorts,
+      advertisedPorts,
+    };
   }
 
   async start(_occasion?: unknown, as: StartAs = 'restart'): Promise<Started> {

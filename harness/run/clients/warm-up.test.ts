@@ -20,7 +20,10 @@ const plan = prepareRun(
 );
 
 /** The length of a warm-up in seconds. Each node is asked for a read and a write every 100 ms. */
-async function seconds(succeeds: (node: string, f: string, atMs: number) => boolean): Promise<number> {
+async function seconds(
+  succeeds: (node: string, f: string, atMs: number) => boolean,
+  errorKind: NonNullable<Op['errorKind']> = 'unknown',
+): Promise<number> {
   const clock = standaloneClock();
   const warmUp = new WarmUp(plan, workloadOf(plan), { name: 'kv', receipts: { failStatuses: [] } });
   const over = new AbortController();
@@ -29,7 +32,17 @@ async function seconds(succeeds: (node: string, f: string, atMs: number) => bool
       for (const node of plan.nodes) {
         for (const f of ['read', 'write']) {
           const type: Op['type'] = succeeds(node, f, clock.nowNs() / 1e6) ? 'ok' : 'fail';
-          warmUp.take({ index: 0, timeNs: 0, process: 0, type, f, value: null, node, error: 'x is not defined' });
+          warmUp.take({
+            index: 0,
+            timeNs: 0,
+            process: 0,
+            type,
+            f,
+            value: null,
+            node,
+            error: 'x is not defined',
+            errorKind,
+          });
         }
       }
       await clock.sleep(100);
@@ -52,6 +65,11 @@ test('the warm-up lasts a second, or until every node has served a read and a wr
 
 test('a replica may refuse all writes', async () => {
   expect(await seconds((node, f) => node === 'n1' || f === 'read')).toBe(3);
+});
+
+test('followers may refuse everything, if another node serves', async () => {
+  expect(await seconds((node) => node === 'n2', 'not-leader')).toBe(3);
+  await expect(seconds(() => false, 'not-leader')).rejects.toThrow('no read through n1');
 });
 
 test('a client that always fails is reported with its error', async () => {

@@ -7,7 +7,7 @@ import { clientNodes } from '#nemesis';
 import { accessOf, type Workload } from '#workloads';
 import { clientOfProcess } from './client-of-process.ts';
 
-type Tally = { isServed: boolean; errors: number; lastError: string };
+type Tally = { isServed: boolean; errors: number; lastError: string; isOfFollower?: boolean };
 /** The operations of one workload, by the nodes at which it has clients. */
 type Tallies = Map<string, Readonly<{ read: Tally; write: Tally }>>;
 
@@ -45,7 +45,7 @@ export class WarmUp {
   }
 
   /** Takes a line of the history. */
-  take({ process, type, f, value, node = '', error = '' }: Op): void {
+  take({ process, type, f, value, node = '', error = '', errorKind }: Op): void {
     if (this.#isOver || type === 'invoke' || process === 'nemesis') return;
     const part = this.#partOf(process);
     const tallies = this.#tallies.get(part)?.get(node);
@@ -53,7 +53,8 @@ export class WarmUp {
     const { reads, writes } = accessOf({ rules: part.hasReads ? part.operations[f] : undefined, value });
     for (const tally of [...(reads ? [tallies.read] : []), ...(writes ? [tallies.write] : [])]) {
       if (type === 'ok') tally.isServed = true;
-      else Object.assign(tally, { errors: tally.errors + 1, lastError: error });
+      else
+        Object.assign(tally, { errors: tally.errors + 1, lastError: error, isOfFollower: errorKind === 'not-leader' });
     }
   }
 
@@ -81,7 +82,8 @@ export class WarmUp {
   #refuseFailingClients({ name: workload, hasReads }: Workload, byNode: Tallies): void {
     const { name, receipts } = this.#profile;
     const tallies = [...byNode];
-    const [node, unread] = tallies.find(([, { read }]) => !read.isServed && read.errors > 0) ?? [];
+    const [node, unread] =
+      tallies.find(([, { read }]) => !read.isServed && read.errors > 0 && !leavesReads(read, byNode)) ?? [];
     const writes = tallies.map(([, { write }]) => write);
     const failed =
       unread?.read ?? (writes.some(({ isServed }) => isServed) ? undefined : writes.find(({ errors }) => errors > 0));
@@ -99,8 +101,15 @@ function hasServed({ hasReads }: Workload, byNode: Tallies, elapsedMs: number): 
   // Without reads, a node may serve nothing: its clients may all wait for a lock.
   const isRefusing = ({ errors }: Tally): boolean =>
     elapsedMs >= refusing.afterMs && (!hasReads || errors >= refusing.errors);
+  const isReading = (read: Tally): boolean =>
+    read.isServed || (elapsedMs >= refusing.afterMs && leavesReads(read, byNode));
   return (
     tallies.some(({ write }) => write.isServed) &&
-    tallies.every(({ read, write }) => (read.isServed || !hasReads) && (write.isServed || isRefusing(write)))
+    tallies.every(({ read, write }) => (isReading(read) || !hasReads) && (write.isServed || isRefusing(write)))
   );
+}
+
+/** Whether a follower leaves its reads to another node, which serves them. */
+function leavesReads({ isOfFollower = false }: Tally, byNode: Tallies): boolean {
+  return isOfFollower && [...byNode.values()].some(({ read }) => read.isServed);
 }
