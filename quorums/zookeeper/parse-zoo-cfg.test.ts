@@ -98,3 +98,8 @@ test('groups come back from their JSON and from their lines', () => {
     }),
   );
 });
+
+test('too many servers are refused before their addresses are read', () => {
+  const text = Array.from({ length: 32 }, (_, index) => `server.${index + 1}=?`).join('\n');
+  expect(() => parseZooCfg(text, () => '')).toThrow('there are 32 nodes; the maximum is 31');
+});

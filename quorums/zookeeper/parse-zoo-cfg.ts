@@ -1,5 +1,6 @@
 import { oneLine } from '#foundation';
 import { QuorumSettingError } from '../cardinality.ts';
+import { nodeSetNodesMax } from '../node-set.ts';
 import { oneGroup, simplestForm } from '../systems/groups.ts';
 import { assertMeaningfulSystem } from '../systems/meaningful-system.ts';
 import type { GroupSystem, QuorumSystem } from '../systems/system.ts';
@@ -60,6 +61,9 @@ function quorumsIn(
   written: readonly Property[],
   { mayStandAlone, hasReconfig }: Readonly<Record<'mayStandAlone' | 'hasReconfig', boolean>>,
 ): ZooCfg {
+  const count = written.filter(({ key }) => key.startsWith('server.')).length;
+  if (count > nodeSetNodesMax)
+    throw new QuorumSettingError(`there are ${count} nodes; the maximum is ${nodeSetNodesMax}`);
   const properties = written.map(withoutSpaces);
   const servers = byId(properties, 'server');
   const nodes = (properties.length === 0 && mayStandAlone ? [1] : [...servers.keys()]).map(nodeOf);

@@ -4,7 +4,7 @@ import { parseEnv } from 'node:util';
 import { fileTextOrNull, isObject, type Secrets, suggestion, UsageError } from '#foundation';
 import type { ExternalNodes } from '#interfaces';
 import { type ComposeCommand, complainAbout, composeOrThrow, runCompose } from './compose-command.ts';
-import type { ComposeFile, ComposeService } from './compose-file.ts';
+import { type ComposeFile, type ComposeService, instancesOf } from './compose-file.ts';
 import { parsedConfig } from './compose-text.ts';
 import { roleServices } from './role-services.ts';
 
@@ -30,6 +30,8 @@ export type UserProject = Readonly<{
 }>;
 
 const readTimeoutMs = 60_000;
+/** No machine starts more containers in time, and planning them would already take long. */
+const replicasMax = 250;
 
 /** Compose takes up to a second for each question, so the runs of a loaded definition share the answers. */
 const projects = new WeakMap<ProjectSource, Promise<UserProject>>();
@@ -87,6 +89,9 @@ async function askCompose(source: ProjectSource, secrets: Secrets): Promise<User
   const name = file.name ?? projectName(variables.COMPOSE_PROJECT_NAME || (named?.name ?? basename(folder)));
   const services = Object.fromEntries(Object.entries(file.services).filter(starts));
   refuseWrongRestarts(services, path);
+  for (const [service, count] of Object.entries(services).map(([key, one]) => [key, instancesOf(one)] as const))
+    if (count > replicasMax)
+      throw new UsageError(`${path}: the service ${service} has ${count} replicas; give it at most ${replicasMax}.`);
   return {
     compose,
     paths,
