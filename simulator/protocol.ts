@@ -384,6 +384,8 @@ export type ContainerMount = Readonly<{ target: string }> &
         /** The folder in it that is mounted (default: all of it). */
         part?: string;
         isEmpty?: boolean;
+        /** Whether `source` is a file that containers may change. */
+        isCopy?: boolean;
         isReadOnly?: boolean;
       }>
   );

@@ -116,6 +116,7 @@ export class ImageRoot extends NodeRoot {
       // A copy of a link would lead to the real folder.
       const from = source === null ? image + pathInRoot(image, at) : orElse(() => realpathSync(source), null);
       if (from === null || mount.isEmpty === true) makeFolder(path);
+      else if (mount.isCopy === true) copyFiles(from, path);
       else if (mount.kind === 'volume' && source !== null) volumes.show(from, mount.name);
       else
         copyFiles(from, path, source === null ? undefined : host.world.named(mount.node ?? host.name).disk?.hostFiles);

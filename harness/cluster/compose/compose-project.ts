@@ -6,7 +6,7 @@ import { OwnedProcesses } from '../left-overs/owned-processes.ts';
 import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts';
 import type { ComposeFile, ComposeService } from './compose-file.ts';
 import { composeText } from './compose-text.ts';
-import { createCopies, folderCopies, kindOf } from './folder-copies.ts';
+import { createCopies, createFileCopies, folderCopies, kindOf } from './folder-copies.ts';
 import { warnOfIgnored } from './ignored-keys.ts';
 import { socketObjection } from './mounts.ts';
 import { type AssertionMounts, assertionsInside, ownProject, withOwnImage } from './own-project.ts';
@@ -48,6 +48,7 @@ export async function startProject(start: ProjectStart): Promise<UserProject> {
   warnOfIgnored(user, { who: 'the run' }, announce);
   const { networks, file: connected } = await createProjectNetworks(user, start);
   const copies = await createCopies(folders, start);
+  const fileCopies = await createFileCopies(file, start);
   const assertions = new Map<string, AssertionMounts>();
   for (const [key, service] of Object.entries(file.services)) {
     const own = start.assertions.folderOf(key);
@@ -55,7 +56,7 @@ export async function startProject(start: ProjectStart): Promise<UserProject> {
     const library = await sdkLibraryToMount(start.docker, { folder: own, inside: assertionsInside, image, platform });
     assertions.set(key, { folder: own, library });
   }
-  const project = ownProject(connected, { networks, copies, kindOf, labels, assertions });
+  const project = ownProject(connected, { networks, copies, fileCopies, kindOf, labels, assertions });
   using owned = hasProc() ? new OwnedProcesses(run.directory, run.runId) : null;
   const perform: Perform = (args, environment = {}) =>
     runCompose(compose, {

@@ -1,4 +1,4 @@
-/** A run never changes a folder of this machine. So all services that mount a writable one, or a part of it, share one copy in a volume. */
+/** A run never changes a folder of this machine. So all services that mount a writable one, or a part of it, share one copy in a volume. The same holds for a file. */
 import { statSync } from 'node:fs';
 import { posix } from 'node:path';
 import type Docker from 'dockerode';
@@ -6,6 +6,7 @@ import { OperatingError } from '#foundation';
 import { removeContainer } from '../docker/remove-cluster.ts';
 import type { ComposeFile } from './compose-file.ts';
 import { isWithin, mountOf, type PathKind, realFolder, writableFolders } from './mounts.ts';
+import { writableFiles } from './state-volumes.ts';
 
 /** `path` has no links. `mounted`: the sources of the mounts that lead to it or into it, each with its path in the copy. */
 export type FolderCopy = Readonly<{ path: string; mounted: readonly (readonly [source: string, part: string])[] }>;
@@ -62,6 +63,19 @@ export async function createCopies(
   return volumes;
 }
 
+/** Copies the files that services may change. Returns the paths of the copies at the engine, by the real paths. @throws OperatingError */
+export async function createFileCopies(file: ComposeFile, parts: CopyParts): Promise<ReadonlyMap<string, string>> {
+  const copies = new Map<string, string>();
+  for (const path of writableFiles(file)) {
+    const Name = `${parts.name}-file-${copies.size + 1}`;
+    await parts.docker.createVolume({ Name, Labels: { ...parts.labels } });
+    await fill(Name, { path, mounted: [[path, '']] }, parts);
+    // A volume can only be mounted as a folder.
+    copies.set(path, posix.join((await parts.docker.getVolume(Name).inspect()).Mountpoint, 'from'));
+  }
+  return copies;
+}
+
 export function kindOf(path: string): PathKind {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) return 'missing';
@@ -81,7 +95,12 @@ async function fill(
     Image: toolImage,
     Labels: { ...labels },
     User: '0:0',
-    Entrypoint: ['sh', '-ec', '[ ! -d /from ] || cp -a /from/. /to/; mkdir -p "$@"', 'sh'],
+    Entrypoint: [
+      'sh',
+      '-ec',
+      '[ ! -f /from ] || cp -a /from /to/; [ ! -d /from ] || cp -a /from/. /to/; mkdir -p "$@"',
+      'sh',
+    ],
     Cmd: mounted.map(([, part]) => `/to/${part}`),
     HostConfig: {
       NetworkMode: 'none',

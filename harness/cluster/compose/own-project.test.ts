@@ -46,7 +46,16 @@ test('ports are listed for the clients, but not published', () => {
   });
 });
 
-test('writable folders are mounted as copies, also by their readers, and files as read-only', () => {
+test('a file with a copy is mounted from there, and stays read-only for its readers', () => {
+  const services = { node1: { volumes: ['/repo/a.conf:/a.conf', '/repo/a.conf:/b.conf:ro'] } };
+  const fileCopies = new Map([['/repo/a.conf', '/copy']]);
+  expect(ownProject({ services }, { ...parts, fileCopies }).services['node1']?.volumes).toEqual([
+    { type: 'bind', source: '/copy', target: '/a.conf', read_only: false },
+    { type: 'bind', source: '/copy', target: '/b.conf', read_only: true },
+  ]);
+});
+
+test('writable folders are mounted as copies, also by their readers, and files without a copy as read-only', () => {
   const { volumes } = inRun({
     volumes: ['/repo/disk:/data:rw', '/repo/disk:/seed:ro', '/repo/a.conf:/etc/a.conf', 'data:/db'],
   });

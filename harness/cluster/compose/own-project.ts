@@ -8,7 +8,7 @@ import {
   type NetworkOfService,
   networksOf,
 } from './compose-file.ts';
-import { innerTarget, type Mount, mountOf, type PathKind } from './mounts.ts';
+import { innerTarget, type Mount, mountOf, type PathKind, realFolder } from './mounts.ts';
 import { listedMappings, listedPorts, portsLabel, publishedLabel } from './ports.ts';
 
 /** A network that was created for a run, with the address of each service. */
@@ -22,6 +22,8 @@ export type OwnProjectParts = Readonly<{
   networks: Readonly<Record<string, ProjectNetwork>>;
   /** Maps each host folder that has a copy to its volume. */
   copies: ReadonlyMap<string, string>;
+  /** Maps the real path of each host file that has a copy to that copy (default: none). */
+  fileCopies?: ReadonlyMap<string, string>;
   kindOf(path: string): PathKind;
   /** By service (default: none). */
   assertions?: ReadonlyMap<string, AssertionMounts>;
@@ -134,7 +136,7 @@ function withInnerCopies(mounts: readonly Mount[], { copies }: ServiceParts): re
   return [...mounts, ...added];
 }
 
-function ownMount(mount: Mount, { copies, kindOf }: ServiceParts): MountedVolume {
+function ownMount(mount: Mount, { copies, fileCopies, kindOf }: ServiceParts): MountedVolume {
   const { type, source, target, read_only: isReadOnly } = mount;
   if (type !== 'bind' || source === undefined) return mount;
   const copy = copies.get(source);
@@ -146,7 +148,11 @@ function ownMount(mount: Mount, { copies, kindOf }: ServiceParts): MountedVolume
       volume: { nocopy: true },
       ...(isReadOnly === true && { read_only: true }),
     };
-  return kindOf(source) === 'file' ? { ...mount, read_only: true } : mount;
+  if (kindOf(source) !== 'file') return mount;
+  const ofFile = fileCopies?.get(realFolder(source));
+  return ofFile === undefined
+    ? { ...mount, read_only: true }
+    : { type, source: ofFile, target, read_only: isReadOnly === true };
 }
 
 /** An image that the file builds gets only Ballotproof's name, and is never pulled. */

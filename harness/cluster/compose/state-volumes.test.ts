@@ -1,8 +1,8 @@
-import { mkdirSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdirSync, realpathSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { hasOnlyUsedFolders, stateVolumes } from './state-volumes.ts';
+import { hasOnlyUsedFolders, stateVolumes, writableFiles } from './state-volumes.ts';
 
 test('a volume holds the state of a node unless another running service writes to it, under whatever name', () => {
   const folder = testFolder('ballotproof-volumes-');
@@ -42,4 +42,15 @@ test('a used host folder holds state too, unless it has sources or is too large'
   expect(hasOnlyUsedFolders({ file, folder }, 'db')).toBe(true);
   volumes.push('named:/data');
   expect(hasOnlyUsedFolders({ file, folder }, 'db')).toBe(false);
+});
+
+test('a mounted file gets one copy if a service may change it, unless it is huge', () => {
+  const folder = realpathSync(testFolder('ballotproof-volumes-'));
+  for (const name of ['changed', 'read', 'huge']) writeFileSync(join(folder, name), 'old');
+  truncateSync(join(folder, 'huge'), 2 ** 30);
+  symlinkSync('changed', join(folder, 'link'));
+  const volumes = ['changed:/a', 'link:/b', 'read:/c:ro', 'huge:/d', 'missing:/e', '.:/f'].map(
+    (text) => `${folder}/${text}`,
+  );
+  expect(writableFiles({ services: { db: { volumes } } })).toEqual([join(folder, 'changed')]);
 });

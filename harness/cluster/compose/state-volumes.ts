@@ -1,6 +1,7 @@
-import { accessSync, constants, existsSync, lstatSync, readdirSync, realpathSync } from 'node:fs';
+import { accessSync, constants, existsSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { orElse } from '#foundation';
+import type { ComposeFile } from './compose-file.ts';
 import { isWithin, type Mount, mountOf, realFolder } from './mounts.ts';
 import type { UserProject } from './read-project.ts';
 
@@ -50,6 +51,20 @@ export function hasOnlyUsedFolders(project: StateProject, name: string): boolean
   const withoutUsed = { ...project, takesOnlyEmptyFolders: true };
   const hasUsed = promisedVolumes(project, name).length > promisedVolumes(withoutUsed, name).length;
   return hasUsed && stateVolumes(withoutUsed, name).length === 0;
+}
+
+/** The real paths of the files of this machine that a service may change. A run gives it a copy, unless the file is huge or unreadable. */
+export function writableFiles({ services }: ComposeFile): readonly string[] {
+  const canCopy = (path: string): boolean => {
+    accessSync(path, constants.R_OK);
+    const status = statSync(path);
+    return status.isFile() && status.size <= usedFolderMax.bytes;
+  };
+  const paths = Object.values(services)
+    .flatMap(({ volumes = [] }) => volumes.map(mountOf))
+    .filter((mount) => mount.type === 'bind' && mount.read_only !== true && !isOfMachine(mount))
+    .flatMap((mount) => volumeId(mount) ?? []);
+  return [...new Set(paths)].filter((path) => orElse(() => canCopy(path), false));
 }
 
 /** The name of a volume, or the path of a host folder without links; null: it is anonymous. */

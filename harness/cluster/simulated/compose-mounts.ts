@@ -4,18 +4,27 @@ import { UsageError } from '#foundation';
 import type { ContainerMount } from '#simulator';
 import { isWithin, type Mount, mountOf } from '../compose/mounts.ts';
 import type { UserProject } from '../compose/read-project.ts';
-import { isOfMachine, promisedVolumes, type StateProject, stateVolumes, volumeId } from '../compose/state-volumes.ts';
+import {
+  isOfMachine,
+  promisedVolumes,
+  type StateProject,
+  stateVolumes,
+  volumeId,
+  writableFiles,
+} from '../compose/state-volumes.ts';
 import { type StoredFile, storedFiles } from '../compose/stored-files.ts';
 import type { Service } from './service.ts';
 
 /**
  * `dataOf`: the folders on the disk of a node. Without any, its state volumes are, and the volumes of its image. Shared ones are only with
- * `hasDiskFaults`, because a sync takes time there, and the seeds of other runs would change their meaning.
+ * `hasDiskFaults`, because a sync takes time there, and the seeds of other runs would change their meaning. `copiesFiles` false: a run of an
+ * earlier release is repeated, in which each mounted file was read-only.
  */
 type MountRules = Readonly<{
   nodes: readonly string[];
   dataOf: (node: string) => readonly string[];
   hasDiskFaults: boolean;
+  copiesFiles?: boolean;
 }>;
 
 /** Decides where the mounts of each service lie in a simulation. */
@@ -26,10 +35,12 @@ export class ProjectMounts {
   readonly #project: UserProject & StateProject;
   readonly #nodes: readonly string[];
   readonly #dataOf: MountRules['dataOf'];
+  readonly #copied: readonly (string | null)[];
   /** The folders on the disks of nodes that other services have too, by `volumeId`. */
   readonly #shared = new Map<string | null, Readonly<{ node: string; name: string }>>();
 
-  constructor(project: UserProject & StateProject, { nodes, dataOf, hasDiskFaults }: MountRules) {
+  constructor(project: UserProject & StateProject, { nodes, dataOf, hasDiskFaults, copiesFiles = true }: MountRules) {
+    this.#copied = copiesFiles ? writableFiles(project.file) : [];
     [this.#project, this.#nodes, this.#dataOf] = [project, nodes, dataOf];
     for (const node of hasDiskFaults ? nodes : []) {
       const data = dataOf(node);
@@ -123,7 +134,8 @@ export class ProjectMounts {
     const shared = this.#shared.get(volumeId(mount));
     if (shared !== undefined) return { kind: 'disk', ...shared, target, isReadOnly, ...content };
     const name = content.source ?? (mount.source === undefined ? `own-${service}-${place}` : `named-${mount.source}`);
-    return { kind: 'volume', name, target, isReadOnly, ...content };
+    const isCopy = this.#copied.includes(volumeId(mount));
+    return { kind: 'volume', name, target, isReadOnly, ...content, ...(isCopy && { isCopy }) };
   }
 
   /** With which files it begins. */

@@ -78,6 +78,7 @@ export async function composeServices(
       nodes,
       dataOf: (node) => container?.data?.(node) ?? [],
       hasDiskFaults: request.hasDiskFaults,
+      copiesFiles: request.hasReadOnlyFiles !== true,
     },
   );
   const [services, roots]: [Service[], Record<string, string>] = [[], {}];

@@ -20,6 +20,8 @@ export type PrepareRequest = Omit<ExportRequest, 'system' | 'pinned'> &
     hasDiskFaults: boolean;
     hasNewContainers?: boolean;
     hasOldMounts?: boolean;
+    /** Whether its release let no service change a mounted file. */
+    hasReadOnlyFiles?: boolean;
   }>;
 
 /** The name under which a run records the image of an upgraded node. Earlier releases have one for all, without a node. */

@@ -177,6 +177,7 @@ async function simulate(
     files,
     hasSysctls: !isOfModel8,
     hasOldMounts: isOfModel8,
+    hasReadOnlyFiles: stored !== null && modelOf(stored) < 10,
     hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
     hasNewContainers: plannedNeeds(plan.schedule).has('new-container'),
     repeats: hasNewImages || isForeign ? undefined : repeats,
