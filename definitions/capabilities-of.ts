@@ -60,7 +60,11 @@ export function capabilitiesOf(
     deduplication: definition.deduplicates === true,
     data: hasData,
     // A node that forgets its votes breaks any quorums. Other roles may keep no data by design.
-    persistence: definition.spoken !== undefined || roles.every((role) => !role.votes || withKeptVotes.includes(role)),
+    // Marks promise that writes last, and a restart keeps the node's own files, except in a pod.
+    persistence:
+      definition.spoken !== undefined ||
+      (definition.pasted !== undefined && !isRemote) ||
+      roles.every((role) => !role.votes || withKeptVotes.includes(role)),
     'old-data': hasMachines && !isRemote,
     disks: hasMachines,
     calls: definition.containers === undefined || isVirtual,

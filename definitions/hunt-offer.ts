@@ -11,16 +11,19 @@ export function huntOffer(definition: SystemDefinition): HuntOffer {
   const hidden = ['stop', 'remove-member', 'replace-member', 'upgrade', 'recreate'].filter(
     (name) => name in customFaultsOf(definition),
   );
+  const sparesKills = definition.pasted !== undefined && without.includes('kill');
   return {
     ...definition.hunt,
     byDefault: definition.pasted?.addsPower === true ? ['power'] : (definition.spoken?.cluster.faults ?? []),
     untested: [
       ...(definition.spoken?.cluster.untested ?? []),
+      ...(sparesKills ? ['kills, because of hunt.without, so writes that a restart loses stay unnoticed'] : []),
       ...(tearsNoWrites(definition)
         ? ['power failures that tear a write. To try them, add "hunt: { faults: [power] }"']
         : []),
     ],
     beginsWithBlackout: (definition.spoken ?? definition.pasted) !== undefined,
+    ...(definition.pasted !== undefined && !sparesKills && { needsEnding: true }),
     settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),
     // A correct system may rely on its clocks, so a hunt changes them only if "hunt.faults" says so.
     without: [

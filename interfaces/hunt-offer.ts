@@ -16,6 +16,8 @@ export type HuntOffer = Readonly<{
   keepsLoad?: boolean;
   /** Whether the first run ends all nodes at once, because its set-up is more likely wrong than its code (default: false). */
   beginsWithBlackout?: boolean;
+  /** Whether it promises that writes last, so that a hunt has to end a node (default: false). */
+  needsEnding?: boolean;
   /** The numbers of nodes that dense runs take in turn; the first is the usual one. */
   nodes?: readonly number[];
 }>;

@@ -14,8 +14,10 @@ export function blackoutRun(combinations: Combinations, seed: number): Combinati
   const { workload, set } = combinations.draw(seed, { seesMost: true });
   const allowed = combinations.faults({ workload, set }).map(({ name }) => name);
   const ending = endings.find((name) => allowed.includes(name));
+  // A power failure spares the roles without a disk, and one of them may keep the writes in its memory.
+  const addsKill = combinations.roles.some(({ isDataless }) => isDataless === true);
   const faults = allowed
-    .filter((name) => name === ending || name === 'recreate')
+    .filter((name) => name === ending || name === 'recreate' || (addsKill && name === 'kill'))
     .map((name) => ({ name, isAtAll: true }) as const);
   const { lengthMs: intervalMs, rate } = policy.windows.blackout;
   const one = {

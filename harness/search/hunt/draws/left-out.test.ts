@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import type { SystemDefinition } from '../../../../definitions/definition.ts';
 import { testedDefinition } from '../../../../definitions/tested-definition.ts';
+import { loadText } from '../../../../definitions/yaml/testing/load-text.ts';
+import { blackoutRun } from './blackout-run.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
 import { leftOutFaults, otherLeftOutFaults } from './left-out.ts';
 
@@ -47,4 +49,12 @@ test('a stall at a place is a delay, so delays are left out only together with s
   };
   expect(textWithout([])).not.toContain('delay');
   expect(textWithout(['stall'])).toContain('delay');
+});
+
+test('marks promise that writes last, so a node without data is killed too', () => {
+  const definition = loadText(['process: ./app {port}', 'marks: { write: "curl localhost:8000/notes -d text=hello" }']);
+  const system = testedDefinition({ name: 'app', source: 'app', definition });
+  const combinations = new Combinations(system, { environment: 'sim' }, null);
+  expect(blackoutRun(combinations, 1)?.faults).toEqual([{ name: 'kill', isAtAll: true }]);
+  expect(system.hunt?.needsEnding).toBe(true);
 });

@@ -34,6 +34,8 @@ export type HuntOffer = Readonly<{
   settings?: readonly string[];
   /** The value of `--races`; absent: the hunt decides. */
   races?: string | undefined;
+  /** Whether it has to end a node (default: false). */
+  needsEnding?: boolean;
   /** As `leftOutFaults` (default: none). */
   leftOut?: readonly string[];
 }>;
@@ -46,6 +48,11 @@ const leaderChange = partSubject('a change of the leader');
 const sameLeader: Lack = {
   why: 'the leader never changed; raise --time-limit, or remove "leader" if it never does',
   reasonId: 'noLeaderChange',
+};
+const endings = ['kill', 'power', 'crash', 'stop', 'recreate'];
+const noEnding: Lack = {
+  why: '"marks" promises that writes last, but the hunt could end no node',
+  reasonId: 'noEnding',
 };
 const noHold: Lack = { why: 'no run that passed has delayed a thread', reasonId: 'noHold' };
 
@@ -148,7 +155,8 @@ export class HuntProofs {
   /** `hasAllRuns`: the user has given the number of runs, and all have ended. `waitedForLeader`: a fault was to come after a change of it. */
   shown(ending: Readonly<Record<'hasAllRuns' | 'hasBusyThreads' | 'waitedForLeader', boolean>>): CommandEvidence {
     const { hasAllRuns, hasBusyThreads, waitedForLeader } = ending;
-    const { kinds, asked, races } = this.#offer;
+    const { kinds, asked, races, needsEnding = false } = this.#offer;
+    const lacksEnding = needsEnding && !endings.some((name) => this.#has(effectSubject(name)));
     const why = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
     const untried: Lack = { why, reasonId: 'untried' };
     const required = (subject: string, lack: Lack): WantedProof => ({ subject, isRequired: true, ...lack });
@@ -163,6 +171,7 @@ export class HuntProofs {
       ...(isForRaces || (hasBusyThreads && races === undefined)
         ? [{ subject: heldThreads, isRequired: isForRaces, ...noHold }]
         : []),
+      ...(lacksEnding ? [required(partSubject('kills'), kinds.includes('kill') ? untried : noEnding)] : []),
       ...(waitedForLeader ? [required(leaderChange, sameLeader)] : []),
     ];
     // With a given number of runs, the user accepts that the hunt leaves out kinds of its own choice.
