@@ -12,6 +12,7 @@ import type {
 import type { ClaimsDefinition } from './claims/defined-claims.ts';
 import type { DefinedSteps } from './nodes/first-steps.ts';
 import type { DefinitionData, RoleData, YamlDefinition } from './schema/key-types.ts';
+import type { ReportedByNode } from './speaks/server-settings.ts';
 import type { Speaks } from './speaks/speaks-field.ts';
 import type { Spoken } from './speaks/spoken-cluster.ts';
 import type { WorkloadDefinition } from './workload-definition.ts';
@@ -101,6 +102,8 @@ export type SystemDefinition = DefinitionData &
     speaks?: Speaks;
     /** @internal What its Compose file says about those nodes, once they have their client. */
     spoken?: Spoken;
+    /** @internal Asks those nodes for the settings on which their promises depend. */
+    askSettings?: (first: ClusterNode) => Promise<ReportedByNode>;
     /** @internal The key `prepare` of a YAML definition. */
     firstSteps?: DefinedSteps;
     /** @internal The files that a YAML definition gives a local process: path in its `filesFolder` → text. */

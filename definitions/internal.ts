@@ -26,7 +26,7 @@ export {
 export { definitionIn, type LoadedDefinition, loadYamlReader } from './definition-file.ts';
 export { addressedService } from './look/addressed-service.ts';
 export { healthRequest } from './look/health-request.ts';
-export { type LookPlace, lookAt } from './look/look-at.ts';
+export { type LookPlace, lookAt, reportedSettings } from './look/look-at.ts';
 export type { Settled } from './look/settled.ts';
 export { watchCluster } from './look/watch-cluster.ts';
 export { loadMaelstrom } from './maelstrom/load-maelstrom.ts';
@@ -60,7 +60,7 @@ export { checkedDefinition } from './schema/checked-definition.ts';
 export { takenNames } from './schema/role-rules.ts';
 export { atPrimary, findPrimary, haveOnePrimary } from './speaks/at-primary.ts';
 export type { BundledClient, Login, NodeWithLogin, Promises, Server } from './speaks/bundled-client.ts';
-export { ServerSettings } from './speaks/server-settings.ts';
+export { type Reported, type ReportedByNode, ServerSettings } from './speaks/server-settings.ts';
 export { type Spoken, spokenCluster } from './speaks/spoken-cluster.ts';
 export type { SpokenSystem } from './speaks/spoken-systems.ts';
 export { withBundledClient } from './speaks/with-bundled-client.ts';

@@ -143,8 +143,9 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           isEarlier: !rules.hidesAfterJudging,
           ofTested: loaded.testedSecrets,
         });
+      const provesLogin = system.spoken === undefined || system.spoken.provesLogin === true;
       const plan = withoutSecretWords(
-        spoken === undefined ? given : { ...given, system: { ...system, spoken: spoken.cluster } },
+        spoken === undefined ? given : { ...given, system: { ...system, spoken: { ...spoken.cluster, provesLogin } } },
         secrets,
       );
       const { isVirtual } = traitsOf(plan.environment);

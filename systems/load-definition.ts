@@ -45,6 +45,7 @@ export async function loadDefinition(
     name,
     await definitionIn(source, beside?.definition.routes, settled),
     spoken,
+    settled?.reported,
   );
   return { name, source, definition, settled, controller };
 }

@@ -1,4 +1,4 @@
-import { type LookPlace, lookAt, type Settled } from '#definitions';
+import { type LookPlace, lookAt, reportedSettings, type Settled } from '#definitions';
 import { loadDefinition } from './load-definition.ts';
 
 /**
@@ -9,12 +9,17 @@ export async function settledKeys(source: string | undefined, place: LookPlace):
   if (source === undefined || !isYaml(source)) return undefined;
   const loaded = await loadDefinition(source);
   const { openKeys } = loaded.definition;
-  return openKeys && lookAt(loaded, openKeys, place);
+  const settled = openKeys && (await lookAt(loaded, openKeys, place));
+  const whole = settled === undefined ? loaded : await loadDefinition(source, { settled });
+  if (whole.definition.askSettings === undefined) return settled;
+  return { removed: [], aside: [], roles: {}, keys: {}, ...settled, reported: await reportedSettings(whole, place) };
 }
 
 /** Whether its runs can only be planned after a look. @throws UsageError */
 export async function needsLook(source: string | undefined): Promise<boolean> {
-  return source !== undefined && isYaml(source) && (await loadDefinition(source)).definition.openKeys !== undefined;
+  if (source === undefined || !isYaml(source)) return false;
+  const { openKeys, askSettings } = (await loadDefinition(source)).definition;
+  return (openKeys ?? askSettings) !== undefined;
 }
 
 function isYaml(source: string): boolean {

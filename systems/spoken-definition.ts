@@ -1,5 +1,6 @@
 import {
   type BundledClient,
+  type ReportedByNode,
   type Spoken,
   type SpokenSystem,
   type SystemDefinition,
@@ -28,10 +29,11 @@ export async function spokenDefinition(
   name: string,
   definition: SystemDefinition,
   known?: Spoken,
+  reported?: ReportedByNode,
 ): Promise<SystemDefinition> {
   const { speaks } = definition;
   if (speaks === undefined) return definition;
   const client = await bundledClients[speaks.system]();
-  const spoken = known ?? (await spokenCluster({ name, definition }, speaks, client));
+  const spoken = known ?? (await spokenCluster({ name, definition }, speaks, client, reported));
   return withBundledClient(definition, { speaks, client, spoken });
 }

@@ -10,6 +10,7 @@ import { foundSecrets } from '../nodes/found-secrets.ts';
 import { externalNodes } from '../nodes/node-origins.ts';
 import { projectSources } from '../nodes/secrets-of-run.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';
+import type { ReportedByNode } from '../speaks/server-settings.ts';
 import { systemOf } from '../system-of.ts';
 import { addressedService } from './addressed-service.ts';
 import { declaredServices } from './declared-service.ts';
@@ -30,12 +31,11 @@ export type LookPlace = Readonly<{
 
 /** Starts the services of a definition once, without faults, and settles what its `written` keys leave open. @throws UsageError */
 export async function lookAt(loaded: LoadedDefinition, written: YamlDefinition, place: LookPlace): Promise<Settled> {
-  const { environment, store, say } = place;
+  const { say } = place;
   const { source, definition } = loaded;
-  const calm = { ...(environment !== undefined && { environment }), nemesis: 'none', seed: '0' };
-  const [test] = await prepareTests(await systemOf(loaded), calm, { store, say: () => undefined });
+  const test = await calmTest(loaded, place);
   const compose = externalNodes(definition);
-  invariant(test !== undefined && compose !== null && 'compose' in compose, 'a look has a Compose file');
+  invariant(compose !== null && 'compose' in compose, 'a look has a Compose file');
   const secrets = Object.values(foundSecrets(await projectSources(compose))).flatMap(({ kind, value }) =>
     kind === 'public' ? [] : value,
   );
@@ -47,7 +47,7 @@ export async function lookAt(loaded: LoadedDefinition, written: YamlDefinition, 
     host: written.headers?.['Host'] ?? 'localhost',
   };
   const pasted = writtenClientRole(written) === undefined ? pastedPlace(loaded, request) : undefined;
-  const { seen, directory } = await startOnce(test, request, place);
+  const { seen, directory } = await startOnce<readonly SeenService[]>(test, request, place);
   const { lookLines, writtenLines } = await import('./look-lines.ts'); // other commands start without the YAML library
   try {
     const settlement = settle(written, seen, pasted);
@@ -56,12 +56,30 @@ export async function lookAt(loaded: LoadedDefinition, written: YamlDefinition, 
         ? writtenLines(settlement)
         : ['"systems check" shows how to write this into the definition.'];
     for (const line of [...lookLines(settlement), ...more]) say(`  ${line}`);
-    rmSync(directory, { recursive: true, force: true });
-    orElse(() => rmdirSync(dirname(directory)), undefined);
+    removeLook(directory);
     return settlement.settled;
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(`${source}: ${error.message} (${directory})`) : error;
   }
+}
+
+/** Starts the nodes of `speaks` once, because an image or a script may have settings that the Compose file does not show. @throws UsageError */
+export async function reportedSettings(loaded: LoadedDefinition, place: LookPlace): Promise<ReportedByNode> {
+  const { seen, directory } = await startOnce<ReportedByNode>(await calmTest(loaded, place), 'settings', place);
+  removeLook(directory);
+  return seen;
+}
+
+async function calmTest(loaded: LoadedDefinition, { environment, store }: LookPlace): Promise<PlannedTest> {
+  const calm = { ...(environment !== undefined && { environment }), nemesis: 'none', seed: '0' };
+  const [test] = await prepareTests(await systemOf(loaded), calm, { store, say: () => undefined });
+  invariant(test !== undefined, 'a look has a plan');
+  return test;
+}
+
+function removeLook(directory: string): void {
+  rmSync(directory, { recursive: true, force: true });
+  orElse(() => rmdirSync(dirname(directory)), undefined);
 }
 
 function pastedPlace(
@@ -75,22 +93,23 @@ function pastedPlace(
   }
 }
 
-async function startOnce(
+async function startOnce<Seen>(
   test: PlannedTest,
-  look: LookRequest,
+  look: LookPlan['look'],
   { store, say, interrupts }: LookPlace,
-): Promise<Readonly<{ seen: readonly SeenService[]; directory: string }>> {
+): Promise<Readonly<{ seen: Seen; directory: string }>> {
   const plan: LookPlan = { ...test.plan, look };
   const environment = await environmentNamed(plan.environment, [], test.profile);
   using signals = interrupts();
   const { stop } = signals;
   await environment.reach?.(test.system, stop);
-  say(`starting the services once, to settle what ${test.profile.source} leaves open ...`);
+  const purpose = look === 'settings' ? 'ask for their settings' : `settle what ${test.profile.source} leaves open`;
+  say(`starting the services once, to ${purpose} ...`);
   const run = createRun({ storeDirectory: store, plan }, 'looks', timeStamp(new Date()));
   const { directory, observations } = run.files;
   const execution = { ...test, plan, environment, stop, abandon: stop, observe: () => undefined };
   try {
-    if (look.isVirtual) await superviseRun(run, { ...execution, system: watchedSystem(test.system, look, run) });
+    if (isSupervised(test)) await superviseRun(run, { ...execution, system: watchedSystem(test.system, look, run) });
     else await watchCluster(run, execution);
     stop.throwIfAborted();
   } catch (error) {
@@ -98,7 +117,7 @@ async function startOnce(
     throw new OperatingError('RUN_FAILED', `the first start was interrupted; its files are kept in ${directory}.`);
   }
   const seen = readJson(observations);
-  if (!Array.isArray(seen))
+  if (typeof seen !== 'object' || seen === null)
     throw new OperatingError('RUN_FAILED', `the first start did not finish; its files are kept in ${directory}.`);
-  return { seen, directory };
+  return { seen: seen as Seen, directory };
 }

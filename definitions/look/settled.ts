@@ -1,4 +1,5 @@
 import type { YamlDefinition } from '../schema/key-types.ts';
+import type { ReportedByNode } from '../speaks/server-settings.ts';
 import { hasSpeaks } from '../speaks/speaks-field.ts';
 
 export type YamlRole = NonNullable<YamlDefinition['roles']>[string];
@@ -11,6 +12,8 @@ export type Settled = Readonly<{
   aside: readonly string[];
   roles: Readonly<Record<string, YamlRole>>;
   keys: Pick<YamlDefinition, 'operations' | 'headers' | 'jobs' | 'load' | 'promisesRecovery' | 'startSeconds'>;
+  /** The settings of the nodes of `speaks`. Absent: they were not asked. */
+  reported?: ReportedByNode;
 }>;
 
 /** The keys of a definition with `look`, and those that it has left open. Before the look, they are only good for starting it. Pure. */

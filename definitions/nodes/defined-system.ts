@@ -107,6 +107,8 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(parts.portOf !== undefined && { portOf: parts.portOf }),
     ...definedClaims(definition, parts, secrets),
     ...startUp(state),
+    askSettings: async (first, removed) =>
+      definition.askSettings?.({ ...state.at(first), ...(removed && { removed }) }),
     ...probesAndClients(state),
     ...checkAtEnd(state),
     ...ownFaults(state),

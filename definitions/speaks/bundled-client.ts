@@ -1,6 +1,6 @@
 import type { ClusterNode } from '#interfaces';
 import type { Session, SystemDefinition } from '../definition.ts';
-import type { ServerSettings } from './server-settings.ts';
+import type { Reported, ServerSettings } from './server-settings.ts';
 
 export type Login = Readonly<Partial<Record<'user' | 'password' | 'database', string | undefined>>>;
 
@@ -46,12 +46,16 @@ export type BundledClient = Readonly<{
   logins: (settings: ServerSettings) => readonly Login[];
   /** A setting that gives up a default promise of the system takes nothing away here, so that a hunt finds it. */
   promises: (settings: ServerSettings) => Promises;
+  /** The settings on which `promises` depends, and no secret. Absent: the system has no weak default, so no setting lowers its promise. */
+  askSettings?: (at: Server) => Promise<Reported>;
   /** Rejects if the login is wrong. */
   ready: (at: Server) => Promise<boolean>;
   /** Whether these nodes are one cluster now. A job may still be joining them. */
   areJoined: (all: readonly Server[]) => Promise<boolean>;
   /** Creates tables or streams. It is repeated until it succeeds. */
   prepare?: (first: Server) => Promise<unknown>;
+  /** Rejects if the login may not do what the workloads do. It follows `prepare`, and changes none of their data. */
+  tryWork?: (first: Server) => Promise<unknown>;
   leader?: (at: Server) => ReturnType<NonNullable<SystemDefinition['leader']>>;
   /** The elements of the workload `set` in the node's own copy. */
   ownSet?: (at: Server) => Promise<readonly number[]>;

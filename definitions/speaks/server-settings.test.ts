@@ -7,6 +7,7 @@ test.each<Partial<ServiceTexts>>([
   { words: ['serve', '--the-key', 'a b'], files: { '/a.conf': 'the-key old' } },
   { words: ['serve', '--the-key=old', '-the_key=a b'] },
   { variables: { THE_KEY: 'a b' } },
+  { words: ['serve', '--the-key=old'], reported: { the_key: 'a b' } },
   { variables: { THE_KEY_FILE: '/run/secrets/key' }, files: { '/run/secrets/key': 'a b\n' } },
   { variables: { FLAGS: "--the-key 'a b'" } },
   { words: ['sh', '-c', 'serve --the-key "$KEY"'], variables: { KEY: 'a b' } },

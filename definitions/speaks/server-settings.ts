@@ -1,3 +1,7 @@
+/** The settings that a running server has reported, by their names. */
+export type Reported = Readonly<Record<string, string>>;
+export type ReportedByNode = Readonly<Record<string, Reported>>;
+
 /** What a Compose file gives a service. `files`: the texts of small files, by their paths in the container or in its build context. */
 export type ServiceTexts = Readonly<{
   image: string;
@@ -6,6 +10,8 @@ export type ServiceTexts = Readonly<{
   files: Readonly<Record<string, string>>;
   /** The folders that it keeps in memory. */
   tmpfs: readonly string[];
+  /** They replace the values in its texts (default: it was not asked). */
+  reported?: Reported | undefined;
 }>;
 
 /** A value in a script or a file of settings: in quotes, the output of a command, a variable, or a word. */
@@ -44,6 +50,11 @@ export class ServerSettings {
     return this.values(...names)[0];
   }
 
+  /** What the first server has reported as this setting. Undefined: it has not. */
+  reported(name: string): string | undefined {
+    return this.servers[0]?.reported?.[name];
+  }
+
   /** Whether an image, a command, a variable or a file has such a text, outside of comments. */
   mentions(pattern: RegExp): boolean {
     return this.servers.some((server) =>
@@ -53,7 +64,9 @@ export class ServerSettings {
 }
 
 function valuesIn(server: ServiceTexts, name: string): readonly string[] {
-  const { words, variables, files } = server;
+  const { words, variables, files, reported = {} } = server;
+  const known = Object.entries(reported).filter(([key]) => new RegExp(`^${name}$`, 'i').test(key));
+  if (known.length > 0) return known.map(([, value]) => value);
   const option = new RegExp(`^--?${name}(?:=(.*))?$`, 'is');
   const ofOptions = words.flatMap((word, at) => {
     const match = option.exec(word);

@@ -19,6 +19,8 @@ export class Servers {
   readonly #logins: readonly Login[];
   readonly #ports = new Map<string, number>();
   readonly #accepted = new Map<string, Access>();
+  /** The place of the login that is tried first. */
+  #first = 0;
 
   constructor(client: BundledClient, speaks: Speaks, { cluster, secrets }: Spoken) {
     this.#client = client;
@@ -34,23 +36,32 @@ export class Servers {
     const port = this.#ports.get(node.name) ?? (await this.#findPort(node));
     this.#ports.set(node.name, port);
     const errors = new Set<string>();
-    for (const login of this.#logins) {
+    let unready: Server | undefined;
+    for (const login of [...this.#logins.slice(this.#first), ...this.#logins.slice(0, this.#first)]) {
       const server = this.#server(node, { port, login }, among);
       try {
-        // A node that is not ready may not have looked at the login.
-        if (await this.#client.ready(server)) this.#accepted.set(node.name, { port, login });
-        return server;
+        // A node that is not ready may not have looked at the login, or may be ready only for another one.
+        const isReady = await this.#client.ready(server);
+        if (isReady) this.#accepted.set(node.name, { port, login });
+        if (isReady || this.#cluster.provesLogin !== true) return server;
+        unready ??= server;
       } catch (error) {
         if (error instanceof NotConnected) throw error;
         errors.add(textOf(error));
       }
     }
+    if (unready !== undefined) return unready;
     throw new Error(`${[...errors].join('; ')}; if the login is wrong, give "speaks" a "user" and a "password"`);
   }
 
   /** While a cluster starts, a node may accept a weaker login first, or need none yet. */
   forgetLogins(): void {
     this.#accepted.clear();
+  }
+
+  /** After the login of `at` has failed at the work, the next one in the list comes first. */
+  passOver({ login }: Server): void {
+    this.#first = this.#logins.indexOf(login) + 1;
   }
 
   #server(node: ClusterNode, access: Access, among: readonly ClusterNode[]): Server {

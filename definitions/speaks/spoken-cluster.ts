@@ -7,7 +7,7 @@ import { readSecrets } from '../nodes/secrets.ts';
 import { composeSources } from '../nodes/secrets-of-run.ts';
 import type { BundledClient, Login, Promises } from './bundled-client.ts';
 import { loginSecrets } from './login-secrets.ts';
-import { ServerSettings } from './server-settings.ts';
+import { type ReportedByNode, ServerSettings } from './server-settings.ts';
 import { serviceTexts } from './service-texts.ts';
 import type { Speaks } from './speaks-field.ts';
 
@@ -18,6 +18,8 @@ export type SpokenCluster = Promises &
     /** The ports that their settings name. */
     ports: readonly number[];
     loginCount: number;
+    /** Whether a login has to show that it can do the work. Otherwise an earlier release made the run, and took the first that could connect. */
+    provesLogin?: boolean;
     /** The folders for a simulated disk. Absent: each node has a volume. */
     data?: readonly string[];
   }>;
@@ -33,6 +35,7 @@ export async function spokenCluster(
   { name, definition }: Readonly<{ name: string; definition: SystemDefinition }>,
   speaks: Speaks,
   client: BundledClient,
+  reported: ReportedByNode = {},
 ): Promise<Spoken> {
   const source = externalNodes(definition);
   invariant(source !== null && 'compose' in source, '"speaks" is refused without "compose"');
@@ -47,7 +50,7 @@ export async function spokenCluster(
   );
   const nodes = found.map(({ node }) => node);
   const [servers = [], others = []] = [nodes, Object.keys(services).filter((one) => !nodes.includes(one))].map((some) =>
-    some.map((one) => serviceTexts(one, project)),
+    some.map((one) => ({ ...serviceTexts(one, project), reported: reported[one] })),
   );
   const settings = new ServerSettings(servers, others);
   const logins = chosenLogins(client.logins(settings), speaks, declared);
@@ -79,6 +82,7 @@ export async function spokenCluster(
       .map(Number)
       .filter((port) => port > 0 && port < 2 ** 16),
     loginCount: logins.length,
+    provesLogin: true,
     ...(found.some(({ hasVolumes }) => !hasVolumes) && {
       data: diskFolders([...volumes, ...client.dataFolders(settings), bitnamiFolder], settings),
     }),

@@ -10,6 +10,7 @@ import { loadText } from '../yaml/testing/load-text.ts';
 import { atPrimary } from './at-primary.ts';
 import type { BundledClient, Promises } from './bundled-client.ts';
 import { loginSecrets } from './login-secrets.ts';
+import type { SpokenCluster } from './spoken-cluster.ts';
 import { withBundledClient } from './with-bundled-client.ts';
 
 const password = 'right-7f3a9c';
@@ -36,7 +37,8 @@ const client: BundledClient = {
 function spoken(
   ports: readonly number[],
   passwords: readonly string[],
-  promises: Partial<Promises> = {},
+  promises: Partial<SpokenCluster> = {},
+  own: Partial<BundledClient> = {},
 ): SystemDefinition {
   const cluster = { nodes, ports: [], loginCount: passwords.length, data: ['/data'], recovers: true, ...promises };
   const secrets = loginSecrets(
@@ -44,9 +46,9 @@ function spoken(
     [],
   );
   return withBundledClient(
-    { compose: 'compose.yaml', startSeconds: 0.01, ready: async () => false, workloads: {} },
+    { compose: 'compose.yaml', startSeconds: 'tryWork' in own ? 5 : 0.01, ready: async () => false, workloads: {} },
     {
-      client,
+      client: { ...client, ...own },
       speaks: { system: 'mysql', role: null, ports, login: {}, hasReady: false },
       spoken: { cluster, secrets },
     },
@@ -80,6 +82,27 @@ test('a wrong port, a wrong login and servers that are no cluster are refused', 
   await expect(spoken([other], [password]).ready(first, {})).rejects.toThrow('no port speaks mysql');
   await expect(spoken([port], ['wrong']).ready(first, {})).rejects.toThrow('denied; if the login is wrong');
   await expect(spoken([port], [password]).prepare?.(first, {})).rejects.toThrow('a, b did not become one cluster');
+});
+
+test('a login that connects but cannot do the work is passed over', async () => {
+  const definition = spoken(
+    [await greeting(mysql)],
+    ['reader', password],
+    { provesLogin: true },
+    {
+      ready: async () => true,
+      areJoined: async () => true,
+      tryWork: client.ready,
+      workloads: { set: ({ login }) => ({ perform: async () => login.password }) },
+    },
+  );
+  await definition.prepare?.(first, {});
+  expect(await (await definition.workloads['set']?.(first, {}))?.perform('read', null)).toBe(password);
+});
+
+test('each node is asked for its settings', async () => {
+  const definition = spoken([await greeting(mysql)], [password], {}, { askSettings: async ({ name }) => ({ name }) });
+  expect(await definition.askSettings?.(first)).toEqual({ a: { name: 'a' }, b: { name: 'b' } });
 });
 
 test.each<readonly [string, Partial<Promises>, string]>([

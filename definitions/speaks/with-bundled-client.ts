@@ -3,10 +3,19 @@ import type { ClusterNode } from '#interfaces';
 import { textOf, within } from '../clients/session-endpoint.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { withNodesOf } from '../nodes/node-origins.ts';
-import type { BundledClient, Server } from './bundled-client.ts';
+import type { BundledClient, Login, Server } from './bundled-client.ts';
+import type { Reported, ReportedByNode } from './server-settings.ts';
 import { Servers } from './servers.ts';
 import type { Speaks } from './speaks-field.ts';
 import type { Spoken } from './spoken-cluster.ts';
+
+type Start = Readonly<{
+  servers: Servers;
+  client: BundledClient;
+  speaks: Speaks;
+  timeoutMs: number;
+  provesLogin: boolean;
+}>;
 
 /** An image may create its data first, and a job may join the nodes after a pause. */
 const startSecondsDefault = 120;
@@ -22,6 +31,8 @@ export function withBundledClient(
   const { nodes, needs, data, recovers, elects = true, converges = false, faults = [], without = [] } = spoken.cluster;
   const { roles, hunt = {}, startSeconds = startSecondsDefault } = definition;
   const servers = new Servers(client, speaks, spoken);
+  const { provesLogin = false } = spoken.cluster;
+  const start = { servers, client, speaks, provesLogin, timeoutMs: startSeconds * 1000 };
   const asking =
     <Answer>(ask: (at: Server) => Answer | Promise<Answer>) =>
     async (at: ClusterNode): Promise<Answer> =>
@@ -45,44 +56,62 @@ export function withBundledClient(
       // The script of an image does not promise to survive a crash while it creates the data.
       without: [...(hunt.without ?? []), ...without, 'first-start'],
     },
-    prepare: (first) => prepare(first, { servers, client, speaks, timeoutMs: startSeconds * 1000 }),
+    prepare: (first) => prepare(first, start),
+    ...(client.askSettings !== undefined && { askSettings: (first) => askSettings(first, start) }),
     workloads: Object.fromEntries(Object.entries(client.workloads).map(([name, open]) => [name, asking(open)])),
   });
 }
 
 /** Servers that know nothing of each other would seem to lose writes, so they are refused. @throws UsageError */
-async function prepare(
-  first: ClusterNode,
-  {
-    servers,
-    client,
-    speaks,
-    timeoutMs,
-  }: Readonly<{ servers: Servers; client: BundledClient; speaks: Speaks; timeoutMs: number }>,
-): Promise<void> {
-  const objection = async (): Promise<string | null> => {
-    servers.forgetLogins();
-    const at = await servers.at(first);
+async function prepare(first: ClusterNode, { servers, client, speaks, timeoutMs, provesLogin }: Start): Promise<void> {
+  const objection = async (at: Server): Promise<string | null> => {
     if (at.all.length > 1 && !(await client.areJoined(await Promise.all(at.all.map(at.peer)))))
       return `${at.all.join(', ')} did not become one cluster. Join them in "prepare", or list only one cluster in "services"`;
     await client.prepare?.(at);
+    if (provesLogin) await client.tryWork?.(at);
     return null;
   };
-  const last: { why: string | null } = { why: null };
+  // The last objection to each login.
+  const objections = new Map<Login | undefined, string>();
   const attempt = async (): Promise<boolean> => {
-    last.why = await within(objection(), attemptMs).catch(
+    servers.forgetLogins();
+    const found: { at?: Server } = {};
+    const tried = servers.at(first).then((at) => {
+      found.at = at;
+      return objection(at);
+    });
+    const why = await within(tried, attemptMs).catch(
       (error: unknown) =>
         `the client could not prepare the cluster (${textOf(error)}). It needs a "user" who may create data`,
     );
-    return last.why === null;
+    if (why === null) return true;
+    const { at } = found;
+    objections.delete(undefined);
+    objections.set(at?.login, why);
+    if (provesLogin && at !== undefined) servers.passOver(at);
+    return false;
   };
-  if (
-    !(await waitUntil(attempt, {
-      timeoutMs,
-      everyMs: 500,
-      pauseShare: 0.1,
-      ...(first.removed && { signal: first.removed }),
-    }))
-  )
-    throw new UsageError(`"speaks: ${speaks.system}": ${last.why}.`);
+  const patience = { timeoutMs, everyMs: 500, pauseShare: 0.1, ...(first.removed && { signal: first.removed }) };
+  if (!(await waitUntil(attempt, patience)))
+    throw new UsageError(`"speaks: ${speaks.system}": ${[...new Set(objections.values())].join('; ')}.`);
+}
+
+/** A job may still be creating the login. @throws UsageError */
+async function askSettings(first: ClusterNode, { servers, client, speaks, timeoutMs }: Start): Promise<ReportedByNode> {
+  const reported: Record<string, Reported> = {};
+  let why = '';
+  const ask = async (): Promise<boolean> => {
+    servers.forgetLogins();
+    const at = await servers.at(first);
+    for (const name of at.all) reported[name] = (await client.askSettings?.(await at.peer(name))) ?? {};
+    return true;
+  };
+  const attempt = (): Promise<boolean> =>
+    within(ask(), attemptMs).catch((error: unknown) => {
+      why = textOf(error);
+      return false;
+    });
+  if (await waitUntil(attempt, { timeoutMs, everyMs: 500, ...(first.removed && { signal: first.removed }) }))
+    return reported;
+  throw new UsageError(`"speaks: ${speaks.system}": the client could not ask for the settings (${why}).`);
 }

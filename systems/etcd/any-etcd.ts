@@ -27,6 +27,7 @@ export const anyEtcd: BundledClient = {
     const answers = await Promise.all(all.map((at) => askEtcd(at, 'kv/range', { key: entry.key })));
     return answers.every(({ kvs }) => itemsOf(kvs).length > 0);
   },
+  tryWork: (at) => askEtcd(at, 'kv/put', { key: encoded('ready'), value: encoded(true) }),
   leader: leads,
   workloads: { set: setSession, register: (at) => registerSession(at, {}) },
 };

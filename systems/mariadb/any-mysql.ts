@@ -1,6 +1,7 @@
 import type { Connection } from 'mariadb';
 import { atPrimary, type BundledClient, findPrimary, haveOnePrimary, type Server, type Session } from '#definitions';
 import { connect, withConnection } from './mariadb-client.ts';
+import { askedVariables, mysqlPromises } from './mysql-promises.ts';
 
 /** For a login without a database. */
 const ownDatabase = 'ballotproof';
@@ -20,17 +21,13 @@ export const anyMysql: BundledClient = {
       { user: 'root', database },
     ];
   },
-  promises: (settings) => {
-    if (settings.servers.length === 1) return { faults: ['power'], recovers: true };
-    const stale = 'reads at replicas, because they may be stale by default';
-    if (!settings.mentions(/wsrep|galera|xtradb-cluster|group[-_]replication/i))
-      return { faults: ['power'], recovers: false, converges: true, untested: [stale] };
-    return {
-      without: ['kill', 'restart', 'power'],
-      recovers: false,
-      untested: ['stops, kills and power failures, because such a cluster needs an operator to start again', stale],
-    };
-  },
+  promises: mysqlPromises,
+  askSettings: (at) =>
+    withConnection(at, async (connection) => {
+      const query = 'show global variables where variable_name in (?)';
+      const rows = await connection.query<{ Variable_name: string; Value: string }[]>(query, [askedVariables]);
+      return Object.fromEntries(rows.map((row) => [row.Variable_name, row.Value]));
+    }),
   ready: async (at) => ['Synced', undefined].includes((await withConnection(at, galeraStatus))?.state),
   areJoined: async (all) => {
     const states = await Promise.all(all.map((at) => withConnection(at, galeraStatus)));
@@ -41,6 +38,10 @@ export const anyMysql: BundledClient = {
       if (at.login.database === undefined) await connection.query(`create database if not exists ${ownDatabase}`);
       await connection.query(`create table if not exists ${tableOf(at, connection)} (id int primary key)`);
     }),
+  tryWork: async (at) =>
+    withConnection(await findPrimary(at, isPrimary), (connection) =>
+      connection.query(`insert into ${tableOf(at, connection)} select id from ${tableOf(at, connection)} where false`),
+    ),
   ownSet: (at) => withConnection(at, (connection) => elements(at, connection)),
   workloads: { set: (at) => atPrimary(at, isPrimary, setSession) },
 };

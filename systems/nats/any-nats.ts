@@ -1,11 +1,22 @@
 import { randomUUID } from 'node:crypto';
-import { type BundledClient, type Login, type Server, type ServerSettings, type Session, within } from '#definitions';
+import {
+  type BundledClient,
+  HttpConnection,
+  type Login,
+  type Reported,
+  type Server,
+  type ServerSettings,
+  type Session,
+  within,
+} from '#definitions';
 import { JetStream } from './jet-stream.ts';
 import { leads, setSession } from './nats.ts';
 import { NatsClient } from './nats-client.ts';
 
 /** JetStream refuses more copies of a stream. */
 const replicasMax = 5;
+const usualSyncSeconds = 120;
+const usualMonitorPort = 8222;
 const deliveryMs = 2_000;
 const publishAgainAfterMs = 100;
 
@@ -18,13 +29,15 @@ export const anyNats: BundledClient = {
     ...(settings.servers.length <= replicasMax && { needs: 'majority' }),
     // A stream may stall on purpose, although it has a quorum.
     recovers: settings.servers.length === 1,
-    ...(settings.values('sync(?:-interval)?').includes('always')
+    // A longer interval gives up the default.
+    ...(settings.values('sync(?:-interval)?').some((value) => value === 'always' || secondsIn(value) > usualSyncSeconds)
       ? { faults: ['power'] }
       : {
           without: ['power'],
           untested: ['power failures, because NATS may lose messages without "sync_interval: always"'],
         }),
   }),
+  askSettings,
   ready: (at) => withClient(at, (client) => new JetStream(client).isReady()),
   areJoined,
   prepare: (at) =>
@@ -46,8 +59,33 @@ export const anyCoreNats: BundledClient = {
   }),
   ready: (at) => withClient(at, async () => true),
   areJoined,
+  tryWork: async (at) => {
+    if (!(await areJoined([at]))) throw new Error('a message was not delivered');
+  },
   workloads: { echo: echoSession },
 };
+
+/** Only the port for monitoring tells them to a usual client. Without one, the Compose file has to. */
+async function askSettings({ address: host, port: own, ports = [] }: Server): Promise<Reported> {
+  for (const port of new Set([...ports.filter((other) => other !== own), usualMonitorPort])) {
+    const connection = new HttpConnection(null);
+    const request = { host, port, method: 'GET', target: '/jsz', headers: {}, body: '' };
+    const config = await connection
+      .send(request, { isSent: false, from: null, status: null }, deliveryMs)
+      .then(({ body }) => (JSON.parse(body) as { config?: Readonly<Record<string, unknown>> }).config)
+      .catch(() => undefined)
+      .finally(() => connection.close());
+    const { sync_always: isAlways, sync_interval: intervalNs } = config ?? {};
+    if (typeof intervalNs === 'number') return { sync_interval: isAlways === true ? 'always' : `${intervalNs / 1e9}s` };
+  }
+  return {};
+}
+
+/** Of a duration such as `1h30m`. */
+function secondsIn(duration: string): number {
+  const parts = Array.from(duration.matchAll(/([\d.]+)([hms])(?!s)/g));
+  return parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * 60 ** 'smh'.indexOf(unit), 0);
+}
 
 /** A file may have several users, among them those of routes and of the system account. */
 function logins(settings: ServerSettings): readonly Login[] {

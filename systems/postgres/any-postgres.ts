@@ -1,6 +1,6 @@
 import type { Client } from 'pg';
 import { atPrimary, type BundledClient, findPrimary, haveOnePrimary, type Server, type Session } from '#definitions';
-import { waitUntil } from '#foundation';
+import { errorLine, waitUntil } from '#foundation';
 import { connect, withConnection } from './postgres-client.ts';
 
 /** The database may have the tables of an application. */
@@ -53,8 +53,14 @@ export function anyPostgres(): BundledClient {
         if (!at.traits.includes('failover')) return;
         const kinds = await Promise.all(at.all.map(async (name) => kindOf(await at.peer(name))));
         standbys = kinds.filter((kind) => kind === 'standby').length;
-        await replicated(client, standbys);
+        await replicated(client, standbys).catch((error: unknown) => {
+          throw new Error(`${errorLine(error)}, or the user lacks the role pg_monitor to see that`);
+        });
       }),
+    tryWork: async (at) =>
+      withConnection(await findPrimary(at, isPrimary), (client) =>
+        client.query(`insert into ${table} select id from ${table} where false`),
+      ),
     leader: isPrimary,
     ownSet: (at) => withConnection(at, elements),
     workloads: { set: (at) => atPrimary(at, isPrimary, (primary) => setSession(primary, standbys)) },

@@ -1,4 +1,4 @@
-import { type BundledClient, findPrimary, type Server, type Session } from '#definitions';
+import { type BundledClient, findPrimary, type Reported, type Server, type Session } from '#definitions';
 import { acknowledged, asList } from './redis.ts';
 import { RedisClient } from './redis-client.ts';
 import { redisPromises } from './redis-promises.ts';
@@ -28,6 +28,7 @@ export function anyRedis(): BundledClient {
       {},
     ],
     promises: redisPromises,
+    askSettings,
     ready: async (at) => {
       const info = await infoOf(at);
       if (/^(?:loading:1|master_link_status:down)/m.test(info)) return false;
@@ -50,10 +51,36 @@ export function anyRedis(): BundledClient {
       for (const key of at.traits.includes('failover') ? keysOf(at) : [])
         replicas.set(key, onlineReplicas(await infoOf(await ownerOf(at, key))));
     },
+    tryWork: async (at) => {
+      // The tag puts it into the slot of the set.
+      const [key = ''] = keysOf(at);
+      await withClient(await ownerOf(at, key), async (client) => {
+        await client.ask('SADD', `{${key}}:login`, 1);
+        await members(client, `{${key}}:login`);
+      });
+    },
     leader: (at) => owns(at, 'set'),
     ownSet: (at) => withClient(at, (client) => members(client, 'set')),
     workloads: { set: (at) => setSession(at, replicas) },
   };
+}
+
+/** An operator may have disabled CONFIG. Then INFO tells a part, and the Compose file has to tell the rest. */
+async function askSettings(at: Server): Promise<Reported> {
+  const info = await infoOf(at);
+  const flag = (name: string): string => (info.includes(`${name}:1`) ? 'yes' : 'no');
+  const reported: Record<string, string> = {
+    appendonly: flag('aof_enabled'),
+    'cluster-enabled': flag('cluster_enabled'),
+    role: isPrimary(info) ? 'primary' : 'replica',
+  };
+  try {
+    for (const name of ['appendfsync', 'save', 'dir'])
+      reported[name] = String(asList(await withClient(at, (client) => client.ask('CONFIG', 'GET', name)))[1]);
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+  }
+  return reported;
 }
 
 async function setSession(at: Server, replicas: Replicas): Promise<Session> {

@@ -9,6 +9,7 @@ test.each<readonly [string, Parameters<typeof settingsOf>, string]>([
   ['default snapshots', [['']], 'stop'],
   ['a log', [[logged]], 'kill'],
   ['the log of Bitnami', [[{ image: 'bitnami/redis' }]], 'kill'],
+  ['a log that only the server reports', [[{ reported: { appendonly: 'yes', appendfsync: 'everysec' } }]], 'kill'],
   ['a synced log', [[`${logged} --appendfsync always`]], 'power'],
   ['a log that is never synced', [[`${logged} --appendfsync no`]], 'power'],
   ['a log at the primary', [[logged, replica]], 'kill'],

@@ -61,6 +61,7 @@ function durability(settings: ServerSettings, failsOver: boolean): Omit<Promises
 
 function isReplica(own: ServerSettings): boolean {
   return (
+    own.reported('role') === 'replica' ||
     own.value('replicaof', 'slaveof') !== undefined ||
     /slave|replica/.test(own.value(String.raw`\w+-replication-mode`) ?? '')
   );
