@@ -103,7 +103,7 @@ export const remedies = {
     neverEffective: 'Correct this action or fault, or stop asking for it.',
     onlyUnknownRuns: 'The page gives the reasons of those runs. Remove them, or give the hunt more time.',
     noEnding:
-      'Allow `kill` in the `faults` of a role, or use the simulator or Docker. If writes need not survive a restart, add `hunt: { without: [kill] }`.',
+      'Add `kill` to `--nemesis`, allow it in the `faults` of a role, or use the simulator or Docker. If writes need not survive a restart, add `hunt: { without: [kill] }`.',
     noLeaderChange:
       'Raise `--time-limit`. If your system never changes its leader, remove `leader` from the definition.',
     notRepeatable:

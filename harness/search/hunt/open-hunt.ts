@@ -29,7 +29,7 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
   const title = `${system.name} on ${environment}`;
   say(`hunting ${title} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`);
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (entries.join(', ') || 'none')}`);
-  const { byDefault = [], untested = [], needsEnding = false } = (fixed.nemesis === undefined && system.hunt) || {};
+  const { byDefault = [], untested = [] } = (fixed.nemesis === undefined && system.hunt) || {};
   const impossible = byDefault.filter((name) => !kinds.some((kind) => kind.name === name));
   const leftOut = [
     ...untested,
@@ -55,7 +55,7 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
     workloads: combinations.workloads,
     settings: combinations.settings.flat(),
     races: fixed.races,
-    needsEnding,
+    needsEnding: system.hunt?.needsEnding === true,
     leftOut: [...(context.baseline ? otherLeftOutFaults(system, combinations, { ...first, set }) : []), ...leftOut],
     isSimulated,
     title,

@@ -51,7 +51,7 @@ const sameLeader: Lack = {
 };
 const endings = ['kill', 'power', 'crash', 'stop', 'recreate'];
 const noEnding: Lack = {
-  why: '"marks" promises that writes last, but the hunt could end no node',
+  why: '"marks" promises that writes last, but the hunt has killed no node',
   reasonId: 'noEnding',
 };
 const noHold: Lack = { why: 'no run that passed has delayed a thread', reasonId: 'noHold' };
@@ -157,6 +157,7 @@ export class HuntProofs {
     const { hasAllRuns, hasBusyThreads, waitedForLeader } = ending;
     const { kinds, asked, races, needsEnding = false } = this.#offer;
     const lacksEnding = needsEnding && !endings.some((name) => this.#has(effectSubject(name)));
+    const mayEnd = asked.length === 0 && kinds.includes('kill');
     const why = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
     const untried: Lack = { why, reasonId: 'untried' };
     const required = (subject: string, lack: Lack): WantedProof => ({ subject, isRequired: true, ...lack });
@@ -171,7 +172,7 @@ export class HuntProofs {
       ...(isForRaces || (hasBusyThreads && races === undefined)
         ? [{ subject: heldThreads, isRequired: isForRaces, ...noHold }]
         : []),
-      ...(lacksEnding ? [required(partSubject('kills'), kinds.includes('kill') ? untried : noEnding)] : []),
+      ...(lacksEnding ? [required(partSubject('kills'), mayEnd ? untried : noEnding)] : []),
       ...(waitedForLeader ? [required(leaderChange, sameLeader)] : []),
     ];
     // With a given number of runs, the user accepts that the hunt leaves out kinds of its own choice.
