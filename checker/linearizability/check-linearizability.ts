@@ -11,6 +11,7 @@ import { familyOf } from './families.ts';
 import type { Family } from './family.ts';
 import { generalSearch, generalSearchFacts } from './general/general-search.ts';
 import { modelCalls, modelCallsBytesPerRow } from './general/model-calls.ts';
+import { shownOrders } from './general/shown-order.ts';
 import { type DeciderUse, judgement, type LinearizabilityResult, type PartDecision } from './linearizability-result.ts';
 import { type Part, partitions, partsByModel } from './partitions.ts';
 
@@ -126,8 +127,12 @@ class TableCheck {
   #search(part: Part, declined: readonly string[]): PartDecision {
     const known = this.#within(part, modelCallsBytesPerRow, () => modelCalls(this.#table, part.rows, this.#model));
     if (known === null) return exhausted(part);
-    const decision = generalSearch(known.calls, this.#model, known.actions, this.#budget);
-    return { part, use: { ...searchUse, declined }, decision: inRows(decision, known.calls.row) };
+    const { calls, actions } = known;
+    const functionOf = (call: number): number => this.#table.f[calls.row[call] ?? 0] ?? 0;
+    const decision = generalSearch(calls, this.#model, actions, this.#budget, () =>
+      shownOrders(calls, actions, functionOf, this.#budget),
+    );
+    return { part, use: { ...searchUse, declined }, decision: inRows(decision, calls.row) };
   }
 
   /** Runs `make` with memory reserved for its duration. Returns null if the memory is not available. */
@@ -148,6 +153,8 @@ function exhausted(part: Part): PartDecision {
 
 /** The decision with call numbers replaced by table rows. */
 function inRows(decision: Decision, row: Int32Array): Decision {
+  if (decision.kind === 'exhausted' && decision.stuckAt !== undefined)
+    return { ...decision, stuckAt: row[decision.stuckAt] ?? 0 };
   if (decision.kind !== 'not-linearizable') return decision;
   return { ...decision, conflict: (decision.conflict ?? []).map((each) => row[each] ?? 0) };
 }

@@ -30,13 +30,14 @@ export type Calls = Readonly<{
  * - `linearizable`: includes one legal order, if the decider has one.
  * - `not-linearizable`: includes the reason and, if the decider has them, the misfit (the history up to its return is
  *   already illegal) followed by the calls that conflict with it.
- * - `exhausted`: a limit was reached; at most `linearizedMax` of the required calls had been linearized.
+ * - `exhausted`: a limit was reached; at most `linearizedMax` of the required calls had been linearized. If later results
+ *   show the order of writes, `stuckAt` is the call whose return no order got past.
  * - `declined`: the history does not meet the decider's precondition; `why` is a human-readable phrase.
  */
 export type Decision =
   | Readonly<{ kind: 'linearizable'; order?: readonly number[] }>
   | Readonly<{ kind: 'not-linearizable'; conflict?: readonly number[]; why?: string }>
-  | Readonly<{ kind: 'exhausted'; limit: Limit; linearizedMax: number }>
+  | Readonly<{ kind: 'exhausted'; limit: Limit; linearizedMax: number; stuckAt?: number }>
   | Readonly<{ kind: 'declined'; why: string }>;
 
 /** An algorithm that decides whether the calls of one part have a legal order. It is exact unless it declines. */

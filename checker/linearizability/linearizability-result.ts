@@ -1,3 +1,4 @@
+import { abridged } from '#foundation';
 import { type Operation, precedes } from '../history/operation.ts';
 import { endings, neverReturned, type OperationTable } from '../history/operation-table.ts';
 import { operationOfRow } from '../history/table-rows.ts';
@@ -34,6 +35,8 @@ export type UndecidedPart = Readonly<{
   limit: Limit;
   /** The number of operations that returned in the longest linearized prefix. */
   linearizedMax: number;
+  /** The row that no order got past, if later results show the order of writes. */
+  stuckAt?: number;
   operations: number;
   window: Window;
 }>;
@@ -113,9 +116,9 @@ function violationOf({ part, use, decision }: PartDecision, table: OperationTabl
 
 function undecidedOf({ part, use, decision }: PartDecision, table: OperationTable): readonly UndecidedPart[] {
   if (decision.kind !== 'exhausted') return [];
-  const { limit, linearizedMax } = decision;
+  const { kind: _, ...reached } = decision;
   const window = widestWindow(table, part.rows);
-  return [{ key: part.key, decider: use.name, limit, linearizedMax, operations: part.rows.length, window }];
+  return [{ key: part.key, decider: use.name, ...reached, operations: part.rows.length, window }];
 }
 
 function usesOf(decisions: readonly PartDecision[]): LinearizabilityResult['deciders'] {
@@ -159,11 +162,17 @@ function sentencesOf({ key, operations, why }: PartViolation, model: AnyModel): 
   ];
 }
 
-function reasonOf({ key, limit, linearizedMax, operations, window }: UndecidedPart, { limits }: Context): string {
+function reasonOf(
+  { key, limit, linearizedMax, operations, window, stuckAt }: UndecidedPart,
+  { limits, table, model }: Context,
+): string {
   const megabytes = Math.round(limits.memoryLimitBytes / 2 ** 20);
   const spent = limit === 'memory' ? `${megabytes} MB of working memory` : `${limits.timeLimitMs} ms`;
   return (
     `${partName(key)} is undecided: the limit of ${spent} was reached after ${linearizedMax} of its ${operations} operations. ` +
+    (stuckAt === undefined
+      ? ''
+      : `No order that was tried explains ${abridged(described(operationOfRow(table, stuckAt), model))}. `) +
     `At most ${window.width} operations run at once there, ${window.crashed} of them without an outcome (positions ${window.from} to ${window.to}). ` +
     `Raise the ${limit === 'memory' ? 'memory' : 'time'} limit, or record a history with fewer operations, clients or crashes per key, or with distinct values.`
   );

@@ -4,12 +4,17 @@ import type { Calls, Decision } from '../decider.ts';
 import { ConfigurationMemory } from './configuration-memory.ts';
 import type { Action } from './model-calls.ts';
 import { type PendingCalls, pendingCalls } from './pending-calls.ts';
+import type { Guide } from './shown-order.ts';
 import { noState, StateSpace } from './state-space.ts';
 
 const stepsBetweenClockReadings = 4096;
 
 /** How much of the longest linearized prefix is kept for the explanation. */
 const lastKept = 64;
+
+/** The states that a search may visit before it first asks the guides, and the further ones for each return that it has passed. */
+const statesBeforeGuides = 2048;
+const workPerReturn = 8;
 
 /** The description of the general search, for display. */
 export const generalSearchFacts = {
@@ -26,22 +31,61 @@ export const generalSearchFacts = {
  * - of two open calls with the same action the one that returns first goes first;
  * - among optional calls with the same action, the first invoked goes first, and none goes before an open required one.
  * Once every required call has returned, the history is linearizable: optional calls need not have happened.
+ *
+ * If each order of concurrent writes leaves another state, the cache is of no use. So whenever the number of states has grown fourfold,
+ * the search pauses, and each of the `guides` gets a short search of only the orders that it allows. Such a search can find a legal
+ * order, but its failure proves nothing.
  */
-export function generalSearch(calls: Calls, model: AnyModel, actions: readonly Action[], budget: Budget): Decision {
-  const bytes = 15 * 4 * calls.size; // the fixed-size columns of PendingCalls and of the search
-  if (!budget.reserve(bytes)) return { kind: 'exhausted', limit: 'memory', linearizedMax: 0 };
-  const search = new GeneralSearch(calls, model, actions, budget);
-  try {
-    return search.run();
-  } finally {
-    search.release();
-    budget.release(bytes);
-  }
+export function generalSearch(
+  calls: Calls,
+  model: AnyModel,
+  actions: readonly Action[],
+  budget: Budget,
+  guides: () => readonly Guide[] = () => [],
+): Decision {
+  const searching = <Found>(guide: Guide | null, run: (search: GeneralSearch) => Found): Found | Decision => {
+    const bytes = 15 * 4 * calls.size; // the fixed-size columns of PendingCalls and of the search
+    if (!budget.reserve(bytes)) return { kind: 'exhausted', limit: 'memory', linearizedMax: 0 };
+    const search = new GeneralSearch(calls, model, actions, budget, guide);
+    try {
+      return run(search);
+    } finally {
+      search.release();
+      budget.release(bytes);
+    }
+  };
+  return searching(null, (search) => {
+    let hopeful: Set<Guide> | null = null;
+    let best: Reach | null = null;
+    for (let work = statesBeforeGuides; ; work *= 4) {
+      const decision = search.run(work);
+      if (decision?.kind === 'exhausted' && best !== null) return { ...decision, ...farther(search.reach, best) };
+      if (decision !== null) return decision;
+      hopeful ??= new Set(guides());
+      for (const guide of hopeful) {
+        const found = searching(guide, (guided) => {
+          const ending = guided.run(work / 8);
+          best = farther(guided.reach, best);
+          return ending;
+        });
+        if (found?.kind === 'linearizable') return found;
+        if (found !== null) hopeful.delete(guide);
+      }
+    }
+  });
+}
+
+/** How many returns a search has passed, and the call that returns next. */
+type Reach = Readonly<{ linearizedMax: number; stuckAt: number }>;
+
+function farther(one: Reach, other: Reach | null): Reach {
+  return other !== null && other.linearizedMax > one.linearizedMax ? other : one;
 }
 
 // Plain loops over typed arrays, since the search spends its whole time here.
 class GeneralSearch {
   readonly #budget: Budget;
+  readonly #guide: Guide | null;
   readonly #pending: PendingCalls;
   readonly #states: StateSpace;
   readonly #memory: ConfigurationMemory;
@@ -68,9 +112,11 @@ class GeneralSearch {
   #farthest = 0;
   #farthestTrail: Int32Array = new Int32Array(0);
   #steps = 0;
+  #depth = 0;
 
-  constructor(calls: Calls, model: AnyModel, actions: readonly Action[], budget: Budget) {
+  constructor(calls: Calls, model: AnyModel, actions: readonly Action[], budget: Budget, guide: Guide | null) {
     this.#budget = budget;
+    this.#guide = guide;
     this.#pending = pendingCalls(calls);
     const { required, optional, width, returns } = this.#pending;
     this.#states = new StateSpace(model, actions, budget, () => this.#farthest);
@@ -89,14 +135,19 @@ class GeneralSearch {
     this.#state = this.#states.initial();
   }
 
-  run(): Decision {
-    this.#admit();
-    this.#settle();
-    let depth = 0;
-    this.#push(depth++);
+  /** Returns null after about `work` states, or steps if it has a guide. A further call goes on from there. */
+  run(work: number): Decision | null {
+    let depth = this.#depth;
+    if (depth === 0) {
+      this.#admit();
+      this.#settle();
+      this.#push(depth++);
+    }
     while (depth > 0) {
       if (this.#return === this.#returnCount)
         return { kind: 'linearizable', order: this.#order(this.#trail, this.#trailLength) };
+      this.#depth = depth;
+      if ((this.#guide === null ? this.#states.size : this.#steps) > work + workPerReturn * this.#farthest) return null;
       const limit = this.#limitReached();
       if (limit !== null) return { kind: 'exhausted', limit, linearizedMax: this.#farthest };
 
@@ -119,6 +170,11 @@ class GeneralSearch {
     return limit === null ? this.#misfit() : { kind: 'exhausted', limit, linearizedMax: this.#farthest };
   }
 
+  get reach(): Reach {
+    const { required, returns } = this.#pending;
+    return { linearizedMax: this.#farthest, stuckAt: required[returns[this.#farthest] ?? 0] ?? 0 };
+  }
+
   release(): void {
     this.#states.release();
     this.#memory.release();
@@ -126,12 +182,11 @@ class GeneralSearch {
 
   /** The call whose return no order gets past, the last calls of the longest order up to it, and the other open calls. */
   #misfit(): Decision {
-    const { required, returns, requiredBefore, returnOf } = this.#pending;
-    const returning = required[returns[this.#farthest] ?? 0] ?? 0;
+    const { required, requiredBefore, returnOf } = this.#pending;
     const last = this.#order(this.#farthestTrail, this.#farthestTrail.length);
     const called = Array.from(required.subarray(0, requiredBefore[this.#farthest]), (call, place) => ({ call, place }));
     const open = called.filter(({ place }) => (returnOf[place] ?? 0) >= this.#farthest).map(({ call }) => call);
-    return { kind: 'not-linearizable', conflict: [...new Set([returning, ...last, ...open])] };
+    return { kind: 'not-linearizable', conflict: [...new Set([this.reach.stuckAt, ...last, ...open])] };
   }
 
   #push(depth: number): void {
@@ -178,9 +233,22 @@ class GeneralSearch {
       const before = this.#sameBefore[optional] ?? -1;
       if (this.#isUsed[optional] === 1 || (before >= 0 && this.#isUsed[before] === 0)) return false;
     } else if (!this.#isOpen(candidate) || this.#isObserver[action] === 1) return false; // `#settle` would have linearized it
+    if (this.#guide !== null && this.#isTooEarly(candidate, this.#guide)) return false;
     const next = this.#states.step(this.#state, action);
     if (next === noState || (isOptional && next === this.#state)) return false;
     return !this.#isTwinUrgent(candidate, action);
+  }
+
+  /** Whether the guide puts a call that could go now before `candidate`. */
+  #isTooEarly(candidate: number, guide: Guide): boolean {
+    const { required, optional, optionalBefore } = this.#pending;
+    const own = (candidate < this.#returnCount ? required[candidate] : optional[candidate - this.#returnCount]) ?? 0;
+    return (
+      this.#occupant.some((other) => other >= 0 && this.#isOpen(other) && guide(required[other] ?? 0, own)) ||
+      optional
+        .subarray(0, optionalBefore[this.#return])
+        .some((call, other) => this.#isUsed[other] === 0 && guide(call, own))
+    );
   }
 
   /** Whether an open call with the same action returns before `candidate`. */

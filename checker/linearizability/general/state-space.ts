@@ -36,6 +36,10 @@ export class StateSpace {
     this.#reserve(this.#steps.byteLength);
   }
 
+  get size(): number {
+    return this.#states.length;
+  }
+
   initial(): number {
     return this.#idOf(this.#model.initial);
   }
