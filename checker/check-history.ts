@@ -39,6 +39,7 @@ import { plainVerdict } from './plain/plain-verdict.ts';
 import { relevantDoubts } from './relevant-doubts.ts';
 import { refuseRivalModel } from './rival-model.ts';
 import { settleDoubts } from './settle-doubts.ts';
+import { deferredWritesHint, deferredWritesNote, withWritesLast } from './transactions/deferred-writes.ts';
 import { judgeTransactions } from './transactions/judge-transactions.ts';
 import type { UnwrittenReads } from './transactions/register-anomalies.ts';
 import { assumptionNames, type KeyAssumptions, type TransactionQuestion } from './transactions/transaction-question.ts';
@@ -65,6 +66,8 @@ export type HistoryQuestion = Readonly<{
   nilReads?: NilReads | undefined;
   /** Whether a history may be valid although the model does not check some results, such as those of writes. Default: false; it is refused. */
   ignoreResults?: boolean | undefined;
+  /** Whether the writes of a transaction take effect only at its commit, so that its own reads miss them. Default: false. */
+  deferredWrites?: boolean | undefined;
   /** Whether to explain a violation, which takes a few seconds at most. Default: false. */
   explain?: boolean | undefined;
   /** False: the order of events is only known within each process. Then only transactions can be checked. Default: true. */
@@ -221,6 +224,7 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
     nilReads = 'value',
     ignoreResults: _,
     delivery,
+    deferredWrites,
     linearizableKeys,
     sequentialKeys,
     writesFollowReads,
@@ -253,10 +257,23 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
     throw new ModelError(
       `in transactions a read of null is a read of the initial state; nil-reads does not apply to ${name}`,
     );
-  if (isTransactional)
-    return named(
-      check,
-      checkAsTransactions(check, { workload: model, consistency, unwrittenReads, hasRealTime, ...assumptions }),
+  if (isTransactional) {
+    const question: TransactionQuestion = { workload: model, consistency, unwrittenReads, hasRealTime, ...assumptions };
+    const read = deferredWrites ? { ...check, table: withWritesLast(table) } : check;
+    const verdict = named(read, checkAsTransactions(read, question));
+    if (verdict.kind === 'unknown') return verdict;
+    const notes = [
+      ...(deferredWrites ? [deferredWritesNote] : []),
+      ...(deferredWrites === undefined && verdict.kind === 'invalid' ? deferredWritesHint(table) : []),
+      ...(table.commit === undefined
+        ? []
+        : ['The transactions were held to the order of commits that the history states.']),
+    ];
+    return { ...verdict, evidence: verdict.evidence.toSpliced(1, 0, ...notes) };
+  }
+  if (deferredWrites || table.commit !== undefined)
+    throw new ModelError(
+      `${deferredWrites ? 'deferred-writes' : 'an order of commits'} applies to list-append and rw-register only, and the model is ${name}`,
     );
   if (consistency !== undefined)
     throw new ModelError(`a consistency model applies to transactions only, and the model is ${name}`);

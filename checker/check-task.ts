@@ -1,5 +1,6 @@
 import type { FileCheck } from './check-file.ts';
 import { checkHistory, type HistoryQuestion } from './check-history.ts';
+import { type FieldsRead, withCommitAdvice } from './history/fields/describe-fields.ts';
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { type ReadOptions, readTable } from './history/read-table.ts';
 import { knownModel } from './known-models.ts';
@@ -33,8 +34,13 @@ export async function readyCheck(
   const isOwn = model !== undefined && isModelFile(model);
   if (isOwn) onImport?.();
   const own = isOwn ? await modelOfFile(model) : null;
+  const name = own?.name ?? (model === undefined ? modelFor(table, question) : knownModel(model));
+  const mayStateCommits =
+    own === null && (name === 'list-append' || name === 'rw-register') && table.commit === undefined;
+  const advised = (fields: FieldsRead | null): FieldsRead | null =>
+    fields && mayStateCommits ? withCommitAdvice(fields) : fields;
   return {
-    model: own?.name ?? (model === undefined ? modelFor(table, question) : knownModel(model)),
+    model: name,
     run: (onProgress) => ({
       verdict: checkHistory(table, {
         ...question,
@@ -44,7 +50,7 @@ export async function readyCheck(
         memoryLimitBytes,
         onProgress,
       }),
-      file: 'format' in read ? { ...read, operations: countsOf(table) } : null,
+      file: 'format' in read ? { ...read, fields: advised(read.fields), operations: countsOf(table) } : null,
     }),
   };
 }

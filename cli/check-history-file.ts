@@ -26,6 +26,7 @@ export type HistoryCommandOptions = MappingOptions &
     nilReads?: string;
     ignoreResults?: boolean;
     unwrittenReads?: string;
+    deferredWrites?: boolean;
     linearizableKeys?: boolean;
     sequentialKeys?: boolean;
     wfrKeys?: boolean;
@@ -50,6 +51,7 @@ export const historyFlags = [
   { name: 'nilReads', flag: '--nil-reads' },
   { name: 'ignoreResults', flag: '--ignore-results' },
   { name: 'unwrittenReads', flag: '--unwritten-reads' },
+  { name: 'deferredWrites', flag: '--deferred-writes' },
   { name: 'linearizableKeys', flag: '--linearizable-keys' },
   { name: 'sequentialKeys', flag: '--sequential-keys' },
   { name: 'wfrKeys', flag: '--wfr-keys' },
@@ -105,6 +107,7 @@ export function fileCheckOptions({
   nilReads,
   ignoreResults,
   unwrittenReads,
+  deferredWrites,
   linearizableKeys,
   sequentialKeys,
   wfrKeys,
@@ -129,6 +132,7 @@ export function fileCheckOptions({
           ] as const),
         }),
     ...(ignoreResults === true && { ignoreResults }),
+    ...(deferredWrites === true && { deferredWrites }),
     linearizableKeys,
     sequentialKeys,
     writesFollowReads: wfrKeys,

@@ -25,7 +25,7 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     .option('--format <name>', 'file format, see below (default: auto, detected from the first bytes)')
     .option(
       '--fields <meaning=name,...>',
-      `fields with unusual names, such as outcome=reply.code; meanings: ${fieldMeanings.join(', ')}`,
+      `fields with unusual names, such as outcome=reply.code; meanings: ${fieldMeanings.join(', ')} (a number that gives the order of commits)`,
       collected,
     )
     .option(
@@ -73,6 +73,7 @@ export function addCheck(check: Command, end: (status: number) => void): void {
       'register reads of a value that was never written: initial-state (one such value may be the initial one of its key), ' +
         'garbage-read (an anomaly) or ignored (as in Elle) (default: initial-state, but garbage-read with --initial or without real-time order)',
     )
+    .option('--deferred-writes', 'writes take effect at the commit, so a transaction does not read its own writes')
     .option('--linearizable-keys', 'assume that each register is linearizable, to order its versions')
     .option('--sequential-keys', 'assume that the versions of each register follow the order of each process')
     .option('--wfr-keys', 'assume that a transaction which reads and writes a register writes the later version')

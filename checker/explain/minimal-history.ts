@@ -39,9 +39,11 @@ function linesOf(operation: Operation): readonly Readonly<{ position: number; li
     ...(node === null ? {} : { node }),
   });
   const invocation = { position: invokeIndex, line: line('invoke', invokeIndex, input, invokeNs) };
-  if (completeIndex === null) return [invocation];
-  const value = type === 'ok' ? output : input;
-  return [invocation, { position: completeIndex, line: line(type, completeIndex, value, completeNs) }];
+  const { commit } = operation;
+  if (completeIndex === null && commit === undefined) return [invocation];
+  const position = completeIndex ?? invokeIndex;
+  const completion = line(type, position, type === 'ok' ? output : input, completeNs);
+  return [invocation, { position, line: { ...completion, commit } }];
 }
 
 /**
@@ -49,6 +51,12 @@ function linesOf(operation: Operation): readonly Readonly<{ position: number; li
  * time, so that no real-time order is invented. Keys and values are integers in this format.
  */
 export function minimalSessions(transactions: readonly Operation[]): readonly string[] {
+  // Session lines have no room for the order of commits. Completions alone have no real time either.
+  if (transactions.some(({ commit }) => commit !== undefined))
+    return transactions.map(
+      ({ process, type, f, input, output, commit }) =>
+        `${JSON.stringify({ process, type, f, value: output ?? input, commit })}\n`,
+    );
   const sorted = transactions.toSorted(
     (one, other) => one.process - other.process || one.invokeIndex - other.invokeIndex,
   );

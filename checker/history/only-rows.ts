@@ -6,7 +6,7 @@ export function onlyRows(table: OperationTable, rows: readonly number[]): Operat
   const ints = (column: Int32Array): Int32Array => Int32Array.from(rows, (row) => column[row] ?? -1);
   const bytes = (column: Uint8Array): Uint8Array => Uint8Array.from(rows, (row) => column[row] ?? 0);
   const floats = (column: Float64Array): Float64Array => Float64Array.from(rows, (row) => column[row] ?? Number.NaN);
-  const { times, homes, doubts } = table;
+  const { times, homes, commit, doubts } = table;
   const moved = (reading: Reading): Reading => {
     if (reading.kind === 'outcome') return { ...reading, group: bytes(reading.group) };
     if (reading.kind === 'key') return { ...reading, key: ints(reading.key) };
@@ -26,6 +26,7 @@ export function onlyRows(table: OperationTable, rows: readonly number[]): Operat
     ret: ints(table.ret),
     times: times && { callNs: floats(times.callNs), retNs: floats(times.retNs) },
     homes: homes && { ...homes, node: ints(homes.node) },
+    ...(commit && { commit: ints(commit) }),
     ...(doubts && {
       doubts: doubts.map((doubt) => ({
         ...doubt,

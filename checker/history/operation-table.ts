@@ -36,6 +36,8 @@ export type OperationTable = Readonly<{
   keys: readonly (string | number)[];
   /** Parsed JSON values. Equal values share one index. */
   values: readonly unknown[];
+  /** The place of each transaction in the order of commits that the history states; -1: it has none. */
+  commit?: Int32Array;
   /** What the source leaves open. `checkHistory` refuses the table if that could change the verdict. */
   doubts?: readonly Doubt[];
   /** Violations that the reader found in results for which the table has no column, as sentences. `checkHistory` reports them. */

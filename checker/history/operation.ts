@@ -19,6 +19,8 @@ export type Operation = Readonly<{
   node: string | null;
   /** The node that answered, if it was not `node`. A table keeps only one node, so its rows have this one as `node`. */
   answeredBy?: string;
+  /** The place in the order of commits, if the history states it. */
+  commit?: number;
   error: string | null;
   /** True for the last reads, after everything was healed. */
   final: boolean;

@@ -49,6 +49,7 @@ export function operationOfRow(table: OperationTable, row: number): Operation {
   const output = table.output[row] ?? -1;
   const ret = table.ret[row] ?? neverReturned;
   const retNs = times?.retNs[row] ?? Number.NaN;
+  const commit = table.commit?.[row] ?? -1;
   return {
     process: table.process[row] ?? -1,
     f: table.functions[table.f[row] ?? -1] ?? '',
@@ -61,6 +62,7 @@ export function operationOfRow(table: OperationTable, row: number): Operation {
     invokeNs: timeOr(times?.callNs[row], table.call[row] ?? 0),
     completeNs: Number.isNaN(retNs) || ret === neverReturned ? null : retNs,
     node: homes?.nodes[homes.node[row] ?? -1] ?? null,
+    ...(commit >= 0 && { commit }),
     error: null,
     final: false,
   };

@@ -17,6 +17,11 @@ export function transactionAnomaly(
 ): Anomaly | null {
   const found = examplesIn(details).toSorted((one, other) => rankOf(one.type) - rankOf(other.type));
   for (const { type, example } of found) {
+    if ('contradictsStatedOrder' in example)
+      return named(
+        'Wrong order of commits',
+        `: the order that the history states cannot explain the transactions (${type}).`,
+      );
     const anomaly =
       'steps' in example && /^G[-012]/.test(type)
         ? cycleAnomaly(operations, example, { type, isList: model === 'list-append' })

@@ -39,7 +39,7 @@ type Write = Readonly<{ item: Item; value: number }>;
 /** A view includes the commits of each replica up to this number. */
 type View = readonly number[];
 type Attempt = Readonly<{ replica: number; view: View; reads: Item[]; writes: Write[]; ops: MicroOperation[] }>;
-type Row = Required<TransactionRow>;
+type Row = Required<Omit<TransactionRow, 'commit'>>;
 
 const replicas = [0, 1, 2];
 const keysPerTransactionMax = 4;

@@ -8,6 +8,8 @@ export type Transaction = Readonly<{
   value: readonly Step[];
   call: number;
   ret: number;
+  /** The place in the order of commits, if the history states it. */
+  commit?: number;
 }>;
 
 /** Transactions in the order of their invocation. Without real time, positions only order the transactions of one process. */
@@ -15,6 +17,8 @@ export type TransactionHistory = Readonly<{
   model: 'rw-register' | 'list-append';
   hasRealTime: boolean;
   transactions: readonly Transaction[];
+  /** True if reads do not see the writes of their own transaction. */
+  deferredWrites?: boolean;
 }>;
 
 type Level = Readonly<{
@@ -66,10 +70,13 @@ const untimedLevels: Readonly<Record<string, Level>> = {
  * Whether some commit order explains all reads at an isolation level. It tries the orders one by one, so the history must be tiny.
  * This file imports nothing, so that it cannot share a mistake with the checker.
  */
-export function isLegalByDefinition({ model, hasRealTime, transactions }: TransactionHistory, name: string): boolean {
+export function isLegalByDefinition(
+  { model, hasRealTime, transactions, deferredWrites = false }: TransactionHistory,
+  name: string,
+): boolean {
   const level = (hasRealTime ? timedLevels : untimedLevels)[name];
   if (level === undefined) throw new RangeError(`${name} has no definition for this history`);
-  const commits = commitsOf(transactions);
+  const commits = commitsOf(transactions, deferredWrites);
   const isList = model === 'list-append';
   if (level.view === 'committed') return isReadCommitted(commits, level, isList);
   // As in Elle, all reads of a list have to agree on one order of its elements.
@@ -91,11 +98,13 @@ type Read = Readonly<{ key: string; seen: readonly number[]; own: readonly numbe
 type Commit = Transaction & Readonly<{ reads: readonly Read[]; writes: ReadonlyMap<string, readonly number[]> }>;
 
 /** A transaction with an unknown outcome has to commit if it was read. Otherwise its commit could only add constraints. */
-function commitsOf(transactions: readonly Transaction[]): readonly Commit[] {
+function commitsOf(transactions: readonly Transaction[], isDeferred: boolean): readonly Commit[] {
   const all = transactions.map((transaction): Commit => {
     const { type, value: steps } = transaction;
     const reads = steps.flatMap(([f, key, value], at) =>
-      f === 'r' && type === 'ok' ? [{ key, seen: [value ?? []].flat(), own: writtenBy(steps.slice(0, at), key) }] : [],
+      f === 'r' && type === 'ok'
+        ? [{ key, seen: [value ?? []].flat(), own: writtenBy(steps.slice(0, isDeferred ? 0 : at), key) }]
+        : [],
     );
     const writes = new Map(steps.filter(([f]) => f !== 'r').map(([, key]) => [key, writtenBy(steps, key)]));
     return { ...transaction, reads, writes };
@@ -173,6 +182,7 @@ function hasOrder(
     candidates.some(
       ({ one, needed }) =>
         !order.includes(one) &&
+        order.every(({ commit = 0 }) => commit <= (one.commit ?? commit)) &&
         needed.every((other) => order.includes(other)) &&
         fits(one, order, needed) &&
         goesOn([...order, one]),

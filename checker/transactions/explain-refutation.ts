@@ -43,6 +43,7 @@ export function explainRefutation(
     type: `${kindOf(main)}${suffixOf(refutation)}`,
     level,
     illegalRows: rows,
+    ...(typesIn(refutation).includes('commit') && { contradictsStatedOrder: true }),
     cycle: [...shown, shown[0]],
     steps: main.map(({ from: _from, to: _to, order: _order, index: _index, ...step }) => step),
     reasons,
@@ -68,11 +69,15 @@ function kindOf(cycle: Cycle): string {
   });
 }
 
-/** Sessions or real time may be needed in any of the cycles, and also for the order of two writes. */
-function suffixOf(refutation: Refutation): string {
-  const types = refutation
+/** A kind of step may be needed in any of the cycles, and also for the order of two writes. */
+function typesIn(refutation: Refutation): readonly unknown[] {
+  return refutation
     .flat()
     .flatMap(({ type, order }) => [type, typeof order?.because === 'object' ? order.because?.type : null]);
+}
+
+function suffixOf(refutation: Refutation): string {
+  const types = typesIn(refutation);
   return types.includes('realtime') ? '-realtime' : types.includes('process') ? '-process' : '';
 }
 
@@ -147,6 +152,8 @@ class Words {
         return `process ${this.#table.operations.process[this.#rows[to] ?? 0]} executed ${a} before ${b}`;
       case 'realtime':
         return `${a} had completed before ${b} was invoked`;
+      case 'commit':
+        return `the history states that ${a} committed before ${b}`;
       case 'wr':
         return `${b} saw ${write(a, value)}`;
       case 'ww':

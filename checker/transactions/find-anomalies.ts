@@ -9,6 +9,7 @@ import { type ListOrders, listOrders } from './list-orders.ts';
 import { findRegisterAnomalies } from './register-anomalies.ts';
 import type { Asked } from './transaction-question.ts';
 import { several, type TransactionTable, transactionTable } from './transaction-table.ts';
+import { refuseUnclearCommits } from './unclear-commits.ts';
 import { withViolation } from './with-violation.ts';
 
 /** `lists` is null for registers. `lacksCycles`: the model needs the search for cycles, which repeated values make impossible. */
@@ -30,6 +31,7 @@ export function findAnomalies(operations: OperationTable, asked: Asked, effort: 
   const isOnLists = workload === 'list-append';
   const areSessions = !hasRealTime && !isOnLists && level !== undefined;
   const table = transactionTable(operations, workload, effort, areSessions ? 'several' : 'refused');
+  refuseUnclearCommits(table, asked);
   effort.begin('versions');
   const lists = isOnLists ? listOrders(table, effort) : null;
   const anomalies = [

@@ -4,12 +4,12 @@ import type { CheckOptions } from '../linearizability/check-linearizability.ts';
 import type { Verdict } from '../verdict.ts';
 import { stoppedResult, type TransactionsResult } from './check-transactions.ts';
 import { anomaliesForbiddenBy } from './consistency-models.ts';
-import { decideLevel } from './decide-level.ts';
+import { type Decision, decideLevel } from './decide-level.ts';
 import { Effort, LimitReached } from './effort.ts';
 import { explainRefutation } from './explain-refutation.ts';
 import { findAnomalies } from './find-anomalies.ts';
 import { Findings } from './findings.ts';
-import { isolationLevels } from './isolation-levels.ts';
+import { areListsPrefixes, isolationLevels, type NamedLevel } from './isolation-levels.ts';
 import { commitsOf } from './search/commits.ts';
 import { sessionDetails } from './session-details.ts';
 import { traceableReads } from './traceable-reads.ts';
@@ -56,7 +56,14 @@ function judge(operations: OperationTable, asked: Asked, effort: Effort): Judged
   effort.begin('order');
   const { table: traceable, ...leftOut } = traceableReads(table, asked.unwrittenReads, effort);
   const commits = commitsOf(traceable, asked.assumptions, effort, lists);
-  const { answer, weaker } = decideLevel(commits, level, isolationLevels(hasRealTime), effort);
+  const decide = (one: NamedLevel): Decision => decideLevel(commits, one, isolationLevels(hasRealTime), effort);
+  // The order of a list has to agree with a stated order of commits. At the other levels, the search sees to that.
+  const listed =
+    lists !== null && operations.commit !== undefined && !areListsPrefixes(level)
+      ? decide({ ...level, name: 'read-committed', view: 'committed', seesConflicts: false })
+      : null;
+  const isListed = listed === null || (!(listed.answer instanceof LimitReached) && listed.answer.kind === 'proved');
+  const { answer, weaker } = isListed ? decide(level) : listed;
   const isWhole = leftOut.untracedReads + leftOut.ignoredReads === 0;
   const facts = {
     ...leftOut,

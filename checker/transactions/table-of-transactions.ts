@@ -10,6 +10,8 @@ export type TransactionRow = Readonly<{
   /** Positions among all events. Default for all rows: the transactions run one after the other. */
   call?: number;
   ret?: number;
+  /** The place in the order of commits, from 0. Default: -1, which leaves it open. */
+  commit?: number;
 }>;
 
 /**
@@ -34,6 +36,7 @@ export function tableOfTransactions(rows: readonly TransactionRow[]): OperationT
     type: Uint8Array.from(rows, ({ type }) => endings.indexOf(type)),
     call: Int32Array.from(rows, ({ call }, row) => call ?? 2 * row),
     ret: Int32Array.from(rows, ({ type, ret }, row) => (type === 'info' ? neverReturned : (ret ?? 2 * row + 1))),
+    ...(rows.some(({ commit = -1 }) => commit >= 0) && { commit: Int32Array.from(rows, ({ commit = -1 }) => commit) }),
     times: null,
     homes: null,
     functions: ['txn'],

@@ -147,7 +147,7 @@ function notATransaction(operations: OperationTable, row: number, expected: stri
 }
 
 /** The position of the invocation, counted as in the errors of the readers. */
-function placeOf({ call, process }: OperationTable, row: number): string {
+export function placeOf({ call, process }: OperationTable, row: number): string {
   return `event ${call[row]}, counted from 0, of process ${process[row]}`;
 }
 

@@ -45,6 +45,8 @@ export function questionAbout(ops: readonly Op[], check: HistoryQuestion): Histo
     // Clients answer null only if an object does not exist.
     nilReads: 'value',
     initial: null,
+    // Workloads expect a transaction to see its own writes.
+    deferredWrites: false,
     // A workload chooses its model, and may return more than that needs. The verdict says so.
     ignoreResults: true,
     ...check,

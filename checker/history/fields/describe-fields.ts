@@ -48,6 +48,15 @@ export function describeFields(fields: readonly Field[], { isOfEvents, list, aro
   };
 }
 
+/** For transactions: says how to use an ignored field as the order of commits. A name alone does not prove that it is one. */
+export function withCommitAdvice({ summary, ignored }: FieldsRead): FieldsRead {
+  const possible = ignored.filter((path) => !/^(?:index|time|node|error)$/.test(path));
+  if (possible.length === 0) return { summary, ignored };
+  const likely = possible.find((path) => /commit|version|rev|lsn|seq|order/i.test(path));
+  const advice = `If a field gives the order of commits, add --fields commit=${likely === undefined ? 'NAME' : shown(likely)} to check it.`;
+  return { summary: `${summary} ${advice}`, ignored };
+}
+
 function shown(path: string): string {
   return /^[\p{L}\p{N}_.?@$-]{1,60}$/u.test(path) ? path : JSON.stringify(path.slice(0, 60));
 }

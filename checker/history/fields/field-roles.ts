@@ -25,7 +25,8 @@ export type Sign = 'outcome' | 'status' | 'error' | 'succeeded' | 'failed' | 'lo
  */
 export type Ignored = 'label' | 'counter' | 'comment' | 'unknown' | 'harmless';
 
-export type Role = Slot | Sign | Ignored;
+/** Only a field that the user names has the role `commit`. */
+export type Role = Slot | Sign | Ignored | 'commit';
 
 /** If several fields of a record have the same slot, the one with the lowest rank gets it. */
 export type RankedRole = Readonly<{ role: Role; rank: number }>;
@@ -65,7 +66,7 @@ const timeName =
   /^(?:t|ts|time)?(start|started|call|called|invoke|invoked|invocation|begin|sent|end|ended|return|returned|ret|complete|completed|completion|finish|finished|response|time|timestamp|ts|t)(?:at|time|ts|timestamp)?(?:unix)?(?:ns|us|ms|s|secs?|seconds|nanos?|micros?|millis?)?$/;
 
 /** The names of each role, the most certain first. */
-const names: Readonly<Record<Exclude<Role, 'type' | 'outcome' | 'unknown'>, string>> = {
+const names: Readonly<Record<Exclude<Role, 'type' | 'outcome' | 'unknown' | 'commit'>, string>> = {
   process: 'process clientid client proc processid thread threadid worker workerid session sessionid actor cid tid pid',
   f: 'f op operation method func function fn opname optype cmd command',
   tag: 'type kind event action phase eventtype',

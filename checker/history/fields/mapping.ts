@@ -14,12 +14,13 @@ export const fieldMeanings = [
   'time',
   'start',
   'end',
+  'commit',
 ] as const;
 export type FieldMeaning = (typeof fieldMeanings)[number];
 
 /** How to read records whose fields or outcomes have unusual names. A nested field is named by its path: `reply.code`. */
 export type Mapping = Readonly<{
-  /** The field for each meaning, such as `{ outcome: 'rc' }`. Default: found by its name. */
+  /** The field for each meaning, such as `{ outcome: 'rc' }`. Default: found by its name, except `commit`, the order of commits. */
   fields?: Readonly<Partial<Record<FieldMeaning, string>>> | undefined;
   /**
    * The meaning of outcome words, such as `{ stored: 'ok' }`. `none` stands for operations without an outcome, and `*` for all words

@@ -3,7 +3,7 @@ import { FieldColumn } from './field-column.ts';
 import { type FunctionKind, functionKind } from './function-kinds.ts';
 import type { OutcomeWords } from './outcome-words.ts';
 import type { Answer } from './read-operation.ts';
-import type { Entry, Field, Found } from './record-fields.ts';
+import { type Entry, type Field, type Found, taken } from './record-fields.ts';
 import { RowColumn } from './row-column.ts';
 
 /** How the outcome of an operation is known. `refused`: a conditional operation answered false. `flagged`: an event is `ok` by a second field. */
@@ -22,6 +22,8 @@ export class Observations {
   readonly keepsResults: boolean;
   readonly basis: RowColumn = new RowColumn();
   readonly columns: Map<Field, FieldColumn> = new Map();
+  /** The values of the field that states the order of commits. */
+  readonly commits: Map<number, unknown> = new Map();
   /**
    * `notOk`, `unknownWord`: such outcomes. `falseRead`: a flag is false for a read or a take. `rival`: two fields may be the output.
    * `argument`: a read has one. `clock`: a time that is not understood goes back. `falseWrite`: a flag is false although no condition failed. `envelope`: an
@@ -58,10 +60,14 @@ export class Observations {
     this.words = words;
   }
 
-  /** Keeps the ignored fields of a record. */
+  /** Keeps the fields of a record that are no part of its operation. */
   ignore(id: number, entries: readonly Entry[], isCall: boolean): void {
     for (const { field, value } of entries) {
       const { role } = field;
+      if (role === 'commit') {
+        if (!isCall) this.commits.set(id, taken({ field, value }, 'commit'));
+        continue;
+      }
       const mayBeTime = !this.hasTimes && (role === 'unknown' || role === 'counter');
       if (mayBeTime) this.#columnOf(field).addTime(id, value, isCall);
       if (role === 'counter' || (role === 'label' && this.hasKeys)) continue;

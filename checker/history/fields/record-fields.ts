@@ -199,6 +199,7 @@ function put(entry: Entry, found: Found): void {
     case 'comment':
     case 'unknown':
     case 'harmless':
+    case 'commit':
       (found.others ??= []).push(entry);
       return;
     case 'process':

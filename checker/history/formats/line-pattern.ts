@@ -15,9 +15,9 @@ export type PatternStep = Readonly<{
   next: PatternStep[];
 }>;
 
-/** Roles of the fields that an event may have once, and of ignored fields. Other roles can change the meaning of an event. */
+/** Roles of the fields that an event may have once, and of those that are only collected. Other roles can change the meaning of an event. */
 const singleRoles: ReadonlySet<Role> = new Set(['process', 'type', 'f', 'key', 'value', 'time', 'node']);
-const ignoredRoles: ReadonlySet<Role> = new Set(['label', 'counter', 'comment', 'unknown', 'harmless']);
+const ignoredRoles: ReadonlySet<Role> = new Set(['label', 'counter', 'comment', 'unknown', 'harmless', 'commit']);
 
 const nameOfField = /[ \t]*[{,][ \t]*"([\w.:-]+)"[ \t]*:[ \t]*/y;
 const endOfLine = /^[ \t]*\},?[ \t\r]*$/;

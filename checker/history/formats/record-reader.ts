@@ -1,4 +1,5 @@
 import { invariant } from '#foundation';
+import { commitPlaces } from '../commit-places.ts';
 import { type Doubt, untried } from '../doubt.ts';
 import { describeFields, type FieldsRead } from '../fields/describe-fields.ts';
 import { keyDoubts } from '../fields/key-doubts.ts';
@@ -151,7 +152,14 @@ export class RecordReader {
         about,
       }),
     );
-    const doubted = doubts.length === 0 ? table : { ...table, doubts };
+    const stated = (row: number): unknown => this.#observed.commits.get(this.#ids?.[row] ?? row);
+    const doubted = {
+      ...table,
+      ...(doubts.length > 0 && { doubts }),
+      ...(fields.commit !== undefined && {
+        commit: commitPlaces(table, stated, (text) => refusal(`${quoted(fields.commit ?? '')} ${text}`)),
+      }),
+    };
     const unreadResult = this.#unreadResult(all);
     const { reader } = this.#records;
     const contradictions = reader instanceof OperationRecords ? reader.contradictions : [];

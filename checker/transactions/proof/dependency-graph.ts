@@ -14,7 +14,7 @@ export type WriteOrder = Readonly<{ first: Write; second: Write; because: Depend
 
 /** A reason why the transaction `from` comes before `to`. `index` is the place of the read in its transaction, for wr and rw. */
 export type Dependency = Readonly<{
-  type: StepKind;
+  type: StepKind | 'commit';
   from: number;
   to: number;
   key?: string | number;
@@ -26,7 +26,14 @@ export type Dependency = Readonly<{
 }>;
 
 /** A walk that ends with `last`. */
-type Walk = Readonly<{ last: Dependency; before: Walk | null; length: number; misses: number; hasOverwrite: boolean }>;
+type Walk = Readonly<{
+  last: Dependency;
+  before: Walk | null;
+  length: number;
+  misses: number;
+  hasOverwrite: boolean;
+  hasCommit: boolean;
+}>;
 
 /**
  * Dependencies without a cycle that the level forbids. A history satisfies a level if and only if some order of its writes gives such a graph
@@ -73,7 +80,7 @@ export class DependencyGraph {
         const longer = extended(walk, next);
         if (!this.#mayFollow(walk.last, next) || !this.#mayBeForbidden(longer)) continue;
         if (next.to === first.from && this.#mayFollow(next, first)) return stepsOf(longer);
-        const state = `${next.to} ${next.type} ${longer.misses > 0} ${longer.hasOverwrite}`;
+        const state = `${next.to} ${next.type} ${longer.misses > 0} ${longer.hasOverwrite} ${longer.hasCommit}`;
         if (visited.size < visited.add(state).size) walks.push(longer);
       }
     }
@@ -84,16 +91,16 @@ export class DependencyGraph {
   #mayFollow(step: Dependency, next: Dependency): boolean {
     const { view, seesConflicts } = this.#level;
     if (next.type !== 'rw' || view === 'total') return true;
-    if (view === 'committed' || step.type === 'rw') return false;
+    if (view === 'committed' || step.type === 'rw' || step.type === 'commit') return false;
     if (view === 'monotonic') return step.type === 'wr' && (step.index ?? 0) <= (next.index ?? 0);
     return step.type !== 'ww' || seesConflicts;
   }
 
   /** Without snapshots, a forbidden cycle has one missed write at most, and its other steps show that write to the reader. */
-  #mayBeForbidden({ misses, length, hasOverwrite }: Walk): boolean {
+  #mayBeForbidden({ misses, length, hasOverwrite, hasCommit }: Walk): boolean {
     const { view, seesConflicts } = this.#level;
     if (misses === 0 || view === 'prefix' || view === 'total') return true;
-    return misses === 1 && (view === 'transitive' ? seesConflicts || !hasOverwrite : length <= 2);
+    return misses === 1 && !hasCommit && (view === 'transitive' ? seesConflicts || !hasOverwrite : length <= 2);
   }
 }
 
@@ -105,6 +112,7 @@ function extended(before: Walk | null, last: Dependency): Walk {
     length: (before?.length ?? 0) + 1,
     misses,
     hasOverwrite: before?.hasOverwrite === true || last.type === 'ww',
+    hasCommit: before?.hasCommit === true || last.type === 'commit',
   };
 }
 

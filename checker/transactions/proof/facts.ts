@@ -66,6 +66,12 @@ export function factsOf(
         dependencies.push({ type: level.follows === 'time' ? 'realtime' : 'process', from, to });
     }
   }
+  const stated = committed.map((t) => ({ t, commit: history[t]?.commit ?? -1 })).filter(({ commit }) => commit >= 0);
+  for (const later of stated) {
+    spend(stated.length);
+    for (const { t, commit } of stated)
+      if (commit < later.commit) dependencies.push({ type: 'commit', from: t, to: later.t });
+  }
   for (const step of dependencies)
     if (step.type !== 'rw')
       for (const [key, write] of written[step.to] ?? []) order(written[step.from]?.get(key), write, step);

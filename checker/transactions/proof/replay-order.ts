@@ -29,6 +29,8 @@ export function replayOrder(
     return 'a committed transaction is missing';
   if (assumed.some(({ first, second }) => (positions[first] ?? 0) > (positions[second] ?? 0)))
     return 'an assumed order is reversed';
+  const stated = order.map((row) => history[row]?.commit ?? -1).filter((commit) => commit >= 0);
+  if (stated.some((commit, at) => commit < (stated[at - 1] ?? 0))) return 'the stated order is reversed';
   const predecessors = lastPredecessors(history, positions, level);
   const store = new Store(level, spend);
   for (let position = 0; position < order.length; position++) {

@@ -29,6 +29,16 @@ export function certainEdges(problem: Problem, effort: Effort): CertainEdges {
   }
   for (let t = 0; t < table.size; t++) add(t + snapshotOffset, t, process);
   for (const { first, second } of problem.assumed) add(first, second, ww);
+  // One vertex stands between each two places of the stated order, because transactions that only read may share a place.
+  const { commit } = table.operations;
+  const placeCount = commit?.reduce((most, place) => Math.max(most, place + 1), 0) ?? 0;
+  for (let t = 0; commit !== undefined && t < table.size; t++) {
+    if (commit[t] === none || problem.isCommitted[t] === 0) continue;
+    add(vertexCount + (commit[t] ?? 0), t, ww);
+    add(t, vertexCount + (commit[t] ?? 0) + 1, ww);
+  }
+  for (let place = 0; place < placeCount; place++) add(vertexCount + place, vertexCount + place + 1, ww);
+  if (placeCount > 0) vertexCount += placeCount + 1;
   for (let place = 0; place < firstVersions; place++) {
     const t = table.transaction[place] ?? 0;
     add(writerOf(problem, source[place] ?? none), t + snapshotOffset, wr);

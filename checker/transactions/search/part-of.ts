@@ -15,9 +15,11 @@ const stepsPerTable = 200;
  */
 export function partOf({ table, assumptions }: Commits, rows: readonly number[], effort: Effort): Commits {
   const inside = new Set(rows);
-  const { call, ret } = table.operations;
+  const { call, ret, commit } = table.operations;
   const events = Int32Array.from(rows.flatMap((row) => [call[row] ?? 0, ret[row] ?? 0])).sort();
   const positions = new Map(Array.from(events, (event, position) => [event, position]));
+  const stated = [...new Set(rows.map((row) => commit?.[row] ?? none))].filter((place) => place !== none);
+  const places = new Map(stated.sort((one, other) => one - other).map((place, rank) => [place, rank]));
   effort.spend(stepsPerTable * (1 + rows.length));
   const transactions = rows.map((row) => {
     const whole = transactionOf(table, row);
@@ -29,7 +31,13 @@ export function partOf({ table, assumptions }: Commits, rows: readonly number[],
       if (whole.isOnLists) return [[f, key, itemsOf(value).filter(isInside)]];
       return isInside(value) ? [[f, key, value]] : [];
     });
-    return { ...whole, value, call: positions.get(whole.call) ?? 0, ret: positions.get(whole.ret) ?? 0 };
+    return {
+      ...whole,
+      value,
+      call: positions.get(whole.call) ?? 0,
+      ret: positions.get(whole.ret) ?? 0,
+      commit: places.get(whole.commit ?? none) ?? none,
+    };
   });
   return commitsOf(
     transactionTable(tableOfTransactions(transactions), table.workload, effort, 'several'),
