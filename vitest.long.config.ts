@@ -54,6 +54,7 @@ const paced = [
 const thorough = [
   'checker/history/respelled.property',
   'checker/linearizability/check-linearizability.property',
+  'definitions/marks/curl-line.property',
   'harness/search/triage/new-or-old.models',
   'simulator/disk/page-cache.property',
 ].map((name) => `${name}.test.ts`);

@@ -54,6 +54,7 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
     gdb: fromDebian('gdb', 'gdb'),
     tshark: fromDebian('tshark', 'tshark'),
     jq: fromDebian('jq', 'jq'),
+    curl: fromDebian('curl', 'curl'),
     etcd: fromDebian('etcd-server', '/usr/bin/etcd'),
     redis: fromDebian('redis-server', '/usr/bin/redis-server'),
     zookeeper: fromDebian('zookeeper', '/usr/share/java/zookeeper.jar'),

@@ -16,7 +16,7 @@ test.each([
   ["curl localhost -d '$(id) $HOME'", { body: '$(id) $HOME' }],
   [
     "curl -G localhost/{id}?a=1&b=2 --data-urlencode 'q=x & {mark}'",
-    { method: 'GET', target: '/{id}?a=1&b=2&q=x%20%26%20{mark}', body: null },
+    { method: 'GET', target: '/{id}?a=1&b=2&q=x+%26+{mark}', body: null },
   ],
   [
     'curl http://ann:p%40ss@localhost --json {}',
@@ -28,7 +28,7 @@ test.each([
 });
 
 test('drops the headers of a browser that would spoil the answer', () => {
-  const line = `curl localhost -H 'Accept-Encoding: br' -H 'If-None-Match: "7"' -H 'Content-Length: 3' -b a=1 -H 'Cookie: b=2'`;
+  const line = `curl localhost -H 'Accept-Encoding: br' -H 'If-None-Match: "7"' -H 'Content-Length: 3' -H 'Cookie: a=1' -H 'Cookie: b=2'`;
   expect(parsed(line).headers).toEqual({ cookie: 'a=1; b=2' });
 });
 
@@ -45,6 +45,9 @@ test.each([
   ['curl localhost -b jar.txt', /names a file/],
   ['curl localhost -u ann', /no password/],
   ['curl localhost/a localhost/b', /several addresses/],
+  ['curl "localhost/{a,b}"', /add -g/],
+  ['curl localhost -d {a,b}', /put quotes/],
+  ['curl localhost -F "a=b;c"', /--form-string/],
   ['curl ftp://localhost', /not one of HTTP/],
   [String.raw`curl localhost -H $'A: b\r\nC: d'`, /header is not valid/],
 ])('refuses %j', (line, message) => {

@@ -7,6 +7,7 @@ import { clientPort } from '../yaml/client-port.ts';
 import { HttpConnection } from '../yaml/http-connection.ts';
 import type { ClientTls } from '../yaml/tls-fields.ts';
 import { addressOf, type PastedRequest } from './curl-line.ts';
+import { asBytes } from './line-words.ts';
 
 /** The application as one client sees it, and the time. */
 export interface Application {
@@ -46,7 +47,7 @@ export class LineSender implements Application {
     const { method, origin, target, body } = request;
     const headers = headersOf(request);
     const answer = await (origin.startsWith('https:') ? this.#secure : this.#plain).send(
-      { ...this.#placeOf(request), method, target, headers, body },
+      { ...this.#placeOf(request), method, target: asBytes(target), headers, body },
       { isSent: false, from: null, status: null },
       answerMsMax,
     );
@@ -88,7 +89,7 @@ export class LineSender implements Application {
   }
 }
 
-function headersOf({ origin, headers, login, body }: PastedRequest): Readonly<Record<string, string>> {
+function headersOf({ origin, headers, without = [], login, body }: PastedRequest): Readonly<Record<string, string>> {
   const all = {
     host: new URL(origin).host,
     // Some applications answer curl with plain text, and all other programs with a page.
@@ -99,9 +100,8 @@ function headersOf({ origin, headers, login, body }: PastedRequest): Readonly<Re
     ...headers,
   };
   return Object.fromEntries(
-    Object.entries(all).map(([name, value]) => [
-      name.replaceAll(/\b[a-z]/g, (letter) => letter.toUpperCase()),
-      Buffer.from(value).toString('latin1'),
-    ]),
+    Object.entries(all)
+      .filter(([name]) => !without.includes(name))
+      .map(([name, value]) => [name.replaceAll(/\b[a-z]/g, (letter) => letter.toUpperCase()), asBytes(value)]),
   );
 }
