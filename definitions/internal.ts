@@ -37,6 +37,8 @@ export { networkLogName } from './maelstrom/traffic.ts';
 export { credentials } from './marks/credentials.ts';
 export { addressOf, curlLine, type PastedRequest } from './marks/curl-line.ts';
 export { keepSecrets, secretsFolder } from './marks/kept-secrets.ts';
+export { lineText } from './marks/line-text.ts';
+export { randomValues, shownValues } from './marks/random-values.ts';
 export { withFields } from './marks/request-fields.ts';
 export { usable } from './marks/usable.ts';
 export { definedSystem } from './nodes/defined-system.ts';

@@ -18,8 +18,8 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .description('write a definition for your Compose file, or else a working example that you can adapt')
     .argument('[name]', 'name of the system; NAME.yaml is created here (default: that of the Compose project)')
     .argument('[files...]', 'Compose files in their order, also without a name (default: the one in this folder)')
-    .option('--write <curl line>', 'a write of your application; hunts check that its data comes back')
-    .option('--read <curl line>', 'the read that shows this data (default: it is searched for)')
+    .option('--write <file or ->', 'the curl line of a write of your application; hunts check that its data comes back')
+    .option('--read <file or ->', 'the curl line of the read that shows this data (default: it is searched for)')
     .option('--example', 'write the example store, even if this folder has a Compose file')
     .option('--client <kind>', 'the example with clients of this kind: http (default), program or module')
     .option('--roles', 'an example of several different programs, with a workload and a check of their own')
@@ -48,8 +48,9 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
 const newHelp: HelpPage = {
   notes: [
     'It replaces no file. An example has its programs in the folder NAME (if that exists: NAME-example), and gets an image if you have a Dockerfile. Its clients are requests in YAML (http), a program in any language, or a module in JavaScript.',
+    'With "--write -" you paste the line at a prompt, or pipe it in. The line itself works as the value too, but npm logs its arguments.',
   ],
-  example: ['systems new', 'systems new deploy/compose.yaml', 'systems new my-kv --example'],
+  example: ['systems new', 'systems new deploy/compose.yaml --write -', 'systems new my-kv --example'],
 };
 
 const checkHelp: HelpPage = {

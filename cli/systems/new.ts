@@ -2,8 +2,8 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileTextOrNull, UsageError } from '#foundation';
 import { composeNames, newFromCompose } from './compose/new-from-compose.ts';
+import type { GivenLines } from './given-lines.ts';
 import { newExample } from './new-example.ts';
-import type { GivenLines } from './pasted-lines.ts';
 
 export type NewOptions = GivenLines & Readonly<{ example?: boolean; client?: string; roles?: boolean }>;
 

@@ -8,16 +8,17 @@ import {
   curlLine,
   foundSecrets,
   keepSecrets,
+  lineText,
   type PastedRequest,
+  randomValues,
   secretsFolder,
+  shownValues,
   usable,
   withFields,
 } from '#definitions';
-import { fileTextOrNull, orElse, shellQuoted, UsageError } from '#foundation';
+import { fileTextOrNull, oneLine, orElse, UsageError, visibleText } from '#foundation';
 import { type ComposeFile, listedMappings, listedPorts } from '#harness/cluster';
-
-/** The values of `--write` and `--read`. */
-export type GivenLines = Readonly<{ write?: string | undefined; read?: string | undefined }>;
+import type { GivenLines } from './given-lines.ts';
 
 /** `service` and `port`: where the write goes. `lines`: keys of the definition. `notes`: sentences for the user. */
 export type PastedLines = Readonly<{
@@ -33,11 +34,12 @@ type Project = Readonly<{ file: ComposeFile; path: string; secrets: readonly str
 
 /** A shorter secret of the project may be part of a request by chance. */
 const secretLengthMin = 8;
+/** These keep the lists of values and variables within a few lines of the screen. */
+const listedMax = 20;
+const listedLengthMax = 32;
 
-/** The key `marks` for the pasted lines, with variables in place of their credentials. Null: there are none. @throws UsageError */
+/** The key `marks` for the pasted lines, with variables in place of their credentials and random values. Null: there are none. @throws UsageError */
 export function pastedLines({ write, read }: GivenLines, { file, path, secrets }: Project): PastedLines | null {
-  if (write === undefined && read !== undefined)
-    throw new UsageError('--read needs --write; add the curl line of a write.');
   if (write === undefined) return null;
   const folder = dirname(path);
   const known = secrets.filter(({ length }) => length >= secretLengthMin);
@@ -54,20 +56,27 @@ export function pastedLines({ write, read }: GivenLines, { file, path, secrets }
     return value;
   };
   const kept = new Map<string, string>();
+  const [byText, counts] = [new Map<string, string>(), new Map<string, number>()];
   const variableOf = ({ name, text }: Readonly<{ name: string; text: string }>): string => {
-    const first = `marks_${basename(path, '.yaml')}_${name || 'secret'}`.replaceAll(/[\W_]+/g, '_').toUpperCase();
-    let variable = first;
-    for (let count = 2; (kept.get(variable) ?? text) !== text; count++) variable = `${first}_${count}`;
+    const first = `marks_${basename(path, '.yaml')}_${name.slice(0, 60) || 'secret'}`
+      .replaceAll(/[\W_]+/g, '_')
+      .toUpperCase();
+    let variable = byText.get(text) ?? first;
+    while ((kept.get(variable) ?? text) !== text) {
+      counts.set(first, (counts.get(first) ?? 1) + 1);
+      variable = `${first}_${counts.get(first)}`;
+    }
     kept.set(variable, text);
+    byText.set(text, variable);
     return `\0${variable}\0`;
   };
+  const shown: PastedRequest[] = [];
   const take = (kind: 'read' | 'write', line: string): Readonly<{ service: string; port: number; line: string }> => {
     try {
       const request = usable(curlLine(line, { variables, folder }), kind, Object.keys(file.services));
-      return {
-        ...serviceOf(request, file),
-        line: lineOf(withFields(request, credentials(request, known), variableOf)),
-      };
+      const hidden = withFields(request, credentials(request, known, randomValues(request)), variableOf);
+      shown.push(hidden);
+      return { ...serviceOf(request, file), line: lineText(request, hidden) };
     } catch (error) {
       throw error instanceof UsageError ? new UsageError(`--${kind}: ${error.message}`) : error;
     }
@@ -89,7 +98,10 @@ export function pastedLines({ write, read }: GivenLines, { file, path, secrets }
     ],
     notes: [
       `Your write goes to port ${port} of ${service}, each time with a new mark that has to come back.`,
-      ...(kept.size === 0 ? [] : [`Its credentials are in ${where}. On other machines, set ${names}.`]),
+      ...(kept.size === 0
+        ? []
+        : [`Its credentials are in ${where}. On other machines, set ${shortList([...kept.keys()])}.`]),
+      ...stayingNote(shown, basename(path)),
       ...(kept.size > 0 && isBuilt ? [`Add ${secretsFolder} to your .dockerignore, so that no image gets them.`] : []),
     ],
     keepSecrets: () => keepSecrets(folder, kept),
@@ -105,17 +117,21 @@ function serviceOf(request: PastedRequest, { services }: ComposeFile): Readonly<
   return addressedService(addressOf(request), all);
 }
 
-/** The line still works in a shell. The names of its variables stand between NUL characters, which no argument can contain. */
-function lineOf({ method, origin, target, headers, login, body }: PastedRequest): string {
-  const word = (text: string): string =>
-    text
-      .split('\0')
-      .map((part, at) => (at % 2 === 1 ? `"\${${part}}"` : part && shellQuoted(part)))
-      .join('') || "''";
-  return [
-    `curl -X ${method} ${word(origin + target)}`,
-    ...(login === null ? [] : [`-u ${word(login)}`]),
-    ...Object.entries(headers).map(([name, value]) => `-H ${word(`${name}: ${value}`)}`),
-    ...(body === null ? [] : [`--data-raw ${word(body)}`]),
-  ].join(' \\\n  ');
+/** Names the values that have no variable, the longest first. */
+function stayingNote(requests: readonly PastedRequest[], file: string): readonly string[] {
+  const values = requests
+    .flatMap(shownValues)
+    .map(({ name, text }) => ({ name, text: text.replaceAll(/(?:^(?:bearer|basic|token) )?\0\w+\0/gi, '') }))
+    .filter(({ text }) => text !== '')
+    .toSorted((one, other) => other.text.length - one.text.length)
+    .map(({ name, text }) => oneLine(visibleText(`${name && `${name}=`}${text}`.slice(0, 200)), listedLengthMax));
+  const all = [...new Set(values)];
+  if (all.length === 0) return [];
+  return [`These values stay in ${file}, so check that none is secret: ${shortList(all)}.`];
+}
+
+function shortList(items: readonly string[]): string {
+  return (
+    items.slice(0, listedMax).join(', ') + (items.length > listedMax ? ` and ${items.length - listedMax} more` : '')
+  );
 }

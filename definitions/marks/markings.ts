@@ -38,8 +38,10 @@ export function markings(write: PastedRequest): readonly Marking[] {
     [...free, ...ids],
     ...(isChosen ? [] : inPath),
     [...free, ...values.filter(isNumbered)],
-    ...texts.flatMap((field) => [[field], [...texts.filter((other) => other !== field), ...ids]]),
-  ].map((some: Marking) => fields.filter((field) => some.includes(field)));
+    ...texts.slice(0, markingsMax).flatMap((field) => [[field], [...texts.filter((other) => other !== field), ...ids]]),
+  ]
+    .map((some: Marking) => new Set(some))
+    .map((some) => fields.filter((field) => some.has(field)));
   const possible = all.filter((marking) => isChosen || marking.some(takesMark));
   return [...new Map(possible.map((marking) => [JSON.stringify(marking), marking])).values()].slice(0, markingsMax);
 }

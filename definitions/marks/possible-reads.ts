@@ -38,7 +38,8 @@ export function possibleReads(
 /** A pasted read names the example of the write, or the id of some other object. */
 function givenReads(read: PastedRequest, marking: Marking, ids: readonly string[]): readonly PossibleRead[] {
   const fields = requestFields(read).filter((field) => !isCredential(field));
-  const same = fields.filter((field) => marking.some((other) => valueOf(other) === valueOf(field)));
+  const values = new Set(marking.map(valueOf));
+  const same = fields.filter((field) => values.has(valueOf(field)));
   const chosen = occurrences(read, '{id}');
   const examples = fields.filter(({ text, name, kind }) =>
     kind === 'segment' ? !/^v\d$/.test(text) : /id$/i.test(name),

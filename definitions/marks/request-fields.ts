@@ -14,11 +14,13 @@ export type Field = Readonly<{
 }>;
 
 /** The values in the body and the query of a request, and then the segments of its path. */
-export function requestFields({ target, body, headers }: PastedRequest): readonly Field[] {
+export function requestFields({ target, body, headers, without }: PastedRequest): readonly Field[] {
   const path = pathOf(target);
   return [
-    ...(body === null ? [] : bodyFields(body, headers['content-type'] ?? 'urlencoded')),
-    ...matched(target, /[?&](?<name>[^=&]+)=(?<text>[^&]*)/dg, ':target', 'encoded'),
+    ...(body === null
+      ? []
+      : bodyFields(body, headers['content-type'] ?? (without?.includes('content-type') ? '' : 'urlencoded'))),
+    ...matched(target, /[?&](?<name>[^=&]{1,500})=(?<text>[^&]*)/dg, ':target', 'encoded'),
     ...matched(path, /\/(?<text>[^/]+)/dg, ':target', 'segment'),
   ];
 }
@@ -51,18 +53,27 @@ export function withFields(
   textOf: (field: Field) => string,
 ): PastedRequest {
   const parts = { ...partsOf(request) };
+  const ends = new Map<string, number>();
+  const wholes = partsOf(request);
   for (const field of fields.toSorted((one, other) => other.from - one.from)) {
-    const whole = parts[field.part] ?? '';
-    parts[field.part] = whole.slice(0, field.from) + textOf(field) + whole.slice(field.from + field.text.length);
+    const [whole = '', end] = [wholes[field.part], ends.get(field.part)];
+    const after = whole.slice(field.from + field.text.length, end) + (end === undefined ? '' : parts[field.part]);
+    parts[field.part] = textOf(field) + after;
+    ends.set(field.part, field.from);
   }
+  for (const [part, end] of ends) parts[part] = `${wholes[part]?.slice(0, end) ?? ''}${parts[part]}`;
   const { ':target': target = '', ':body': body = null, ':login': login = null, ...headers } = parts;
   return { ...request, target, body, login, headers };
 }
 
 /** The places of a literal text in a request. */
 export function occurrences(request: PastedRequest, text: string): readonly Field[] {
-  const pattern = new RegExp(`(?<text>${text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')})`, 'dg');
-  return Object.entries(partsOf(request)).flatMap(([part, whole]) => matched(whole, pattern, part));
+  return Object.entries(partsOf(request)).flatMap(([part, whole]) => {
+    const fields: Field[] = [];
+    for (let from = text === '' ? -1 : whole.indexOf(text); from >= 0; from = whole.indexOf(text, from + text.length))
+      fields.push({ part, from, text, name: '', kind: 'text' });
+    return fields;
+  });
 }
 
 /** Many lines send JSON without saying so, so the body decides before its type does. */
@@ -73,22 +84,22 @@ function bodyFields(body: string, type: string): readonly Field[] {
       ...matched(body, /; (?<name>filename)="(?<text>[^"]+)"/dg, ':body'),
     ];
   if (/^\s*(?:\{\s*["}]|[["])/.test(body)) return jsonFields(body);
-  if (/^\s*</.test(body)) return matched(body, /<(?<name>[\w:-]+)[^<>]*>(?<text>[^<]+)<\/\1/dg, ':body');
+  if (/^\s*</.test(body)) return matched(body, /<(?<name>[\w:-]{1,100})[^<>]*>(?<text>[^<]+)<\/\1/dg, ':body');
   if (type.includes('urlencoded') && /^[^\s=&]+=/.test(body))
-    return matched(body, /(?<name>[^=&]+)=(?<text>[^&]*)/dg, ':body', 'encoded');
+    return matched(body, /(?<![^=&])(?<name>[^=&]+)=(?<text>[^&]*)/dg, ':body', 'encoded');
   return matched(body, /^(?<text>[^]+)/dg, ':body');
 }
 
 function jsonFields(body: string): readonly Field[] {
   const fields: Field[] = [];
   let name = '';
-  for (const { 0: all, 1: text, 2: colon, index } of body.matchAll(/"((?:\\.|[^"\\])*)"(\s*:)?|-?\d[\d.eE+-]*/g)) {
+  for (const { 0: all, 1: text, 2: colon, index } of body.matchAll(/"((?:\\.|[^"\\])*)"?(\s*:)?|-?\d[\d.eE+-]*/g)) {
     if (text === undefined) fields.push({ part: ':body', from: index, text: all, name, kind: 'number' });
     else if (colon !== undefined) name = text;
     else if (name === 'query' && /^(?:\s|\\n)*(?:mutation\b|query\b|\{)/.test(text)) {
       // The values of GraphQL are inside its query.
-      const inner = matched(text, /(?<name>\w+)\s*:\s*\\"(?<text>[^"\\]*)\\"/dg, ':body');
-      fields.push(...inner.map((field) => ({ ...field, from: field.from + index + 1 })));
+      const inner = matched(text, /\b(?<name>\w+)\s*:\s*\\"(?<text>[^"\\]*)\\"/dg, ':body');
+      for (const field of inner) fields.push({ ...field, from: field.from + index + 1 });
     } else fields.push({ part: ':body', from: index + 1, text, name, kind: 'text' });
   }
   return fields;

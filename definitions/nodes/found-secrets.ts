@@ -41,7 +41,7 @@ const quantity = /^-?\d{1,7}(?:\.\d+)*\s?(?:[a-z]{1,3}|seconds|minutes|hours|day
 const commonWord =
   /^(?:pass(?:word)?|secret|token|admin|root|user|guest|test(?:ing)?|example|default|dev(?:elopment)?|local(?:host)?|production|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis|rabbit(?:mq)?|cassandra|elastic|keycloak|database)$|^[a-z]*(?:error|exception|assert|panic|fatal|traceback|segmentation|sanitizer|goroutine|overflow|undefined|terminate)[a-z]*$/i;
 
-const inUrl = /(?:\/\/([^\s:/@"'`]*):([^\s/"'`]+)@|([\w-]+):([^\s:/@"'`]+)@(?=tcp\())/g;
+const inUrl = /(?:\/\/([^\s:/@"'`]*):([^\s/"'`]+)@|(?<![\w-])([\w-]+):([^\s:/@"'`]+)@(?=tcp\())/g;
 /** As flags, assignments, quoted fields, lines of a configuration and headers have it. */
 const namedInText = [
   /(?<![\w-])--?([a-z][\w.-]*) +["']?([^\s"'`;&|-][^\s"'`;&|]*)/gi,

@@ -3,8 +3,9 @@ import { basename, join, relative } from 'node:path';
 import { foundSecrets, projectSources } from '#definitions';
 import { type Answer, errorMessage, oneScreen, UsageError } from '#foundation';
 import { missingCompose, readProject } from '#harness/cluster';
+import { type GivenLines, givenLines } from '../given-lines.ts';
 import { isTaken, schemaPath, systemName } from '../new-files.ts';
-import { type GivenLines, pastedLines } from '../pasted-lines.ts';
+import { pastedLines } from '../pasted-lines.ts';
 import { definitionText } from './definition-text.ts';
 import { type Draft, draftOf } from './draft.ts';
 
@@ -45,7 +46,8 @@ export async function newFromCompose(
   if (isTaken(folder, file))
     throw new UsageError(`${file} already exists; choose another name, as in "systems new NAME", or remove it.`);
   const draft = draftOf(project);
-  const pasted = pastedLines(lines, { file: draft.file, path: join(folder, file), secrets });
+  const texts = await givenLines(lines, folder, () => process.stdin);
+  const pasted = pastedLines(texts, { file: draft.file, path: join(folder, file), secrets });
   if (pasted !== null && !draft.roles.some(({ services }) => services.includes(pasted.service)))
     throw new UsageError(
       `--write goes to ${pasted.service}, which gets no role; write the address of the service behind it, as SERVICE:PORT. ${draft.notes.join(' ')}`,
