@@ -7,8 +7,10 @@ import type { Fault } from '#interfaces';
 import { describeFault } from '#nemesis';
 import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
 import { factsOfAGoodRun, goodWindow } from '../../judge/testing/facts-of-a-good-run.ts';
+import { timedHistory } from '../../judge/testing/timed-history.ts';
 import type { LogRow } from '../page/page-logs.ts';
 import { type Cause, causeOf } from './cause.ts';
+import { violationMoment } from './moment.ts';
 
 type Story = Readonly<{
   /** Each lasts one second, from this one. */
@@ -167,6 +169,18 @@ test('a stuck cluster shows the lines that repeat, and a wait for a lock is no p
   expect(violations).toMatchObject([{ kind: 'stuck', place: null }]);
 });
 
+test.each([
+  ['127.0.0.1 - - "GET /ready HTTP/1.1" 503 -', 0],
+  ['[notice] 127.0.0.1:5984 undefined GET /_up 404 ok 1', 0],
+  ['level=info method=POST path=/v3/status status=200', 0],
+  ['POST /raft/vote to 10.0.0.200:7000 failed', 1],
+])('a stuck cluster quotes no access log, which our own requests fill: %s', (line, count) => {
+  const withoutWrites = { forMs: 20_000, attempts: 30, nodes: ['n1'], lastError: '' };
+  const log = [3, 4, 5, 6, 7].map((second) => [second, line] as const);
+  const outages = { withoutWrites, silentNodes: [], isSimulated: true };
+  expect(causeIn({ answers: [[1, 'n1']], log, outages }).stuck).toHaveLength(count);
+});
+
 test('the trouble of one node begins after its own last success, while others go on', () => {
   const outage = { forMs: 20_000, attempts: 30, nodes: ['n2'], lastError: '' };
   const lostKinds = [{ ...outage, name: 'write through n2', f: 'write', node: 'n2', doubt: null }];
@@ -323,6 +337,15 @@ test('an element that never came out may have been lost by any later fault', () 
   const verdict = { kind: 'invalid', code: 'Lost write', evidence: ['x'], anomaly, explanations } as const;
   const story = { faults: [[1, power]], answers: [[9, 'n1']], verdicts: [{ checker: 'queue', verdict }] } as const;
   expect(causeIn(story).faults.join()).toMatch(/^It happened between 0.50 s and 9.00 s.*window 1 /);
+});
+
+test('a set has lost elements since the first of them, whichever one the witness shows', () => {
+  const calls = [1, 3, 11].map((at) => ({ f: 'add', value: at, at }));
+  const ops = timedHistory([...calls, { f: 'read', output: [1], at: 12, final: true }], [[5, 8]]);
+  const explanations = [{ kind: 'plain', operations: pairOps(ops).slice(-2) }] as unknown as readonly Explanation[];
+  const verdict = { kind: 'invalid', code: 'Lost write', evidence: ['x'], explanations } as const;
+  const moment = violationMoment({ verdicts: [{ checker: 'set', verdict }], alarms: [] }, ops, null);
+  expect(moment).toMatchObject({ fromMs: 3000, toMs: 12_000 });
 });
 
 const kindsIn = (story: Story): readonly string[] => causeIn(story).violations.map(({ kind }) => kind);

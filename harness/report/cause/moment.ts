@@ -1,4 +1,4 @@
-import type { Explanation, Op, Operation, SeenLeader } from '#checker';
+import { type Explanation, type Op, type Operation, pairOps, type SeenLeader } from '#checker';
 import type { RunFacts } from '#harness/judge';
 import type { LogRow, PageLogs } from '../page/page-logs.ts';
 
@@ -47,7 +47,8 @@ export function violationMoment(
     const isOpen = code === 'Lost write' && explanation.kind === 'plain' && blamed.every(({ f }) => f === blamed[0]?.f);
     const toMs = isOpen ? (ops.at(-1)?.timeNs ?? 0) / 1e6 : (starts.at(-1) ?? 0);
     const ends = blamed.map(({ type, completeNs }) => (type === 'ok' ? (completeNs ?? 0) / 1e6 : 0));
-    return { fromMs: starts[0] ?? 0, toMs, operations, shownMs: ends.reduce((last, ms) => Math.max(last, ms), toMs) };
+    const fromMs = Math.min(starts[0] ?? 0, ...(code === 'Lost write' ? firstLostAddMs(blamed, ops) : []));
+    return { fromMs, toMs, operations, shownMs: ends.reduce((last, ms) => Math.max(last, ms), toMs) };
   }
   if (namedOperations.length > 0) {
     const timesMs = namedOperations.flatMap(({ invokeNs, completeNs }) => [
@@ -70,6 +71,17 @@ export function violationMoment(
     loggedMs(logs, alarm.node, ([, , , text]) => text.trim() === alarm.message),
     alarm.node,
   );
+}
+
+/** A witness needs only one of the elements that a set has lost. That may be the last one, added just before the final read. */
+function firstLostAddMs(blamed: readonly Operation[], ops: readonly Op[]): readonly number[] {
+  const read = blamed.findLast(({ f }) => f === 'read');
+  if (!Array.isArray(read?.output) || !blamed.some(({ f }) => f === 'add')) return [];
+  const kept = new Set(read.output.map((element) => JSON.stringify(element)));
+  const first = pairOps(ops).find(
+    ({ f, type, key, input }) => f === 'add' && type === 'ok' && key === read.key && !kept.has(JSON.stringify(input)),
+  );
+  return first === undefined ? [] : [first.invokeNs / 1e6];
 }
 
 function secondElection(leaders: readonly SeenLeader[], logs: PageLogs | null): Moment | null {

@@ -6,6 +6,9 @@ import type { LogRow, PageLogs } from '../page/page-logs.ts';
 import { quoted } from './server-errors.ts';
 
 const repeats = { timesMin: 5, linesPerNode: 2, lengthMax: 240 } as const;
+/** A method with a path, as in `GET /ready` or `method=GET path=/ready`, and an HTTP status. */
+const requestWords = /\b(?:GET|HEAD|PUT|POST|PATCH|DELETE)\W+(?:\w+\W+)?\//;
+const statusWord = /(?:^|[\s=]|":)[1-5]\d\d(?![\w.:/-])/;
 const lockOrder = ['deadlock', 'holds', 'waits'] as const;
 
 /** The time in which the nodes were stuck. `untilMs` absent: they never recovered. `node`: the only one that is stuck. */
@@ -45,10 +48,15 @@ function deedOf({ lock, call, waitsFor }: ThreadStack): string {
   return call === null ? 'running' : `waiting in the call ${call}`;
 }
 
+/** Our own clients and probes cause these lines, as long as they keep asking. */
+function isOfAccessLog(text: string): boolean {
+  return requestWords.test(text) && statusWord.test(text);
+}
+
 /** A line that the node has also logged while it worked says less, so it comes later. */
 function repeatedLines(node: string, { nodes, rows }: PageLogs, time: StuckTime): readonly string[] {
   const { fromMs = 0, untilMs = Number.POSITIVE_INFINITY } = time;
-  const own = rows.filter(([, place, line]) => line > 0 && nodes[place] === node);
+  const own = rows.filter(([, place, line, text]) => line > 0 && nodes[place] === node && !isOfAccessLog(text));
   const isDuring = ([atMs]: LogRow): boolean => atMs !== null && atMs >= fromMs && atMs < untilMs;
   return [...Map.groupBy(own, ([, , , text]) => logMessage(text, nodes))]
     .map(([words, all]) => ({ words, all, during: all.filter(isDuring).map(([, , , text]) => gistOfLine(text)) }))
