@@ -45,9 +45,14 @@ describe('a process-based system', () => {
     ]);
   });
 
+  test('is not convicted if its command leaves it in the background after a while', async () => {
+    const { status, stdout } = await run(`${command} & sleep 4`, '--nemesis', 'none', '--time-limit', '5');
+    expect([status, unwrapped(stdout)]).toEqual([2, expect.stringContaining('must run the server in the foreground')]);
+  });
+
   test('is reported with the tail of its log if it does not start', async () => {
     const { status, stderr } = await run('echo no disk; exit 3', '--nemesis', 'none', '--time-limit', '3');
-    expect(stderr).toMatch(/\nsmall: n\d exited with status 3\. The end of its log: no disk\n$/);
+    expect(stderr).toMatch(/\nsmall: n\d exited with status 3 before it was ready\. .* ends with: no disk \(/);
     expect(status).toBe(254);
   });
 

@@ -30,8 +30,8 @@ describe('a role that always restarts', { tags: ['python3', 'simulator'] }, () =
   });
 
   test.each([
-    ['nowhere', 254, /worker exited with status 127\. .*nowhere: not found/],
-    ['false', 254, /worker exited with status 1\. It was restarted \d+ times/],
+    ['nowhere', 254, /worker exited with status 127 .*nowhere: not found/],
+    ['false', 254, /worker exited with status 1 .* It was restarted \d+ times/],
     ['mkdir /tmp/first && sleep 2; false', 2, /UNKNOWN: worker did not stay up at the end/],
     ['sleep 2; kill -SEGV $$; :', 1, /INVALID: .*worker.*SIGSEGV/],
   ])('with the program "%s" gives the status %i', async (program, expected, words) => {

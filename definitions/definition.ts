@@ -92,6 +92,8 @@ export type SystemDefinition = DefinitionData &
     openKeys?: YamlDefinition;
     /** @internal Whether its probes may start programs, and so need `removed` of their nodes. */
     startsPrograms?: boolean;
+    /** @internal The key `port` of a definition in YAML. */
+    containerPort?: number | undefined;
     /** @internal Whether it is a YAML definition whose clients, probes and actions are all plain HTTP requests. */
     sendsOnlyRequests?: boolean;
     /** @internal Whether `notLeader` has a text or is empty, which turns its default off. */

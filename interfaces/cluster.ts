@@ -185,6 +185,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   listening?(node: string): Promise<Readonly<{ host: string; ports: readonly number[] }> | undefined>;
   /** Resolves when every node serves clients. @throws OperatingError NODE_NOT_READY, naming the node */
   ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
+  /** Brings the log of a node up to date, and returns its last lines. Absent: it has none. */
+  logTail?(node: string): Promise<string>;
   unexpectedExits(): readonly UnexpectedExit[];
   /** Complete after `collect`. Absent: none. */
   restarts?(): readonly NodeRestarts[];

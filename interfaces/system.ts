@@ -1,5 +1,5 @@
 import type { Probes } from '#checker';
-import type { Secrets } from '#foundation';
+import type { Secrets, StartStage } from '#foundation';
 import type { PaxosPlace, QuorumFamily, QuorumSystem } from '#quorums';
 import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
@@ -69,6 +69,8 @@ export type ClusterNode = PaxosPlace &
     roles?: Readonly<Record<string, readonly string[]>>;
     /** @internal For probes: it aborts when the cluster is removed. */
     removed?: AbortSignal;
+    /** @internal Gets each request to the node when it is sent. */
+    onRequest?: (request: SentRequest) => void;
     all: readonly string[];
   }>;
 
@@ -177,6 +179,16 @@ export interface System extends NodesInRoles {
   hasOnlyConnected?(node: string): boolean;
   /** The reason why `isReady` last returned false; null or absent: unknown. */
   refusal?(node: string): string | null;
+  /** The same for a person who waits for its first start. */
+  unreadiness?(node: string): Unreadiness | null;
+  /** How the node was last started; absent: unknown. */
+  launch?(node: string): NodeLaunch;
+  /** Absent: its requests cannot be shown. */
+  readonly requests?: ShownRequests;
+  /** Called when the first start of a cluster reaches a stage. */
+  onStage?(stage: StartStage, detail?: string): void;
+  /** Whether the first start goes on despite this error of `failedStart` (default: false). */
+  goesOnAfter?(failure: Error, node: string): boolean;
   /** Null without an answer within `timeoutMs`. */
   status(at: NodeAddress, timeoutMs: number): Promise<StatusReport | null>;
   /** The digest of the node's state; null without an answer. Absent: the system has none. */
@@ -270,8 +282,26 @@ export type FailedStart = Readonly<{
   restarts?: number;
   /** The ports on which the node listens for other hosts; null: unknown. */
   ports: readonly number[] | null;
+  /** Whether processes of the node have outlived its command; absent: unknown. */
+  hasSurvivors?: boolean | undefined;
   log: Readonly<{ path: string; tail: string }>;
 }>;
+
+/** `evidence`: the request as it was filled in, and its answer or error. */
+export type Unreadiness = Readonly<{ stage: 'port' | 'readiness'; evidence: string }>;
+
+/** `command`: as it was filled in, without secrets; null: that of its image. `givenPorts`: empty if its client port is unknown. */
+export type NodeLaunch = Readonly<{ command: string | null; givenPorts: readonly number[] }>;
+
+/** `f`: its operation, if it has one. `parts`: what was sent, with secrets. The sender adds `answer` when that arrives. */
+export type SentRequest = { f?: string | undefined; template: string; parts(): readonly string[]; answer?: string };
+
+/** The latest requests to a node, as they were filled in and without secrets. `f`: only those of this operation. */
+export interface ShownRequests {
+  to(node: string, f?: string): readonly string[];
+  /** Fills in the request that `error` names, and lists the others. */
+  explain(error: string, node: string, f?: string): Readonly<{ error: string; others: readonly string[] }>;
+}
 
 export type Command = Readonly<{ file: string; args: readonly string[]; env: Readonly<Record<string, string>> }>;
 

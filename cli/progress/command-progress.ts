@@ -66,7 +66,7 @@ export class CommandProgress {
     if (run === undefined) return doing;
     if (others.length > 0) return [...doing, `${others.length + 1} runs under way`];
     const { plan, progress } = run;
-    const figures = progress.phase === 'start' ? [] : progress.nextParts();
+    const figures = progress.phase === 'start' ? progress.startParts() : progress.nextParts();
     const stage = progress.stage(plan);
     const isFirst = this.#verdicts.length === 0 && this.#results === null;
     return [...doing, isFirst ? stage : `seed ${plan.seed}: ${stage}`, ...figures];

@@ -49,6 +49,17 @@ test('if several nodes claim to lead, names the one in the highest round', () =>
   expect(progress.nextParts()).toContain('leader: n2');
 });
 
+test('a start names its stage, and the node that it waits for', () => {
+  const progress = new RunProgress();
+  const after = (stage: 'image' | 'readiness', detail: string): string => {
+    progress.take({ kind: 'stage', stage, detail });
+    progress.take({ kind: 'phase', phase: 'start' });
+    return progress.stage({ environment: 'docker', timeLimitMs: 1000 });
+  };
+  expect(after('image', '')).toBe('preparing the image and the containers');
+  expect(after('readiness', 'n2: GET /up → 503')).toBe('waiting for the readiness of n2: GET /up → 503');
+});
+
 test('a log is told each phase in words', () => {
   const progress = new RunProgress();
   const lines = (['start', 'workload', 'heal', 'final reads', 'collect', 'judge'] as const).map((phase) => {

@@ -1,4 +1,4 @@
-import { spanText } from '#foundation';
+import { type StartStage, spanText } from '#foundation';
 import { nemesisEvent, partsOfWindow } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import { leaderIn, type RunEvent, type RunPhase } from '#harness/stored';
@@ -14,12 +14,21 @@ const phaseWords: Readonly<Record<RunPhase, string>> = {
   judge: 'checking what the clients saw',
 };
 
+const stageWords: Readonly<Record<StartStage, string>> = {
+  image: 'preparing the image and the containers',
+  process: 'starting the processes',
+  port: 'waiting for the port of',
+  readiness: 'waiting for the readiness of',
+  'first operation': 'trying the first operations',
+};
+
 /** A longer description of faults would not fit a terminal of 80 columns. */
 const faultLengthMax = 21;
 
 /** Summarizes the events of a run in a progress line. */
 export class RunProgress {
   #phase: RunPhase = 'start';
+  #start = phaseWords.start;
   #ok = 0;
   #fail = 0;
   #info = 0;
@@ -50,8 +59,7 @@ export class RunProgress {
     if (traitsOf(environment).isVirtual && this.#phase === 'workload')
       return `${words}, ${spanText(doneMs)}${doneMs < timeLimitMs ? ` of about ${spanText(timeLimitMs)}` : ''} of virtual time`;
     if (this.#phase === 'workload') return `${words}, about ${spanText(timeLimitMs - doneMs)} left`;
-    if (this.#phase === 'start' && this.#directory !== null)
-      return `${words}, until each is ready; logs in ${this.#directory}/nodes`;
+    if (this.#phase === 'start') return this.#start;
     const isTimed = traitsOf(environment).isVirtual && this.#lastNs > 0;
     return isTimed ? `${words}, after ${spanText(this.timeMs)} of virtual time` : words;
   }
@@ -63,6 +71,9 @@ export class RunProgress {
         return;
       case 'phase':
         this.#phase = event.phase;
+        return;
+      case 'stage':
+        this.#start = stageText(event);
         return;
       case 'op':
         this.#takeOp(event.op);
@@ -77,6 +88,11 @@ export class RunProgress {
     const virtual = traitsOf(environment).isVirtual ? ' of virtual time' : '';
     if (this.#phase === 'workload') return `running the workload for about ${spanText(timeLimitMs)}${virtual}`;
     return this.#phase === 'heal' ? `${phaseWords.heal} (${this.#operations()})` : phaseWords[this.#phase];
+  }
+
+  /** The parts of a line during the start. */
+  startParts(): readonly string[] {
+    return this.#directory === null ? [] : [`logs in ${this.#directory}/nodes`];
   }
 
   /** The parts of the next line, the most telling first. A fault that began and ended between two lines is named too. */
@@ -108,6 +124,11 @@ export class RunProgress {
     if (event?.phase === 'healing' || event?.phase === 'heal') this.#faults.delete(event.window);
     if (event?.phase === 'heal-all') this.#faults.clear();
   }
+}
+
+/** The stage of a start, with the node that is furthest behind. */
+export function stageText({ stage, detail }: Extract<RunEvent, { kind: 'stage' }>): string {
+  return `${stageWords[stage]} ${detail}`.trim();
 }
 
 function faultsPart(label: string, faults: readonly WindowFault[]): readonly string[] {

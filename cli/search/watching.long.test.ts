@@ -32,7 +32,7 @@ test('a log gets a line while a node is slow to start', async () => {
   const child = execa(process.execPath, [bin, ...words, ...options], { env: { GATE: gate }, reject: false });
   onTestFinished(() => void child.kill());
   for await (const line of child.iterable({ from: 'stderr' })) if (line.includes('so far')) writeFileSync(gate, '');
-  expect((await child).stderr).toMatch(/^run: \d+ s so far \| starting the nodes, until each is ready; logs in/m);
+  expect((await child).stderr).toMatch(/^run: \d+ s so far \| waiting for the port of n1: GET \/kv\/ready/m);
 });
 
 describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {

@@ -31,6 +31,7 @@ import { digestOf, statusOf } from './own-state.ts';
 import { possibleImages } from './possible-images.ts';
 import { ProbeErrors } from './probe-errors.ts';
 import { readSecrets } from './secrets.ts';
+import { SentRequests } from './sent-requests.ts';
 import { startUp } from './start-up.ts';
 import { tearsNoWrites } from './tears-no-writes.ts';
 import { imageSource } from './versions.ts';
@@ -69,6 +70,9 @@ export type SystemState = NodePlaces &
   Readonly<{
     parts: DefinedSystemParts;
     next: NextStarts;
+    requests: SentRequests;
+    /** The latest command of each node, as it was filled in. */
+    commands: Map<string, string>;
     rules: PlannedRules;
     variables: Settings;
     secrets: Secrets;
@@ -123,7 +127,8 @@ function systemState(given: DefinedSystemParts): SystemState {
   const secrets = { ...parts.secrets, ...variables };
   const settings = { ...parts.settings, ...variables };
   const next = nextStarts(given, parts);
-  const places = nodePlaces(parts, next);
+  const requests = new SentRequests(secrets);
+  const places = nodePlaces(parts, next, requests);
   const { digest } = definition;
   return {
     ...places,
@@ -132,6 +137,8 @@ function systemState(given: DefinedSystemParts): SystemState {
     settings,
     parts,
     next,
+    requests,
+    commands: new Map(),
     rules,
     variables,
     secrets,
@@ -143,16 +150,22 @@ function systemState(given: DefinedSystemParts): SystemState {
   };
 }
 
-function nodeSetups({ parts, secrets, next, started }: SystemState): Pick<System, 'container' | 'process' | 'upgrade'> {
+function nodeSetups({
+  parts,
+  secrets,
+  next,
+  started,
+  commands,
+}: SystemState): Pick<System, 'container' | 'process' | 'upgrade'> {
   const { firstBuild, quorums = null } = parts;
   const setupsOf = (build: DefinedSystemParts, starts: NextStarts): Pick<System, 'container' | 'process'> => {
     const hasImage =
       canRunInContainers(build.definition) || imageSource(build.definition, build.settings, null) !== null;
-    const container = hasImage ? containerSetup(build, secrets, starts) : null;
+    const container = hasImage ? containerSetup(build, secrets, starts, commands) : null;
     const runsProgram = hasPrograms(build.definition) && parts.runsImage !== true;
     return {
       ...(container !== null && { container }),
-      ...(runsProgram && { process: processSetup(build, secrets, starts, (at) => started.set(at.name, at)) }),
+      ...(runsProgram && { process: processSetup(build, secrets, starts, { started, commands }) }),
     };
   };
   const own = setupsOf(parts, next);

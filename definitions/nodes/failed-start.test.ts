@@ -8,25 +8,40 @@ const start: FailedDefinedStart = {
   node: 'n2',
   exit: null,
   readyTimeoutMs: 60_000,
-  refusal: 'connect ECONNREFUSED',
+  unready: { stage: 'port', evidence: 'GET /up: connect ECONNREFUSED' },
+  command: 'exec server --port 81',
+  givenPorts: [80],
   ports: [81, 22],
   log: { path: '/store/n2/node.log', tail: 'loading\n\n  listening on 81\n' },
 };
 
-test('a node that never becomes ready is reported with the reason, a remedy and the tail of its log', () => {
+test('a node that never becomes ready is reported with its stage, its ports, the last try, its command and its log', () => {
   const error = failedStart(start);
   expect(error).toBeInstanceOf(UsageError);
   expect(error.message).toBe(
-    'my-kv: n2 was not ready within 60 s (connect ECONNREFUSED). It listens on the ports 22, 81. Check "port", "ready" and "command" in the definition, or raise ' +
-      '"startSeconds". Its log ends with: loading / listening on 81 (/store/n2/node.log)',
+    'my-kv: n2 was not ready within 60 s ("startSeconds"). The start failed at the stage "port". It listens on the ports 22, 81, but not on port 80. ' +
+      'The last try: GET /up: connect ECONNREFUSED. Its command: `exec server --port 81`. Its log ends with: loading / listening on 81 (/store/n2/node.log)',
   );
 });
 
-test('a server reachable only inside its container gets a hint to listen on 0.0.0.0', () => {
-  expect(failedStart({ ...start, ports: [] }).message).toContain('a server must listen on 0.0.0.0');
+const answered = { stage: 'readiness', evidence: '503' } as const;
+
+test.each<[string, Partial<FailedDefinedStart>]>([
+  ['process', { exit: 'exited with status 2' }],
+  ['port', { ports: [], unready: answered }],
+  ['port', { ports: null }],
+  ['port', { givenPorts: [80, 81] }],
+  ['readiness', { givenPorts: [80, 81], unready: answered }],
+  ['readiness', { ports: [80] }],
+])('the stage is "%s" after %j', (stage, changes) => {
+  expect(failedStart({ ...start, ...changes }).message).toContain(`at the stage "${stage}"`);
 });
 
-test('a node that exits immediately is reported with its exit status', () => {
-  const { message } = failedStart({ ...start, exit: 'exited with status 2', log: { path: 'node.log', tail: '' } });
-  expect(message).toMatch(/^my-kv: n2 exited with status 2 before it was ready\. .* Its log is empty \(node\.log\)$/);
+test.each<[Partial<FailedDefinedStart>, boolean]>([
+  [{ exit: 'exited with status 0', hasSurvivors: true }, true],
+  [{ exit: 'exited with status 0', hasSurvivors: false }, false],
+  [{ exit: 'exited with status 0' }, false],
+  [{ exit: 'exited with status 1', hasSurvivors: true }, false],
+])('only a command that has left a process behind is told to stay in the foreground: %j', (changes, isTold) => {
+  expect(failedStart({ ...start, ...changes }).message.includes('foreground')).toBe(isTold);
 });

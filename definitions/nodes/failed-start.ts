@@ -1,42 +1,58 @@
-import { counted, UsageError } from '#foundation';
-import type { FailedStart } from '#interfaces';
+import { counted, failedStage, UsageError } from '#foundation';
+import type { FailedStart, NodeLaunch, Unreadiness } from '#interfaces';
 
-/** `refusal`: why the node did not count as ready when it was last asked; null: unknown. */
-export type FailedDefinedStart = FailedStart & Readonly<{ system: string; refusal: string | null }>;
+/** `unready`: why the node did not count as ready when it was last asked; null: it was never asked. */
+export type FailedDefinedStart = FailedStart & NodeLaunch & Readonly<{ system: string; unready: Unreadiness | null }>;
 
 const tailLengthMax = 600;
 
-/** The error for a node that does not start as its definition describes. It has the problem, the remedy and the end of the log. */
+/** The error for a node that does not start as its definition describes. It names the stage, and shows what was seen there. */
 export function failedStart(failure: FailedDefinedStart): UsageError {
-  const { system, node, driver, exit, readyTimeoutMs, refusal, log, restarts = 0 } = failure;
-  const often = restarts === 0 ? '' : ` It was restarted ${counted(restarts, 'time')}.`;
-  const why = refusal === null ? '' : ` (${refusal})`;
-  if (driver === 'program') {
-    const end = log.tail === '' ? 'It wrote no log.' : `The end of its log: ${log.tail.replaceAll('\n', ' | ')}`;
-    return new UsageError(
-      `${system}: ${node} ${exit ?? `was not ready within ${readyTimeoutMs} ms${why}`}.${often} ${end}`,
-    );
-  }
-  const what = exit === null ? `was not ready within ${readyTimeoutMs / 1000} s${why}` : `${exit} before it was ready`;
-  const advice = driver === 'external' ? externalAdvice(failure, often) : `${often}${containerAdvice(failure)}`;
+  const { system, node, driver, exit, readyTimeoutMs, unready, command, ports, log, restarts = 0 } = failure;
+  const stage = stageOf(failure);
   const lines = log.tail.split('\n').map((line) => line.trim());
-  const text = lines.filter((line) => line !== '').join(' / ');
-  const end = text === '' ? 'Its log is empty' : `Its log ends with: ${text.slice(-tailLengthMax)}`;
-  return new UsageError(`${system}: ${node} ${what}.${advice} ${end} (${log.path})`);
+  const tail = lines.filter((line) => line !== '').join(' / ');
+  const sentences = [
+    `${system}: ${node} ${exit === null ? `was not ready within ${readyTimeoutMs / 1000} s ("startSeconds")` : `${exit} before it was ready`}.`,
+    failedStage(stage),
+    exit === null ? portsSentence(failure) : backgroundSentence(failure),
+    exit === null && unready !== null && `The last try: ${unready.evidence.replace(/\.$/, '')}.`,
+    restarts > 0 && `It was restarted ${counted(restarts, 'time')}.`,
+    command !== null && `Its command: \`${command}\`.`,
+    driver === 'external' && (ports ?? []).length === 0 && 'If it is not a node, list the nodes in "services".',
+    `${tail === '' ? 'Its log is empty' : `Its log ends with: ${tail.slice(-tailLengthMax)}`} (${log.path})`,
+  ];
+  return Object.assign(new UsageError(sentences.filter(Boolean).join(' ')), { stage });
 }
 
-function containerAdvice({ exit, ports }: FailedStart): string {
-  if (exit !== null) return ' Check "command" in the definition; it has to run the node in the foreground.';
-  return `${listening(ports)} Check "port", "ready" and "command" in the definition, or raise "startSeconds".`;
+/** A node may leave one of its ports unused. So a closed one counts only if all are, or if a connection has failed. */
+function stageOf({ exit, ports, givenPorts, unready }: FailedDefinedStart): 'process' | Unreadiness['stage'] {
+  if (exit !== null) return 'process';
+  const asked = unready?.stage ?? 'readiness';
+  if (ports === null || givenPorts.length === 0) return asked;
+  const open = givenPorts.filter((port) => ports.includes(port));
+  if (open.length === 0) return 'port';
+  return open.length === givenPorts.length ? 'readiness' : asked;
 }
 
-function externalAdvice({ exit }: FailedStart, often: string): string {
-  const check = exit === null ? ' Check "port" and "ready" in the definition, or raise "startSeconds".' : '';
-  return `${check}${often} If it is not a node, list the nodes in "services".`;
-}
-
-function listening(ports: FailedStart['ports']): string {
+function portsSentence({ driver, ports, givenPorts }: FailedDefinedStart): string {
   if (ports === null) return '';
-  if (ports.length === 0) return ' It does not listen on any reachable port; a server must listen on 0.0.0.0.';
-  return ` It listens on ${ports.length === 1 ? 'port' : 'the ports'} ${ports.toSorted((a, b) => a - b).join(', ')}.`;
+  const closed = givenPorts.filter((port) => !ports.includes(port));
+  if (ports.length > 0)
+    return `It listens on ${portList(ports)}${closed.length > 0 ? `, but not on ${portList(closed)}` : ''}.`;
+  const outside = driver === 'program' ? '' : ' outside of 127.0.0.1';
+  return `It listens on no port${outside}${closed.length > 0 ? `, and was given ${portList(closed)}` : ''}.`;
+}
+
+/** In a container nobody can tell, because its end also ends all that it has started. */
+function backgroundSentence({ exit, hasSurvivors }: FailedStart): string {
+  if (exit !== 'exited with status 0' || hasSurvivors === false) return '';
+  return hasSurvivors === true
+    ? 'Its command has left a process in the background, but has to run the node in the foreground.'
+    : 'A node ends with its command, even if that has started a server in the background.';
+}
+
+function portList(ports: readonly number[]): string {
+  const sorted = [...new Set(ports)].toSorted((one, other) => one - other);
+  return `${sorted.length === 1 ? 'port' : 'the ports'} ${sorted.join(', ')}`;
 }

@@ -1,5 +1,13 @@
-import { errorMessage, UsageError, waitUntil } from '#foundation';
-import type { ActionAttempt, ActionTools, ClusterNode, FirstSteps, NodeAddress, SteppedNode } from '#interfaces';
+import { errorMessage, failedStage, UsageError, waitUntil } from '#foundation';
+import type {
+  ActionAttempt,
+  ActionTools,
+  ClusterNode,
+  FirstSteps,
+  NodeAddress,
+  ShownRequests,
+  SteppedNode,
+} from '#interfaces';
 import { attemptAction, type DefinedActionParts } from '../defined-actions.ts';
 import type { Settings } from '../definition.ts';
 
@@ -31,6 +39,7 @@ export type FirstStepParts = Omit<DefinedActionParts, 'timeoutMs' | 'stop'> &
     /** For each step at each node. */
     timeoutMs: number;
     startedAs(at: ClusterNode): ClusterNode;
+    requests?: ShownRequests;
     leads(at: NodeAddress): Promise<boolean>;
     /** Whether the steps are meant for a node (default: for all that `perform` gets). */
     isFor?: (at: NodeAddress) => boolean;
@@ -99,7 +108,8 @@ export class DefinedFirstSteps implements FirstSteps {
         stop,
       },
     ).catch((error: unknown) => {
-      throw new Error(`at ${address.node}, ${errorMessage(error)}`);
+      const said = errorMessage(error);
+      throw new Error(`at ${address.node}, ${this.#parts.requests?.explain(said, address.node).error ?? said}`);
     });
   }
 
@@ -125,7 +135,7 @@ export class DefinedFirstSteps implements FirstSteps {
     if (last.success !== undefined) return last.success.result;
     signal.throwIfAborted();
     throw new UsageError(
-      `${place}: "prepare" did not succeed within ${timeoutMs / 1000} s: ${last.failure}. Correct the step, or raise "startSeconds".`,
+      `${place}: "prepare" did not succeed within ${timeoutMs / 1000} s: ${last.failure}. ${failedStage('readiness')}`,
     );
   }
 }

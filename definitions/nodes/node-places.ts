@@ -1,10 +1,11 @@
-import type { ClusterNode, LocalNode, NodeAddress } from '#interfaces';
+import type { ClusterNode, LocalNode, NodeAddress, SentRequest } from '#interfaces';
 import { inRole } from '../roles/node-roles.ts';
 import { amongMembers } from './among-members.ts';
 import type { DefinedSystemParts } from './defined-system.ts';
 import { inContainer } from './named-ports.ts';
 import type { NextStarts } from './next-starts.ts';
 import { NodeDirectory } from './node-directory.ts';
+import type { SentRequests } from './sent-requests.ts';
 
 /** Turns the addresses of the harness into the nodes that the functions of a definition get. */
 export type NodePlaces = Readonly<
@@ -17,7 +18,7 @@ export type NodePlaces = Readonly<
 >;
 
 /** A node from `at` knows its members, and one from `amongAll` knows every node. */
-export function nodePlaces(parts: DefinedSystemParts, { membersOf }: NextStarts): NodePlaces {
+export function nodePlaces(parts: DefinedSystemParts, { membersOf }: NextStarts, requests: SentRequests): NodePlaces {
   const { definition, nodes } = parts;
   // The nodes enter their own addresses, when they are asked whether they are ready. The addresses of the clients are looked up in it.
   const directory = new NodeDirectory();
@@ -49,7 +50,10 @@ export function nodePlaces(parts: DefinedSystemParts, { membersOf }: NextStarts)
       ...known,
       ...(hasGivenPort === true && { port: client.port }),
       ...(cluster !== undefined && { cluster: cluster.filter((other) => other.client.host !== '').map(amongAll) }),
-      ...(definition.startsPrograms === true && { removed: removal.signal }),
+      ...(definition.startsPrograms === true && {
+        removed: removal.signal,
+        onRequest: (request: SentRequest) => requests.add(node, request),
+      }),
       all: nodes,
     };
     // A node may get clients at a new address before anybody has asked whether it is ready.

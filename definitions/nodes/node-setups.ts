@@ -6,7 +6,7 @@ import { declaredRoles } from '../roles/declared-roles.ts';
 import { declaredRoleOf, inRole } from '../roles/node-roles.ts';
 import { imagesByNode, roleImages } from '../roles/role-images.ts';
 import { amongMembers } from './among-members.ts';
-import type { DefinedSystemParts } from './defined-system.ts';
+import type { DefinedSystemParts, SystemState } from './defined-system.ts';
 import { inFolder } from './in-folder.ts';
 import { localNode } from './local-node.ts';
 import { inContainer } from './named-ports.ts';
@@ -20,6 +20,7 @@ export function containerSetup(
   parts: DefinedSystemParts,
   secrets: Secrets,
   { chosenOf, membersOf }: NextStarts,
+  commands: SystemState['commands'],
 ): ContainerSetup | null {
   const { name, definition, image } = parts;
   const settings = (node: ClusterNode): Settings => ({ ...chosenOf(node.name), ...declaredSecrets(secrets) });
@@ -53,6 +54,7 @@ export function containerSetup(
         ),
       );
       const main = called('command', () => command(at(node), inCommands(node), occasion));
+      commands.set(node.name, [main].flat().join(' '));
       if (typeof main === 'string') return `${launches.join('')}${inShell(main)}`;
       if (launches.length > 0 || progress !== undefined) {
         throw new UsageError(`${name}: "processes" and "progress" need a shell; write "command" as one string.`);
@@ -80,7 +82,7 @@ export function processSetup(
   parts: DefinedSystemParts,
   secrets: Secrets,
   { chosenOf, membersOf }: NextStarts,
-  onStart: (at: LocalNode) => void,
+  { started, commands }: Pick<SystemState, 'started' | 'commands'>,
 ): ProcessSetup {
   const { name, definition, nodes, unpackedVersion: version } = parts;
   const { versions, folder = '.' } = definition;
@@ -110,7 +112,7 @@ export function processSetup(
       const { isFirst, as = 'restart', mayEndFile = '' } = start;
       const at = nodeOf(start);
       const { process } = roleOf(start);
-      onStart(amongAll(start));
+      started.set(start.node, amongAll(start));
       const launches = called('processes', () =>
         processes.map(([helper, commandOf]) =>
           localLaunchScript(helper, withSecretVariables(commandOf(at, inCommands(start)), secrets), mayEndFile),
@@ -119,6 +121,7 @@ export function processSetup(
       const main = called('process', () =>
         withSecretVariables(process?.(at, inCommands(start), isFirst && as !== 'join' ? 'first' : as) ?? '', secrets),
       );
+      commands.set(start.node, main.replace(inFolder(folder, ''), ''));
       return inShell(launches.join('') + main, start);
     },
     once: (start) => {

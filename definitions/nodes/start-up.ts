@@ -1,5 +1,5 @@
-import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
-import type { ClusterNode, NodeAddress, System } from '#interfaces';
+import { declaredSecrets, failedStage, hiddenSecrets, oneLine, type Secrets, UsageError } from '#foundation';
+import type { ClusterNode, NodeAddress, NodeLaunch, System, Unreadiness } from '#interfaces';
 import { marksName } from '#workloads';
 import { errorKindOf } from '../clients/error-kind.ts';
 import { textOf, within } from '../clients/session-endpoint.ts';
@@ -14,19 +14,32 @@ import { DefinedFirstSteps } from './first-steps.ts';
 import { tryRequest } from './own-state.ts';
 
 const readyTimeoutMs = 3_000;
+const commandLengthMax = 500;
+/** A client program has only these words for it. The proxy of a process accepts a connection, and then closes it. */
+const noConnection =
+  /nothing listens|no connection to|ECONN(REFUSED|RESET)|connection ?(refused|reset)|RemoteDisconnected/i;
 
-type Readiness = Pick<System, 'isReady' | 'hasOnlyConnected' | 'refusal' | 'failedStart'>;
-type StartUp = Readiness & Pick<System, 'readyTimeoutMs' | 'firstSteps' | 'roleSteps' | 'prepare'>;
+type Readiness = Pick<System, 'isReady' | 'hasOnlyConnected' | 'refusal' | 'unreadiness' | 'launch' | 'failedStart'>;
+type StartUp = Readiness & Pick<System, 'readyTimeoutMs' | 'firstSteps' | 'roleSteps' | 'prepare' | 'requests'>;
 
 /** How started nodes become a cluster that serves clients. */
 export function startUp(state: SystemState): StartUp {
-  const { parts, definition, settings, secrets, roleOf, at, actingAt, startedAs } = state;
+  const { parts, definition, settings, secrets, roleOf, at, actingAt, startedAs, requests } = state;
   const startMs = (definition.startSeconds ?? startSecondsDefault) * 1000;
   const isLeading = async (address: NodeAddress): Promise<boolean> =>
     roleOf(address.node)
       .leader?.(at(address), settings)
       .then(Boolean, () => false) ?? false;
-  const stepping = { definition, settings, secrets, nodeAt: actingAt, timeoutMs: startMs, startedAs, leads: isLeading };
+  const stepping = {
+    definition,
+    settings,
+    secrets,
+    nodeAt: actingAt,
+    timeoutMs: startMs,
+    startedAs,
+    requests,
+    leads: isLeading,
+  };
   const firstSteps = new DefinedFirstSteps({
     ...stepping,
     steps: definition.firstSteps?.steps ?? [],
@@ -46,17 +59,31 @@ export function startUp(state: SystemState): StartUp {
     ...(definition.firstSteps !== undefined && { firstSteps }),
     ...(ofRoles.size > 0 && { roleSteps: ofRoles }),
     ...readiness(state, readyOf),
-    prepare: (first, signal) => prepareCluster(state, first, signal),
+    requests,
+    prepare: (first, signal) => {
+      requests.forget(first.node);
+      return prepareCluster(state, first, signal).catch((error: unknown) => {
+        throw error instanceof UsageError ? withRequests(error, state, first.node) : error;
+      });
+    },
   };
 }
 
 function readiness(state: SystemState, readyOf: (node: string) => SystemDefinition['ready']): Readiness {
-  const { name, definition, settings, at, directory, explain } = state;
+  const { name, definition, settings, at, directory, explain, requests } = state;
   const refusals = new Map<string, string>();
+  const unready = new Map<string, Unreadiness>();
   const onlyConnected = new Map<string, boolean>();
   const served = new Set<string>();
   const roleOf = (node: string): string => declaredRoleOf(state.parts, node).name;
   const hasServingPeer = (node: string): boolean => [...served].some((other) => roleOf(other) === roleOf(node));
+  const refuse = (node: string, refusal: string, cause?: unknown): void => {
+    const isClosed = ['unsent', 'closed'].includes(errorKindOf(cause)) || noConnection.test(refusal);
+    const { error, others } = requests.explain(refusal, node);
+    const evidence = error === refusal ? [...others.slice(-1), error].join(': ') : error;
+    refusals.set(node, refusal);
+    unready.set(node, { stage: isClosed ? 'port' : 'readiness', evidence });
+  };
   return {
     isReady: async (address) => {
       try {
@@ -66,18 +93,50 @@ function readiness(state: SystemState, readyOf: (node: string) => SystemDefiniti
         onlyConnected.set(address.node, answer === 'listening');
         if (answer) served.add(address.node);
         if (answer) return true;
-        refusals.set(address.node, '"ready" was not true');
+        refuse(address.node, '"ready" was not true');
       } catch (error) {
         if (state.rules.acceptsFollowers && errorKindOf(error) === 'not-leader' && hasServingPeer(address.node))
           return true;
-        refusals.set(address.node, explain(error));
+        refuse(address.node, explain(error), error);
       }
       return false;
     },
     hasOnlyConnected: (node) => onlyConnected.get(node) === true,
     refusal: (node) => refusals.get(node) ?? null,
-    failedStart: (failure) => failedStart({ ...failure, system: name, refusal: refusals.get(failure.node) ?? null }),
+    unreadiness: (node) => unready.get(node) ?? null,
+    launch: (node) => launchOf(state, node),
+    failedStart: (failure) =>
+      failedStart({
+        ...failure,
+        ...launchOf(state, failure.node),
+        system: name,
+        unready: unready.get(failure.node) ?? null,
+      }),
   };
+}
+
+function launchOf({ parts, definition, secrets, commands, started }: SystemState, node: string): NodeLaunch {
+  const command = commands.get(node);
+  const { own } = declaredRoleOf(parts, node);
+  const { port = own.port ?? definition.containerPort, namedPorts = definition.ports ?? {} } = started.get(node) ?? {};
+  return {
+    command:
+      command === undefined
+        ? null
+        : oneLine(
+            hiddenSecrets(command, secrets)
+              .trim()
+              .replaceAll(/\s*\n\s*/g, ' ⏎ '),
+            commandLengthMax,
+          ),
+    givenPorts: typeof port === 'number' && own.port !== 'none' ? [port, ...Object.values(namedPorts)] : [],
+  };
+}
+
+function withRequests(failure: UsageError, { requests }: SystemState, node: string): UsageError {
+  const { error, others } = requests.explain(failure.message, node);
+  failure.message = `${error.replace(/\.?$/, '.')} ${failedStage('first operation', others)}`;
+  return failure;
 }
 
 async function prepareCluster(state: SystemState, first: NodeAddress, signal?: AbortSignal): Promise<void> {

@@ -1,6 +1,6 @@
 import { countAsGiven, type ExactCount } from '#checker';
 import { errorMessage, type Secrets } from '#foundation';
-import type { ClusterNode } from '#interfaces';
+import type { ClusterNode, SentRequest } from '#interfaces';
 import { isSceneKey } from '#workloads';
 import { errorKindOf, withKind } from '../clients/error-kind.ts';
 import { newRequestId } from '../clients/request-id.ts';
@@ -88,6 +88,7 @@ export class HttpSession implements WitnessedSession {
   /** What the last answer to a write has meant besides its status, for the receipt. */
   #meaning: 'false' | 'missing' | 'accepted' | 'conflict' | null = null;
   #isOwnRead = false;
+  #f: string | undefined;
 
   constructor(parts: HttpSessionParts) {
     this.#parts = parts;
@@ -146,6 +147,7 @@ export class HttpSession implements WitnessedSession {
     const { read, cas, log = null, leases = null } = this.#parts.register;
     this.#sender.sent = [];
     this.#meaning = null;
+    this.#f = f;
     const own = this.#parts.register.operations?.get(f);
     this.#isOwnRead = own?.isRead === true;
     if (own !== undefined) return this.#performOwn(own, { requestId, ...givenValues([value].flat()) });
@@ -328,6 +330,12 @@ export class HttpSession implements WitnessedSession {
       },
       body: line.body === null ? null : filled(line.body, values, { encode: isForm ? encodeURIComponent : undefined }),
     };
+    const parts = (): readonly string[] => {
+      const headers = Object.entries(request.headers).filter(([name, text]) => (line.headers[name] ?? text) !== text);
+      return [line.method, request.target, ...headers.map((header) => `(${header.join(': ')})`), request.body ?? ''];
+    };
+    const shown: SentRequest = { f: this.#f, template: `${line.method} ${line.target}`, parts };
+    this.#parts.at.onRequest?.(shown);
     const answer = await this.#sender.send(request, kind, {
       beginsAtHome: typeof given['key'] === 'string' && isSceneKey(given['key']),
     });
@@ -335,6 +343,7 @@ export class HttpSession implements WitnessedSession {
     this.revision = revision === null ? undefined : (countAsGiven(literalIn(answer, revision)) ?? undefined);
     this.hasSeenRevision ||= this.revision !== undefined;
     this.lastAnswer = excerpt(answer.body, this.#parts.secrets);
+    shown.answer = `${answer.status} ${this.lastAnswer}`;
     return answer;
   }
 

@@ -65,6 +65,7 @@ export function loadYamlDefinition(
     ...actionFields(source),
     ...clientFields(source),
     startsPrograms: true,
+    containerPort: keys.port,
     ...(look && settled === undefined && { openKeys: written }),
     sendsOnlyRequests: sendsOnlyRequests(keys),
     ...((follower?.text !== undefined || follower?.status?.length === 0) && { declaresFollowers: true }),

@@ -114,7 +114,9 @@ function commandAsker({ command = '' }: Given, { name, place, source }: Context)
   return async (at, s, key) => {
     const over = new AbortController();
     const signal = AbortSignal.any([over.signal, at.removed ?? over.signal]);
-    const running = runScript(inFolder(source.folder, commandOf(at, s, key)), secretsOf(s), signal);
+    const script = commandOf(at, s, key);
+    at.onRequest?.({ template: command, parts: () => [`\`${script}\``] });
+    const running = runScript(inFolder(source.folder, script), secretsOf(s), signal);
     const end = await answeredInTime(running).finally(() => over.abort());
     const code = 'code' in end.exit ? end.exit.code : null;
     // A pipeline whose first command fails prints nothing and has status 0, which would mean "yes" or null.

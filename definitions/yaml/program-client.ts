@@ -38,6 +38,7 @@ export function programOpener(source: YamlSource): ProgramOpener | null {
       new ProgramSession({
         command: commandOf(at, s, workload),
         folder,
+        onRequest: at.onRequest,
         secrets: secretsOf(s),
         workload,
         followerText: followerAnswer(keys)?.text,
@@ -81,7 +82,7 @@ export function programClient(source: YamlSource, program: ProgramOpener): Clien
         open: pastFollowers(at, (node) => open('register', node, s)),
         hasCas: !without.includes('cas'),
       });
-      if (failed !== null) throw client.error(`${failed.what}. Correct the client program.`);
+      if (failed !== null) throw client.error(`${failed.what}.${failed.isWrong ? ' Correct the client program.' : ''}`);
     },
     workloads: Object.fromEntries(names.map((name) => [name, (at, s) => open(name, at, s)])),
   };

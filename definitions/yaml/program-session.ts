@@ -1,6 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { isObject, orElse, type Secrets } from '#foundation';
+import type { ClusterNode, SentRequest } from '#interfaces';
 import { bundledWorkload, keysOfTransaction } from '#workloads';
 import { newRequestId } from '../clients/request-id.ts';
 import { DefiniteFailure, type Session } from '../definition.ts';
@@ -21,6 +22,7 @@ export type ClientProgram = Readonly<{
   secrets?: Secrets;
   /** An error with this text means "not the leader" (default: none does). */
   followerText?: string | undefined;
+  onRequest?: ClusterNode['onRequest'];
 }>;
 
 /** The program's output is not a valid result. */
@@ -54,12 +56,27 @@ export class ProgramSession implements Session {
   readonly #workload: string;
   readonly #hasNumberKeys: boolean;
   readonly #followerText: string | undefined;
+  readonly #show: (f: string, line: string) => SentRequest;
   #answer: PromiseWithResolvers<string> | null = null;
   #lastError = '';
   #isKilled = false;
   #end: Error | null = null;
 
-  constructor({ command, folder, secrets = {}, workload, hasNumberKeys = false, followerText }: ClientProgram) {
+  constructor({
+    command,
+    folder,
+    secrets = {},
+    workload,
+    hasNumberKeys = false,
+    followerText,
+    onRequest,
+  }: ClientProgram) {
+    this.#show = (f, line) => {
+      const said = (): readonly string[] => (this.#lastError === '' ? [] : ['(stderr:', `${this.#lastError})`]);
+      const request = { f, template: f, parts: () => [line, 'to the client program', `\`${command}\``, ...said()] };
+      onRequest?.(request);
+      return request;
+    };
     this.#followerText = followerText;
     this.#workload = workload;
     this.#hasNumberKeys = hasNumberKeys;
@@ -107,8 +124,11 @@ export class ProgramSession implements Session {
       workload: this.#workload,
       requestId: id,
     };
-    this.#child.stdin.write(`${JSON.stringify(operation)}\n`);
-    const result = resultOf(await answer.promise, this.#secrets);
+    const line = JSON.stringify(operation);
+    const shown = this.#show(f, line);
+    this.#child.stdin.write(`${line}\n`);
+    shown.answer = await answer.promise;
+    const result = resultOf(shown.answer, this.#secrets);
     this.answeredBy = typeof result.node === 'string' ? result.node : undefined;
     // A result without a value may have it under another name.
     const needsValue = rules?.records === 'response' && rules.isValueOptional !== true;

@@ -73,9 +73,10 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
         failed.f === 'write' && register.versioned !== null
           ? ' The key was new; for that, {version:0} sends 0, and {version} is left out.'
           : '';
-      throw file
-        .at('register', failed.f)
-        .error(`${failed.what}. The last answer was "${last?.lastAnswer}".${ofNewKey} ${advice}`);
+      // Without an answer, the server is as likely to be wrong as the request.
+      if (last?.wasAnswered !== true) throw file.at('register', failed.f).error(`${failed.what}.`);
+      const answer = failed.what.endsWith(last.lastAnswer) ? '' : ` The last answer was "${last.lastAnswer}".`;
+      throw file.at('register', failed.f).error(`${failed.what}.${answer}${ofNewKey} ${advice}`);
     },
     without: [
       ...(register.cas === null ? ['cas'] : []),

@@ -23,7 +23,7 @@ describe('the nodes of a Compose file', { tags: ['docker', 'compose'] }, () => {
     const { status, stderr } = await startRun('--system', file, '--nemesis', 'none').ended;
     expect([status, stderr.trim().split('\n').at(-1)]).toEqual([
       254,
-      expect.stringMatching(/^idle: idle was not ready within 2 s \(.*\)\. Check "port" and "ready"/),
+      expect.stringMatching(/^idle: idle was not ready within 2 s .* at the stage "port"/),
     ]);
     expect(await owned()).toEqual([]);
   });

@@ -73,7 +73,7 @@ function expectRefusal(folder: string, { status, stdout, stderr }: Ended, senten
 }
 
 function expectCause({ status, stdout, stderr }: Ended, sentence: string): void {
-  expect(stderr.trimEnd().split('\n').at(-1)).toMatch(new RegExp(`The simulator may be the cause: ${sentence}`));
+  expect(stderr.trimEnd().split('\n').at(-1)).toMatch(new RegExp(`Unlike on a real machine, ${sentence}`));
   expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
 }
 

@@ -57,6 +57,7 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
   parts.system.firstSteps?.expect();
   try {
     cluster = new NodeCluster(parts, await parts.driver.create(signal, assertions), assertions);
+    parts.system.onStage?.('process');
     await cluster.start(signal);
     return cluster;
   } catch (error) {
@@ -165,6 +166,7 @@ class NodeCluster implements Cluster {
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
     await allOrFirstFailure(this.#first.map(async ({ serverClocks }) => serverClocks?.check?.()));
     const [prepared] = this.#members;
+    system.onStage?.('first operation');
     await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address, signal), { system, signal });
     if (system.startsSynced === true) for (const { driver } of this.#first) driver.syncDisk?.();
     // A node that restarts may have needed all the others, and the steps above.
@@ -204,6 +206,10 @@ class NodeCluster implements Cluster {
   async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
     await Promise.all(this.#first.map((node) => node.ready(timeoutMs, signal)));
     await this.#resources.proxies?.ready(timeoutMs, signal);
+  }
+
+  logTail(node: string): Promise<string> {
+    return this.#named(node).logTail();
   }
 
   unexpectedExits(): readonly UnexpectedExit[] {
@@ -311,6 +317,7 @@ class NodeCluster implements Cluster {
       if (!isNotReady || signal.aborted || node.isClosed) throw error;
       const failure = system.failedStart?.(await node.failedStart(readyTimeoutMs)) ?? error;
       if (!(failure instanceof UsageError)) throw failure;
+      if (system.goesOnAfter?.(failure, node.node) === true) return;
       const unexpectedExits = this.#unexpectedExits.filter(
         (exit) => this.#wereReady.has(exit.node) && !isOnTrial(this.#named(exit.node)),
       );

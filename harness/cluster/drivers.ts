@@ -82,6 +82,10 @@ export interface NodeDriver
   openPorts(): Promise<readonly number[]>;
   /** Tries them, if `openPorts` takes those of a running node for granted. */
   triedPorts?(): Promise<readonly number[]>;
+  /** All ports on which it listens; null: unknown (default: `openPorts`). */
+  listeningPorts?(): Promise<readonly number[] | null>;
+  /** Whether any of its processes has outlived its command; undefined or absent: unknown. */
+  hasSurvivors?(): Promise<boolean | undefined>;
   /** Absent: the driver cannot see it. */
   traffic?(): NodeTraffic;
   /** As in `FaultyNode`. */

@@ -67,9 +67,9 @@ export class NodeReadiness {
     const { restarts } = lives;
     const loop = restarts?.isLooping === true ? restarts : null;
     const exit = loop?.status ?? this.#parts.current()?.end?.status ?? null;
-    const listening = await driver.listening?.(node).catch(() => undefined);
+    const ports = await (driver.listeningPorts?.() ?? driver.openPorts()).catch(() => null);
     const log = { path: driver.files.log, tail: loop?.logTail ?? (await this.#parts.log.tail()) };
-    const ports = listening?.ports ?? null;
-    return { node, driver: driver.kind, exit, readyTimeoutMs, restarts: restarts?.count ?? 0, ports, log };
+    const seen = { exit, ports, log, hasSurvivors: exit === null ? undefined : await driver.hasSurvivors?.() };
+    return { node, driver: driver.kind, readyTimeoutMs, restarts: restarts?.count ?? 0, ...seen };
   }
 }

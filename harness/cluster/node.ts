@@ -94,7 +94,10 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
       restartsOnlyOnFailure: this.role?.restartsOnlyOnFailure === true,
       excuses: () => [...this.#excuses, ...this.upkeep.excuses],
       isClosed: () => this.#isClosed,
-      onUnexpectedExit: (end) => parts.onUnexpectedExit(end),
+      onUnexpectedExit: (end) => {
+        parts.onUnexpectedExit(end);
+        if (end.exit !== undefined && 'code' in end.exit && end.exit.code === 0) void this.#noteBackground();
+      },
     });
     const shared = { ...parts, log: this.#log, current: () => this.#current };
     this.#readiness = new NodeReadiness(this, { ...shared, isOver: () => this.#isOver() });
@@ -210,6 +213,10 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
     return this.#readiness.failedStart(readyTimeoutMs);
   }
 
+  logTail(): Promise<string> {
+    return this.#log.tail();
+  }
+
   async kill(graceMs?: number): Promise<void> {
     await this.#starting;
     this.upkeep.wanted = null;
@@ -262,6 +269,14 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
   async output(): Promise<NodeOutput> {
     await this.#log.saveOutput();
     return { node: this.node, lives: this.#log.lives };
+  }
+
+  /** A command may wait for its server, and only then leave it in the background. That is no crash. */
+  async #noteBackground(): Promise<void> {
+    if (this.driver.kind !== 'program' || (await this.openPorts()).length === 0 || this.isRunning) return;
+    this.#parts.onDeviation(
+      `the command of ${this.node} has ended, but its port stayed open. It must run the server in the foreground`,
+    );
   }
 
   #isOver(): boolean {

@@ -1,13 +1,12 @@
 import { hiddenSecrets, UsageError } from '#foundation';
 import type { Cluster, System } from '#interfaces';
-import { logTail } from './log-file.ts';
 import { RefusedCluster } from './refused-cluster.ts';
 
 const linesMax = 3;
 
 /** Runs `act`. If it finds a mistake in the definition, stops the nodes and adds the end of a log, which often has the cause. */
 export async function withNodeLog<Result>(
-  cluster: Pick<Cluster, 'collect' | 'unexpectedExits' | 'assertions'>,
+  cluster: Pick<Cluster, 'nodes' | 'logTail' | 'collect' | 'unexpectedExits' | 'assertions'>,
   act: () => Promise<Result>,
   { system, signal, node }: Readonly<{ system: System; signal: AbortSignal; node?: string | undefined }>,
 ): Promise<Result> {
@@ -16,11 +15,13 @@ export async function withNodeLog<Result>(
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const unexpectedExits = [...cluster.unexpectedExits()];
+    // Afterwards the log would end with the answer to our own SIGTERM.
+    const lines = (await cluster.logTail?.(node ?? cluster.nodes[0] ?? ''))?.split('\n') ?? [];
     const collected = await cluster.collect(signal);
     const seen = { unexpectedExits, collected, assertions: cluster.assertions?.() };
     const first = collected.find((one) => one.node === node) ?? collected[0];
     if (first === undefined || first.log === null) throw new RefusedCluster(error.message, seen);
-    const tail = hiddenSecrets(await logTail(first.log, linesMax), system.secrets ?? {});
+    const tail = hiddenSecrets(lines.slice(-linesMax).join('\n'), system.secrets ?? {});
     const said = tail === '' ? 'is empty' : `ends with: ${tail.replaceAll('\n', ' / ')}`;
     throw new RefusedCluster(`${error.message} The log of ${first.node} ${said} (${first.log})`, seen);
   }

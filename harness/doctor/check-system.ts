@@ -58,7 +58,7 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   const checked = { plan: { ...plan, sabotagesCheck: false }, rules, cluster, directory: check.directory, signal };
   const first = system.finalCheck === undefined ? null : await runFirstCheck(system.finalCheck, checked);
   const ops: Op[] = [];
-  const warmUp = new WarmUp({ ...plan, concurrency: clientCount(check) }, workload, profile);
+  const warmUp = new WarmUp({ ...plan, concurrency: clientCount(check) }, workload, profile, system.requests);
   const record: Recorder['record'] = (op) => {
     const stamped = { ...op, index: ops.length, timeNs: cluster.clock.nowNs() };
     ops.push(stamped);

@@ -2,7 +2,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { maskData, NoRoute, OperatingError, timeStamp, UsageError, WorkerLost } from '#foundation';
 import { environmentNamed, faultsOfPlan, isSupervised, superviseRun } from '#harness/cluster';
 import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun, TrueValues } from '#harness/judge';
-import { type PlannedTest, withoutEarlyEnd } from '#harness/plan';
+import { type PlannedTest, traitsOf, withoutEarlyEnd } from '#harness/plan';
 import {
   keepPrograms,
   openRun,
@@ -58,6 +58,9 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
   const { store, timeUp, abandon, observe = () => undefined } = options;
   const stop = timeUp === undefined ? options.stop : AbortSignal.any([options.stop, timeUp]);
   const environment = options.environment ?? (await environmentNamed(plan.environment, faultsOfPlan(plan), profile));
+  const { container, process: programs } = test.system;
+  if (container !== undefined && (traitsOf(plan.environment).hasContainers || (isSupervised(test) && !programs)))
+    observe({ kind: 'stage', stage: 'image', detail: '' });
   await environment.reach?.(test.system, AbortSignal.any([stop, abandon])); // before the run has a directory
   const source = profile.isBundled === true ? undefined : profile.source;
   const { secrets } = test.system;

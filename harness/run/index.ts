@@ -35,3 +35,4 @@ export {
 export { endingMarks } from './subcommand/ending-marks.ts';
 export { memoryFolder, memoryStart, memoryVariable } from './subcommand/memory-start.ts';
 export type { JobProgress, TestRunner } from './test-runner.ts';
+export { withStartStages } from './watchers/with-start-stages.ts';

@@ -58,8 +58,18 @@ export class LiveRun implements AsyncDisposable {
       plan.endsAtViolation === true && plan.schedule.kind !== 'scenes' && !givesOldData(plan.schedule);
     this.violations =
       mayEndEarly && reports !== null ? new ViolationWatch({ plan, profile, cluster, workload, reports }) : null;
-    const { quorums, secrets } = system;
-    this.stage = new RunStage({ run, plan, profile, workload, cluster, quorums, secrets, observe: this.#observer() });
+    const { quorums, secrets, requests } = system;
+    this.stage = new RunStage({
+      run,
+      plan,
+      profile,
+      workload,
+      cluster,
+      quorums,
+      secrets,
+      requests,
+      observe: this.#observer(),
+    });
     for (const op of firstStart.ops) this.stage.recorder.record(op, op.timeNs);
     this.watch = new ClusterWatch(cluster, execution.observe);
     this.hostClock = new HostClockGuard(cluster.clock);

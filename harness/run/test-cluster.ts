@@ -17,6 +17,7 @@ import { startCluster } from './phases/start-cluster.ts';
 import { workUnderFaults } from './phases/work-under-faults.ts';
 import type { RunExecution } from './run-execution.ts';
 import { RunnerLog } from './watchers/runner-log.ts';
+import { withStartStages } from './watchers/with-start-stages.ts';
 
 /**
  * Starts the cluster, performs the phases and removes the cluster. Writes the history and the observations, or the loss of a node.
@@ -38,7 +39,10 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
       runner.noteFailedStart(failure);
       return system.failedStart?.(failure);
     };
-    const reporting = { ...execution, system: { ...(reports?.system ?? system), failedStart } };
+    const reporting = {
+      ...execution,
+      system: withStartStages({ ...(reports?.system ?? system), failedStart }, observe),
+    };
     const firstStart = firstStartOf(plan.schedule, signal);
     await using cluster = await startCluster(run, reporting, signal, firstStart.faults, runner);
     started = cluster;

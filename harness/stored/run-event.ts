@@ -1,4 +1,5 @@
 import type { Op } from '#checker';
+import type { StartStage } from '#foundation';
 import type { StatusReport } from '#interfaces';
 
 /** The phases of a run, in order. */
@@ -9,5 +10,6 @@ export type RunPhase = (typeof runPhases)[number];
 export type RunEvent =
   | Readonly<{ kind: 'opened'; directory: string }>
   | Readonly<{ kind: 'phase'; phase: RunPhase }>
+  | Readonly<{ kind: 'stage'; stage: StartStage; detail: string }>
   | Readonly<{ kind: 'op'; op: Op }>
   | Readonly<{ kind: 'status'; reports: readonly StatusReport[] }>;

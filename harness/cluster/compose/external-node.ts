@@ -106,7 +106,8 @@ export class ExternalNode implements NodeDriver {
     );
     if (isSettled && seen.exit === null) return;
     const log = { path: this.files.log, tail: await savedLogTail(this) };
-    const failure = { node: this.node, driver: this.kind, ...seen, readyTimeoutMs, ports: null, log } as const;
+    const ports = seen.exit === null ? await this.openPorts().catch(() => null) : null;
+    const failure = { node: this.node, driver: this.kind, ...seen, readyTimeoutMs, ports, log } as const;
     throw (
       system.failedStart?.(failure) ??
       new OperatingError('NODE_NOT_READY', `${this.node} did not start. Read ${log.path}.`)

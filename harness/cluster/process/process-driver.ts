@@ -19,6 +19,7 @@ import type { ProxyNetwork } from '../injectors/links/proxy-network.ts';
 import type { OwnedProcesses } from '../left-overs/owned-processes.ts';
 import { preparedCommand } from '../prepared-command.ts';
 import { DataWitness } from './data-witness.ts';
+import { listeningPorts } from './listening-ports.ts';
 import { freePort, isPortOpen, localHost } from './local-ports.ts';
 import type { NamedPort } from './named-port.ts';
 import { NodeLimits } from './node-limits.ts';
@@ -61,6 +62,7 @@ type Process = {
 };
 
 const endTimeoutMs = 2_000;
+const daemonMs = 500;
 /** The Node binary and the sources of the controller. */
 const installedHere: Installation = { node: process.execPath, sources: fileURLToPath(programRoot) };
 
@@ -256,6 +258,18 @@ export class ProcessDriver implements NodeDriver {
   async triedPorts(): Promise<readonly number[]> {
     const [port] = await this.openPorts();
     return port !== undefined && (await isPortOpen(port)) ? [port] : [];
+  }
+
+  async listeningPorts(): Promise<readonly number[] | null> {
+    return listeningPorts(this.pids());
+  }
+
+  /** A daemon may leave the session and overwrite its environment. Then only its port shows it. */
+  async hasSurvivors(): Promise<true | undefined> {
+    const port = this.#latest?.ports?.client;
+    const isSeen = async (): Promise<boolean> =>
+      this.pids().length > 0 || (port !== undefined && (await isPortOpen(port)));
+    return (await waitUntil(isSeen, { timeoutMs: daemonMs, everyMs: 100 })) || undefined;
   }
 
   signal(name: NodeJS.Signals): void {

@@ -78,7 +78,8 @@ export async function settle(
     return;
   const exit = container.end === null ? null : exitText(container.end);
   const log = { path: files.log, tail: await savedLogTail(driver) };
-  const failure = { node, driver: driver.kind, exit, restarts: container.restarts, readyTimeoutMs, ports: null, log };
+  const ports = await driver.openPorts();
+  const failure = { node, driver: driver.kind, exit, restarts: container.restarts, readyTimeoutMs, ports, log };
   throw system.failedStart?.(failure) ?? new UsageError(`${node} did not start. Read ${log.path}.`);
 }
 

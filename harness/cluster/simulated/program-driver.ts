@@ -78,6 +78,10 @@ export class ProgramDriver extends SupervisedDriver {
     return ask('processes', this.node);
   }
 
+  async hasSurvivors(): Promise<boolean> {
+    return this.signalled().length > 0;
+  }
+
   expectEnd(isExpected: boolean): void {
     if (this.#parts.setup.hasNamedProcesses === true) this.files.expectEnd(isExpected);
   }

@@ -361,15 +361,16 @@ async function unpack(
   return unpackedVersion({ system: name, source, announce, signal });
 }
 
-/** Adds the possible causes of a failure: the notable gaps, and all those of the nodes that its sentence names. */
+/** Adds the notable gaps to a failure. Of a node that has not even opened a port, it adds all. Nobody knows whether they matter. */
 function withGaps(sentence: string, gaps: readonly Gap[], nodes: readonly string[]): string {
   const named = nodes.filter((node) => sentence.split(/\W+/).includes(node));
+  const isSilent = sentence.includes('It listens on no port');
   const causes = gaps.filter(({ host, isNotable }) =>
-    named.length > 0 && nodes.includes(host) ? named.includes(host) : isNotable,
+    named.length > 0 && nodes.includes(host) ? named.includes(host) && (isNotable || isSilent) : isNotable,
   );
   if (causes.length === 0) return sentence;
   const list = causes.map((gap) => gap.sentence).join('; ');
-  return `${sentence.replace(/\.?$/, '.')} The simulator may be the cause: ${list}. Try --environment process or docker.`;
+  return `${sentence.replace(/\.?$/, '.')} Unlike on a real machine, ${list}.`;
 }
 
 type HostParts = Pick<SimulationRequest, 'nodes' | 'networks' | 'sources' | 'prepared' | 'memoryBytes'> &

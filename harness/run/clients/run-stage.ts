@@ -5,7 +5,7 @@ import type { RunWorkload } from '#harness/judge';
 import { Outages, readsBack } from '#harness/judge';
 import { type RunPlan, type RunRules, traitsOf } from '#harness/plan';
 import type { StoredRun } from '#harness/stored';
-import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, SystemProfile } from '#interfaces';
+import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, ShownRequests, SystemProfile } from '#interfaces';
 import { keysWritten, needsFinalRead } from '#workloads';
 import type { RunObserver } from '../run-execution.ts';
 import { clientOfProcess } from './client-of-process.ts';
@@ -26,6 +26,7 @@ export type RunStageOptions = Readonly<{
   quorums: QuorumFamily;
   observe: RunObserver;
   secrets?: Secrets | undefined;
+  requests?: ShownRequests | undefined;
 }>;
 
 /** The resources shared by the phases of a run: the cluster, its clients and the history recorder. Does not own the cluster. */
@@ -51,7 +52,7 @@ export class RunStage implements AsyncDisposable {
   readonly #keys = new Set<string>();
   #ending: Generator | undefined;
 
-  constructor({ run, plan, profile, workload, cluster, quorums, observe, secrets }: RunStageOptions) {
+  constructor({ run, plan, profile, workload, cluster, quorums, observe, secrets, requests }: RunStageOptions) {
     this.plan = plan;
     this.rules = workload.runRules;
     this.cluster = cluster;
@@ -59,7 +60,9 @@ export class RunStage implements AsyncDisposable {
     this.workload = workload;
     this.rng = branchingRng(plan.seed, plan.branch, () => cluster.clock.nowNs());
     this.warmUp =
-      plan.warmUpMs === undefined || plan.operations !== undefined ? null : new WarmUp(plan, workload, profile);
+      plan.warmUpMs === undefined || plan.operations !== undefined
+        ? null
+        : new WarmUp(plan, workload, profile, requests);
     this.receipts = profile.receipts === undefined ? null : new Receipts();
     const homeOf = (process: number): string => this.clients.home({ process });
     this.readBack = readsBack(plan, profile, this.rules)

@@ -1,13 +1,18 @@
 import type { Op } from '#checker';
-import { UsageError } from '#foundation';
+import { failedStage, UsageError } from '#foundation';
 import type { RunWorkload } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
-import type { Cluster, SystemProfile } from '#interfaces';
+import type { Cluster, ShownRequests, SystemProfile } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { accessOf, type Workload } from '#workloads';
 import { clientOfProcess } from './client-of-process.ts';
 
-type Tally = { isServed: boolean; errors: number; lastError: string; isOfFollower?: boolean };
+type Tally = {
+  isServed: boolean;
+  errors: number;
+  last: Required<Pick<Op, 'node' | 'f' | 'error'>> | null;
+  isOfFollower?: boolean;
+};
 /** The operations of one workload, by the nodes at which it has clients. */
 type Tallies = Map<string, Readonly<{ read: Tally; write: Tally }>>;
 
@@ -24,6 +29,7 @@ export class WarmUp {
   readonly #plan: RunPlan;
   readonly #partOf: RunWorkload['partOf'];
   readonly #profile: Pick<SystemProfile, 'name' | 'receipts'>;
+  readonly #requests: ShownRequests | undefined;
   readonly #tallies = new Map<Workload, Tallies>();
   #isOver = false;
 
@@ -31,11 +37,13 @@ export class WarmUp {
     plan: RunPlan,
     { partOf }: Pick<RunWorkload, 'partOf'>,
     profile: Pick<SystemProfile, 'name' | 'receipts'>,
+    requests?: ShownRequests,
   ) {
+    this.#requests = requests;
     this.#profile = profile;
     this.#plan = plan;
     this.#partOf = partOf;
-    const tally = (): Tally => ({ isServed: false, errors: 0, lastError: '' });
+    const tally = (): Tally => ({ isServed: false, errors: 0, last: null });
     const homes = clientNodes(plan);
     for (let process = 0; process < plan.concurrency; process++) {
       const home = homes[clientOfProcess(process, plan) % homes.length] ?? '';
@@ -54,7 +62,11 @@ export class WarmUp {
     for (const tally of [...(reads ? [tallies.read] : []), ...(writes ? [tallies.write] : [])]) {
       if (type === 'ok') tally.isServed = true;
       else
-        Object.assign(tally, { errors: tally.errors + 1, lastError: error, isOfFollower: errorKind === 'not-leader' });
+        Object.assign(tally, {
+          errors: tally.errors + 1,
+          last: { node, f, error },
+          isOfFollower: errorKind === 'not-leader',
+        });
     }
   }
 
@@ -87,11 +99,13 @@ export class WarmUp {
     const writes = tallies.map(([, { write }]) => write);
     const failed =
       unread?.read ?? (writes.some(({ isServed }) => isServed) ? undefined : writes.find(({ errors }) => errors > 0));
-    if (receipts === undefined || failed === undefined) return;
+    const last = failed?.last ?? null;
+    if (receipts === undefined || last === null) return;
+    const { error, others = [] } = this.#requests?.explain(last.error, last.node, last.f) ?? { error: last.error };
     const what = node === undefined ? `no ${hasReads ? 'write' : 'operation'}` : `no read through ${node}`;
     throw new UsageError(
-      `${name}: ${what} succeeded within ${timeLimitMs / 1000} s, although the node is ready. ` +
-        `The last error was: ${failed.lastError}. Correct the client of the workload ${workload} in the definition.`,
+      `${name}: ${what} succeeded within ${timeLimitMs / 1000} s in the workload ${workload}, although the node is ready. ` +
+        `The last error was: ${error}. ${failedStage('first operation', others)}`,
     );
   }
 }
