@@ -102,7 +102,7 @@ export async function main(argv: readonly string[]): Promise<number> {
 }
 
 const slowCommands =
-  /^(run|hunt|replay|shrink|retest|export|nightly|findings|maelstrom \w+|systems check|quorum (certify|measure|break))$/;
+  /^(run|hunt|replay|shrink|retest|export|nightly|findings|maelstrom \w+|systems (check|up)|quorum (certify|measure|break))$/;
 
 const limitedCommands = /^(hunt|maelstrom hunt|shrink|nightly|explore|quorum certify)$/;
 

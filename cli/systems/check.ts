@@ -1,7 +1,6 @@
-import { existsSync, readdirSync, rmSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename } from 'node:path';
 import { declaresMembers, type LoadedDefinition, storedSetting, testedDefinition } from '#definitions';
-import { counted, exitStatus, maskData, NodeLost, shellQuoted, timeStamp, toCopy, UsageError } from '#foundation';
+import { counted, exitStatus, maskData, NodeLost, shellQuoted, toCopy, UsageError } from '#foundation';
 import { environmentNamed } from '#harness/cluster';
 import {
   type CheckFinding,
@@ -23,14 +22,13 @@ import {
   usualEnvironment,
 } from '#harness/plan';
 import { planTests } from '#harness/run';
-import { newDirectory } from '#harness/stored';
 import type { NodesInRoles } from '#interfaces';
 import { exposedNodes } from '#nemesis';
 import { loadDefinition, loadSystem, settledKeys } from '#systems';
-import { CommandGuard } from '../guard/command-guard.ts';
 import { storeDefault } from '../help-texts.ts';
 import { lookPlace } from '../look-place.ts';
 import { terminalRunner } from '../terminal-runner.ts';
+import { CheckFolder } from './check-folder.ts';
 import { CheckReport } from './check-report.ts';
 
 /** The options of `systems check` as parsed by commander. */
@@ -49,7 +47,7 @@ export async function checkSystemCommand(
   source: string,
   { environment: asked, workload: named, set, store, json = false, ...quorumOptions }: CheckSystemOptions,
 ): Promise<number> {
-  const created = [resolve(store, 'checks'), resolve(store)].filter((folder) => !existsSync(folder));
+  const folder = new CheckFolder(store);
   const settled = await settledKeys(source, { ...lookPlace({ environment: asked, store }), showsKeys: true });
   const loaded = await loadDefinition(source, { settled });
   const name = asked ?? usualEnvironment(testedDefinition(loaded));
@@ -69,7 +67,7 @@ export async function checkSystemCommand(
   const environment = await environmentNamed(plan.environment, ['kill'], isVirtual ? profile : {});
   using runner = terminalRunner(store, { stopping: 'stopping: removing the nodes', isQuiet: true });
   await environment.reach?.(test.system, runner.stop);
-  const directory = checkDirectory(resolve(store, 'checks'));
+  const directory = folder.create();
   using report = new CheckReport(`${profile.title}, workload ${plan.workload}`, { json });
   const tell = (finding: CheckFinding): void => report.add(finding);
   const runs = new TrialRuns(directory, tell, runner);
@@ -123,10 +121,7 @@ export async function checkSystemCommand(
     );
     return violations + problems > 0 ? exitStatus.invalid : exitStatus.unknown;
   }
-  rmSync(directory, { recursive: true, force: true });
-  CommandGuard.current?.releaseStore();
-  for (const folder of created)
-    if (readdirSync(folder).every((entry) => entry === '.gitignore')) rmSync(folder, { recursive: true });
+  folder.remove(directory);
   const next = [
     'npx ballotproof hunt',
     '--system',
@@ -140,15 +135,6 @@ export async function checkSystemCommand(
   ];
   report.end([proposal, { items: ['No problems.'] }, toCopy('Next', next.join(' '))], { times: times.times });
   return 0;
-}
-
-/** Its name is also the id of the containers, so it differs from those in other stores. @throws UsageError */
-function checkDirectory(checks: string): string {
-  try {
-    return newDirectory(checks, `${timeStamp(new Date())}-${process.pid}`);
-  } catch (error) {
-    throw new UsageError(`cannot create a folder in ${checks}; choose another --store.`, { cause: error });
-  }
 }
 
 /** `workload`: the one that is tried anyway. `isOnlyWorkload`: the user has named it. */

@@ -3,6 +3,7 @@ import { type HelpPage, withHelp } from '../help-page.ts';
 import { collected, exampleSystem, jsonHelp, storeDefault } from '../help-texts.ts';
 import type { CheckSystemOptions } from './check.ts';
 import type { NewOptions } from './new.ts';
+import type { UpOptions } from './up.ts';
 
 /** Adds the subcommands to `systems`. Without one, it lists the bundled systems. */
 export function addSystems(systems: Command, end: (status: number) => void): void {
@@ -43,6 +44,16 @@ export function addSystems(systems: Command, end: (status: number) => void): voi
     .action(async (system: string, options: CheckSystemOptions) =>
       end(await (await import('./check.ts')).checkSystemCommand(system, options)),
     );
+  withHelp(systems.command('up'), upHelp)
+    .description('start a system and leave it up, so that you can try it with your own tools')
+    .argument('<system>', 'the file of a definition, or the name of a system')
+    .option('--environment <name>', 'docker or process (default: docker, if the definition describes containers)')
+    .option('--workload <name>', 'workload whose operations are shown (default: the first one)')
+    .option('--set <key=value>', 'a setting of the system; can be repeated', collected)
+    .option('--store <dir>', 'directory for the logs, in STORE/checks', storeDefault)
+    .action(async (system: string, options: UpOptions) =>
+      end(await (await import('./up.ts')).systemUp(system, options)),
+    );
 }
 
 const newHelp: HelpPage = {
@@ -51,6 +62,12 @@ const newHelp: HelpPage = {
     'With "--write -" you paste the line at a prompt, or pipe it in. The line itself works as the value too, but npm logs its arguments.',
   ],
   example: ['systems new', 'systems new deploy/compose.yaml --write -', 'systems new my-kv --example'],
+};
+
+const upHelp: HelpPage = {
+  notes: ['Ctrl-C removes the nodes. Their logs stay only after a failure.'],
+  statuses: '0 it worked, 254 a node or an operation has failed, 255 internal error',
+  example: [`systems up ${exampleSystem}`],
 };
 
 const checkHelp: HelpPage = {

@@ -10,5 +10,6 @@ export { calmCheckOptions, checkDeclarations, type Declarations } from './check-
 export type { CheckFinding } from './check-findings.ts';
 export { checkSimulation } from './check-simulation.ts';
 export { checkSystem } from './check-system.ts';
+export { firstOperations } from './first-operations.ts';
 export { TimeTrial } from './time-trial.ts';
 export { TrialRuns } from './trial-runs.ts';
