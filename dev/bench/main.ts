@@ -63,6 +63,10 @@ async function bench(args: readonly string[]): Promise<number> {
     const { benchmarkIsolation } = await import('./isolation/isolation-benchmark.ts');
     return benchmarkIsolation(args.slice(1), console.log) ? 0 : 1;
   }
+  if (args[0] === 'mistakes' && !args.includes('--help')) {
+    const { benchmarkMistakes } = await import('./mistakes/mistakes-benchmark.ts');
+    return (await benchmarkMistakes(args.slice(1), console.log)) ? 0 : 1;
+  }
   if (args[0] === 'yield' && !args.includes('--help')) {
     const { benchmarkYield } = await import('./bugs/yield-table.ts');
     benchmarkYield(args.slice(1), console.log);

@@ -69,6 +69,9 @@ export const benchUsage = `Usage: npm run bench [-- start]
        npm run bench -- checker --peer COMMAND [--peer COMMAND] [--only TEXT] [--seed NUMBER] [--repetitions NUMBER] [--limit SECONDS]
                         "ballotproof check" and other checkers by turns: wall time, CPU time, peak memory and verdicts;
                         COMMAND gets the path of a history, and prints valid, invalid or unknown (docs/contributing/benchmarks.md)
+       npm run bench -- mistakes [--checkout FOLDER]
+                        makes the usual mistakes in five definitions, and scores the screens; needs Python 3, Docker and the simulator;
+                        exit status 1: fewer than nine of ten have their stage and their evidence, or one has wrong advice
        npm run bench -- isolation [--against CHECKOUT] [--only TEXT] [--repetitions NUMBER] [--seed NUMBER]
                                   [--count NUMBER] [--clients NUMBER] [--keys NUMBER] [--staleness NUMBER]
                         cost of checking --count valid transactions (default: 100k) at twelve levels, compared with a tenth of them,
