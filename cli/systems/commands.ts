@@ -67,7 +67,7 @@ const newHelp: HelpPage = {
 const upHelp: HelpPage = {
   notes: ['Ctrl-C removes the nodes. Their logs stay only after a failure.'],
   statuses: '0 it worked, 254 a node or an operation has failed, 255 internal error',
-  example: [`systems up ${exampleSystem}`],
+  example: ['systems up examples/systems/my-kv-process.yaml'],
 };
 
 const checkHelp: HelpPage = {
