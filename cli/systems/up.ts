@@ -77,7 +77,7 @@ async function plannedTest(
   source: string,
   { environment: asked, workload, set, store }: UpOptions,
 ): Promise<PlannedTest> {
-  if (asked !== undefined && asked !== 'docker' && asked !== 'process')
+  if (asked !== undefined && (traitsOf(asked).isVirtual || traitsOf(asked).isRemote === true))
     throw new UsageError(`"systems up" needs nodes that your tools can reach; use --environment docker or process.`);
   const settled = await settledKeys(source, lookPlace({ environment: asked, store }));
   const loaded = await loadDefinition(source, { settled });

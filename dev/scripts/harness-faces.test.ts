@@ -13,10 +13,10 @@ const faceSizes = {
   cluster: 89,
   judge: 124,
   report: 73,
-  run: 31,
+  run: 32,
   search: 81,
   nightly: 21,
-  doctor: 8,
+  doctor: 9,
 };
 
 test('harness has at most ten parts', () => {

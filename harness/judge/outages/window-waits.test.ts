@@ -7,15 +7,14 @@ import { windowWaits } from './window-waits.ts';
 
 function killed(window: number, node: string, fromS: number, untilS: number): readonly Op[] {
   const fault: Fault = { kind: 'kill', nodes: [node] };
-  const line = (seconds: number, value: object): Op =>
-    ({
-      index: 0,
-      process: 'nemesis',
-      type: 'info',
-      f: 'kill',
-      value: { window, fault, ...value },
-      timeNs: seconds * 1e9,
-    }) as Op;
+  const line = (seconds: number, value: object): Op => ({
+    index: 0,
+    process: 'nemesis',
+    type: 'info',
+    f: 'kill',
+    value: { window, fault, ...value },
+    timeNs: seconds * 1e9,
+  });
   return [
     line(fromS, { phase: 'inject', target: null }),
     line(fromS, { phase: 'probe', when: 'injected', effective: true, evidence: '' }),
