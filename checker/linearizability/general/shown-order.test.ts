@@ -33,6 +33,9 @@ const stores: Readonly<Record<string, Store>> = {
       odd: items.filter((n) => Number(n) % 2 === 1),
     }),
   },
+  'numbered records': { written: (n) => n, shown: (items) => items.map((value, at) => ({ at, value })) },
+  'values by their places': { written: name, shown: (items) => Object.fromEntries(items.entries()) },
+  'places by their values': { written: name, shown: (items) => Object.fromEntries(items.map((one, at) => [one, at])) },
   queue: { written: name, shown: (items) => items[0] ?? null, taken: (items) => items.slice(1) },
   stack: { written: name, shown: (items) => items.at(-1) ?? null, taken: (items) => items.slice(0, -1) },
 };

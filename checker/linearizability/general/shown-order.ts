@@ -45,7 +45,7 @@ export function shownOrders(
     const { input, output, observes } = actionOf(call) ?? {};
     for (const list of listsOf(output === undefined && observes === true ? input : output)) {
       const places = new Map<string, number[]>();
-      const values = partsOf(list).flatMap((part) => valuesIn(part, writers, lengths));
+      const values = partsOf(withoutCounter(list, writers)).flatMap((part) => valuesIn(part, writers, lengths));
       for (const [place, value] of values.entries()) listAt(places, value).push(place);
       // A write may repeat its own value in its answer.
       for (const value of places.keys())
@@ -94,10 +94,32 @@ export function shownOrders(
   return (['earlier', 'later', 'unrelated'] as const).flatMap((lacking) => [guide(1, lacking), guide(-1, lacking)]);
 }
 
-/** The outermost lists and single values of a result. The fields of an object are unrelated to each other. */
+/** The outermost lists and single values of a result. The fields of an object are unrelated, unless their names or values number them. */
 function listsOf(result: unknown): readonly unknown[] {
   if (result === undefined) return [];
-  return isObject(result) && !Array.isArray(result) ? Object.values(result).flatMap(listsOf) : [result];
+  if (!isObject(result) || Array.isArray(result)) return [result];
+  const [names, values] = [Object.keys(result), Object.values(result)];
+  if (isCounter(names.map(Number)) && !values.some(Array.isArray)) return [values];
+  const byNumber = values.every((value) => typeof value === 'number')
+    ? [names.toSorted((one, other) => Number(result[one]) - Number(result[other]))]
+    : [];
+  return [...byNumber, ...values.flatMap(listsOf)];
+}
+
+/** A field that numbers records could be mistaken for written values. It is left out if another field tells the writes apart. */
+function withoutCounter(list: unknown, written: ReadonlyMap<string, unknown>): unknown {
+  if (!Array.isArray(list) || !list.every((item) => typeof item === 'object' && item !== null)) return list;
+  const records: readonly (readonly unknown[])[] = list.map(Object.values);
+  const columns = (records[0] ?? []).map((_, at) => records.map((fields) => fields[at] ?? null));
+  const counter = columns.findIndex(isCounter);
+  const tellsApart = (column: readonly unknown[], at: number): boolean =>
+    at !== counter && new Set(column.map(textOf).filter((text) => written.has(text))).size === list.length;
+  return counter >= 0 && columns.some(tellsApart) ? records.map((fields) => fields.toSpliced(counter, 1)) : list;
+}
+
+/** Whether these are at least three numbers, which go up or down in steps of one. */
+function isCounter(all: readonly unknown[]): boolean {
+  return all.length > 2 && [1, -1].some((step) => all.every((one, at) => one === Number(all[0]) + step * at));
 }
 
 /** A value and all values inside it, from left to right. */
