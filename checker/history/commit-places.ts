@@ -12,7 +12,9 @@ export function commitPlaces(
 ): Int32Array {
   const numbers: Readonly<{ row: number; value: number | bigint }>[] = [];
   for (let row = 0; row < size; row += 1) {
-    const value = stated(row) ?? null;
+    const given = stated(row) ?? null;
+    // Many APIs send numbers of 64 bits as texts.
+    const value = typeof given === 'string' && /^\d{1,40}$/.test(given) ? BigInt(given) : given;
     if (value === null || endings[type[row] ?? 0] === 'fail') continue;
     if ((typeof value !== 'bigint' && (typeof value !== 'number' || !Number.isFinite(value))) || value < 0)
       throw refusal(

@@ -43,7 +43,8 @@ test.each(Object.entries(shapes))('%s can state their order of commits, and a mi
 test.each([
   [undefined, /has no place in the order of commits/],
   [7, /has the same place in the order of commits/],
-  ['8', /"version" is "8" for event 0/],
+  ['7', /has the same place in the order of commits/],
+  ['0/8A', /"version" is "0\/8A" for event 0/],
   [-1, /"version" is -1 for event 0/],
 ])('the place %s beside the place 7 is refused', (first, message) => {
   expect(() => checkHistory(events(first, 7), stated)).toThrow(message);
