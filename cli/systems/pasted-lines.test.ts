@@ -25,6 +25,7 @@ test.each([
   "'localhost:8080/hooks/Zq8w7sesame6r5t4?p=Pw9a8!sesame&Xk3v9sesame0Qz1' -d t=x",
   "localhost:8080/a -H 'X-WP-Nonce: 5f3a9c01be-sesame' -H 'Accept:' -H 'X-Empty;' -d 't=the code is 7sesameQ4x9Lm2'",
   '-g \'localhost:8080/a?f[0]={1,2}\' --json \'{"to":"http://a.test/0d1f6c52-7a1e-4c1b-9b1a-sesame"}\'',
+  'localhost:8080/a/quozisesamejuxepa -d t=x',
   'localhost:8080/$SHOP_TOKEN/sesame-of-stack -d t=x',
 ])('the definition has the same request as %s, without its credentials', (words) => {
   const write = `curl ${words}`;
@@ -47,6 +48,10 @@ test.each([
   [{ write: 'curl localhost:8080/a -d t=$NOT_SET_HERE' }, /NOT_SET_HERE is not set/],
 ])('refuses %j', (given, message) => {
   expect(() => pasted(given)).toThrow(message);
+});
+
+test('hides a key that is written in groups', () => {
+  expect(JSON.stringify(pasted({ write: 'curl localhost:8080/a?l=7GK2M-QW9ZP-4HX8D -d t=x' }))).not.toContain('QW9ZP');
 });
 
 test('lists the values that stay, and hides no ordinary one', () => {

@@ -22,6 +22,7 @@ test.each([
     'curl http://ann:p%40ss@localhost --json {}',
     { login: 'ann:p@ss', headers: { 'content-type': 'application/json' } },
   ],
+  ["curl -G 'localhost?a=1&' -d b=2", { target: '/?a=1&b=2' }],
   [`curl localhost -F 'a="b c"'`, { body: expect.stringContaining('name="a"\r\n\r\nb c\r\n--') }],
 ])('reads %s', (line, request) => {
   expect(parsed(line)).toMatchObject(request);
@@ -48,6 +49,7 @@ test.each([
   ['curl "localhost/{a,b}"', /add -g/],
   ['curl localhost -d {a,b}', /put quotes/],
   ['curl localhost -F "a=b;c"', /--form-string/],
+  [String.raw`curl localhost -d $'\ud83d\ude00'`, /write the character itself/],
   ['curl ftp://localhost', /not one of HTTP/],
   [String.raw`curl localhost -H $'A: b\r\nC: d'`, /header is not valid/],
 ])('refuses %j', (line, message) => {

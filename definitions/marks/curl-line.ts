@@ -52,7 +52,9 @@ export function curlLine(line: string, { variables, folder }: LineContext): Past
   if (!/^[A-Z]+$/.test(method)) throw new UsageError('-X needs a method in capitals, such as POST.');
   // With -G, the data replaces each --url-query.
   const added = isGet && data.length > 0 ? [data.join('')] : all(/^url-query$/).map((one) => dataOf(one, folder));
-  const query = [url.query.slice(1), ...added].filter((part) => part !== '').join('&');
+  const query = added
+    .filter((part) => part !== '')
+    .reduce((all, part) => all + (all === '' || all.endsWith('&') ? '' : '&') + part, url.query.slice(1));
   const path = upload !== undefined && url.path.endsWith('/') ? url.path + urlEncoded(basename(upload)) : url.path;
   const target = withBraces(path + (query === '' ? url.query : `?${query}`));
   const headers = new Map([

@@ -61,8 +61,12 @@ function unquoted(text: string, variables: Variables): string {
   if (text.startsWith('\\')) return text === '\\\n' ? '' : text.slice(1);
   if (text.startsWith("$'")) {
     const bytes = Buffer.from(asBytes(text.slice(2, -1)).replaceAll(byteEscape, unescaped), 'latin1');
-    if (isUtf8(bytes) && !bytes.includes(0)) return bytes.toString();
-    throw new UsageError(String.raw`an escape such as \xe9 gives no text in UTF-8; write the character itself.`);
+    // Firefox writes an emoji as two surrogates, which bash does not join.
+    const hasSurrogate = text.match(/\\(?:u[dD][89a-fA-F]|[^])/g)?.some(({ length }) => length > 2) === true;
+    if (isUtf8(bytes) && !bytes.includes(0) && !hasSurrogate) return bytes.toString();
+    throw new UsageError(
+      String.raw`an escape such as \xe9 or \ud83d gives no text in UTF-8; write the character itself.`,
+    );
   }
   const inQuotes = /^\$?"(.*)"$/s.exec(text)?.[1];
   return (inQuotes ?? text).replaceAll(

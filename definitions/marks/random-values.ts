@@ -8,6 +8,9 @@ const hexadecimal = /(?<![\da-z])(?=[a-f]*\d)(?=\d*[a-f])[\da-f]{10}|\d{16}|[\da
 const syllable = /[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g;
 const consonants = /[b-df-hj-np-tv-xz]{6}/i;
 const hasDigitsInside = /[a-z]\d+[a-z]+\d+[a-z]/i;
+const rareLetters = /(?:[jqxz][^jqxz]*){2}/i;
+/** Licence keys and the passwords of apps, such as `7GK2M-QW9ZP-4HX8D`. */
+const groups = /(?<![\da-z])(?:[\da-z]{4}(?:-[\da-z]{4}){2,}|[\da-z]{5}(?:-[\da-z]{5}){2,})(?![\da-z])/gi;
 const dateOrEscape = /\d{4}-?\d\d-?\d\dT[\d:.]{4,15}Z?|%[\dA-F]{2}/gi;
 
 /** The words of a request that look like tokens, whatever their names are. They may overlap, and the widest come first. */
@@ -32,13 +35,14 @@ export function shownValues(request: PastedRequest): readonly Field[] {
 
 /** Random text changes between digits, capitals and small letters more often than names do, or it lacks vowels. */
 function looksRandom(value: string): boolean {
-  const text = value.replaceAll(dateOrEscape, ' ');
+  const text = value.replaceAll(dateOrEscape, ' ').replaceAll(groups, (key) => key.replaceAll('-', ''));
   const isRandom = (word: string): boolean => {
     const syllables = word.match(syllable) ?? [];
     const odd = syllables.filter((one) => one.length === 1 || !/[aeiouy]/i.test(one) || consonants.test(one));
     const isMixed = odd.length >= 3 && word.length / syllables.length <= 4;
     return (
       isMixed ||
+      (word.length >= 15 && /^(?:[\da-z]+|[\dA-Z]+)$/.test(word) && rareLetters.test(word)) ||
       (word.length >= 12 && (consonants.test(word.replaceAll(/[A-Z](?=[a-z]{3})/g, ' ')) || hasDigitsInside.test(word)))
     );
   };
