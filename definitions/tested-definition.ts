@@ -61,10 +61,10 @@ export type DefinitionOptions = Readonly<{
   changeTo: string;
 }>;
 
-/** `nodes`: the names of nodes that are defined elsewhere. `found`: what is known about them. */
+/** `nodes`: the names of nodes that are defined elsewhere. `found`: what is known about them. `aside`: the side services. */
 export type DefinitionToRun = LoadedDefinition &
   KnownSecrets &
-  Readonly<{ nodes?: readonly string[] | null; found?: readonly FoundNode[] }> &
+  Readonly<{ nodes?: readonly string[] | null; found?: readonly FoundNode[]; aside?: readonly string[] }> &
   Readonly<{
     /** The definition that `firstBuild` of its plans names (default: they have none). */
     first?: SystemDefinition;
@@ -125,7 +125,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     ...(definition.pasted !== undefined && { usualPreset: marksName }),
     hunt: huntOffer(definition),
     ...(spoken !== undefined && { usualPreset: Object.keys(definition.workloads)[0] ?? '' }),
-    ...(loaded.settled !== undefined && { sideServices: loaded.settled.aside }),
+    sideServices: [...new Set([...(loaded.settled?.aside ?? []), ...(loaded.aside ?? [])])],
     known: (definition.known ?? []).map(knownBugOf),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),

@@ -3,7 +3,7 @@ import type { ExternalNodes } from '#interfaces';
 import { engineOrThrow } from '../docker/engine.ts';
 import { hasFixedAddress } from './compose-file.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
-import { imageOrigin, isContacted, namedServices, projectNodes } from './project-nodes.ts';
+import { imageOrigin, isContacted, namedServices, projectNodes, sideServices } from './project-nodes.ts';
 import { readProject } from './read-project.ts';
 import { hasOnlyUsedFolders, promisedVolumes, stateVolumes } from './state-volumes.ts';
 
@@ -27,7 +27,7 @@ export type FoundNode = Readonly<{
 }>;
 
 /**
- * The names of externally defined nodes, and what is known about each. Starts nothing.
+ * The names of externally defined nodes, and what is known about each. `aside`: the side services. Starts nothing.
  * `services` chooses among those of a Compose file.
  * @throws UsageError, without `secrets`, when they cannot be determined or used
  */
@@ -35,7 +35,7 @@ export async function externalNodeNames(
   source: ExternalNodes,
   secrets: Secrets = {},
   services: readonly string[] | undefined = source.services,
-): Promise<Readonly<{ nodes: readonly string[]; found: readonly FoundNode[] }>> {
+): Promise<Readonly<{ nodes: readonly string[]; found: readonly FoundNode[]; aside?: readonly string[] }>> {
   if ('compose' in source) {
     const project = await readProject(source, secrets);
     const nodes = projectNodes(project, { ...source, ...(services !== undefined && { services }) });
@@ -53,7 +53,7 @@ export async function externalNodeNames(
       uses: namedServices(node, file),
       hasFixedAddress: hasFixedAddress(file.services[node] ?? {}),
     }));
-    return { nodes, found };
+    return { nodes, found, aside: sideServices(project, nodes, source) };
   }
   const { docker } = await engineOrThrow();
   const containers = await containersLabelled(docker, source);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ComposeFile } from './compose-file.ts';
-import { projectNodes } from './project-nodes.ts';
+import { projectNodes, sideServices } from './project-nodes.ts';
 
 const build = { context: '/repo' };
 
@@ -82,4 +82,10 @@ test.each([
   [{ a: { deploy: { replicas: 3 } } }, ['a'], 'it runs 3 times; write one service for each node'],
 ])('is rejected with a one-line error: %j', (services, asked, message) => {
   expect(() => nodesOf(services, {}, asked && { services: asked })).toThrow(message);
+});
+
+test('a service that is neither a node nor a job is a side service', () => {
+  const web = { depends_on: { migrate: { condition: 'service_completed_successfully' } } };
+  const file = { name: 'shop', services: { web, migrate: {}, seed: {}, db: {} } };
+  expect(sideServices({ file, disabled: {}, path: 'c.yml' }, ['web'], { jobs: ['seed'] })).toEqual(['db']);
 });

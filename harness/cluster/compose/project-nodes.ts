@@ -93,15 +93,27 @@ function profileQuestion(waiting: readonly string[], { disabled, path }: Project
   return `${path}: ${waiting.join(', ')} would not start without a profile. Which profile do you mean? Add "profiles: [${profiles[0]}]"${choices} to the definition`;
 }
 
-/** The largest groups of services that run the same program. */
-function largestGroups(file: ComposeFile): readonly (readonly string[])[] {
-  const { services } = file;
+/** The services that run beside the nodes, and get no faults. */
+export function sideServices(
+  { file, replicas }: Project,
+  nodes: readonly string[],
+  { jobs = [] }: Choice,
+): readonly string[] {
+  const taken = [...nodes, ...jobs.flatMap((name) => replicas?.get(name) ?? name)];
+  return lastingServices(file).filter((name) => !taken.includes(name));
+}
+
+function lastingServices({ services }: ComposeFile): readonly string[] {
   const jobs = Object.values(services).flatMap(({ depends_on: needed = {} }) =>
     Object.keys(needed).filter((name) => needed[name]?.condition === 'service_completed_successfully'),
   );
-  const names = inOrder(Object.keys(services)).filter(
-    (name) => !jobs.includes(name) && instancesOf(services[name] ?? {}) > 0,
-  );
+  return inOrder(Object.keys(services)).filter((name) => !jobs.includes(name) && instancesOf(services[name] ?? {}) > 0);
+}
+
+/** The largest groups of services that run the same program. */
+function largestGroups(file: ComposeFile): readonly (readonly string[])[] {
+  const { services } = file;
+  const names = lastingServices(file);
   const largestBy = (originOf: (service: ComposeService) => string): readonly (readonly string[])[] => {
     const groups = [...Map.groupBy(names, (name) => originOf(services[name] ?? {})).values()];
     return groups.filter((group) => groups.every(({ length }) => length <= group.length));
