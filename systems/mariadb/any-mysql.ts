@@ -26,7 +26,12 @@ export const anyMysql: BundledClient = {
     withConnection(at, async (connection) => {
       const query = 'show global variables where variable_name in (?)';
       const rows = await connection.query<{ Variable_name: string; Value: string }[]>(query, [askedVariables]);
-      return Object.fromEntries(rows.map((row) => [row.Variable_name, row.Value]));
+      // A login may lack the right to ask for the role.
+      const role = await isPrimary(at).then(
+        (is) => (is ? 'primary' : 'replica'),
+        () => 'unknown',
+      );
+      return { ...Object.fromEntries(rows.map((row) => [row.Variable_name, row.Value])), role };
     }),
   ready: async (at) => ['Synced', undefined].includes((await withConnection(at, galeraStatus))?.state),
   areJoined: async (all) => {

@@ -24,3 +24,11 @@ test.each([
   const server = { files: { '/a.cnf': '[galera]' }, reported };
   expect(mysqlPromises(settingsOf([server, server])).without ?? []).toEqual(without);
 });
+
+test.each([
+  ['replica', []],
+  ['primary', ['power']],
+])('a %s without syncs beside a server with the weak default gets the faults %j', (role, faults) => {
+  const weakened = { reported: { ...logged, innodb_flush_log_at_trx_commit: '2', role } };
+  expect(mysqlPromises(settingsOf([{ reported: logged }, weakened])).faults ?? []).toEqual(faults);
+});

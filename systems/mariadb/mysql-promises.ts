@@ -26,7 +26,9 @@ export function mysqlPromises(settings: ServerSettings): Promises {
       untested: ['stops, kills and power failures, because such a cluster needs an operator to start again', ...stale],
     };
   const shape = { recovers: isAlone, converges: !isAlone };
-  if (!settings.each.some(hasWeakDefault) || settings.each.some(givesUpSyncs))
+  // Replicas often give up syncs, and that is no reason to convict the default of their primary.
+  const hasDefault = settings.each.some((own) => hasWeakDefault(own) && !givesUpSyncs(own));
+  if (!hasDefault || settings.each.some((own) => givesUpSyncs(own) && own.reported('role') !== 'replica'))
     return { ...shape, faults: ['power'], untested: stale };
   const power = 'power failures, because a server with a binary log may lose commits without "sync_binlog=1"';
   return { ...shape, without: ['power'], untested: [power, ...stale] };
