@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { testFolder } from '#foundation/testing';
 import type { Completion, NodeAddress } from '#interfaces';
 import { equalNodes } from '#nemesis';
@@ -270,6 +270,12 @@ describe('a write that sends a version', () => {
     await perform('write', 5);
     await perform('write', 5);
     expect(writes).toEqual(expected);
+  });
+
+  test('without "cas", a warning says that lost updates stay unnoticed', async () => {
+    using write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    await cluster(register('PUT /kv/{key}?rev={version} {value}'), store);
+    expect(write.mock.calls).toEqual([[expect.stringContaining('lost updates')]]);
   });
 
   test.each([

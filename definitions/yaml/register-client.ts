@@ -124,6 +124,12 @@ function readRegister(source: YamlSource, request: HttpClient['parse']): Require
       : writeField(source, register.write, request);
   const ofCas = ['key', 'from', 'to', ...versionNames(source, register?.cas ?? '', at('cas'))];
   const cas = register?.cas === undefined ? null : request(register.cas, at('cas'), ofCas);
+  if (versioned !== null && cas === null) {
+    warnOnce(
+      at('write').place,
+      'a "write" cannot show that the server accepts an old version; to find such lost updates, add the same request as "cas", with {to} for {value}.',
+    );
+  }
   if (version !== null && versioned === null && !JSON.stringify(cas).includes('{version')) {
     warnOnce(
       at('version').place,
