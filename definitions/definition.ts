@@ -94,6 +94,8 @@ export type SystemDefinition = DefinitionData &
     startsPrograms?: boolean;
     /** @internal The key `port` of a definition in YAML. */
     containerPort?: number | undefined;
+    /** @internal The names of the ports that the clients and the nodes of a role use in YAML. The client port is ''. */
+    usedPorts?: (role: string | undefined) => Readonly<{ byClients: readonly string[]; byNodes: readonly string[] }>;
     /** @internal Whether it is a YAML definition whose clients, probes and actions are all plain HTTP requests. */
     sendsOnlyRequests?: boolean;
     /** @internal Whether `notLeader` has a text or is empty, which turns its default off. */

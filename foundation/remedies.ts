@@ -86,6 +86,7 @@ export const remedies = {
     hostClockMoved: 'Another program may have set the clock during the test. Run it again, or use the simulator.',
     wrongRecord:
       'If the message points to your clients, correct those. Otherwise please report this as a bug in Ballotproof.',
+    backgroundServer: 'Turn off the daemon mode of your server, and start it with `exec` and without `&`.',
     filesDiffer: 'Read the logs in `nodes/`, and run it again.',
     spoiledRun: 'Run it again. If it comes back, find out what disturbs Docker or pauses this machine.',
     lostNode: 'Check the machines of the nodes and workers, and run it again.',

@@ -1,3 +1,5 @@
+import { UsageError, VersionUnavailable } from './operating-error.ts';
+
 /** The stages of a start, in order. */
 export type StartStage = 'image' | 'process' | 'port' | 'readiness' | 'first operation';
 
@@ -5,4 +7,14 @@ export type StartStage = 'image' | 'process' | 'port' | 'readiness' | 'first ope
 export function failedStage(stage: StartStage, requests: readonly string[] = []): string {
   const sent = requests.length === 0 ? '' : ` Last sent: ${requests.join('; ')}.`;
   return `The start failed at the stage "${stage}".${sent}`;
+}
+
+/** Rethrows the error of a build or a pull, with its stage if the user can correct it. */
+export function failAtImage(error: unknown): never {
+  if (error instanceof VersionUnavailable) throw error; // its message is also the reason for skipping a test
+  const stage = failedStage('image');
+  // The message may end with a command to copy.
+  if (error instanceof UsageError && !error.message.includes(stage))
+    error.message = `${stage} ${error.message.replace(/^the(re)? /, (word) => `T${word.slice(1)}`)}`;
+  throw error;
 }

@@ -290,8 +290,11 @@ export type FailedStart = Readonly<{
 /** `evidence`: the request as it was filled in, and its answer or error. */
 export type Unreadiness = Readonly<{ stage: 'port' | 'readiness'; evidence: string }>;
 
-/** `command`: as it was filled in, without secrets; null: that of its image. `givenPorts`: empty if its client port is unknown. */
-export type NodeLaunch = Readonly<{ command: string | null; givenPorts: readonly number[] }>;
+/** `name`: its key in `ports`; '': it is the client port. */
+export type GivenPort = Readonly<{ port: number; name: string; isForClients: boolean }>;
+
+/** `command`: as it was filled in, without secrets; null: that of its image. `givenPorts`: those in use; empty if its client port is unknown. */
+export type NodeLaunch = Readonly<{ command: string | null; givenPorts: readonly GivenPort[] }>;
 
 /** `f`: its operation, if it has one. `parts`: what was sent, with secrets. The sender adds `answer` when that arrives. */
 export type SentRequest = { f?: string | undefined; template: string; parts(): readonly string[]; answer?: string };

@@ -121,8 +121,10 @@ async function nodeLines(
   }: Readonly<{ system: System; cluster: Cluster; directory: string; failures: Failures }>,
 ): Promise<string> {
   const { command = null, givenPorts = [] } = system.launch?.(node) ?? {};
-  const { host = cluster.addressOf?.(node).client.host, ports = givenPorts } = (await cluster.listening?.(node)) ?? {};
-  const addresses = [...new Set(ports)].map((port) => `${host}:${port}`);
+  const { host = cluster.addressOf?.(node).client.host, ports = givenPorts.map(({ port }) => port) } =
+    (await cluster.listening?.(node)) ?? {};
+  const names = new Map(givenPorts.flatMap(({ port, name }) => (name === '' ? [] : [[port, ` (${name})`] as const])));
+  const addresses = [...new Set(ports)].map((port) => `${host}:${port}${names.get(port) ?? ''}`);
   const indent = ' '.repeat(node.length);
   return [
     `${node}  ${failures.has(node) ? 'not ready' : 'ready'}  ${addresses.join(', ')}`,

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { UsageError } from '#foundation';
 import { type FailedDefinedStart, failedStart } from './failed-start.ts';
 
+const client = { port: 80, name: '', isForClients: true };
+const peer = { port: 82, name: 'peer', isForClients: false };
 const start: FailedDefinedStart = {
   driver: 'container',
   system: 'my-kv',
@@ -10,7 +12,7 @@ const start: FailedDefinedStart = {
   readyTimeoutMs: 60_000,
   unready: { stage: 'port', evidence: 'GET /up: connect ECONNREFUSED' },
   command: 'exec server --port 81',
-  givenPorts: [80],
+  givenPorts: [client],
   ports: [81, 22],
   log: { path: '/store/n2/node.log', tail: 'loading\n\n  listening on 81\n' },
 };
@@ -24,14 +26,21 @@ test('a node that never becomes ready is reported with its stage, its ports, the
   );
 });
 
+test('a closed port is shown with its placeholder', () => {
+  expect(failedStart({ ...start, givenPorts: [client, peer] }).message).toContain(
+    'not on port 80 or port 82 ({port:peer}).',
+  );
+});
+
 const answered = { stage: 'readiness', evidence: '503' } as const;
 
 test.each<[string, Partial<FailedDefinedStart>]>([
   ['process', { exit: 'exited with status 2' }],
   ['port', { ports: [], unready: answered }],
   ['port', { ports: null }],
-  ['port', { givenPorts: [80, 81] }],
-  ['readiness', { givenPorts: [80, 81], unready: answered }],
+  ['port', { givenPorts: [client, peer], ports: [80] }],
+  ['port', { givenPorts: [client, peer], ports: [82], unready: answered }],
+  ['readiness', { givenPorts: [client, peer], ports: [80], unready: answered }],
   ['readiness', { ports: [80] }],
 ])('the stage is "%s" after %j', (stage, changes) => {
   expect(failedStart({ ...start, ...changes }).message).toContain(`at the stage "${stage}"`);

@@ -117,8 +117,13 @@ function readiness(state: SystemState, readyOf: (node: string) => SystemDefiniti
 
 function launchOf({ parts, definition, secrets, commands, started }: SystemState, node: string): NodeLaunch {
   const command = commands.get(node);
-  const { own } = declaredRoleOf(parts, node);
+  const { own, name: role } = declaredRoleOf(parts, node);
   const { port = own.port ?? definition.containerPort, namedPorts = definition.ports ?? {} } = started.get(node) ?? {};
+  const used = definition.usedPorts?.(definition.roles === undefined ? undefined : role);
+  const { byClients = [''], byNodes = Object.keys(namedPorts) } = used ?? {};
+  // An image may listen on a port without being told, but a process cannot know its own.
+  const isUsed = (name: string): boolean => !started.has(node) || [...byClients, ...byNodes].includes(name);
+  const all = typeof port === 'number' && own.port !== 'none' ? Object.entries({ '': port, ...namedPorts }) : [];
   return {
     command:
       command === undefined
@@ -129,7 +134,9 @@ function launchOf({ parts, definition, secrets, commands, started }: SystemState
               .replaceAll(/\s*\n\s*/g, ' ⏎ '),
             commandLengthMax,
           ),
-    givenPorts: typeof port === 'number' && own.port !== 'none' ? [port, ...Object.values(namedPorts)] : [],
+    givenPorts: all.flatMap(([name, number]) =>
+      isUsed(name) ? { port: number, name, isForClients: byClients.includes(name) } : [],
+    ),
   };
 }
 

@@ -1,8 +1,11 @@
 import { orElse } from '#foundation';
 import type { ClusterNode } from '#interfaces';
+import type { SystemDefinition } from '../definition.ts';
 import { clientPort } from './client-port.ts';
 import { connected } from './connected.ts';
 import type { YamlSource } from './node-fields.ts';
+import { isRequestLine } from './request-line.ts';
+import { textsIn } from './template.ts';
 import { portsIn, portsOfNodes, type UsedPort } from './used-ports.ts';
 
 /** Rejects unless a node listens. `holdMs`: as in `connected`. */
@@ -32,6 +35,19 @@ export function portCheck(source: YamlSource): PortCheck {
         if (port === ports.at(-1)) throw error;
       }
     }
+  };
+}
+
+/** HTTP requests and bundled clients go to the client port without naming it. */
+export function usedPorts(source: YamlSource): NonNullable<SystemDefinition['usedPorts']> {
+  const { keys } = source;
+  return (role) => {
+    const ofProgram = portsIn(keys.client, keys).map(({ name }) => name);
+    const usesClientPort = ofProgram.length === 0 || textsIn(keys).some(isRequestLine);
+    return {
+      byClients: usesClientPort ? ['', ...ofProgram] : ofProgram,
+      byNodes: portsOfNodes(source, role).map(({ name }) => name),
+    };
   };
 }
 

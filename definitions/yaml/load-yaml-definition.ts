@@ -14,7 +14,7 @@ import { resolvedData, withKeysOfRoles } from '../schema/resolved-data.ts';
 import { keysOfProgram, keysOfRequests } from '../schema/yaml-keys.ts';
 import { speaksField } from '../speaks/speaks-field.ts';
 import { actionFields } from './action-fields.ts';
-import { portOfProgram } from './awaited-ports.ts';
+import { portOfProgram, usedPorts } from './awaited-ports.ts';
 import { clientFields } from './client-fields.ts';
 import { followerAnswer } from './follower-answer.ts';
 import { HttpRoutes } from './http-routes.ts';
@@ -66,6 +66,7 @@ export function loadYamlDefinition(
     ...clientFields(source),
     startsPrograms: true,
     containerPort: keys.port,
+    usedPorts: usedPorts(source),
     ...(look && settled === undefined && { openKeys: written }),
     sendsOnlyRequests: sendsOnlyRequests(keys),
     ...((follower?.text !== undefined || follower?.status?.length === 0) && { declaresFollowers: true }),

@@ -1,4 +1,4 @@
-import { suggestion } from '#foundation';
+import { editDistance, suggestion } from '#foundation';
 import { keyNumber } from './key-number.ts';
 
 /** The value of a placeholder. `form` is the text after its colon, as in `{port:raft}`. */
@@ -175,9 +175,9 @@ export function placeholderObjection(
 /** What to say about a placeholder that is not among `known`. */
 export function unknownText(name: string, form: string | undefined, known: readonly string[]): string {
   const given = name === 'file' && form !== undefined ? `file:${form}` : name;
-  const advice = suggestion(
-    given,
-    [...new Set(known)].filter((one) => !one.endsWith(asList(''))),
-  );
+  const names = [...new Set(known)].filter((one) => !one.endsWith(asList('')));
+  // The nearest name of all may have another meaning, as {port} has for {dir}.
+  const isTypo = names.some((one) => editDistance(given, one) <= 2 || one.startsWith(given) || given.startsWith(one));
+  const advice = isTypo ? suggestion(given, names) : `the known ones are ${names.join(', ')}.`;
   return `unknown placeholder {${given}}; ${advice} For plain text, write \\{${form === undefined ? name : `${name}:${form}`}}.`;
 }

@@ -30,6 +30,18 @@ test.each([
   expect(await ready(at, {}).catch(() => false)).toBe(isReady);
 });
 
+test.each([
+  ['run {port:kv}', '{address:kv}', { byClients: ['kv'], byNodes: ['kv'] }],
+  ['run {port}', '{address}:{port}', { byClients: [''], byNodes: [''] }],
+  ['run {port:kv}\nready: GET /up', '{address:kv}', { byClients: ['', 'kv'], byNodes: ['kv'] }],
+])('a failed start counts only the ports that are used: %j', (command, client, used) => {
+  expect(load(`process: ${command}`, client).usedPorts?.(undefined)).toEqual(used);
+});
+
+test('a placeholder that is like no other gets no guess', () => {
+  expect(() => load('process: run {port} {dir}', '{address}:{port}')).toThrow('{dir}; the known ones are node, ');
+});
+
 test('an image needs no client port that no text uses', () => {
   expect(() => load('image: a\ncommand: run {port:kv}', '{address:kv}')).not.toThrow();
   expect(() => load('image: a\ncommand: run {port}', '{address:kv}')).toThrow('"port" is missing');

@@ -82,3 +82,30 @@ test('nor is that of a container, whose log is copied from the engine', async ()
   const exits = await exitsAfter({ signal: 'SIGKILL' }, { startsAgain: false, recovers: false, copiesLog: true });
   expect(exits.at(-1)).toMatchObject({ exit: { code: 3 }, logTail: '1 starts are left' });
 });
+
+test('an exit with status 0 is not excused by a port that closes just after it', async () => {
+  const directory = testFolder('node-');
+  const { promise: exited, resolve } = Promise.withResolvers<Exit>();
+  const looks = [[80], [80]];
+  const driver = {
+    kind: 'program',
+    node: 'n1',
+    files: { directory, log: join(directory, 'node.log') },
+    start: async () => ({ exited }),
+    saveLog: async () => undefined,
+    openPorts: async () => looks.shift() ?? [],
+  };
+  const seen: string[] = [];
+  const node = new Node({
+    driver,
+    system: { ...equalNodes(['n1']), isReady: async () => true },
+    onReady: () => undefined,
+    onEvent: () => undefined,
+    onUnexpectedExit: () => seen.push('exit'),
+    onDeviation: () => seen.push('deviation'),
+  } as unknown as NodeParts);
+  await node.start(1000, never);
+  resolve({ code: 0 });
+  await expect.poll(() => looks).toEqual([]);
+  expect(seen).toEqual(['exit']);
+});

@@ -65,6 +65,8 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
   /** Resolves when the exit of the current start has been seen. */
   #exited: Promise<unknown> = Promise.resolve();
   #isClosed = false;
+  /** The watch on its port after an exit with status 0. A signal has to wait for it, because that would close the port. */
+  #background: Promise<void> | undefined;
   /** The faults under which the node may stop with an error. */
   readonly #excuses = new Set<Fault>();
   /** Set while `recover` starts the node. */
@@ -96,7 +98,8 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
       isClosed: () => this.#isClosed,
       onUnexpectedExit: (end) => {
         parts.onUnexpectedExit(end);
-        if (end.exit !== undefined && 'code' in end.exit && end.exit.code === 0) void this.#noteBackground();
+        if (end.exit !== undefined && 'code' in end.exit && end.exit.code === 0)
+          this.#background = this.#noteBackground();
       },
     });
     const shared = { ...parts, log: this.#log, current: () => this.#current };
@@ -219,6 +222,7 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
 
   async kill(graceMs?: number): Promise<void> {
     await this.#starting;
+    if (this.#background !== undefined) await this.#background;
     this.upkeep.wanted = null;
     const ports = this.isRunning ? await this.openPorts() : [];
     if (graceMs === undefined) this.#askForEnd('kill');
@@ -244,6 +248,7 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
   async stop(timeoutMs: number): Promise<void> {
     const { driver } = this;
     await this.#starting;
+    if (this.#background !== undefined) await this.#background;
     this.upkeep.wanted = null;
     if (driver.isAttached !== true) {
       if (!(await this.#terminate(timeoutMs))) await this.signal('SIGKILL');
@@ -273,7 +278,9 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
 
   /** A command may wait for its server, and only then leave it in the background. That is no crash. */
   async #noteBackground(): Promise<void> {
-    if (this.driver.kind !== 'program' || (await this.openPorts()).length === 0 || this.isRunning) return;
+    const isFree = async (): Promise<boolean> => (await this.openPorts()).length === 0 || this.isRunning;
+    // A server that crashes may keep its port a little longer than its wrapper lives.
+    if (this.driver.kind !== 'program' || (await waitUntil(isFree, { timeoutMs: endTimeoutMs, everyMs: 100 }))) return;
     this.#parts.onDeviation(
       `the command of ${this.node} has ended, but its port stayed open. It must run the server in the foreground`,
     );

@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import { hasProc, hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import { failAtImage, hasProc, hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import { sdkLibraryToMount } from '../docker/sdk-library-mount.ts';
 import type { AssertionFolders } from '../drivers.ts';
 import { OwnedProcesses } from '../left-overs/owned-processes.ts';
@@ -72,7 +72,7 @@ export async function startProject(start: ProjectStart): Promise<UserProject> {
     });
   const builders = buildersIn(project);
   announce(`${builders.length > 0 ? 'building and starting' : 'starting'} the services of ${path} ...`);
-  if (builders.length > 0) await buildImages(builders, perform).catch(complainAbout(path));
+  if (builders.length > 0) await buildImages(builders, perform).catch(complainAbout(path)).catch(failAtImage);
   await perform(['up', '--detach']).catch(async (error: unknown) => {
     const isOfHealth = error instanceof ComposeFailure && error.message.includes('unhealthy');
     const text = isOfHealth ? await unhealthyService(start.docker, project, labels) : null;
@@ -101,7 +101,7 @@ export async function buildImage(
       secrets,
       signal,
     });
-  await buildImages(['image'], perform).catch(complainAbout(path));
+  await buildImages(['image'], perform).catch(complainAbout(path)).catch(failAtImage);
 }
 
 type Perform = (args: readonly string[], environment?: Readonly<Record<string, string>>) => Promise<string>;

@@ -1,3 +1,4 @@
+import { failAtImage } from '#foundation';
 import type { ContainerSetup, ImageSource, NodeImages, System } from '#interfaces';
 
 /** `node`: the first one that runs the image. `owner` completes "the image of". */
@@ -13,7 +14,10 @@ export async function eachImage<Image>(
   for (const group of Map.groupBy(Object.entries(sources ?? {}), ([, source]) => JSON.stringify(source)).values()) {
     const [node, source] = group[0] as (typeof group)[number];
     const owners = roles.filter(({ nodes }) => group.some(([one]) => nodes.includes(one))).map((role) => role.name);
-    const image = await make(source, { node, owner: owners.length === roles.length ? name : owners.join(' and ') });
+    const image = await make(source, {
+      node,
+      owner: owners.length === roles.length ? name : owners.join(' and '),
+    }).catch(failAtImage);
     for (const [one] of group) images.set(one, image);
   }
   return images;

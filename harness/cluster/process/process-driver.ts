@@ -3,7 +3,15 @@ import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fileTextOrNull, isAlive, type ProcessIdentity, programRoot, readProcessStat, waitUntil } from '#foundation';
+import {
+  fileTextOrNull,
+  isAlive,
+  type ProcessIdentity,
+  programRoot,
+  readProcessStat,
+  waitUntil,
+  warnOnce,
+} from '#foundation';
 import { NodeFiles } from '#harness/stored';
 import type { Exit, Installation, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
 import { sdkLibraryPath } from '#simulator';
@@ -16,8 +24,10 @@ import { PatchedClocks } from '../injectors/clock/patched-clocks.ts';
 import { NodeDisk } from '../injectors/disk/node-disk.ts';
 import type { NodeLife } from '../injectors/faulty-node.ts';
 import type { ProxyNetwork } from '../injectors/links/proxy-network.ts';
+import { withDescendants } from '../injectors/with-descendants.ts';
 import type { OwnedProcesses } from '../left-overs/owned-processes.ts';
 import { preparedCommand } from '../prepared-command.ts';
+import { type Daemon, daemonsOf } from './daemons.ts';
 import { DataWitness } from './data-witness.ts';
 import { listeningPorts } from './listening-ports.ts';
 import { freePort, isPortOpen, localHost } from './local-ports.ts';
@@ -55,6 +65,9 @@ type Process = {
   /** Null until the process has printed them. */
   ports: Ports | null;
   hasExited: boolean;
+  wasSignalled?: boolean;
+  /** Whether it has exited with status 0 although nobody asked it to, as a command does that starts a daemon. */
+  hasReturned?: boolean;
   /** The limit for which it was killed. */
   memoryLimitBytes?: number;
   /** Whether its port was seen closed after its end. Another program may get the port then. */
@@ -62,7 +75,7 @@ type Process = {
 };
 
 const endTimeoutMs = 2_000;
-const daemonMs = 500;
+const daemonMs = 1_000;
 /** The Node binary and the sources of the controller. */
 const installedHere: Installation = { node: process.execPath, sources: fileURLToPath(programRoot) };
 
@@ -80,6 +93,8 @@ export class ProcessDriver implements NodeDriver {
   readonly #mark = randomUUID();
   readonly #dataWitness: DataWitness | null;
   readonly #limits: NodeLimits;
+  readonly #givenPorts = new Set<number>();
+  #sinceTicks: number | undefined;
   #latest: Process | null = null;
   /** The result of `once`. */
   #firstData: string | null = null;
@@ -175,6 +190,7 @@ export class ProcessDriver implements NodeDriver {
     });
     const hasSameData = this.#dataWitness?.isSame(command) ?? true;
     await this.#watchClocks();
+    for (const one of [port, ...Object.values(namedPorts)]) this.#givenPorts.add(one);
     const spawned = await spawnNode({
       ...command,
       node,
@@ -192,12 +208,16 @@ export class ProcessDriver implements NodeDriver {
     this.clocks.processBegan(0);
     void this.#watchClocks({ session: spawned.pid });
     const identity = owned.add(node, spawned.pid);
+    this.#sinceTicks ??= (identity ?? readProcessStat(process.pid))?.startTicks;
     const latest: Process = { spawned, identity, ports: null, hasExited: false, isPortClosed: false };
     this.#latest = latest;
     if (setup.portsIn === undefined) this.#link(latest, { peer: port, client: port });
     for (const [name, own] of Object.entries(namedPorts)) {
       this.#parts.namedPorts.get(name)?.network.retarget(node, localHost, { peer: own, client: own });
     }
+    void spawned.exited.then((exit) => {
+      latest.hasReturned = 'code' in exit && exit.code === 0 && latest.wasSignalled !== true;
+    });
     return {
       exited: spawned.exited.then((exit) => withCause(exit, latest)).finally(() => this.#onExit(latest)),
       ...(!hasSameData && {
@@ -261,19 +281,21 @@ export class ProcessDriver implements NodeDriver {
   }
 
   async listeningPorts(): Promise<readonly number[] | null> {
-    return listeningPorts(this.pids());
+    return listeningPorts([...this.pids(), ...this.#daemons().flatMap((one) => (one.isProved ? one.process.pid : []))]);
   }
 
-  /** A daemon may leave the session and overwrite its environment. Then only its port shows it. */
+  /** A daemon may leave the session and overwrite its environment. Then only its port or its folder shows it. */
   async hasSurvivors(): Promise<true | undefined> {
     const port = this.#latest?.ports?.client;
     const isSeen = async (): Promise<boolean> =>
-      this.pids().length > 0 || (port !== undefined && (await isPortOpen(port)));
+      this.pids().length + this.#daemons().length > 0 || (port !== undefined && (await isPortOpen(port)));
     return (await waitUntil(isSeen, { timeoutMs: daemonMs, everyMs: 100 })) || undefined;
   }
 
   signal(name: NodeJS.Signals): void {
-    this.#latest?.spawned.signal(name);
+    if (this.#latest === null) return;
+    this.#latest.wasSignalled = true;
+    this.#latest.spawned.signal(name);
   }
 
   signalled(): readonly SignalledProcess[] {
@@ -308,6 +330,36 @@ export class ProcessDriver implements NodeDriver {
     await waitUntil(() => this.#latest?.hasExited !== false, { timeoutMs: endTimeoutMs });
     for (const pid of this.#parts.system.isOneProcess === true ? [] : this.pids()) signalProcess(pid, 'SIGKILL');
     this.#limits[Symbol.dispose]();
+    if (this.#parts.system.isOneProcess !== true) await this.#endDaemons();
+  }
+
+  #daemons(): readonly Daemon[] {
+    const latest = this.#latest;
+    if (latest === null || this.#sinceTicks === undefined) return [];
+    return daemonsOf({
+      sinceTicks: this.#sinceTicks,
+      folder: this.files.directory,
+      givenPorts: this.#givenPorts,
+      port: latest.ports?.client,
+      isKnown: (pid) =>
+        pid === process.pid ||
+        readProcessStat(pid)?.session === latest.spawned.pid ||
+        fileTextOrNull(`/proc/${pid}/environ`)?.includes(`${nodeVariable}=`) === true,
+    });
+  }
+
+  async #endDaemons(): Promise<void> {
+    // It may not listen yet.
+    if (this.#latest?.hasReturned === true)
+      await waitUntil(() => this.#daemons().length > 0, { timeoutMs: daemonMs, everyMs: 100 });
+    for (const { process: daemon, name, ports, isProved } of this.#daemons()) {
+      if (isProved) {
+        for (const pid of isAlive(daemon) ? withDescendants([daemon.pid]) : []) signalProcess(pid, 'SIGKILL');
+        if (await waitUntil(() => !isAlive(daemon), { timeoutMs: endTimeoutMs })) continue;
+      }
+      const fact = `process ${daemon.pid} (${name}) still listens on port ${ports.join(', ')}`;
+      warnOnce(this.node, `${fact}. If this node has started it, end it with "kill ${daemon.pid}".`);
+    }
   }
 
   #killForMemory(limitBytes: number): void {

@@ -14,8 +14,10 @@ export const healthRows: readonly VerdictRow[] = [
     rule: 'wrongRecord',
     verdict: 'unknown',
     find: ({ contradictions }) =>
-      contradictions.map(
-        (sentence) => `the record of this run is wrong, so the run proves nothing about the system: ${sentence}`,
+      contradictions.map((sentence) =>
+        sentence.includes(', but its port stayed open.')
+          ? { sentence, reasonId: 'backgroundServer' }
+          : `the record of this run is wrong, so the run proves nothing about the system: ${sentence}`,
       ),
   },
   {

@@ -20,6 +20,7 @@ const ended = { node: 'n1', status: '', logTail: 'this machine may have been ove
 
 test.each<[ReasonId, Partial<RunFacts>]>([
   ['unexpectedExit', { unexpectedExits: [ended] }],
+  ['backgroundServer', { contradictions: ['the command of n1 has ended, but its port stayed open. It must…'] }],
   ['outOfMemory', { unexpectedExits: [{ ...ended, exit: { signal: 'SIGKILL', memoryLimitBytes: 1 } }] }],
   ['maybeOverloaded', { outages: { ...stuck, isSimulated: false }, hostLoad: 99 }],
   ['maybeStuck', { outages: { ...stuck, isSimulated: false }, hostLoad: 99, isFaultLeft: true }],
