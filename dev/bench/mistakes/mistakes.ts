@@ -67,7 +67,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'a missing folder',
     // Some servers open their first file only for a write.
     stages: ['process', 'first operation'],
-    make: (original) => inCommand(original, / (\{data\}|\/data)/, ' $1/absent'),
+    make: (original) => inCommand(original, / (\{data\}|\/data)/, ' $1/absent/db'),
     evidence: () => [/No such file or directory: '\S*absent/],
     advice: /Check "command"/,
   },
