@@ -2,6 +2,7 @@ import { join, posix } from 'node:path';
 import type Docker from 'dockerode';
 import type { NodeFiles } from '#harness/stored';
 import type { System } from '#interfaces';
+import { namedRoles } from '#nemesis';
 import { sdkLibraryPath } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
 import type { NodeClocks } from '../injectors/clock/node-clocks.ts';
@@ -41,10 +42,11 @@ export async function createContainer(parts: ContainerParts, resources: NodeReso
   const container = await parts.docker.createContainer(options).catch((error: unknown) => {
     throw explainedRefusal(error, parts);
   });
-  const { setup, place } = parts;
-  // The folders also exist in the simulator and on a dedicated disk.
+  const { system, setup, place } = parts;
+  // A role may run the command of its process, which expects that {data} exists.
   const missing: string[] = [];
-  for (const path of setup.data?.(place.name) ?? []) if (!(await hasPath(container, path))) missing.push(path);
+  for (const path of namedRoles(system).length === 0 ? [] : (setup.data?.(place.name) ?? []))
+    if (!(await hasPath(container, path))) missing.push(path);
   await copyFiles(container, setup.files(place), missing);
   return container;
 }
