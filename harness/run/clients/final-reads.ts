@@ -3,6 +3,7 @@ import type { RunObservations } from '#harness/stored';
 import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { stagger, until } from '#workloads';
+import { timeouts } from '../run-execution.ts';
 import { interpret } from './interpret.ts';
 import type { RunStage } from './run-stage.ts';
 
@@ -14,7 +15,7 @@ type FinalReads = Readonly<{
   processes: readonly number[];
   /** For each batch of reads. */
   timeLimitMs: number;
-  /** After it has aborted, no further batch begins. */
+  /** After it has aborted, no further batch begins, and the present one gets only the time of an interrupted run. */
   stop: AbortSignal;
   /** Whether a node that only fails gets fewer and fewer reads, as in every dense run (default: false). */
   backsOff?: boolean;
@@ -44,10 +45,14 @@ export async function readAllKeys(
       if (!stop.aborted && workload.parts.some(({ asksForTime }) => asksForTime?.(event) === true))
         batchEndNs = Math.min(latestNs, clock.nowNs() + timeLimitMs * 1e6);
     });
+    const endOfBatch = (): number => {
+      if (stop.aborted) batchEndNs = Math.min(batchEndNs, clock.nowNs() + timeouts.interrupted.finalReadsMs * 1e6);
+      return batchEndNs;
+    };
     endNs += timeLimitMs * 1e6;
     idle = await interpret({
       ...shared,
-      generator: until(() => batchEndNs, reads),
+      generator: until(endOfBatch, reads),
       processes: idle,
     });
     if (stop.aborted) endNs = batchEndNs;

@@ -90,6 +90,19 @@ test.each([
   expect(judgement.findings.map(({ row }) => row)).toEqual(rows);
 });
 
+test('a stop also shortens the final reads that have already begun', async () => {
+  const stop = new AbortController();
+  let readsInARow = 0;
+  const refuses = ({ f }: Attempt): boolean => {
+    readsInARow = f === 'read' ? readsInARow + 1 : 0;
+    if (readsInARow === 30) stop.abort();
+    return true;
+  };
+  const { judgement } = await refusingRun(refuses, {}, stop.signal);
+  expect(judgement.facts.isInterrupted).toBe(true);
+  expect(judgement.facts.final?.waitedMs).toBeLessThan(7000);
+});
+
 test('a stored run that did not try each kind of operation keeps its verdict', async () => {
   const { judgement } = await refusingRun(({ f }) => f === 'cas', { triesEachKind: false });
   expect(judgement.verdict).toBe('valid');

@@ -26,7 +26,7 @@ export async function awaitRecovery(live: LiveRun, work: Work): Promise<Recovery
   observe({ kind: 'phase', phase: 'heal' });
   const ifDecided = live.lostWriteMs === null ? timeouts.convicted : timeouts.broken;
   const limits = live.isDecided() ? ifDecided : timeoutsOf(execution);
-  const readiness = await waitUntilReady(cluster, patienceMs(live, work, limits), abandon);
+  const readiness = await waitUntilReady(cluster, patienceMs(live, work, limits), { stop, signal: abandon });
 
   observe({ kind: 'phase', phase: 'final reads' });
   const { processes } = work;
