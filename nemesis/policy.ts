@@ -141,7 +141,7 @@ export const policy = {
     /** Scripted episodes find most bugs of elections and logs. Pairs find those of actions and changes of members, so these systems get more. */
     scriptedShare: { usual: 0.6, withActions: 0.35 },
     /** How often each scripted episode comes, compared with the others. A single node gets only those that need no other. */
-    weights: { chase: 3, witness: 3, relay: 5, deposed: 3, outages: 3, burst: 2 },
+    weights: { chase: 3, witness: 3, relay: 5, rewind: 3, deposed: 3, outages: 3, burst: 2 },
     /** Episodes prefer partitions, so a rare kind may be allowed in many runs and never come. Each run begins with the kinds that are still untried, for this long. */
     single: [1, 3],
     /** The pause before an episode. Mostly a write shows that the cluster has recovered; if none can be seen, only time helps. */
@@ -243,6 +243,8 @@ export const policy = {
     catchUp: { writes: [16, 64], longest: 5 },
     /** After a short time in office the successor has the shorter log, and after a long one the longer. */
     diverge: { writes: [4, 12], inOffice: [0.05, 1] },
+    /** The dropped writes mostly outnumber those that replace them. Before its crash, the node has time to learn what is committed. */
+    rewind: { writes: [8, 24], served: [1, 3], beforeCrash: [0.05, 0.5] },
     /** The answers of the old leader are stale only after its successor has changed several keys. */
     deposed: { writes: [4, 12], longest: 6, clockGap: [0.02, 1], clockExtraWrites: 2 },
     /** A recovery that has left a file damaged shows only at the next one. A crash within a write is the most likely to cause that. */
@@ -421,27 +423,43 @@ export const policy = {
     withFaults: { rate: 40, timeLimitMsMax: 20_000, lengthMin: 8 },
   },
 
+  /** The list of all that a hunt can do. It goes through that list without repeats, in short runs. */
+  list: {
+    /** These runs come between those of `order`. On real nodes, they try several times as many faults in a minute as the others. */
+    turns: { simulated: { first: 5, every: 3 }, real: { first: 2, every: 2 } },
+    /** The start and the checks of a run cost as much as a few episodes. An old bug spoils the rest of its run, so more would save little. */
+    episodes: 12,
+    /** A short run ends with its episodes, and after so many intervals for each at the latest. */
+    episodeLengthMax: 7,
+    /** The kinds of fault take turns. The scripted episodes reach the most code, so they get this many in each round. */
+    scriptedWeight: 3,
+    /** A case that has had no effect, or whose run has not passed, comes again after all others. */
+    triesMax: 2,
+    /** A fault outlasts an election timeout, and meets a few writes. */
+    length: [1.5, 3],
+    writes: [1, 4],
+    /** The time until the removal. A slow node needs some to fall behind, while an action is soon over. */
+    gap: { slowing: [0.25, 0.75], changing: [0.01, 0.25], removing: [0.01, 0.25] },
+    /** Idle clients cost little, and a node that is cut off can take a write of each. */
+    clients: { opsPerInterval: 2, perNode: 8 },
+    /** The faults that need a window of their own get runs with so many, of this length. */
+    windows: { count: 3, length: 4 },
+  },
+
   /** With a baseline, a hunt adds short runs that aim at the changed code. A short failing run is cheap to compare with the baseline. */
   change: {
-    /**
-     * So many follow the first usual run, which measures the pace, and so many each later one. A usual run costs about as much as two
-     * or three of them, and a change can also break code far from it. While no changed code has run, one is enough to go on looking.
-     */
-    runs: { first: 6, later: 3, unreached: 1 },
+    /** So many follow the first usual run, which measures the pace, and so many each later one. That costs about as much as three of them. */
+    runs: { first: 8, later: 5 },
     /** A user who gives the number of runs expects a short hunt. */
     withSeeds: { perRun: 2, most: 6 },
     /** After this share of its time, a hunt adds no run while it still owes a kind of fault. */
     owingShare: 0.4,
-    /** The start and the checks of a run cost as much as a few episodes, so fewer would save little. Slow ones end the run at `length`. */
-    episodes: 6,
-    length: 40,
-    /** The episodes that look for the change mostly have one step, so a run has more of them. */
-    scouted: 8,
-    /** The kinds of run, in turn. `aimed-episodes.ts` says what each is. One that is not possible yet becomes a scouting or a mixed run. */
-    order: ['scouting', 'calls', 'mixed', 'around', 'mixed', 'scouting', 'mixed', 'calls', 'around', 'mixed', 'calls'],
+    /** The episodes of a run that varies what has reached the change. They have several steps each. */
+    episodes: 8,
+    /** The kinds of run, in turn. `aimed-episodes.ts` says what each is. One that is not possible goes on with the list, or else is mixed. */
+    order: ['list', 'calls', 'mixed', 'list', 'calls', 'around', 'list', 'mixed'],
     /** With few operations, no later write hides a loss. With many, logs differ in length, and are compacted. */
-    opsPerInterval: [12, 3, 24, 6],
-    clientsPerNode: 4,
+    opsPerInterval: [3, 12, 3],
     /** A node reports a changed line once in this time. A change with more addresses than `sampledMax` reports only the first hit of each. */
     sampledEvery: 0.25,
     sampledMax: 4000,
@@ -453,8 +471,6 @@ export const policy = {
     lead: { power: 3, doubtTries: 1 },
     /** The entry of a function says less than one of its changed lines. */
     entryWeight: 0.25,
-    /** A call gets each of its outcomes so often, because some wait in vain. After that, the time goes to the other kinds of run. */
-    callRounds: 2,
     /** Changed code meets a fault that is already in force more surely than one that follows it. */
     faultFirstFactor: 3,
     /** A fault after a function comes at once, or when its messages and writes have had their effect. It is a quick restart, or else a removal. */

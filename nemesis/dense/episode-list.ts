@@ -8,6 +8,7 @@ import { parsePlace, placeText, printPlace } from '../place.ts';
 import { type PlaceOutcome, placeOutcomes } from '../place-fault.ts';
 import { isScripted, scriptedNames } from './episodes.ts';
 import { familyOf, laggingFamily } from './families.ts';
+import { caseOf } from './fault-cases.ts';
 import { isSequel, type Sequel } from './sequels.ts';
 import { faultOfFailure, type ServiceFailure, serviceAimOf } from './service-failures.ts';
 
@@ -21,7 +22,7 @@ export const endName = 'end';
 export const restName = 'rest';
 
 /**
- * An entry of `--episodes`. `name`: of a scripted episode, a pair such as `pause>transfer`, or `single:pause`. With an `aim` it comes once for each
+ * An entry of `--episodes`. `name`: of a scripted episode, a pair such as `pause>transfer`, a case such as `follower:pause`, or `single:pause`. With an `aim` it comes once for each
  * outcome, and meanwhile that fault waits at the place. The text is `NAME@OUTCOME+OUTCOME@PLACE`.
  */
 export type EpisodeEntry = Readonly<{
@@ -85,7 +86,11 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null)
     if (single !== null && specs?.map(faultName).includes(single) === false)
       throw new FaultPlanError(`"${name}": --nemesis has no "${single}"; ${suggestion(single, specs.map(faultName))}`);
     if (service !== null && specs !== null) refuseUnnamed(name, service.failure, specs);
-    if (pair === null && single === null && name !== anyScripted && !isScripted(name))
+    const { fault } = caseOf(name) ?? {};
+    const texts = specs?.map((spec) => spec.text);
+    if (fault !== undefined && texts?.includes(fault) === false)
+      throw new FaultPlanError(`"${name}": --nemesis has no entry "${fault}"; add it.`);
+    if (pair === null && single === null && fault === undefined && name !== anyScripted && !isScripted(name))
       throw new FaultPlanError(
         `"${name}" is neither a pair, such as pause>down, nor a fault sequence; ${suggestion(name, scripted)}`,
       );

@@ -23,7 +23,8 @@ type Episode = (draws: FaultDraws, anchor: string) => readonly Move[] | null;
 type ScriptedName = keyof typeof policy.mix.weights | 'catch-up' | 'diverge';
 
 const { steps } = policy;
-const { chase, witness, relay, catchUp, diverge, deposed, outages, burst, action, killAtWriteShare } = policy.episodes;
+const { chase, witness, relay, catchUp, diverge, rewind, deposed, outages, burst, action, killAtWriteShare } =
+  policy.episodes;
 
 const scripted: Readonly<Record<ScriptedName, Episode>> = {
   /** Each new leader is removed as soon as it leads or has acknowledged a write, and the one before comes back. */
@@ -121,6 +122,34 @@ const scripted: Readonly<Record<ScriptedName, Episode>> = {
         cue: { ...cue, afterMs: draws.ms(diverge.inOffice) },
         ...untilServed(draws),
       },
+    ];
+  },
+
+  /**
+   * The leader takes many writes that reach nobody, and has to drop them when it joins an exact quorum. It crashes, and is then the only
+   * witness of what that quorum has written. So the cluster depends on a log that was cut and read again.
+   */
+  rewind: (draws, anchor) => {
+    const quorum = draws.exactQuorum();
+    const cue = draws.cue(['write']);
+    if (quorum === null || cue === null || !draws.has('cut') || !draws.has('restart')) return null;
+    const { nodes } = draws;
+    const burst = { writes: draws.count(rewind.writes) };
+    return [
+      { plan: draws.fault('cut', [anchor]), aim: 'leader', burst, ...untilStep(draws, 1) },
+      {
+        plan: draws.fault('cut', without(nodes, quorum)),
+        aim: 'same',
+        cue: { ...cue, nth: 1 },
+        ...untilStep(draws, 2),
+      },
+      {
+        plan: draws.fault('restart', [anchor]),
+        aim: 'same',
+        cue: { ...cue, nth: draws.count(rewind.served), afterMs: draws.ms(rewind.beforeCrash) },
+        ...untilStep(draws, 1),
+      },
+      { plan: draws.fault('removal', without(quorum, [anchor])), aim: 'same', ...untilServed(draws) },
     ];
   },
 

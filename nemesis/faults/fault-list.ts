@@ -83,7 +83,7 @@ export const faultList: FaultList = {
     needs: ['disks', 'data'],
     effect: 'down',
     state: 'down, without power',
-    traits: { ...downTraits, uses: ['removal', 'crash'], noun: 'a power failure' },
+    traits: { ...downTraits, uses: ['removal', 'crash', 'restart'], noun: 'a power failure' },
     risk: () => 'damage',
   }),
   disk: nodeFault('disk', {

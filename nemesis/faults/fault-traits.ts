@@ -29,10 +29,19 @@ export type FaultTraits = Readonly<{
 export type FaultSort = 'removing' | 'slowing' | 'changing';
 
 /**
- * `removal` takes nodes out of the cluster, and `absence` keeps their memory. After `crash` a node has only its disk. It crashes at a call to
- * that disk `inCatchUp` and `inWrite`.
+ * `removal` takes nodes out of the cluster, and `absence` keeps their memory. After `crash` a node has only its disk. A `restart` does
+ * that at once, and a node crashes at a call to that disk `inCatchUp` and `inWrite`.
  */
-export type FaultUse = 'removal' | 'absence' | 'cut' | 'crash' | 'inCatchUp' | 'inWrite' | 'clock' | 'action';
+export type FaultUse =
+  | 'removal'
+  | 'absence'
+  | 'cut'
+  | 'crash'
+  | 'restart'
+  | 'inCatchUp'
+  | 'inWrite'
+  | 'clock'
+  | 'action';
 
 /** The common traits of the faults that end a node until the heal. */
 export const downTraits: FaultTraits = {

@@ -15,6 +15,6 @@ export const kill: KillType = nodeFault<'kill', KillVariant>('kill', {
   variantNeeds: { vanish: 'half-open', move: 'new-address', 'vanish-move': 'new-address' },
   effect: 'down',
   state: 'down',
-  traits: { ...downTraits, uses: ['removal', 'crash'], noun: 'a kill' },
+  traits: { ...downTraits, uses: ['removal', 'crash', 'restart'], noun: 'a kill' },
   risk: () => 'memory',
 });

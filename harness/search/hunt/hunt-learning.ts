@@ -31,11 +31,14 @@ export class HuntLearning implements Disposable {
   /** It is not saved, because the next hunt has another change. */
   readonly change: ChangeTable = new ChangeTable();
   readonly #file: MemoryFile | null;
+  readonly #isSimulated: boolean;
   readonly #earlierRuns: number;
   #workersCoverage: CoverageReport | null = null;
 
-  /** `place` undefined: it learns only the pace and the pairs, and keeps nothing. */
-  constructor(system: string, place: MemoryFolders | undefined, say: (line: string) => void) {
+  /** `place` undefined: it keeps nothing. `real`: the environment, if the nodes are real. It has its own pace and faults, and so its own memory. */
+  constructor(name: string, place: MemoryFolders | undefined, say: (line: string) => void, real?: string) {
+    const system = real === undefined ? name : `${name}.${real}`;
+    this.#isSimulated = real === undefined;
     this.#file = place === undefined ? null : new MemoryFile(place.folder, system, this.memory);
     const start = place === undefined || place.from === null ? null : new MemoryFile(place.from, system, this.memory);
     const outcome = start?.load();
@@ -47,15 +50,17 @@ export class HuntLearning implements Disposable {
 
   /** Null: the runs go without it. */
   get coverage(): Coverage | null {
-    return this.#file === null ? null : this.memory.coverage;
+    return this.#file === null || !this.#isSimulated ? null : this.memory.coverage;
   }
 
-  /** Call it in the order of the runs, while their files are there. Null: the run was added, so the usual runs learn nothing from it. */
-  learnFrom({
-    directory,
-    performed,
-    one,
-  }: Pick<PlanAttempt, 'directory' | 'performed'> & Readonly<{ one?: Combination }>): RunStatistics | null {
+  /**
+   * Call it in the order of the runs, while their files are there. The drawn runs learn nothing from the others, so that they are the same
+   * with a baseline. `cases`: those that the run has tried. Null: there is nothing to learn.
+   */
+  learnFrom(
+    { directory, performed, one }: Pick<PlanAttempt, 'directory' | 'performed'> & Readonly<{ one?: Combination }>,
+    cases: RunStatistics['cases'] = [],
+  ): RunStatistics | null {
     const files = directory === null ? null : runFiles(directory);
     const reached = files === null || performed === undefined ? [] : readPlaces(files);
     const sparesStarts = files !== null && reached.length > 0 && isStack(readPlan(files));
@@ -67,16 +72,21 @@ export class HuntLearning implements Disposable {
       const hits = change.hitsIn(programs.map((program) => ({ ...program, ...program.samples }))) ?? [];
       if (one !== undefined) this.change.learn({ one, performed, functions, hits, places: all });
     }
-    if (one?.isAdded === true) {
+    if (one?.isAdded === true || one?.cases !== undefined) {
       if (files !== null) this.coverage?.addToReport(files);
-      return null;
+      // On real nodes, no drawn run shows the pace.
+      const failoversMs = this.#isSimulated ? [] : (performed?.failoversMs ?? []);
+      return cases.length === 0 ? null : this.#learned({ failoversMs, episodes: [], places: [], aims: [], cases });
     }
     const freshNs = files === null ? [] : (this.coverage?.add(files) ?? []);
     const places = all.filter(({ place }) => !isDeep(place));
-    const statistics = {
+    return this.#learned({
       ...statisticsOf(performed, { places, freshNs }, this.memory),
       ...(files && performed && exchangesIn(files)),
-    };
+    });
+  }
+
+  #learned(statistics: RunStatistics): RunStatistics {
     (this.#file ?? this.memory).learn(statistics);
     return statistics;
   }
@@ -97,14 +107,13 @@ export class HuntLearning implements Disposable {
   /** Takes the update of a worker. Statistics that are not valid are left out. */
   take({ statistics, coverage, code }: WorkerUpdate): void {
     const checked = statisticsSchema.safeParse(statistics).data;
-    if (checked !== undefined) (this.#file ?? this.memory).learn(checked);
+    if (checked !== undefined) this.#learned(checked);
     this.memory.coverage.merge(coverage);
     this.#workersCoverage = code === null ? this.#workersCoverage : { ...code, lcov: null };
   }
 
   report(): Readonly<{ memory?: MemoryReport; coverage?: CoverageReport; aimedFaults?: number }> {
-    const coverage =
-      (this.#file === null ? null : this.memory.coverage.report(this.#file.lcov)) ?? this.#workersCoverage;
+    const coverage = (this.#file && this.coverage?.report(this.#file.lcov)) ?? this.#workersCoverage;
     return {
       ...(this.memory.episodes > 0 && { memory: memoryReport(this.memory, this.#earlierRuns) }),
       ...(coverage !== null && { coverage }),

@@ -24,7 +24,10 @@ export class HuntLog {
     const faults = [...new Set(one.faults.map(({ name }) => name))].join(', ');
     const choices = [
       `seed ${one.seed}`,
-      ...(one.isAdded === true ? [one.sort === 'costs' ? 'for the costs' : 'for the change'] : []),
+      ...(one.isAdded === true && one.sort !== 'list'
+        ? [one.sort === 'costs' ? 'for the costs' : 'for the change']
+        : []),
+      ...(one.sort === 'list' ? ['from the list'] : []),
       one.workload,
       ...one.set,
       ...(one.nodes === undefined ? [] : [`${one.nodes} nodes`]),

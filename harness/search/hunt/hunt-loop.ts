@@ -27,12 +27,12 @@ export class HuntLoop {
   #sparing: Pick<Combination, 'sparesCheck'> = {};
 
   constructor(parts: HuntParts) {
-    const { system, combinations, record, lab, runner, store, deadline, say } = parts;
+    const { system, combinations, record, lab, runner, store, deadline, list, say } = parts;
     const { memory, coverage } = parts.learning;
     const { nodes, quorums } = combinations.fixed;
     const sizes = nodes === undefined && quorums === undefined ? (system.hunt?.nodes ?? []) : [];
     this.#parts = parts;
-    this.#draws = new HuntDraws(combinations, { sizes, memory, untriedFaults: () => record.wantedFaults, say });
+    this.#draws = new HuntDraws(combinations, { sizes, memory, list, untriedFaults: () => record.wantedFaults, say });
     this.#aimed = new AimedDraws(combinations, parts.learning.change, parts);
     this.#runs = new HuntRuns(system, lab, { runner, store, deadline, coverage });
     this.#failing = new FailingSettings(combinations.settings);
@@ -185,13 +185,14 @@ export class HuntLoop {
   }
 
   #learn(ended: HuntedPlan): WorkerUpdate['statistics'] {
-    const statistics = this.#parts.learning.learnFrom(ended);
+    const statistics = this.#parts.learning.learnFrom(ended, this.#parts.list.end(ended.one, ended));
     if (ended.one.sort !== 'costs') this.#aimed.count(ended.one);
     if (ended.one.isAdded === true) return statistics;
     this.#failing.learn(ended.one, ended.verdict);
     this.#draws.races.learn(ended);
     if (ended.hasSabotaged === true) this.#sparing = { sparesCheck: true };
-    if (ended.performed && ended.cost && ended.one.holdsThreads !== true)
+    const isDrawn = ended.one.cases === undefined || !this.#parts.isSimulated;
+    if (ended.performed && ended.cost && isDrawn && ended.one.holdsThreads !== true)
       this.#draws.dense.learn({ ...ended.performed, ...ended.cost });
     return statistics;
   }

@@ -4,6 +4,7 @@ import type { TestedSystem } from '#harness/plan';
 import { Laboratory } from '../lab/laboratory.ts';
 import { ChangeWatch } from './change/change-watch.ts';
 import { CostSearch } from './costs/cost-search.ts';
+import { CaseList } from './draws/case-list.ts';
 import type { FixedOptions } from './draws/combinations.ts';
 import { HuntEnding } from './hunt-ending.ts';
 import { HuntFindings } from './hunt-findings.ts';
@@ -25,6 +26,7 @@ export type HuntParts = HuntContext &
     lab: Laboratory;
     findings: HuntFindings;
     learning: HuntLearning;
+    list: CaseList;
     /** Null: there is no baseline, or the nodes are real. */
     changeWatch: ChangeWatch | null;
     /** Null: as above, or other machines make the runs, or the commands of a set-up decide how long a run takes. */
@@ -82,7 +84,9 @@ export async function prepareHunt(
       change,
     ),
   );
-  const learning = resources.use(new HuntLearning(system.name, isSimulated ? context.memory : undefined, say));
+  const real = isSimulated ? undefined : combinations.fixed.environment;
+  const learning = resources.use(new HuntLearning(system.name, context.memory, say, real));
+  const list = new CaseList(combinations, learning.memory);
   learning.memory.coverage.change = change;
   const changeWatch =
     change && baseline && findings.baseline
@@ -97,6 +101,7 @@ export async function prepareHunt(
   const detailed = (report: HuntedSystem): HuntedSystem => ({
     ...report,
     ...learning.report(),
+    ...list.report,
     ...changeWatch?.report,
     ...costs?.report,
     ...findings.avoidance,
@@ -106,5 +111,14 @@ export async function prepareHunt(
     new HuntEnding({ ...context, name: system.name, title: opened.title, startMs, record, sum, detailed }),
   );
   const shared = { system, record, lab, deadline, leftMs, say, log, lines, findings, learning, sum, ending, startMs };
-  return { ...context, ...opened, ...shared, changeWatch, costs, ofOpening, ofEachRun: { ...earlyEnd, ...timing } };
+  return {
+    ...context,
+    ...opened,
+    ...shared,
+    list,
+    changeWatch,
+    costs,
+    ofOpening,
+    ofEachRun: { ...earlyEnd, ...timing },
+  };
 }

@@ -1,31 +1,18 @@
 import { seededRng } from '#foundation';
 import type { Rng } from '#interfaces';
-import {
-  allowsOutcome,
-  type EpisodeEntry,
-  endName,
-  type FaultChoice,
-  familiesOfPair,
-  familyOf,
-  faultName,
-  faultOfSingle,
-  placeOutcomes,
-  policy,
-  printFault,
-  restName,
-  sortOfFamily,
-} from '#nemesis';
+import { type EpisodeEntry, faultName, policy, printFault } from '#nemesis';
 import type { ChangeTable } from '../memory/change-table.ts';
 import type { Combination } from '../runs/combination.ts';
 import { seedsOfPart } from '../runs/merged-runs.ts';
 import { AimedEpisodes, type AimedRun } from './aimed-episodes.ts';
+import type { CaseList } from './case-list.ts';
 import type { Combinations } from './combinations.ts';
-import { denseChoices, isDense, wholeSeconds } from './dense-draws.ts';
+import { shortRun } from './short-run.ts';
 
 /** Of the usual runs. `runsMax` null: no limit. */
-type UsualRuns = Readonly<{ firstSeed: number; runsMax: number | null }>;
+type UsualRuns = Readonly<{ firstSeed: number; runsMax: number | null; list: CaseList }>;
 
-const { change, clients } = policy;
+const { change } = policy;
 
 /** Draws the short runs that a hunt with a baseline adds to its usual ones. */
 export class AimedDraws {
@@ -41,15 +28,15 @@ export class AimedDraws {
   constructor(combinations: Combinations, table: ChangeTable, usual: UsualRuns) {
     this.#combinations = combinations;
     this.#table = table;
-    this.#episodes = new AimedEpisodes(table);
+    this.#episodes = new AimedEpisodes(table, usual.list);
     this.#usual = usual;
   }
 
   /** Call it at the end of each run of the hunt. */
   count({ isAdded = false }: Pick<Combination, 'isAdded'>): void {
-    const { first, later, unreached } = change.runs;
+    const { first, later } = change.runs;
     if (isAdded) this.#ended += 1;
-    else this.#due = Math.max(first - this.#drawn, this.#table.lines.size > 0 ? later : unreached);
+    else this.#due = Math.max(first - this.#drawn, later);
   }
 
   /** Lets one more run come before the next usual one. */
@@ -68,86 +55,62 @@ export class AimedDraws {
     while (this.#due > 0 && this.#drawn < most && this.#drawn <= 2 * this.#ended) {
       this.#due -= 1;
       const one = this.#drawRun(this.#drawn++, intervalMs);
-      if (this.#combinations.refusal(one) === null) return one;
+      if (one !== null) return { ...one, isAdded: true };
       this.#ended += 1;
     }
     return null;
   }
 
-  #drawRun(turn: number, intervalMs: number): Combination {
-    const first = this.#usual.firstSeed + seedsOfPart / 2;
+  /** Null: it cannot run. */
+  #drawRun(turn: number, intervalMs: number): Combination | null {
+    const { firstSeed, list } = this.#usual;
+    const first = firstSeed + seedsOfPart / 2;
     // An odd seed spares the search for rare functions.
     const seed = first - (first % 2) + 2 * turn + 1;
     const rng = seededRng(seed).fork('aimed');
     const free = this.#combinations.draw(first + turn, { seesMost: turn < policy.workloads.firstRuns });
     const wanted = change.order[turn % change.order.length];
-    const call = wanted === 'calls' ? this.#episodes.nextCall(this.#runOf(free, rng)) : undefined;
-    const spot = wanted === 'scouting' ? undefined : (call ?? this.#table.chooseLine(rng));
-    const model = spot && this.#table.chooseModel(spot, rng);
+    const [call] = wanted === 'calls' ? this.#episodes.dueCalls(this.#runOf(free, rng)) : [];
+    const line = this.#table.chooseLine(rng);
+    const isListed = call === undefined && (line === undefined || wanted === 'list' || wanted === 'calls');
+    const listed = isListed ? list.draw(seed, intervalMs, free) : null;
+    const spot = call?.spot ?? line;
+    if (listed !== null || spot === undefined) return listed;
+    const model = this.#table.chooseModel(spot, rng);
     const { workload, set, nodes } = model ?? free;
     const run = this.#runOf({ workload, set }, rng);
     // Damage may show only when the struck node has to serve, or when all nodes read their files again.
     const exposing = [...(run.isAlone ? [] : ['deposed']), 'outages'].map((name) => ({ name }));
+    const calls = call === undefined ? [] : this.#episodes.dueCalls(run).slice(0, policy.list.episodes);
     const choose = (): readonly EpisodeEntry[] => {
-      if (spot === undefined) return this.#episodes.scouting(run);
-      if (call !== undefined) return [...this.#episodes.atCalls(run), ...exposing];
+      if (calls.length > 0) return [...calls.map((one) => this.#episodes.atCall(one, run)), ...exposing];
       return wanted === 'around'
         ? [...this.#episodes.around(spot, run), rng.pick(exposing)]
         : this.#episodes.mixed(spot, run);
     };
-    const episodes = [
-      ...choose().flatMap((entry, at) => (at === 0 ? entry : [{ name: restName }, entry])),
-      { name: endName },
-    ];
-    const rateOf = (ops: number): number => Number(((ops * 1000) / intervalMs).toPrecision(2));
-    const rate = rateOf(change.opsPerInterval[turn % change.opsPerInterval.length] ?? 1);
-    return {
-      seed,
+    const episodes = choose();
+    const rateOf = (ops: number): number => (ops * 1000) / intervalMs;
+    const ops = change.opsPerInterval[turn % change.opsPerInterval.length] ?? 1;
+    const rate = Math.min(model?.rate ?? rateOf(ops), rateOf(Math.max(...change.opsPerInterval)));
+    const offered = list.offered(run, episodes);
+    return list.begin({
+      ...shortRun(this.#combinations, { seed, workload, set, intervalMs, offered, episodes, rate, rng }),
       sort: 'aimed',
-      isAdded: true,
-      isDense: true,
+      cases: [...new Set([...calls, ...episodes].map(({ name }) => name))].filter((name) => list.has(name)),
+      ...(nodes !== undefined && { nodes }),
+    });
+  }
+
+  #runOf({ workload, set }: Pick<Combination, 'workload' | 'set'>, rng: Rng): AimedRun {
+    const { givenFaults, usualNodes } = this.#combinations;
+    const faults = this.#usual.list.offered({ workload, set });
+    return {
       workload,
       set,
-      ...(nodes !== undefined && { nodes }),
-      faults: this.#faultsOf({ workload, set }).filter((fault) => isNeeded(fault, episodes)),
-      episodes,
-      intervalMs,
-      timeLimitMs: wholeSeconds(change.length * intervalMs),
-      linkDelayMs: Math.min(clients.linkDelayMsMax, Math.round(intervalMs * rng.pick(clients.linkDelays))),
-      ...(!this.#combinations.keepsLoad && {
-        rate: Math.min(model?.rate ?? rate, rateOf(Math.max(...change.opsPerInterval))),
-        clientsPerNode: change.clientsPerNode,
-        opTimeoutMs: rng.pick(clients.timeouts) * intervalMs,
-      }),
-    };
-  }
-
-  #faultsOf(one: Pick<Combination, 'workload' | 'set'>): readonly FaultChoice[] {
-    const all = this.#combinations.faults(one).filter(isDense);
-    return denseChoices(all, all);
-  }
-
-  #runOf(one: Pick<Combination, 'workload' | 'set'>, rng: Rng): AimedRun {
-    const { givenFaults, usualNodes } = this.#combinations;
-    const faults = this.#faultsOf(one);
-    return {
       names: [...new Set(givenFaults?.map(faultName) ?? faults.map(({ name }) => name))],
       entries: givenFaults?.map(({ text }) => text) ?? faults.map(printFault),
       isAlone: usualNodes === 1,
       rng,
     };
   }
-}
-
-/** All episodes may remove nodes. Any other fault that they do not name would only cost time, and meet old bugs. */
-function isNeeded(fault: FaultChoice, episodes: readonly EpisodeEntry[]): boolean {
-  const family = familyOf(fault.name);
-  const isNamedBy = ({ name, aim }: EpisodeEntry): boolean =>
-    faultOfSingle(name) === fault.name ||
-    familiesOfPair(name)?.includes(family) === true ||
-    (aim !== undefined &&
-      placeOutcomes(aim.place).some(
-        ({ outcome, needs }) => aim.outcomes.includes(outcome) && allowsOutcome([printFault(fault)], needs),
-      ));
-  return sortOfFamily(family) === 'removing' || episodes.some(isNamedBy);
 }

@@ -2,6 +2,7 @@ import type { Place, Rng } from '#interfaces';
 import {
   allowsOutcome,
   anyScripted,
+  caseOf,
   type EpisodeEntry,
   familiesOfPair,
   familyOf,
@@ -13,62 +14,61 @@ import {
   policy,
   printPlace,
   sequels,
-  singleName,
   sortOfFamily,
   weightOfPair,
 } from '#nemesis';
 import type { ChangeTable, Spot } from '../memory/change-table.ts';
 import type { NextRun } from '../memory/choose-episodes.ts';
 import { weightedPick } from '../memory/weighted-pick.ts';
+import type { Combination } from '../runs/combination.ts';
+import { type CaseList, callCase } from './case-list.ts';
 
-export type AimedRun = Pick<NextRun, 'names' | 'entries' | 'isAlone' | 'rng'>;
+export type AimedRun = Pick<NextRun, 'names' | 'entries' | 'isAlone' | 'rng'> & Pick<Combination, 'workload' | 'set'>;
 
 type Aim = NonNullable<EpisodeEntry['aim']>;
 
-const { episodes: count, faultFirstFactor, callRounds } = policy.change;
+/** One outcome at one call. `name`: of that case in the list. */
+type CallCase = Readonly<{ name: string; spot: Spot; aim: Aim }>;
+
+const { episodes: count, faultFirstFactor } = policy.change;
 
 /** In these episodes, the cluster has to elect and to serve with nodes that were just away. */
-const demanding: readonly string[] = ['diverge', 'relay', 'chase', 'witness'];
+const demanding: readonly string[] = ['diverge', 'relay', 'chase', 'witness', 'rewind'];
 
 /** Chooses the episodes of the runs that aim at the change. Each kind of run prefers what it has tried least. Pure. */
 export class AimedEpisodes {
   readonly #table: ChangeTable;
-  /** How often each episode was drawn, and each outcome at each place. */
+  readonly #list: CaseList;
+  /** How often each episode was drawn, and each outcome at each function. */
   readonly #drawn = new Map<string, number>();
 
-  constructor(table: ChangeTable) {
+  constructor(table: ChangeTable, list: CaseList) {
     this.#table = table;
+    this.#list = list;
   }
 
-  /** Different episodes, to learn which of them reach the change. Faults that only slow something down rarely run code of their own. */
-  scouting({ names, isAlone }: AimedRun): readonly EpisodeEntry[] {
-    const actions = names.filter((name) => hasActions([familyOf(name)]));
-    const all = [
-      ...(isAlone ? [] : ['catch-up']),
-      ...[...actions, ...names.filter((name) => name === 'stop' || name === 'error')].map(singleName),
-      'outages',
-      ...(isAlone ? [] : ['deposed']),
-      ...(isAlone ? [] : actions.map((name) => pairName(laggingFamily, familyOf(name)))),
-      ...(isAlone ? [] : ['relay', 'diverge']),
-      ...names.filter((name) => name === 'connection' || isAlone).map(singleName),
-    ];
-    const chosen = [...new Set(all)]
-      .toSorted((one, other) => this.#timesOf(one) - this.#timesOf(other))
-      .slice(0, policy.change.scouted);
-    for (const name of chosen) this.#note(name);
-    return chosen.map((name) => ({ name }));
-  }
-
-  /** The episodes that reach a line, each alone or together with another family of faults. Chance rarely stages the hard cases, so those have fixed turns. */
+  /**
+   * Varies the episodes that reach a line: their fault in the cases of the list that are still due, or together with another family of
+   * faults. Chance rarely stages the hard episodes, so those have fixed turns.
+   */
   mixed(line: Spot, run: AimedRun): readonly EpisodeEntry[] {
+    const taken = new Set<string>();
     return Array.from({ length: count }, (_, at) => {
       const lead = this.#leadTo(line, run);
-      const own = familyOfLead(lead);
-      const isOfRemoval = own === undefined || sortOfFamily(own) === 'removing';
-      if (isOfRemoval && !run.isAlone && at % 3 !== 2) return { name: this.#leastDrawn(demanding, '', run.rng) };
-      if (!isOfRemoval && !run.isAlone && at % 3 === 0) return { name: pairName(laggingFamily, own) };
-      return { name: own === undefined ? lead : (this.#pairWith(own, run) ?? lead) };
+      const fault = caseOf(lead)?.fault ?? faultOfSingle(lead);
+      const due = fault === null || at % 2 === 1 ? [] : this.#list.dueWith(fault, run).filter((one) => !taken.has(one));
+      const name = due[0] ?? this.#combined(lead, at, run);
+      taken.add(name);
+      return { name };
     });
+  }
+
+  #combined(lead: string, at: number, run: AimedRun): string {
+    const own = familyOfLead(lead);
+    const isOfRemoval = own === undefined || sortOfFamily(own) === 'removing';
+    if (isOfRemoval && !run.isAlone && at % 3 !== 2) return this.#leastDrawn(demanding, '', run.rng);
+    if (!isOfRemoval && !run.isAlone && at % 3 === 0) return pairName(laggingFamily, own);
+    return own === undefined ? lead : (this.#pairWith(own, run) ?? lead);
   }
 
   /** The episodes that reach a line, with a fault just after its function or at the entry. */
@@ -80,30 +80,28 @@ export class AimedEpisodes {
     });
   }
 
-  /** The call that is most in need of a fault. Undefined: each call has had those that the run allows. */
-  nextCall(run: AimedRun): Spot | undefined {
-    const debtOf = ({ places, weight }: Spot): number => {
-      const decides = places.some(
-        (place) => place.kind === 'call' && policy.places.firstCalls.some((call) => call === place.call),
-      );
-      return (this.#timesOf(places.map(printPlace).join()) + (decides ? 1 : 2)) / weight;
-    };
-    const calls = [...this.#table.calls.values()].filter(({ places, weight }) =>
-      places.some((place) => this.#timesOf(printPlace(place)) < callRounds * weight * outcomesAt(place, run).length),
+  /** The outcomes that the calls of the change still lack. Each call gets one before any gets two, unless it has little weight. */
+  dueCalls(run: AimedRun): readonly CallCase[] {
+    const cases = [...this.#table.calls.values()].flatMap((spot, number) =>
+      spot.places.flatMap((place) => {
+        const decides = place.kind === 'call' && policy.places.firstCalls.some((call) => call === place.call);
+        return outcomesAt(place, run).map((outcome, at, { length }) => ({
+          name: callCase(place, outcome),
+          spot,
+          aim: { place, outcomes: [outcome] },
+          // Each call begins with another outcome.
+          turn: (((at + number) % length) + (decides ? 1 : 2)) / spot.weight,
+        }));
+      }),
     );
-    return run.rng.shuffled(calls).toSorted((one, other) => debtOf(one) - debtOf(other))[0];
+    return this.#list.due(cases.toSorted((one, other) => one.turn - other.turn));
   }
 
-  /** A fault at each of the next calls, with an episode that leads there. */
-  atCalls(run: AimedRun): readonly EpisodeEntry[] {
-    return Array.from({ length: count - 1 }).flatMap(() => {
-      const call = this.nextCall(run);
-      if (call === undefined) return [];
-      return call.places.map((place) => ({
-        name: this.#leadTo(call, run),
-        aim: this.#aim(place, outcomesAt(place, run), run.rng),
-      }));
-    });
+  /** The fault, with an episode that leads to its call. A call of the start needs only the restart of one node, so many fit into a run. */
+  atCall({ spot, aim }: CallCase, run: AimedRun): EpisodeEntry {
+    const ending = ['kill', 'power', 'stop'].find((name) => run.entries.includes(name));
+    const isRestart = spot.isOfStart && ending !== undefined;
+    return { name: isRestart ? `${run.isAlone ? 'leader' : 'follower'}:${ending}` : this.#leadTo(spot, run), aim };
   }
 
   #pairWith(own: string, { names, rng }: AimedRun): string | undefined {
@@ -119,7 +117,6 @@ export class AimedEpisodes {
   }
 
   #aim(place: Place, outcomes: Aim['outcomes'], rng: Rng): Aim {
-    this.#note(printPlace(place));
     return { place, outcomes: [this.#leastDrawn(outcomes, printPlace(place), rng)] };
   }
 
@@ -134,7 +131,7 @@ export class AimedEpisodes {
 
   #leadTo(spot: Spot, { names, rng }: AimedRun): string {
     const isPossible = (episode: string): boolean => {
-      const single = faultOfSingle(episode);
+      const single = faultOfLead(episode);
       return single === null
         ? (familiesOfPair(episode) ?? []).every((one) => [laggingFamily, ...names.map(familyOf)].includes(one))
         : names.includes(single);
@@ -151,9 +148,14 @@ export class AimedEpisodes {
   }
 }
 
+/** The name of the only fault of an episode, or of its first one in a case of the list. */
+function faultOfLead(episode: string): string | null {
+  return caseOf(episode)?.fault.split(/[:+]/)[0] ?? faultOfSingle(episode);
+}
+
 /** The family that has probably led to the code: an action rather than a removal. Undefined: the episode is scripted. */
 function familyOfLead(episode: string): string | undefined {
-  const single = faultOfSingle(episode);
+  const single = faultOfLead(episode);
   const families = single === null ? (familiesOfPair(episode) ?? []) : [familyOf(single)];
   return families.findLast((family) => hasActions([family])) ?? families.at(-1);
 }

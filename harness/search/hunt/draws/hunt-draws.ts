@@ -9,6 +9,7 @@ import type { HuntMemory } from '../memory/hunt-memory.ts';
 import type { Combination } from '../runs/combination.ts';
 import type { PlanAttempt } from '../runs/hunt-runs.ts';
 import { blackoutRun } from './blackout-run.ts';
+import { CaseList } from './case-list.ts';
 import type { Combinations } from './combinations.ts';
 import { DenseDraws, isDense, wholeSeconds } from './dense-draws.ts';
 import { isTurn } from './is-turn.ts';
@@ -16,10 +17,11 @@ import { RaceDraws } from './race-draws.ts';
 import { ServiceDraws } from './service-draws.ts';
 import { withVariedClients } from './varied-clients.ts';
 
-/** `sizes`: as in `DenseDraws`. `untriedFaults`: the names of the kinds that no finished run had. */
+/** `sizes`: as in `DenseDraws`. `untriedFaults`: the names of the kinds that no finished run had. `list`: default: one of its own. */
 type HuntCircumstances = Readonly<{
   sizes: readonly number[];
   memory: HuntMemory;
+  list?: CaseList;
   untriedFaults: () => readonly string[];
   say: (line: string) => void;
 }>;
@@ -32,6 +34,7 @@ const { windows } = policy;
 export class HuntDraws {
   readonly dense: DenseDraws;
   readonly races: RaceDraws;
+  readonly #list: CaseList;
   readonly #services: ServiceDraws;
   readonly #combinations: Combinations;
   readonly #circumstances: HuntCircumstances;
@@ -42,6 +45,8 @@ export class HuntDraws {
   #raceRuns = 0;
   #serviceRuns = 0;
   #windowRuns = 0;
+  #listTurns = 0;
+  #listRuns = 0;
 
   constructor(combinations: Combinations, circumstances: HuntCircumstances) {
     const { sizes, memory } = circumstances;
@@ -50,6 +55,7 @@ export class HuntDraws {
     this.#usable = new Set([undefined, sizes[0]]);
     this.races = new RaceDraws(combinations, circumstances.say);
     this.dense = new DenseDraws(combinations, sizes, memory);
+    this.#list = circumstances.list ?? new CaseList(combinations, memory);
     this.#services = new ServiceDraws(combinations, memory);
   }
 
@@ -65,9 +71,15 @@ export class HuntDraws {
     const ofServices = this.#services.draw(seed, this.dense.intervalMs, untried);
     this.#serviceRuns += Number(ofServices !== null);
     if (ofServices !== null) return ofServices;
+    const listed = this.#drawListed(seed);
+    this.#listRuns += Number(listed !== null);
+    if (listed !== null) return listed;
     const sort = this.#nextSort();
     const seesMost = this.#count <= policy.workloads.firstRuns;
-    const plain = { ...this.#combinations.draw(seed, { turn: seed - this.#serviceRuns, seesMost }), sort: 'windows' };
+    const plain = {
+      ...this.#combinations.draw(seed, { turn: seed - this.#serviceRuns - this.#listRuns, seesMost }),
+      sort: 'windows',
+    };
     if (sort === null) return plain;
     const slow = sort === 'dense' ? null : this.#withWindows(seed, sort, untried);
     if (slow !== null) return { ...slow, sort };
@@ -91,6 +103,14 @@ export class HuntDraws {
     return run(usual);
   }
 
+  /** Null: it is not the turn of the list, or the hunt is through with it. */
+  #drawListed(seed: number): Combination | null {
+    const turns = policy.list.turns[traitsOf(this.#combinations.fixed.environment).isVirtual ? 'simulated' : 'real'];
+    if (!this.#list.isFree || !isTurn(turns, ++this.#listTurns)) return null;
+    const clients = this.#combinations.draw(seed, { seesMost: this.#listRuns < policy.workloads.firstRuns });
+    return this.#list.draw(seed, this.dense.intervalMs, clients);
+  }
+
   /** `--when` asks for dense runs only. Without it, all runs on real nodes or with `--nemesis-interval` have plain windows, which null stands for. */
   #nextSort(): RunSort | null {
     const { fixed, hasQuorums } = this.#combinations;
@@ -98,8 +118,8 @@ export class HuntDraws {
     if (fixed.when === undefined && (fixed.nemesisInterval !== undefined || !traitsOf(fixed.environment).isVirtual))
       return null;
     const rows = fixed.when === undefined ? policy.order[hasQuorums ? 'withQuorums' : 'usual'] : [];
-    // A short hunt should try each kind, so runs for races and services must not put that off.
-    const others = this.#raceRuns + this.#serviceRuns;
+    // A short hunt should try each kind, so runs for races, services and the list must not put that off.
+    const others = this.#raceRuns + this.#serviceRuns + this.#listRuns;
     const overdue = rows.find(
       ({ run, first }) => run === 'untried-slow-kinds' && number < first && number + others >= first,
     );

@@ -24,6 +24,8 @@ export type Spot = {
   readonly near: Map<string, number>;
   /** How often each episode has led there. */
   readonly leads: Map<string, number>;
+  /** Whether a node has been there while it started. */
+  isOfStart: boolean;
   /** The number of runs that have reached it, and the last of them. */
   runs: number;
   latest: Combination;
@@ -32,7 +34,7 @@ export type Spot = {
 /** An injection or a heal. It counts as a try of the episode with its fault alone, whose `name` it has. Its effects come before `endNs`. */
 type Step = Readonly<{ name: string; startNs: number; endNs: number; episode: Readonly<{ name: string }> | undefined }>;
 
-type Times = readonly Readonly<{ atNs: number }>[];
+type Times = readonly Readonly<{ atNs: number; isStarting?: boolean }>[];
 
 const { effectWithin, handedOver, lead, entryWeight } = policy.change;
 
@@ -51,7 +53,8 @@ export class ChangeTable {
     this.#runs += 1;
     countIn(this.#tries, withEpisodes(steps));
     const reached = (known: Spot | undefined, own: Pick<Spot, 'places' | 'weight'>, times: Times): Spot => {
-      const spot: Spot = known ?? { ...own, near: new Map(), leads: new Map(), runs: 0, latest: one };
+      const spot: Spot = known ?? { ...own, near: new Map(), leads: new Map(), isOfStart: false, runs: 0, latest: one };
+      spot.isOfStart ||= times.some(({ isStarting }) => isStarting === true);
       spot.runs += 1;
       spot.latest = one;
       this.#credit(spot, steps, times);

@@ -103,6 +103,7 @@ test('an episode is news if new code or a rare place was reached during it, and 
       startNs: 10 * at,
       endNs: 10 * at + 10,
       isEffective: true,
+      isWhole: true,
     })),
     sequels: 0,
     changes: [

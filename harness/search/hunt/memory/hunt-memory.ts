@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { Coverage, type SavedCoverage } from '#harness/coverage';
 import { policy, serviceAimOf } from '#nemesis';
 import type { RunStatistics } from '../runs/run-statistics.ts';
+import { CaseTable, casesSchema, type SavedCases } from './case-table.ts';
 import { type ExchangeCell, ExchangeTable, exchangesSchema } from './exchange-table.ts';
 import { PairTable, pairsSchema, type SavedPairs } from './pair-table.ts';
 import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
@@ -15,6 +16,7 @@ export type SavedMemory = Readonly<{
   episodes: number;
   failoversMs: readonly number[];
   pairs: SavedPairs;
+  cases: SavedCases;
   places: readonly PlaceCell[];
   exchanges: readonly ExchangeCell[];
   coverage: SavedCoverage;
@@ -27,6 +29,7 @@ const schema = z.object({
   episodes: z.number(),
   failoversMs: z.array(z.number()),
   pairs: pairsSchema,
+  cases: z.optional(casesSchema),
   places: placesSchema,
   exchanges: z.optional(exchangesSchema),
   coverage: z.unknown(),
@@ -36,6 +39,7 @@ const schema = z.object({
 export class HuntMemory {
   readonly coverage: Coverage = new Coverage();
   pairs: PairTable = new PairTable();
+  cases: CaseTable = new CaseTable();
   places: PlaceTable = new PlaceTable();
   exchanges: ExchangeTable = new ExchangeTable();
   runs = 0;
@@ -49,6 +53,7 @@ export class HuntMemory {
     if (known === undefined) return false;
     this.coverage.merge(known.coverage);
     this.pairs = new PairTable(known.pairs);
+    this.cases = new CaseTable(known.cases);
     // The next run shows the requests and the lines again.
     const isSafe = known.hidesSecrets === true;
     this.places = new PlaceTable(isSafe ? known.places : withoutWords(known.places));
@@ -58,19 +63,25 @@ export class HuntMemory {
   }
 
   learn(statistics: RunStatistics): void {
-    this.runs += 1;
+    this.runs += Number(statistics.cases === undefined);
     this.episodes += statistics.episodes.length;
     this.failoversMs = [...this.failoversMs, ...statistics.failoversMs.filter((ms) => ms !== null)].slice(
       -policy.pace.samplesKept,
     );
     this.pairs.learn(statistics);
+    this.cases.learn(statistics);
     this.places.learn(statistics);
     this.exchanges.learn(statistics);
   }
 
   save(): SavedMemory {
     const { runs, episodes, failoversMs } = this;
-    const tables = { pairs: this.pairs.save(), places: this.places.save(), coverage: this.coverage.save() };
+    const tables = {
+      pairs: this.pairs.save(),
+      cases: this.cases.save(),
+      places: this.places.save(),
+      coverage: this.coverage.save(),
+    };
     return { version: 1, hidesSecrets: true, runs, episodes, failoversMs, ...tables, exchanges: this.exchanges.save() };
   }
 }

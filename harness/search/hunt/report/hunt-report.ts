@@ -23,6 +23,7 @@ import type { ReportedDifference } from '../../replay/show-difference.ts';
 import { exactNeeds } from '../../triage/known-findings.ts';
 import { sentFinding } from '../../triage/sent-finding.ts';
 import type { DefinitionChange } from '../change/definition-change.ts';
+import type { ListReport } from '../draws/case-list.ts';
 import type { MemoryReport } from '../memory/memory-report.ts';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
 import { huntedProperties } from '../runs/hunted-properties.ts';
@@ -143,6 +144,8 @@ export type HuntedSystem = Readonly<{
   repeats?: Readonly<{ twice: number; different: number; first: DifferentRuns | null }>;
   /** Only with dense runs: the pairs and the places that were tried. */
   memory?: MemoryReport;
+  /** Absent: the user has chosen the faults, the system is a stack, or other machines made the runs. */
+  list?: ListReport;
   /** What each rule of the policy has cost and earned. Absent in the reports of earlier releases. */
   yields?: readonly RuleYield[];
   /** Only in `sim`: the code of the nodes that ran. */

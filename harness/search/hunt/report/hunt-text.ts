@@ -7,6 +7,7 @@ import { runFiles } from '#harness/stored';
 import { exactLines } from '../../lab/exact-parts.ts';
 import { differenceLines } from '../../lab/run-difference.ts';
 import { sideFailureLines } from '../../lab/side-failures.ts';
+import { listSentence } from '../draws/case-list.ts';
 import { memoryLines } from '../memory/memory-report.ts';
 import { propertyLines } from '../runs/hunted-properties.ts';
 import { stopLines, triedLines } from '../runs/tried.ts';
@@ -32,6 +33,7 @@ export function huntSummary(hunted: HuntedSystem & Partial<WatchedHunt>): string
     reachedLine(hunted),
     ...triedLines(hunted.tried),
     ...raceLines(hunted),
+    ...(hunted.list === undefined ? [] : [listSentence(hunted.list)]),
     ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
     ...untriedLines(hunted),
     ...assertionLines(hunted),

@@ -5,6 +5,7 @@ import { eventTexts } from '#harness/judge';
 import { briefFailure } from '#harness/report';
 import type { CueKind } from '#nemesis';
 import { briefColumns } from '../../lab/answer-parts.ts';
+import { listSentence } from '../draws/case-list.ts';
 import { noteSentences } from '../runs/tried.ts';
 import { changeAnswer } from './change-answer.ts';
 import type { HuntedSystem } from './hunt-report.ts';
@@ -14,7 +15,7 @@ import { listed } from './listed.ts';
 const unknownKindsMin = 2;
 
 export function testedPart(hunted: HuntedSystem): AnswerPart {
-  const { tried, workloads = [], coverage, runsWithHolds = 0 } = hunted;
+  const { tried, workloads = [], coverage, list, runsWithHolds = 0 } = hunted;
   const faults = Object.entries(tried.faults)
     .toSorted(([, one], [, other]) => other - one)
     .map(([name, count]) => `${count} ${name}`);
@@ -22,15 +23,18 @@ export function testedPart(hunted: HuntedSystem): AnswerPart {
   const shares = (coverage?.programs ?? []).flatMap((program) =>
     'obstacle' in program ? [] : `${percentText(program)} of ${program.name}`,
   );
-  const { tested } = changeAnswer(hunted);
+  const tested = [
+    ...changeAnswer(hunted).tested,
+    runsLine(hunted),
+    ...(list === undefined ? [] : [listSentence(list)]),
+  ];
   const items = [
     ...tested,
-    runsLine(hunted),
     ...(workloads.length === 0 ? [] : [`${clients}. Faults: ${faults.length === 0 ? 'none' : listed(faults)}.`]),
     ...(runsWithHolds === 0 ? [] : [`Races, with thread delays in ${counted(runsWithHolds, 'run')}.`]),
     ...(shares.length === 0 ? [] : [`Code coverage: ${listed(shares)}.`]),
   ];
-  return { label: 'Tested', items, itemsMin: 2 + tested.length };
+  return { label: 'Tested', items, itemsMin: 1 + tested.length };
 }
 
 /** `head`: the first line of the screen, whose limits are not repeated. */

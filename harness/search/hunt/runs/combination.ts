@@ -19,6 +19,8 @@ export type Combination = Readonly<{
   /** Whether the faults come in episodes. Otherwise each has a window of its own (default: false). */
   isDense?: boolean;
   episodes?: readonly EpisodeEntry[];
+  /** The cases of the list that it tries. Absent: it is a drawn run, from which the later ones learn. */
+  cases?: readonly string[];
   /** The time to replace a leader in a dense run, and otherwise the length of a window. */
   intervalMs: number;
   /** Absent: the run has as many windows as fit. */

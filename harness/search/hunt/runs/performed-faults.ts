@@ -8,7 +8,14 @@ import type { RunStatistics } from './run-statistics.ts';
 /** The faults of a dense run, as far as a hunt learns from them. Times are those of the history. */
 export type PerformedFaults = Pick<RunStatistics, 'failoversMs' | 'aims'> &
   Readonly<{
-    episodes: readonly Readonly<{ name: string; startNs: number; endNs: number; isEffective: boolean }>[];
+    /** `isEffective`: as in `RunStatistics`. `isWhole`: so did its only step, if it has no second. */
+    episodes: readonly Readonly<{
+      name: string;
+      startNs: number;
+      endNs: number;
+      isEffective: boolean;
+      isWhole: boolean;
+    }>[];
     /** Each injection and heal. */
     changes: readonly Readonly<{ family: string; name: string; atNs: number }>[];
     /** The faults that have taken effect just after the function for which they waited. */
@@ -33,14 +40,16 @@ export function performedFaults(ops: readonly Op[], plan: Pick<RunPlan, 'schedul
       const own = steps.filter(
         ({ number }) => number >= opening.number && number < (next?.number ?? Number.POSITIVE_INFINITY),
       );
+      const isWhole = own.length > 0 && own.slice(0, 2).every(({ outcome }) => outcome === 'effective');
       return {
+        isWhole,
         name: stepOf(opening)?.episode ?? '',
         startNs: opening.injectedNs,
         endNs: next?.injectedNs ?? lastNs,
         isEffective:
           stepOf(opening)?.cue?.on === 'answer'
             ? opening.cue !== undefined && opening.outcome === 'effective'
-            : own.length >= 2 && own.slice(0, 2).every(({ outcome }) => outcome === 'effective'),
+            : own.length >= 2 && isWhole,
       };
     }),
     changes: steps

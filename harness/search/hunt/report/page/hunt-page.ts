@@ -12,6 +12,7 @@ import {
   withShortNames,
 } from '#foundation';
 import { pageLink } from '#harness/report';
+import { listSentence } from '../../draws/case-list.ts';
 import { memoryLines } from '../../memory/memory-report.ts';
 import { stopLines, triedLines } from '../../runs/tried.ts';
 import { changedLines, doubtLines, raceLines, reachedLine, runsLine } from '../hunt-text.ts';
@@ -85,6 +86,7 @@ function testedLines(hunt: WatchedHunt): readonly string[] {
   return [
     ...triedLines(tried),
     ...raceLines(hunt),
+    ...(hunt.list === undefined ? [] : [listSentence(hunt.list)]),
     ...(memory === undefined ? [] : memoryLines(memory)),
     reachedLine(hunt),
     ...(isSame ? [`${counted(repeats.twice, 'seed')} ran twice, with the same run both times.`] : []),
