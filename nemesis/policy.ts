@@ -426,7 +426,7 @@ export const policy = {
   /** The list of all that a hunt can do. It goes through that list without repeats, in short runs. */
   list: {
     /** These runs come between those of `order`. On real nodes, they try several times as many faults in a minute as the others. */
-    turns: { simulated: { first: 5, every: 3 }, real: { first: 2, every: 2 } },
+    turns: { simulated: { first: 7, every: 2 }, real: { first: 2, every: 2 } },
     /** The start and the checks of a run cost as much as a few episodes. An old bug spoils the rest of its run, so more would save little. */
     episodes: 12,
     /** A short run ends with its episodes, and after so many intervals for each at the latest. */

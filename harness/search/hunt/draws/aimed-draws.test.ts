@@ -4,8 +4,10 @@ import { type FaultStep, namesIn, printPlace } from '#nemesis';
 import type { SystemDefinition } from '../../../../definitions/definition.ts';
 import { testedDefinition } from '../../../../definitions/tested-definition.ts';
 import { ChangeTable } from '../memory/change-table.ts';
+import { HuntMemory } from '../memory/hunt-memory.ts';
 import type { Combination } from '../runs/combination.ts';
 import { AimedDraws } from './aimed-draws.ts';
+import { CaseList } from './case-list.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
 
 const definition: SystemDefinition = {
@@ -52,10 +54,11 @@ function taught(): ChangeTable {
 }
 
 /** The runs that are added to three usual ones. */
-function added(given: FixedOptions, runsMax: number | null = null) {
+function added(given: FixedOptions, runsMax: number | null = null, table = taught()) {
   const system = testedDefinition({ name: 'kv', source: 'kv', definition });
   const combinations = new Combinations(system, { ...given, environment: 'sim' }, null);
-  const draws = new AimedDraws(combinations, taught(), { firstSeed: 1, runsMax });
+  const list = new CaseList(combinations, new HuntMemory());
+  const draws = new AimedDraws(combinations, table, { firstSeed: 1, runsMax, list });
   const runs: Combination[] = [];
   for (let usual = 0; usual < 3; usual++) {
     draws.count({});
@@ -78,7 +81,7 @@ test('only faults that have struck in the change are counted', () => {
 test('each aim comes with the step that leads there, and has only the faults of the user', () => {
   const { runs, steps } = added({ nemesis: 'stop,pause,crash' });
   const aimed = runs.flatMap(({ episodes = [] }) => episodes).filter(({ aim }) => aim !== undefined);
-  expect(runs).toHaveLength(12);
+  expect(runs).toHaveLength(18);
   expect(new Set(aimed.filter(({ aim }) => aim?.place.kind === 'function').map(({ name }) => name))).toEqual(
     new Set(['single:stop']),
   );
@@ -86,6 +89,17 @@ test('each aim comes with the step that leads there, and has only the faults of 
     new Set(['crash-before', 'crash-after']),
   );
   expect(new Set(steps.flatMap(({ plan }) => namesIn(plan)))).toEqual(new Set(['stop', 'pause', 'crash']));
+});
+
+test('each outcome of each call comes once, and those of the start share a run', () => {
+  const table = taught();
+  for (const spot of table.calls.values()) spot.isOfStart = true;
+  const { runs } = added({ nemesis: 'kill,crash,error' }, null, table);
+  const ofCalls = runs.map(({ episodes = [] }) => episodes.filter(({ aim }) => aim?.place.kind === 'call'));
+  const tries = ofCalls.flat().map(({ aim }) => aim && `${aim.outcomes.join()} ${printPlace(aim.place)}`);
+  expect(ofCalls.filter(({ length }) => length > 0).map(({ length }) => length)).toEqual([12]);
+  expect(new Set(tries).size).toBe(12);
+  expect(new Set(ofCalls.flat().map(({ name }) => name))).toEqual(new Set(['follower:kill']));
 });
 
 test('a fault follows the changed function on its node, on the leader, and on all nodes', () => {

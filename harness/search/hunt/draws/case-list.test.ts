@@ -1,0 +1,142 @@
+import { expect, test } from 'vitest';
+import { caseOf, type FaultStep, namesIn } from '#nemesis';
+import type { SystemDefinition } from '../../../../definitions/definition.ts';
+import { testedDefinition } from '../../../../definitions/tested-definition.ts';
+import { HuntMemory } from '../memory/hunt-memory.ts';
+import type { Combination } from '../runs/combination.ts';
+import type { PlanAttempt } from '../runs/hunt-runs.ts';
+import { CaseList, listSentence } from './case-list.ts';
+import { Combinations, type FixedOptions } from './combinations.ts';
+import { HuntDraws } from './hunt-draws.ts';
+
+const definition: SystemDefinition = {
+  process: () => 'exec store',
+  nodes: 3,
+  ready: async () => true,
+  leader: async () => true,
+  workloads: { register: () => ({ perform: async () => null }) },
+  hunt: { faults: ['error'] },
+};
+const system = testedDefinition({ name: 'kv', source: 'kv', definition });
+const clients = { workload: 'register', set: [] };
+const simulated = new Combinations(system, { environment: 'sim' }, null);
+
+type End = Readonly<{ verdict?: PlanAttempt['verdict']; reached?: number; idle?: string }>;
+
+/** Ends a run after so many of its cases. Those with the text `idle` have no effect. */
+function end(list: CaseList, memory: HuntMemory, one: Combination, { verdict = 'valid', reached, idle }: End): void {
+  const episodes = (one.cases ?? []).slice(0, reached).map((name) => {
+    const isWhole = idle === undefined || !name.includes(idle);
+    return { name, startNs: 0, endNs: 1, isEffective: isWhole, isWhole };
+  });
+  const tried = { faults: Object.fromEntries(one.faults.map(({ name }) => [name, 1])), events: {}, recoveries: 0 };
+  const performed = { episodes, aims: [], changes: [], failoversMs: [], sequels: 0 };
+  const cases = list.end(one, { verdict, tried, ...(one.isDense && { performed }) });
+  memory.learn({ failoversMs: [], episodes: [], places: [], aims: [], cases });
+}
+
+/** A hunt that has only the runs of its list. */
+function hunt(memory: HuntMemory, runsMax = 100, ending: End = {}) {
+  const list = new CaseList(simulated, memory);
+  const runs: Combination[] = [];
+  for (let one; runs.length < runsMax && (one = list.draw(runs.length, 1000, clients)); runs.push(one))
+    end(list, memory, one, ending);
+  return { runs, cases: runs.flatMap(({ cases = [] }) => cases), report: list.report.list };
+}
+
+const whole = hunt(new HuntMemory());
+
+test('each variant comes once on the leader and on a follower, alone and before a removal', () => {
+  expect(whole.cases.filter((name) => caseOf(name)?.fault === 'stall:calls').toSorted()).toEqual([
+    'follower:stall:calls',
+    'follower:stall:calls:then-leader',
+    'follower:stall:calls:then-node',
+    'leader:stall:calls',
+    'leader:stall:calls:then-node',
+  ]);
+  expect(whole.cases).toEqual(expect.arrayContaining(['leader:error:read-eio', 'starve:cpu@leader', 'rewind']));
+  expect(whole.cases).not.toContain('follower:partition:bridge');
+  expect(whole.report).toEqual(
+    Object.fromEntries(['cases', 'tried', 'inAllHunts'].map((key) => [key, new Set(whole.cases).size])),
+  );
+  expect(new Set(whole.cases).size).toBe(whole.cases.length);
+});
+
+test('each quick kind comes in the first run, and the faults that need a window come last', () => {
+  const kinds = (cases: readonly string[]) => new Set(cases.flatMap((name) => caseOf(name)?.fault.split(':')[0] ?? []));
+  expect(kinds(whole.runs[0]?.cases ?? [])).toEqual(kinds(whole.cases));
+  expect(whole.runs.map(({ isDense }) => (isDense ? 'd' : 'w')).join('')).toMatch(/^d+w+$/);
+});
+
+test('the next hunt goes on where the last one has ended', () => {
+  const first = new HuntMemory();
+  hunt(first, 2);
+  const memory = new HuntMemory();
+  memory.adopt(JSON.parse(JSON.stringify(first.save())));
+  const { cases, report } = hunt(memory, 1);
+  expect(cases).toEqual(whole.runs[2]?.cases);
+  expect(report && listSentence(report)).toBe(
+    `The hunt has tried 12 of the ${whole.cases.length} cases on its list of faults, and 36 together with earlier hunts.`,
+  );
+});
+
+test('a case that its run has not reached comes next', () => {
+  expect(hunt(new HuntMemory(), 2, { reached: 5 }).runs[1]?.cases).toEqual(whole.cases.slice(5, 17));
+});
+
+test('a case without an effect is not called tried, and comes once more after all others', () => {
+  const { cases, report } = hunt(new HuntMemory(), 100, { idle: 'pause' });
+  const idle = whole.cases.filter((name) => name.includes('pause'));
+  expect(cases.filter((name, at) => cases.indexOf(name) < at)).toEqual(idle);
+  expect(cases.lastIndexOf('follower:pause')).toBeGreaterThan(cases.indexOf('follower:link:flap:then-leader'));
+  expect(report?.tried).toBe(whole.cases.length - idle.length);
+});
+
+test.each(['invalid', 'unknown'] as const)('a run that is %s shows no case', (verdict) => {
+  expect(hunt(new HuntMemory(), 1, { verdict }).report?.tried).toBe(0);
+});
+
+test.each<[FixedOptions, readonly number[]]>([
+  [{ environment: 'sim' }, [7]],
+  [{ environment: 'process' }, [2, 4, 6, 8]],
+  [{ environment: 'sim', nemesis: 'kill' }, []],
+  [{ environment: 'process', nemesisInterval: '5' }, []],
+])('with %j, the runs %j are from the list', (fixed, numbers) => {
+  const combinations = new Combinations(system, { environment: '', ...fixed }, null);
+  const draws = new HuntDraws(combinations, { memory: new HuntMemory(), sizes: [], untriedFaults: () => [], say() {} });
+  const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
+  expect(seeds.filter((seed) => draws.draw(seed).sort === 'list')).toEqual(numbers);
+});
+
+function stepsOf(nemesis: string, episodes: string): readonly FaultStep[] {
+  const given = { environment: 'sim', nemesis, when: 'any', episodes: `${episodes},end` };
+  return new Combinations(system, given, null).plan({
+    ...clients,
+    seed: 1,
+    faults: [],
+    intervalMs: 1000,
+    isDense: true,
+  }).schedule.steps;
+}
+
+/** In a dense schedule, n1 stands for the leader. */
+function nodesOf({ plan }: FaultStep): readonly string[] {
+  return plan.on === 'nodes' && 'nodes' in plan.fault ? plan.fault.nodes : [];
+}
+
+test.each([
+  ['leader:stall:calls:then-node', [true, true]],
+  ['follower:stall:calls:then-node', [false, false]],
+  ['follower:stall:calls:then-leader', [false, true]],
+])('%s hits the leader %j, and the removal comes while the fault lasts', (name, hitsLeader) => {
+  const steps = stepsOf('stall:calls,pause', name);
+  const [fault, removal] = steps;
+  expect(steps.map(({ plan }) => namesIn(plan))).toEqual([['stall'], ['pause']]);
+  expect(steps.map((step) => nodesOf(step).includes('n1'))).toEqual(hitsLeader);
+  expect(new Set(steps.flatMap(nodesOf)).size).toBe(name.endsWith('node') ? 1 : 2);
+  expect(fault?.healAfterMs).toBeGreaterThan((removal?.atMs ?? Number.NaN) + 1000);
+});
+
+test('a case needs its fault as an entry', () => {
+  expect(() => stepsOf('stall,pause', 'leader:stall:calls')).toThrow('--nemesis has no entry "stall:calls"; add it');
+});
