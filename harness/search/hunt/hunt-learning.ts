@@ -76,7 +76,8 @@ export class HuntLearning implements Disposable {
       if (files !== null) this.coverage?.addToReport(files);
       // On real nodes, no drawn run shows the pace.
       const failoversMs = this.#isSimulated ? [] : (performed?.failoversMs ?? []);
-      return cases.length === 0 ? null : this.#learned({ failoversMs, episodes: [], places: [], aims: [], cases });
+      const ofList = { failoversMs, episodes: [], places: [], aims: [], cases, isAdded: one.isAdded };
+      return cases.length === 0 ? null : this.#learned(ofList);
     }
     const freshNs = files === null ? [] : (this.coverage?.add(files) ?? []);
     const places = all.filter(({ place }) => !isDeep(place));

@@ -110,10 +110,17 @@ export class CaseList {
     return [...denseChoices(all, all), ...named.flatMap(({ fault }) => fault ?? [])];
   }
 
-  /** The run with the next cases. Null: none is left. `intervalMs`: the time to replace a leader. */
-  draw(seed: number, intervalMs: number, { workload, set }: Clients): Combination | null {
+  /** The run with the next cases. Null: none is left. `intervalMs`: the time to replace a leader. The `untried` kinds come first, once each. */
+  draw(
+    seed: number,
+    intervalMs: number,
+    { workload, set }: Clients,
+    untried: readonly string[] = [],
+  ): Combination | null {
     const base = { seed, workload, set, intervalMs };
-    const due = this.due(this.#cases(base));
+    const all = this.due(this.#cases(base));
+    const firstOf = (kind: string) => all.find(({ fault, isWindow }) => fault?.name === kind && !isWindow) ?? [];
+    const due = [...new Set([...untried.flatMap(firstOf), ...all])];
     const isWindow = due[0]?.isWindow === true;
     const cases = due
       .filter((one) => (one.isWindow === true) === isWindow)

@@ -71,15 +71,15 @@ export class HuntDraws {
     const ofServices = this.#services.draw(seed, this.dense.intervalMs, untried);
     this.#serviceRuns += Number(ofServices !== null);
     if (ofServices !== null) return ofServices;
-    const listed = this.#drawListed(seed);
+    const listed = this.#drawListed(seed, untried);
     this.#listRuns += Number(listed !== null);
     if (listed !== null) return listed;
     const sort = this.#nextSort();
     const seesMost = this.#count <= policy.workloads.firstRuns;
-    const plain = {
-      ...this.#combinations.draw(seed, { turn: seed - this.#serviceRuns - this.#listRuns, seesMost }),
-      sort: 'windows',
-    };
+    const turn = seed - this.#serviceRuns - this.#listRuns;
+    // On real nodes the list takes every second run, so the others must not spend a window on a kind that it has tried.
+    const prefers = sort === null && this.#listRuns > 0 ? [({ name }: SurvivedFault) => untried.includes(name)] : [];
+    const plain = { ...this.#combinations.draw(seed, { turn, seesMost, prefers }), sort: 'windows' };
     if (sort === null) return plain;
     const slow = sort === 'dense' ? null : this.#withWindows(seed, sort, untried);
     if (slow !== null) return { ...slow, sort };
@@ -104,11 +104,11 @@ export class HuntDraws {
   }
 
   /** Null: it is not the turn of the list, or the hunt is through with it. */
-  #drawListed(seed: number): Combination | null {
+  #drawListed(seed: number, untried: readonly string[]): Combination | null {
     const turns = policy.list.turns[traitsOf(this.#combinations.fixed.environment).isVirtual ? 'simulated' : 'real'];
     if (!this.#list.isFree || !isTurn(turns, ++this.#listTurns)) return null;
     const clients = this.#combinations.draw(seed, { seesMost: this.#listRuns < policy.workloads.firstRuns });
-    return this.#list.draw(seed, this.dense.intervalMs, clients);
+    return this.#list.draw(seed, this.dense.intervalMs, clients, untried);
   }
 
   /** `--when` asks for dense runs only. Without it, all runs on real nodes or with `--nemesis-interval` have plain windows, which null stands for. */

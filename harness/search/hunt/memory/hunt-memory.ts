@@ -63,7 +63,7 @@ export class HuntMemory {
   }
 
   learn(statistics: RunStatistics): void {
-    this.runs += Number(statistics.cases === undefined);
+    this.runs += Number(statistics.isAdded !== true);
     this.episodes += statistics.episodes.length;
     this.failoversMs = [...this.failoversMs, ...statistics.failoversMs.filter((ms) => ms !== null)].slice(
       -policy.pace.samplesKept,

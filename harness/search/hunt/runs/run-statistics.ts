@@ -36,7 +36,9 @@ export type RunStatistics = Readonly<{
   places: readonly Readonly<{ place: Place; fingerprint: string; count: number; causes: readonly string[] }>[];
   /** The faults that have waited at a place. */
   aims: readonly Readonly<{ place: Place; outcome: string; isStruck: boolean }>[];
-  /** The cases of the list that it has tried. Absent: it is a drawn run. */
+  /** As in `Combination`. */
+  isAdded?: boolean | undefined;
+  /** The cases of the list that it has tried (default: none). */
   cases?: readonly Readonly<{ name: string; isEffective: boolean }>[] | undefined;
   /** The requests between its roles (default: none). */
   exchanges?: readonly CountedExchange[] | undefined;
@@ -48,6 +50,7 @@ export const statisticsSchema: z.ZodMiniType<RunStatistics> = z.object({
   episodes: z.array(z.object({ name, isEffective: z.boolean(), isNovel: z.boolean() })),
   places: z.array(z.object({ place: placeSchema, fingerprint: name, count, causes: z.array(name) })),
   aims: z.array(z.object({ place: placeSchema, outcome: name, isStruck: z.boolean() })),
+  isAdded: z.optional(z.boolean()),
   cases: z.optional(z.array(z.object({ name, isEffective: z.boolean() }))),
   exchanges: z.optional(z.array(exchangeSchema)),
 });
