@@ -92,6 +92,7 @@ export function prepareRun<Asked, Own extends object>(
     recordsErrorKinds: true,
     readsEveryKey: true,
     sparesDeadNodes: true,
+    endsWaitsEarly: true,
     ...(system.reliance !== undefined && { reliesOnHitNodes: true, reliance: system.reliance }),
     ...(system.hasFinalCheck === true && { testsCheck: true }),
     ...(system.usesZero === true && { usesZero: true }),

@@ -28,6 +28,8 @@ export type RunRules = Readonly<{
   endsAtLostNode: boolean;
   /** Whether the run makes the cluster depend on the nodes that its faults have hit. */
   reliesOnHitNodes: boolean;
+  /** Whether the waits after the last heal may end once the nodes have shown that they have caught up. */
+  endsWaitsEarly: boolean;
 }>;
 
 const todaysRules: RunRules = {
@@ -45,9 +47,11 @@ const todaysRules: RunRules = {
   namesStatements: true,
   endsAtLostNode: true,
   reliesOnHitNodes: true,
+  endsWaitsEarly: true,
 };
 
 type Switch =
+  | 'endsWaitsEarly'
   | 'reliesOnHitNodes'
   | 'recordsErrorKinds'
   | 'judgesReach'
@@ -65,6 +69,7 @@ export type PlanSwitches = Readonly<Partial<Record<Switch, boolean>>>;
 
 /** What differs in a plan that lacks a switch. A later row overrides an earlier one. */
 const withoutSwitch: Readonly<Record<Switch, (rules: RunRules) => Partial<RunRules>>> = {
+  endsWaitsEarly: () => ({ endsWaitsEarly: false }),
   reliesOnHitNodes: () => ({ reliesOnHitNodes: false }),
   recordsErrorKinds: ({ unrecorded }) => ({ unrecorded: [...unrecorded, 'errorKind'] }),
   judgesReach: ({ unrecorded, unjudged }) => ({

@@ -4,7 +4,7 @@ import { workloadOf } from '#harness/judge';
 import type { Endpoint } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { standaloneClock } from '../../../cluster-node/system/simulated/virtual-clock.ts';
-import { localReadOf, readLocally } from './read-locally.ts';
+import { localReadOf, readLocally, readOnceAgreed } from './read-locally.ts';
 import { UsedKeys } from './used-keys.ts';
 
 type Call = Pick<Op, 'f' | 'key' | 'value' | 'final'>;
@@ -71,4 +71,30 @@ test('a node may list the messages of a log with or without their offsets', asyn
   ]);
   const reads = await readsAfter('log', calls, (key) => values[key]);
   expect(reads.map(({ shows }) => shows)).toEqual(['write', 'write', 'other']);
+});
+
+test.each([
+  ['at once', (): number => 1, 200, 2],
+  [
+    'after a node has caught up',
+    (_: string, node: string, ms: number) => (node === 'n2' && ms < 1000 ? 0 : 1),
+    1400,
+    2,
+  ],
+  ['never while all nodes lack the newest write', (key: string) => (key === 'new' ? 0 : 1), 10_000, undefined],
+  ['never while an older key differs', (key: string, node: string) => (key === 'old' ? node : 1), 10_000, undefined],
+])('the wait for agreement ends early %s', async (_, answer, waitedMs, keys) => {
+  const used = new UsedKeys(workloadOf({ workload: 'register' }));
+  for (const key of ['old', 'new'])
+    used.take({ f: 'write', key, value: 1, index: 0, process: 0, type: 'ok', timeNs: 0 });
+  let ms = 0;
+  const clock = { wallMs: () => ms, nowNs: () => ms * 1e6, sleep: async (forMs: number) => void (ms += forMs) };
+  const connect = (node: string): Endpoint => ({
+    node,
+    attempt: async ({ key }) => ({ kind: 'ok', value: answer(String(key), node, ms) }),
+    [Symbol.asyncDispose]: async () => undefined,
+  });
+  const reading = { used, agreeMs: 10_000, signal: new AbortController().signal };
+  const answers = await readOnceAgreed({ ...equalNodes(['n1', 'n2']), clock, connect }, reading);
+  expect([ms, answers?.length]).toEqual([waitedMs, keys]);
 });

@@ -24,6 +24,8 @@ type LocalReading = Readonly<{ used: UsedKeys; agreeMs: number; keysMax?: number
 const askTimeoutMs = 2000;
 /** After this many reads in a row without an answer, a node is left alone for the round. */
 const failuresMax = 3;
+/** Each further pause before a look at the newest write is twice as long. */
+const firstPauseMs = 200;
 const shownLengthMax = 60;
 
 /** Reads the keys from each node's own state. Those that differ or lack an answer are read again after `agreeMs`. */
@@ -33,13 +35,31 @@ export async function readLocally(
 ): Promise<readonly LocalAnswers[]> {
   const keys = sampleOf(used.all, keysMax);
   const first = await readRound(cluster, { keys, used, signal });
-  const open = keys.filter((key) => {
-    const values = Object.values(first.get(key) ?? {});
-    return values.length < clientNodes(cluster).length || new Set(values).size > 1;
-  });
+  const open = keys.filter((key) => agreedValue(cluster, first.get(key)) === undefined);
   if (open.length > 0) await cluster.clock.sleep(agreeMs, signal);
   const second = await readRound(cluster, { keys: open, used, signal });
   return [...first].map(([key, values]) => ({ key, values, again: second.get(key) }));
+}
+
+/** Reads the keys as soon as all nodes show the newest write. Null: the nodes did not agree on every key then, and `agreeMs` has passed. */
+export async function readOnceAgreed(
+  cluster: ReadCluster,
+  { used, agreeMs, signal }: LocalReading,
+): Promise<readonly LocalAnswers[] | null> {
+  const { clock } = cluster;
+  const { newest } = used;
+  const startNs = clock.nowNs();
+  const leftMs = (): number => agreeMs - (clock.nowNs() - startNs) / 1e6;
+  for (let pauseMs = firstPauseMs; newest !== null && pauseMs < leftMs(); pauseMs *= 2) {
+    await clock.sleep(pauseMs, signal);
+    const value = agreedValue(cluster, (await readRound(cluster, { keys: [newest], used, signal })).get(newest));
+    if (value === undefined || used.compare(newest, value).shows !== 'write') continue;
+    const answers = [...(await readRound(cluster, { keys: used.all, used, signal }))];
+    if (answers.some(([, values]) => agreedValue(cluster, values) === undefined)) break;
+    return answers.map(([key, values]) => ({ key, values, again: undefined }));
+  }
+  await clock.sleep(Math.max(0, Math.ceil(leftMs())), signal);
+  return null;
 }
 
 /** The record of the answers for a key. It needs the final reads of the clients. */
@@ -58,6 +78,12 @@ export function localReadOf(
     ...comparison,
     ...(read !== undefined && { read: shown(hidden(read)) }),
   };
+}
+
+/** Undefined: an answer differs or is missing. */
+function agreedValue(cluster: ReadCluster, answers: Answers = {}): string | undefined {
+  const values = Object.values(answers);
+  return values.length < clientNodes(cluster).length || new Set(values).size > 1 ? undefined : values[0];
 }
 
 async function readRound(cluster: ReadCluster, round: Round): Promise<ReadonlyMap<string, Answers>> {

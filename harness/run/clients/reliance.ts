@@ -68,6 +68,11 @@ export class Reliance {
     this.#mayBePrompt = quorums.frontNodes === undefined && plan.linkDelaysMs === undefined;
   }
 
+  /** Whether each node that a fault has hit has taken part in a write since. */
+  get hasProvedAll(): boolean {
+    return !this.hasFailed && this.#hit.excuse === null && this.#hit.unproved.size === 0;
+  }
+
   take(op: Op): void {
     const event = nemesisEvent(op);
     if (event !== null) this.#hit.take(event);

@@ -47,6 +47,8 @@ export class RunStage implements AsyncDisposable {
   readonly readBack: ReadBack | null;
   readonly outages: Outages | null;
   readonly reliance: Reliance | null;
+  /** Reads of registers have to be right at once. Other checks may need a write that still has to spread. */
+  readonly endsWaitsEarly: boolean;
   /** The writes that nodes acknowledge. */
   readonly writes: NodeListeners = new NodeListeners();
   readonly #keys = new Set<string>();
@@ -58,6 +60,9 @@ export class RunStage implements AsyncDisposable {
     this.cluster = cluster;
     this.quorums = quorums;
     this.workload = workload;
+    this.endsWaitsEarly =
+      this.rules.endsWaitsEarly &&
+      workload.parts.every(({ check }) => typeof check !== 'function' && check.model === 'register');
     this.rng = branchingRng(plan.seed, plan.branch, () => cluster.clock.nowNs());
     this.warmUp =
       plan.warmUpMs === undefined || plan.operations !== undefined

@@ -1,6 +1,6 @@
 import { SystemClock, together } from '#foundation';
 import { isJudged } from '#harness/judge';
-import { type RunPlan, traitsOf } from '#harness/plan';
+import { traitsOf } from '#harness/plan';
 import type { Generator, Interferences, PromisedTimes } from '#interfaces';
 import { clientNodes, givesOldData, performFaults } from '#nemesis';
 import { Bursts, byTurns, type ClientTurn, keepReaders, listed, SceneRequests, stagger, until } from '#workloads';
@@ -10,8 +10,8 @@ import { sparingOps } from './sparing-ops.ts';
 import { holdThreads } from './steady-holds.ts';
 
 const recoveryMsMax = 4000;
-/** The calm after a dense schedule, in intervals. */
-const calmIntervals = 3;
+/** The calm after a dense schedule, in intervals. It is shorter if each node that was hit has already taken part in a write. */
+const calmIntervals = { usual: 3, proved: 1 } as const;
 const warmUpRateMin = 12;
 const warmUpBurstEveryMs = 400;
 
@@ -152,11 +152,11 @@ class RunningWorkload {
   // Clients continue for the full recovery time even if the last heal is late on a busy machine.
   // They also do after an early end, because the final reads could otherwise convict a replica that is only behind.
   #endNs(): number {
-    const { plan, cluster, reliance } = this.#stage;
+    const { cluster, reliance } = this.#stage;
     const needsClients = reliance !== null && this.#healedNs === null;
     return Math.max(
       (this.#startNs ?? cluster.clock.nowNs()) + (this.#options.ended?.aborted === true ? 0 : this.#leastMs) * 1e6,
-      (this.#healedNs ?? cluster.clock.nowNs()) + (needsClients ? recoveryMsMax : recoveryMs(plan)) * 1e6,
+      (this.#healedNs ?? cluster.clock.nowNs()) + (needsClients ? recoveryMsMax : recoveryMs(this.#stage)) * 1e6,
     );
   }
 }
@@ -217,8 +217,10 @@ function generatorOf(stage: RunStage, current: () => ClientTurn | null, bursts: 
 }
 
 /** How long clients continue after the last heal: most of the time that the plan reserves for recovery. */
-function recoveryMs({ schedule, timeLimitMs, nemesisIntervalMs }: RunPlan): number {
-  if (schedule.kind === 'dense') return calmIntervals * nemesisIntervalMs;
+function recoveryMs({ plan, reliance, endsWaitsEarly }: RunStage): number {
+  const { schedule, timeLimitMs, nemesisIntervalMs } = plan;
+  const isProved = endsWaitsEarly && reliance?.hasProvedAll === true;
+  if (schedule.kind === 'dense') return calmIntervals[isProved ? 'proved' : 'usual'] * nemesisIntervalMs;
   const last = schedule.steps.at(-1);
   if (last === undefined) return 0;
   const plannedMs = timeLimitMs - last.atMs - last.healAfterMs;

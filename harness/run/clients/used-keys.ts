@@ -14,6 +14,8 @@ type KeyUse = {
 
 /** The keys of a run as its clients sent them, and what they should hold in the end. The one object of a workload without keys is `""`. */
 export class UsedKeys {
+  /** The key of the last acknowledged write; null: there was none. */
+  newest: string | null = null;
   readonly #workload: Pick<RunWorkload, 'partOf'>;
   readonly #uses = new Map<string, KeyUse>();
   readonly #requests = new Map<number, unknown>();
@@ -42,6 +44,7 @@ export class UsedKeys {
       const use = this.#uses.get(key) ?? { isUnordered: !isTransaction, mayChange: false, written: [], read: [] };
       this.#uses.set(key, use);
       use.mayChange ||= type === 'info';
+      if (type === 'ok') this.newest = key;
       if (type === 'ok' && !isTransaction)
         use.written = f === 'cas' && Array.isArray(value) ? [value[1]] : [this.#requests.get(process), value];
     }

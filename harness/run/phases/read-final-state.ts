@@ -1,6 +1,6 @@
 import type { RunObservations } from '#harness/stored';
 import { readAllKeys } from '../clients/final-reads.ts';
-import { type LocalAnswers, readLocally } from '../clients/read-locally.ts';
+import { type LocalAnswers, readLocally, readOnceAgreed } from '../clients/read-locally.ts';
 import type { LiveRun } from '../live-run.ts';
 import { timeouts } from '../run-execution.ts';
 import type { Recovery } from './await-recovery.ts';
@@ -41,11 +41,17 @@ async function readReplicas(
   { execution, cluster, stage, usedKeys: used }: LiveRun,
   { isReady, isCutShort, isStuck }: Recovery,
 ): Promise<FinalState['localAnswers']> {
-  const { profile, stop, abandon } = execution;
+  const { system, profile, stop, abandon } = execution;
   const { agreeMs } = profile;
   if (agreeMs === undefined || isStuck) return null;
-  // An interrupted run waits too, because its final reads could otherwise convict a correct system.
-  await cluster.clock.sleep(agreeMs, abandon);
-  if (used === null || !isReady || isCutShort || (stop.aborted && used.all.length > fewKeysMax)) return null;
-  return readLocally(cluster, { used, agreeMs, keysMax: stage.rules.localReadsMax, signal: abandon });
+  const mayRead = (): boolean => isReady && !isCutShort && !(stop.aborted && (used?.all.length ?? 0) > fewKeysMax);
+  const reading = used && { used, agreeMs, keysMax: stage.rules.localReadsMax, signal: abandon };
+  if (reading !== null && stage.endsWaitsEarly && system.finalCheck === undefined && mayRead()) {
+    const answers = await readOnceAgreed(cluster, reading);
+    if (answers !== null) return answers;
+  } else {
+    // An interrupted run waits too, because its final reads could otherwise convict a correct system.
+    await cluster.clock.sleep(agreeMs, abandon);
+  }
+  return reading !== null && mayRead() ? readLocally(cluster, reading) : null;
 }
