@@ -5,6 +5,7 @@ import { architecture } from '#simulator/tracer/architecture';
 import { PT_GNU_EH_FRAME, PT_LOAD } from '#simulator/tracer/constants';
 import { Elf64_Ehdr, Elf64_Phdr } from '#simulator/tracer/structures';
 import { withSections } from '../code/elf-sections.ts';
+import type { AddressSpace } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
 
 /**
@@ -27,14 +28,30 @@ const index = { header: '011b033b', count: 8, rows: 12, rowBytes: 8 } as const;
 const entry = { common: 4, start: 8, size: 12 } as const;
 const entryBytesMax = 2 ** 16;
 
+/** The index of the table for the code from `from` to `to`. */
+type Table = Readonly<{ from: number; to: number; at: number }>;
+
+/** Finding a table costs several times as much as finding a rule in it. */
+const tablesBySpace = new WeakMap<AddressSpace, readonly Table[]>();
+
 /**
  * The rule at an instruction of a program or library. It comes from the table for exceptions, which C, C++ and Rust have in memory even
  * without frame pointers and debug information. Null: no table has the address.
  */
 export function frameRuleAt(thread: Thread, address: number): FrameRule | null {
-  const { tid, memory } = thread;
+  const { tid, memory, process } = thread;
+  const tables = tablesBySpace.get(process.space) ?? [];
+  const known = tables.find(({ from, to }) => from <= address && address < to);
+  const rule = known && ruleOfEntry(memory, indexedEntry(memory, known.at, address), address);
+  // Without a rule, another library may have taken the place of the known one.
+  if (rule) return rule;
   const table = tableOf(readFileSync(`/proc/${tid}/maps`, 'latin1'), memory, address);
-  const entryAt = table === null ? searchedEntry(thread, address) : indexedEntry(memory, table, address);
+  if (table === null) return ruleOfEntry(memory, searchedEntry(thread, address), address);
+  tablesBySpace.set(process.space, [table, ...tables.filter((one) => one !== known)]);
+  return ruleOfEntry(memory, indexedEntry(memory, table.at, address), address);
+}
+
+function ruleOfEntry(memory: RemoteMemory, entryAt: number | null, address: number): FrameRule | null {
   if (entryAt === null) return null;
   const distance = address - (entryAt + entry.start + memory.readInt(entryAt + entry.start));
   if (distance < 0 || distance >= memory.readInt(entryAt + entry.size)) return null;
@@ -68,7 +85,7 @@ function searchedEntry({ tid }: Thread, address: number): number | null {
 }
 
 /** Where the file that is mapped at `address` has the index of its table. */
-function tableOf(maps: string, memory: RemoteMemory, address: number): number | null {
+function tableOf(maps: string, memory: RemoteMemory, address: number): Table | null {
   const mappings = [...maps.matchAll(/^(\w+)-(\w+) \S+ (\w+) (\S+ [1-9]\d*)/gm)].map(([, from, to, offset, file]) => ({
     from: Number(`0x${from}`),
     to: Number(`0x${to}`),
@@ -77,7 +94,7 @@ function tableOf(maps: string, memory: RemoteMemory, address: number): number | 
   }));
   const own = mappings.find(({ from, to }) => from <= address && address < to);
   const base = mappings.findLast(({ from, isFirst, file }) => from <= address && isFirst && file === own?.file)?.from;
-  if (base === undefined) return null;
+  if (own === undefined || base === undefined) return null;
   const headersAt = base + memory.get(Elf64_Ehdr.e_phoff, base);
   const headers = Array.from(
     { length: memory.get(Elf64_Ehdr.e_phnum, base) },
@@ -88,7 +105,7 @@ function tableOf(maps: string, memory: RemoteMemory, address: number): number | 
   );
   if (first === undefined || table === undefined) return null;
   const fileAt = memory.get(Elf64_Phdr.p_vaddr, first) - memory.get(Elf64_Phdr.p_offset, first);
-  return base - fileAt + memory.get(Elf64_Phdr.p_vaddr, table);
+  return { from: own.from, to: own.to, at: base - fileAt + memory.get(Elf64_Phdr.p_vaddr, table) };
 }
 
 /** Runs the instructions of a common entry and of a function's own, until `distance` from its start. The records lack their lengths. */
