@@ -19,12 +19,14 @@ const reaperDelayMs = 100;
 const idleMs = 30_000;
 /**
  * Without limits, V8 lets the heap grow for many minutes, and with tighter ones it collects too often. In a heap of this size, waking the
- * collector's threads costs more than they save.
+ * collector's threads costs more than they save. Each run needs the same code again, so none of it is dropped.
  */
 const heapFlags = [
   '--min-semi-space-size=8',
   '--max-semi-space-size=8',
+  '--initial-old-space-size=128',
   '--heap-growing-percent=50',
+  '--no-flush-bytecode',
   '--single-threaded-gc',
 ];
 
@@ -148,7 +150,14 @@ export async function endIdleSupervisors(): Promise<void> {
 
 /** What a new supervisor inherits. Its namespace does not get later mounts. */
 function surroundings(): string {
-  return JSON.stringify([orElse(() => process.cwd(), null), process.env, fileTextOrNull('/proc/self/mountinfo')]);
+  const mounts = lastingMounts(fileTextOrNull('/proc/self/mountinfo') ?? '');
+  return JSON.stringify([orElse(() => process.cwd(), null), process.env, mounts]);
+}
+
+/** The lines of a `mountinfo`, without those that come and go with the containers of the machine. No run reads files there. */
+export function lastingMounts(table: string): readonly string[] {
+  const ofContainer = /\/[\da-f]{64}\b|^\/(var\/lib|run)\/(docker|containerd|containers|kubelet|netns)\//;
+  return table.split('\n').filter((line) => !ofContainer.test(line.split(' ')[4] ?? ''));
 }
 
 /**
