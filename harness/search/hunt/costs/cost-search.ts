@@ -27,7 +27,7 @@ type CostSearchParts = Readonly<{
   Readonly<Record<'firstSeed' | 'startMs', number> & Record<'runsMax' | 'timeLimitMs', number | null>>;
 
 /** The share of the time that it gets. The second turn comes at once, unless the first has taken `earlyShare` of the time limit. */
-const budget = { share: 1 / 8, earlyShare: 1 / 10 } as const;
+const budget = { share: 1 / 12, earlyShare: 1 / 10 } as const;
 /** A cost has to stand out in so many pairs of runs, before a run with one more seed gets a limit. */
 const pairsNeeded = 3;
 /** Its seeds are far from those of the usual runs, of the aimed ones, and of comparisons. */
