@@ -35,6 +35,8 @@ test.each([
 
 test('the rate of faults leaves out the time of an unfinished run', () => {
   expect(linesOf({ verdict: 'valid' })).toContain('Faults: 2.50 per CPU second (25 in 10.0 s)');
+  const yields = ['run: dense', 'episode: relay'].map((rule) => ({ rule, tries: 12, cost: 1, needed: 0, last: 0 }));
+  expect(linesOf({ verdict: 'valid', yields })).toContain('Episodes: 1.20 per CPU second (12 in 10.0 s)');
   expect(linesOf({ verdict: 'unknown', finishedMs: null })).toContain('Faults: unknown, because no run has ended');
 });
 

@@ -19,7 +19,8 @@ export function huntLines(hunt: BugHunt): readonly string[] {
     `Hunt:       ${hunt.checkout}, seed ${hunt.seed}${hunt.isCut ? ', stopped at the limit' : ''}`,
     `Phases:     ${lacksPhase ? 'unknown, because the log of this checkout has other lines' : timesText(phaseMs)}`,
     `Processes:  ${timesText(hunt.processMs)}`,
-    ...(isInvalid(hunt) ? [] : [`Faults:     ${faultsText(hunt)}`]),
+    ...(isInvalid(hunt) ? [] : [`Faults:     ${rateText(hunt.faults, hunt)}`]),
+    ...(isInvalid(hunt) ? [] : [`Episodes:   ${rateText(episodesIn(hunt), hunt)}`]),
     ...(explained === null ? [] : [`Steps:      ${stepsText(explained)}`, ...explainedLines(explained)]),
   ];
   return [`${row}  ${verdict.toUpperCase()}: ${sentence.split('\n')[0]}`, ...details.map((line) => `    ${line}`)];
@@ -57,9 +58,13 @@ function resultOf(hunt: BugHunt): string {
 }
 
 /** The report has no faults of an unfinished run, so the time of that run does not count either. */
-function faultsText({ faults, finishedMs }: BugHunt): string {
+function rateText(count: number, { finishedMs }: BugHunt): string {
   if (finishedMs === null) return 'unknown, because no run has ended';
-  return `${((1000 * faults) / finishedMs).toFixed(2)} per CPU second (${faults} in ${seconds(finishedMs)} s)`;
+  return `${((1000 * count) / finishedMs).toFixed(2)} per CPU second (${count} in ${seconds(finishedMs)} s)`;
+}
+
+function episodesIn({ yields }: BugHunt): number {
+  return sum(yields.filter(({ rule }) => rule.startsWith('episode:')).map(({ tries }) => tries));
 }
 
 function stepsText({ needsNoFault, enough, runs }: Explained): string {
