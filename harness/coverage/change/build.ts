@@ -28,15 +28,18 @@ export type Build = Readonly<{
   /** It knows the functions in the `bodies` that were read. */
   texts: SourceTexts;
   functions: readonly Compiled[];
+  /** The output of objdump for the function that begins at an address. */
+  listing(address: number): string;
   instructions(one: Compiled): readonly Instruction[];
+  /** It leaves out the addresses about which the program says nothing. */
+  origins(addresses: readonly number[]): Promise<ReadonlyMap<number, Origin>>;
   bodies(some: readonly Compiled[]): Promise<readonly Body[]>;
   /** Whether its source has a function of this name, which may be inlined everywhere. */
   has(name: string): boolean;
 }>;
 
-/** What differs between the languages. `origins` leaves out the addresses about which the program says nothing. */
-type Source = Pick<Build, 'functions' | 'has'> &
-  Readonly<{ origins(addresses: readonly number[]): Promise<ReadonlyMap<number, Origin>> }>;
+/** What differs between the languages. */
+type Source = Pick<Build, 'functions' | 'has' | 'origins'>;
 
 /** Reads a program in C, C++ or Go. `folders` may have its sources. @throws NotCoverable; the reason of `signal` */
 export async function readBuild(
@@ -52,14 +55,15 @@ export async function readBuild(
   const { functions } = source;
   const listings = await disassembled(path, functions, signal);
   const names = new Set(functions.map(({ name }) => name));
-  const instructions = (one: Compiled) => instructionsOf(image, one.symbol, listings.get(one) ?? '');
+  const listing = (address: number): string => listings.get(address) ?? '';
+  const instructions = ({ symbol }: Compiled) => instructionsOf(image, symbol, listing(symbol.address));
   const texts = new SourceTexts(
     statSync(path).mtimeMs,
     blocks.files.map((file) => file.path),
     folders,
   );
   const isPlain =
-    !image.isGo && isUnoptimized(functions.flatMap((one) => (one.isOwn ? (listings.get(one) ?? []) : [])));
+    !image.isGo && isUnoptimized(functions.flatMap((one) => (one.isOwn ? listing(one.symbol.address) : [])));
   const bodies: Build['bodies'] = async (some) => {
     const codes = some.map(instructions);
     const origins = await source.origins(codes.flat().map(({ address }) => address));
@@ -84,7 +88,9 @@ export async function readBuild(
     isOptimized: !isPlain,
     texts,
     functions,
+    listing,
     instructions,
+    origins: (addresses) => source.origins(addresses),
     bodies,
     has: (name) => names.has(name) || source.has(name),
   };
@@ -103,17 +109,17 @@ async function disassembled(
   path: string,
   functions: readonly Compiled[],
   signal: AbortSignal,
-): Promise<ReadonlyMap<Compiled, string>> {
+): Promise<ReadonlyMap<number, string>> {
   const starts = functions.map(({ symbol }) => symbol.address);
   const ends = functions.map(({ symbol }) => symbol.address + symbol.size);
   const [start = 0, end = 0] = [starts[0], ends.at(-1)];
   if (end - start > codeBytesMax) throw new NotCoverable(`has more than ${codeBytesMax / 2 ** 20} MB of code`);
-  const listings = new Map<Compiled, string>();
+  const listings = new Map<number, string>();
   const lines: string[] = [];
   let at = 0;
   const finish = (): void => {
     const one = functions[at++];
-    if (one !== undefined) listings.set(one, lines.splice(0).join('\n'));
+    if (one !== undefined) listings.set(one.symbol.address, lines.splice(0).join('\n'));
   };
   const onLine = (line: string): void => {
     if (!line.includes(':\t')) return;

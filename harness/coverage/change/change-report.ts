@@ -2,13 +2,21 @@ import { basename } from 'node:path';
 import { counted } from '#foundation';
 import type { CodeDifference } from './changed-functions.ts';
 import type { ChangedLine } from './changed-lines.ts';
+import type { Position } from './dwarf-origins.ts';
 import { type LineState, lineStates } from './line-signs.ts';
 
 /** How a server differs from the baseline. `obstacle` continues a sentence that begins with the name. */
 export type ProgramChange = ComparedProgram | Readonly<{ name: string; obstacle: string }>;
 
 /** The `state` of a removed line is that on the baseline. */
-export type ReportedLine = Omit<ChangedLine, 'signs'> & Readonly<{ state: LineState }>;
+export type ReportedLine = Omit<ChangedLine, 'signs'> &
+  Readonly<{
+    state: LineState;
+    /** Whether a failed call would lead runs nearer to it. */
+    mayHandleError: boolean;
+    /** The conditions at which runs have turned away from it. */
+    guards?: readonly Position[];
+  }>;
 
 type ComparedProgram = Readonly<{
   name: string;

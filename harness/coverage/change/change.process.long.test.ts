@@ -90,6 +90,46 @@ describe('the change between two builds', {
     expect([hit?.name, `${basename(hit?.file ?? '')}:${hit?.line}`]).toEqual(expected);
   });
 
+  test.for(['cc -g', 'cc -g -O1 -static', 'cc -g -O2', 'c++ -g', 'c++ -g -O2', 'go build'])(
+    'knows which guards test a failed call after %s',
+    { tags: ['go'] },
+    async (command) => {
+      const [old, now] = [built(command, 'old', 'guards'), built(command, 'new', 'guards')];
+      using change = new Change();
+      await change.baselineOption({ kind: 'program', name: 'kv', path: old, file: old }, new AbortController().signal);
+      const coverage = new Coverage();
+      coverage.change = change;
+      using run = await simulate('whole_runs.py', { args: ['--call', 'serve', now], coverage: coverage.option });
+      const programs = reachedIn(runFiles(run.directory));
+      coverage.add(runFiles(run.directory));
+      change.add(programs);
+      const isGo = command.startsWith('go');
+      const source = readFileSync(
+        join(now, '..', isGo ? 'guards.go' : command.startsWith('cc') ? 'guards.c' : 'guards.cc'),
+        'utf8',
+      ).split('\n');
+      const lines =
+        coverage.report(`${now}.lcov`)?.changes?.flatMap((one) => ('lines' in one && one.lines) || []) ?? [];
+      expect(lines.map(({ line, mayHandleError }) => `${line} ${mayHandleError ? 'error' : 'other'}`)).toEqual(
+        source.flatMap(
+          (text, at) =>
+            /\/\/ (\w+)$/
+              .exec(text)
+              ?.slice(1)
+              .map((word) => `${at + 1} ${word}`) ?? [],
+        ),
+      );
+      // The first changed line is in a function that never ran.
+      const line = lines[0]?.guards?.[0]?.line ?? 0;
+      expect(source[line - 1]).toMatch(/if \(?save\(/);
+      const guard = change.guardsIn(programs).find(({ position }) => position?.line === line);
+      expect(guard).toMatchObject({ failedCalls: [isGo ? 'main.save' : 'save'], hits: [expect.anything()] });
+      const id = programs.find(({ isServer }) => isServer)?.id ?? '';
+      change.add([{ id, isServer: true, addresses: change.marks(id), timesNs: [] }]);
+      expect(change.guardsIn(programs)).toEqual([]);
+    },
+  );
+
   /** The changed lines whose state is not the one in their comment. */
   async function inexactLines(command: string): Promise<readonly string[]> {
     const [old, now] = [built(command, 'old', 'lines'), built(command, 'new', 'lines')];

@@ -10,7 +10,8 @@ import { readBuild } from './build.ts';
 import type { ProgramChange } from './change-report.ts';
 import { type CodeDifference, changedFunctions } from './changed-functions.ts';
 import type { ChangedLine, ChangeHit } from './changed-lines.ts';
-import { addressesOf, type LineState, lineState } from './line-signs.ts';
+import { type Guards, guardsBefore, guardsOf, type NearGuard } from './guards.ts';
+import { addressesOf, goalsOf, type LineState, lineState } from './line-signs.ts';
 
 /** A changed function that a run has reached. */
 export type ReachedChange = Readonly<{
@@ -25,11 +26,14 @@ export type ReachedChange = Readonly<{
   lines: readonly Readonly<{ file: string; line: number; isRemoval: boolean; atNs: number }>[];
 }>;
 
+/** A branch that runs have reached, and at which they have turned away from changed code. `hits`: its times in one run. */
+export type ReachedGuard = NearGuard & Readonly<{ hits: readonly Readonly<{ atNs: number }>[] }>;
+
 /** A program of the baseline. It is kept open, because its path leads nowhere once its process has ended. */
 type OldProgram = { readonly id: string; readonly name: string; readonly descriptor: number; isServer: boolean };
 
-/** `oldId`: the hash of the baseline's program. */
-type Difference = CodeDifference & Readonly<{ oldId: string }>;
+/** `oldId`: the hash of the baseline's program. `oldGuards`: those of the removed lines in it. */
+type Difference = CodeDifference & Readonly<{ oldId: string; guards: Guards; oldGuards: Guards }>;
 
 type Compared = Difference &
   Readonly<{
@@ -44,7 +48,7 @@ type Compared = Difference &
 /** The folders in which each build may have its sources, if they are not where its programs say. */
 type SourceFolders = Readonly<Record<'now' | 'old', readonly string[]>>;
 
-const noDifference: CodeDifference = { functions: [], lines: [], removed: [], lacks: null };
+const noDifference = { functions: [], lines: [], removed: [], lacks: null, guards: new Map(), oldGuards: new Map() };
 
 /** The functions and lines that differ from the baseline, and the runs of this hunt that have reached them. */
 export class Change implements Disposable {
@@ -98,7 +102,7 @@ export class Change implements Disposable {
     );
   }
 
-  /** The addresses that need a breakpoint in every run. */
+  /** The addresses that need a breakpoint in the next run. */
   marks(id: string): readonly number[] {
     const compared = this.#compared.get(id);
     if (typeof compared !== 'object') return [];
@@ -107,7 +111,15 @@ export class Change implements Disposable {
       ...one.likelyMarks,
     ]);
     const ofLines = compared.lines.flatMap(({ isRemoved, signs }) => (isRemoved ? [] : addressesOf(signs)));
-    return [...new Set([...ofFunctions, ...ofLines])];
+    return [...new Set([...ofFunctions, ...ofLines, ...openGuards(compared).map(({ address }) => address)])];
+  }
+
+  /** The functions beneath which calls to the disk matter: the `hosts`, and those with a guard that tests such a call. */
+  get callers(): readonly string[] {
+    const guards = this.#all.flatMap((one) => openGuards(one).filter(({ address }) => one.reached.has(address)));
+    return [
+      ...new Set([...this.hosts, ...guards.flatMap(({ host, failedCalls }) => (failedCalls.length > 0 ? host : []))]),
+    ];
   }
 
   /** Whether the program with this hash was compared with its earlier build. */
@@ -133,8 +145,7 @@ export class Change implements Disposable {
   /** Lets a simulation of the baseline note which of the removed lines it runs. */
   readonly removalOption: CoverageOption = async (program) => {
     const id = await idOf(program);
-    const lines = this.#all.flatMap((one) => (one.oldId === id ? one.lines : []));
-    const addresses = new Set(lines.flatMap(({ isRemoved, signs }) => (isRemoved ? addressesOf(signs) : [])));
+    const addresses = new Set(this.#all.flatMap(({ oldId, oldGuards }) => (oldId === id ? [...oldGuards.keys()] : [])));
     return { id, addresses: Int32Array.from(addresses).sort() };
   };
 
@@ -211,6 +222,18 @@ export class Change implements Disposable {
       .toSorted((one, other) => one.atNs - other.atNs);
   }
 
+  /** The nearest reached guards of all changed code that has never run. Call it after `add`, with the samples of that run. */
+  guardsIn(programs: readonly ReachedProgram[]): readonly ReachedGuard[] {
+    return [...this.#compared].flatMap(([id, compared]) => {
+      if (typeof compared !== 'object') return [];
+      const { addresses = [], timesNs = [] } = programs.find((one) => one.id === id) ?? {};
+      const hits = Map.groupBy(timesNs, (_, hit) => addresses[hit]);
+      return openGuards(compared)
+        .filter(({ address }) => compared.reached.has(address))
+        .map((guard) => ({ ...guard, hits: (hits.get(guard.address) ?? []).map((atNs) => ({ atNs })) }));
+    });
+  }
+
   /** A string in place of `blocks` says why the program has no coverage. */
   report(id: string, name: string, blocks: ProgramBlocks | string): ProgramChange {
     if (typeof blocks === 'string') return { name, obstacle: blocks };
@@ -229,8 +252,19 @@ export class Change implements Disposable {
       return functions.some((one) => one.name === owner && one.state === 'untested') ? 'untested' : 'unknown';
     };
     const lines = compared.lines.map((one) => {
-      const { signs: _signs, ...line } = one;
-      return { ...line, state: stateOf(one) };
+      const { signs, ...line } = one;
+      const [guards, ran] =
+        one.isRemoved && oldRuns.length > 0 ? [compared.oldGuards, old] : [compared.guards, reached];
+      const entries = compared.functions.find((owner) => owner.name === one.function)?.marks ?? [];
+      const goals = one.isRemoved && oldRuns.length === 0 ? entries : goalsOf(signs, ran);
+      const last = guardsBefore(guards, goals, ran).filter(({ address }) => ran.has(address));
+      return {
+        ...line,
+        state: stateOf(one),
+        mayHandleError: last.some(({ failedCalls }) => failedCalls.length > 0),
+        // The baseline has other line numbers.
+        ...(ran === reached && last.length > 0 && { guards: last.flatMap(({ position }) => position ?? []) }),
+      };
     });
     return {
       name,
@@ -286,11 +320,26 @@ export class Change implements Disposable {
         });
       const found = await changedFunctions(before, now);
       for (const source of [...before.texts.paths, ...now.texts.paths]) this.sources.add(source);
-      return { ...found, oldId: old.id };
+      const ofLines = (isOld: boolean): readonly number[] =>
+        found.lines.flatMap(({ isRemoved, signs }) => (isRemoved === isOld ? addressesOf(signs) : []));
+      const ofPlaces = found.functions.flatMap(({ places }) => places.map(({ address }) => address));
+      const guards = await guardsOf(now, [...ofLines(false), ...ofPlaces]);
+      return { ...found, oldId: old.id, guards, oldGuards: await guardsOf(before, ofLines(true)) };
     } finally {
       closeSync(descriptor);
     }
   }
+}
+
+/** The guards of the changed lines, of the lines after removed ones, and of the changed functions that have never run. */
+function openGuards({ guards, lines, functions, reached }: Compared): readonly NearGuard[] {
+  const ofPlaces = functions.flatMap(({ places }) =>
+    [...Map.groupBy(places, ({ is, line }) => `${is} ${line}`).values()].flatMap((all) =>
+      all.some(({ is, address }) => is === 'changed' || reached.has(address)) ? [] : all.map(({ address }) => address),
+    ),
+  );
+  const ofLines = lines.flatMap(({ isRemoved, signs }) => (isRemoved ? [] : goalsOf(signs, reached)));
+  return guardsBefore(guards, [...ofLines, ...ofPlaces], reached);
 }
 
 function pathOf(descriptor: number): string {

@@ -25,8 +25,6 @@ export type ChangedLine = Readonly<{
   function: string | null;
   /** Whether only the baseline has it. Its file, its number and its addresses are then those of the baseline. */
   isRemoved: boolean;
-  /** Whether the condition around it looks like the test for a failed call. */
-  mayHandleError: boolean;
   signs: LineSigns;
 }>;
 
@@ -45,8 +43,6 @@ type Version = Readonly<{
 
 /** Brackets, labels and most directives do nothing themselves. */
 const idle = /^(?:(?:[^\w"]|\belse\b|\bdo\b|\btry\b)*|\w+ :|#(?! define ).*)$/;
-const errorTest =
-  /\bcatch\b|\bif\b.*(?:err\w* ! = nil|\berrno\b|\( err\w* \)|(?:\)|\b(?:r[cv]|re[st]|err|status|fd)) (?:< 0|! = 0|= = - 1)|(?:write|sync|read|open|rename|truncate|flush)\w* \()/i;
 
 /** Compares the sources of two builds. An edit in a function whose machine code is the same does not count. */
 export function changedLines(
@@ -114,13 +110,10 @@ function described({ file, statements, code }: Version, line: number, isRemoved:
   // The code of a macro has the lines that use it, and those look unchanged.
   const isMacro = shape.startsWith('# define ');
   if (isMacro || (isData && lines.flatMap(code.instructions).length === 0))
-    return isMacro || /^[^#].* = /.test(shape)
-      ? [{ file, line, function: null, isRemoved, mayHandleError: false, signs: noSigns }]
-      : [];
+    return isMacro || /^[^#].* = /.test(shape) ? [{ file, line, function: null, isRemoved, signs: noSigns }] : [];
   const owner = ownerOf(statement, code);
   if (owner === null) return [];
-  const mayHandleError = errorTest.test(parent?.shape ?? '') || (shape.endsWith(';') && errorTest.test(shape));
-  return [{ file, line, function: owner, isRemoved, mayHandleError, signs: lineSigns(line, statement, code) }];
+  return [{ file, line, function: owner, isRemoved, signs: lineSigns(line, statement, code) }];
 }
 
 /** Null: its function has no code that differs. */

@@ -82,6 +82,14 @@ export function addressesOf({ whole, part, needed }: LineSigns): readonly number
   return [...whole.flat(2), ...part.flat(2), ...needed];
 }
 
+/** The addresses that a run has yet to reach for the line. None if it ran, or may have. */
+export function goalsOf(signs: LineSigns, reached: ReadonlySet<number>): readonly number[] {
+  const state = lineState(signs, reached);
+  if (state !== 'partly') return state === 'untested' ? signs.needed : [];
+  const begun = new Set(signs.part.flat(2));
+  return signs.whole.flat(2).filter((address) => !begun.has(address) || signs.needed.includes(address));
+}
+
 /** Each shows that the statement has begun. Its neighbors can vouch for it. */
 function proofsOf(statement: Statement, code: FileCode): readonly Proof[] {
   const own = ownProofs(statement, code);

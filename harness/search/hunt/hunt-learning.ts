@@ -69,8 +69,9 @@ export class HuntLearning implements Disposable {
     if (files !== null && change) {
       const programs = reachedIn(files);
       const functions = change.add(programs);
-      const hits = change.hitsIn(programs.map((program) => ({ ...program, ...program.samples }))) ?? [];
-      if (one !== undefined) this.change.learn({ one, performed, functions, hits, places: all });
+      const samples = programs.map((program) => ({ ...program, ...program.samples }));
+      const [hits, guards] = [change.hitsIn(samples) ?? [], change.guardsIn(samples)];
+      if (one !== undefined) this.change.learn({ one, performed, functions, hits, guards, places: all });
     }
     if (one?.isAdded === true || one?.cases !== undefined) {
       if (files !== null) this.coverage?.addToReport(files);

@@ -48,6 +48,7 @@ function taught(): ChangeTable {
     },
     functions: [{ name: 'save', hosts: ['save'] }],
     hits: [5.2e9, 10.2e9].map((atNs) => ({ name: 'save', file: 'kv.c', line: 7, is: 'changed', hasLines: true, atNs })),
+    guards: [],
     places: [reached(wrapped, 2, 3, 4, 5.3), reached(beneath, 5.3), reached(handedOver, 5.21, 10.21)],
   });
   return table;

@@ -1,9 +1,11 @@
-import type { ChangeHit, ReachedChange } from '#harness/coverage';
+import type { Change, ChangeHit, ReachedChange } from '#harness/coverage';
 import type { Place, ReachedPlace, Rng } from '#interfaces';
 import { faultOfSingle, firstStartName, isDeep, policy, printPlace, serviceAimOf, singleName } from '#nemesis';
 import type { Combination } from '../runs/combination.ts';
 import type { PerformedFaults } from '../runs/performed-faults.ts';
 import { weightedPick } from './weighted-pick.ts';
+
+type Guard = ReturnType<Change['guardsIn']>[number];
 
 /** What one run has done with the changed code. `performed` is undefined unless the run was dense. */
 export type ChangeReach = Readonly<{
@@ -11,15 +13,17 @@ export type ChangeReach = Readonly<{
   performed: Omit<PerformedFaults, 'failoversMs'> | undefined;
   functions: readonly Pick<ReachedChange, 'name' | 'hosts'>[];
   hits: readonly ChangeHit[];
+  /** All that runs have yet to pass, also those that this run has not reached. */
+  guards: readonly Guard[];
   places: readonly ReachedPlace[];
 }>;
 
-/** A changed line, the entry of a changed function, or a call to the disk that belongs to one. */
+/** A changed line, the guard of one that never ran, the entry of a changed function, or a call to the disk that belongs to one. */
 export type Spot = {
   /** Where a fault can wait for it. For a line, these are the compiled functions that have its code. */
   readonly places: readonly Place[];
-  /** How much it says about the change, from 0 to 1. */
-  readonly weight: number;
+  /** How much it says about the change, from 0 to 1. A call whose failure leads to a line that never ran has more. */
+  weight: number;
   /** How often it has come soon after each kind of step, perhaps by chance. */
   readonly near: Map<string, number>;
   /** How often each episode has led there. */
@@ -38,6 +42,9 @@ type Times = readonly Readonly<{ atNs: number; isStarting?: boolean }>[];
 
 const { effectWithin, handedOver, lead, entryWeight } = policy.change;
 
+/** Guards get this `share` of the choices, but each only so many `turns`, because no run may be able to pass it. */
+const guarding = { share: 0.75, turns: 3, callWeight: 4 } as const;
+
 /** Learns which episodes lead to the changed code, and which calls to the disk that code makes. Pure. */
 export class ChangeTable {
   readonly lines: Map<string, Spot> = new Map();
@@ -46,9 +53,13 @@ export class ChangeTable {
   strikes = 0;
   /** By episode. */
   readonly #tries = new Map<string, number>();
+  /** The turns that each guard has left. */
+  readonly #guards = new Map<string, number>();
+  /** The weight that each call has while no guard tests it. */
+  readonly #plainWeights = new Map<Spot, number>();
   #runs = 0;
 
-  learn({ one, performed, functions, hits, places }: ChangeReach): void {
+  learn({ one, performed, functions, hits, guards, places }: ChangeReach): void {
     const steps = performed === undefined ? [] : stepsOf(performed, effectWithin * one.intervalMs * 1e6);
     this.#runs += 1;
     countIn(this.#tries, withEpisodes(steps));
@@ -68,11 +79,26 @@ export class ChangeTable {
       const weight = own.some(isChanged) ? 1 : entryWeight;
       if (entries.length > 0) this.lines.set(key, reached(this.lines.get(key), { places: entries, weight }, own));
     }
+    const open = Map.groupBy(guards, ({ host, address }) => `${host}@${address}`);
+    for (const key of this.#guards.keys()) if (!open.has(key) && this.#guards.delete(key)) this.lines.delete(key);
+    for (const [key, [guard]] of open) {
+      if (guard === undefined || guard.hits.length === 0) continue;
+      const own = { places: [{ kind: 'function', name: guard.host }], weight: entryWeight / guard.distance } as const;
+      this.lines.set(key, reached(this.lines.get(key), own, guard.hits));
+      this.#guards.set(key, this.#guards.get(key) ?? guarding.turns);
+    }
+    const isTested = (place: Place): boolean => guards.some((guard) => isTestedBy(guard, place));
     const hosts = new Set([...hostsOf.values()].flat());
     for (const { place, occurrences } of places) {
       const [key, weight] = [printPlace(place), isBeneath(place, hosts) ? 1 : handedOver.weight];
-      if (isBeneath(place, hosts) || (place.kind === 'call' && !isDeep(place) && follows(occurrences, hits)))
+      const isNear = place.kind === 'call' && !isDeep(place) && follows(occurrences, hits);
+      if (isBeneath(place, hosts) || isNear || isTested(place))
         this.calls.set(key, reached(this.calls.get(key), { places: [place], weight }, occurrences));
+    }
+    for (const spot of this.calls.values()) {
+      const plain = this.#plainWeights.get(spot) ?? spot.weight;
+      this.#plainWeights.set(spot, plain);
+      spot.weight = spot.places.some(isTested) ? guarding.callWeight : plain;
     }
     const isAtChange = (place: Place): boolean =>
       place.kind === 'function' ? hosts.has(place.name) : isBeneath(place, hosts);
@@ -93,14 +119,18 @@ export class ChangeTable {
     return (counts.get(episode) ?? 0) / ((this.#tries.get(episode) ?? 0) + lead.doubtTries);
   }
 
-  /** A changed line, most likely one that few episodes reach. Undefined: none has run. */
+  /** A near guard, or else a changed line, most likely one that few episodes reach. Undefined: none has run. */
   chooseLine(rng: Rng): Spot | undefined {
-    const weights = Array.from(this.lines.values(), (spot) => {
+    const due = [...this.lines].filter(([key]) => (this.#guards.get(key) ?? 0) > 0);
+    const among = due.length > 0 && rng.fraction() < guarding.share ? due : [...this.lines];
+    const weights = among.map(([key, spot]) => {
       // No episode can lead to a line of the first start, so it is not rare.
       const counts = [...(spot.leads.size > 0 ? spot.leads : this.#tries).values()];
-      return [spot, spot.weight / counts.reduce((sum, count) => sum + count, spot.runs)] as const;
+      return [key, spot.weight / counts.reduce((sum, count) => sum + count, spot.runs)] as const;
     });
-    return weightedPick(weights, rng);
+    const key = weightedPick(weights, rng) ?? '';
+    if (among === due) this.#guards.set(key, (this.#guards.get(key) ?? 0) - 1);
+    return this.lines.get(key);
   }
 
   /** An episode that is likely to reach the spot. Undefined: no possible one has. */
@@ -148,6 +178,15 @@ function isBeneath(place: Place, hosts: ReadonlySet<string>): boolean {
   if (place.kind !== 'call') return false;
   const depth = place.stack.findIndex((name) => hosts.has(name));
   return isDeep(place) ? depth === place.stack.length - 1 : depth >= 0;
+}
+
+/** Whether a failure at the place sends the guard towards its line. A stack has no functions of libraries, so their names must tell. */
+function isTestedBy({ host, failedCalls }: Guard, place: Place): boolean {
+  if (place.kind !== 'call' || !place.stack.includes(host)) return false;
+  const inner = place.stack[place.stack.indexOf(host) - 1];
+  const words = { create: 'open|creat|mkdir', write: 'write|flush|close|encode|copy', unlink: 'unlink|remove' };
+  const named = new RegExp(new Map(Object.entries(words)).get(place.call) ?? place.call, 'i');
+  return failedCalls.some((name) => name === '*' || (inner === undefined ? named.test(name) : name === inner));
 }
 
 /** Whether a call mostly comes just after changed code. */

@@ -66,6 +66,13 @@ test('a change that ran leaves the first line alone, and a finding names it', ()
   expect(wholeChange(hunted)).toEqual(['kv.c:1 in put', 'kv.c:2 removed from put']);
 });
 
+test('the answer names the condition at which runs have turned away, if it guards all lines', () => {
+  const guarded = { guards: [{ file: '/src/store.c', line: 41 }] };
+  const last = (facts: Facts) => changeAnswer(hunt(facts)).neverRan.at(-1);
+  expect(last(withLines(guarded, guarded))).toBe('Runs came as far as the condition at store.c:41.');
+  expect(last(withLines(guarded, {}))).toMatch(/^To reach that code/);
+});
+
 test('edited code comes before new helpers, with a way to reach it', () => {
   expect(changeAnswer(hunt(withLines({ function: 'helper' }, { mayHandleError: true }, {}, {}))).neverRan).toEqual([
     'kv.c:2-4 in put, kv.c:1 in helper.',

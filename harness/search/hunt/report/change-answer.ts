@@ -1,5 +1,6 @@
 /** What the answer of a hunt with a baseline says about the change. Nothing of it alters the verdict. */
 
+import { basename } from 'node:path';
 import { counted, withShortNames } from '#foundation';
 import { changeLines, lineRanges, type ProgramChange, type ReportedLine } from '#harness/coverage';
 import { faultSubject } from '#harness/judge';
@@ -72,10 +73,7 @@ function neverRan(hunted: HuntedSystem): readonly Gap[] {
   const uncalled = functions.filter(({ state }) => state === 'untested').map(({ name }) => withShortNames(name));
   const allFunctions = programsOf(hunted).flatMap((one) => one.functions);
   const advice = (some: readonly ReportedLine[]): string =>
-    some.some(
-      ({ mayHandleError, function: owner }) =>
-        mayHandleError && allFunctions.some(({ name, runs }) => name === owner && runs > 0),
-    ) && !('error' in hunted.tried.faults)
+    some.some(({ mayHandleError }) => mayHandleError) && !('error' in hunted.tried.faults)
       ? hunted.untried.faults.includes('error')
         ? 'To reach code after a failed call, hunt until "error" is tried.'
         : 'To reach code after a failed call, add "error" to hunt.faults.'
@@ -95,13 +93,20 @@ function neverRan(hunted: HuntedSystem): readonly Gap[] {
     ...gapOf(partly, `${share(partly, lines)} ran only in part`, `a part of ${places(partly)}.`),
   ];
   if (gaps.length === 0) return [];
-  const items = [...gaps.flatMap((gap) => gap.items), advice([...missed, ...partly])];
+  const items = [...gaps.flatMap((gap) => gap.items), advice([...missed, ...partly]), ...nearest(missed)];
   const isAll = lines.length !== 1 && missed.length === lines.length && uncalled.length === functions.length;
   const head =
     isAll && doubts(hunted).every((gap) => gap.head === null)
       ? 'no changed code ran'
       : gaps.map((gap) => gap.head).join(', and ');
   return [{ head, items }];
+}
+
+/** Several conditions would not tell which line each of them guards. */
+function nearest(missed: readonly ReportedLine[]): readonly string[] {
+  const all = missed.flatMap(({ guards = [] }) => guards.map(({ file, line }) => `${basename(file)}:${line}`));
+  const isOne = new Set(all).size === 1 && missed.every(({ guards = [] }) => guards.length > 0);
+  return isOne ? [`Runs came as far as the condition at ${all[0]}.`] : [];
 }
 
 /** What has changed, and may or may not have been tested. */

@@ -176,7 +176,7 @@ export class HuntRuns {
     const change = plan.schedule.kind === 'dense' ? coverage?.change : null;
     const hasFunctions = plan.seed % policy.places.functionsEvery === 0;
     const covered = (option: CoverageOption): SimulationOptions => ({
-      listsPlaces: plan.schedule.kind === 'dense' && { hasFunctions, beneath: [...(change?.hosts ?? [])] },
+      listsPlaces: plan.schedule.kind === 'dense' && { hasFunctions, beneath: change?.callers ?? [] },
       coverage: async (...asked) => {
         const answer = await option(...asked);
         hasBreakpoints ||= answer.addresses.length > 0;
