@@ -70,12 +70,13 @@ export class AimedDraws {
     const rng = seededRng(seed).fork('aimed');
     const free = this.#combinations.draw(first + turn, { seesMost: turn < policy.workloads.firstRuns });
     const wanted = change.order[turn % change.order.length];
-    const [call] = wanted === 'calls' ? this.#episodes.dueCalls(this.#runOf(free, rng)) : [];
-    const line = this.#table.chooseLine(rng);
-    const isListed = call === undefined && (line === undefined || wanted === 'list' || wanted === 'calls');
+    const [due] = this.#episodes.dueCalls(this.#runOf(free, rng));
+    // A call whose failure leads to a line that never ran does not wait for its turn.
+    const call = wanted === 'calls' || (due?.spot.weight ?? 0) > 1 ? due : undefined;
+    const isListed = call === undefined && (this.#table.lines.size === 0 || wanted === 'list' || wanted === 'calls');
     const listed = isListed ? list.draw(seed, intervalMs, free) : null;
-    const spot = call?.spot ?? line;
-    if (listed !== null || spot === undefined) return listed;
+    const spot = listed === null ? (call?.spot ?? this.#table.chooseLine(rng)) : undefined;
+    if (spot === undefined) return listed;
     const model = this.#table.chooseModel(spot, rng);
     const { workload, set, nodes } = model ?? free;
     const run = this.#runOf({ workload, set }, rng);
