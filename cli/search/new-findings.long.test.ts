@@ -13,6 +13,8 @@ const bugs = {
   neverSyncs: ['is_written && fsync(journal) == 0', 'is_written'],
   forgets: ['== 2) put(key, value);', '== 2) continue;'],
   abortsAtRestart: ['journal = fileno(file);', 'journal = fileno(file); if (ftell(file) > 0) abort();'],
+  removesFirst: ['require(rename(', 'require(unlink("journal") == 0 && rename('],
+  removesBeforeSync: ['require(fsync(file) == 0);', 'require(unlink("journal") == 0 && fsync(file) == 0);'],
   readsLess: ['%63s %63s', '%62s %62s'],
   asksWhy: ['how?', 'why?'],
 } as const;
@@ -75,6 +77,16 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     const { stdout } = await startBallotproof(...words.split(' '), '--store', store).ended;
     expect(stdout).toMatch(/^INVALID: 1 new finding\.\nNew: .*SIGABRT/);
     expect(unwrapped(stdout)).toMatch(/\nChanged: (?:.*\n)?.*, n1 ends with status 134/);
+  });
+
+  test('says that a change widens an old window, if the baseline loses the same data one call later', async () => {
+    const { store, built } = inNewFolder();
+    const systems = `--system ${built('removesBeforeSync')} --baseline ${built('removesFirst')}`;
+    const words = `hunt ${systems} ${load} --nemesis crash:before-sync --when function=save_values --seed 1 --seeds 1 --workers 1`;
+    const { stdout } = await startBallotproof(...words.split(' '), '--store', store).ended;
+    expect(unwrapped(stdout)).toMatch(
+      /^INVALID: 1 new finding\.\n[^]*widens an old window: .* just after the unlink of .*journal/,
+    );
   });
 
   test('has a check of the tested definition on its baseline too, unless that runs the tested file', async () => {

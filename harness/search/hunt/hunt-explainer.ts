@@ -53,6 +53,8 @@ export type ExplainerParts = Readonly<{
   takeOther: (other: SideFailure) => boolean;
   /** As in `Triage`. */
   sharesTrigger: (violation: Violation, failure: ExplainedFailure) => Promise<boolean>;
+  /** As in `Comparisons`. */
+  withOldWindow: (violation: Triaged, failure: ExplainedFailure) => Promise<Triaged>;
   oldTime: OldTime;
   hasTimeForRun: () => boolean;
   memory: MemoryFolders | undefined;
@@ -180,6 +182,8 @@ export class HuntExplainer implements Disposable {
         violation.failure ?? (mayExplain ? await this.#explain(run, finding, { violation, goesOn, isOwnPage }) : null);
       const failure = isOld && goesOn && made !== null ? await this.#shared(violation, made) : made;
       if (failure !== null) this.#learn(finding, failure, { goesOn, isOwnPage, violation, run });
+      if (failure !== null && finding.first === run && finding.explanations[0] === failure.explained)
+        finding.violation = await this.#parts.withOldWindow(finding.violation, failure);
       if (isOld && goesOn) this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
       const hasLearned = this.#avoided.get(finding.violation.kind)?.avoided.length !== before;
       if (hasReturned && (!hasLearned || !isNew(violation))) this.#widen(finding, run);

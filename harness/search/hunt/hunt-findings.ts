@@ -41,6 +41,7 @@ export class HuntFindings implements Disposable {
   readonly #parts: HuntFindingsParts;
   readonly #comparisons: Comparisons | null;
   readonly #oldTrouble: OldTrouble | null;
+  readonly #oldTime: OldTime;
   readonly #time: Readonly<Record<'usual' | 'added', TimeForRuns>>;
   /** Null: every violation is new. */
   readonly #triage: Triage | null;
@@ -78,6 +79,7 @@ export class HuntFindings implements Disposable {
     this.baseline = baseline;
     this.#time = { usual: new TimeForRuns(timeLimitMs), added: new TimeForRuns(timeLimitMs) };
     const oldTime = new OldTime(timeLimitMs);
+    this.#oldTime = oldTime;
     const remembered = (memory?.from ? readKnownTriggers(memory.from, system.name) : [])
       .filter(({ fingerprints }) => baselineName !== null && fingerprints.includes(baselineName))
       .map(({ kind }) => kind);
@@ -85,10 +87,11 @@ export class HuntFindings implements Disposable {
       baseline && new Comparisons({ ...parts, baseline, remembered, oldTime, canEndEarly: combinations.canEndEarly });
     const triage = new Triage({ ...parts, open, explains, known, baseline: this.#comparisons, onNew });
     this.#triage = baseline === null && known.length === 0 ? null : triage;
-    this.#oldTrouble = baseline && new OldTrouble({ baseline, triage, proofs: record.proofs });
+    this.#oldTrouble = baseline && new OldTrouble({ baseline, triage, record });
     const takeOther = (other: SideFailure): boolean => this.setAside(other);
-    const ofTriage: Pick<ExplainerParts, 'sharesTrigger' | 'hasTimeForRun'> = {
+    const ofTriage: Pick<ExplainerParts, 'sharesTrigger' | 'withOldWindow' | 'hasTimeForRun'> = {
       sharesTrigger: (...given) => triage.sharesTrigger(...given),
+      withOldWindow: async (violation, failure) => this.#comparisons?.withOldWindow(violation, failure) ?? violation,
       hasTimeForRun: () => this.hasTimeFor({}),
     };
     this.#explainer = explains
@@ -200,6 +203,9 @@ export class HuntFindings implements Disposable {
       if (violation.standing?.is === 'baseline') this.#comparisons?.learn(explanations[0]?.needs ?? []);
     // If the program does not repeat, the second run of a plan may have had another bug.
     for (const failure of run.second?.difference ? (run.aside ?? []) : []) this.#triage?.addStray(failure);
+    // The end of the hunt may be too short for a rare complaint. The search gets back the time that it does not need.
+    if (this.goesOn && this.#parts.leftMs() < this.#oldTime.leftMs && !record.proofs.owesTurn)
+      await this.#oldTrouble?.settleComplaints('spare');
     // An experiment is a run of the tested program too, so its other violations count.
     const stray = await this.#triage?.nextStray();
     if (!stray) return record.pending.settle(run.number, this.#current ?? run);

@@ -13,6 +13,16 @@ export function isSameViolation(wanted: WantedViolation, other: Violation): bool
   return wanted.place === undefined && fingerprintOfSentence(wanted.check) === fingerprintOfSentence(other.check);
 }
 
+/** Whether both are reports with the same words from the same function. One bug is often reached from several callers. */
+export function isSameSite(one: Violation, other: Violation): boolean {
+  const [own, theirs] = [one, other].map(({ family, kind, place }) =>
+    family === 'report' && place && kind.endsWith(` in ${place}`)
+      ? kind.slice(0, -place.length) + place.split(' < ')[0]
+      : null,
+  );
+  return own !== null && own === theirs;
+}
+
 /** Equal for runs whose first violation has the same kind. The built-in node's simulator has no kinds, and only gives a fingerprint. */
 export function failureKey({
   fingerprint,

@@ -3,9 +3,10 @@
 import { invariant } from '#foundation';
 import type { Standing, Violation } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
+import { readPlan, runFiles } from '#harness/stored';
 import { tellingSorts } from '#nemesis';
 import { type ExplainedFailure, type FailingRun, failedRun } from '../explain/explain-failure.ts';
-import { isSameViolation, mayFollow, saysLittle } from '../lab/related-violations.ts';
+import { isDamagedStart, isSameViolation, mayFollow, saysLittle } from '../lab/related-violations.ts';
 import { storedViolations } from '../lab/repeatable-run.ts';
 import type { ReportedDifference, ShowingContext } from '../replay/show-difference.ts';
 import type { Baseline } from './baseline.ts';
@@ -13,8 +14,9 @@ import { Comparison, type ComparisonParts } from './comparison.ts';
 import type { Inquiry } from './inquiry.ts';
 import { inconclusive, type Observed, type Symptom } from './observed.ts';
 import type { OldTime } from './old-time.ts';
+import { oldWindow } from './old-window.ts';
 import { isSameButForNames } from './outcome-in.ts';
-import { calmPlans, explainedPlan, type PairPlan, pairPlans, wholePlan } from './pair-plans.ts';
+import { calmPlans, explainedPlan, type PairPlan, pairPlans, troublePlans, wholePlan } from './pair-plans.ts';
 import type { Suspect, Triaged } from './suspect.ts';
 import { factsOfTwin, type Matched, type Twin, twinOf } from './twin.ts';
 
@@ -32,6 +34,8 @@ export type ComparisonsParts = Readonly<{
 
 /** `again` goes on with an undecided comparison, when the hunt has nothing else to do. */
 export type Compared = Pick<Triaged, 'newRound'> & Readonly<{ standing: Standing; again(): Promise<Standing> }>;
+
+export type TroubleQuestion = (time: Inquiry['time']) => Promise<Standing>;
 
 export type Circumstances = Readonly<{
   /** Whether the hunt has its answer already, so that only the same plan and seed are worth a run (default: false). */
@@ -53,6 +57,8 @@ export class Comparisons {
   readonly #cases = new Map<string, RunCase>();
   /** The kinds of violation that the tested build has had, also under the names that the baseline has for them. */
   readonly #kindsNow = new Set<string>();
+  /** The last fault and the kind of each old failure. */
+  readonly #excused = new Set<string>();
   /** The sorts of trigger of the old findings. */
   readonly #oldSorts = new Set<string>();
 
@@ -73,8 +79,13 @@ export class Comparisons {
       explain: canExplain && !ofOld ? () => this.#explained(suspect) : null,
     });
     const startMs = performance.now() - own.tookMs / own.twin.matched.length;
-    const found = await comparison.standing(() => (isBrief ? 'over' : oldTime.leftMs > 0 ? 'usual' : 'short'));
-    if (found.is === 'baseline') oldTime.spentSince(startMs);
+    const key = `${matched.now.fault} ${violation.kind}`;
+    const hasTime = oldTime.leftMs > 0 && (ofOld !== undefined || !this.#excused.has(key));
+    const found = await comparison.standing(() => (isBrief ? 'over' : hasTime ? 'usual' : 'short'));
+    if (found.is === 'baseline') {
+      oldTime.spentSince(startMs);
+      this.#excused.add(key);
+    }
     const { difference } = matched;
     const brief = isBrief && found.is === 'undecided' && { evidence: notCompared };
     return {
@@ -84,24 +95,27 @@ export class Comparisons {
     };
   }
 
-  /** For the `trouble` of an `unknown` run. One that is only inconclusive is worth no more than its twin. */
-  async standingOfTrouble(suspect: Pick<Suspect, 'run' | 'attempt'>, trouble: Symptom): Promise<Standing> {
+  /** For the `trouble` of an `unknown` run. The result needs no files of that run, and each call of it goes on from the runs so far. */
+  async aboutTrouble(suspect: Pick<Suspect, 'run' | 'attempt'>, trouble: Symptom): Promise<TroubleQuestion> {
     const { oldTime } = this.#parts;
-    const startMs = performance.now();
     const own = await this.#caseOf(suspect.run);
     const { symptoms, isWhollySame } = own.twin;
+    oldTime.spentSince(performance.now() - own.tookMs);
     // The words of a complaint may have a path or a line of the program.
     const isSame = (old: Symptom): boolean =>
       old.kind === trouble.kind || (isWhollySame && old.isTrouble && old.kind !== inconclusive);
     const comparison = this.#comparison(suspect, own, {
       matched: { now: trouble, old: symptoms.find(isSame) ?? null, difference: { kind: 'unknown' } },
       isOfOldFailure: false,
-      plans: [wholePlan(suspect.run.plan, true)],
+      plans: await troublePlans(suspect.run, trouble),
       explain: null,
     });
-    const standing = await comparison.standing(() => (trouble.kind === inconclusive ? 'over' : 'short'));
-    if (standing.is === 'baseline') oldTime.spentSince(startMs);
-    return standing;
+    return async (time) => {
+      const startMs = performance.now();
+      const standing = await comparison.standing(() => (time === 'usual' && oldTime.leftMs === 0 ? 'short' : time));
+      oldTime.spentSince(startMs);
+      return standing;
+    };
   }
 
   /** Whether its standing may rest on this one run of the tested build. Any other is confirmed by runs without breakpoints. */
@@ -113,6 +127,22 @@ export class Comparisons {
   async show(run: FailingRun, context: Omit<ShowingContext, 'change'>): Promise<ReportedDifference | null> {
     const files = this.#cases.get(run.files.directory)?.twin.kept ?? null;
     return files && this.#parts.baseline.show(run, files, context);
+  }
+
+  /** A new violation whose evidence also says if the baseline has it with the trigger at a neighbouring call. */
+  async withOldWindow(violation: Triaged, { explained }: ExplainedFailure): Promise<Triaged> {
+    const { baseline } = this.#parts;
+    const { standing } = violation;
+    const { result } = explained.directories;
+    if (standing?.is !== 'new' || result === null) return violation;
+    const files = runFiles(result);
+    const wanted = { ...violation, isAnyFailedStart: isDamagedStart(violation, explained) };
+    const own = (await storedViolations(files)).find((one) => isSameViolation(wanted, one));
+    const isSame = (old: Violation): boolean => isSameButForNames(violation, old, baseline.unshared);
+    const where = own && (await oldWindow(await failedRun({ files, plan: readPlan(files) }, own), baseline, isSame));
+    if (!where) return violation;
+    const evidence = `${standing.evidence}. The change widens an old window: the baseline fails in the same way with the fault ${where}`;
+    return { ...violation, standing: { ...standing, evidence } };
   }
 
   /** Takes what experiments have shown about an old finding. */
@@ -183,11 +213,12 @@ export class Comparisons {
   #factsAbout(
     symptom: Symptom,
     isSame: (other: Violation) => boolean,
-  ): Pick<Inquiry, 'hasPlace' | 'isOnBaseline' | 'isOnBaselineAfterFault' | 'isOnCalmBaseline'> {
+  ): Pick<Inquiry, 'hasPlace' | 'isDoubt' | 'isOnBaseline' | 'isOnBaselineAfterFault' | 'isOnCalmBaseline'> {
     const { baseline, remembered } = this.#parts;
     const same = baseline.symptoms.filter(isSame);
     return {
       hasPlace: !saysLittle(symptom),
+      isDoubt: symptom.isTrouble,
       isOnBaseline: same.length > 0 || remembered.includes(symptom.kind),
       isOnBaselineAfterFault: symptom.kind !== inconclusive && same.some(({ fault }) => fault === symptom.fault),
       isOnCalmBaseline: symptom.kind !== inconclusive && baseline.calm?.observed.symptoms.some(isSame) === true,

@@ -19,9 +19,9 @@ const oddsOfAlike = 20;
 
 /**
  * A sequential test, so it may be asked after each pair. The pairs may have different plans, if each plan was chosen before its runs. With
- * many steps both programs may fail in each run, so it also counts which of them fails first.
+ * many steps both programs may fail in each run, so it also counts which of them fails first. `priorOdds`: what else speaks for it.
  */
-export function failsMoreOften(pairs: readonly Pair[]): boolean {
+export function failsMoreOften(pairs: readonly Pair[], priorOdds: number = 1): boolean {
   const { now, baseline, nowFirst, baselineFirst } = countsOf(pairs);
   // A change that seldom acts may still fail nearly each time that it does.
   const runs = pairs.filter(({ isSame = false }) => !isSame).length;
@@ -31,7 +31,7 @@ export function failsMoreOften(pairs: readonly Pair[]): boolean {
     (likelihood(nearlyAlways.now, now) * likelihood(nearlyAlways.baseline, baseline)) /
     (likelihood(equalRate, now) * likelihood(equalRate, baseline));
   const ofOrder = (2 * mostlyFirst.share) ** nowFirst * (2 * (1 - mostlyFirst.share)) ** baselineFirst;
-  return nearlyAlways.weight * ofRates + mostlyFirst.weight * ofOrder >= oddsOfMoreOften;
+  return priorOdds * (nearlyAlways.weight * ofRates + mostlyFirst.weight * ofOrder) >= oddsOfMoreOften;
 }
 
 /** Whether the baseline fails about as often and as early. The pairs have to be of one plan. */

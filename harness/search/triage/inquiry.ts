@@ -33,6 +33,8 @@ export type Inquiry = Readonly<{
   files: 'own' | 'equal' | 'tested';
   /** Whether the symptom points to one place in the program, as a crash does and a lost write does not. */
   hasPlace: boolean;
+  /** Whether it is no violation, but the reason why a run is `unknown` (default: false). */
+  isDoubt?: boolean;
   /** Of the failing run. */
   onset: Onset;
   /** How the baseline has this symptom with the same plan and seed. Null: it does not. */
@@ -58,7 +60,7 @@ export type Inquiry = Readonly<{
   canExplain: boolean;
   /**
    * - `usual`: the hunt waits, so a failure that does not come again is left open.
-   * - `short`: old bugs have used up their share.
+   * - `short`: old bugs have used up their share, or this one has been compared before.
    * - `spare`: the hunt has nothing else to do.
    * - `over`: no further run can be made.
    */

@@ -113,3 +113,38 @@ test('the end of the time excuses no trigger with which only the tested build ha
   const answers = [seriesOf('1', '-'), seriesOf('1', '1')].map((series) => answerTo(known, series));
   expect(answers).toEqual(['undecided', 'baseline']);
 });
+
+test.each<[string, string, Partial<Inquiry>, string]>([
+  ['1111', '----', { hasPlace: true }, 'new'],
+  ['1111', '----', { hasPlace: true, isOnBaseline: true }, 'run now 0'],
+  ['11', '--', { hasPlace: true, partsAtCrash: true }, 'new'],
+  ['1--', '---', { hasPlace: true, partsAtCrash: true }, 'new'],
+  ['1-', '1-', { time: 'over' }, 'baseline'],
+  ['11', '1-', { time: 'over' }, 'undecided'],
+])('few runs decide "%s" against "%s" with %j: %s', (now, baseline, known, answer) => {
+  expect(answerTo(known, seriesOf(now, baseline))).toBe(answer);
+});
+
+test('a failure that four runs have not met again gets only its explained steps', () => {
+  const tried = [seriesOf('--', ''), seriesOf('-', ''), seriesOf('-', '')];
+  expect(answerTo({}, ...tried)).toBe('explain');
+  expect(answerTo({ canExplain: false }, ...tried, seriesOf('---', '', { sort: 'explained' }))).toBe('run now 3');
+});
+
+test.each<[string, string, Partial<Inquiry>, string]>([
+  ['--', '', {}, 'run baseline 0'],
+  ['--', '---1', {}, 'baseline'],
+  ['--', '------', {}, 'undecided'],
+  ['--', '------', { time: 'spare' }, 'run baseline 0'],
+  ['--', '', { isOnBaselineAfterFault: true }, 'baseline'],
+  ['', '', { isOnBaselineAfterFault: true }, 'run now 0'],
+  ['', '', { isOnBaselineAfterFault: true, time: 'over' }, 'baseline'],
+  ['', '', { time: 'over' }, 'undecided'],
+  ['11', '-1', {}, 'baseline'],
+  ['1-', '--', { isOnBaselineAfterFault: true }, 'run now 0'],
+  ['1-----', '------', { isOnBaselineAfterFault: true }, 'baseline'],
+  ['111-', '---1', {}, 'undecided'],
+  ['11111', '-----', { isOnBaselineAfterFault: true }, 'new'],
+])('a doubt that the twin lacks, after "%s" against "%s" with %j: %s', (now, baseline, known, answer) => {
+  expect(answerTo({ isDoubt: true, hasPlace: true, ...known }, seriesOf(now, baseline))).toBe(answer);
+});

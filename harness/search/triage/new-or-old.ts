@@ -15,10 +15,18 @@ const voidRunsMax = 3;
 const rateMin = { usual: 1 / 4, explained: 1 / 8 } as const;
 /** A bug of the baseline has not become easier to hit if so many runs with its steps pass. */
 const looks = { usual: 3, short: 2 } as const;
+/** A failure that has not come again in so many runs is rare, so only its explained steps are worth more. */
+const passesOfRare = 4;
+/** What speaks against the change before any pair: a crash that the baseline has never had, and one at which the builds part. Four or two pairs then suffice. */
+const priorOdds = { ofPlace: 2.2, ofOwnCrash: 25 } as const;
+/** A doubt may come so many times as often as on the baseline, and once more after `slackPairs`. `runs`: the most of both builds together. */
+const doubts = { factor: 2, slackPairs: 6, runs: { usual: 8, short: 4, spare: 60, over: 0 } } as const;
 
 /** The standing of a failure, or what is needed next to find it. Pure. */
 export function newOrOld(inquiry: Inquiry): Standing | Request {
-  const answer = byFiles(inquiry) ?? byCalmRuns(inquiry) ?? byTwin(inquiry) ?? byPairs(inquiry) ?? nextRequest(inquiry);
+  const ofOneRun = byFiles(inquiry) ?? byCalmRuns(inquiry) ?? byTwin(inquiry);
+  if (ofOneRun === null && inquiry.isDoubt === true) return byKindOfDoubt(inquiry);
+  const answer = ofOneRun ?? byPairs(inquiry) ?? nextRequest(inquiry);
   if (answer !== null && (inquiry.time !== 'over' || !isRequest(answer))) return answer;
   return withoutMoreRuns(inquiry);
 }
@@ -51,9 +59,33 @@ function byTwin({ twin, onset, hasPlace }: Inquiry): Standing | null {
   return old('the baseline fails at the same step of the same plan and seed');
 }
 
+/** A doubt is no proof of a bug. So it is old if the baseline has its kind in any run, unless the same steps bring it far more often here. */
+function byKindOfDoubt(inquiry: Inquiry): Standing | Request {
+  const { time, isOnBaselineAfterFault } = inquiry;
+  const all = pairedSeries(inquiry);
+  const [pairs, tested, others] = [
+    pairsOf(all),
+    all.flatMap(({ now }) => now),
+    all.flatMap(({ baseline }) => baseline),
+  ];
+  if (failsMoreOften(pairs)) return { is: 'new', evidence: ratesText(pairs) };
+  const [own, isShown] = [tested.filter(fails).length, isOnBaselineAfterFault || others.some(fails)];
+  const hasLooked = tested.length > all.length || time === 'over';
+  const allowed = doubts.factor * countsOf(pairs).baseline + Number(pairs.length >= doubts.slackPairs);
+  if (isShown && hasLooked && own <= allowed) return old('the baseline has it too, and about as often');
+  const behind = all.find(({ now, baseline }) => baseline.length < now.length && now.some(fails));
+  // The tested build has shown that it can have a rare doubt, so only runs of the baseline add anything.
+  const build = behind !== undefined || (hasLooked && own <= allowed) ? 'baseline' : 'now';
+  const next = behind ?? all.toSorted((one, other) => one[build].length - other[build].length)[0];
+  const hasTime = tested.length + others.length < doubts.runs[time];
+  return hasTime && next !== undefined ? run(inquiry, build, next) : undecided(ratesText(pairs));
+}
+
 function byPairs(inquiry: Inquiry): Standing | null {
   const all = pairedSeries(inquiry);
-  if (failsMoreOften(pairsOf(all))) return { is: 'new', evidence: ratesText(pairsOf(all)) };
+  const isOwnPlace = inquiry.hasPlace && !inquiry.isOnBaseline;
+  const odds = isOwnCrash(inquiry) ? priorOdds.ofOwnCrash : isOwnPlace ? priorOdds.ofPlace : 1;
+  if (failsMoreOften(pairsOf(all), odds)) return { is: 'new', evidence: ratesText(pairsOf(all)) };
   const alike = all.find((one) => mayExcuse(inquiry, one) && failsAlike(pairsOf([one])) && leadIn([one]) <= 1);
   return alike !== undefined && inquiry.isOnBaseline ? old(ratesText(pairsOf([alike]))) : null;
 }
@@ -76,12 +108,16 @@ function nextRequest(inquiry: Inquiry): Request | null {
       ? tested.length >= looks.short && leadIn(all) <= 0
       : tested.length >= looks.usual && !tested.some(fails);
   if (tested.length >= runsOf.all || (isPresumedOld(inquiry) && hasLooked)) return null;
+  if (isOwnCrash(inquiry) && tested.length >= looks.usual) return null;
 
   const explains = canExplain && !isPresumedOld(inquiry) && !isOwnCrash(inquiry);
   const isWorthRun = (one: Series): boolean =>
     time === 'spare' ||
     expectedRate(one) > rateMin[one.sort === 'explained' || (!explains && one.now.some(fails)) ? 'explained' : 'usual'];
-  const [best] = open.filter(isWorthRun).toSorted((one, other) => yieldOf(other) - yieldOf(one));
+  const isRare = time !== 'spare' && tested.length >= passesOfRare && !tested.some(fails);
+  const [best] = open
+    .filter((one) => isWorthRun(one) && (!isRare || one.sort === 'explained'))
+    .toSorted((one, other) => yieldOf(other) - yieldOf(one));
   if (best !== undefined) return run(inquiry, 'now', best);
   return explains ? { is: 'explain' } : null;
 }
@@ -92,6 +128,8 @@ function withoutMoreRuns(inquiry: Inquiry): Standing {
     return { is: 'new', evidence: 'fails at a moment until which the baseline does the very same, and then goes on' };
   if (isPresumedOld(inquiry) && leadIn(all) <= 0 && !all.some(isStuck))
     return old('the baseline has it too, and no steps were found with which this build fails more easily');
+  const keptUp = all.find((one) => mayExcuse(inquiry, one) && leadIn([one]) < 0);
+  if (inquiry.time === 'over' && keptUp !== undefined && leadIn(all) <= 0) return old(ratesText(pairsOf([keptUp])));
   const reason = whyUndecided(inquiry, all);
   return undecided(pairsOf(all).length === 0 ? reason : `${ratesText(pairsOf(all))}; ${reason}`);
 }

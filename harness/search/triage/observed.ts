@@ -64,9 +64,17 @@ export async function storedCourse(files: RunFiles, plan: RunPlan, violations: r
 export function troubleIn({ complaint, doubt }: Pick<Evidence, 'complaint' | 'doubt'>): Symptom | null {
   const sentence = complaint ?? doubt;
   if (sentence === null) return null;
-  const kind = complaint === null ? inconclusive : `complaint ${fingerprintOfSentence(complaint)}`;
+  const kind = complaint === null ? inconclusive : `complaint ${fingerprintOfSentence(gistOf(complaint))}`;
   const onset = { step: 0, operations: 0 };
   return { kind, sentence, family: 'stuck', check: '', place: kind, atMs: null, onset, fault: null, isTrouble: true };
+}
+
+/** A complaint without what chance decides: the number of nodes and tries, the faults of that moment, and the last error of a change. */
+function gistOf(complaint: string): string {
+  return complaint
+    .replace(/(?<=healed at the end:).*(the change of \S+ was not completed).*/s, '$1')
+    .replace(/ (?:during .*?|between two faults), although /, ' ')
+    .replaceAll(/(?<=\b[a-z]+\d+)(?:(?:,| and| or) [a-z]+\d+)+|(?<=\b\d+ [a-z]+)s\b/g, '');
 }
 
 function courseIn(ops: readonly Op[], plan: RunPlan, violations: readonly Violation[]): Course {

@@ -2,7 +2,7 @@
 
 import type { Violation } from '#harness/judge';
 import { isNamed } from '#nemesis';
-import { isSameViolation, mayFollow, saysLittle } from '../lab/related-violations.ts';
+import { isSameSite, isSameViolation, mayFollow, saysLittle } from '../lab/related-violations.ts';
 import type { Outcome } from './inquiry.ts';
 import type { Observed } from './observed.ts';
 
@@ -42,10 +42,10 @@ export function isSameButForNames(now: Violation, old: Violation, unshared: Read
   return one.shared.every((name, at) => name === (other.shared[at] ?? name));
 }
 
-/** Which check sees wrong data first is chance. So are the words of a start on damaged files, and the errors of a stuck cluster. */
+/** Which check sees wrong data first is chance. So are the words of a start on damaged files, the errors of a stuck cluster, and the caller of a crash. */
 export function isKin(one: Violation, other: Violation): boolean {
   const both = [one, other];
-  if (both.every((own) => own.family === 'stuck' && saysLittle(own))) return true;
+  if (isSameSite(one, other) || both.every((own) => own.family === 'stuck' && saysLittle(own))) return true;
   return (mayFollow(one, other) && mayFollow(other, one)) || both.every(({ isAtStart }) => isAtStart === true);
 }
 

@@ -1,11 +1,13 @@
 /** The plans that a comparison runs on both builds. The run that has found a failure was selected for failing, so they all have other seeds. */
 
-import { type RunPlan, withoutEarlyEnd, withPortableHolds } from '#harness/plan';
+import { readHistory } from '#checker';
+import { nemesisEvent } from '#harness/judge';
+import { type RunPlan, traitsOf, withoutEarlyEnd, withPortableHolds } from '#harness/plan';
 import { readPlan, runFiles } from '#harness/stored';
 import { stepsBeforeCut } from '#nemesis';
 import { candidateRounds } from '../explain/candidate-rounds.ts';
 import type { Failed } from '../explain/experimenter.ts';
-import type { ExplainedFailure } from '../explain/explain-failure.ts';
+import { type ExplainedFailure, type FailingRun, failedRun } from '../explain/explain-failure.ts';
 import { freshPlan, type Round, withUsualLoad } from '../explain/fresh-plans.ts';
 import { courseOf, guesses, likelySteps } from '../explain/last-step.ts';
 import { withWaits } from '../explain/questions.ts';
@@ -13,6 +15,7 @@ import { asHappened } from '../explain/without-cues.ts';
 import { endingWith, withMuted, withoutRaces } from '../lab/edit-plan.ts';
 import { isDamagedStart } from '../lab/related-violations.ts';
 import type { Series } from './inquiry.ts';
+import { inconclusive, type Symptom } from './observed.ts';
 import type { Suspect } from './suspect.ts';
 
 /** How the runs of a series are made. */
@@ -50,6 +53,16 @@ export function pairPlans(found: Failed, { canExplain }: Readonly<{ canExplain: 
     round,
   }));
   return [...repeated, whole];
+}
+
+/** The plan of a run with `trouble`. If one of its steps could not be made or undone, also that episode, repeated in a fresh cluster. */
+export async function troublePlans(run: FailingRun, trouble: Symptom): Promise<readonly PairPlan[]> {
+  const whole = wholePlan(run.plan, true);
+  if (!traitsOf(run.plan.environment).isVirtual || trouble.kind === inconclusive) return [whole];
+  const failed = (await readHistory(run.files.history)).ops.find((op) => nemesisEvent(op)?.phase === 'failed');
+  if (failed === undefined) return [whole];
+  const found = await failedRun(run, { ...trouble, atMs: failed.timeNs / 1e6 });
+  return [whole, ...pairPlans(found, { canExplain: false }).slice(0, -1).slice(0, 1)];
 }
 
 /** The plan with new seeds. A passing run costs all its steps, so it gets only about twice as many as a failure has needed. */

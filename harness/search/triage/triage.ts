@@ -10,7 +10,7 @@ import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { isSameViolation, mayFollow, saysLittle } from '../lab/related-violations.ts';
 import { storedViolations } from '../lab/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
-import type { Compared, Comparisons } from './comparisons.ts';
+import type { Compared, Comparisons, TroubleQuestion } from './comparisons.ts';
 import { entriesFor } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
 import { observed, type Symptom } from './observed.ts';
@@ -105,12 +105,12 @@ export class Triage {
     return false;
   }
 
-  /** Whether the baseline has the `trouble` of a run too. */
-  async isOldTrouble(directory: string, trouble: Symptom): Promise<boolean> {
+  /** Prepares the question whether the baseline has the `trouble` of a run too. Undefined: there is no baseline. */
+  async aboutTrouble(directory: string, trouble: Symptom): Promise<TroubleQuestion | undefined> {
     const { baseline, open } = this.#parts;
     const files = runFiles(directory);
     const suspect = { run: { files, plan: readPlan(files), open }, ...this.#attempts(trouble, []) };
-    return (await baseline?.standingOfTrouble(suspect, trouble))?.is === 'baseline';
+    return baseline?.aboutTrouble(suspect, trouble);
   }
 
   /** Goes on with the undecided comparisons. The first run of each kind that is decided now comes again, as a stray. */

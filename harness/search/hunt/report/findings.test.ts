@@ -144,3 +144,29 @@ test('an undecided finding is gone once its own run is found to be old', () => {
   findings.add({ ...run(as('undecided')).first, violations: [as('baseline')] });
   expect(findings.all.map(({ violation }) => violation.standing?.is)).toEqual(['baseline']);
 });
+
+function crashIn(place: string, is: Standing['is']): Triaged {
+  return { ...violationOfKind(`crash assert in ${place}`, 'report'), place, standing: { is } };
+}
+
+test('a crash is one finding whoever calls its function, but an old one takes in no other', () => {
+  const { findings, run, listed } = hunt();
+  run(crashIn('put < load', 'undecided'));
+  run(crashIn('put < serve', 'new'), crashIn('put < sync', 'new'));
+  run(crashIn('put < copy', 'new'));
+  run(crashIn('get < serve', 'baseline'));
+  run(crashIn('get < load', 'undecided'));
+  expect(listed()).toEqual([
+    'crash assert in put < serve: 2',
+    'crash assert in get < serve: 1',
+    'crash assert in get < load: 1',
+  ]);
+  expect(findings.all[0]?.alsoSeen.size).toBe(3);
+});
+
+test('a hunt that stops at a new finding names the rest of that run there, if that was not compared', () => {
+  const findings = new Findings(false);
+  const violations: readonly Triaged[] = [crashIn('put', 'new'), { ...stuck, standing: { is: 'undecided' } }];
+  const own = findings.add({ number: 1, directory: 'run', verdict: 'invalid', violations } as HuntedPlan);
+  expect([own.length, findings.all.length, findings.has(stuck.kind)]).toEqual([1, 1, true]);
+});

@@ -1,12 +1,19 @@
 /**
  * One cause should be one finding. A run counts for the finding of its earliest violation. Steps separate nothing, because one bug can be
- * reached in several ways, so a finding has a list of triggers. Only the functions of a race do. A violation that is not new is never
- * merged with another kind, because it would excuse that one.
+ * reached in several ways, so a finding has a list of triggers. Only the functions of a race do. A violation that is not new never
+ * takes in another kind, because it would excuse that one.
  */
 
 import type { Violation } from '#harness/judge';
 import type { Explained } from '#harness/report';
-import { failureKey, isDamagedStart, isSameViolation, mayFollow, saysLittle } from '../../lab/related-violations.ts';
+import {
+  failureKey,
+  isDamagedStart,
+  isSameSite,
+  isSameViolation,
+  mayFollow,
+  saysLittle,
+} from '../../lab/related-violations.ts';
 import { isNew, type Triaged } from '../../triage/suspect.ts';
 import type { HuntedPlan, PlanAttempt } from '../runs/hunt-runs.ts';
 
@@ -17,7 +24,7 @@ export type Sighting = Readonly<{ violation: Violation; run: HuntedPlan }>;
 
 export type Finding = {
   readonly first: HuntedPlan;
-  readonly violation: Triaged;
+  violation: Triaged;
   /** The finding that came earlier in its first run; null: it was the earliest itself. */
   readonly behind: Finding | null;
   /** The kinds of violation that count as this finding, and those that do so only if they follow one of these. */
@@ -98,15 +105,22 @@ export class Findings {
   add(ended: HuntedPlan): readonly Finding[] {
     const violations = violationsOf(ended);
     const notNew = violations.filter((one) => !isNew(one)).map((one) => this.#addNotNew(ended, one));
-    const findings = [...new Set([...this.#addNew(ended, violations.filter(isNew)), ...notNew])];
+    const fresh = this.#addNew(ended, violations.filter(isNew));
     // A new finding at the same place replaces one that was left open. Any other standing holds only for its own run.
     const decides = (one: Triaged, { first, violation }: Finding): boolean =>
       isSameViolation(violation, one) &&
       ((!saysLittle(one) && isNew(one)) ||
         (one.standing?.is !== 'undecided' && ended.directory !== null && first.directory === ended.directory));
-    this.#notNew = this.#notNew.filter(
-      (open) => open.violation.standing?.is !== 'undecided' || !violations.some((one) => decides(one, open)),
-    );
+    this.#notNew = this.#notNew.filter((open) => {
+      const { violation, first: run } = open;
+      if (violation.standing?.is !== 'undecided') return true;
+      // A hunt that ends at a new finding does not compare the rest of its run, which mostly follows from it.
+      const isRest = !this.#looksBehind && run.directory !== null && run.directory === ended.directory;
+      const owner = this.#atSite(violation) ?? (isRest ? fresh[0] : undefined);
+      if (owner !== undefined) noteSeen(owner, { violation, run });
+      return owner === undefined && !violations.some((one) => decides(one, open));
+    });
+    const findings = [...new Set([...fresh, ...notNew.filter((one) => this.#notNew.includes(one))])];
     for (const { runs, later: kept, first: firstRun } of findings) {
       if (runs.at(-1) === ended.number) continue; // an experiment about that run
       runs.push(ended.number);
@@ -233,12 +247,20 @@ export class Findings {
       finding.violation.family === 'data' &&
       !this.#isUnavoidable(finding) &&
       (finding.consequences.has(first.kind) || later.some(({ kind }) => finding.kinds.has(kind)));
-    return this.ofKind(first.kind) ?? (first.family === 'data' ? this.#all.find(isCompanion) : undefined);
+    return (
+      this.ofKind(first.kind) ??
+      this.#atSite(first) ??
+      (first.family === 'data' ? this.#all.find(isCompanion) : undefined)
+    );
+  }
+
+  #atSite(violation: Violation): Finding | undefined {
+    return this.#all.find((finding) => isSameSite(finding.violation, violation));
   }
 
   /** Whether a later violation of a run needs a finding of its own, which the earliest one would hide. */
   #isHidden(violation: Violation, earlier: Finding): boolean {
-    if (!this.#looksBehind || this.ofKind(violation.kind) !== undefined) return false;
+    if (!this.#looksBehind || (this.ofKind(violation.kind) ?? this.#atSite(violation)) !== undefined) return false;
     return (
       this.#isUnavoidable(earlier) || (!earlier.consequences.has(violation.kind) && !this.#follows(violation, earlier))
     );

@@ -16,6 +16,7 @@ import {
 import { isDeclared, kindOfWord, type SingleSpec } from '#nemesis';
 import type { Triaged } from '../../triage/suspect.ts';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
+import { asOldTrouble } from '../runs/old-trouble.ts';
 
 /** What a hunt can draw, and what somebody has asked for. */
 export type HuntOffer = Readonly<{
@@ -63,7 +64,9 @@ export class HuntProofs {
   readonly #declared: readonly string[];
   /** Those, and the faults that the user has listed in the definition. */
   readonly #named: readonly string[];
+  /** The sum of `#parts`. */
   #evidence: Evidence = noEvidence;
+  #parts: Evidence[] = [];
   readonly #injected = new Set<string>();
   /** The number of `unknown` runs in which each fault took effect. */
   readonly #unknownRuns = new Map<string, number>();
@@ -89,7 +92,16 @@ export class HuntProofs {
       this.#wholeRuns.set(name, (this.#wholeRuns.get(name) ?? 0) + 1);
     for (const name of evidence.runs.passed > 0 ? injected : []) this.#inPassedRuns.add(name);
     for (const { name } of isSpoiledByBaseline(run) ? run.one.faults : []) this.#inSpoiledRuns.add(name);
-    this.#evidence = together([this.#evidence, evidence, this.#ofChoices(run, evidence)]);
+    const parts = [evidence, this.#ofChoices(run, evidence)];
+    this.#parts.push(...parts);
+    this.#evidence = together([this.#evidence, ...parts]);
+  }
+
+  /** Takes an earlier run whose trouble has turned out to be old. */
+  excuse({ evidence, one }: HuntedPlan): void {
+    for (const { name } of evidence?.runs.inconclusive ? one.faults : []) this.#inSpoiledRuns.add(name);
+    this.#parts = this.#parts.map((part) => (part === evidence ? asOldTrouble(part) : part));
+    this.#evidence = together(this.#parts);
   }
 
   /** The workload and the settings that a run has passed with, for one that is not added here. */
@@ -105,7 +117,6 @@ export class HuntProofs {
   /** Whether the complaint or the doubt of a further run would make the hunt `unknown` if it ended now. */
   isHeldUpBy({ complaint, wanted }: Evidence): boolean {
     const { runs, oldInconclusive = 0 } = this.#evidence;
-    if (this.#evidence.complaint !== null) return false;
     const isOwed = ({ subject, isRequired }: WantedProof): boolean =>
       subject.startsWith(effectSubject('')) &&
       (isRequired || this.#named.map(effectSubject).includes(subject)) &&

@@ -7,7 +7,7 @@ import { type SideFailure, SideFailures } from '../../lab/side-failures.ts';
 import { isNew, type Triaged } from '../../triage/suspect.ts';
 import type { HuntedPlan, PlanAttempt } from '../runs/hunt-runs.ts';
 import type { HuntedCases } from '../runs/merged-runs.ts';
-import { behindOldTrouble } from '../runs/old-trouble.ts';
+import { asOldTrouble, behindOldTrouble } from '../runs/old-trouble.ts';
 import { nothingTried, triedTogether } from '../runs/tried.ts';
 import { type Finding, Findings } from './findings.ts';
 import { type HuntOffer, HuntProofs } from './hunt-proofs.ts';
@@ -49,7 +49,7 @@ export class HuntRecord {
   #hasOnlyShortRuns = true;
   #hasJudgedRun = false;
   /** What the added runs have shown. It stays apart, because the other proofs steer the usual runs. */
-  #added: Evidence = noEvidence;
+  readonly #added: Evidence[] = [];
   #tried = nothingTried;
   #lastNewsRun = 0;
   /** Null: no run has had busy threads. */
@@ -129,8 +129,7 @@ export class HuntRecord {
         one.isAdded === true || (this.#done.usualRuns === 1 && one.isDense === true && one.sort !== 'services');
     this.#done.runs += 1;
     this.#hasJudgedRun ||= ended.proved !== undefined;
-    if (one.isAdded === true)
-      this.#added = together([this.#added, evidenceOfAdded(ended), this.#proofs.choicesShownBy(ended)]);
+    if (one.isAdded === true) this.#added.push(evidenceOfAdded(ended), this.#proofs.choicesShownBy(ended));
     this.#yields.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
     if (ended.hasHolds === true || ended.hasBusyThreads === true)
@@ -147,6 +146,14 @@ export class HuntRecord {
     if (differences.length > 0 && differences.every(({ kind }) => kind === 'none')) this.#compared.alike += 1;
     this.pending.settle(number, ended);
     return this.findings.add(ended);
+  }
+
+  /** Takes a counted run whose complaint or doubt has turned out to be old. */
+  excuse(run: HuntedPlan): void {
+    if (run.one.isAdded !== true) return this.#proofs.excuse(run);
+    const at = this.#added.findIndex(({ complaint }) => complaint === run.evidence?.complaint);
+    const own = this.#added[at];
+    if (own !== undefined) this.#added[at] = asOldTrouble(own);
   }
 
   #addUsual(ended: HuntedPlan): void {
@@ -174,20 +181,21 @@ export class HuntRecord {
       hasBusyThreads: this.#runsWithHolds !== null,
       waitedForLeader: this.#tried.events['leader-change'] !== undefined,
     });
+    const added = together(this.#added);
     const differs = `no violation was found, but ${this.#name} does not repeat in the simulator`;
     return huntedSystem(hunted, {
       failures: [...this.findings.all, ...pending],
       inherited: inherited?.failures ?? [],
       shown: {
         ...shown,
-        evidence: together([shown.evidence, this.#added]),
+        evidence: together([shown.evidence, added]),
         ...doubtFields(this.hasDiffered ? [...doubts, { id: 'notRepeatable', sentence: differs }] : doubts),
       },
       name: this.#name,
       kinds: this.#offer.kinds,
       leftOut: this.#offer.leftOut ?? [],
       workloads: [...this.#done.workloads],
-      untriedChoices: this.#proofs.untriedChoices.filter((subject) => !Object.hasOwn(this.#added.shown, subject)),
+      untriedChoices: this.#proofs.untriedChoices.filter((subject) => !Object.hasOwn(added.shown, subject)),
       hasOnlyShortRuns: this.#hasOnlyShortRuns && counts.valid > 0,
       unknown: this.#unknown.all,
       ...(otherFailures.length > 0 && { otherFailures }),

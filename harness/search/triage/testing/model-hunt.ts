@@ -32,6 +32,8 @@ class ModelHunt {
   readonly #builds: ReturnType<typeof modelBuilds>;
   readonly #rng: Rng;
   readonly #onBaseline = new Set<string>();
+  /** By symptom and last fault. */
+  readonly #excused = new Set<string>();
   readonly #avoided = new Set<number | undefined>();
   #spent = 0;
   #spentOnOld = 0;
@@ -53,6 +55,7 @@ class ModelHunt {
       const before = this.#spent;
       let decide = this.#inquiry(plan, { ...run, failure: run.failure }, false);
       let standing = decide(false);
+      if (standing === 'baseline') this.#excused.add(withFault(run.failure));
       if (standing === 'baseline' && this.#spentOnOld + seconds.explanation < seconds.ofOldBugs) {
         decide = this.#ofTrigger(run.failure) ?? decide;
         standing = decide(false);
@@ -94,6 +97,7 @@ class ModelHunt {
     // Half of the new crashes come at once. Other luck seldom does its harm before anything else shows it.
     const partsAtCrash = hasPlace && run.partedAt === step && this.#rng.fraction() < (bug.isNew ? 1 / 2 : 1 / 50);
     const afterFault = withFault(run.failure);
+    const isAgain = !isOfOldFailure && this.#excused.has(afterFault);
     let canExplain = !isOfOldFailure;
     return (isSpare) => {
       for (;;) {
@@ -111,7 +115,7 @@ class ModelHunt {
           isOnBaselineAfterFault: this.#onBaseline.has(afterFault),
           isOnCalmBaseline: false,
         };
-        const answer = newOrOld({ ...known, ...ofBaseline, canExplain, time: this.#time(isSpare) });
+        const answer = newOrOld({ ...known, ...ofBaseline, canExplain, time: this.#time(isSpare, isAgain) });
         if (!isRequest(answer)) return answer.is;
         if (answer.is === 'run') {
           const one = series[answer.series];
@@ -149,10 +153,10 @@ class ModelHunt {
     return run;
   }
 
-  #time(isSpare: boolean): Inquiry['time'] {
+  #time(isSpare: boolean, isAgain: boolean): Inquiry['time'] {
     if (this.#spent >= seconds.hunt) return 'over';
     if (isSpare) return 'spare';
-    return this.#spentOnOld >= seconds.ofOldBugs ? 'short' : 'usual';
+    return isAgain || this.#spentOnOld >= seconds.ofOldBugs ? 'short' : 'usual';
   }
 
   #seed(): number {
