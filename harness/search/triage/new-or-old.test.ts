@@ -119,6 +119,8 @@ test.each<[string, string, Partial<Inquiry>, string]>([
   ['1111', '----', { hasPlace: true, isOnBaseline: true }, 'run now 0'],
   ['11', '--', { hasPlace: true, partsAtCrash: true }, 'new'],
   ['1--', '---', { hasPlace: true, partsAtCrash: true }, 'new'],
+  ['--', '', { hasPlace: true }, 'run baseline 0'],
+  ['--', '--', { hasPlace: true }, 'explain'],
   ['1-', '1-', { time: 'over' }, 'baseline'],
   ['11', '1-', { time: 'over' }, 'undecided'],
 ])('few runs decide "%s" against "%s" with %j: %s', (now, baseline, known, answer) => {

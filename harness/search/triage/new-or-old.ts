@@ -119,7 +119,10 @@ function nextRequest(inquiry: Inquiry): Request | null {
     .filter((one) => isWorthRun(one) && (!isRare || one.sort === 'explained'))
     .toSorted((one, other) => yieldOf(other) - yieldOf(one));
   if (best !== undefined) return run(inquiry, 'now', best);
-  return explains ? { is: 'explain' } : null;
+  if (!explains) return null;
+  // An explanation costs many runs, and one crash of the baseline makes it needless.
+  const untried = open.find(({ now, baseline }) => inquiry.hasPlace && baseline.length < now.length);
+  return untried === undefined ? { is: 'explain' } : run(inquiry, 'baseline', untried);
 }
 
 function withoutMoreRuns(inquiry: Inquiry): Standing {
