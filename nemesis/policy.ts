@@ -431,8 +431,8 @@ export const policy = {
     episodes: 12,
     /** A short run ends with its episodes, and after so many intervals for each at the latest. */
     episodeLengthMax: 7,
-    /** The kinds of fault take turns. The scripted episodes reach the most code, so they get this many in each round. */
-    scriptedWeight: 3,
+    /** The kinds of fault take turns, with so many cases in each round. All other runs have many removals, and few of the other faults. */
+    weights: { scripted: 6, removing: 1, changing: 3, slowing: 3 },
     /** A case that has had no effect, or whose run has not passed, comes again after all others. */
     triesMax: 2,
     /** A fault outlasts an election timeout, and meets a few writes. */
@@ -456,7 +456,7 @@ export const policy = {
     owingShare: 0.4,
     /** The episodes of a run that varies what has reached the change. They have several steps each. */
     episodes: 8,
-    /** The kinds of run, in turn. `aimed-episodes.ts` says what each is. One that is not possible goes on with the list, or else is mixed. */
+    /** The kinds of run, in turn. `aimed-episodes.ts` says what each is. Without a call that is due it is mixed, and without a line it goes on with the list. */
     order: ['list', 'calls', 'mixed', 'list', 'calls', 'around', 'list', 'mixed'],
     /** With few operations, no later write hides a loss. With many, logs differ in length, and are compacted. */
     opsPerInterval: [3, 12, 3],

@@ -23,12 +23,19 @@ export function caseOf(name: string): FaultCase | null {
   return { fault, isAtLeader: node === 'leader', removed: removed === 'node' || removed === 'leader' ? removed : null };
 }
 
-/** The names of all cases of an entry of `--nemesis`, the cheapest first. `isAlone`: there is one node. */
-export function casesOf(choice: FaultChoice, isAlone: boolean): readonly string[] {
+/** The names of all cases of an entry of `--nemesis`. `isAlone`: there is one node. */
+export function casesOf(
+  choice: FaultChoice,
+  isAlone: boolean,
+): Readonly<Record<'alone' | 'followed', readonly string[]>> {
   const fault = printFault(choice);
-  if (isAlone || !takesTarget(choice)) return [`leader:${fault}`, `leader:${fault}:then-node`];
-  const alone = [`follower:${fault}`, `leader:${fault}`];
-  return [...alone, ...alone.map((name) => `${name}:then-node`), `follower:${fault}:then-leader`];
+  const hasFollower = !isAlone && takesTarget(choice);
+  const alone = [...(hasFollower ? [`follower:${fault}`] : []), `leader:${fault}`];
+  const followed = [
+    ...alone.map((name) => `${name}:then-node`),
+    ...(hasFollower ? [`follower:${fault}:then-leader`] : []),
+  ];
+  return { alone, followed };
 }
 
 /** An entry for each variant that the choice allows. */
@@ -49,25 +56,27 @@ export function caseEpisode(draws: FaultDraws, anchor: string, one: FaultCase, s
   const [follower = anchor] = draws.rng.shuffled(without(draws.nodes, [anchor]));
   const step = stepAt(draws, spec, { anchor, follower, victims: [one.isAtLeader ? anchor : follower] });
   if (step === null) return [];
-  const sort = sortOfFamily(familyOf(faultName(spec)));
+  const family = familyOf(faultName(spec));
+  const [sort, isHeld] = [sortOfFamily(family), family === 'connection'];
   const burst = { writes: draws.count(writes) };
   const first: Move = { plan: step.plan, aim: 'leader', burst, healAfterMs: draws.ms(length) };
-  const use = draws.canRemove ? 'removal' : 'crash';
+  // A partition would stop the data that was held back.
+  const use = draws.canRemove && !(isHeld && draws.has('restart')) ? 'removal' : 'restart';
   if (one.removed === null || !draws.has(use)) return [first];
   const node = one.removed === 'leader' ? anchor : step.node;
   const end = node === anchor && draws.canRemove ? untilServed(draws) : { healAfterMs: draws.ms(length) };
   const removal: Move = { plan: draws.fault(use, [node]), aim: 'same', ...end };
-  const gapMs = draws.ms(gap[sort]);
-  if (sort !== 'removing')
+  const gapMs = draws.ms(gap[isHeld ? 'slowing' : sort]);
+  // Held data arrives when nobody can repair its effect. Two removals at once would leave no quorum, so the second one ends the first too.
+  if (isHeld || (sort === 'removing' && one.removed === 'leader'))
     return [
-      { ...first, healAfterMs: first.healAfterMs + gapMs },
-      { ...removal, gapMs },
+      { ...first, healAfterMs: 2 * first.healAfterMs, untilStep: 1 },
+      { ...removal, gapMs: isHeld ? gapMs : first.healAfterMs },
     ];
-  // Two removals at once leave no quorum. So a node that was away is taken again while it catches up, or the cluster has to rely on it at once.
-  return one.removed === 'node'
-    ? [first, { ...removal, gapMs: first.healAfterMs + gapMs }]
-    : [
-        { ...first, healAfterMs: 2 * first.healAfterMs, untilStep: 1 },
-        { ...removal, gapMs: first.healAfterMs },
-      ];
+  // A node that was away is taken again while it catches up.
+  if (sort === 'removing') return [first, { ...removal, gapMs: first.healAfterMs + gapMs }];
+  return [
+    { ...first, healAfterMs: first.healAfterMs + gapMs },
+    { ...removal, gapMs },
+  ];
 }

@@ -73,7 +73,7 @@ export class AimedDraws {
     const [due] = this.#episodes.dueCalls(this.#runOf(free, rng));
     // A call whose failure leads to a line that never ran does not wait for its turn.
     const call = wanted === 'calls' || (due?.spot.weight ?? 0) > 1 ? due : undefined;
-    const isListed = call === undefined && (this.#table.lines.size === 0 || wanted === 'list' || wanted === 'calls');
+    const isListed = call === undefined && (this.#table.lines.size === 0 || wanted === 'list');
     const listed = isListed ? list.draw(seed, intervalMs, free) : null;
     const spot = listed === null ? (call?.spot ?? this.#table.chooseLine(rng)) : undefined;
     if (spot === undefined) return listed;

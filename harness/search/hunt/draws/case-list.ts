@@ -18,6 +18,7 @@ import {
   printFault,
   printPlace,
   singleName,
+  sortOfFamily,
 } from '#nemesis';
 import { CaseTable } from '../memory/case-table.ts';
 import type { HuntMemory } from '../memory/hunt-memory.ts';
@@ -35,6 +36,8 @@ type Clients = Pick<Combination, 'workload' | 'set'>;
 
 /** `name`: of its episode. A `window` case is a fault that is too slow for a dense run, and has the name of that fault. */
 type Case = Readonly<{ name: string; fault?: FaultChoice; isWindow?: true }>;
+
+type Group = Readonly<{ cases: readonly Case[]; weight: number }>;
 
 const { list } = policy;
 
@@ -194,14 +197,16 @@ export class CaseList {
         intervalMs: policy.windows.eachKind.lengthMs,
         seed: 0,
       }) === null;
-    const ofKinds = kinds.filter(isDense).map((kind) =>
-      mixedUp(
-        denseChoices([kind], kinds)
-          .flatMap(eachVariant)
-          .filter(isPossible)
-          .map((fault) => casesOf(fault, usualNodes === 1).map((name): Case => ({ name, fault }))),
-      ),
-    );
+    const ofKinds = kinds.filter(isDense).map((kind): Group => {
+      const faults = denseChoices([kind], kinds).flatMap(eachVariant).filter(isPossible);
+      const inForm = (form: 'alone' | 'followed'): readonly Case[] =>
+        mixedUp(faults.map((fault) => casesOf(fault, usualNodes === 1)[form].map((name) => ({ name, fault }))));
+      // A removal adds little to the cost of a case, and much to what it tests.
+      return {
+        cases: [...inForm('followed'), ...inForm('alone')],
+        weight: list.weights[sortOfFamily(familyOf(kind.name))],
+      };
+    });
     const ofSlowKinds = kinds
       .filter((kind) => !isDense(kind))
       .map((kind) =>
@@ -217,20 +222,24 @@ export class CaseList {
       ...(usualNodes === 1 ? ['outages'] : [...scripted, ...actions.map((family) => pairName(laggingFamily, family))]),
       ...(givenFaults === null ? [] : names.map(singleName)),
     ];
-    const ofEpisodes = Array.from({ length: list.scriptedWeight }, (_, part) =>
-      episodes.flatMap((name, at) => (names.length > 0 && at % list.scriptedWeight === part ? { name } : [])),
-    );
-    return [...byTurns([...ofEpisodes, ...ofKinds]), ...byTurns(ofSlowKinds)];
+    const ofEpisodes = {
+      cases: names.length > 0 ? episodes.map((name) => ({ name })) : [],
+      weight: list.weights.scripted,
+    };
+    return [...byTurns([ofEpisodes, ...ofKinds]), ...byTurns(ofSlowKinds.map((cases) => ({ cases, weight: 1 })))];
   }
 }
 
-/** The first of each group, then the second of each, and so on. */
-function byTurns<One>(groups: readonly (readonly One[])[]): readonly One[] {
-  const rounds = Math.max(0, ...groups.map(({ length }) => length));
-  return Array.from({ length: rounds }, (_, round) => groups.flatMap((group) => group.slice(round, round + 1))).flat();
+/** The first of each group comes first. After that, each gets as many turns in a round as its weight says. */
+function byTurns(groups: readonly Group[]): readonly Case[] {
+  return groups
+    .flatMap(({ cases, weight }) => cases.map((one, at) => ({ one, round: at / weight })))
+    .toSorted((first, second) => first.round - second.round)
+    .map(({ one }) => one);
 }
 
-/** As `byTurns`, but each group begins one further, so that each variant and each form of case comes early. */
-function mixedUp<One>(groups: readonly (readonly One[])[]): readonly One[] {
-  return byTurns(groups.map((group, at) => [...group.slice(at % group.length), ...group.slice(0, at % group.length)]));
+/** Each group begins one further, so that each variant and each target comes early. */
+function mixedUp(groups: readonly (readonly Case[])[]): readonly Case[] {
+  const turned = groups.map((group, at) => [...group.slice(at % group.length), ...group.slice(0, at % group.length)]);
+  return byTurns(turned.map((cases) => ({ cases, weight: 1 })));
 }
