@@ -89,6 +89,8 @@ export const policy = {
     busy: { share: 0.1, opsPerInterval: 24, lengthFactor: 0.5 },
     /** Clients that wait for a node that is away must leave some for the others. */
     perNode: [2, 4, 4, 5],
+    /** A leader that is cut off takes at most one write of each client. So after the first runs, this share has so many clients in all. */
+    crowd: { share: 0.6, count: 30, afterRuns: 3 },
     /** A short timeout frees clients soon. A long one lets a paused node answer late, which shows stale reads. */
     timeouts: [3, 12, 12],
     /** With slow links, a fault is likely to find messages on their way. */
@@ -435,13 +437,15 @@ export const policy = {
     weights: { scripted: 6, removing: 1, changing: 3, slowing: 3 },
     /** A case that has had no effect, or whose run has not passed, comes again after all others. */
     triesMax: 2,
+    /** A fault that has missed in so many cases and never had an effect gets no more. A store may never rename a file, for example. */
+    missesMax: 3,
     /** A fault outlasts an election timeout, and meets a few writes. */
     length: [1.5, 3],
     writes: [1, 4],
     /** The time until the removal. A slow node needs some to fall behind, while an action is soon over. */
     gap: { slowing: [0.25, 0.75], changing: [0.01, 0.25], removing: [0.01, 0.25] },
-    /** Idle clients cost little, and a node that is cut off can take a write of each. */
-    clients: { opsPerInterval: 2, perNode: 8 },
+    /** The faults bring their own writes, so few others are needed. A run with a `rewind` has the clients of a `crowd`. */
+    clients: { opsPerInterval: 2, perNode: 4 },
     /** The faults that need a window of their own get runs with so many, of this length. */
     windows: { count: 3, length: 4 },
   },

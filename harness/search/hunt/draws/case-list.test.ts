@@ -54,8 +54,9 @@ test('each variant comes once on the leader and on a follower, alone and before 
     'leader:stall:calls',
     'leader:stall:calls:then-node',
   ]);
-  expect(whole.cases).toEqual(expect.arrayContaining(['leader:error:read-eio', 'starve:cpu@leader', 'rewind']));
-  expect(whole.cases).not.toContain('follower:partition:bridge');
+  expect(whole.cases).toEqual(expect.arrayContaining(['leader:error:read-eio', 'starve:cpu@leader', 'diverge']));
+  // The first has no target, and the second needs a node that can be killed.
+  expect(whole.cases.filter((name) => ['follower:partition:bridge', 'rewind'].includes(name))).toEqual([]);
   expect(whole.report).toEqual(
     Object.fromEntries(['cases', 'tried', 'inAllHunts'].map((key) => [key, new Set(whole.cases).size])),
   );
@@ -85,11 +86,16 @@ test('a case that its run has not reached comes next', () => {
 });
 
 test('a case without an effect is not called tried, and comes once more after all others', () => {
-  const { cases, report } = hunt(new HuntMemory(), 100, { idle: 'pause' });
-  const idle = whole.cases.filter((name) => name.includes('pause'));
-  expect(cases.filter((name, at) => cases.indexOf(name) < at)).toEqual(idle);
-  expect(cases.lastIndexOf('follower:pause')).toBeGreaterThan(cases.indexOf('follower:link:flap:then-leader'));
-  expect(report?.tried).toBe(whole.cases.length - idle.length);
+  const idle = 'follower:pause:then-leader';
+  const { cases, report } = hunt(new HuntMemory(), 100, { idle });
+  expect(cases.filter((name, at) => cases.indexOf(name) < at)).toEqual([idle]);
+  expect(cases.findLast((name) => caseOf(name) !== null)).toBe(idle);
+  expect(report?.tried).toBe(whole.cases.length - 1);
+});
+
+test('a fault that never has an effect is given up', () => {
+  const { cases } = hunt(new HuntMemory(), 100, { idle: 'link:slow' });
+  expect(cases.filter((name) => name.includes('link:slow'))).toHaveLength(3);
 });
 
 test.each(['invalid', 'unknown'] as const)('a run that is %s shows no case', (verdict) => {

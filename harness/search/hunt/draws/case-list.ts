@@ -8,6 +8,7 @@ import {
   caseOf,
   casesOf,
   eachVariant,
+  endName,
   type FaultChoice,
   familyOf,
   faultName,
@@ -61,6 +62,8 @@ export class CaseList {
   readonly #memory: HuntMemory;
   /** The tries of this hunt. A new build may have new bugs, so earlier hunts only decide what comes first. */
   readonly #own = new CaseTable();
+  /** The same by fault, in the runs that have not failed. */
+  readonly #ofFaults = new CaseTable();
   /** The cases of the runs that have not ended. */
   readonly #running = new Set<string>();
   readonly #known = new Set<string>();
@@ -90,8 +93,11 @@ export class CaseList {
   /** Those of the cases that this hunt still owes, beginning with the ones that were tried least. They become a part of its list. */
   due<One extends Readonly<{ name: string }>>(cases: readonly One[]): readonly One[] {
     for (const { name } of cases) this.#known.add(name);
-    const isDue = ({ name }: One): boolean =>
-      !this.#running.has(name) && this.#own.of(name).effective === 0 && this.#own.of(name).tries < list.triesMax;
+    const isDue = ({ name }: One): boolean => {
+      const [own, ofFault] = [this.#own.of(name), this.#ofFaults.of(caseOf(name)?.fault ?? '')];
+      const isHopeless = ofFault.effective === 0 && ofFault.tries >= list.missesMax;
+      return !this.#running.has(name) && own.effective === 0 && own.tries < list.triesMax && !isHopeless;
+    };
     const triesOf = ({ name }: One): number => this.#memory.cases.of(name).tries;
     return cases.filter(isDue).toSorted((one, other) => triesOf(one) - triesOf(other));
   }
@@ -168,6 +174,11 @@ export class CaseList {
     }));
     for (const name of cases) this.#running.delete(name);
     this.#own.learn({ cases: tries });
+    const ofFaults = reached.flatMap((name) => {
+      const { fault } = caseOf(name) ?? {};
+      return fault === undefined ? [] : { name: fault, isEffective: effects.get(name) === true };
+    });
+    if (verdict !== 'invalid') this.#ofFaults.learn({ cases: ofFaults });
     return tries;
   }
 
@@ -187,9 +198,19 @@ export class CaseList {
     return cases;
   }
 
+  /** Another episode takes the place of one that lacks its faults or its nodes. */
+  #allows(clients: Clients, faults: readonly FaultChoice[], name: string): boolean {
+    const intervalMs = policy.pace.firstGuessMs;
+    const one = { ...clients, faults, episodes: [{ name }, { name: endName }], intervalMs, isDense: true, seed: 0 };
+    if (this.#combinations.refusal(one) !== null) return false;
+    const { schedule } = this.#combinations.plan(one);
+    return schedule.kind === 'dense' && schedule.steps[0]?.episode === name;
+  }
+
   #listed(clients: Clients): readonly Case[] {
     const { givenFaults, usualNodes } = this.#combinations;
     const kinds = this.#combinations.faults(clients).filter(({ kind }) => kind !== 'quorum');
+    const dense = kinds.filter(isDense);
     const isPossible = (fault: FaultChoice): boolean =>
       this.#combinations.refusal({
         ...clients,
@@ -197,7 +218,7 @@ export class CaseList {
         intervalMs: policy.windows.eachKind.lengthMs,
         seed: 0,
       }) === null;
-    const ofKinds = kinds.filter(isDense).map((kind): Group => {
+    const ofKinds = dense.map((kind): Group => {
       const faults = denseChoices([kind], kinds).flatMap(eachVariant).filter(isPossible);
       const inForm = (form: 'alone' | 'followed'): readonly Case[] =>
         mixedUp(faults.map((fault) => casesOf(fault, usualNodes === 1)[form].map((name) => ({ name, fault }))));
@@ -216,10 +237,11 @@ export class CaseList {
           .filter(isPossible)
           .map((fault): Case => ({ name: printFault(fault), fault, isWindow: true })),
       );
-    const names = [...new Set(givenFaults?.map(faultName) ?? kinds.filter(isDense).map(({ name }) => name))];
+    const names = [...new Set(givenFaults?.map(faultName) ?? dense.map(({ name }) => name))];
     const actions = [...new Set(names.map(familyOf))].filter((family) => hasActions([family]));
     const episodes = [
-      ...(usualNodes === 1 ? ['outages'] : [...scripted, ...actions.map((family) => pairName(laggingFamily, family))]),
+      ...scripted.filter((name) => this.#allows(clients, denseChoices(dense, dense), name)),
+      ...(usualNodes === 1 ? [] : actions.map((family) => pairName(laggingFamily, family))),
       ...(givenFaults === null ? [] : names.map(singleName)),
     ];
     const ofEpisodes = {

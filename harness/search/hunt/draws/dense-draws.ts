@@ -117,7 +117,10 @@ export class DenseDraws {
     const isBusy = this.#spent.runs > 1 && rng.fraction() < clients.busy.share;
     const linkDelay = rng.pick<number>(this.#hasLearned ? clients.linkDelays : [0]);
     const nodes = this.sizes[this.#count++ % this.sizes.length];
-    const length = this.#length(nodes ?? this.#combinations.usualNodes) * (isBusy ? clients.busy.lengthFactor : 1);
+    const size = nodes ?? this.#combinations.usualNodes;
+    const isCrowd =
+      this.#count > clients.crowd.afterRuns && size > 1 && rng.fork('crowd').fraction() < clients.crowd.share;
+    const length = this.#length(size) * (isBusy ? clients.busy.lengthFactor : 1);
     return {
       sort: isBusy ? 'busy' : 'dense',
       intervalMs,
@@ -130,7 +133,7 @@ export class DenseDraws {
             2,
           ),
         ),
-        clientsPerNode: rng.pick(clients.perNode),
+        clientsPerNode: Math.max(rng.pick(clients.perNode), isCrowd ? crowdPerNode(size) : 0),
         opTimeoutMs: rng.pick(clients.timeouts) * intervalMs,
       }),
     };
@@ -146,6 +149,11 @@ export class DenseDraws {
     const budget = within(spent * cost.ofRun.share, [least * start, most * start]);
     return within((budget / spent) * (nodeIntervals / nodes), limits);
   }
+}
+
+/** The clients of each node in a run that has many. */
+export function crowdPerNode(nodes: number): number {
+  return Math.floor(clients.crowd.count / nodes);
 }
 
 function within(value: number, [least, most]: readonly [number, number]): number {

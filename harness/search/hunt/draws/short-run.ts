@@ -17,7 +17,7 @@ import {
 } from '#nemesis';
 import type { Combination } from '../runs/combination.ts';
 import type { Combinations } from './combinations.ts';
-import { wholeSeconds } from './dense-draws.ts';
+import { crowdPerNode, wholeSeconds } from './dense-draws.ts';
 
 /** `offered`: the faults to choose from. `rate`: of the clients in a simulation. */
 type ShortRequest = Pick<Combination, 'seed' | 'workload' | 'set' | 'intervalMs'> &
@@ -30,6 +30,7 @@ export function shortRun(combinations: Combinations, request: ShortRequest): Com
   const { offered, episodes, rate, rng, ...own } = request;
   const { intervalMs } = own;
   const isSimulated = traitsOf(combinations.fixed.environment).isVirtual;
+  const isCrowd = episodes.some(({ name }) => name === 'rewind');
   const needed = offered.filter((fault) => isNeeded(fault, episodes));
   return {
     ...own,
@@ -43,7 +44,7 @@ export function shortRun(combinations: Combinations, request: ShortRequest): Com
     ...(isSimulated &&
       !combinations.keepsLoad && {
         rate: Number(rate.toPrecision(2)),
-        clientsPerNode: list.clients.perNode,
+        clientsPerNode: Math.max(list.clients.perNode, isCrowd ? crowdPerNode(combinations.usualNodes) : 0),
         opTimeoutMs: rng.pick(clients.timeouts) * intervalMs,
       }),
   };
