@@ -461,7 +461,7 @@ export const policy = {
     /** The episodes of a run that varies what has reached the change. They have several steps each. */
     episodes: 8,
     /** The kinds of run, in turn. `aimed-episodes.ts` says what each is. Without a call that is due it is mixed, and without a line it goes on with the list. */
-    order: ['list', 'calls', 'mixed', 'list', 'calls', 'around', 'list', 'mixed'],
+    order: ['list', 'calls', 'mixed', 'list', 'around', 'calls', 'list', 'mixed', 'around'],
     /** With few operations, no later write hides a loss. With many, logs differ in length, and are compacted. */
     opsPerInterval: [3, 12, 3],
     /** A node reports a changed line once in this time. A change with more addresses than `sampledMax` reports only the first hit of each. */
