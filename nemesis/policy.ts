@@ -89,8 +89,8 @@ export const policy = {
     busy: { share: 0.1, opsPerInterval: 24, lengthFactor: 0.5 },
     /** Clients that wait for a node that is away must leave some for the others. */
     perNode: [2, 4, 4, 5],
-    /** A leader that is cut off takes at most one write of each client. So after the first runs, this share has so many clients in all. */
-    crowd: { share: 0.6, count: 30, afterRuns: 3 },
+    /** A leader that is cut off takes at most one write of each client. So after the first runs, this share has so many clients in all, and further episodes. */
+    crowd: { share: 0.6, count: 30, afterRuns: 3, weights: { rewind: 5 } },
     /** A short timeout frees clients soon. A long one lets a paused node answer late, which shows stale reads. */
     timeouts: [3, 12, 12],
     /** With slow links, a fault is likely to find messages on their way. */
@@ -143,7 +143,7 @@ export const policy = {
     /** Scripted episodes find most bugs of elections and logs. Pairs find those of actions and changes of members, so these systems get more. */
     scriptedShare: { usual: 0.6, withActions: 0.35 },
     /** How often each scripted episode comes, compared with the others. A single node gets only those that need no other. */
-    weights: { chase: 3, witness: 3, relay: 5, rewind: 3, deposed: 3, outages: 3, burst: 2 },
+    weights: { chase: 3, witness: 3, relay: 5, deposed: 3, outages: 3, burst: 2 },
     /** Episodes prefer partitions, so a rare kind may be allowed in many runs and never come. Each run begins with the kinds that are still untried, for this long. */
     single: [1, 3],
     /** The pause before an episode. Mostly a write shows that the cluster has recovered; if none can be seen, only time helps. */

@@ -20,7 +20,7 @@ export type Move = Omit<FaultStep, 'atMs' | 'cue' | 'plan'> &
 type Episode = (draws: FaultDraws, anchor: string) => readonly Move[] | null;
 
 /** An episode without a weight comes only if a list names it. */
-type ScriptedName = keyof typeof policy.mix.weights | 'catch-up' | 'diverge';
+type ScriptedName = keyof typeof policy.mix.weights | 'catch-up' | 'diverge' | 'rewind';
 
 const { steps } = policy;
 const { chase, witness, relay, catchUp, diverge, rewind, deposed, outages, burst, action, killAtWriteShare } =

@@ -76,6 +76,9 @@ export class DenseDraws {
       count: Math.min(mix.episodesMax.listed, Math.ceil(fitting)),
       restartWeight: Math.min(1, cost.cheapNodeStart / this.#nodeStartCost),
       isAlone: Number(nodes) === 1,
+      isCrowd:
+        this.#count > clients.crowd.afterRuns &&
+        (one.clientsPerNode ?? 0) >= crowdPerNode(one.nodes ?? this.#combinations.usualNodes),
       rng: seededRng(one.seed).fork('episodes'),
     });
     const episodes = [...singles.map((name) => ({ name: singleName(name) })), ...chosen];

@@ -23,6 +23,8 @@ export type NextRun = Readonly<{
   /** Below 1 if restarts are dear. */
   restartWeight: number;
   isAlone: boolean;
+  /** Whether it has many clients (default: false). */
+  isCrowd?: boolean;
   rng: Rng;
 }>;
 
@@ -33,7 +35,7 @@ const { samplesWanted, runsMax } = policy.pace;
 /** The episodes of the next run: scripted ones, the pairs that were tried least, and faults at the places that were struck least. Pure. */
 export function chooseEpisodes(
   memory: HuntMemory,
-  { names, entries: faults, count, restartWeight, isAlone, rng }: NextRun,
+  { names, entries: faults, count, restartWeight, isAlone, isCrowd = false, rng }: NextRun,
 ): readonly EpisodeEntry[] {
   const families = [...new Set(names.map(familyOf))];
   const isPossible = (cause: string): boolean =>
@@ -55,7 +57,11 @@ export function chooseEpisodes(
   const pairs = [
     ...memory.pairs.choose(families, slots.filter((isScripted) => !isScripted).length, { restartWeight, rng }),
   ];
-  const scripted = Object.entries({ ...weights, outages: weights.outages * restartWeight });
+  const scripted = Object.entries({
+    ...weights,
+    outages: weights.outages * restartWeight,
+    ...(isCrowd && policy.clients.crowd.weights),
+  });
   const entries: EpisodeEntry[] = slots.map((isScripted) => ({
     name: (isScripted ? null : pairs.shift()) ?? weightedPick(scripted, rng) ?? anyScripted,
   }));
