@@ -8,6 +8,7 @@ import { HuntDraws } from './draws/hunt-draws.ts';
 import { isTurn } from './draws/is-turn.ts';
 import { isShownByNode, UsableValues } from './draws/varied-clients.ts';
 import type { WorkerUpdate } from './hunt-learning.ts';
+import { OverlongRuns } from './overlong-runs.ts';
 import type { HuntParts } from './prepare-hunt.ts';
 import type { Combination } from './runs/combination.ts';
 import { huntCases } from './runs/hunt-cases.ts';
@@ -20,6 +21,8 @@ export class HuntLoop {
   readonly #aimed: AimedDraws;
   readonly #runs: HuntRuns;
   readonly #failing: FailingSettings;
+  /** Null: there is no baseline or no time limit, or the nodes are real. */
+  readonly #overlong: OverlongRuns | null;
   readonly #values: UsableValues;
   /** The runs that have ended before their turn. */
   readonly #uncounted = new Map<number, PlanAttempt>();
@@ -36,6 +39,11 @@ export class HuntLoop {
     this.#aimed = new AimedDraws(combinations, parts.learning.change, parts);
     this.#runs = new HuntRuns(system, lab, { runner, store, deadline, coverage });
     this.#failing = new FailingSettings(combinations.settings);
+    const { baseline } = parts.findings;
+    const { timeLimitMs, isSimulated } = parts;
+    const isOver = (): boolean => lab.isOver;
+    this.#overlong =
+      baseline && isSimulated && timeLimitMs !== null ? new OverlongRuns({ baseline, timeLimitMs, isOver }) : null;
     this.#values = new UsableValues(say);
   }
 
@@ -118,12 +126,19 @@ export class HuntLoop {
       return true;
     };
     const confirm = (first: PlanAttempt) => findings.confirm(first, { mustRepeat, unwanted });
-    const perform = (plan: RunPlan, matters: (ended: PlanAttempt) => boolean): Promise<PlanAttempt | null> =>
+    const perform = (
+      plan: RunPlan,
+      matters: (ended: PlanAttempt) => boolean,
+      givenUp?: AbortSignal,
+    ): Promise<PlanAttempt | null> =>
       isSimulated
-        ? this.#runs.twice(plan, { matters, confirm }, AbortSignal.any([unwanted, ending.overdue]))
+        ? this.#runs.twice(plan, { matters, confirm, givenUp }, AbortSignal.any([unwanted, ending.overdue]))
         : this.#runs.once(plan, unwanted);
-    const run = (one: Combination): Promise<PlanAttempt | null> =>
-      perform(combinations.plan(one), (ended) => runsTwice(one, ended));
+    const run = (one: Combination): Promise<PlanAttempt | null> => {
+      const plan = combinations.plan(one);
+      const whole = (givenUp?: AbortSignal) => perform(plan, (ended) => runsTwice(one, ended), givenUp);
+      return this.#overlong !== null && one.cases !== undefined ? this.#overlong.run(plan, unwanted, whole) : whole();
+    };
     const usual = (): Promise<PlanAttempt | null> =>
       this.#values.run(drawn, {
         calmly: async (one) => {
@@ -186,6 +201,7 @@ export class HuntLoop {
 
   #learn(ended: HuntedPlan): WorkerUpdate['statistics'] {
     const statistics = this.#parts.learning.learnFrom(ended, this.#parts.list.end(ended.one, ended));
+    this.#overlong?.learn(ended);
     if (ended.one.sort !== 'costs') this.#aimed.count(ended.one);
     if (ended.one.isAdded === true) return statistics;
     this.#failing.learn(ended.one, ended.verdict);

@@ -106,12 +106,13 @@ export class Baseline {
     return `${baselinePrefix}${createHash('sha256').update(JSON.stringify(parts)).digest('hex')}`;
   }
 
-  /** Runs a plan. Its files stay until `discard`, or the end of the hunt. Null: the time is over. */
-  async trial(plan: RunPlan, options: SimulationOptions = {}): Promise<BaselineTrial | null> {
+  /** Runs a plan. Its files stay until `discard`, or the end of the hunt. Null: the time is over, or the run has become `unwanted`. */
+  async trial(plan: RunPlan, options: SimulationOptions = {}, unwanted?: AbortSignal): Promise<BaselineTrial | null> {
     let read: readonly string[] = [];
     const watched: SimulationOptions = { ...options, onPaths: ({ readByNodes = [] }) => void (read = readByNodes) };
     const trial = await this.#parts.lab.run(plan, async (one) => simulatedWith(await this.#open(one), watched), {
       hasPages: false,
+      ...(unwanted && { unwanted }),
     });
     const seen = await observed(trial, plan);
     if (trial === null || seen === null) return null;

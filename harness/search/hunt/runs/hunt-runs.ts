@@ -76,10 +76,11 @@ export type PlanAttempt = HuntAttempt &
 
 type Comparable = PlanAttempt & Readonly<{ directory: string }>;
 
-/** `matters`: whether a run needs a second one. `confirm` may give a cheaper proof of its failure. */
+/** `matters`: whether a run needs a second one. `confirm` may give a cheaper proof of its failure. `givenUp` aborts only the first run. */
 type Repetition = Readonly<{
   matters: (first: PlanAttempt) => boolean;
   confirm: (first: PlanAttempt) => Promise<Confirmation | null>;
+  givenUp?: AbortSignal | undefined;
 }>;
 
 type HuntRunsContext = Required<LaboratoryContext> & Readonly<{ coverage?: Coverage | null }>;
@@ -109,7 +110,8 @@ export class HuntRuns {
     const { coverage = null } = this.#context;
     const all: PlanAttempt[] = [];
     const result = await this.#compared(plan, repetition, async (covered) => {
-      const attempt = await this.once(plan, unwanted, covered ? coverage : null);
+      const { givenUp = unwanted } = all.length === 0 ? repetition : {};
+      const attempt = await this.once(plan, AbortSignal.any([unwanted, givenUp]), covered ? coverage : null);
       if (attempt !== null) all.push(attempt);
       return attempt;
     });

@@ -1,0 +1,48 @@
+import { once } from 'node:events';
+import { expect, test } from 'vitest';
+import type { RunPlan } from '#harness/plan';
+import type { BaselineTrial } from '../triage/baseline.ts';
+import { OverlongRuns } from './overlong-runs.ts';
+import type { PlanAttempt } from './runs/hunt-runs.ts';
+
+const failed: PlanAttempt = {
+  verdict: 'invalid',
+  sentence: 'stuck',
+  fingerprint: null,
+  directory: null,
+  tookMs: 1,
+  reached: [],
+};
+
+/** The tested build ends only without a limit. `loops`: whether the baseline does the same, in each of its runs. */
+async function tried(loops: readonly boolean[], { hasShortRun = true, isOver = false } = {}) {
+  let baselineRuns = 0;
+  const untilGivenUp = async (signal: AbortSignal): Promise<null> => (await once(signal, 'abort')) && null;
+  const trial = async (_plan: RunPlan, _options?: unknown, signal?: AbortSignal) =>
+    loops[baselineRuns++] === true && signal !== undefined ? untilGivenUp(signal) : ({} as BaselineTrial);
+  const runs = new OverlongRuns({ baseline: { trial, discard() {} }, timeLimitMs: 12, isOver: () => isOver });
+  runs.learn({ verdict: 'valid', tookMs: 1, one: hasShortRun ? { cases: [] } : {} });
+  const ended = await runs.run({ seed: 1 } as RunPlan, new AbortController().signal, async (signal) =>
+    signal ? untilGivenUp(signal) : failed,
+  );
+  return { ended, baselineRuns };
+}
+
+test.each([[[true]], [[false, false, true]]])('a run is given up if the baseline loops too: %j', async (loops) => {
+  const { ended, baselineRuns } = await tried(loops);
+  expect(ended).toMatchObject({ verdict: 'unknown', evidence: { oldInconclusive: 1, shown: {} } });
+  expect(ended?.evidence?.wanted.map(({ why }) => why)).toEqual([expect.stringContaining('on both builds')]);
+  expect(baselineRuns).toBe(loops.length);
+});
+
+test('a loop that only the change has gets its verdict', async () => {
+  expect(await tried([false, false, false])).toEqual({ ended: failed, baselineRuns: 3 });
+});
+
+test('nothing is given up before a short run has shown how long one takes', async () => {
+  expect(await tried([true], { hasShortRun: false })).toEqual({ ended: failed, baselineRuns: 0 });
+});
+
+test('the end of the hunt is no loop of the baseline', async () => {
+  expect((await tried([true], { isOver: true })).ended).toBeNull();
+});

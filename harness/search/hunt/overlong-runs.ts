@@ -1,0 +1,79 @@
+/**
+ * Nodes that are stuck in a loop of messages make each simulated second dear, and a verdict needs minutes of those. One such bug of the
+ * baseline would take all the time of a hunt. So a short run that takes far too long is given up, if the baseline does the same.
+ */
+import { evidenceOfVerdict } from '#harness/judge';
+import type { RunPlan } from '#harness/plan';
+import { laterSeed } from '../lab/later-seed.ts';
+import type { Baseline } from '../triage/baseline.ts';
+import type { HuntedPlan, PlanAttempt } from './runs/hunt-runs.ts';
+import { asOldTrouble } from './runs/old-trouble.ts';
+
+type OverlongParts = Readonly<{
+  baseline: Pick<Baseline, 'trial' | 'discard'>;
+  timeLimitMs: number;
+  isOver: () => boolean;
+}>;
+
+/** A run is overlong after this share of the time limit, and so many times the longest run that has passed. */
+const limit = { share: 1 / 12, factor: 3 } as const;
+/** The change may shift the timing, so the baseline also gets other seeds. */
+const otherSeeds = 2;
+
+export class OverlongRuns {
+  readonly #parts: OverlongParts;
+  #longestMs = 0;
+  #hasShortRun = false;
+
+  constructor(parts: OverlongParts) {
+    this.#parts = parts;
+  }
+
+  learn({
+    verdict,
+    tookMs,
+    one,
+  }: Pick<HuntedPlan, 'verdict' | 'tookMs'> & Readonly<{ one: Pick<HuntedPlan['one'], 'cases'> }>): void {
+    if (verdict !== 'valid') return;
+    this.#longestMs = Math.max(this.#longestMs, tookMs);
+    this.#hasShortRun ||= one.cases !== undefined;
+  }
+
+  /** Makes a short run. `run` has to give null if its signal has aborted. If only the tested build takes so long, it runs again to its end. */
+  async run(
+    plan: RunPlan,
+    unwanted: AbortSignal,
+    run: (givenUp?: AbortSignal) => Promise<PlanAttempt | null>,
+  ): Promise<PlanAttempt | null> {
+    const { baseline, timeLimitMs, isOver } = this.#parts;
+    if (!this.#hasShortRun) return run();
+    const tookMs = Math.ceil(
+      Math.min(2 ** 31 - 1, Math.max(limit.share * timeLimitMs, limit.factor * this.#longestMs)),
+    );
+    const givenUp = AbortSignal.timeout(tookMs);
+    const ended = await run(givenUp);
+    if (ended !== null || !givenUp.aborted) return ended;
+    const others = Array.from({ length: otherSeeds }, (_, turn) => ({
+      ...plan,
+      seed: laterSeed(plan, turn),
+      isEdited: true,
+    }));
+    for (const own of [plan, ...others]) {
+      const late = AbortSignal.timeout(tookMs);
+      const trial = await baseline.trial(own, {}, AbortSignal.any([unwanted, late]));
+      baseline.discard(trial);
+      if (isOver() || unwanted.aborted) return null;
+      if (trial !== null) continue;
+      const sentence = 'a run was given up, because it took far longer than the others on both builds';
+      const attempt = { verdict: 'unknown', sentence, fingerprint: null, directory: null, tookMs } as const;
+      return {
+        ...attempt,
+        kind: 'overlong',
+        reached: [],
+        injected: [],
+        evidence: asOldTrouble(evidenceOfVerdict(attempt)),
+      };
+    }
+    return run();
+  }
+}
