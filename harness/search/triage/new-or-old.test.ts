@@ -146,6 +146,7 @@ test.each<[string, string, Partial<Inquiry>, string]>([
   ['1-', '--', { isOnBaselineAfterFault: true }, 'run now 0'],
   ['1-----', '------', { isOnBaselineAfterFault: true }, 'baseline'],
   ['111-', '---1', {}, 'undecided'],
+  ['1??', '?11', {}, 'baseline'],
   ['11111', '-----', { isOnBaselineAfterFault: true }, 'new'],
 ])('a doubt that the twin lacks, after "%s" against "%s" with %j: %s', (now, baseline, known, answer) => {
   expect(answerTo({ isDoubt: true, hasPlace: true, ...known }, seriesOf(now, baseline))).toBe(answer);

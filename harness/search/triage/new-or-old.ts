@@ -71,7 +71,9 @@ function byKindOfDoubt(inquiry: Inquiry): Standing | Request {
   if (failsMoreOften(pairs)) return { is: 'new', evidence: ratesText(pairs) };
   const [own, isShown] = [tested.filter(fails).length, isOnBaselineAfterFault || others.some(fails)];
   const hasLooked = tested.length > all.length || time === 'over';
-  const allowed = doubts.factor * countsOf(pairs).baseline + Number(pairs.length >= doubts.slackPairs);
+  // Other trouble may spoil the tested run of a seed. The doubt of the baseline still counts then.
+  const shared = all.flatMap(({ now, baseline }) => baseline.slice(0, now.length)).filter(fails).length;
+  const allowed = doubts.factor * shared + Number(pairs.length >= doubts.slackPairs);
   if (isShown && hasLooked && own <= allowed) return old('the baseline has it too, and about as often');
   const behind = all.find(({ now, baseline }) => baseline.length < now.length && now.some(fails));
   // The tested build has shown that it can have a rare doubt, so only runs of the baseline add anything.
