@@ -137,7 +137,7 @@ export class HuntLoop {
     const run = (one: Combination): Promise<PlanAttempt | null> => {
       const plan = combinations.plan(one);
       const whole = (givenUp?: AbortSignal) => perform(plan, (ended) => runsTwice(one, ended), givenUp);
-      return this.#overlong !== null && one.cases !== undefined ? this.#overlong.run(plan, unwanted, whole) : whole();
+      return this.#overlong?.run(plan, { unwanted, isShort: one.cases !== undefined }, whole) ?? whole();
     };
     const usual = (): Promise<PlanAttempt | null> =>
       this.#values.run(drawn, {

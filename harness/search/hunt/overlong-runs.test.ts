@@ -22,8 +22,10 @@ async function tried(loops: readonly boolean[], { hasShortRun = true, isOver = f
     loops[baselineRuns++] === true && signal !== undefined ? untilGivenUp(signal) : ({} as BaselineTrial);
   const runs = new OverlongRuns({ baseline: { trial, discard() {} }, timeLimitMs: 12, isOver: () => isOver });
   runs.learn({ verdict: 'valid', tookMs: 1, one: hasShortRun ? { cases: [] } : {} });
-  const ended = await runs.run({ seed: 1 } as RunPlan, new AbortController().signal, async (signal) =>
-    signal ? untilGivenUp(signal) : failed,
+  const ended = await runs.run(
+    { seed: 1 } as RunPlan,
+    { unwanted: new AbortController().signal, isShort: true },
+    async (signal) => (signal ? untilGivenUp(signal) : failed),
   );
   return { ended, baselineRuns };
 }

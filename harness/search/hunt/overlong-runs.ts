@@ -1,6 +1,6 @@
 /**
  * Nodes that are stuck in a loop of messages make each simulated second dear, and a verdict needs minutes of those. One such bug of the
- * baseline would take all the time of a hunt. So a short run that takes far too long is given up, if the baseline does the same.
+ * baseline would take all the time of a hunt. So a run that takes far too long is given up, if the baseline does the same.
  */
 import { evidenceOfVerdict } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
@@ -15,8 +15,8 @@ type OverlongParts = Readonly<{
   isOver: () => boolean;
 }>;
 
-/** A run is overlong after this share of the time limit, and so many times the longest run that has passed. */
-const limit = { share: 1 / 12, factor: 3 } as const;
+/** A short run is overlong after this share of the time limit, and so many times the longest run that has passed. Drawn runs vary more. */
+const limit = { share: 1 / 12, factor: 3, drawnFactor: 2 } as const;
 /** The change may shift the timing, so the baseline also gets other seeds. */
 const otherSeeds = 2;
 
@@ -39,17 +39,16 @@ export class OverlongRuns {
     this.#hasShortRun ||= one.cases !== undefined;
   }
 
-  /** Makes a short run. `run` has to give null if its signal has aborted. If only the tested build takes so long, it runs again to its end. */
+  /** Makes a run. `run` has to give null if its signal has aborted. If only the tested build takes so long, it runs again to its end. */
   async run(
     plan: RunPlan,
-    unwanted: AbortSignal,
+    { unwanted, isShort }: Readonly<{ unwanted: AbortSignal; isShort: boolean }>,
     run: (givenUp?: AbortSignal) => Promise<PlanAttempt | null>,
   ): Promise<PlanAttempt | null> {
     const { baseline, timeLimitMs, isOver } = this.#parts;
     if (!this.#hasShortRun) return run();
-    const tookMs = Math.ceil(
-      Math.min(2 ** 31 - 1, Math.max(limit.share * timeLimitMs, limit.factor * this.#longestMs)),
-    );
+    const shortMs = Math.max(limit.share * timeLimitMs, limit.factor * this.#longestMs);
+    const tookMs = Math.ceil(Math.min(2 ** 31 - 1, shortMs * (isShort ? 1 : limit.drawnFactor)));
     const givenUp = AbortSignal.timeout(tookMs);
     const ended = await run(givenUp);
     if (ended !== null || !givenUp.aborted) return ended;

@@ -42,6 +42,13 @@ test('the twin keeps its own step and operations', () => {
   });
 });
 
+test('wrong data without operations is the same only with the very same words', () => {
+  const now = crashIn('', { family: 'data', place: null, atMs: null, sentence: 'r3 is 4 on n1, null on n2' });
+  const others = [now, { ...now, sentence: 'r3 is 4 on n1, 2 on n2' }];
+  const facts = others.map((old) => factsOfTwin({ now, old, difference: unknown }));
+  expect(facts.map(({ twin }) => twin?.hasSameOperations)).toEqual([true, false]);
+});
+
 test('other bytes leave a run the same if its violation has the same time and words', () => {
   const parted = { atMs: 1, node: 'n1' };
   const difference = { kind: 'packet', ...parted, parted, tested: null, baseline: null, isOnlyTime: false } as const;

@@ -95,9 +95,12 @@ export function isSameRun({ now, old, difference }: Matched): boolean {
 export function factsOfTwin(matched: Matched): Pick<Inquiry, 'onset' | 'twin' | 'partsAtCrash'> {
   const { now, old, difference } = matched;
   const { onset, operations = [], family, node, atMs } = now;
-  // A stuck cluster fails all operations.
-  const hasSameOperations =
-    family === 'stuck' || (operations.length > 0 && isDeepStrictEqual(operations, old?.operations));
+  // A stuck cluster fails all operations. Replicas that differ have none, but their words name the key and the value of each node.
+  const hasSameData =
+    operations.length > 0
+      ? isDeepStrictEqual(operations, old?.operations)
+      : family === 'data' && atMs === null && now.isCustom !== true && now.sentence === old?.sentence;
+  const hasSameOperations = family === 'stuck' || hasSameData;
   const partsAtCrash =
     family === 'report' &&
     difference.kind === 'exit' &&
