@@ -36,7 +36,7 @@ test('an added run strikes far beneath a changed function', {
   const systems = `--system ${built('tested', 'require(fsync(journal) == 0);')} --baseline ${built('baseline', 'fsync(journal);')}`;
   const words = `hunt ${systems} --environment sim --nemesis kill,crash --rate 30 --workers 1 --seed 1 --seeds 1 --no-explain --json`;
   const { stdout, stderr } = await startBallotproof(...words.split(' '), '--store', join(folder, 'store')).ended;
-  expect(stderr).toMatch(/^run 3, .*for the change/m);
+  expect(stderr).toMatch(/^run 3, .*from the list.*^run 4, .*for the change/ms);
   expect(JSON.parse(stdout)).toMatchObject({ verdict: 'valid' });
   expect(stdout).toMatch(/"aimedFaults": ?[1-9]/);
 });
