@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { isObject, orElse } from '#foundation';
 import { type PlannedTest, type RunPlan, runOptions, type TestedSystem, usualEnvironment } from '#harness/plan';
-import { denseOptions, type FaultChoice, parseEpisodes, printFault } from '#nemesis';
+import { denseOptions, eachVariant, type FaultChoice, parseEpisodes, printFault } from '#nemesis';
 import { avoidedSchema } from '../explain/avoidance.ts';
 import { Combinations, type FixedOptions } from '../hunt/draws/combinations.ts';
 import type { Combination } from '../hunt/runs/combination.ts';
@@ -32,6 +32,7 @@ const combination = z.strictObject({
   faults: z.array(fault),
   isDense: z.optional(z.boolean()),
   episodes: z.optional(z.array(episode)),
+  cases: z.optional(z.array(z.string())),
   intervalMs: z.number(),
   timeLimitMs: number,
   endsAtViolation: z.optional(z.boolean()),
@@ -108,7 +109,9 @@ export class HuntPlans {
       .faults(one)
       .flatMap(({ whole, variants }) => [...(whole === null ? [] : [whole]), ...variants]);
     const withPower = plain.some(({ name }) => name === 'power') ? [{ name: 'crash', losesPower: true } as const] : [];
-    const all = [...plain, ...withPower].flatMap((choice) => [choice, { ...choice, isAtLeader: true } as const]);
+    const all = [...plain, ...withPower]
+      .flatMap((choice) => [choice, ...eachVariant(choice)])
+      .flatMap((choice) => [choice, { ...choice, isAtLeader: true } as const]);
     return new Map(all.map((choice) => [printFault(choice), choice]));
   }
 

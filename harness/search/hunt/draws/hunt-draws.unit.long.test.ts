@@ -15,7 +15,7 @@ const definition: SystemDefinition = {
   workloads: { register: () => ({ perform: async () => null }) },
 };
 
-/** The plans of a hunt whose first run has seen these changes of leader. */
+/** The plans of the drawn runs of a hunt whose first run has seen these changes of leader. */
 function plansAfter(
   failoversMs: readonly (number | null)[],
   given: FixedOptions = {},
@@ -40,8 +40,10 @@ function plansAfter(
   draws.draw(0);
   memory.learn({ failoversMs, episodes: [], places: [], aims: [] });
   draws.dense.learn({ failoversMs, whole: 0, workCost: 40_000, nodeStartCost: 0, nodeIntervals: 100, ...cost });
-  const plans = Array.from({ length: 12 }, (_, seed) => {
-    const plan = combinations.plan(draws.draw(seed + 1));
+  let seed = 0;
+  const plans = Array.from({ length: 12 }, () => {
+    const one = draws.draw(++seed);
+    const plan = combinations.plan(one.sort === 'list' ? draws.draw(++seed) : one);
     if (plan.schedule.kind !== 'dense' && plan.nemesis.includes('starve'))
       untried = untried.filter((name) => !['restart', 'starve', 'quorum'].includes(name));
     return plan;
