@@ -1,6 +1,7 @@
 /**
  * The *list* has all that a hunt can do: the scripted episodes, each variant of each fault on the leader and on a follower, each of those
- * followed by a removal, and each outcome of each call beneath changed code. A hunt tries all of these cases once before it tries any twice.
+ * followed by a removal, and each outcome of each call beneath changed code. A hunt tries all of these cases once before it tries any twice,
+ * because weights repeat common faults and leave rare ones untried. The drawn runs keep their turns, because some bugs need a long history.
  */
 import { seededRng } from '#foundation';
 import type { Place } from '#interfaces';
