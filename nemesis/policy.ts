@@ -427,7 +427,7 @@ export const policy = {
 
   /** The list of all that a hunt can do. It goes through that list without repeats, in short runs. */
   list: {
-    /** These runs come between those of `order`. On real nodes, they try several times as many faults in a minute as the others. */
+    /** These runs come between those of `order`. Real nodes make few runs, so theirs begin sooner. */
     turns: { simulated: { first: 7, every: 2 }, real: { first: 2, every: 2 } },
     /** The start and the checks of a run cost as much as a few episodes. An old bug spoils the rest of its run, so more would save little. */
     episodes: 12,
@@ -452,7 +452,7 @@ export const policy = {
 
   /** With a baseline, a hunt adds short runs that aim at the changed code. A short failing run is cheap to compare with the baseline. */
   change: {
-    /** So many follow the first usual run, which measures the pace, and so many each later one. That costs about as much as three of them. */
+    /** So many follow the first usual run, which measures the pace, and so many each later one. */
     runs: { first: 8, later: 5 },
     /** A user who gives the number of runs expects a short hunt. */
     withSeeds: { perRun: 2, most: 6 },

@@ -21,15 +21,24 @@ const system = testedDefinition({ name: 'kv', source: 'kv', definition });
 const clients = { workload: 'register', set: [] };
 const simulated = new Combinations(system, { environment: 'sim' }, null);
 
-type End = Readonly<{ verdict?: PlanAttempt['verdict']; reached?: number; idle?: string }>;
+type End = Readonly<{ verdict?: PlanAttempt['verdict']; reached?: number; idle?: string; struck?: number }>;
 
 /** Ends a run after so many of its cases. Those with the text `idle` have no effect. */
-function end(list: CaseList, memory: HuntMemory, one: Combination, { verdict = 'valid', reached, idle }: End): void {
+function end(
+  list: CaseList,
+  memory: HuntMemory,
+  one: Combination,
+  { verdict = 'valid', reached, idle, struck }: End,
+): void {
   const episodes = (one.cases ?? []).slice(0, reached).map((name) => {
     const isWhole = idle === undefined || !name.includes(idle);
     return { name, startNs: 0, endNs: 1, isEffective: isWhole, isWhole };
   });
-  const tried = { faults: Object.fromEntries(one.faults.map(({ name }) => [name, 1])), events: {}, recoveries: 0 };
+  const tried = {
+    faults: Object.fromEntries(one.faults.map(({ name }) => [name, struck ?? one.faults.length])),
+    events: {},
+    recoveries: 0,
+  };
   const performed = { episodes, aims: [], changes: [], failoversMs: [], sequels: 0 };
   const cases = list.end(one, { verdict, tried, ...(one.isDense && { performed }) });
   memory.learn({ failoversMs: [], episodes: [], places: [], aims: [], cases });
@@ -91,6 +100,10 @@ test('a case without an effect is not called tried, and comes once more after al
   expect(cases.filter((name, at) => cases.indexOf(name) < at)).toEqual([idle]);
   expect(cases.findLast((name) => caseOf(name) !== null)).toBe(idle);
   expect(report?.tried).toBe(whole.cases.length - 1);
+});
+
+test('one effect does not count for two windows of its kind', () => {
+  expect(hunt(new HuntMemory(), 100, { struck: 1 }).report?.tried).toBe(whole.cases.length - 2);
 });
 
 test('a fault that never has an effect is given up', () => {

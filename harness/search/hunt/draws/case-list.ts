@@ -160,9 +160,12 @@ export class CaseList {
     ended: Pick<PlanAttempt, 'verdict' | 'performed' | 'tried'>,
   ): NonNullable<RunStatistics['cases']> {
     const { verdict, performed, tried } = ended;
+    // Effects are counted by kind, so a window counts only if all of its kind have had one.
+    const hasStruck = (kind: string): boolean =>
+      (tried?.faults[kind] ?? 0) >= faults.filter(({ name }) => name === kind).length;
     const effects = new Map(
       performed === undefined
-        ? faults.map((fault) => [printFault(fault), fault.name in (tried?.faults ?? {})])
+        ? faults.map((fault) => [printFault(fault), hasStruck(fault.name)])
         : [
             ...performed.episodes.map(({ name, isWhole }) => [name, isWhole] as const),
             ...performed.aims.map(({ place, outcome, isStruck }) => [callCase(place, outcome), isStruck] as const),
