@@ -5,46 +5,21 @@
  */
 import { seededRng } from '#foundation';
 import type { Place } from '#interfaces';
-import {
-  caseOf,
-  casesOf,
-  eachVariant,
-  endName,
-  type FaultChoice,
-  familyOf,
-  faultName,
-  hasActions,
-  laggingFamily,
-  pairName,
-  policy,
-  printFault,
-  printPlace,
-  singleName,
-  sortOfFamily,
-} from '#nemesis';
+import { caseOf, type FaultChoice, policy, printFault, printPlace } from '#nemesis';
 import { CaseTable } from '../memory/case-table.ts';
 import type { HuntMemory } from '../memory/hunt-memory.ts';
 import type { Combination } from '../runs/combination.ts';
 import type { PlanAttempt } from '../runs/hunt-runs.ts';
 import type { RunStatistics } from '../runs/run-statistics.ts';
-import { type Combinations, choicesOf } from './combinations.ts';
+import type { Combinations } from './combinations.ts';
 import { denseChoices, isDense, wholeSeconds } from './dense-draws.ts';
+import { type Case, type Clients, listedCases } from './listed-cases.ts';
 import { shortRun } from './short-run.ts';
 
 /** `tried`: the cases that have taken effect in a passing run of this hunt. `inAllHunts` also counts the hunts that it went on from. */
 export type ListReport = Readonly<{ cases: number; tried: number; inAllHunts: number }>;
 
-type Clients = Pick<Combination, 'workload' | 'set'>;
-
-/** `name`: of its episode. A `window` case is a fault that is too slow for a dense run, and has the name of that fault. */
-type Case = Readonly<{ name: string; fault?: FaultChoice; isWindow?: true }>;
-
-type Group = Readonly<{ cases: readonly Case[]; weight: number }>;
-
 const { list } = policy;
-
-/** The first shows how long a change of leader takes. */
-const scripted = ['chase', 'catch-up', 'outages', 'diverge', 'relay', 'deposed', 'rewind', 'witness'];
 
 /** The sentence of the answer. */
 export function listSentence({ cases, tried, inAllHunts }: ListReport): string {
@@ -193,79 +168,11 @@ export class CaseList {
     return { ...base, faults: cases.flatMap(({ fault }) => fault ?? []), intervalMs, ...load };
   }
 
-  /** In their order. The kinds of fault take turns, and those that need a window come last. */
   #cases({ workload, set }: Clients): readonly Case[] {
     const key = JSON.stringify([workload, set]);
-    const cases = this.#ofClients.get(key) ?? this.#listed({ workload, set });
+    const cases = this.#ofClients.get(key) ?? listedCases(this.#combinations, { workload, set });
     this.#ofClients.set(key, cases);
     for (const { name } of cases) this.#known.add(name);
     return cases;
   }
-
-  /** Another episode takes the place of one that lacks its faults or its nodes. */
-  #allows(clients: Clients, faults: readonly FaultChoice[], name: string): boolean {
-    const intervalMs = policy.pace.firstGuessMs;
-    const one = { ...clients, faults, episodes: [{ name }, { name: endName }], intervalMs, isDense: true, seed: 0 };
-    if (this.#combinations.refusal(one) !== null) return false;
-    const { schedule } = this.#combinations.plan(one);
-    return schedule.kind === 'dense' && schedule.steps[0]?.episode === name;
-  }
-
-  #listed(clients: Clients): readonly Case[] {
-    const { givenFaults, usualNodes } = this.#combinations;
-    const kinds = this.#combinations.faults(clients).filter(({ kind }) => kind !== 'quorum');
-    const dense = kinds.filter(isDense);
-    const isPossible = (fault: FaultChoice): boolean =>
-      this.#combinations.refusal({
-        ...clients,
-        faults: [fault],
-        intervalMs: policy.windows.eachKind.lengthMs,
-        seed: 0,
-      }) === null;
-    const ofKinds = dense.map((kind): Group => {
-      const faults = denseChoices([kind], kinds).flatMap(eachVariant).filter(isPossible);
-      const inForm = (form: 'alone' | 'followed'): readonly Case[] =>
-        mixedUp(faults.map((fault) => casesOf(fault, usualNodes === 1)[form].map((name) => ({ name, fault }))));
-      // A removal adds little to the cost of a case, and much to what it tests.
-      return {
-        cases: [...inForm('followed'), ...inForm('alone')],
-        weight: list.weights[sortOfFamily(familyOf(kind.name))],
-      };
-    });
-    const ofSlowKinds = kinds
-      .filter((kind) => !isDense(kind))
-      .map((kind) =>
-        choicesOf(kind)
-          .flatMap(eachVariant)
-          .flatMap((fault) => [fault, { ...fault, isAtLeader: true } as const])
-          .filter(isPossible)
-          .map((fault): Case => ({ name: printFault(fault), fault, isWindow: true })),
-      );
-    const names = [...new Set(givenFaults?.map(faultName) ?? dense.map(({ name }) => name))];
-    const actions = [...new Set(names.map(familyOf))].filter((family) => hasActions([family]));
-    const episodes = [
-      ...scripted.filter((name) => this.#allows(clients, denseChoices(dense, dense), name)),
-      ...(usualNodes === 1 ? [] : actions.map((family) => pairName(laggingFamily, family))),
-      ...(givenFaults === null ? [] : names.map(singleName)),
-    ];
-    const ofEpisodes = {
-      cases: names.length > 0 ? episodes.map((name) => ({ name })) : [],
-      weight: list.weights.scripted,
-    };
-    return [...byTurns([ofEpisodes, ...ofKinds]), ...byTurns(ofSlowKinds.map((cases) => ({ cases, weight: 1 })))];
-  }
-}
-
-/** The first of each group comes first. After that, each gets as many turns in a round as its weight says. */
-function byTurns(groups: readonly Group[]): readonly Case[] {
-  return groups
-    .flatMap(({ cases, weight }) => cases.map((one, at) => ({ one, round: at / weight })))
-    .toSorted((first, second) => first.round - second.round)
-    .map(({ one }) => one);
-}
-
-/** Each group begins one further, so that each variant and each target comes early. */
-function mixedUp(groups: readonly (readonly Case[])[]): readonly Case[] {
-  const turned = groups.map((group, at) => [...group.slice(at % group.length), ...group.slice(0, at % group.length)]);
-  return byTurns(turned.map((cases) => ({ cases, weight: 1 })));
 }

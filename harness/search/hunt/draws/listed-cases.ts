@@ -1,0 +1,99 @@
+/** The cases of the list, apart from those at calls, which depend on what the runs have seen. */
+import {
+  casesOf,
+  eachVariant,
+  endName,
+  type FaultChoice,
+  familyOf,
+  faultName,
+  hasActions,
+  laggingFamily,
+  pairName,
+  policy,
+  printFault,
+  singleName,
+  sortOfFamily,
+} from '#nemesis';
+import type { Combination } from '../runs/combination.ts';
+import { type Combinations, choicesOf } from './combinations.ts';
+import { denseChoices, isDense } from './dense-draws.ts';
+
+export type Clients = Pick<Combination, 'workload' | 'set'>;
+
+/** `name`: of its episode. A `window` case is a fault that is too slow for a dense run, and has the name of that fault. */
+export type Case = Readonly<{ name: string; fault?: FaultChoice; isWindow?: true }>;
+
+type Group = Readonly<{ cases: readonly Case[]; weight: number }>;
+
+const { list } = policy;
+
+/** The first shows how long a change of leader takes. */
+const scripted = ['chase', 'catch-up', 'outages', 'diverge', 'relay', 'deposed', 'rewind', 'witness'];
+
+/** In their order. The kinds of fault take turns, and those that need a window come last. */
+export function listedCases(combinations: Combinations, clients: Clients): readonly Case[] {
+  const { givenFaults, usualNodes } = combinations;
+  const kinds = combinations.faults(clients).filter(({ kind }) => kind !== 'quorum');
+  const dense = kinds.filter(isDense);
+  const isPossible = (fault: FaultChoice): boolean =>
+    combinations.refusal({
+      ...clients,
+      faults: [fault],
+      intervalMs: policy.windows.eachKind.lengthMs,
+      seed: 0,
+    }) === null;
+  const ofKinds = dense.map((kind): Group => {
+    const faults = denseChoices([kind], kinds).flatMap(eachVariant).filter(isPossible);
+    const inForm = (form: 'alone' | 'followed'): readonly Case[] =>
+      mixedUp(faults.map((fault) => casesOf(fault, usualNodes === 1)[form].map((name) => ({ name, fault }))));
+    // A removal adds little to the cost of a case, and much to what it tests.
+    return {
+      cases: [...inForm('followed'), ...inForm('alone')],
+      weight: list.weights[sortOfFamily(familyOf(kind.name))],
+    };
+  });
+  const ofSlowKinds = kinds
+    .filter((kind) => !isDense(kind))
+    .map((kind) =>
+      choicesOf(kind)
+        .flatMap(eachVariant)
+        .flatMap((fault) => [fault, { ...fault, isAtLeader: true } as const])
+        .filter(isPossible)
+        .map((fault): Case => ({ name: printFault(fault), fault, isWindow: true })),
+    );
+  const names = [...new Set(givenFaults?.map(faultName) ?? dense.map(({ name }) => name))];
+  const actions = [...new Set(names.map(familyOf))].filter((family) => hasActions([family]));
+  const episodes = [
+    ...scripted.filter((name) => allows(combinations, clients, denseChoices(dense, dense), name)),
+    ...(usualNodes === 1 ? [] : actions.map((family) => pairName(laggingFamily, family))),
+    ...(givenFaults === null ? [] : names.map(singleName)),
+  ];
+  const ofEpisodes = {
+    cases: names.length > 0 ? episodes.map((name) => ({ name })) : [],
+    weight: list.weights.scripted,
+  };
+  return [...byTurns([ofEpisodes, ...ofKinds]), ...byTurns(ofSlowKinds.map((cases) => ({ cases, weight: 1 })))];
+}
+
+/** Another episode takes the place of one that lacks its faults or its nodes. */
+function allows(combinations: Combinations, clients: Clients, faults: readonly FaultChoice[], name: string): boolean {
+  const intervalMs = policy.pace.firstGuessMs;
+  const one = { ...clients, faults, episodes: [{ name }, { name: endName }], intervalMs, isDense: true, seed: 0 };
+  if (combinations.refusal(one) !== null) return false;
+  const { schedule } = combinations.plan(one);
+  return schedule.kind === 'dense' && schedule.steps[0]?.episode === name;
+}
+
+/** The first of each group comes first. After that, each gets as many turns in a round as its weight says. */
+function byTurns(groups: readonly Group[]): readonly Case[] {
+  return groups
+    .flatMap(({ cases, weight }) => cases.map((one, at) => ({ one, round: at / weight })))
+    .toSorted((first, second) => first.round - second.round)
+    .map(({ one }) => one);
+}
+
+/** Each group begins one further, so that each variant and each target comes early. */
+function mixedUp(groups: readonly (readonly Case[])[]): readonly Case[] {
+  const turned = groups.map((group, at) => [...group.slice(at % group.length), ...group.slice(0, at % group.length)]);
+  return byTurns(turned.map((cases) => ({ cases, weight: 1 })));
+}
