@@ -183,8 +183,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   digest(node: string, timeoutMs: number): Promise<StateDigest | null>;
   /** The host and ports on which the node listens; absent or undefined: the environment does not know them. */
   listening?(node: string): Promise<Readonly<{ host: string; ports: readonly number[] }> | undefined>;
-  /** Resolves when every node serves clients. @throws OperatingError NODE_NOT_READY, naming the node */
-  ready(timeoutMs: number, signal: AbortSignal): Promise<void>;
+  /** Resolves when every node serves clients, or each one of `only`. @throws OperatingError NODE_NOT_READY, naming the node */
+  ready(timeoutMs: number, signal: AbortSignal, only?: readonly string[]): Promise<void>;
   /** Brings the log of a node up to date, and returns its last lines. Absent: it has none. */
   logTail?(node: string): Promise<string>;
   unexpectedExits(): readonly UnexpectedExit[];

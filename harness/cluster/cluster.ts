@@ -203,8 +203,9 @@ class NodeCluster implements Cluster {
     return this.#named(node).driver.listening?.(node);
   }
 
-  async ready(timeoutMs: number, signal: AbortSignal): Promise<void> {
-    await Promise.all(this.#first.map((node) => node.ready(timeoutMs, signal)));
+  async ready(timeoutMs: number, signal: AbortSignal, only: readonly string[] = this.nodes): Promise<void> {
+    const asked = this.#first.filter(({ node }) => only.includes(node));
+    await Promise.all(asked.map((node) => node.ready(timeoutMs, signal)));
     await this.#resources.proxies?.ready(timeoutMs, signal);
   }
 

@@ -28,7 +28,7 @@ export type RunRules = Readonly<{
   endsAtLostNode: boolean;
   /** Whether the run makes the cluster depend on the nodes that its faults have hit. */
   reliesOnHitNodes: boolean;
-  /** Whether the waits after the last heal may end once the nodes have shown that they have caught up. */
+  /** Whether the time for a start ends when the node is ready, and the waits after the last heal when the nodes have caught up. */
   endsWaitsEarly: boolean;
 }>;
 

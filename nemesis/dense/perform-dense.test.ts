@@ -193,6 +193,17 @@ test('a write after the usual time is recorded as late, and the time to catch up
   expect(await stops({ extraMs: () => 12_000 })).toEqual(['41000 stop n2,n3']);
 });
 
+test('the time for a start ends when the quorum is ready, and a plan of an earlier release waits for all of it', async () => {
+  const events = [[10, { kind: 'start', node: 'n2' }]] as const;
+  const extraMs = (hasRestarted: boolean): number => (hasRestarted ? 60_000 : 0);
+  const stop = async (asksReady: boolean, readyAtMs: number) =>
+    (await perform(longPause, { progress: { ...progress, extraMs, asksReady }, events, readyAtMs }))[1];
+  expect(await stop(true, 0)).toBe('29000 stop n2,n3');
+  expect(await stop(true, 45_000)).toBe('69000 stop n2,n3');
+  expect(await stop(true, 500_000)).toBe('89000 stop n2,n3');
+  expect(await stop(false, 0)).toBe('89000 stop n2,n3');
+});
+
 test('nothing waits while the faults leave no quorum, or after a node of it has exited', async () => {
   const both = [on('pause', 'n1', { healAfterMs: 5000 }), on('pause', 'n2', { healAfterMs: 5000 })];
   expect((await perform(both, { progress })).slice(2)).toEqual(['5000 heal pause n1', '5000 heal pause n2']);
@@ -226,6 +237,8 @@ type Trial = Partial<Pick<DensePerformance, 'betweenEpisodes' | 'progress' | 'bu
     /** When and where each fault at calls strikes. */
     strike?: readonly [atMs: number, node: string];
     isDecided?: () => boolean;
+    /** When n2 becomes ready. A paused n1 never is. */
+    readyAtMs?: number;
     events?: readonly (readonly [atMs: number, event: NodeEvent])[];
     leads?: (node: string, nowMs: number) => boolean;
   }>;
@@ -233,7 +246,7 @@ type Trial = Partial<Pick<DensePerformance, 'betweenEpisodes' | 'progress' | 'bu
 /** The injections and heals, with their times. The nodes name no rounds. */
 async function perform(
   schedule: readonly DenseStep[],
-  { events = [], leads = () => false, strike, ...more }: Trial = {},
+  { events = [], leads = () => false, strike, readyAtMs = 0, ...more }: Trial = {},
 ) {
   vi.useRealTimers();
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'Date'] });
@@ -257,6 +270,12 @@ async function perform(
     new SimCluster({ nodes: ['n1', 'n2', 'n3'], clock, faults, roundLedBy: () => null }),
     {
       listen: listening(false),
+      ready: async (timeoutMs: number, signal: AbortSignal, only?: readonly string[]) => {
+        if (only === undefined) return;
+        const leftMs = only.includes('n1') ? Number.POSITIVE_INFINITY : readyAtMs - Date.now();
+        if (leftMs > 0) await clock.sleep(Math.min(timeoutMs, leftMs), signal);
+        if (leftMs > timeoutMs) throw new Error('not ready');
+      },
       status: async (node: string) => ({ node, leads: leads(node, Date.now()), alarms: [] }),
     },
   );

@@ -15,10 +15,12 @@ type Patience = Readonly<{
   lateMs?: number | undefined;
   /** Both times are longer by this, depending on whether a node has started again (default: 0). */
   extraMs?: (hasRestarted: boolean) => number;
+  /** Whether the time for a start ends as soon as the nodes of the quorum are ready (default: false). */
+  asksReady?: boolean;
 }>;
 
 export type ProgressParts = Readonly<{
-  cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'listen' | 'unexpectedExits'>;
+  cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'listen' | 'ready' | 'unexpectedExits'>;
   /** The acknowledged writes of the clients. */
   writes: NodeEvents;
   burst: Burst;
@@ -119,23 +121,31 @@ export class ProgressWatch implements Disposable {
     const quorum = connectedQuorum({ nodes: cluster.nodes, faults, down: [...this.#down] }, progress.quorums);
     if (quorum === null || quorum.some((node) => this.#unwell.has(node))) return;
     const over = new AbortController();
-    const extraMs = progress.extraMs?.(this.#hasRestarted) ?? 0;
-    const stop = { phase: 'stop', quorum, faults, forMs: progress.patienceMs + extraMs } as const;
-    const lateMs = (progress.lateMs ?? Number.POSITIVE_INFINITY) + extraMs;
-    this.#wait = { over, ended: this.#waitForWrite(stop, lateMs, over.signal).finally(() => (this.#wait = null)) };
+    const ended = this.#waitForWrite({ phase: 'stop', quorum, faults }, progress, over.signal);
+    this.#wait = { over, ended: ended.finally(() => (this.#wait = null)) };
   }
 
-  async #waitForWrite(stop: Stop, lateMs: number, over: AbortSignal): Promise<void> {
+  async #waitForWrite(stop: Omit<Stop, 'forMs'>, patience: Patience, over: AbortSignal): Promise<void> {
     const { cluster, burst, signal, ended = signal } = this.#parts;
+    const { patienceMs, lateMs = Number.POSITIVE_INFINITY, extraMs = () => 0, asksReady = false } = patience;
     const startNs = cluster.clock.nowNs();
     const either = AbortSignal.any([signal, ended, over]);
+    const startMs = asksReady ? extraMs(this.#hasRestarted) - extraMs(false) : 0;
+    const allowedMs = extraMs(this.#hasRestarted) - startMs;
+    let readyMs = 0;
+    if (startMs > 0) {
+      burst(stop.quorum, 1);
+      await cluster.ready(startMs, either, stop.quorum).catch(() => undefined);
+      readyMs = Math.floor((cluster.clock.nowNs() - startNs) / 1e6);
+    }
     for (let count = 0; count < burstsPerWait && !either.aborted; count += 1) {
       burst(stop.quorum, 1);
-      await cluster.clock.sleep(stop.forMs / burstsPerWait, either).catch(() => undefined);
+      await cluster.clock.sleep((patienceMs + allowedMs) / burstsPerWait, either).catch(() => undefined);
     }
     const writtenMs = (this.#writtenNs - startNs) / 1e6;
-    const isLate = writtenMs > lateMs;
+    const isLate = writtenMs > readyMs + lateMs + allowedMs;
     this.isStuck = isLate || !either.aborted;
-    if (this.isStuck) this.#onStop(isLate ? { ...stop, forMs: writtenMs, hasEnded: true } : stop);
+    const waited = isLate ? { forMs: writtenMs, hasEnded: true as const } : { forMs: readyMs + patienceMs + allowedMs };
+    if (this.isStuck) this.#onStop({ ...stop, ...waited });
   }
 }

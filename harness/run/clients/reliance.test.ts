@@ -18,13 +18,15 @@ type Setting = Readonly<{
   reliance?: RunPlan['reliance'];
   /** The node that refuses everything. */
   silent?: string;
+  /** With it, the test comes between episodes, and the nodes are ready at this time. They may take 60 s. */
+  readyAtMs?: number;
 }>;
 
 const kill = (...nodes: readonly string[]): Fault => ({ kind: 'kill', nodes });
 
 /** Tests a model of a cluster that n1 leads, and that takes a write whenever `takesWrite` says so. Both of its times are 10 s. */
 async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = {}) {
-  const { count = 3, faults = [kill('n3')], reliance = { by: 'pause', keepsData: true }, silent } = setting;
+  const { count = 3, faults = [kill('n3')], reliance = { by: 'pause', keepsData: true }, silent, readyAtMs } = setting;
   const { nodes, roles } = equalNodes(Array.from({ length: count }, (_, at) => `n${at + 1}`));
   const clock = standaloneClock();
   const injector = {
@@ -43,8 +45,10 @@ async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = 
     roles,
     reliance,
     reliesOnHitNodes: true,
+    endsWaitsEarly: true,
     readsBack: true,
     opTimeoutMs: 1000,
+    nemesisIntervalMs: 1000,
     workload: 'register',
     schedule: scheduleOf([]),
   };
@@ -61,6 +65,7 @@ async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = 
     tested?.take(op);
     return op;
   };
+  const ready = (): Promise<void> => clock.sleep(Math.max(0, (readyAtMs ?? 0) - nowMs()));
   const stage = {
     plan,
     workload,
@@ -68,10 +73,10 @@ async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = 
     readBack: {},
     clients: {},
     recorder: { record },
-    cluster: { nodes, roles, clock, faults: injector, status, unexpectedExits: () => [] },
+    cluster: { nodes, roles, clock, faults: injector, status, ready, unexpectedExits: () => [] },
     quorums: cardinalityFamily({ nodes: count, phase1: majority, classic: majority, fast: null }),
   };
-  const times = promisedTimes({ startSeconds: 0, failoverSeconds: 10, recoverySeconds: 10 });
+  const times = promisedTimes({ startSeconds: 60, failoverSeconds: 10, recoverySeconds: 10 });
   const tested: Reliance | null = Reliance.of(stage as unknown as RunStage, { times } as SystemProfile);
   let process = 0;
   const write = async (node: string): Promise<void> => {
@@ -96,7 +101,7 @@ async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = 
   const burst = (through: readonly string[]): void => {
     for (const node of through) void write(node);
   };
-  await tested?.test({ burst, signal: new AbortController().signal }, { isFinal: true });
+  await tested?.test({ burst, signal: new AbortController().signal }, { isFinal: readyAtMs === undefined });
   expect(injector.inForce.size).toBe(0);
   const found = failedReliances({ ops, operations: pairOps(ops), workload });
   const findings = found.map(outageText);
@@ -127,6 +132,13 @@ test('a node that never stores a write again is found', async () => {
   expect(found).toMatchObject([
     { nodes: ['n1', 'n3'], reliedOn: ['n3'], without: ['n2'], isCured: false, lastError: 'timeout' },
   ]);
+});
+
+test('between episodes, the time to catch up begins when the nodes are ready', async () => {
+  const slow = await relyOn((state) => needsN2(state) || state.wholeMs > 49_000, { readyAtMs: 40_000 });
+  const stuck = await relyOn(needsN2, { readyAtMs: 0 });
+  expect([slow.findings.length, stuck.findings.length]).toEqual([0, 1]);
+  expect(stuck.tookMs).toBeLessThan(40_000);
 });
 
 test('a node that only an election cures is found', async () => {

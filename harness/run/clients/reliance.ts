@@ -16,7 +16,7 @@ import {
 import type { RunStage } from './run-stage.ts';
 import { type Trial, WriteTrials } from './write-trials.ts';
 
-type Stage = Pick<RunStage, 'plan' | 'cluster' | 'quorums' | 'workload' | 'recorder' | 'clients'>;
+type Stage = Pick<RunStage, 'plan' | 'rules' | 'cluster' | 'quorums' | 'workload' | 'recorder' | 'clients'>;
 type Purpose = Extract<NemesisEvent, { phase: 'away' }>['purpose'];
 type Outcome = Extract<NemesisEvent, { phase: 'relied' }>['outcome'];
 
@@ -51,7 +51,7 @@ export class Reliance {
   #turn = 0;
 
   /** Null: the plan does not ask for it, or has no writes that could show anything. */
-  static of(stage: Stage & Pick<RunStage, 'rules' | 'readBack'>, profile: SystemProfile): Reliance | null {
+  static of(stage: Stage & Pick<RunStage, 'readBack'>, profile: SystemProfile): Reliance | null {
     const { plan, rules, readBack, workload } = stage;
     const hasWrites = readBack !== null && plan.ratePerSecond !== 0 && workload.parts.some(isJudged);
     const isAsked = rules.reliesOnHitNodes && plan.reliance !== undefined && plan.schedule.kind !== 'scenes';
@@ -112,9 +112,11 @@ export class Reliance {
 
   /** Tests the nodes that fit into one core. Returns why it could not. */
   async #round(trial: Trial, isFinal: boolean): Promise<string | null> {
-    const { plan, cluster, quorums } = this.#stage;
-    const { failover } = this.#times;
-    const recoveryMs = Math.max(catchUpMs(this.#times, { mayBeStarting: !isFinal }), this.#hit.hasMoved ? movedMs : 0);
+    const { plan, rules, cluster, quorums } = this.#stage;
+    const { failover, recovery, startMs } = this.#times;
+    const asksReady = !isFinal && rules.endsWaitsEarly && recovery.isStated;
+    const mayBeStarting = !isFinal && !asksReady;
+    const recoveryMs = Math.max(catchUpMs(this.#times, { mayBeStarting }), this.#hit.hasMoved ? movedMs : 0);
     for (let tries = 1, restedMs = 0; ; tries += 1) {
       if (cluster.unexpectedExits().length > 0) return 'a node has ended by itself';
       const reported = await findLeader(cluster, 0, trial.signal);
@@ -127,6 +129,7 @@ export class Reliance {
       const isDue = restedMs >= recoveryMs;
       if (await this.#writesIn(core, leader, 'try', null, trial)) return this.#end(core, 'proved');
       this.state = 'waiting';
+      if (asksReady && tries === 1) await cluster.ready(startMs, trial.signal).catch(() => undefined);
       if (isDue) {
         // The leader has taken writes with the other nodes all along, so it is the last one to blame.
         const followers = core.reliedOn.filter((node) => node !== reported);

@@ -131,6 +131,7 @@ class RunningWorkload {
       writes: writes.listen,
       betweenEpisodes: reliance === null ? undefined : () => this.#rely(signal, { isFinal: false }),
       judgesProgress: readBack !== null && plan.ratePerSecond !== 0 && workload.parts.some(isJudged),
+      asksReady: rules.endsWaitsEarly,
       isVirtual: traitsOf(plan.environment).isVirtual,
       ...(rules.endsAtLostNode && { onLostNode: endEarly }),
       signal,
