@@ -8,6 +8,7 @@ import type { PlanAttempt } from '../runs/hunt-runs.ts';
 import { CaseList, listSentence } from './case-list.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
 import { HuntDraws } from './hunt-draws.ts';
+import { listedCases } from './listed-cases.ts';
 
 const definition: SystemDefinition = {
   process: () => 'exec store',
@@ -158,4 +159,14 @@ test.each([
 
 test('a case needs its fault as an entry', () => {
   expect(() => stepsOf('stall,pause', 'leader:stall:calls')).toThrow('--nemesis has no entry "stall:calls"; add it');
+});
+
+test('no case has a removal if no fault can take the node away', () => {
+  const casesWith = (more: Partial<SystemDefinition>): readonly string[] => {
+    const alone = testedDefinition({ name: 'kv', source: 'kv', definition: { ...definition, nodes: 1, ...more } });
+    return listedCases(new Combinations(alone, { environment: 'sim' }, null), clients).map(({ name }) => name);
+  };
+  expect(casesWith({ needs: 'majority' })).toContain('leader:error:write-eio:then-node');
+  expect(casesWith({})).toContain('leader:error:write-eio');
+  expect(casesWith({}).filter((name) => name.includes(':then-'))).toEqual([]);
 });

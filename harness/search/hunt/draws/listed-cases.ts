@@ -6,6 +6,7 @@ import {
   type FaultChoice,
   familyOf,
   faultName,
+  faultTraits,
   hasActions,
   laggingFamily,
   pairName,
@@ -42,13 +43,15 @@ export function listedCases(combinations: Combinations, clients: Clients): reado
       intervalMs: policy.windows.eachKind.lengthMs,
       seed: 0,
     }) === null;
+  const removes = (use: string): boolean => use === 'restart' || (use === 'removal' && usualNodes > 1);
+  const canRemove = dense.some(({ kind }) => faultTraits(kind).uses?.some(removes));
   const ofKinds = dense.map((kind): Group => {
     const faults = denseChoices([kind], kinds).flatMap(eachVariant).filter(isPossible);
     const inForm = (form: 'alone' | 'followed'): readonly Case[] =>
       mixedUp(faults.map((fault) => casesOf(fault, usualNodes === 1)[form].map((name) => ({ name, fault }))));
     // A removal adds little to the cost of a case, and much to what it tests.
     return {
-      cases: [...inForm('followed'), ...inForm('alone')],
+      cases: [...(canRemove ? inForm('followed') : []), ...inForm('alone')],
       weight: list.weights[sortOfFamily(familyOf(kind.name))],
     };
   });

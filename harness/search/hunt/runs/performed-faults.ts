@@ -2,7 +2,17 @@ import type { Op } from '#checker';
 import { type FaultWindow, faultWindows, nemesisEvent } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import type { Place } from '#interfaces';
-import { type FaultStep, familyOf, faultName, faultTraits, isStack, placeRuleOf, plannedKind, policy } from '#nemesis';
+import {
+  caseOf,
+  type FaultStep,
+  familyOf,
+  faultName,
+  faultTraits,
+  isStack,
+  placeRuleOf,
+  plannedKind,
+  policy,
+} from '#nemesis';
 import type { RunStatistics } from './run-statistics.ts';
 
 /** The faults of a dense run, as far as a hunt learns from them. Times are those of the history. */
@@ -40,10 +50,12 @@ export function performedFaults(ops: readonly Op[], plan: Pick<RunPlan, 'schedul
       const own = steps.filter(
         ({ number }) => number >= opening.number && number < (next?.number ?? Number.POSITIVE_INFINITY),
       );
-      const isWhole = own.length > 0 && own.slice(0, 2).every(({ outcome }) => outcome === 'effective');
+      const name = stepOf(opening)?.episode ?? '';
+      const isWhole =
+        own.length > (caseOf(name)?.removed ? 1 : 0) && own.slice(0, 2).every(({ outcome }) => outcome === 'effective');
       return {
         isWhole,
-        name: stepOf(opening)?.episode ?? '',
+        name,
         startNs: opening.injectedNs,
         endNs: next?.injectedNs ?? lastNs,
         isEffective:
