@@ -140,6 +140,7 @@ test.each<[string, string, Partial<Inquiry>, string]>([
   ['--', '------', { time: 'spare' }, 'run baseline 0'],
   ['--', '', { isOnBaselineAfterFault: true }, 'baseline'],
   ['', '', { isOnBaselineAfterFault: true }, 'run now 0'],
+  ['??', '', { isOnBaselineAfterFault: true }, 'run now 0'],
   ['', '', { isOnBaselineAfterFault: true, time: 'over' }, 'baseline'],
   ['', '', { time: 'over' }, 'undecided'],
   ['11', '-1', {}, 'baseline'],

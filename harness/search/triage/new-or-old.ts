@@ -70,7 +70,8 @@ function byKindOfDoubt(inquiry: Inquiry): Standing | Request {
   ];
   if (failsMoreOften(pairs)) return { is: 'new', evidence: ratesText(pairs) };
   const [own, isShown] = [tested.filter(fails).length, isOnBaselineAfterFault || others.some(fails)];
-  const hasLooked = tested.length > all.length || time === 'over';
+  const telling = others.some(fails) ? tested : tested.filter(({ is }) => is !== 'void');
+  const hasLooked = telling.length > all.length || time === 'over';
   // Other trouble may spoil the tested run of a seed. The doubt of the baseline still counts then.
   const shared = all.flatMap(({ now, baseline }) => baseline.slice(0, now.length)).filter(fails).length;
   const allowed = doubts.factor * shared + Number(pairs.length >= doubts.slackPairs);
