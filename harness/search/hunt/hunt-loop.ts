@@ -3,6 +3,7 @@ import type { RunPlan } from '#harness/plan';
 import { pointLatest } from '#harness/stored';
 import { policy } from '#nemesis';
 import { AimedDraws } from './draws/aimed-draws.ts';
+import { linkDelayMs } from './draws/dense-draws.ts';
 import { FailingSettings } from './draws/failing-settings.ts';
 import { HuntDraws } from './draws/hunt-draws.ts';
 import { isTurn } from './draws/is-turn.ts';
@@ -106,7 +107,9 @@ export class HuntLoop {
 
   #completed(drawn: Combination): Combination {
     const { combinations, findings, ofEachRun } = this.#parts;
-    const one = { ...this.#draws.races.withoutRefused(drawn), ...ofEachRun, ...this.#sparing };
+    const isSlowed = this.#overlong?.hasSeenOne === true && drawn.linkDelayMs !== undefined;
+    const links = isSlowed && { linkDelayMs: linkDelayMs(drawn.intervalMs, Math.max(...policy.clients.linkDelays)) };
+    const one = { ...this.#draws.races.withoutRefused(drawn), ...ofEachRun, ...this.#sparing, ...links };
     const other = { ...one, set: this.#failing.avoided(one) };
     // With another setting, the system may not have to survive the same faults.
     const chosen = isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;

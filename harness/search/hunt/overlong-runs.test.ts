@@ -15,7 +15,7 @@ const failed: PlanAttempt = {
 };
 
 /** The tested build ends only without a limit. `loops`: whether the baseline does the same, in each of its runs. */
-async function tried(loops: readonly boolean[], { hasShortRun = true, isOver = false } = {}) {
+async function tried(loops: readonly boolean[], { hasShortRun = true, isOver = false, ends = true } = {}) {
   let baselineRuns = 0;
   const untilGivenUp = async (signal: AbortSignal): Promise<null> => (await once(signal, 'abort')) && null;
   const trial = async (_plan: RunPlan, _options?: unknown, signal?: AbortSignal) =>
@@ -25,9 +25,9 @@ async function tried(loops: readonly boolean[], { hasShortRun = true, isOver = f
   const ended = await runs.run(
     { seed: 1 } as RunPlan,
     { unwanted: new AbortController().signal, isShort: true },
-    async (signal) => (signal ? untilGivenUp(signal) : failed),
+    async (signal) => (signal ? untilGivenUp(signal) : ends ? failed : null),
   );
-  return { ended, baselineRuns };
+  return { ended, baselineRuns, slowsLinks: runs.hasSeenOne };
 }
 
 test.each([[[true]], [[false, false, true]]])('a run is given up if the baseline loops too: %j', async (loops) => {
@@ -38,11 +38,18 @@ test.each([[[true]], [[false, false, true]]])('a run is given up if the baseline
 });
 
 test('a loop that only the change has gets its verdict', async () => {
-  expect(await tried([false, false, false])).toEqual({ ended: failed, baselineRuns: 3 });
+  expect(await tried([false, false, false])).toEqual({ ended: failed, baselineRuns: 3, slowsLinks: true });
+});
+
+test('such a loop keeps the hunt from passing if the time ends first', async () => {
+  const { ended } = await tried([false, false, false], { ends: false });
+  expect(ended?.evidence?.complaint).toBe(
+    'a run took far longer than on the baseline, and the time ended before it did',
+  );
 });
 
 test('nothing is given up before a short run has shown how long one takes', async () => {
-  expect(await tried([true], { hasShortRun: false })).toEqual({ ended: failed, baselineRuns: 0 });
+  expect(await tried([true], { hasShortRun: false })).toEqual({ ended: failed, baselineRuns: 0, slowsLinks: false });
 });
 
 test('the end of the hunt is no loop of the baseline', async () => {

@@ -1,8 +1,9 @@
 /**
  * Nodes that are stuck in a loop of messages make each simulated second dear, and a verdict needs minutes of those. One such bug of the
- * baseline would take all the time of a hunt. So a run that takes far too long is given up, if the baseline does the same.
+ * baseline would take all the time of a hunt. So the faults of a run that takes far too long are ended, and it is judged so far. If
+ * that shows no violation and the baseline takes as long, the run is given up.
  */
-import { evidenceOfVerdict } from '#harness/judge';
+import { evidenceOfVerdict, fingerprintOfSentence } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import { laterSeed } from '../lab/later-seed.ts';
 import type { Baseline } from '../triage/baseline.ts';
@@ -21,6 +22,8 @@ const limit = { share: 1 / 12, factor: 3, drawnFactor: 2 } as const;
 const otherSeeds = 2;
 
 export class OverlongRuns {
+  /** Whether a run has been overlong. A loop of messages costs less with slow links, so the later runs should have those. */
+  hasSeenOne = false;
   readonly #parts: OverlongParts;
   #longestMs = 0;
   #hasShortRun = false;
@@ -39,7 +42,7 @@ export class OverlongRuns {
     this.#hasShortRun ||= one.cases !== undefined;
   }
 
-  /** Makes a run. `run` has to give null if its signal has aborted. If only the tested build takes so long, it runs again to its end. */
+  /** Makes a run. `run` has to give null if its signal has aborted, unless it has a violation. If only the tested build takes so long, it runs again to its end. */
   async run(
     plan: RunPlan,
     { unwanted, isShort }: Readonly<{ unwanted: AbortSignal; isShort: boolean }>,
@@ -52,6 +55,7 @@ export class OverlongRuns {
     const givenUp = AbortSignal.timeout(tookMs);
     const ended = await run(givenUp);
     if (ended !== null || !givenUp.aborted) return ended;
+    this.hasSeenOne = true;
     const others = Array.from({ length: otherSeeds }, (_, turn) => ({
       ...plan,
       seed: laterSeed(plan, turn),
@@ -63,16 +67,17 @@ export class OverlongRuns {
       baseline.discard(trial);
       if (isOver() || unwanted.aborted) return null;
       if (trial !== null) continue;
-      const sentence = 'a run was given up, because it took far longer than the others on both builds';
-      const attempt = { verdict: 'unknown', sentence, fingerprint: null, directory: null, tookMs } as const;
-      return {
-        ...attempt,
-        kind: 'overlong',
-        reached: [],
-        injected: [],
-        evidence: asOldTrouble(evidenceOfVerdict(attempt)),
-      };
+      const attempt = unended('a run was given up, because it took far longer than the others on both builds', tookMs);
+      return { ...attempt, evidence: asOldTrouble(evidenceOfVerdict(attempt)) };
     }
-    return run();
+    const whole = await run();
+    if (whole !== null || unwanted.aborted) return whole;
+    const attempt = unended('a run took far longer than on the baseline, and the time ended before it did', tookMs);
+    return { ...attempt, evidence: evidenceOfVerdict(attempt, { isComplaint: true }) };
   }
+}
+
+function unended(sentence: string, tookMs: number): PlanAttempt {
+  const kind = fingerprintOfSentence(sentence);
+  return { verdict: 'unknown', sentence, kind, fingerprint: null, directory: null, tookMs, reached: [], injected: [] };
 }

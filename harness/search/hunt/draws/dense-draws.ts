@@ -129,7 +129,7 @@ export class DenseDraws {
       intervalMs,
       timeLimitMs: wholeSeconds(length * intervalMs),
       ...(nodes !== undefined && { nodes }),
-      linkDelayMs: Math.min(clients.linkDelayMsMax, Math.round(intervalMs * linkDelay)),
+      linkDelayMs: linkDelayMs(intervalMs, linkDelay),
       ...(!this.#combinations.keepsLoad && {
         rate: Number(
           (((isBusy ? clients.busy.opsPerInterval : rng.pick(clients.opsPerInterval)) * 1000) / intervalMs).toPrecision(
@@ -182,4 +182,9 @@ export function denseChoices(some: readonly SurvivedFault[], all: readonly Survi
 /** A system that survives power failures also survives one at any system call. */
 function withPower(fault: FaultChoice): readonly FaultChoice[] {
   return fault.name === 'crash' && fault.variant === undefined ? [fault, { ...fault, losesPower: true }] : [fault];
+}
+
+/** The delay of links that take this `share` of an interval. */
+export function linkDelayMs(intervalMs: number, share: number): number {
+  return Math.min(clients.linkDelayMsMax, Math.round(intervalMs * share));
 }

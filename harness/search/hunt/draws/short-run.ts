@@ -17,7 +17,7 @@ import {
 } from '#nemesis';
 import type { Combination } from '../runs/combination.ts';
 import type { Combinations } from './combinations.ts';
-import { crowdPerNode, wholeSeconds } from './dense-draws.ts';
+import { crowdPerNode, linkDelayMs, wholeSeconds } from './dense-draws.ts';
 
 /** `offered`: the faults to choose from. `rate`: of the clients in a simulation. */
 type ShortRequest = Pick<Combination, 'seed' | 'workload' | 'set' | 'intervalMs'> &
@@ -38,9 +38,7 @@ export function shortRun(combinations: Combinations, request: ShortRequest): Com
     faults: [...new Map(needed.map((fault) => [printFault(fault), fault])).values()],
     episodes: [...episodes.flatMap((entry, at) => (at === 0 ? entry : [{ name: restName }, entry])), { name: endName }],
     timeLimitMs: wholeSeconds(Math.min(combinations.runMaxMs, list.episodeLengthMax * episodes.length * intervalMs)),
-    ...(isSimulated && {
-      linkDelayMs: Math.min(clients.linkDelayMsMax, Math.round(intervalMs * rng.pick(clients.linkDelays))),
-    }),
+    ...(isSimulated && { linkDelayMs: linkDelayMs(intervalMs, rng.pick(clients.linkDelays)) }),
     ...(isSimulated &&
       !combinations.keepsLoad && {
         rate: Number(rate.toPrecision(2)),

@@ -76,12 +76,15 @@ export type PlanAttempt = HuntAttempt &
 
 type Comparable = PlanAttempt & Readonly<{ directory: string }>;
 
-/** `matters`: whether a run needs a second one. `confirm` may give a cheaper proof of its failure. `givenUp` aborts only the first run. */
+/** `matters`: whether a run needs a second one. `confirm` may give a cheaper proof of its failure. `givenUp` is as in `once`, for the first run. */
 type Repetition = Readonly<{
   matters: (first: PlanAttempt) => boolean;
   confirm: (first: PlanAttempt) => Promise<Confirmation | null>;
   givenUp?: AbortSignal | undefined;
 }>;
+
+/** `givenUp` ends the faults, as the time limit does. The run is still judged, and counts only if it has a violation. */
+type Extras = Readonly<{ coverage?: Coverage | null; givenUp?: AbortSignal | undefined }>;
 
 type HuntRunsContext = Required<LaboratoryContext> & Readonly<{ coverage?: Coverage | null }>;
 
@@ -110,8 +113,8 @@ export class HuntRuns {
     const { coverage = null } = this.#context;
     const all: PlanAttempt[] = [];
     const result = await this.#compared(plan, repetition, async (covered) => {
-      const { givenUp = unwanted } = all.length === 0 ? repetition : {};
-      const attempt = await this.once(plan, AbortSignal.any([unwanted, givenUp]), covered ? coverage : null);
+      const givenUp = all.length === 0 ? repetition.givenUp : undefined;
+      const attempt = await this.once(plan, unwanted, { coverage: covered ? coverage : null, givenUp });
       if (attempt !== null) all.push(attempt);
       return attempt;
     });
@@ -156,23 +159,25 @@ export class HuntRuns {
   }
 
   /** Runs a plan, and repeats it if the machine has spoiled the run: it may be the only one with its faults. Null: the hunt is over. */
-  async once(plan: RunPlan, unwanted: AbortSignal, coverage: Coverage | null = null): Promise<PlanAttempt | null> {
+  async once(plan: RunPlan, unwanted: AbortSignal, extras: Extras = {}): Promise<PlanAttempt | null> {
     const { runner, deadline } = this.#context;
-    let ended = await this.#attempt(plan, unwanted, coverage);
+    let ended = await this.#attempt(plan, unwanted, extras);
     for (const pauseMs of repeatPausesMs) {
       if (ended?.evidence?.spoiled === undefined) break;
       runner.say(`repeating a run: ${ended.sentence}`);
       this.#lab.settle(ended.directory, false);
       await new SystemClock().sleep(pauseMs, AbortSignal.any([runner.stop, deadline, unwanted])).catch(() => undefined);
-      ended = await this.#attempt(plan, unwanted, coverage);
+      ended = await this.#attempt(plan, unwanted, extras);
     }
     return ended?.evidence?.spoiled === undefined ? ended : { ...ended, injected: [], proved: [], missingProofs: [] };
   }
 
   /** A machine may refuse a kind of fault, so an error is `unknown`, unless no run works at all. */
-  async #attempt(plan: RunPlan, unwanted: AbortSignal, coverage: Coverage | null): Promise<PlanAttempt | null> {
+  async #attempt(plan: RunPlan, unwanted: AbortSignal, extras: Extras): Promise<PlanAttempt | null> {
     const { runner, deadline } = this.#context;
-    const isOver = (): boolean => runner.stop.aborted || deadline.aborted || unwanted.aborted;
+    const { coverage = null, givenUp } = extras;
+    const timeUp = givenUp === undefined ? deadline : AbortSignal.any([deadline, givenUp]);
+    const isOver = (): boolean => runner.stop.aborted || timeUp.aborted || unwanted.aborted;
     if (isOver()) return null;
     let hasBreakpoints = false;
     const change = plan.schedule.kind === 'dense' ? coverage?.change : null;
@@ -190,7 +195,7 @@ export class HuntRuns {
     });
     const open = (): PlannedTest =>
       simulatedWith(this.#system.open(plan), coverage === null ? {} : covered(coverage.option));
-    const { attempt, judged, error } = await this.#lab.perform(plan, open, { abandon: unwanted, timeUp: deadline });
+    const { attempt, judged, error } = await this.#lab.perform(plan, open, { abandon: unwanted, timeUp });
     if (judged !== null) {
       this.#hasRun = true;
       this.#hasCoveredRun ||= hasBreakpoints;
@@ -198,7 +203,9 @@ export class HuntRuns {
       // A run that was cut short counts only if it has made all its checks. Otherwise it says nothing for or against the system.
       const lacksCheck =
         ended.verdict === 'unknown' || (ended.missingProofs ?? []).some(({ subject }) => isCheck(subject));
-      const isCut = judged.judgement.facts.isInterrupted && lacksCheck && !ended.evidence?.complaint;
+      const isCut =
+        judged.judgement.facts.isInterrupted &&
+        (givenUp?.aborted === true || (lacksCheck && !ended.evidence?.complaint));
       const saysNothing = runner.stop.aborted || unwanted.aborted || isCut;
       return ended.verdict !== 'invalid' && saysNothing ? null : ended;
     }
