@@ -258,7 +258,7 @@ export const dataKeys: is.Shape = {
   agreeSeconds: optional(
     seconds(0.001, 3600),
     'The time that replicas may take to agree. The final reads wait this long (default: no wait).',
-    'It begins after the last write and heal. A node may also be empty for a while after a restart. It does not relax a check of linearizability. For registers, the wait ends once `localRead` shows that all nodes agree.',
+    'It begins after the last write and heal. A node may also be empty for a while after a restart. It does not relax a check of linearizability.',
   ),
   deduplicates: optional(
     flag,

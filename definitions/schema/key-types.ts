@@ -213,8 +213,7 @@ export type DefinitionData = Readonly<{
   recoverySeconds?: number;
   /**
    * The time that replicas may take to agree. The final reads wait this long (default: no wait). It begins after the last write and
-   * heal. A node may also be empty for a while after a restart. It does not relax a check of linearizability. For registers, the wait
-   * ends once `localRead` shows that all nodes agree.
+   * heal. A node may also be empty for a while after a restart. It does not relax a check of linearizability.
    */
   agreeSeconds?: number;
   /**

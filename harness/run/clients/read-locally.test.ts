@@ -82,6 +82,7 @@ test.each([
     2,
   ],
   ['never while all nodes lack the newest write', (key: string) => (key === 'new' ? 0 : 1), 10_000, undefined],
+  ['never while all nodes lack an older write', (key: string) => (key === 'old' ? 0 : 1), 10_000, undefined],
   ['never while an older key differs', (key: string, node: string) => (key === 'old' ? node : 1), 10_000, undefined],
 ])('the wait for agreement ends early %s', async (_, answer, waitedMs, keys) => {
   const used = new UsedKeys(workloadOf({ workload: 'register' }));

@@ -41,7 +41,7 @@ export async function readLocally(
   return [...first].map(([key, values]) => ({ key, values, again: second.get(key) }));
 }
 
-/** Reads the keys as soon as all nodes show the newest write. Null: the nodes did not agree on every key then, and `agreeMs` has passed. */
+/** Reads the keys as soon as all nodes show the newest write. Null: the nodes did not all show the last write of every key then, and `agreeMs` has passed. */
 export async function readOnceAgreed(
   cluster: ReadCluster,
   { used, agreeMs, signal }: LocalReading,
@@ -55,7 +55,8 @@ export async function readOnceAgreed(
     const value = agreedValue(cluster, (await readRound(cluster, { keys: [newest], used, signal })).get(newest));
     if (value === undefined || used.compare(newest, value).shows !== 'write') continue;
     const answers = [...(await readRound(cluster, { keys: used.all, used, signal }))];
-    if (answers.some(([, values]) => agreedValue(cluster, values) === undefined)) break;
+    const isCurrent = (key: string, agreed?: string): boolean => agreed !== undefined && used.mayBeLast(key, agreed);
+    if (!answers.every(([key, values]) => isCurrent(key, agreedValue(cluster, values)))) break;
     return answers.map(([key, values]) => ({ key, values, again: undefined }));
   }
   await clock.sleep(Math.max(0, Math.ceil(leftMs())), signal);

@@ -55,6 +55,12 @@ export class UsedKeys {
     return this.#uses.get(key)?.isUnordered === true;
   }
 
+  /** Whether a node's value, as JSON, may be that of the last write. After a write without an answer, any value may. */
+  mayBeLast(key: string, text: string): boolean {
+    const { written = [], mayChange = false } = this.#uses.get(key) ?? {};
+    return written.length === 0 || mayChange || this.compare(key, text).shows === 'write';
+  }
+
   /** Compares a node's value, as JSON, with the clients' view. The node may wrap or pad a value, so it only has to contain its words. */
   compare(key: string, text: string): Pick<LocalRead, 'shows' | 'read' | 'mayChange'> {
     const { read = [], written = [], mayChange = false } = this.#uses.get(key) ?? {};

@@ -1,4 +1,5 @@
 import type { RunObservations } from '#harness/stored';
+import { endName } from '#nemesis';
 import { readAllKeys } from '../clients/final-reads.ts';
 import { type LocalAnswers, readLocally, readOnceAgreed } from '../clients/read-locally.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -46,7 +47,10 @@ async function readReplicas(
   if (agreeMs === undefined || isStuck) return null;
   const mayRead = (): boolean => isReady && !isCutShort && !(stop.aborted && (used?.all.length ?? 0) > fewKeysMax);
   const reading = used && { used, agreeMs, keysMax: stage.rules.localReadsMax, signal: abandon };
-  if (reading !== null && stage.endsWaitsEarly && system.finalCheck === undefined && mayRead()) {
+  // Idle nodes may still compact or repair their data, so only a run that ends with its listed episodes spares that time.
+  const { plan, endsWaitsEarly } = stage;
+  const isShort = endsWaitsEarly && 'episodes' in plan && String(plan.episodes).endsWith(`,${endName}`);
+  if (reading !== null && isShort && system.finalCheck === undefined && mayRead()) {
     const answers = await readOnceAgreed(cluster, reading);
     if (answers !== null) return answers;
   } else {
