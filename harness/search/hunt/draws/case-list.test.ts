@@ -166,7 +166,7 @@ test('no case has a removal if no fault can take the node away', () => {
     const alone = testedDefinition({ name: 'kv', source: 'kv', definition: { ...definition, nodes: 1, ...more } });
     return listedCases(new Combinations(alone, { environment: 'sim' }, null), clients).map(({ name }) => name);
   };
-  expect(casesWith({ needs: 'majority' })).toContain('leader:error:write-eio:then-node');
+  expect(casesWith({ process: ({ data }) => `exec store ${data}` })).toContain('leader:error:write-eio:then-node');
   expect(casesWith({})).toContain('leader:error:write-eio');
   expect(casesWith({}).filter((name) => name.includes(':then-'))).toEqual([]);
 });
