@@ -7,7 +7,7 @@ test('a run that is given up ends as at the time limit, so that it is still judg
   const never = new AbortController().signal;
   const givenUp = new AbortController();
   const seen: (boolean | undefined)[] = [];
-  const perform: Laboratory['perform'] = async (_plan, _open, { timeUp, abandon } = {}) => {
+  const perform = async (_plan: unknown, _open: unknown, { timeUp, abandon }: Record<string, AbortSignal>) => {
     givenUp.abort();
     seen.push(timeUp?.aborted, abandon?.aborted);
     return {
@@ -16,7 +16,7 @@ test('a run that is given up ends as at the time limit, so that it is still judg
     };
   };
   const context = { runner: { stop: never }, store: '', deadline: never } as ConstructorParameters<typeof HuntRuns>[2];
-  const runs = new HuntRuns({} as TestedSystem, { perform } as Laboratory, context);
+  const runs = new HuntRuns({} as TestedSystem, { perform } as unknown as Laboratory, context);
   const plan = { schedule: { kind: 'dense' }, seed: 1 } as RunPlan;
   const repetition = { matters: () => false, confirm: async () => null, givenUp: givenUp.signal };
   expect(await runs.twice(plan, repetition, never)).toBeNull();
