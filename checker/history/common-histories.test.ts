@@ -70,6 +70,13 @@ describe('Jepsen output', () => {
     await expect(check(`0\t:invoke\t:write\t1\nwrite 1 done\n`)).rejects.toThrow(':2:1: expected a line of Jepsen');
   });
 
+  test.each([
+    [':[write', ':2:7: expected the name of a keyword'],
+    ['"wr\\ite"', ':2:10: expected'],
+  ])('the damaged function %s is rejected with its place', async (f, message) => {
+    await expect(check(`0\t:invoke\t:write\t1\n0\t:ok\t${f}\t1\n`)).rejects.toThrow(message);
+  });
+
   test('the log of another program is rejected because it has no operations', async () => {
     await expect(check('2024-05-01 INFO app - started\n2024-05-01 INFO app - write 1 ok\n')).rejects.toThrow(
       "expected a line of Jepsen's log or history.txt",

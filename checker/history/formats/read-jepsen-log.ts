@@ -61,16 +61,17 @@ function operationIn(text: string): RegExpExecArray | null {
 
 function eventOf([matched, process = '', type = '', f = '']: RegExpExecArray, text: string, place: Position): unknown {
   const at = text.indexOf(matched) + matched.length;
+  const untilValue = text.slice(0, at).trimEnd();
   const isUsed = process !== ':nemesis' && (type === 'invoke' || type === 'ok' || text.startsWith('[[:poll {', at));
   return {
     process: process === ':nemesis' ? 'nemesis' : /^\d+$/.test(process) ? exactNumber(process) : process,
     type,
-    f: parseEdn(f, 0, true).form,
-    value: isUsed ? valueAt(at, text, place) : null,
+    f: formAt(untilValue.length - f.length, untilValue, place),
+    value: isUsed ? formAt(at, text, place) : null,
   };
 }
 
-function valueAt(at: number, text: string, place: Position): unknown {
+function formAt(at: number, text: string, place: Position): unknown {
   try {
     return parseEdn(text, at, true).form;
   } catch (error) {
