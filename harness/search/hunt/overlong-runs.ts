@@ -22,7 +22,7 @@ const limit = { share: 1 / 12, factor: 3, drawnFactor: 2 } as const;
 const otherSeeds = 2;
 
 export class OverlongRuns {
-  /** Whether a run has been overlong. A loop of messages costs less with slow links, so the later runs should have those. */
+  /** Whether a run without a violation has been overlong. A loop of messages costs less with slow links, so the later runs should have those. */
   hasSeenOne = false;
   readonly #parts: OverlongParts;
   #longestMs = 0;
