@@ -11,7 +11,7 @@ const agreeMs = 10_000;
 /** The time before the final reads of the clients, in a run whose nodes agree at once. */
 async function waitedMs(ofPlan: Readonly<{ episodes?: string; endsWaitsEarly: boolean }>): Promise<number> {
   const builtIn = paxosTest({ ...preparePaxosRun('register', asked), ...ofPlan });
-  const profile = { ...builtIn.profile, agreeMs, oracles: { hasLocalReads: true } };
+  const profile = { ...builtIn.profile, agreeMs, oracles: { hasLocalReads: true, allowedAssertions: [] } };
   const never = new AbortController().signal;
   const options = { store: testFolder('final-state-'), stop: never, abandon: never };
   const { files } = await executeRun({ ...builtIn, profile }, options);
