@@ -107,7 +107,8 @@ function checkWindow({ step, number, events }: Window, cluster: NodesInRoles): r
     return isMissing ? [`window ${number} was planned, but the history has no fault for it`] : [];
   }
   const { fault, leader = null } = injected;
-  const proved = events.find((event) => event.phase === 'probe' && event.effective);
+  // The time of a fault begins with its first probe. If only a later one sees it, the window proves nothing, but the record is right.
+  const proved = events.find((event) => event.phase === 'probe' && event.when === 'injected' && event.effective);
   const healing = events.find(({ phase }) => phase === 'healing');
   const lastedMs = (healing?.atMs ?? Number.POSITIVE_INFINITY) - (proved?.atMs ?? 0);
   const hasScenes = events.some(({ phase }) => phase === 'scene'); // they take their own time
