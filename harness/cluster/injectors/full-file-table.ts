@@ -7,6 +7,8 @@ import { combineObservations, type NodeFaultParts, type NodeObservation } from '
 
 /** Closed files and connections free descriptors, so the limit is adjusted again at this interval. */
 const refillEveryMs = 100;
+/** A probe may come between a close and the next adjustment. So it adjusts the limit itself, up to so many times. */
+const probeRefillsMax = 3;
 
 /**
  * Exhausts the file descriptors of nodes, so that they cannot open files, or accept or make connections. The proof is the
@@ -34,12 +36,17 @@ export class FullFileTable implements PreparedFault {
       if (pid !== null && table !== null) this.#before.set(pid, { tables, limit: table.limit });
     }
     await this.#refill();
-    this.#work = this.#refillAgain(this.#parts.clock);
-    this.#work.catch(() => undefined); // healing reports it
+    this.#finishBeforeHeal(this.#refillAgain(this.#parts.clock));
   }
 
   async probe(): Promise<ProbeResult> {
-    return combineObservations(await Promise.all(this.#parts.nodes.map((node) => this.#observe(node))));
+    for (let refills = 0; ; refills += 1) {
+      const seen = combineObservations(await Promise.all(this.#parts.nodes.map((node) => this.#observe(node))));
+      if (seen.effective || refills === probeRefillsMax || this.#healed.signal.aborted) return seen;
+      const refill = this.#refill();
+      this.#finishBeforeHeal(refill);
+      await refill;
+    }
   }
 
   /** Restarts any node that exited for lack of descriptors. */
@@ -51,6 +58,12 @@ export class FullFileTable implements PreparedFault {
       if ((await tables.of(pid)) !== null) await tables.limit(pid, limit);
     const recovery = { fault: this.fault, from: 'it could open no files', timeoutMs: readyTimeoutMs };
     await Promise.all(nodes.map((node) => node.recover(recovery, signal)));
+  }
+
+  /** An adjustment that ended after the heal would leave the limit in place. */
+  #finishBeforeHeal(work: Promise<void>): void {
+    this.#work = Promise.all([this.#work, work]);
+    this.#work.catch(() => undefined); // healing reports it
   }
 
   async #refillAgain(clock: Clock): Promise<void> {
