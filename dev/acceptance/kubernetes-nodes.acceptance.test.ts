@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -36,7 +36,6 @@ function testFromOutside(): void {
 
   test.each([
     ['clock,link', '--system etcd --link-delay 5'],
-    ['stop,restart,replace-member', '--system etcd'],
     ['partition,kill,link', '--nodes 3'],
   ])(
     'the faults %s take effect with %s',
@@ -46,6 +45,21 @@ function testFromOutside(): void {
     },
     900_000,
   );
+
+  test('the faults stop, restart and replace-member take effect with etcd', async () => {
+    const namespace = await cluster.namespace();
+    const options = '--system etcd --nemesis stop,restart,replace-member --nemesis-interval 6 --time-limit 36';
+    const { all } = await cluster.ballotproof(run(namespace, options));
+    for (const kind of ['stop', 'restart', 'replace-member'])
+      expect(unwrapped(all)).toMatch(new RegExp(`Faults that took effect: .*\\d ${kind}`));
+    const { findings }: { findings: readonly Readonly<{ verdict: string; sentence: string }>[] } = JSON.parse(
+      readFileSync(join(folder, namespace, 'latest/results.json'), 'utf8'),
+    );
+    // This is a true bug of etcd: a member may panic if it is asked for its status just after its removal (etcd-io/etcd#21966).
+    const violations = findings.filter(({ verdict }) => verdict === 'invalid');
+    for (const { sentence } of violations) expect(sentence).toContain('failed to find local ID');
+    expect(all).toMatch(violations.length === 0 ? /^VALID/m : /^INVALID/m);
+  }, 900_000);
 
   test.each([
     ['deleted', 'delete pod POD --wait=false', 'somebody else deleted'],
