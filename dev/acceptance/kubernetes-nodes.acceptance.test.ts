@@ -3,10 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
+import type { Judgement } from '#harness/judge';
 import { useCluster } from './kubernetes-cluster.ts';
 import { namespaceVariable, testPodDrivers } from './testing/pod-drivers.ts';
 
 // Nodes in pods behave like those in Docker, and the loss of a pod is never blamed on the system.
+
+type Results = Pick<Judgement, 'findings' | 'facts'>;
 
 const cluster = useCluster();
 const inside = process.env[namespaceVariable];
@@ -15,11 +18,17 @@ const patiently = { timeout: 180_000, interval: 200 };
 if (inside === undefined) testFromOutside();
 else testPodDrivers(cluster, inside);
 
+function expectEffects(screen: string, kinds: readonly string[]): void {
+  for (const kind of kinds) expect(unwrapped(screen)).toMatch(new RegExp(`Faults that took effect: .*\\d ${kind}`));
+}
+
 function testFromOutside(): void {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-pods-'));
   afterAll(() => rmSync(folder, { recursive: true }));
   const run = (namespace: string, options: string): string =>
     `run register --environment kubernetes --namespace ${namespace} --store ${folder}/${namespace} --rate 50 ${options}`;
+  const resultsIn = (namespace: string): Results =>
+    JSON.parse(readFileSync(join(folder, namespace, 'latest/results.json'), 'utf8'));
   // Some seeds draw a partition while all nodes are dead, which cannot take effect.
   const faults = '--nemesis partition,kill,pause --nemesis-interval 6 --time-limit 36 --seed 2';
 
@@ -28,8 +37,10 @@ function testFromOutside(): void {
     const { all } = await cluster.ballotproof(run(namespace, `--system etcd ${faults}`));
     expect(all).toMatch(/^VALID/m);
     expect(unwrapped(all)).toMatch(/Hosts: (?=.* on h1)(?=.* on h2)/);
-    for (const kind of ['partition', 'kill', 'pause'])
-      expect(all).toMatch(new RegExp(`Faults that took effect: (\\d+) of \\1 .*\\d ${kind}`));
+    expectEffects(all, ['partition', 'kill', 'pause']);
+    // A node that comes back after a partition starts an election, so the pause of the leader may find none.
+    const { windows } = resultsIn(namespace).facts;
+    expect(windows.filter(({ outcome }) => outcome !== 'effective' && outcome !== 'no-target')).toEqual([]);
     const stale = await cluster.ballotproof(run(namespace, `--system etcd --set reads=serializable ${faults}`));
     expect(stale).toMatchObject({ exitCode: 1, all: expect.stringMatching(/^INVALID/m) });
   }, 900_000);
@@ -50,13 +61,9 @@ function testFromOutside(): void {
     const namespace = await cluster.namespace();
     const options = '--system etcd --nemesis stop,restart,replace-member --nemesis-interval 6 --time-limit 36';
     const { all } = await cluster.ballotproof(run(namespace, options));
-    for (const kind of ['stop', 'restart', 'replace-member'])
-      expect(unwrapped(all)).toMatch(new RegExp(`Faults that took effect: .*\\d ${kind}`));
-    const { findings }: { findings: readonly Readonly<{ verdict: string; sentence: string }>[] } = JSON.parse(
-      readFileSync(join(folder, namespace, 'latest/results.json'), 'utf8'),
-    );
+    expectEffects(all, ['stop', 'restart', 'replace-member']);
     // This is a true bug of etcd: a member may panic if it is asked for its status just after its removal (etcd-io/etcd#21966).
-    const violations = findings.filter(({ verdict }) => verdict === 'invalid');
+    const violations = resultsIn(namespace).findings.filter(({ verdict }) => verdict === 'invalid');
     for (const { sentence } of violations) expect(sentence).toContain('failed to find local ID');
     expect(all).toMatch(violations.length === 0 ? /^VALID/m : /^INVALID/m);
   }, 900_000);
