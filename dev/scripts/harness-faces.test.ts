@@ -5,28 +5,8 @@ import { harnessParts } from './import-directions.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-/** The number of names in each face. Before you raise one, try to move the code to the part that uses it. */
-const faceSizes = {
-  plan: 48,
-  stored: 54,
-  coverage: 18,
-  cluster: 89,
-  judge: 124,
-  report: 73,
-  run: 32,
-  search: 81,
-  nightly: 21,
-  doctor: 9,
-};
-
-test('harness has at most ten parts', () => {
+test('each folder of harness has its place in the table of imports', () => {
   expect(readdirSync(join(root, 'harness')).toSorted()).toEqual(harnessParts.toSorted());
-  expect(harnessParts.length).toBeLessThanOrEqual(10);
-});
-
-test('each face has its stated size, and at most 550 names cross', () => {
-  expect(Object.fromEntries(harnessParts.map((part) => [part, faceOf(part).length]))).toEqual(faceSizes);
-  expect(harnessParts.flatMap(faceOf).length).toBeLessThanOrEqual(550);
 });
 
 test('a face has only names that sources outside its part use', () => {

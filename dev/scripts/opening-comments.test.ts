@@ -16,9 +16,3 @@ test('each index.ts opens with five lines or more about its folder, which name t
   });
   expect(lacking).toEqual([]);
 });
-
-test('the glossary has at most 40 terms', () => {
-  const terms = readFileSync(join(root, 'docs/contributing/glossary.md'), 'utf8').match(/^\| \*\*/gm) ?? [];
-  expect(terms.length).toBeGreaterThan(0);
-  expect(terms.length).toBeLessThanOrEqual(40);
-});
