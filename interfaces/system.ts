@@ -1,6 +1,6 @@
 import type { Probes } from '#checker';
 import type { Secrets, StartStage } from '#foundation';
-import type { PaxosPlace, QuorumFamily, QuorumSystem } from '#quorums';
+import type { QuorumFamily, QuorumSystem } from '#quorums';
 import type { ActionRequest } from './action.ts';
 import type { Endpoint } from './client.ts';
 import type { StateDigest, StatusReport } from './cluster.ts';
@@ -40,39 +40,40 @@ export type NodePorts = Readonly<{ peer: number; client: number; admin: number }
  * A node of a cluster. Names resolve between nodes; the harness and its clients use `address`. `ports`: the ports that a
  * Compose container or an already running container publishes and exposes. `port`: the client port of a local process.
  */
-export type ClusterNode = PaxosPlace &
-  Readonly<{
-    name: string;
-    index: number;
-    address: string;
-    ports?: readonly number[];
-    port?: number;
-    /** Other host names and addresses of the node, such as the name of its container. */
-    aliases?: readonly string[];
-    /** The ports that its Compose file or its container publishes: port on the host → port of the node. */
-    published?: Readonly<Record<number, number>>;
-    /** The ports that the definition names in `ports`. A command has to listen on them, and a client reaches them at `address`. */
-    namedPorts?: Readonly<Record<string, number>>;
-    /** For commands: the `host:port` at which nodes reach each named port of each node, by port name and node. It is the same for all nodes. */
-    advertised?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-    /** @internal For the clients of a local process: its ports in `advertised`. */
-    advertisedPorts?: Readonly<Record<string, number>>;
-    /** For clients: all nodes that have an address now, including this one. */
-    cluster?: readonly ClusterNode[];
-    /** For commands: false if the node runs a named image without /bin/sh. The command then has to be a list. */
-    hasShell?: boolean;
-    /** For clients: whether they may take over each other's idle connections, which saves CPU time (default: false). */
-    sharesConnections?: boolean;
-    /** The name of its role, if the definition has roles. `index` then counts within the role. */
-    role?: string;
-    /** The nodes of each role. */
-    roles?: Readonly<Record<string, readonly string[]>>;
-    /** @internal For probes: it aborts when the cluster is removed. */
-    removed?: AbortSignal;
-    /** @internal Gets each request to the node when it is sent. */
-    onRequest?: (request: SentRequest) => void;
-    all: readonly string[];
-  }>;
+export type ClusterNode = Readonly<{
+  /** The nodes that only propose, if the definition has `proposers`. The others are the acceptors. */
+  proposers?: readonly string[];
+  name: string;
+  index: number;
+  address: string;
+  ports?: readonly number[];
+  port?: number;
+  /** Other host names and addresses of the node, such as the name of its container. */
+  aliases?: readonly string[];
+  /** The ports that its Compose file or its container publishes: port on the host → port of the node. */
+  published?: Readonly<Record<number, number>>;
+  /** The ports that the definition names in `ports`. A command has to listen on them, and a client reaches them at `address`. */
+  namedPorts?: Readonly<Record<string, number>>;
+  /** For commands: the `host:port` at which nodes reach each named port of each node, by port name and node. It is the same for all nodes. */
+  advertised?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** @internal For the clients of a local process: its ports in `advertised`. */
+  advertisedPorts?: Readonly<Record<string, number>>;
+  /** For clients: all nodes that have an address now, including this one. */
+  cluster?: readonly ClusterNode[];
+  /** For commands: false if the node runs a named image without /bin/sh. The command then has to be a list. */
+  hasShell?: boolean;
+  /** For clients: whether they may take over each other's idle connections, which saves CPU time (default: false). */
+  sharesConnections?: boolean;
+  /** The name of its role, if the definition has roles. `index` then counts within the role. */
+  role?: string;
+  /** The nodes of each role. */
+  roles?: Readonly<Record<string, readonly string[]>>;
+  /** @internal For probes: it aborts when the cluster is removed. */
+  removed?: AbortSignal;
+  /** @internal Gets each request to the node when it is sent. */
+  onRequest?: (request: SentRequest) => void;
+  all: readonly string[];
+}>;
 
 /**
  * A node that runs as a local process. It has to listen on `port`. `peers`: the address of each other node, as `host:port`.

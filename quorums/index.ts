@@ -53,7 +53,6 @@ export { nearestSafeSettings, smallestClassic, smallestFast } from './nearest-sa
 export { nearestSafeSystem } from './nearest-safe-system.ts';
 export { fullNodeSet, type NodeSet, nodeSetNodesMax, nodeSetSize } from './node-set.ts';
 export { looksLikeSetting, parseSetting } from './parse-setting.ts';
-export { type PaxosPlace, withPaxosRoles } from './paxos-roles.ts';
 export { quorumObjection } from './quorum-objection.ts';
 export { type CrashesSurvived, checkSetting, type QuorumReport, type QuorumRequirement } from './requirement.ts';
 export { asListed } from './safety/as-listed.ts';

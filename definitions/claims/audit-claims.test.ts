@@ -7,7 +7,7 @@ import { OutputByLife } from '#harness/cluster/testing';
 import { type is, YamlValue } from '#harness/plan';
 import { equalNodes } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
-import { withPaxosRoles } from '#quorums';
+import { upgradePlan } from '#upgrade';
 import type { SystemDefinition } from '../definition.ts';
 import { yamlKeys } from '../schema/yaml-keys.ts';
 import { claimsField } from '../yaml/claims-field.ts';
@@ -70,7 +70,7 @@ async function audited(
   });
   const paths = await definedClaims(
     definitionWith(claims),
-    withPaxosRoles({ ...equalNodes([...proposers, ...nodes]), proposers }),
+    { ...equalNodes([]), ...upgradePlan({ ...equalNodes([...proposers, ...nodes]), proposers }) },
     { TOKEN: 'hunter2hunter2' },
   ).claims?.collect(outputs, directory);
   const files = outputs.map(({ node }) => ({

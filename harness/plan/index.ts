@@ -26,7 +26,6 @@ export { prepareRun } from './prepare-run.ts';
 export { presets } from './presets.ts';
 export { askedRate, type RunRequest, runOptions } from './run-options.ts';
 export {
-  appendDefaults,
   loggedNodes,
   planOfStored,
   type RunPlan,

@@ -1,6 +1,6 @@
 import { OperatingError, readJson } from '#foundation';
-import { appendDefaults, planOfStored, type RunPlan, type StoredPlan } from '#harness/plan';
-import { withPaxosRoles } from '#quorums';
+import { planOfStored, type RunPlan } from '#harness/plan';
+import { upgradePlan } from '#upgrade';
 import type { RunLoss, RunnerRecord, RunObservations } from './run-observations.ts';
 import type { RunFiles } from './run-store.ts';
 
@@ -14,11 +14,8 @@ export function readPlan({ plan, directory }: RunFiles): RunPlan {
   if (value === undefined)
     throw new OperatingError('RUN_UNREADABLE', `${directory} is not a run: it has no plan.json.`);
   assertVersion1(value, plan);
-  const written = withPaxosRoles(value as WrittenPlan);
-  return planOfStored({ ...written, append: written.append ?? appendDefaults });
+  return planOfStored(upgradePlan(value));
 }
-
-type WrittenPlan = Omit<StoredPlan, 'append'> & Partial<Pick<RunPlan, 'append'>>;
 
 /**
  * The observations of a stored run; null: there is no such file, because the controller was killed before it wrote one.

@@ -1,0 +1,9 @@
+/**
+ * Turns a stored file of any release into today's type. No other folder knows a release.
+ *
+ * Entry points: one function for each kind of file, such as `upgradePlan`. The one reader of that file calls it.
+ *
+ * Invariant: it changes no file, adds only what follows from the stored data, and leaves today's data as it is.
+ */
+
+export { upgradePlan } from './plan.ts';
