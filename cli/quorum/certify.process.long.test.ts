@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
@@ -63,6 +63,23 @@ test('a zoo.cfg chooses ZooKeeper and its words, also from a pipe', async () => 
   });
   expect([ended.exitCode, ended.stdout]).toEqual([1, expect.stringContaining('and weight.1=2 on all servers')]);
   expect(ended.stderr).not.toContain('built-in');
+});
+
+test('a machine without namespaces tests on real nodes, and stays out of a privileged container', async () => {
+  const programs = join(store, 'no-namespaces');
+  mkdirSync(programs);
+  writeFileSync(join(programs, 'unshare'), '#!/bin/sh\necho "not permitted" >&2\nexit 1\n', { mode: 0o755 });
+  const program = join(import.meta.dirname, '../../bin/ballotproof.mjs');
+  const options = ['--system', example, '--environment', 'process', '--time-limit', '20s', '--store', programs];
+  const { exitCode, stdout, stderr } = await execa(
+    process.execPath,
+    [program, 'quorum', 'certify', '3/2/2', ...options, '--privileged'],
+    { env: { PATH: `${programs}:${process.env['PATH']}` }, reject: false },
+  );
+  expect([exitCode, stderr]).toEqual([2, expect.not.stringContaining('container')]);
+  expect(unwrapped(stdout)).toMatch(
+    /^NOT ENOUGH EVIDENCE: .*No drawn scenes were played.*cannot simulate.*did not run at all: the unsafe 3\/1\/2/s,
+  );
 });
 
 test("the answer says that today's quorums are unsafe", async () => {

@@ -37,6 +37,7 @@ export function certificatePage(certificate: Certificate, { verdict, words, reas
     markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${withShortNames(reason)}.</h1>
 ${crashes.loss === null || counterexample.length > 0 ? '' : markup`<p><strong>${crashes.loss}</strong></p>`}
 ${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
+${certificate.unplayedScenes !== undefined && markup`<p>${certificate.unplayedScenes}</p>`}
 <p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>
 ${counterexample.length === 0 ? '' : markup`<h2>Counterexample</h2>${preformatted(counterexample)}`}
 ${failuresSection(certificate)}

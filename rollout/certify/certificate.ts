@@ -97,6 +97,8 @@ export type Certificate = Readonly<{
   isChangePerformed?: boolean;
   /** What the scenes on nodes with today's and the new quorums have put at stake, as sentences. Absent: no such nodes run side by side. */
   mixedScenes?: string;
+  /** The scenes and controls that were not played, and why, as sentences. Absent: scenes were played, or no nodes of a definition ran. */
+  unplayedScenes?: string;
   safety: QuorumExamination['safety'];
   /** Why the candidate is unsafe or undecided; null if it is safe. */
   objection: string | null;

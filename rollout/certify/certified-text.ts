@@ -13,6 +13,7 @@ import { failuresIn, isLesserFailure } from './failures.ts';
 /** The answer with its reason, on one screen. The page has the scenes of each rule, and all tests. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
   const { counterexample, trials, crashes, scene, change, performedChange, doubt, addedSettings = [] } = certificate;
+  const { unplayedScenes } = certificate;
   const [failed] = failuresIn(trials);
   const shown = failed ?? certificate.softwareFindings?.[0];
   const isFinished = failed === undefined || isLesserFailure(failed);
@@ -45,6 +46,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
     [
       { label: 'Change', items: performedChange !== undefined && isFinished && !isAboutSteps ? [performedChange] : [] },
       { label: 'Mixed', items: certificate.mixedScenes !== undefined && isFinished ? [certificate.mixedScenes] : [] },
+      { label: 'Scenes', items: unplayedScenes !== undefined && isFinished ? [unplayedScenes] : [], isNeverCut: true },
       {
         label: 'Settings',
         items: addedSettings.length > 0 && trials.length > 0 ? [settingsSentence(addedSettings)] : [],

@@ -39,6 +39,7 @@ import { missingProofs, testedEvidence } from './proofs.ts';
 import { hasSmallBudget, namedQuorums, planOf, type RunTarget, runsWith, simulatorOf } from './run-target.ts';
 
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
+import { unplayedScenesText, whyUnsimulated } from './unplayed-scenes.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
 import { usualEnvironment } from './usual-environment.ts';
 import { missingOrders, picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
@@ -168,7 +169,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     failsPower: can.has('power'),
   };
   const simulated = await runs.simulated();
-  const whyNoScenes = playsScenes || simulated !== null ? null : 'they need --environment sim';
+  const whyNoScenes = playsScenes || simulated !== null ? null : whyUnsimulated();
   const isMixed = isChange && request.testsChange && method !== 'members' && !isProcedure(method);
   const mixedTarget = playsScenes ? target : { ...target, environment: simulatorOf(target) ?? environment };
   const mixing = isMixed
@@ -210,6 +211,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const outcomes = tested.flatMap((one) => one.runs);
   const trials = await blamed({ tests: tested, paths: evidence.paths });
   const proofs = proofsOf(evidence, rules);
+  const controls = evidence.controls.map(controlOf);
   // Wrong data has ended the tests early. If today's quorums have it too, the change may still be made, so its price matters.
   const lacksPrice = isChange && evidence.paths.length === 0 && failuresIn(trials)[0]?.blame?.on === 'today';
   const latePaths = (lacksPrice ? await runs.measure(today) : null) ?? [];
@@ -220,7 +222,8 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     foundPhases: runs.phases,
     crashRows: isSame(today, candidate) ? { ...runs.rows, today: runs.rows.candidate } : runs.rows,
     trials: [...trials, ...failedMeasurements(latePaths)],
-    controls: evidence.controls.map(controlOf),
+    controls,
+    ...(whyNoScenes !== null && { unplayedScenes: unplayedScenesText(whyNoScenes, controls) }),
     measured: [],
     paths: [...evidence.paths, ...latePaths],
     proofs,

@@ -1,7 +1,7 @@
 import { quorumsArgument } from '#definitions';
 import { invariant, UsageError } from '#foundation';
-import { environmentNamed, faultsOfPlan } from '#harness/cluster';
-import { environmentNames, type PlannedTest, type RunRequest, type TestedSystem, traitsOf } from '#harness/plan';
+import { environmentNamed, faultsOfPlan, missingSupervision } from '#harness/cluster';
+import { type PlannedTest, type RunRequest, simulatorName, type TestedSystem } from '#harness/plan';
 import { planTests } from '#harness/run';
 import type { FixedOptions } from '#harness/search';
 import { NamedQuorums } from '#nemesis';
@@ -89,9 +89,12 @@ export async function possibleFaults(
   return possible;
 }
 
-/** The environment that simulates its nodes, if their definition allows one. */
+/**
+ * The environment that simulates its nodes, if their definition and this machine allow one. It is for simulations that the user has not
+ * asked for, which are no reason to move the command into a privileged container.
+ */
 export function simulatorOf({ tested }: RunTarget): string | undefined {
-  return environmentNames.find((name) => traitsOf(name).isVirtual && tested.runsIn(name));
+  return tested.runsIn(simulatorName) && missingSupervision() === null ? simulatorName : undefined;
 }
 
 /**

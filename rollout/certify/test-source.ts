@@ -58,7 +58,14 @@ export type Tested = Pick<
   Partial<
     Pick<
       Certificate,
-      'contestedPicks' | 'denseHunt' | 'rules' | 'performedChange' | 'isChangePerformed' | 'mixedScenes' | 'doubt'
+      | 'contestedPicks'
+      | 'denseHunt'
+      | 'rules'
+      | 'performedChange'
+      | 'isChangePerformed'
+      | 'mixedScenes'
+      | 'unplayedScenes'
+      | 'doubt'
     >
   > &
   Readonly<{

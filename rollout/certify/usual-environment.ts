@@ -1,4 +1,4 @@
-import { NoRoute, OperatingError, UsageError } from '#foundation';
+import { OperatingError, UsageError } from '#foundation';
 import { environmentFor, environmentNamed } from '#harness/cluster';
 import { resultOfCommand } from '#harness/nightly';
 import type { QuorumSystem } from '#quorums';
@@ -37,7 +37,7 @@ async function canSimulate(
     await environmentNamed(target.environment, [], planOf(target, quorums, { nemesis: 'none' }).profile);
     return true;
   } catch (error) {
-    if (error instanceof UsageError || error instanceof OperatingError || error instanceof NoRoute) return false;
+    if (error instanceof UsageError || error instanceof OperatingError) return false;
     throw error;
   }
 }
