@@ -54,9 +54,10 @@ export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts'
 export { majorities } from './quorums/majority.ts';
 export { unpassable } from './quorums/plan-declared-quorums.ts';
 export { whyUnchangeable } from './quorums/plan-rolling-change.ts';
-export { quorumModelOf, takesQuorums } from './quorums/quorum-model.ts';
+export { quorumModelOf } from './quorums/quorum-model.ts';
 export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
 export { impliedModel, readQuorumSystem, readQuorums, zooCfgNamed } from './quorums/quorums-file.ts';
+export { type StatedQuorums, statedQuorums } from './quorums/stated-quorums.ts';
 export { declaresMembers } from './roles/declared-roles.ts';
 export { checkedDefinition } from './schema/checked-definition.ts';
 export { takenNames } from './schema/role-rules.ts';

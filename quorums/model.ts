@@ -25,4 +25,9 @@ export type QuorumModel = Readonly<{
   settable?: Settable;
   /** Absent: not stated. If the safety of a change depends on it, answers name the condition. */
   picks?: Picks;
+  /**
+   * Whether a node gets the writes that it has missed by itself, and before it can lead, as in Raft and ZooKeeper. Absent: not stated, so
+   * the steps of a change copy every key.
+   */
+  catchesUp?: boolean;
 }>;

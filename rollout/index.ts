@@ -8,6 +8,7 @@
 
 export { type AnswerTime, answerTime } from './certify/answer-time.ts';
 export { type Certificate, type Control, type Trial } from './certify/certificate.ts';
+export type { StoredCertificate } from './certify/certificate-folder.ts';
 export { certifiedText } from './certify/certified-text.ts';
 export { type CertifyOptions, certify } from './certify/certify.ts';
 export {
@@ -23,6 +24,7 @@ export { withChangedHosts } from './certify/changed-hosts.ts';
 export { commandText } from './certify/command-text.ts';
 export { definitionTests } from './certify/definition-tests.ts';
 export { plainProofs } from './certify/proofs.ts';
+export { refuseImpossibleToday } from './certify/refuse-impossible-today.ts';
 export { resultOfTest } from './certify/result-of-test.ts';
 export { type Tested, type TestSource, type TestsRequest } from './certify/test-source.ts';
 export { complaintOf } from './certify/trial-outcome.ts';

@@ -11,7 +11,7 @@ export { findingsVerdict, findingText } from './finding-report.ts';
 export { findings } from './findings.ts';
 export { knownSystems } from './known-systems.ts';
 export { controller, loadDefinition } from './load-definition.ts';
-export { loadSystem, systemNamed, systemOptions } from './load-system.ts';
+export { loadSystem, type NamedSystem, systemNamed, systemOptions } from './load-system.ts';
 export { openTestFiles } from './open-test-files.ts';
 export type { PublishedBug } from './published-bug.ts';
 export { readRun, repeatableRun } from './read-run.ts';

@@ -3,12 +3,12 @@ import {
   changeMethodOf,
   definitionOptions,
   type LoadedDefinition,
-  quorumModelOf,
   type Settled,
+  type StatedQuorums,
+  statedQuorums,
   systemOf,
 } from '#definitions';
 import type { OptionHelp, TestedSystem } from '#harness/plan';
-import type { QuorumModel } from '#quorums';
 import { type ChangeMethod, definitionTests, planMeasurement, type RolloutTools } from '#rollout';
 import { controller, loadDefinition } from './load-definition.ts';
 
@@ -24,10 +24,8 @@ export type NamedSystem = RolloutTools &
     needsThisMachine: boolean;
     /** Whether `hunt` draws scenarios for a simulator of its own, instead of plans for `run`. */
     huntsScenarios: boolean;
-    /** What its software does with its quorums. */
-    quorumModel: () => Promise<QuorumModel>;
-    /** How its nodes get new quorums. */
-    changeMethod: () => Promise<ChangeMethod>;
+    /** What its software does with its quorums, and how its nodes get new ones. @throws UsageError if it states no quorums */
+    quorums: () => Promise<StatedQuorums & Readonly<{ changeMethod: ChangeMethod }>>;
   }>;
 
 /** The system that `--system` names. Commands ask it for its tools, and never for its name. */
@@ -36,15 +34,20 @@ export function systemNamed(source: string = paxos.name): NamedSystem {
     return {
       ...builtInTools,
       load: async () => paxos,
-      quorumModel: async () => ({ rounds: 'owned', settable: 'sizes' }),
-      changeMethod: async () => 'log',
+      quorums: async () => ({
+        model: { rounds: 'owned', settable: 'sizes', catchesUp: true },
+        whyNotGiven: () => null,
+        changeMethod: 'log',
+      }),
       needsThisMachine: false,
       huntsScenarios: true,
     };
   return {
     load: async (settled) => systemOf(await loadDefinition(source, { settled })),
-    quorumModel: async () => quorumModelOf((await loadDefinition(source)).definition),
-    changeMethod: async () => changeMethodOf((await loadDefinition(source)).definition),
+    quorums: async () => {
+      const loaded = await loadDefinition(source);
+      return { ...statedQuorums(loaded), changeMethod: changeMethodOf(loaded.definition) };
+    },
     needsThisMachine: true,
     huntsScenarios: false,
     testSource: async (candidate, options) =>

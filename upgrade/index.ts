@@ -6,4 +6,5 @@
  * Invariant: it changes no file, adds only what follows from the stored data, and leaves today's data as it is.
  */
 
+export { upgradeCertificate } from './certificate.ts';
 export { upgradePlan } from './plan.ts';

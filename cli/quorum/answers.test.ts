@@ -215,10 +215,16 @@ describe('quorum check --today', () => {
     `ZOO_SERVERS=${hosts.map((host, place) => `server.${place + 1}=${host}:2888:3888;2181`).join(' ')}`;
 
   test.each([
-    ['5/4/3', '5/3/3', 0, /^SAFE: the change keeps all writes\.\n/],
+    ['5/4/3', '5/3/3', 0, /^SAFE: the change keeps all writes only if every key is read or written again\.\n/],
     ['5/4/2', '5/3/3', 1, /^UNSAFE: a rolling restart can lose writes, .*\n1\. [^\n]*5\/4\/3/s],
-    ['5/3/3/4', '5/3/3/5', 0, /^SAFE: [^\n]* only if a leader picks the value with the most votes/],
+    [
+      '5/3/3/4',
+      '5/3/3/5',
+      0,
+      /^SAFE: [^\n]* only if a leader picks the value with the most votes, and all keys are rewritten/,
+    ],
     ['10/8/3/7', '10/6/5/8', 1, /^UNSAFE: [^\n]* only if a leader picks the value with the most votes/],
+    ['5/2/4/5', '5/2/4', 0, /^SAFE: [^\n]*key[^\n]*not for Raft/],
     ['5/2/3', '5/3/3', 1, /^UNSAFE: N=5 L=2 R=3/],
     [servers('a', 'b', 'c'), servers('0.0.0.0', 'b', 'c'), 0, /^SAFE: /],
     [servers('a', 'b', 'd'), servers('a', 'b', 'c'), 2, /^UNDECIDED: server.3 now names another host, .*from c to d/s],
@@ -246,7 +252,7 @@ describe('quorum check --today', () => {
 
   test('follows the rule that a definition states', async () => {
     const checked = (picks: string): ReturnType<typeof quorum> => {
-      const keys = `process: run {quorums}\nquorums: 3/2/2/3\nquorumModel: { picks: ${picks} }\n`;
+      const keys = `process: run {quorums}\nquorums: 3/2/2/3\nquorumModel: { picks: ${picks}, catchesUp: true }\n`;
       const system = written(`${picks}.yaml`, `${keys}register: { read: 'GET /{key}', write: 'PUT /{key} {value}' }`);
       return quorum('check', '5/3/3/4', '--today', '5/3/3/5', '--system', system);
     };

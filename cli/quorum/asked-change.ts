@@ -1,7 +1,7 @@
 import type { QuorumModel, QuorumSystem } from '#quorums';
 import type { ChangeAnswer } from '#quorums/report';
 import type { Change } from '#rollout';
-import { type AskedModel, refuseUnsettable, withImpliedSystem } from './asked-model.ts';
+import { type AskedModel, quorumsOfSystem, refuseUnsettable, withImpliedSystem } from './asked-model.ts';
 
 /** The two ends of a change, and the new one as the user named it. */
 type Ends = Readonly<{ today: QuorumSystem; candidate: QuorumSystem; file: string | undefined }>;
@@ -16,13 +16,17 @@ export async function askedChange(
   model: QuorumModel,
   given: AskedModel & Readonly<{ details?: boolean }>,
 ): Promise<Readonly<{ change: Change; answer: ChangeAnswer | null }>> {
-  const { changeFiles, changeObjection, changeOf, stepLines, stepWords, withChangedHosts } = await import('#rollout');
-  const { system } = withImpliedSystem(file, given);
-  const method = system === undefined ? 'unknown' : await (await import('#systems')).systemNamed(system).changeMethod();
+  const { changeFiles, changeObjection, changeOf, refuseImpossibleToday, stepLines, stepWords, withChangedHosts } =
+    await import('#rollout');
+  const asked = withImpliedSystem(file, given);
+  const { system } = asked;
+  const stated = system === undefined ? null : await quorumsOfSystem(system);
+  const method = stated?.changeMethod ?? 'unknown';
+  const how = { method, model: { ...model, ...stated?.model }, ...(stated && { whyNotGiven: stated.whyNotGiven }) };
+  await refuseUnsettable(candidate, model, asked);
+  refuseImpossibleToday(today, candidate, how);
   const words = stepWords(system, [file, given.today]);
-  const calculated = changeOf(today, candidate, { method, isTodayAssumed: false, model, words });
-  // Its request would be refused.
-  if (calculated.method === 'reconfig') refuseUnsettable(candidate, model, { system: system ?? 'zookeeper' });
+  const calculated = changeOf(today, candidate, { ...how, isTodayAssumed: false, words });
   const change = withChangedHosts(calculated, [file, given.today]);
   if (method === 'log') return { change, answer: null };
   const room =
@@ -30,10 +34,19 @@ export async function askedChange(
   const steps = stepLines(change, room);
   const hasFiles = steps.length > 0 && changeFiles(change).length > 0;
   const note = hasFiles ? ['"quorum certify" with the same arguments writes the page and the files.'] : [];
-  const { needsPick, isNotForRaft } = change;
+  const { needsPick, isNotForRaft, needsRewrite } = change;
   const needsSteps = change.start === undefined && steps.length > 0;
+  const short = needsRewrite && { shortSteps: [...stepLines(change, { ...room, linesMax: 0 }), ...note] };
   return {
     change,
-    answer: { objection: changeObjection(change), needsPick, isNotForRaft, needsSteps, steps: [...steps, ...note] },
+    answer: {
+      objection: changeObjection(change),
+      needsPick,
+      isNotForRaft,
+      needsRewrite,
+      needsSteps,
+      steps: [...steps, ...note],
+      ...short,
+    },
   };
 }

@@ -1,6 +1,7 @@
 import { impliedModel } from '#definitions';
 import { oneOf, UsageError } from '#foundation';
-import { examineQuorums, type QuorumModel, type QuorumSystem, systemText, whyUnsettable } from '#quorums';
+import { examineQuorums, type QuorumModel, type QuorumSystem } from '#quorums';
+import type { NamedSystem } from '#systems';
 import { withdrawNotice } from '../built-in-notice.ts';
 
 /** The options that say what the software does with its quorums. */
@@ -8,13 +9,16 @@ export type AskedModel = Readonly<{ system?: string; rounds?: string; today?: st
 
 /**
  * What `--system` and `--rounds` state, and what a `zoo.cfg` among the `named` quorums implies.
- * @throws UsageError if `--rounds` contradicts the others
+ * @throws UsageError if the system states no quorums, or `--rounds` contradicts the others
  */
 export async function askedModel(
   { system, rounds, today }: AskedModel,
   ...named: readonly (string | undefined)[]
 ): Promise<QuorumModel> {
-  const model = { ...impliedModel(today, ...named), ...(system !== undefined && (await modelOfSystem(system))) };
+  const model = {
+    ...impliedModel(today, ...named),
+    ...(system !== undefined && (await quorumsOfSystem(system)).model),
+  };
   if (rounds === undefined) return model;
   const asked = oneOf('--rounds', rounds, ['owned', 'elected'] as const);
   if ((model.rounds ?? asked) === asked) return { ...model, rounds: asked };
@@ -30,15 +34,18 @@ export function withImpliedSystem<Options extends AskedModel>(file: string | und
   return { ...options, system: options.system ?? 'zookeeper' };
 }
 
-/** Unsafe quorums pass, because that is the worse news. @throws UsageError if `--system` cannot be set to safe `quorums` */
-export function refuseUnsettable(quorums: QuorumSystem, model: QuorumModel, { system }: AskedModel): void {
-  const why = whyUnsettable(quorums, model);
-  if (system === undefined || why === null || examineQuorums(quorums, model).safety === 'unsafe') return;
-  throw new UsageError(`the quorums ${systemText(quorums)} cannot be set in ${system}: ${why}.`);
+/** Unsafe quorums pass, because that is the worse news. @throws UsageError if `--system` cannot be given safe `quorums` */
+export async function refuseUnsettable(
+  quorums: QuorumSystem,
+  model: QuorumModel,
+  { system }: AskedModel,
+): Promise<void> {
+  const why = system === undefined ? null : (await quorumsOfSystem(system)).whyNotGiven(quorums);
+  if (why !== null && examineQuorums(quorums, model).safety !== 'unsafe') throw new UsageError(why);
 }
 
-/** The systems take long to load, so only `--system` loads them. */
-async function modelOfSystem(system: string): Promise<QuorumModel> {
+/** The systems take long to load, so only `--system` loads them. @throws UsageError if it states no quorums */
+export async function quorumsOfSystem(system: string): ReturnType<NamedSystem['quorums']> {
   const { systemNamed } = await import('#systems');
-  return systemNamed(system).quorumModel();
+  return systemNamed(system).quorums();
 }

@@ -23,18 +23,6 @@ test('an unsafe change is rejected immediately, and a report page is written', a
   expect(page).toContain('<strong>DO NOT:</strong> the quorums are unsafe');
 });
 
-const definition = join(import.meta.dirname, '../../examples/systems/my-kv.yaml');
-
-test.each([
-  ['7/5/3/6', 2, /^NOT ENOUGH EVIDENCE: .*not tested on the nodes of your system/],
-  ['7/4/3/5', 1, /^DO NOT: the quorums are unsafe/],
-])('%s with --system ends with status %i, and records no test', async (setting, expected, answer) => {
-  const options = ['--system', definition, '--store', join(store, 'own'), '--json'];
-  const { status, stdout, stderr } = await callBallotproof('quorum', 'certify', setting, ...options);
-  expect([status, unwrapped(stderr)]).toEqual([expected, expect.stringMatching(answer)]);
-  expect(JSON.parse(stdout)).toMatchObject({ trials: [], controls: [], nodes: expect.stringMatching(/^No tests ran/) });
-});
-
 test.each(['7/5/3/6', '7/4/3/5'])('%s with a definition that does not exist is refused', async (setting) => {
   const options = ['--system', './absent.yaml', '--store', join(store, 'absent')];
   expect(await callBallotproof('quorum', 'certify', setting, ...options)).toMatchObject({ status: 254 });

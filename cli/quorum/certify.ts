@@ -1,6 +1,5 @@
 import { impliedModel } from '#definitions';
-import { exitStatus, UsageError } from '#foundation';
-import { nodeNames } from '#quorums';
+import { exitStatus } from '#foundation';
 import { type CertifyOptions, certifiedText, certify } from '#rollout';
 import { systemNamed } from '#systems';
 import { Interrupts } from '../interrupts.ts';
@@ -22,11 +21,6 @@ export async function certifyCommand(file: string, given: CertifyCommandOptions)
     ...impliedModel(file, given.today),
     ...source.about.model,
   });
-  const { today } = circumstances;
-  if (source.changeMethod === 'log' && today !== null && nodeNames(today).join() !== nodeNames(candidate).join())
-    throw new UsageError(
-      `--today ${given.today}: it has different nodes, which the built-in node cannot change; name your system with --system.`,
-    );
   using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far', hasDecoys: true });
   const progress = commandProgress();
   const tell = (line: string): void => {

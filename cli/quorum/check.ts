@@ -46,7 +46,7 @@ async function checkSystem(
   file: string | undefined,
   options: CheckOptions,
 ): Promise<number> {
-  refuseUnsettable(system, model, options);
+  await refuseUnsettable(system, model, options);
   const circumstances = askedCircumstances(options, [system], model);
   const { today } = circumstances;
   const report = checkReport(system, circumstances, limitsOf(options));

@@ -50,7 +50,10 @@ const roundsOption = [
   '--rounds <how>',
   'owned, as in Paxos, or elected, as in Raft (default: warn if it matters)',
 ] as const;
-const modelOption = ['--system <name or file>', 'use the "quorumModel" of this definition'] as const;
+const modelOption = [
+  '--system <name or file>',
+  'judge the quorums for this system; its definition has to state quorums',
+] as const;
 
 const detailsHelp = 'print all tables, even if they do not fit one screen';
 

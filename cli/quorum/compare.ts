@@ -13,7 +13,7 @@ export async function compareCommand(a: string, b: string, options: CompareOptio
   const one = askedSystem(a, {});
   const other = askedSystem(b, {});
   const model = await askedModel(options, a, b);
-  for (const system of [one, other]) refuseUnsettable(system, model, options);
+  for (const system of [one, other]) await refuseUnsettable(system, model, options);
   const compared = comparison(one, other, askedCircumstances(options, [one, other], model));
   const text = options.details === true ? comparisonDetailsText : comparisonText;
   printResult(options, compared, () => text(one, other, compared));

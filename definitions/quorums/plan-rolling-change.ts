@@ -123,7 +123,8 @@ function refuseUnsafeChange(from: QuorumSystem, to: QuorumSystem, model: QuorumM
       : `quorums of ${both} need not share a node`;
   const [between] = changeSteps(from, to, model) ?? [];
   const isWay = between?.kind === 'cardinality'; // a list of quorums is too long for a message
+  const then = model.catchesUp === true ? 'let all nodes catch up' : 'read or write every key again';
   throw new UsageError(
-    `--change-to: ${why}, so a rolling restart can lose writes.${isWay ? ` Change to ${quorumsArgument(between)} first, and let all nodes catch up.` : ''} For a negative control, add --unsafe-quorums.`,
+    `--change-to: ${why}, so a rolling restart can lose writes.${isWay ? ` Change to ${quorumsArgument(between)} first, and ${then}.` : ''} For a negative control, add --unsafe-quorums.`,
   );
 }

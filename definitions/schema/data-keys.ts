@@ -106,6 +106,11 @@ export const dataKeys: is.Shape = {
         word('threshold', 'most-votes'),
         'Which value a new leader picks after a fast round: one with at least L + F − N votes, or the one with the most votes.',
       ),
+      catchesUp: optional(
+        flag,
+        'Whether a node gets the writes that it has missed by itself, and cannot lead without them, as in Raft and ZooKeeper.',
+        'Without it, each step of a change says that every key has to be read or written again.',
+      ),
     }),
     'What your software does with its quorums. It decides which quorums are safe, and how `quorum certify` tests and changes them.',
   ),

@@ -73,6 +73,11 @@ export type DefinitionData = Readonly<{
     settable?: 'sizes' | 'weights' | 'members';
     /** Which value a new leader picks after a fast round: one with at least L + F − N votes, or the one with the most votes. */
     picks?: 'threshold' | 'most-votes';
+    /**
+     * Whether a node gets the writes that it has missed by itself, and cannot lead without them, as in Raft and ZooKeeper. Without it,
+     * each step of a change says that every key has to be read or written again.
+     */
+    catchesUp?: boolean;
   }>;
   /** How `--nemesis quorum-change` gives the nodes new quorums: by restarting them one by one. */
   changeQuorums?: 'rolling-restart';

@@ -51,7 +51,7 @@ function decisions(judgement: Judgement): unknown {
     kinds: splitJudgement({ ...judgement, verdict, findings: found }).map(({ kind }) => kind),
     instance: instanceAtFault(facts.verdicts, [])?.instance,
     convictsControl: [conflict !== null, twoChosen !== null],
-    certificate: answerOf({ safety: 'safe', objection: null, ...tested }, null).words,
+    certificate: answerOf({ safety: 'safe', objection: null, isNotForRaft: false, ...tested }, null).words,
   };
 }
 

@@ -1,4 +1,4 @@
-import type { AnswerPart } from '#foundation';
+import { type AnswerPart, screenSize } from '#foundation';
 import type { Picks } from '#quorums';
 import type { CheckReport } from './check-report.ts';
 import type { ForRaft } from './for-raft.ts';
@@ -10,10 +10,14 @@ export type ChangeAnswer = ForRaft &
     /** `invalid`: the change can lose writes. `unknown`: that is undecided. Null: it is safe. */
     objection: Readonly<{ verdict: 'invalid' | 'unknown'; reason: string }> | null;
     needsPick: Picks | null;
+    /** Whether every key has to be read or written again, because the nodes may not catch up by themselves. */
+    needsRewrite: boolean;
     /** Whether the system has a procedure, without which the change need not be safe. */
     needsSteps: boolean;
     /** The steps to make, as lines that must not be wrapped. */
     steps: readonly string[];
+    /** The same without their commands, for a screen that has no room for those. Absent: they stay. */
+    shortSteps?: readonly string[];
   }>;
 
 /** The verdict on the change, and its steps. The first line has each condition of that verdict. */
@@ -27,15 +31,23 @@ export function changeParts(change: ChangeAnswer, report: CheckReport): readonly
   return [{ items: `${start}${objection.reason}.`.split(/(?<=\.) (?=[A-Z])/), isNeverCut: true }, stepsPart];
 }
 
-function safeLines({ needsPick, isNotForRaft, needsSteps }: ChangeAnswer, report: CheckReport): readonly string[] {
+function safeLines(change: ChangeAnswer, report: CheckReport): readonly string[] {
+  const { needsPick, isNotForRaft } = change;
   const { rollingChange } = report;
-  const condition = needsPick === null ? '' : ` ${pickCondition(needsPick)}`;
-  const isWarned = isNotForRaft || report.isNotForRaft;
   const missed = needsPick === null ? null : (rollingChange?.missedPick ?? null);
   const byElections = isNotForRaft && rollingChange !== null ? lossText(rollingChange) : null;
   return [
-    `SAFE: the change keeps all writes${needsSteps ? ', in these steps' : ''}${condition}${isWarned ? ', but the change is not for Raft' : ''}.`,
+    firstLine(change, isNotForRaft || report.isNotForRaft),
     ...(missed === null ? [] : [`Otherwise ${missedPickText(missed)}.`]),
     ...(byElections === null ? [] : [`With elections, a rolling restart can lose writes, because ${byElections}.`]),
   ];
+}
+
+/** A condition must not fall off the line, so with many of them the other words give way. */
+function firstLine({ needsPick, needsRewrite, needsSteps }: ChangeAnswer, isNotForRaft: boolean): string {
+  const ofKeys = needsPick === null ? ' only if every key is read or written again' : ', and all keys are rewritten';
+  const conditions = `${needsPick === null ? '' : ` ${pickCondition(needsPick)}`}${needsRewrite ? ofKeys : ''}`;
+  const line = `SAFE: the change keeps all writes${needsSteps ? ', in these steps' : ''}${conditions}${isNotForRaft ? ', but the change is not for Raft' : ''}.`;
+  if (line.length <= screenSize.columns) return line;
+  return `SAFE:${needsSteps ? ' in these steps' : ''}${conditions}${isNotForRaft ? ', but not for Raft' : ''}.`;
 }

@@ -28,7 +28,7 @@ export function checkText(
     requirementName[one.name],
     sumsText(system, one) ?? '',
   ]);
-  return oneScreen([
+  const text = oneScreen([
     change === null ? [] : changeParts(change, report),
     [{ items: headLines(report, change), isNeverCut: change !== null }],
     [
@@ -45,6 +45,9 @@ export function checkText(
       commandPart(report, next),
     ],
   ]);
+  if (change?.shortSteps === undefined || text.trimEnd().split('\n').length <= screenSize.lines) return text;
+  const { shortSteps, ...rest } = change;
+  return checkText(system, report, next, { ...rest, steps: shortSteps });
 }
 
 /** The text of `quorum check --details`, with all tables. */

@@ -39,6 +39,7 @@ test('the judge convicts a calculation that assumes one way to pick', () => {
     judgeChanges(every(5, pairsOfSizes([3])), {
       examineSideBySide: (today, candidate, model) => quorums.examineSideBySide(today, candidate, { ...model, picks }),
       changeSteps: (today, candidate, model) => quorums.changeSteps(today, candidate, { ...model, picks }),
+      pickNeededBy: () => null,
     });
   const { calledSafe, wrongSequences } = assuming('most-votes');
   expect([calledSafe, wrongSequences, assuming('threshold').calledUnsafe].map(({ length }) => length)).not.toContain(0);

@@ -2,9 +2,8 @@ import * as quorums from '../index.ts';
 import type { Pair } from './judged-pairs.ts';
 import { type JudgedRules, losingRun } from './losing-run.ts';
 
-/** The calculation that is judged. An earlier release has no `pickNeededBy`, and names no condition. */
-export type Calculation = Pick<typeof quorums, 'examineSideBySide' | 'changeSteps'> &
-  Partial<Pick<typeof quorums, 'pickNeededBy'>>;
+/** The calculation that is judged. */
+export type Calculation = Pick<typeof quorums, 'examineSideBySide' | 'changeSteps' | 'pickNeededBy'>;
 
 /** How the calculation has done. Each list has one line for each wrong answer. */
 export type Score = {
@@ -69,7 +68,7 @@ export function judgeChanges(pairs: readonly Pair[], calculation: Calculation = 
         if (wrong !== null) score[wrong.list].push(wrong.text);
         const way = [today, ...(calculation.changeSteps(today, candidate, model) ?? [])];
         if (way.length <= 2) continue;
-        const needed = calculation.pickNeededBy?.(way, model);
+        const needed = calculation.pickNeededBy(way, model);
         const wrongWay = mistake(way, needed ? [needed] : possible);
         score.sequences += 1;
         if (wrongWay !== null) score.wrongSequences.push(wrongWay.text);

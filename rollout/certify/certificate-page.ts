@@ -30,7 +30,7 @@ const rareFraction = 0.05;
 /** The self-contained page to attach to a change request. */
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
   const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
-  const { proof, counterexample, contestedPicks, crashes, addedSettings = [] } = certificate;
+  const { proof, counterexample, contestedPicks, crashes, addedSettings } = certificate;
   const [failed] = failuresIn(trials);
   return htmlPage(
     { title: `${today} → ${candidate}`, style: styleOf('certificate', 'explained') },

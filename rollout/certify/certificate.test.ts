@@ -9,6 +9,7 @@ const control: Control = { what: 'amnesia', command: '', seeds: 100, convicted: 
 const good = {
   safety: 'safe',
   objection: null,
+  isNotForRaft: false,
   trials: [trial],
   controls: [control],
   isInterrupted: false,
@@ -91,10 +92,23 @@ test.each([
     {},
     'rolling-restart',
     'valid',
-    /^safe only if a leader picks the value with the most votes; /,
+    /^safe only if a leader picks the value with the most votes; all keys have to be rewritten; /,
     /same time only if a leader/,
   ],
-  [{ picks: 'most-votes' }, 'rolling-restart', 'valid', /^the tests found/, /may run at the same time\./],
+  [
+    { picks: 'most-votes' },
+    'rolling-restart',
+    'valid',
+    /^safe only if every key is read or written again; the tests/,
+    /every key has to be read/,
+  ],
+  [
+    { picks: 'most-votes', catchesUp: true },
+    'rolling-restart',
+    'valid',
+    /^the tests found/,
+    /may run at the same time\./,
+  ],
   [
     { picks: 'threshold' },
     'rolling-restart',

@@ -8,7 +8,7 @@ import type { NamedRule } from '../rules/named-rules.ts';
 import type { RuleCount } from '../rules/staged-rules.ts';
 import type { AnswerTime } from './answer-time.ts';
 import type { Blame } from './blame.ts';
-import { type Change, changeObjection } from './change-over.ts';
+import { type Change, changeObjection, stepLines } from './change-over.ts';
 import { pickWarning } from './change-picks.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
 import type { ComparedCrashes } from './crashes-text.ts';
@@ -84,13 +84,13 @@ export type Certificate = Readonly<{
   command: string;
   candidate: string;
   today: string;
-  /** What the definition states about its quorums. Absent in the certificates of earlier releases, like the next four. */
-  model?: QuorumModel;
+  /** What the definition states about its quorums. */
+  model: QuorumModel;
   /** Whether no model is stated, and elections would make the new quorums unsafe. */
-  isNotForRaft?: boolean;
-  isTodayUnsafe?: boolean;
+  isNotForRaft: boolean;
+  isTodayUnsafe: boolean;
   /** The values of `--set` that the tests have added, so that the system promises to pass them. */
-  addedSettings?: readonly string[];
+  addedSettings: readonly string[];
   /** Whether and how the change was performed on the nodes, as a sentence. Absent: no change was asked about. */
   performedChange?: string;
   /** Whether a valid run has performed it, and no such run has failed. */
@@ -111,8 +111,8 @@ export type Certificate = Readonly<{
   crashes: ComparedCrashes;
   zones: ZonesKept | null;
   trials: readonly Trial[];
-  /** One of the `trials` for each crash that today's quorums have too. They do not speak against the change. Absent in earlier releases. */
-  softwareFindings?: readonly Trial[];
+  /** One of the `trials` for each crash that today's quorums have too. They do not speak against the change. */
+  softwareFindings: readonly Trial[];
   /** Null or absent: no test has failed in a scene. */
   scene?: ConvictingScene | null;
   /** The rules of Paxos behind the first failed test. Empty: none can be named. Null or absent: no test on a definition has failed. */
@@ -141,8 +141,6 @@ export type Certificate = Readonly<{
   isInterrupted: boolean;
   /** Why only the `trials` so far are known, for example after a full disk. Absent: the tests have ended in order. */
   doubt?: string;
-  /** Whether the system can be given quorums. Only then its nodes are tested. */
-  takesQuorums: boolean;
   /** Whether the system is the built-in node. Only for readers of `certificate.json`. */
   isBuiltIn: boolean;
   /** What the controls are, as the words before their table. */
@@ -208,11 +206,13 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     ...tested,
     findings: objections.map(() => ({ standing: 'new' })),
   });
+  // An answer that permits nothing has the condition in its steps.
+  const conditions = conditionsOf(certificate, verdict === 'valid');
   return {
     verdict,
     words: answerWords[verdict],
     reasonId: reasonId && (missing.find(({ why }) => why !== '')?.reasonId ?? reasonId),
-    reason: objections[0] ?? `${conditionsOf(certificate)}${lackOf(tested) ?? ofSoftware + passedText}`,
+    reason: objections[0] ?? `${conditions}${lackOf(tested) ?? ofSoftware + passedText}`,
   };
 }
 
@@ -224,12 +224,24 @@ function failureReason({ what, sentence, blame }: Trial, rules: Certificate['fai
 }
 
 /** The calculation assumes what the model leaves open, and the reader has to learn of that in the first line. */
-function conditionsOf(certificate: Judged): string {
-  const conditions = [raftWarning(certificate), certificate.change && pickWarning(certificate.change)];
+function conditionsOf(certificate: Judged, hasPassed: boolean): string {
+  const { change } = certificate;
+  const conditions = [
+    raftWarning(certificate),
+    change && pickWarning(change),
+    change && hasPassed ? rewriteWarning(change) : null,
+  ];
   return conditions.map((condition) => (condition === null ? '' : `${condition}; `)).join('');
 }
 
-function raftWarning({ isNotForRaft = false, change }: Judged): string | null {
+function rewriteWarning(change: Change): string | null {
+  if (!change.needsRewrite || stepLines(change).length === 0) return null;
+  return pickWarning(change) === null
+    ? 'safe only if every key is read or written again'
+    : 'all keys have to be rewritten';
+}
+
+function raftWarning({ isNotForRaft, change }: Judged): string | null {
   if (isNotForRaft) return 'these quorums are not for Raft';
   return change?.isNotForRaft === true && !change.isTodayAssumed ? 'this change is not for Raft' : null;
 }

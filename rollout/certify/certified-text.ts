@@ -12,10 +12,10 @@ import { failuresIn, isLesserFailure } from './failures.ts';
 
 /** The answer with its reason, on one screen. The page has the scenes of each rule, and all tests. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
-  const { counterexample, trials, crashes, scene, change, performedChange, doubt, addedSettings = [] } = certificate;
-  const { unplayedScenes } = certificate;
+  const { counterexample, trials, crashes, scene, change, performedChange, doubt, addedSettings, unplayedScenes } =
+    certificate;
   const [failed] = failuresIn(trials);
-  const shown = failed ?? certificate.softwareFindings?.[0];
+  const shown = failed ?? certificate.softwareFindings[0];
   const isFinished = failed === undefined || isLesserFailure(failed);
   const isUnsafe = counterexample.length > 0;
   // Each sentence of a reason begins a line, so that a long one does not lose its advice.
@@ -30,10 +30,13 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
     ...(failed === undefined || doubt === undefined ? [] : [`The results are incomplete, because ${doubt}.`]),
   ];
   // Steps that a test has just ruled out would only take the room of its failure.
-  const steps = change === null || (failed !== undefined && answer.verdict === 'invalid') ? [] : stepLines(change);
+  const isRuledOut = failed !== undefined && answer.verdict === 'invalid';
+  // The note on the keys and the results of the tests leave no room for commands.
+  const isCrowded = change?.needsRewrite === true && trials.length > 0;
+  const steps = change === null || isRuledOut ? [] : stepLines(change, isCrowded ? { linesMax: 0 } : {});
   const parts: Answer = [
     [
-      { items: reason, isNeverCut: isAboutSteps },
+      { items: reason, isNeverCut: isAboutSteps || (isCrowded && answer.verdict === 'valid' && steps.length > 0) },
       softwareFindingsPart(certificate),
       { items: steps, isToCopy: true, isNeverCut: true },
       { label: 'Warning', items: warnings },
@@ -87,7 +90,7 @@ function settingsSentence(added: readonly string[]): string {
 }
 
 /** Without `--today` the answer says nothing about the change, but most clusters have majorities. */
-function warningOf({ change, today, isTodayUnsafe = false }: Certificate): readonly string[] {
+function warningOf({ change, today, isTodayUnsafe }: Certificate): readonly string[] {
   if (isTodayUnsafe) return [`Today's quorums ${today} are unsafe, so writes can be lost until no node has them.`];
   if (change === null || change.method === 'log' || !change.isTodayAssumed || change.sideBySide === 'safe') return [];
   return [`If your quorums are ${today} today, a rolling restart can lose writes. Examine the change with --today.`];

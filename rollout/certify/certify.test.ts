@@ -27,10 +27,10 @@ async function answered(
   const { answer } = await certify({
     candidate: sizes(file),
     file,
-    circumstances: { ...usualCircumstances, ...(byLearners && { today: sizes('3/2/2') }) },
+    circumstances: { ...usualCircumstances, ...(byLearners && { today: sizes('3/2/2'), model: { catchesUp: true } }) },
     options: { store: join(root, store), ...(byLearners && { system: 'etcd' }) },
     source: {
-      about: { takesQuorums: true, isBuiltIn: true, controlsIntro: '' },
+      about: { model: {}, addedSettings: [], isBuiltIn: true, controlsIntro: '' },
       passedText: () => 'all held',
       changeMethod: byLearners === undefined ? 'log' : 'learners',
       obstacle: null,

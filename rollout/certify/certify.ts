@@ -14,6 +14,7 @@ import {
   todayOf,
   witnessText,
 } from '#quorums/report';
+import { upgradeCertificate } from '#upgrade';
 import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
 import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
@@ -28,6 +29,7 @@ import { failuresIn, softwareFindingsIn } from './failures.ts';
 import { statedPhases } from './phases-text.ts';
 import { required } from './proofs.ts';
 import { recordedTests } from './recorded-tests.ts';
+import { refuseImpossibleToday } from './refuse-impossible-today.ts';
 import type { Tested, TestSource } from './test-source.ts';
 
 /** The options of `quorum certify` as the user wrote them. The page repeats them. */
@@ -59,7 +61,7 @@ export type CertifyRequest = Readonly<{
 export type Certified = Readonly<{ certificate: Certificate; answer: Answer; page: string }>;
 
 /**
- * Examines a change of the quorums, tests it if the system can be given quorums, and writes a page. If the same certification was killed after a
+ * Examines a change of the quorums, tests it, and writes a page. If the same certification was killed after a
  * failure, this one only gives its answer. @throws UsageError
  */
 export async function certify(request: CertifyRequest): Promise<Certified> {
@@ -72,12 +74,6 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
   const store = resolve(options.store);
   const started = new Date();
   const place = { parent: join(store, 'certificates'), file: 'certificate.json', key: keyOf(candidate, options) };
-  const killed = AnswerFolder.takeOver(place);
-  if (killed !== null) {
-    using folder = killed.folder;
-    const doubt = 'they are those of an earlier certification that was killed. Run the command again for new tests';
-    return answerWith(folder, { ...(killed.report as StoredCertificate), isInterrupted: true, doubt }, request);
-  }
   const startMs = performance.now();
   const nowMs = (): number => performance.now() - startMs;
   const report = checkReport(candidate, { ...circumstances, today });
@@ -85,8 +81,18 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
   const isSafe = report.safety === 'safe';
   const isTodayAssumed = circumstances.today === null;
   const words = stepWords(options.system, [file, options.today]);
-  const how = { method: source.changeMethod, isTodayAssumed, model: circumstances.model ?? {}, words };
+  const { changeMethod: method, whyNotGiven } = source;
+  const how = { method, isTodayAssumed, model: circumstances.model ?? {}, words, ...(whyNotGiven && { whyNotGiven }) };
+  if (!isTodayAssumed) refuseImpossibleToday(today, candidate, how);
   const change = isSafe ? withChangedHosts(changeOf(today, candidate, how), [file, options.today]) : null;
+  const changeOver = change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change);
+  const killed = AnswerFolder.takeOver(place);
+  if (killed !== null) {
+    using folder = killed.folder;
+    const doubt = 'they are those of an earlier certification that was killed. Run the command again for new tests';
+    const stored = { ...upgradeCertificate(killed.report), change, changeOver, isInterrupted: true, doubt };
+    return answerWith(folder, stored, request);
+  }
   const ofChange = change === null ? null : changeObjection(change);
   const obstacle = source.obstacle ?? (isTodayAssumed ? null : (source.obstacleFrom?.(today) ?? null));
   const untested = whyUntested(change, obstacle);
@@ -138,7 +144,7 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
       isInterrupted: signal.aborted,
       ...source.about,
       change,
-      changeOver: change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change),
+      changeOver,
       notCovered: [...notSpecified(options), ...tests.notCovered],
     };
     const answer = answerOf({ ...certificate, proofs, passedText: passedTextOf(certificate, source) }, lost);

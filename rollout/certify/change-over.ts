@@ -1,4 +1,4 @@
-import { isProcedure } from '#definitions';
+import { isProcedure, quorumsArgument } from '#definitions';
 import {
   changeSteps,
   type MovedServer,
@@ -30,6 +30,7 @@ import {
   shortText,
   type WordedStep,
 } from './runbook/runbook.ts';
+import { withRewrites } from './runbook/with-rewrites.ts';
 
 export { stepWords } from './runbook/runbook.ts';
 export { stepLines } from './runbook/runbook-text.ts';
@@ -53,6 +54,8 @@ export type Change = Readonly<{
   disjoint: SideBySide['disjoint'];
   /** The rule by which leaders have to pick, in the change or else in its `steps`. Null: nothing depends on a rule that the model leaves open. */
   needsPick: Picks | null;
+  /** Whether every key has to be read or written again, because the model does not say that the nodes catch up by themselves. */
+  needsRewrite: boolean;
   /** The pick that makes the change unsafe, or that loses a write without `needsPick`. */
   missedPick: SideBySide['missedPick'];
   /** The servers whose numbers name other hosts afterwards. Absent: the hosts are unknown. */
@@ -63,42 +66,45 @@ export type Change = Readonly<{
   passThrough: NamedSetting | null;
   /** The runbook. Its last step has the new quorums. Empty: no safe way was found, or a procedure has nothing to do. */
   steps: readonly ChangeStep[];
-  /** The shell variables in the commands of the steps. Absent in the certificates of earlier releases, like `notes`. */
-  variables?: readonly Readonly<{ names: readonly string[]; meaning: string; isForWayBack: boolean }>[];
+  /** The shell variables in the commands of the steps. */
+  variables: readonly Readonly<{ names: readonly string[]; meaning: string; isForWayBack: boolean }>[];
   /** What the operator has to know before the first step, as sentences. */
-  notes?: readonly string[];
+  notes: readonly string[];
   /** Today's setting, for the way back. Absent: the steps are those of a procedure. */
   start?: NamedSetting;
 }>;
 
 type NamedSetting = SettingFile & Readonly<{ text: string; system: object }>;
 
-/** A step with the setting that counts after it. The certificates of earlier releases lack the optional fields. */
+/** A step with the setting that counts after it. */
 export type ChangeStep = NamedSetting &
-  Pick<WordedStep, 'action'> &
-  Partial<Pick<WordedStep, 'commands' | 'waitFor' | 'back'>> &
+  Omit<WordedStep, 'system'> &
   Readonly<{
     /** The crashes that writes survive after it, whichever nodes crash. Null: too expensive to compute. */
     crashesSurvived: number | null;
     /** The same while it is under way. A node that restarts has been subtracted, so -1 means that a restart can stop writes. */
-    crashesMeanwhile?: number | null;
-    isRestart?: boolean;
+    crashesMeanwhile: number | null;
+    isRestart: boolean;
   }>;
 
 /** The file beside the page that holds a setting to pass through, unless it has only sizes. */
 export const passThroughFile = 'pass-through.json';
 
-/** Examines the way from `today` to a safe `candidate`. Pure. */
+/** Examines the way from `today` to a safe `candidate`. `whyNotGiven` rules out settings on that way (default: none). Pure. */
 export function changeOf(
   today: QuorumSystem,
   candidate: QuorumSystem,
-  how: Pick<Change, 'method' | 'isTodayAssumed'> & Readonly<{ model?: QuorumModel; words?: StepWords }>,
+  how: Pick<Change, 'method' | 'isTodayAssumed'> &
+    Readonly<{ model?: QuorumModel; words?: StepWords; whyNotGiven?: (quorums: QuorumSystem) => string | null }>,
 ): Change {
-  const { isTodayAssumed, words = { kind: 'quorums' } } = how;
+  const { isTodayAssumed, words = { kind: 'quorums' }, whyNotGiven = (): null => null } = how;
   const method = methodOf(how.method, words, [today, candidate]);
   const model: QuorumModel = { ...(method === 'members' && { settable: 'members' }), ...how.model };
   const { safety: sideBySide, ...why } = rollingChange(today, candidate, model);
-  const calculated = { method, isTodayAssumed, sideBySide, ...why };
+  const needsRewrite = model.catchesUp !== true && quorumsArgument(today) !== quorumsArgument(candidate);
+  const completed = (runbook: Runbook): Runbook =>
+    needsRewrite && runbook.steps.length > 0 ? withRewrites(runbook, today) : runbook;
+  const calculated = { method, isTodayAssumed, sideBySide, needsRewrite, ...why };
   if (isProcedure(method))
     return {
       ...calculated,
@@ -107,19 +113,25 @@ export function changeOf(
       needsPick: null,
       missedPick: null,
       passThrough: null,
-      ...stored(procedureRunbook(method, { today, candidate }, words), today, false),
+      ...stored(completed(procedureRunbook(method, { today, candidate }, words)), today, false),
     };
-  const way = changeSteps(today, candidate, model) ?? [];
+  const canBeSet = (system: QuorumSystem): boolean => whyNotGiven(system) === null;
+  const found = changeSteps(today, candidate, model) ?? [];
+  const way = found.slice(0, -1).every(canBeSet) ? found : [];
   const only = way.length === 2 ? way[0] : undefined;
-  const between = sideBySide === 'safe' ? null : (only ?? passThrough(today, candidate, model));
+  const fitting = sideBySide === 'safe' ? null : (only ?? passThrough(today, candidate, model));
+  const between = fitting !== null && canBeSet(fitting) ? fitting : null;
   const fileOf = (system: QuorumSystem, place: number): string =>
     system === between ? passThroughFile : `step-${place + 1}.json`;
-  const changesMembers = method === 'members';
+  const { settable = 'sizes' } = model;
+  // Software that has only members changes them in a way of its own, unless its definition says that restarts do it.
+  const changesMembers = method === 'members' || (method === 'unknown' && settable === 'members');
+  const runbook = rollingRunbook({ today, settings: way, fileOf, changesMembers, settable }, words);
   return {
     ...calculated,
     needsPick: why.needsPick ?? pickNeededBy([today, ...way], model),
     passThrough: between && named(between, { name: settingName(between, passThroughFile) }),
-    ...stored(rollingRunbook({ today, settings: way, fileOf, changesMembers }, words), today, !changesMembers),
+    ...stored(completed(runbook), today, !changesMembers),
   };
 }
 
@@ -199,9 +211,13 @@ const procedureTexts: Readonly<Record<Procedure, string>> = {
     'The cluster agrees on the new members through its log, with a quorum of the old ones and one of the new ones. So these quorums need not share a node.',
 };
 
+const rewriteText =
+  'Unless your nodes catch up by themselves, waiting copies nothing, and every key has to be read or written again after each step.';
+
 /** Why the change is made in this way, for the page. */
 export function changeOverText(change: Change): string {
-  if (isProcedure(change.method)) return procedureTexts[change.method];
+  const ofKeys = change.needsRewrite ? [rewriteText] : [];
+  if (isProcedure(change.method)) return [procedureTexts[change.method], ...ofKeys].join(' ');
   return [
     // If all quorums meet, the pick of a leader decides.
     ...(change.disjoint === null && pickSentences(change).length > 0 ? [] : [sideBySideText(change)]),
@@ -209,6 +225,7 @@ export function changeOverText(change: Change): string {
     ...(change.steps.length === 0 ? [`${remedyWithoutSteps(change)}.`] : []),
     // A value with the votes of an old quorum only is invisible to the phase 1 of a setting two steps later.
     'Before each further change, wait until every node has learned all earlier decisions.',
+    ...ofKeys,
     ...(change.method === 'log' ? ['The built-in node changes its quorums while it runs ("quorum change").'] : []),
   ].join(' ');
 }

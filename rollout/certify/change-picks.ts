@@ -9,11 +9,14 @@ export function unsafeReason(change: Change): string {
 }
 
 /** What to do if there are no safe steps. */
-export function remedyWithoutSteps({ missedPick }: Change): string {
+export function remedyWithoutSteps({ missedPick, needsRewrite }: Change): string {
   if (missedPick === null || missedPick.picks === 'most-votes') return 'No setting to pass through was found';
   return [
     'No rolling restart of these nodes is safe, because a threshold fits only the fast quorums that it comes from',
     'Stop the writes, and wait until every old and new node has learned all decisions',
+    ...(needsRewrite
+      ? ['Without a log, waiting copies nothing, so copy the newest value of every key to each of them']
+      : []),
     'Then stop all nodes, and start them with the new quorums',
   ].join('. ');
 }

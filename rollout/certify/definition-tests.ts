@@ -4,18 +4,17 @@ import {
   changeMethodOf,
   isProcedure,
   type LoadedDefinition,
-  quorumModelOf,
   quorumsArgument,
   type Settings,
   type SystemDefinition,
+  statedQuorums,
   systemOf,
-  takesQuorums,
   unpassable,
   whyUnchangeable,
   withImpliedSettings,
   zooCfgNamed,
 } from '#definitions';
-import { askedSeed, invariant } from '#foundation';
+import { askedSeed } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { type QuorumSystem, safetySideBySide, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
@@ -49,35 +48,34 @@ const scenesFirstShare = 1 / 4;
 /** After this time, no further run begins to compare a failure with today's quorums. Real nodes mostly wait, so they get more. */
 const blameMs = { simulated: 120_000, real: 360_000 } as const;
 
-/** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if the options do not fit it */
+/** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if it states no quorums, or the options do not fit it */
 export async function definitionTests(
   loaded: LoadedDefinition,
   candidate: QuorumSystem,
   options: CertifyOptions & Readonly<{ system: string }>,
 ): Promise<TestSource> {
   const { definition } = loaded;
-  const model = quorumModelOf(definition);
-  // Without quorums nothing runs, so external nodes need not be reachable.
-  const system = takesQuorums(definition) ? await systemOf(loaded) : null;
+  const { model, whyNotGiven } = statedQuorums(loaded);
+  const system = await systemOf(loaded);
   const workloads = Object.keys(definition.workloads);
   const workload = ['register', 'append'].find((name) => workloads.includes(name)) ?? workloads[0] ?? 'register';
   const firstSeed = askedSeed(options.seed);
   const hasLeader = definition.leader !== undefined;
-  const addedSettings = system === null ? [] : promisedSettings(definition, options.set ?? []);
+  const addedSettings = promisedSettings(definition, options.set ?? []);
   const set = [...addedSettings, ...withImpliedSettings(definition, options.today, options.set)];
   const method = changeMethodOf(definition, settingsOf(definition, set));
-  const target: RunTarget | null = system && { ...options, set, tested: system, workload, firstSeed, hasLeader, model };
-  if (target !== null) planOf(target, candidate, { nemesis: 'none' });
+  const target: RunTarget = { ...options, set, tested: system, workload, firstSeed, hasLeader, model };
+  planOf(target, candidate, { nemesis: 'none' });
   return {
     about: {
-      takesQuorums: system !== null,
       model,
       addedSettings,
       isBuiltIn: false,
       controlsIntro: 'The same checks on the same code, set up so that it can lose a write:',
     },
     passedText,
-    ...(system !== null && { system }),
+    system,
+    whyNotGiven,
     changeMethod: method,
     hasLeader,
     obstacle: obstacleOf(definition, options),
@@ -92,14 +90,8 @@ export async function definitionTests(
     // On real nodes, the scenes for proposers and their controls take several minutes.
     defaultTimeLimit: '20m',
     drawn: { seed: String(firstSeed) },
-    defaultEnvironment: (place) => {
-      invariant(target !== null, 'only definitions with quorums need an environment');
-      return usualEnvironment(target, candidate, place);
-    },
-    perform: (request) => {
-      invariant(target !== null, 'only definitions with quorums are tested');
-      return perform({ ...target, environment: request.environment }, definition, request);
-    },
+    defaultEnvironment: (place) => usualEnvironment(target, candidate, place),
+    perform: (request) => perform({ ...target, environment: request.environment }, definition, request),
   };
 }
 
@@ -115,8 +107,6 @@ export function passedText({ controls, paths, rules }: Pick<Certificate, 'contro
 }
 
 function obstacleOf(definition: SystemDefinition, { requireContestedPick }: CertifyOptions): string | null {
-  if (!takesQuorums(definition))
-    return 'its definition declares no quorums. Add "quorums", and pass them on with {phase1} and {classic}. If it always counts a majority, add "needs: majority" and "quorumModel: { settable: members }". Without --system, the built-in node is tested';
   if (definition.claims !== undefined || requireContestedPick !== true) return null;
   return '--require-contested-pick needs the votes of the nodes, and without them no contested pick can be seen. Add "claims" to the definition';
 }

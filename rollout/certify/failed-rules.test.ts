@@ -14,7 +14,14 @@ const rules: readonly NamedRule[] = ['a', 'b', 'c', 'd'].map((id) => ({
 }));
 
 test('the first line names three rules, and tells broken ones from suspects', () => {
-  const rest = { safety: 'safe', objection: null, change: null, isInterrupted: false, passedText: '' } as const;
+  const rest = {
+    safety: 'safe',
+    objection: null,
+    isNotForRaft: false,
+    change: null,
+    isInterrupted: false,
+    passedText: '',
+  } as const;
   const answer = answerOf({ ...rest, trials: [failed], failedRules: rules, proofs: { wanted: [], shown: [] } }, null);
   expect(answer.reason).toBe('a test failed (drawn scenes): A write is lost. Broken rule: a. Suspected rules: b, c');
 });

@@ -18,11 +18,11 @@ export function failureParts(
 }
 
 /** The crashes that are no objection to the change. They stand below the answer, so that nobody overlooks them. */
-export function softwareFindingsPart({ softwareFindings = [] }: Pick<Certificate, 'softwareFindings'>): AnswerPart {
+export function softwareFindingsPart({ softwareFindings }: Pick<Certificate, 'softwareFindings'>): AnswerPart {
   return { label: 'Finding', items: softwareFindings.map(shortFailure), itemsMin: 1 };
 }
 
-export function softwareFindingsSection({ softwareFindings = [] }: Pick<Certificate, 'softwareFindings'>): Content {
+export function softwareFindingsSection({ softwareFindings }: Pick<Certificate, 'softwareFindings'>): Content {
   const items = softwareFindings.map(
     (one) => markup`${foundText(one)}<p class="command">Reproduce: <code>${one.command}</code></p>`,
   );

@@ -114,6 +114,7 @@ async function certified({
   const judged = {
     safety: 'safe',
     objection: null,
+    isNotForRaft: false,
     change: null,
     isInterrupted: false,
     passedText: passedText({ controls: evidence.controls.map(controlOf), paths: evidence.paths, rules: [] }),

@@ -61,7 +61,14 @@ async function certified(nodes: Nodes) {
     record: () => {},
   });
   const trials = await blamed(evidence);
-  const judged = { safety: 'safe', objection: null, change: null, isInterrupted: false, trials } as const;
+  const judged = {
+    safety: 'safe',
+    objection: null,
+    isNotForRaft: false,
+    change: null,
+    isInterrupted: false,
+    trials,
+  } as const;
   const { words, reason } = answerOf({ ...judged, proofs: proofsOf(evidence, rules), passedText: 'all held' }, null);
   const findings = softwareFindingsIn(trials).map(({ sentence }) => sentence);
   return { answer: `${words}: ${reason}`, findings, counts, blame: failuresIn(trials)[0]?.blame?.sentence };

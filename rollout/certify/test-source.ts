@@ -9,12 +9,14 @@ import type { Proofs } from './proofs.ts';
 
 /** The tests of one system: the built-in node or a definition. */
 export type TestSource = Readonly<{
-  about: Pick<Certificate, 'takesQuorums' | 'isBuiltIn' | 'controlsIntro' | 'model' | 'addedSettings'>;
+  about: Pick<Certificate, 'isBuiltIn' | 'controlsIntro' | 'model' | 'addedSettings'>;
   /** What the tests have shown, if they found nothing wrong and convicted all `controls`. */
   passedText(tested: Pick<Certificate, 'controls' | 'paths' | 'rules'>): string;
   /** The system that plays a failed scene again. Absent: its tests have no scenes. */
   system?: TestedSystem;
   changeMethod: ChangeMethod;
+  /** Why its nodes cannot be given these quorums; null: they can. Absent: they take any. */
+  whyNotGiven?: (quorums: QuorumSystem) => string | null;
   /** Whether its definition has `leader`. Absent: it is the built-in node. */
   hasLeader?: boolean;
   /** Why its nodes cannot be tested, with the remedy; null: they can. */

@@ -93,7 +93,7 @@ export const etcd: SystemDefinition = defineSystem({
   leaderLog: 'became leader at term',
   digest: stateHash,
   needs: 'majority',
-  quorumModel: { rounds: 'elected', settable: 'members' },
+  quorumModel: { rounds: 'elected', settable: 'members', catchesUp: true },
   promisesRecovery: true,
   actions: etcdActions,
   members: etcdMembers,

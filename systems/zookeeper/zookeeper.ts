@@ -80,7 +80,7 @@ export const zookeeper: SystemDefinition = defineSystem({
   ready: async ({ address, port }) => /^Mode: /m.test(await askServer(address, port)),
   leader: leads,
   needs: 'majority',
-  quorumModel: { rounds: 'elected', settable: 'weights' },
+  quorumModel: { rounds: 'elected', settable: 'weights', catchesUp: true },
   changeQuorums: 'rolling-restart',
   reconfigure,
   promisesRecovery: true,

@@ -24,7 +24,13 @@ import { simulatedCrashes } from './simulated-crashes.ts';
 
 /** The tests of `quorum certify` on the built-in node. */
 export const builtInTests: TestSource = {
-  about: { takesQuorums: true, isBuiltIn: true, controlsIntro: 'The same random clusters with a deliberate bug:' },
+  // Its certificate may stand for any software, so nothing is assumed about that.
+  about: {
+    model: {},
+    addedSettings: [],
+    isBuiltIn: true,
+    controlsIntro: 'The same random clusters with a deliberate bug:',
+  },
   passedText: ({ controls }) => `the tests found nothing wrong, and detected all ${controls.length} deliberate bugs`,
   changeMethod: 'log',
   obstacle: null,

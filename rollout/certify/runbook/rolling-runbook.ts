@@ -1,4 +1,4 @@
-import { nodeNames, type QuorumSystem, type ZooCfg, zooKeeperSetting } from '#quorums';
+import { nodeNames, type QuorumSystem, type Settable, type ZooCfg, zooKeeperSetting } from '#quorums';
 import { withAnd } from '#quorums/report';
 import { type Runbook, type SettingFile, type StepWords, settingName, shortText } from './runbook.ts';
 import { ZooLines } from './zoo-lines.ts';
@@ -14,6 +14,7 @@ type Way = Readonly<{
   settings: readonly QuorumSystem[];
   fileOf: (system: QuorumSystem, place: number) => string;
   changesMembers: boolean;
+  settable: Settable;
 }>;
 
 const zooCfgHeading =
@@ -21,7 +22,7 @@ const zooCfgHeading =
 
 /** One step for each setting. As in the test of the change, new nodes start first, and those that leave end last. */
 export function rollingRunbook(way: Way, words: StepWords): Runbook {
-  const { today, settings, fileOf, changesMembers } = way;
+  const { today, settings, fileOf, changesMembers, settable } = way;
   const isZooKeeper = words.kind === 'zoo.cfg' && [today, ...settings].every((one) => zooKeeperSetting(one) !== null);
   const first: Station = { system: today, file: { name: settingName(today, 'today.json') } };
   const plain = settings.map((system, place) => ({
@@ -29,20 +30,26 @@ export function rollingRunbook(way: Way, words: StepWords): Runbook {
     file: { name: settingName(system, fileOf(system, place)) },
   }));
   const [start = first, ...stations] = isZooKeeper ? zooStations(way, words) : [first, ...plain];
-  const commandsOf = changesMembers ? memberCommands : restartCommands;
+  const takesMembers = settable === 'members' && !isZooKeeper;
+  const argumentOf = ({ system, file }: Station): string => (takesMembers ? nodeNames(system).join() : file.name);
+  const commandsOf = (before: Station, after: Station): readonly string[] =>
+    changesMembers ? memberCommands(before, after) : restartCommands(before, after, argumentOf(after));
   const steps = stations.map((after, place) => {
     const before = stations[place - 1] ?? start;
-    const undo = changesMembers ? actionOf(after, before, true) : `roll out ${before.file.name}`;
+    const undo =
+      !changesMembers && (settable === 'sizes' || isZooKeeper)
+        ? `roll out ${before.file.name}`
+        : actionOf(after, before, way);
     return {
       system: after.system,
       file: after.file,
-      action: actionOf(before, after, changesMembers),
+      action: actionOf(before, after, way),
       commands: commandsOf(before, after),
       waitFor: 'Every node has to serve, and every earlier instance has to be decided and known to all nodes.',
       back: { action: undo, commands: commandsOf(after, before) },
     };
   });
-  const given = isZooKeeper ? 'the lines of the file $2' : 'the quorums $2';
+  const given = isZooKeeper ? 'the lines of the file $2' : `the ${takesMembers ? 'members' : 'quorums'} $2`;
   return {
     steps,
     today: start.file,
@@ -83,7 +90,7 @@ function zooNotes(stations: readonly Station[], words: Extract<StepWords, { kind
   ].filter((note) => note !== false);
 }
 
-function actionOf(before: Station, after: Station, changesMembers: boolean): string {
+function actionOf(before: Station, after: Station, { changesMembers, settable }: Way): string {
   const { joining, leaving } = movedNodes(before, after);
   if (changesMembers)
     return [...phrase('add', joining), ...phrase('remove', leaving)].join(', and ') || 'change nothing';
@@ -91,7 +98,7 @@ function actionOf(before: Station, after: Station, changesMembers: boolean): str
   if (old === undefined || next === undefined)
     return [
       ...phrase('add', joining),
-      `set ${shortText(after.system)} on all nodes`,
+      `set ${settingText(after.system, settable)} on all nodes`,
       ...phrase('remove', leaving),
     ].join(', and ');
   const changed = [...next].filter(([key, value]) => old.get(key) !== value).map((entry) => entry.join('='));
@@ -105,13 +112,20 @@ function actionOf(before: Station, after: Station, changesMembers: boolean): str
   ].join(', and ');
 }
 
+/** Sizes are named only to an operator who can set them. */
+function settingText(system: QuorumSystem, settable: Settable): string {
+  const nodes = withAnd(nodeNames(system));
+  if (settable === 'members') return `the members ${nodes}`;
+  return settable === 'weights' && system.kind === 'cardinality' ? `equal weights for ${nodes}` : shortText(system);
+}
+
 /** The names of nodes and of these files need no quotes. */
-function restartCommands(before: Station, after: Station): readonly string[] {
+function restartCommands(before: Station, after: Station, setting: string): readonly string[] {
   const { joining, leaving } = movedNodes(before, after);
   const staying = nodeNames(after.system).filter((node) => !joining.includes(node));
   const parts = [
-    ...joining.map((node) => `"$START" ${node} ${after.file.name}`),
-    `(for node in ${staying.join(' ')}; do "$RESTART" "$node" ${after.file.name} || exit; done)`,
+    ...joining.map((node) => `"$START" ${node} ${setting}`),
+    `(for node in ${staying.join(' ')}; do "$RESTART" "$node" ${setting} || exit; done)`,
     ...leaving.map((node) => `"$STOP" ${node}`),
   ];
   return [parts.join(' && ')];

@@ -14,7 +14,7 @@ export type RunbookRoom = Readonly<{ linesMax?: number; rest?: string }>;
 export function stepLines(change: Change, room: RunbookRoom = {}): readonly string[] {
   const { linesMax = usualLinesMax, rest = 'The page has their commands, and the way back from each.' } = room;
   if (!hasRunbook(change) || change.isTodayAssumed) return [];
-  const { steps, variables = [], notes = [] } = change;
+  const { steps, variables, notes, needsRewrite } = change;
   const numbered = (text: string, place: number): readonly string[] => hangingLines(`${place + 1}. `, text);
   const whole = [
     ...hangingLines('', `${heading(change)} First export:`),
@@ -22,23 +22,26 @@ export function stepLines(change: Change, room: RunbookRoom = {}): readonly stri
       .filter(({ isForWayBack }) => !isForWayBack)
       .flatMap(({ names, meaning }) => hangingLines(indent, `${names.join(', ')}: ${meaning}`)),
     ...steps.flatMap((step, place) => [
-      ...numbered(`${actionText(step)} ${crashesText(change, place)} To go back, ${step.back?.action}.`, place),
-      ...(step.commands ?? []).map((command) => `${indent}${command}`),
+      ...numbered(`${actionText(step)} ${crashesText(change, place)} To go back, ${step.back.action}.`, place),
+      ...step.commands.map((command) => `${indent}${command}`),
     ]),
   ];
   const short = [
     ...hangingLines('', `${heading(change)} ${rest}`),
     ...steps.flatMap((step, place) => numbered(`${actionText(step)} ${crashesText(change, place)}`, place)),
   ];
-  return [...(whole.length <= linesMax ? whole : short), ...notes.flatMap((note) => hangingLines('', note))];
+  const noted = notes.flatMap((note) => hangingLines('', note));
+  // That note may ask for something before the first step.
+  if (needsRewrite) return [...noted, ...(noted.length + whole.length <= linesMax ? whole : short)];
+  return [...(whole.length <= linesMax ? whole : short), ...noted];
 }
 
 /** The whole runbook, for the page. */
 export function runbookSection(change: Change | null): Content {
   if (change === null || !hasRunbook(change)) return null;
-  const { steps, variables = [], notes = [], start } = change;
+  const { steps, variables, notes, start } = change;
   const rows = variables.map(({ names, meaning }) => htmlRow([markup`<code>${names.join(', ')}</code>`, meaning]));
-  const shell = (commands: readonly string[] = []): Content =>
+  const shell = (commands: readonly string[]): Content =>
     commands.length > 0 && markup`<pre class="steps">${commands.join('\n')}</pre>`;
   const file = ({ name, zooCfg }: NonNullable<Change['start']>): Content =>
     zooCfg !== undefined && markup`<details><summary>${name}</summary>${shell([zooCfg])}</details>`;
@@ -47,8 +50,8 @@ export function runbookSection(change: Change | null): Content {
       step,
       place,
     ) => markup`<li><p><strong>${actionText(step)}</strong> ${crashesText(change, place)}</p>${shell(step.commands)}${file(step)}
-<p>Before you go on: ${step.waitFor ?? ''}</p>
-<details><summary>To go back, ${step.back?.action ?? ''}.</summary>${shell(step.back?.commands)}</details></li>`,
+<p>Before you go on: ${step.waitFor}</p>
+<details><summary>To go back, ${step.back.action}.</summary>${shell(step.back.commands)}</details></li>`,
   );
   return markup`<h2>Runbook</h2>
 <p>${heading(change)} Use one shell, in the folder of this page. To go back over several steps, undo the last one first, and skip what is already undone.</p>
@@ -58,18 +61,18 @@ ${htmlList(notes)}
 ${start !== undefined && file(start)}`;
 }
 
-/** The built-in node has its own command. A certificate of an earlier release has no variables. */
-function hasRunbook({ method, steps, start, variables }: Change): boolean {
+/** The built-in node has its own command. */
+function hasRunbook({ method, steps, start }: Change): boolean {
   const [first] = steps;
   const isSame = steps.length === 1 && JSON.stringify(first?.system) === JSON.stringify(start?.system);
-  return method !== 'log' && variables !== undefined && first !== undefined && !isSame;
+  return method !== 'log' && first !== undefined && !isSame;
 }
 
-function heading({ steps, start }: Change): string {
-  const restarts = steps.some(({ isRestart }) => isRestart === true) ? ', and restart one node at a time' : '';
+function heading({ steps, start, needsRewrite }: Change): string {
+  const restarts = steps.some(({ isRestart }) => isRestart) ? ', and restart one node at a time' : '';
   if (steps.length === 1) return `Go in one step${restarts}.`;
-  const each =
-    start === undefined ? 'Go on only when a step has succeeded' : 'Certify each, and let all nodes catch up after it';
+  const ofRolling = `Certify each, and ${needsRewrite ? 'go on only when it has succeeded' : 'let all nodes catch up after it'}`;
+  const each = start === undefined ? 'Go on only when a step has succeeded' : ofRolling;
   return `Go in ${steps.length} steps${restarts}. ${each}.`;
 }
 

@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { markup, screenSize } from '#foundation';
-import { majorityOf, parseQuorumSystem, parseZooCfg, type ZooCfg } from '#quorums';
-import { type Change, changeFiles, changeObjection, changeOf, stepLines } from '../change-over.ts';
+import { majorityOf, parseQuorumSystem, parseZooCfg, type QuorumSystem, type ZooCfg } from '#quorums';
+import { type Change, changeFiles, changeObjection, changeOf, changeOverText, stepLines } from '../change-over.ts';
 import { sizes } from '../testing/sizes.ts';
 import { runbookSection } from './runbook-text.ts';
 
-const rolling = { method: 'rolling-restart', isTodayAssumed: false } as const;
+const rolling = { method: 'rolling-restart', isTodayAssumed: false, model: { catchesUp: true } } as const;
 const servers = (...ids: readonly number[]): string =>
   ids.map((id) => `server.${id}=zk${id}:2888:3888;2181\n`).join('');
 const read = (text: string): ZooCfg => parseZooCfg(text, () => '');
@@ -17,19 +17,20 @@ function zooKeeperChange(...texts: readonly [today: string, candidate: string]):
   const words = { kind: 'zoo.cfg', today, candidate } as const;
   return changeOf(today.system, candidate.system, {
     ...rolling,
-    model: { rounds: 'elected', settable: 'weights' },
+    model: { rounds: 'elected', settable: 'weights', catchesUp: true },
     words,
   });
 }
 
 /** What a shell passes on to the programs of the commands, which are all replaced by one that prints it. */
 function pasted(commands: readonly string[] = []): readonly string[] {
-  const script = `zkCli.sh() { [ $# = 2 ] && tail -n 1; }; ${commands.join('\n')}`;
+  const script = `zkCli.sh() { [ $# = 2 ] && tail -n 1; }; rewrite() { echo keys; }; ${commands.join('\n')}`;
   const env = {
     PATH: '/usr/bin:/bin',
     START: 'echo',
     RESTART: 'echo',
     STOP: 'echo',
+    REWRITE: 'rewrite',
     HOST_4: 'a $b',
     CLIENT_PORT: '2999',
   };
@@ -40,7 +41,7 @@ describe('a rolling restart', () => {
   test('has commands, the crashes during a restart, and a way back', () => {
     const change = changeOf(sizes('3/2/2'), sizes('4/3/3'), rolling);
     const [step] = change.steps;
-    expect([pasted(step?.commands), pasted(step?.back?.commands)]).toEqual([
+    expect([pasted(step?.commands), pasted(step?.back.commands)]).toEqual([
       ['n4 4/3/3', 'n1 4/3/3', 'n2 4/3/3', 'n3 4/3/3'],
       ['n1 3/2/2', 'n2 3/2/2', 'n3 3/2/2', 'n4'],
     ]);
@@ -63,7 +64,7 @@ describe('a rolling restart', () => {
     expect(changeObjection(change)?.reason).toMatch(
       /n1 and n2 \(new\) share no node .* pass through weights 1,1,1,1,0 /,
     );
-    expect(change.steps.map(({ action, back }) => [action, back?.action])).toEqual([
+    expect(change.steps.map(({ action, back }) => [action, back.action])).toEqual([
       ['set group.1=1:2:3:4:5 and weight.5=0 on all servers', 'roll out today.cfg'],
       ['set weight.1=2 on all servers', 'roll out step-1.cfg'],
     ]);
@@ -95,6 +96,46 @@ describe('a rolling restart', () => {
   });
 });
 
+describe('nodes that may not catch up by themselves', () => {
+  const unstated = { ...rolling, model: {} };
+  const weights = (...all: readonly number[]): QuorumSystem =>
+    parseQuorumSystem({ system: 'weighted', weights: all, phase1: 3, classic: 3 });
+
+  test.each<[string, QuorumSystem, QuorumSystem]>([
+    ['growing', sizes('3/2/2'), sizes('5/3/3')],
+    ['shrinking', sizes('5/3/3'), sizes('3/2/2')],
+    ['replacing', sizes('3/2/2'), majorityOf(['n1', 'n2', 'n4'])],
+    ['other sizes', sizes('5/3/3'), sizes('5/4/3')],
+    ['other weights', weights(2, 1, 1, 1), weights(1, 1, 1, 2)],
+    ['a grid', sizes('6/4/4'), { kind: 'grid', rows: 2, columns: 3, fastColumns: null }],
+  ])('rewrite every key at the end of each step for %s, and of its way back', (_, today, candidate) => {
+    const change = changeOf(today, candidate, unstated);
+    const instructions = change.steps.flatMap((step) => [step, step.back]);
+    expect(
+      new Set(instructions.map(({ action, commands }) => `${action.slice(-29)}: ${pasted(commands).at(-1)}`)),
+    ).toEqual(new Set(['read or write every key again: keys']));
+    const [screen, page] = [stepLines(change).join(' '), markup`${runbookSection(change)}`.text];
+    for (const text of [screen, page]) expect(text).toMatch(/before\s+step 1 too.*always\s+writes the value back/);
+    expect(changeOverText(change)).toContain('every key has to be read or written again');
+  });
+
+  test('rewrite after the steps of a procedure that change the quorums', () => {
+    const { steps } = changeOf(sizes('3/2/2'), sizes('4/3/3'), { ...unstated, method: 'learners' });
+    expect(steps.map(({ commands }) => commands)).toEqual([['"$LEARN" n4'], ['"$PROMOTE" n4 && "$REWRITE"']]);
+  });
+
+  test('copy every key if all of them have to stop', () => {
+    const change = changeOf(sizes('5/3/3/5'), sizes('5/3/3/4'), { ...rolling, model: { picks: 'threshold' } });
+    expect(changeObjection(change)?.reason).toMatch(/copy the newest value of every key .* Then stop all nodes/);
+  });
+});
+
+test('no step has quorums that the nodes cannot be given', () => {
+  const whyNotGiven = (quorums: QuorumSystem): string | null => (quorums.kind === 'explicit' ? 'only grids' : null);
+  const grid = { kind: 'grid', rows: 2, columns: 3, fastColumns: null } as const;
+  expect(changeOf(sizes('6/4/4'), grid, { ...rolling, whyNotGiven })).toMatchObject({ steps: [], passThrough: null });
+});
+
 describe('reconfig', () => {
   const three = live + servers(1, 2, 3);
   const observer = 'server.4=zk4:2888:3888:observer;2181';
@@ -105,7 +146,7 @@ describe('reconfig', () => {
   const requests = (change: Change): readonly (readonly string[])[] =>
     change.steps
       .filter(({ action }) => action.startsWith('change'))
-      .map(({ commands, back }) => [commands, back?.commands].flatMap(pasted));
+      .map(({ commands, back }) => [commands, back.commands].flatMap(pasted));
 
   test.each([
     [three, servers(1, 2, 3, 4, 5), `-add ${listed(4, 5)}`, '-remove 4,5'],
@@ -145,7 +186,7 @@ describe('reconfig', () => {
     "depends on today's file, and a note says what the new one changes about that, %#",
     (today, candidate, method, note) => {
       const change = zooKeeperChange(today, candidate);
-      expect([change.method, change.notes?.join(' ')]).toEqual([method, expect.stringContaining(note)]);
+      expect([change.method, change.notes.join(' ')]).toEqual([method, expect.stringContaining(note)]);
     },
   );
 
@@ -156,7 +197,7 @@ describe('reconfig', () => {
 });
 
 describe('learners', () => {
-  const etcd = { method: 'learners', isTodayAssumed: false, words: { kind: 'etcdctl' } } as const;
+  const etcd = { ...rolling, method: 'learners', words: { kind: 'etcdctl' } } as const;
 
   test('replace a member of etcd after its removal, and nothing speaks of a restart', () => {
     const change = changeOf(sizes('3/2/2'), majorityOf(['n1', 'n2', 'n-4']), etcd);
@@ -175,12 +216,9 @@ describe('learners', () => {
   });
 
   test('of another system are added by the scripts of its operator', () => {
-    const { steps, variables } = changeOf(sizes('3/2/2'), sizes('4/3/3'), {
-      method: 'learners',
-      isTodayAssumed: false,
-    });
+    const { steps, variables } = changeOf(sizes('3/2/2'), sizes('4/3/3'), { ...rolling, method: 'learners' });
     expect(steps.map(({ commands }) => commands)).toEqual([['"$LEARN" n4'], ['"$PROMOTE" n4']]);
-    expect(variables?.flatMap(({ names }) => names)).toEqual(['LEARN', 'PROMOTE', 'REMOVE']);
+    expect(variables.flatMap(({ names }) => names)).toEqual(['LEARN', 'PROMOTE', 'REMOVE']);
   });
 
   test('lose their commands on a screen that is too small for them', () => {
