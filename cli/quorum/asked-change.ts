@@ -20,7 +20,7 @@ export async function askedChange(
     await import('#rollout');
   const asked = withImpliedSystem(file, given);
   const { system } = asked;
-  const stated = system === undefined ? null : await quorumsOfSystem(system);
+  const stated = await quorumsOfSystem(system);
   const method = stated?.changeMethod ?? 'unknown';
   const how = { method, model: { ...model, ...stated?.model }, ...(stated && { whyNotGiven: stated.whyNotGiven }) };
   await refuseUnsettable(candidate, model, asked);

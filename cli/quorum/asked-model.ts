@@ -17,7 +17,7 @@ export async function askedModel(
 ): Promise<QuorumModel> {
   const model = {
     ...impliedModel(today, ...named),
-    ...(system !== undefined && (await quorumsOfSystem(system)).model),
+    ...(await quorumsOfSystem(system))?.model,
   };
   if (rounds === undefined) return model;
   const asked = oneOf('--rounds', rounds, ['owned', 'elected'] as const);
@@ -40,12 +40,15 @@ export async function refuseUnsettable(
   model: QuorumModel,
   { system }: AskedModel,
 ): Promise<void> {
-  const why = system === undefined ? null : (await quorumsOfSystem(system)).whyNotGiven(quorums);
+  const why = (await quorumsOfSystem(system))?.whyNotGiven(quorums) ?? null;
   if (why !== null && examineQuorums(quorums, model).safety !== 'unsafe') throw new UsageError(why);
 }
 
-/** The systems take long to load, so only `--system` loads them. @throws UsageError if it states no quorums */
-export async function quorumsOfSystem(system: string): ReturnType<NamedSystem['quorums']> {
+/** Null: no system is named. The systems take long to load, so only `--system` loads them. @throws UsageError if it states no quorums */
+export async function quorumsOfSystem(
+  system: string | undefined,
+): Promise<Awaited<ReturnType<NamedSystem['quorums']>> | null> {
+  if (system === undefined) return null;
   const { systemNamed } = await import('#systems');
   return systemNamed(system).quorums();
 }

@@ -20,7 +20,7 @@ export async function listCommand(nodes: string, options: ListOptions): Promise<
   const prefer = options.prefer === undefined ? 'crashes' : oneOf('--prefer', options.prefer, preferences);
   const model = await askedModel(options);
   const count = wholeNumber('the number of nodes', nodes, 1, nodesMax);
-  const stated = options.system === undefined ? null : await quorumsOfSystem(options.system);
+  const stated = await quorumsOfSystem(options.system);
   const withFast = { kind: 'cardinality', ...majority(count), fast: count } as const;
   const canBeFast = (model.settable ?? 'sizes') === 'sizes' && (stated?.whyNotGiven(withFast) ?? null) === null;
   const hasFastRounds = options.classicOnly !== true && canBeFast;
