@@ -11,7 +11,7 @@ concurrency:
 jobs:
   tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: 70
+    timeout-minutes: 50
     steps:
       - uses: actions/checkout@v7
         with:

@@ -8,14 +8,7 @@
 export type CaseKind = 'computing' | 'waiting' | 'alone';
 
 /** The tests of a case are in `NAME.acceptance.test.ts`. `seconds`: its duration on a machine with two cores. */
-export type Case = Readonly<{ name: string; kind: CaseKind; seconds: number; subject: string }> & Demands;
-
-type Demands = Readonly<{
-  /** Why the case can fail without a bug. CI never runs such a case. */
-  dependsOn?: string;
-  /** The programs that it needs, and that `.ci/run` does not install. */
-  programs?: readonly string[];
-}>;
+export type Case = Readonly<{ name: string; kind: CaseKind; seconds: number; subject: string }>;
 
 /** The whole suite has to fit into this time. */
 export const suiteSecondsMax: number = 140 * 60;
@@ -42,6 +35,9 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['kubernetes-guest', 'alone', 340, 'rights, security levels and leftovers in a real cluster'],
   ['kubernetes-nodes', 'alone', 560, 'nodes in the pods of a real cluster'],
   ['kubernetes-workers', 'alone', 660, 'hunts and nightly runs on the workers of a real cluster'],
+  ['laptop-certify', 'waiting', 90, 'a certificate in Docker, without root and without the simulator'],
+  ['laptop-nightly', 'waiting', 110, 'a red and a green night in Docker, without root and without the simulator'],
+  ['laptop-replay', 'waiting', 110, 'a failure and its fix in Docker, without root and without the simulator'],
   ['manual', 'waiting', 820, 'the pages of the manual that the long tests leave out'],
   ['moved-from-a-mac', 'alone', 140, 'simulations of a command that believes that it runs on macOS'],
   ['moved-simulations', 'computing', 100, 'simulations that move into a privileged container'],
@@ -65,45 +61,22 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['upgraded-images', 'waiting', 70, 'the fault "upgrade" in Docker'],
 ];
 
-const speed = 'the speed of the machine';
-
-const demands: Readonly<Record<string, Demands>> = {
-  arm64: { programs: ['qemu-system-aarch64'] },
-  'as-in-docker': { dependsOn: speed },
-  'built-in-node-docker': { dependsOn: speed },
-  'dqlite-story': { dependsOn: 'downloaded sources' },
-  'findings-docker': { dependsOn: 'luck' },
-  'findings-simulated': { dependsOn: 'luck', programs: ['patroni'] },
-  'findings-weak-settings': { dependsOn: 'luck' },
-  'fresh-machine': { dependsOn: 'a downloaded Debian' },
-  'kubernetes-guest': { dependsOn: speed },
-  'kubernetes-nodes': { dependsOn: speed },
-  'kubernetes-workers': { dependsOn: speed },
-  manual: { dependsOn: speed, programs: ['pg_ctlcluster'] },
-  'moved-simulations': { dependsOn: speed },
-  rollout: { dependsOn: speed },
-  runbooks: { dependsOn: speed, programs: ['etcdctl'] },
-  'same-verdicts': { dependsOn: speed },
-};
-
 /** The cases of the whole suite. */
 export const cases: readonly Case[] = rows.map(([name, kind, seconds, subject]) => ({
   name,
   kind,
   seconds,
   subject,
-  ...demands[name],
 }));
 
-/** CI runs these each time. They repeat parts of other cases, so the whole suite leaves them out. */
-export const shortCases: readonly Case[] = [
-  { name: 'short-crossed-checks', kind: 'computing', seconds: 120, subject: 'a part of crossed-checks' },
-  { name: 'short-declared-checks', kind: 'computing', seconds: 120, subject: 'a part of declared-checks' },
-];
+/** A case that takes longer hangs, and fails. The factor allows for a slow and busy machine. */
+export function secondsMax({ seconds }: Case): number {
+  return 4 * seconds + 120;
+}
 
 /** The case with this name, or those whose names begin with these words: `kubernetes` names three. */
 export function casesNamed(words: string): readonly Case[] {
-  return [...cases, ...shortCases].filter(({ name }) => `${name}-`.startsWith(`${words}-`));
+  return cases.filter(({ name }) => `${name}-`.startsWith(`${words}-`));
 }
 
 /** Relative to the project's directory. */

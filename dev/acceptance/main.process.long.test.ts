@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { casesNamed, secondsMax } from './cases.ts';
 import { projectDirectory } from './testing/shell.ts';
 
 const acceptance = (args: readonly string[], root = projectDirectory) =>
@@ -30,9 +31,6 @@ test.each([
   ['25', 'there is no case "25".'],
   ['--except 25', 'there is no case "25".'],
   ['races --except races', '--except leaves no case.'],
-  ['--turn 2027-01-01', '--turn needs --seconds.'],
-  ['--seconds 5m', '--seconds needs a whole number'],
-  ['--seconds 5 --turn monday', '--turn needs a day'],
   ['--short', "Unknown option '--short'."],
 ])('"%s" is refused in one line', async (words, sentence) => {
   const { exitCode, stderr } = await acceptance(words.split(' '));
@@ -44,13 +42,14 @@ const vitest = `#!/bin/sh
 case $4 in
   */races.*) echo '{"passed":3,"failed":0,"skipped":0}' >"$BALLOTPROOF_TEST_COUNTS" ;;
   */roles.*) echo '{"passed":1,"failed":2,"skipped":0}' >"$BALLOTPROOF_TEST_COUNTS"; printf 'noise\\n⎯⎯ Failed Tests\\nwhy\\n'; exit 1 ;;
-  */fuzzers.*) cat earlier-tests; sh -c 'trap "echo ended >>events; exit" TERM; kill -USR2 $0; while :; do sleep 1; done' $PPID & wait ;;
+  */fuzzers.*) sh -c 'trap "echo ended >>events; exit" TERM; kill -USR2 $0; while :; do sleep 1; done' $PPID & wait ;;
   *) kill -KILL $$ ;;
 esac`;
 
-/** Replaces the timer of a turn, so that its time is up at SIGUSR2. */
+/** Replaces the timer of `fuzzers`, so that its time is up at SIGUSR2. */
+const limitMs = secondsMax(casesNamed('fuzzers')[0] ?? expect.unreachable()) * 1000;
 const clock = `const real = setTimeout;
-globalThis.setTimeout = (call, ms) => { if (ms === 999_000) process.on('SIGUSR2', call); return real(call, ms); };`;
+globalThis.setTimeout = (call, ms) => { if (ms === ${limitMs}) process.on('SIGUSR2', call); return real(call, ms); };`;
 
 function projectWithStubs(): Disposable & Readonly<{ path: string }> {
   const copy = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-acceptance-'));
@@ -66,23 +65,15 @@ function projectWithStubs(): Disposable & Readonly<{ path: string }> {
   return copy;
 }
 
-test.each([
-  [' ✓ a test', 'Not finished', 0],
-  [' × a test', 'Failed', 1],
-])('a case that overruns its turn after "%s" is stopped and cleaned up: %s', async (earlier, label, failed) => {
+test('a case that does not finish in time is stopped, is cleaned up, and fails', async () => {
   using copy = projectWithStubs();
-  writeFileSync(join(copy.path, 'earlier-tests'), `${earlier}\n`);
-  const { exitCode, stdout } = await acceptance(
-    'races fuzzers roles --seconds 999 --turn 1970-01-01'.split(' '),
-    copy.path,
-  );
-  expect([exitCode, ...stdout.split('\n').slice(-5)]).toEqual([
-    failed,
+  const { exitCode, stdout } = await acceptance(['races', 'fuzzers'], copy.path);
+  expect([exitCode, ...stdout.split('\n').slice(-4)]).toEqual([
+    1,
     'Passed: races',
-    `${label}: fuzzers`,
-    'Not started: roles',
-    'Reproduce: npm run acceptance -- fuzzers roles',
-    `3 passed, ${failed} failed`,
+    'Not finished: fuzzers',
+    'Reproduce: npm run acceptance -- fuzzers',
+    '3 passed, 1 failed',
   ]);
   expect(readFileSync(join(copy.path, 'events'), 'utf8')).toBe('ended\nclean');
 });

@@ -7,7 +7,6 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
-  statSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,21 +15,12 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { engineOrThrow } from '#harness/cluster';
 import { asUser } from '#harness/cluster/testing';
+import { asNobody, nobody, withoutUserNamespaces } from './testing/laptop-user.ts';
 
-// The user `nobody` may use the engine, but cannot simulate: the kernel gives no user namespace to a process under `chroot`. Its new root is
-// a copy of the old one in a private mount namespace, so the machine is not changed. The case needs root.
+// The user `nobody` may use the engine, but cannot simulate. The case needs root.
 
 const root = join(import.meta.dirname, '../..');
 const program = join(root, 'bin/ballotproof.mjs');
-const nobody = 65_534;
-const confined = [
-  'unshare',
-  '--mount',
-  'sh',
-  '-c',
-  'mount --rbind / /mnt && exec chroot /mnt env -C "$PWD" "$@"',
-  'sh',
-];
 const simulated = '--system ./my-kv-process.yaml --environment sim';
 const withPower = '--nemesis power@n1 --nemesis-interval 1 --time-limit 2 --rate 30 --op-timeout 0.5';
 const failing = `run register ${simulated} --seed 1 ${withPower}`;
@@ -51,12 +41,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 type Manner = Readonly<{ before?: readonly string[]; env?: Readonly<Record<string, string>>; input?: string }>;
 
-function asNobody(): readonly string[] {
-  const { gid } = statSync('/var/run/docker.sock');
-  return ['setpriv', `--reuid=${nobody}`, `--regid=${nobody}`, `--groups=${gid}`];
-}
-
-function start(line: string, { before = [...confined, ...asNobody()], env, input }: Manner = {}) {
+function start(line: string, { before = [...withoutUserNamespaces, ...asNobody()], env, input }: Manner = {}) {
   const command = [process.execPath, program, ...line.split(' ')];
   // `script` gives the command a terminal.
   const [file = '', ...args] = [
@@ -114,7 +99,7 @@ test('a seed gives the same run in the container as outside, and its failure rep
 }, 600_000);
 
 test('the capabilities of the container are enough without any user namespace', async () => {
-  const before = [...confined, ...asUser(`${nobody}:${nobody}`, [])];
+  const before = [...withoutUserNamespaces, ...asUser(`${nobody}:${nobody}`, [])];
   const { stdout, stderr } = await start('replay outside/latest', {
     before,
     env: { BALLOTPROOF_CONTROLLER: 'stand-in' },

@@ -1,6 +1,6 @@
 import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { aborted, stripVTControlCharacters } from 'node:util';
+import { aborted } from 'node:util';
 import { execa } from 'execa';
 import { type Case, caseFile } from './cases.ts';
 import { endProcessGroup } from './testing/end-process-group.ts';
@@ -9,7 +9,7 @@ import { projectDirectory } from './testing/shell.ts';
 /** The tests of a case, by their results. */
 export type Counts = Readonly<{ passed: number; failed: number; skipped: number }>;
 
-/** Of a case that was stopped, only the tests that had failed by then are counted. */
+/** A case that was stopped counts as one failure. */
 export type CaseResult = Counts & Readonly<{ isFinished: boolean }>;
 
 /** `directory` is for the files of its tests, and stays only if one fails or is stopped. `log` null: its output goes to that of this process. */
@@ -34,8 +34,7 @@ export async function runCase(one: Case, { directory, log }: CasePlace, signal: 
     env: { ACCEPTANCE_DIRECTORY: directory, BALLOTPROOF_TEST_COUNTS: countsFile },
   });
   const ended = await Promise.race([vitest, aborted(signal, vitest).then(() => null)]);
-  const counts =
-    ended === null ? { passed: 0, failed: failuresIn(log), skipped: 0 } : readCounts(countsFile, ended.exitCode);
+  const counts = ended === null ? { passed: 0, failed: 1, skipped: 0 } : readCounts(countsFile, ended.exitCode);
   if (ended === null && vitest.pid !== undefined) await endProcessGroup(vitest.pid);
   if (descriptor !== null) closeSync(descriptor);
   // An interrupt kills the workers of Vitest before they can stop their programs. The folder has one file for each.
@@ -44,11 +43,6 @@ export async function runCase(one: Case, { directory, log }: CasePlace, signal: 
 
   if (ended !== null && counts.failed === 0) rmSync(directory, { recursive: true, force: true });
   return { ...counts, isFinished: ended !== null };
-}
-
-/** Vitest marks each failed test in its log at once. */
-function failuresIn(log: string | null): number {
-  return log === null ? 0 : (stripVTControlCharacters(readFileSync(log, 'utf8')).match(/^ × /gm)?.length ?? 0);
 }
 
 /** Removes the nodes, networks and disks of runs that had no time to do so. */
