@@ -11,13 +11,13 @@ const correct = `run register --system ./my-kv-compose.yaml --nemesis partition:
 test('a user gets a green and a red night in Docker', { tags: ['root', 'docker', 'compose'] }, async ({ shell }) => {
   const laptop = await openLaptop(shell);
   addCachedStore(laptop);
-  const night = (name: string, suite: object, status: number) => {
-    writeFileSync(join(laptop.project, `${name}.yaml`), JSON.stringify(suite));
+  const night = (name: string, command: string, status: number) => {
+    writeFileSync(join(laptop.project, `${name}.yaml`), `time-limit: 50s\ntests:\n  - ${command}\n`);
     return laptop.run(`npx ballotproof nightly ${name}.yaml --store ${name}`, status);
   };
 
-  const green = await night('green', { 'time-limit': '50s', controls: [broken], tests: [correct] }, 0);
+  const green = await night('green', correct, 0);
   expect(green.stdout).toMatch(/^GREEN/);
-  const red = await night('red', { 'time-limit': '30s', tests: [broken] }, 1);
+  const red = await night('red', broken, 1);
   expect(red.stdout).toMatch(/^RED: \d+ new finding[^]*^New: +Stale read/m);
 });
