@@ -17,18 +17,24 @@ const contents = [
   { lacks: 'all runs', leftOut: () => runsIn('store') },
 ];
 
+/** The files in the folder of a node that Ballotproof itself writes, without secrets. */
+const hiddenFile = /^(?:node\.log(?:\.(?:cut|hidden|json))?|log-times\.json|version\.txt)$/;
+
 if (existsSync('store')) {
+  const unchecked = uncheckedIn('store');
   // These lines take their room on the disk before the archive does.
   appendFileSync(env.GITHUB_OUTPUT, 'archive=\n');
   appendFileSync(env.GITHUB_STEP_SUMMARY, '\n');
-  const packed = contents.find(({ leftOut }) => pack(leftOut()));
+  const packed = contents.find(({ leftOut }) => pack(leftOut(), unchecked));
   if (packed !== undefined) appendFileSync(env.GITHUB_OUTPUT, `archive=${archive}\n`);
   appendFileSync(env.GITHUB_STEP_SUMMARY, `${advice(packed)}\n`);
 }
 
 /** Returns whether the archive is complete. */
-function pack(leftOut) {
-  const args = ['--ignore-failed-read', '--anchored', '--no-wildcards', '--exclude-from=-', '-czf', archive, 'store'];
+function pack(leftOut, unchecked) {
+  // A node chooses these names, which may have line breaks.
+  const excludes = ['--exclude-from=-', ...unchecked.map((path) => `--exclude=${path}`)];
+  const args = ['--ignore-failed-read', '--anchored', '--no-wildcards', ...excludes, '-czf', archive, 'store'];
   const options = { input: leftOut.join('\n'), timeout: timeoutMs, maxBuffer: Infinity, encoding: 'utf8' };
   const { status, stderr } = spawnSync('tar', args, options);
   // The system under test chooses the names in these messages, and GitHub takes "##[" for a command.
@@ -39,10 +45,33 @@ function pack(leftOut) {
 }
 
 function runsIn(folder) {
-  if (existsSync(join(folder, 'plan.json'))) return [folder];
+  return existsSync(join(folder, 'plan.json')) ? [folder] : foldersIn(folder).flatMap(runsIn);
+}
+
+/** What the nodes and checks of unfinished runs have written. The store may be older than this job, so nothing says that it is masked. */
+function uncheckedIn(folder) {
+  const inside = (...names) => join(folder, ...names);
+  if (['observations.json', 'results.json'].every((name) => existsSync(inside(name)))) return [];
+  const others = foldersIn(folder).filter((path) => path !== inside('nodes'));
+  // The folder of a workload may have that name too.
+  const nodes = foldersIn(inside('nodes')).filter((path) => !existsSync(join(path, 'plan.json')));
+  if (nodes.length === 0) return foldersIn(folder).flatMap(uncheckedIn);
+  const matching = (path, isWanted) => entriesIn(path).flatMap(({ name }) => (isWanted(name) ? join(path, name) : []));
+  return [
+    ...nodes.flatMap((node) => matching(node, (name) => !hiddenFile.test(name))),
+    ...matching(folder, (name) => name === 'cores'),
+    ...matching(inside('commands'), (name) => name.startsWith('history')),
+    ...others.flatMap(uncheckedIn),
+  ];
+}
+
+function foldersIn(folder) {
+  return entriesIn(folder).flatMap((entry) => (entry.isDirectory() ? join(folder, entry.name) : []));
+}
+
+function entriesIn(folder) {
   try {
-    const entries = readdirSync(folder, { withFileTypes: true });
-    return entries.filter((entry) => entry.isDirectory()).flatMap(({ name }) => runsIn(join(folder, name)));
+    return readdirSync(folder, { withFileTypes: true });
   } catch {
     return [];
   }

@@ -125,6 +125,24 @@ test('a job that GitHub has to kill has its summary, its caches and its archive'
   expect(filesIn(outputs['archive'])).toContain('store/nights/1/junit.xml');
 });
 
+test('the archive has the logs of an unfinished run, but nothing that its nodes have written', async () => {
+  const { job, write } = runnerWith('');
+  const kept = [
+    ...['plan.json', 'results.json', 'nodes/n1/node.log', 'commands/1-check.log'].map((name) => `set/killed/${name}`),
+    ...['observations.json', 'results.json', 'nodes/n1/data/settings'].map((name) => `set/whole/${name}`),
+    'checks/1/run-1/set/killed/nodes/n1/node.log',
+  ];
+  const ofNodes = ['data/settings', 'disk.img', 'two\nlines', 'back\\slash*'].map((name) => `nodes/n1/${name}`);
+  const others = [
+    ...[...ofNodes, 'cores/n1-kv-7/core', 'commands/history.json'].map((name) => `set/killed/${name}`),
+    'checks/1/nodes/n1/data/settings',
+    'checks/1/run-1/set/killed/nodes/n1/data/settings',
+  ];
+  for (const name of [...kept, ...others]) write(`project/store/${name}`, '');
+  const files = filesIn((await job('hunt')).outputs['archive']).match(/(?<=^store\/).*[^/\n]$/gm);
+  expect(files?.toSorted()).toEqual(kept.toSorted());
+});
+
 test('the job reports a killed command whose programs keep its output open', async () => {
   const { job, write } = runnerWith(`${failingNight}
     (await import('node:child_process')).spawn(process.execPath, ['-e', "${lingering}"], { stdio: 'inherit' });

@@ -14,8 +14,13 @@ export const fullStores: Channel = channel('ballotproof:full-store');
 /** With more room than this, a write has failed on another disk. */
 const roomyBytes = 2 ** 26;
 
+const wordings = {
+  store: ['the store', 'choose another --store'],
+  temporary: ['the temporary folder, in which nodes with secrets write,', 'set TMPDIR to a folder on another disk'],
+} as const;
+
 /** The error for the disk of `folder` if that takes no more data, or if `error` comes from a write that it has refused; null: neither. */
-export function storeFull(folder: string, error?: unknown): StoreFull | null {
+export function storeFull(folder: string, error?: unknown, kind: 'store' | 'temporary' = 'store'): StoreFull | null {
   let at = resolve(folder);
   while (!existsSync(at)) at = dirname(at);
   const isTight = (): boolean => {
@@ -25,9 +30,8 @@ export function storeFull(folder: string, error?: unknown): StoreFull | null {
   if (!(lacksRoom(error) && orElse(isTight, false)) && !lacksRoom(errorOfWrite(at))) return null;
   while (at !== dirname(at) && statSync(dirname(at)).dev === statSync(at).dev) at = dirname(at);
   fullStores.publish(at);
-  return new StoreFull(
-    `the disk of the store is full: it is mounted at ${at}. Make room there, or choose another --store.`,
-  );
+  const [name, remedy] = wordings[kind];
+  return new StoreFull(`the disk of ${name} is full: it is mounted at ${at}. Make room there, or ${remedy}.`);
 }
 
 /** Whether the error, or a cause of it, is that of a write to a full disk. */

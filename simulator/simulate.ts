@@ -15,6 +15,7 @@ import { Spin, TimingSpin } from './refusals/spin.ts';
 import { Watchdog } from './refusals/watchdog.ts';
 import { runWorld } from './run-world.ts';
 import type { CoreChoice } from './sandbox/core-choice.ts';
+import { hasPrivateNodes, saveNodeFolders } from './sandbox/private-nodes.ts';
 import { World } from './world.ts';
 
 /** What lasts from run to run. `cpuBeforeMs`: the time of the earlier runs. `program`: that of `inner` in the request. */
@@ -97,6 +98,7 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
   for (const host of world.hosts) killProcesses([...host.processes.values()]);
   for (const host of world.hosts) host.log.save();
   for (const { disk } of world.nodes) disk?.save();
+  if (hasPrivateNodes(request)) saveNodeFolders(request);
   world.reached?.save();
   const offDisk = world.nodes.flatMap(({ uses }) => uses.offDisk);
   const threads = world.threadStacks.named();

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { declaresMembers, type LoadedDefinition, storedSetting, testedDefinition } from '#definitions';
-import { counted, exitStatus, maskData, NodeLost, shellQuoted, toCopy, UsageError } from '#foundation';
+import { counted, exitStatus, NodeLost, shellQuoted, toCopy, UsageError } from '#foundation';
 import { environmentNamed } from '#harness/cluster';
 import {
   type CheckFinding,
@@ -86,8 +86,6 @@ export async function checkSystemCommand(
       if (!(error instanceof NodeLost)) throw error;
       report.end([{ items: [`UNKNOWN: ${error.message}.`] }], { unknown: error.message });
       return exitStatus.unknown;
-    } finally {
-      maskData(directory, test.system.secrets);
     }
   }
   if (hasRun) {

@@ -2,7 +2,7 @@ import { fstatSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { testedDefinition } from '#definitions';
-import { exitStatus, maskData, UsageError } from '#foundation';
+import { exitStatus, UsageError } from '#foundation';
 import { environmentNamed, removeAllLeftOvers, startWatchdog } from '#harness/cluster';
 import { calmCheckOptions, firstOperations } from '#harness/doctor';
 import { type PlannedTest, traitsOf, usualEnvironment } from '#harness/plan';
@@ -64,8 +64,6 @@ export async function systemUp(source: string, options: UpOptions): Promise<numb
     cluster.lost?.throwIfAborted();
   } catch (error) {
     if (!stop.aborted || interrupts.abandon.aborted) throw error;
-  } finally {
-    maskData(directory, system.secrets);
   }
   if (failures.size === 0) folder.remove(directory);
   else say(`The nodes are removed. Their logs stay in ${directory}`);

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { isFailedAssertion, type SeenAssertion } from '#checker';
-import { orElse } from '#foundation';
+import { orElse, type Secrets } from '#foundation';
 import { AssertionFiles, withAssertionVariables } from '#harness/cluster';
 import { NodeFiles } from '#harness/stored';
 import type { CollectedAssertions, SeenSetUp } from '#interfaces';
@@ -20,6 +20,11 @@ export class SdkOutput implements Disposable {
   readonly #searched = new Map<string, Readonly<{ service: string; size: number }>>();
   /** Null: the first half of the test is not over. */
   #firstHalf: Readonly<{ untilNs: number; sizes: OutputMark }> | null = null;
+  readonly #secrets: Secrets;
+
+  constructor(secrets: Secrets) {
+    this.#secrets = secrets;
+  }
 
   /** Creates the files of `writer` in the directory of a service. Returns the variables that name them. */
   open(
@@ -29,7 +34,7 @@ export class SdkOutput implements Disposable {
   ): Readonly<Record<string, string>> {
     const { assertions } = new NodeFiles(directory);
     const folder = join(assertions, writer);
-    const files = new AssertionFiles({ node: basename(directory), folder, secrets: {}, isSimulated: true });
+    const files = new AssertionFiles({ node: basename(directory), folder, secrets: this.#secrets, isSimulated: true });
     symlinkSync('sdk.jsonl', join(folder, 'sdk.json')); // its name in older set-ups
     this.#folders.add(assertions);
     this.#files.push(files);

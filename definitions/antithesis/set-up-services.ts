@@ -1,4 +1,4 @@
-import { UsageError, waitUntil } from '#foundation';
+import { type Secrets, UsageError, waitUntil } from '#foundation';
 import { exitText, NodeFiles } from '#harness/stored';
 import type { Exit, RunningService, ServiceHooks } from '#interfaces';
 import { SdkOutput } from './sdk-output.ts';
@@ -9,7 +9,7 @@ const signalTimeoutMs = 300_000;
 
 /** The services of a set-up in one simulation. They count as started when one of them has signalled it. */
 export class SetUpServices implements ServiceHooks, Disposable {
-  readonly output: SdkOutput = new SdkOutput();
+  readonly output: SdkOutput;
   readonly stopFaults: StopFaults = new StopFaults();
   all: readonly RunningService[] = [];
   commands: readonly TestCommand[] = [];
@@ -19,7 +19,8 @@ export class SetUpServices implements ServiceHooks, Disposable {
   /** The targets of faults. */
   readonly #nodes: readonly string[];
 
-  constructor(nodes: readonly string[]) {
+  constructor(nodes: readonly string[], secrets: Secrets = {}) {
+    this.output = new SdkOutput(secrets);
     this.#nodes = nodes;
   }
 

@@ -183,7 +183,7 @@ async function survey(given: PlannedTest, store: string): Promise<Survey> {
 
 /** The work of the simulated controller for a survey. */
 async function surveyServices(run: StoredRun, execution: RunExecution): Promise<void> {
-  using services = new SetUpServices([]);
+  using services = new SetUpServices([], execution.system.secrets);
   await using cluster = await startSetUp(run, withoutNodes(execution), services);
   await cluster.clock.sleep(jobsMs);
   // Without test commands, a service that fails so soon may be the workload.

@@ -15,7 +15,7 @@ const readyTimeoutMs = 20_000;
 export async function testSetUp(run: StoredRun, execution: RunExecution): Promise<void> {
   const { plan, stop: signal, observe } = execution;
   const { directory } = run.files;
-  using services = new SetUpServices(plan.nodes);
+  using services = new SetUpServices(plan.nodes, execution.system.secrets);
   observe({ kind: 'phase', phase: 'start' });
   await using started = await startSetUp(run, execution, services);
   const cluster = withJobs(started, services);

@@ -6,9 +6,10 @@ import { NodeFiles } from '#harness/stored';
 import type { CollectedAssertions, System } from '#interfaces';
 import { AssertionFiles } from './assertion-files.ts';
 import type { NodeDriver } from './drivers.ts';
+import type { NodeFolders } from './node-folders.ts';
 import { unheardSdk } from './unheard-sdk.ts';
 
-export type ClusterAssertionsParts = Readonly<{ system: System; runDirectory: string; isSimulated?: boolean }>;
+export type ClusterAssertionsParts = Readonly<{ system: System; folders: NodeFolders; isSimulated?: boolean }>;
 
 /** The assertions of all nodes. Create it before they start, which those of a Compose file do before there is a cluster. */
 export class ClusterAssertions implements Disposable {
@@ -24,8 +25,8 @@ export class ClusterAssertions implements Disposable {
 
   /** The folder for the assertions of a node, or of another service of a Compose file. */
   folderOf(node: string): string {
-    const { system, runDirectory, isSimulated = false } = this.#parts;
-    const folder = new NodeFiles(resolve(runDirectory, 'nodes', node)).assertions;
+    const { system, folders, isSimulated = false } = this.#parts;
+    const folder = new NodeFiles(resolve(folders.directoryOf(node))).assertions;
     if (!this.#files.has(node))
       this.#files.set(
         node,
@@ -67,12 +68,11 @@ export class ClusterAssertions implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    const { system, runDirectory, isSimulated = false } = this.#parts;
+    const { system, folders, isSimulated = false } = this.#parts;
     for (const [name, files] of this.#files) {
       files[Symbol.dispose]();
       // Another service has nothing else there.
-      if (!isSimulated && !system.nodes.includes(name))
-        orElse(() => rmdirSync(resolve(runDirectory, 'nodes', name)), undefined);
+      if (!isSimulated && !system.nodes.includes(name)) orElse(() => rmdirSync(folders.directoryOf(name)), undefined);
     }
   }
 }

@@ -27,6 +27,7 @@ import { CostSampler } from './costs/cost-sampler.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './injectors/node-fault-injector.ts';
 import { Node } from './node.ts';
+import { NodeFolders } from './node-folders.ts';
 import { NodeListeners } from './node-listeners.ts';
 import { NodeNotReady } from './node-not-ready.ts';
 import { RefusedCluster } from './refused-cluster.ts';
@@ -48,15 +49,30 @@ export type NodeClusterParts = Readonly<{
   beforeRemoval?: (() => Promise<void>) | undefined;
 }>;
 
+/** `remove`: all that the nodes had, when they have ended. */
+type StartedParts = NodeClusterParts & Readonly<{ remove: () => Promise<void> }>;
+
 const stopTimeoutMs = 5_000;
 
 /** Starts all nodes and waits until each is ready. Removes everything when that fails. @throws OperatingError, UsageError */
 export async function startCluster(parts: NodeClusterParts, signal: AbortSignal): Promise<Cluster> {
   let cluster: NodeCluster | null = null;
-  const assertions = new ClusterAssertions(parts);
+  const { driver, runDirectory, system, isSimulated = false } = parts;
+  // A simulation has made the folders of its nodes private already.
+  const secrets = isSimulated ? {} : system.secrets;
+  const folders = new NodeFolders({ runDirectory, secrets, needsDisk: driver.keepsDataHere === true });
+  const assertions = new ClusterAssertions({ ...parts, folders });
+  const remove = async (): Promise<void> => {
+    try {
+      await driver.remove();
+    } finally {
+      assertions[Symbol.dispose]();
+      await folders[Symbol.asyncDispose]();
+    }
+  };
   parts.system.firstSteps?.expect();
   try {
-    cluster = new NodeCluster(parts, await parts.driver.create(signal, assertions), assertions);
+    cluster = new NodeCluster({ ...parts, remove }, await driver.create(signal, assertions, folders), assertions);
     parts.system.onStage?.('process');
     await cluster.start(signal);
     return cluster;
@@ -66,7 +82,7 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
       if (hint !== null) error.message = `${error.message.replace(/\.?$/, '.')} ${hint}`;
     }
     if (cluster === null) await parts.beforeRemoval?.();
-    await (cluster?.[Symbol.asyncDispose]() ?? parts.driver.remove().finally(() => assertions[Symbol.dispose]()));
+    await (cluster?.[Symbol.asyncDispose]() ?? remove());
     throw error;
   }
 }
@@ -86,7 +102,7 @@ class NodeCluster implements Cluster {
   readonly calls: Cluster['calls'];
   readonly gate: Cluster['gate'];
   readonly #listeners: NodeListeners;
-  readonly #parts: NodeClusterParts;
+  readonly #parts: StartedParts;
   readonly #resources: ClusterResources;
   readonly #members: readonly Node[];
   /** Without the nodes that only a change of the quorums starts. */
@@ -102,7 +118,7 @@ class NodeCluster implements Cluster {
   readonly #deviations = new Set<string>();
   #isRemoved = false;
 
-  constructor(parts: NodeClusterParts, resources: ClusterResources, assertions: ClusterAssertions) {
+  constructor(parts: StartedParts, resources: ClusterResources, assertions: ClusterAssertions) {
     const { system, runDirectory, readyTimeoutMs } = parts;
     const { drivers, links, badLinks = null, packets = null, steering, startsFirstAlone = false } = resources;
     this.#parts = parts;
@@ -276,7 +292,7 @@ class NodeCluster implements Cluster {
     this.#parts.system.endProbes?.();
     for (const timer of this.#logTimers) timer.close();
     this.#adminPorts[Symbol.dispose]();
-    await this.#parts.driver.remove().finally(() => this.#assertions[Symbol.dispose]());
+    await this.#parts.remove();
     this.#isRemoved = true;
   }
 

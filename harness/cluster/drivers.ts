@@ -18,6 +18,7 @@ import type { FaultyNode } from './injectors/faulty-node.ts';
 import type { ProxyNetwork } from './injectors/links/proxy-network.ts';
 import type { LinkSteering } from './injectors/links/steered-link.ts';
 import type { NodeFaultInjectorParts } from './injectors/node-fault-injector.ts';
+import type { NodeFolders } from './node-folders.ts';
 import type { NodeListeners } from './node-listeners.ts';
 
 /** A running process. `exited` rejects if the process can no longer be watched. `deviation`: what did not happen as planned. */
@@ -155,8 +156,10 @@ export type AssertionFolders = Readonly<{ folderOf(service: string): string }>;
 
 /** Creates and removes what the nodes of one cluster need. */
 export interface ClusterDriver {
+  /** Whether the data of the nodes is in their folders on this machine (default: false). */
+  readonly keepsDataHere?: boolean;
   /** `assertions` is for the services that are no nodes. */
-  create(signal: AbortSignal, assertions: AssertionFolders): Promise<ClusterResources>;
+  create(signal: AbortSignal, assertions: AssertionFolders, folders: NodeFolders): Promise<ClusterResources>;
   /** A sentence about a possible cause of a refused start; null: there is none. */
   startHint?(): Promise<string | null>;
   /** Removes everything, also after `create` has failed. @throws OperatingError if something is left for `clean` */

@@ -1,5 +1,5 @@
 import { existsSync, rmSync } from 'node:fs';
-import { maskData, NoRoute, OperatingError, timeStamp, UsageError, WorkerLost } from '#foundation';
+import { NoRoute, OperatingError, timeStamp, UsageError, WorkerLost } from '#foundation';
 import { environmentNamed, faultsOfPlan, isSupervised, superviseRun } from '#harness/cluster';
 import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun, TrueValues } from '#harness/judge';
 import { type PlannedTest, traitsOf, withoutEarlyEnd } from '#harness/plan';
@@ -105,7 +105,7 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
 async function performRun(run: StoredRun, execution: RunExecution): Promise<UsageError | null> {
   try {
     if (isSupervised(execution)) await superviseRun(run, execution);
-    else await testCluster(run, execution).finally(() => maskData(run.files.directory, execution.system.secrets));
+    else await testCluster(run, execution);
     return null;
   } catch (error) {
     // Without its record, a simulation has not run the programs that its plan names.

@@ -2,8 +2,9 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CollectedNode, NodeStart, System } from '#interfaces';
 
-/** The paths of the files of a process or container, all below the node's directory. */
+/** The paths of the files of a process or container. */
 export class NodeFiles {
+  /** The node itself can write here. */
   readonly directory: string;
   readonly data: string;
   readonly log: string;
@@ -12,11 +13,12 @@ export class NodeFiles {
   /** The folder for the output of the Antithesis SDKs. */
   readonly assertions: string;
 
-  constructor(directory: string) {
+  /** `stored`: its folder in the store, for the files that Ballotproof writes without secrets (default: the same). */
+  constructor(directory: string, stored: string = directory) {
     this.directory = directory;
     this.data = join(directory, 'data');
-    this.log = join(directory, 'node.log');
-    this.version = join(directory, 'version.txt');
+    this.log = join(stored, 'node.log');
+    this.version = join(stored, 'version.txt');
     this.mayEnd = join(directory, 'may-end');
     this.assertions = join(directory, 'assertions');
   }

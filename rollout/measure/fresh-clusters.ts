@@ -1,4 +1,4 @@
-import { maskData, readJson } from '#foundation';
+import { readJson } from '#foundation';
 import { isSupervised, superviseRun } from '#harness/cluster';
 import { type PlannedTest, traitsOf } from '#harness/plan';
 import { openRun } from '#harness/stored';
@@ -79,9 +79,7 @@ export class FreshClusters {
     const { directory } = run.files;
     this.directories.push(directory);
     const execution = { ...test, plan, environment, stop, abandon: never, observe: () => {} };
-    await (isSupervised(test)
-      ? superviseRun(run, execution)
-      : observeCluster(run, execution).finally(() => maskData(directory, test.system.secrets)));
+    await (isSupervised(test) ? superviseRun(run, execution) : observeCluster(run, execution));
     // A simulated controller knows the directory by another path.
     return (readJson(rowsFile(run)) as readonly ObservedRow[]).map((row) =>
       row.isViolation === true || row.hasFailedEarly === true

@@ -9,6 +9,7 @@ import { nodePlaces } from '../places.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { DiskTrouble } from '../protocol.ts';
 import { bindDirectory, mountMemory, unmount } from '../sandbox/mounts.ts';
+import { hasPrivateNodes } from '../sandbox/private-nodes.ts';
 import { packData, unpackData } from './data-archive.ts';
 import { inPages, pageBytes, type Range } from './file-content.ts';
 import { Journal } from './journal.ts';
@@ -193,6 +194,7 @@ export class Disk {
       const isSame = orElse(() => realpathSync(path) === path && statSync(path).mtimeMs === mtimeMs, false);
       if (isSame) rmSync(path);
     }
+    if (hasPrivateNodes(this.#host.world.request)) return; // it is saved with the rest of its folder
     unmount(data);
     execFileSync(helperProgram('cp'), ['-R', '--sparse=always', `${this.#own}/data/.`, data], { stdio: 'pipe' });
   }

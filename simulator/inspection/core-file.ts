@@ -1,6 +1,6 @@
 /** Writes the core file of a stopped process. The kernel would do that only as the machine is set up, and would end the process. */
-import { closeSync, ftruncateSync, openSync, readFileSync, readSync, writeSync } from 'node:fs';
-import { orElse } from '#foundation';
+import { closeSync, ftruncateSync, openSync, readFileSync, readSync } from 'node:fs';
+import { MaskedWriter, maskSecrets, orElse, type Secrets } from '#foundation';
 import { Registers, vectorRegisters } from '#simulator/tracer';
 import {
   ET_CORE,
@@ -36,19 +36,20 @@ const PAGE = { IN_USE: 0xc0, OF_FILE: 0x20 } as const;
 const sharedBytesMax = 2 ** 30;
 const pagesPerStep = 4096;
 
-/** A debugger begins at the first of `threads`. `signal`: the one that ends the process; 0: none. */
+/** A debugger begins at the first of `threads`. `signal`: the one that ends the process; 0: none. The core has `*` for `secrets`. */
 export function writeCore(
   path: string,
-  { threads, signal }: Readonly<{ threads: readonly Thread[]; signal: number }>,
+  { threads, signal, secrets }: Readonly<{ threads: readonly Thread[]; signal: number; secrets: Secrets }>,
 ): void {
   const proc = `/proc/${threads[0]?.tid}`;
   const core = openSync(path, 'w', 0o600);
   const memory = openSync(`${proc}/mem`, 'r');
   const pagemap = openSync(`${proc}/pagemap`, 'r');
+  const writer = new MaskedWriter(core, secrets);
   try {
     const segments = mappingsOf(proc).map((mapping): Segment => ({ ...mapping, size: sizeInCore(mapping, pagemap) }));
     const notes = Buffer.concat([
-      note(NT_PRPSINFO, processInfo(threads[0] as Thread, proc)),
+      note(NT_PRPSINFO, processInfo(threads[0] as Thread, proc, secrets)),
       note(NT_AUXV, readFileSync(`${proc}/auxv`)),
       ...threads.flatMap((thread) => threadNotes(thread, signal)),
     ]);
@@ -60,11 +61,12 @@ export function writeCore(
       const flags = (rights[0] === 'r' ? PF_R : 0) | (rights[1] === 'w' ? PF_W : 0) | (rights[2] === 'x' ? PF_X : 0);
       const place = { p_offset: at, p_vaddr: start, p_filesz: size, p_memsz: end - start };
       table.push(Elf64_Phdr.encode({ p_type: PT_LOAD, p_flags: flags, ...place, p_align: page }));
-      copyPages(segment, { memory, pagemap, core, at });
+      copyPages(segment, writer, { memory, pagemap, at });
       at += size;
     }
     const head = Buffer.concat([elfHeader({ e_type: ET_CORE, e_phnum: table.length }), ...table, notes]);
-    writeSync(core, head, 0, head.length, 0);
+    writer.write(head, 0);
+    writer.flush();
     ftruncateSync(core, at);
   } finally {
     for (const file of [core, memory, pagemap]) closeSync(file);
@@ -95,7 +97,8 @@ function sizeInCore({ start, end, rights, offset, isFile }: Mapping, pagemap: nu
 /** Pages of zeros stay holes in the file. */
 function copyPages(
   { start, size, isFile, rights, path }: Segment,
-  { memory, pagemap, core, at }: Readonly<Record<'memory' | 'pagemap' | 'core' | 'at', number>>,
+  writer: MaskedWriter,
+  { memory, pagemap, at }: Readonly<Record<'memory' | 'pagemap' | 'at', number>>,
 ): void {
   const bytes = Buffer.alloc(page);
   const zeros = Buffer.alloc(page);
@@ -109,7 +112,7 @@ function copyPages(
       if (!hasContentAnyway && (state & PAGE.IN_USE) === 0) continue;
       const inside = done + place * page;
       const isRead = orElse(() => readSync(memory, bytes, 0, page, start + inside) === page, false);
-      if (isRead && !bytes.equals(zeros)) writeSync(core, bytes, 0, page, at + inside);
+      if (isRead && !bytes.equals(zeros)) writer.write(bytes, at + inside);
     }
   }
 }
@@ -130,9 +133,11 @@ function threadNotes({ tid, innerId }: Thread, signal: number): readonly Buffer[
 }
 
 /** `struct elf_prpsinfo`. */
-function processInfo({ process }: Thread, proc: string): Buffer {
+function processInfo({ process }: Thread, proc: string, secrets: Secrets): Buffer {
   const info = elf_prpsinfo.encode({ pr_pid: process.innerId });
-  const commandLine = readFileSync(`${proc}/cmdline`, 'utf8').replaceAll('\0', ' ').trim();
+  const words = readFileSync(`${proc}/cmdline`);
+  maskSecrets(words, secrets); // the cut may go through a secret
+  const commandLine = words.toString().replaceAll('\0', ' ').trim();
   // Both texts end with a zero.
   elf_prpsinfo.pr_fname.slice(info).subarray(0, -1).write(process.name);
   elf_prpsinfo.pr_psargs.slice(info).subarray(0, -1).write(commandLine);

@@ -1,5 +1,6 @@
 import { fstatSync, readSync } from 'node:fs';
 import { constants } from 'node:os';
+import { dataSecrets } from '#foundation';
 import { SIGNAL } from '../linux.ts';
 import type { Host } from '../machine/host.ts';
 import { places } from '../places.ts';
@@ -117,8 +118,9 @@ export class Inspector {
     const folder = `cores/${host.name}-${name.replaceAll(/[^\w.-]/g, '_')}-${pid}`;
     const first = current !== null && process.threads.has(current) ? [current] : [];
     const threads = [...new Set([...first, ...process.threads])];
-    const { program, isGo } = copyLoadedFiles(threads[0] as Thread, `${places.run}/${folder}/root`);
-    writeCore(`${places.run}/${folder}/core`, { threads, signal });
+    const secrets = dataSecrets(this.#world.request.secrets);
+    const { program, isGo } = copyLoadedFiles(threads[0] as Thread, `${places.run}/${folder}/root`, secrets);
+    writeCore(`${places.run}/${folder}/core`, { threads, signal, secrets });
     const atNs = this.#world.historyNs;
     this.#cores.push({ node: host.name, folder, program, isGo, atNs, crash });
   }

@@ -1,6 +1,6 @@
-import { copyFileSync, readFileSync, readlinkSync } from 'node:fs';
+import { readFileSync, readlinkSync, rmSync } from 'node:fs';
 import { basename, dirname, posix } from 'node:path';
-import { makeFolder, orElse } from '#foundation';
+import { copyMaskedFile, makeFolder, orElse, type Secrets } from '#foundation';
 import { AT_PHDR, AT_PHNUM, DT_DEBUG, DT_NULL, PT_DYNAMIC, PT_PHDR } from '#simulator/tracer/constants';
 import { Elf64_Dyn, Elf64_Phdr, link_map, r_debug } from '#simulator/tracer/structures';
 import { isGoProgram } from '../code/program-functions.ts';
@@ -13,7 +13,11 @@ const librariesMax = 2000;
  * Copies the program of a process into `root`, and its libraries under the names that a debugger looks for. They may exist only in an image
  * or in the node's memory, and the user will soon build another program.
  */
-export function copyLoadedFiles(thread: Thread, root: string): Readonly<{ program: string; isGo: boolean }> {
+export function copyLoadedFiles(
+  thread: Thread,
+  root: string,
+  secrets: Secrets,
+): Readonly<{ program: string; isGo: boolean }> {
   const exe = `/proc/${thread.tid}/exe`;
   const program = `/${basename(readlinkSync(exe).replace(/ \(deleted\)$/, ''))}`;
   const copy = (from: string, name: string): void => {
@@ -22,7 +26,9 @@ export function copyLoadedFiles(thread: Thread, root: string): Readonly<{ progra
       .split('/')
       .map((_, place, all) => posix.join('/', ...all.slice(0, place + 1)));
     for (const folder of folders) makeFolder(root + folder);
-    copyFileSync(from, root + posix.normalize(name));
+    const to = root + posix.normalize(name);
+    rmSync(to, { force: true });
+    copyMaskedFile(from, to, secrets);
   };
   copy(exe, program);
   for (const name of libraryNames(thread).filter((path) => path.startsWith('/')))

@@ -22,17 +22,11 @@ import { nodePlaces, packagesFolder, places } from '../places.ts';
 import type { SimulationRequest } from '../protocol.ts';
 import { projectLevels } from '../user-folders.ts';
 import { bind, bindDirectory, makeReadOnly, mountMemory } from './mounts.ts';
+import { coverNodeFolders, hasPrivateNodes } from './private-nodes.ts';
 
 /** Makes the supervisor's new namespaces look the same in every run. Nothing of this is seen outside. */
-export function prepareSandbox({
-  directory,
-  folders,
-  nodes,
-  networks,
-  processors,
-  earlierFiles = {},
-  firstData = {},
-}: SimulationRequest): void {
+export function prepareSandbox(request: SimulationRequest): void {
+  const { directory, folders, nodes, networks, processors, earlierFiles = {}, firstData = {} } = request;
   if (process.pid !== 1) throw new Error('the supervisor has to be the first process of its own namespaces');
   process.umask(0o022);
   showEarlierFiles(earlierFiles);
@@ -52,6 +46,7 @@ export function prepareSandbox({
     bindDirectory(`/proc/self/fd/${descriptor}`, at);
     closeSync(descriptor);
   }
+  if (hasPrivateNodes(request)) coverNodeFolders(request);
   linkAboveProject(folders.project);
   for (const [path, text] of Object.entries(machineFiles(nodes, networks, processors))) {
     makeFolder(dirname(places.staged + path));

@@ -8,6 +8,7 @@ import {
   ClusterImages,
   KubernetesEnvironment,
   type NodeDriver,
+  NodeFolders,
   OwnedPods,
   openNamespace,
   type PodApi,
@@ -101,7 +102,9 @@ export function testPodDrivers(cluster: TestCluster, namespace: string): void {
     const place = { runId: 'pods', directory: join(source.folder, 'run'), seed: 1, faults: ['replace-member'] };
     const nodes = new PodCluster({ api, system, setup, place });
     onTestFinished(() => nodes.remove(), 120_000);
-    const [driver] = (await nodes.create(never)).drivers as [NodeDriver];
+    const folders = new NodeFolders({ runDirectory: place.directory });
+    const [driver] = (await nodes.create(never, { folderOf: (name) => folders.filesOf(name).assertions }, folders))
+      .drivers as [NodeDriver];
     mkdirSync(driver.files.assertions);
     return driver;
   }

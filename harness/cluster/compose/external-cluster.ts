@@ -1,6 +1,4 @@
-import { join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
-import { NodeFiles } from '#harness/stored';
 import type { CutLink, ExternalNodes, LinkObservation } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import { allOrFirstFailure } from '../cluster.ts';
@@ -16,6 +14,7 @@ import { recordImages } from '../docker/record-images.ts';
 import { removeCluster } from '../docker/remove-cluster.ts';
 import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import type { NodeNetworks } from '../injectors/node-networks.ts';
+import type { NodeFolders } from '../node-folders.ts';
 import { SpareAddresses } from '../spare-addresses.ts';
 import { startProject } from './compose-project.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
@@ -39,7 +38,7 @@ export class ExternalCluster implements ClusterDriver {
   }
 
   /** Starts the project if there is one, and waits until each node is ready. @throws UsageError */
-  async create(signal: AbortSignal, assertions: AssertionFolders): Promise<ClusterResources> {
+  async create(signal: AbortSignal, assertions: AssertionFolders, folders: NodeFolders): Promise<ClusterResources> {
     const {
       engine: { docker },
       name,
@@ -78,7 +77,7 @@ export class ExternalCluster implements ClusterDriver {
           docker,
           project: this.#project,
           network,
-          files: new NodeFiles(join(place.directory, 'nodes', network.node)),
+          files: folders.filesOf(network.node),
         }),
     );
     // A node's names include those that its peers give it, so all containers are inspected before any is asked.

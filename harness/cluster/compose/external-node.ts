@@ -1,4 +1,4 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import type Docker from 'dockerode';
 import { OperatingError, waitUntil } from '#foundation';
 import { exitText, type NodeFiles } from '#harness/stored';
@@ -212,7 +212,6 @@ export class ExternalNode implements NodeDriver {
 
   /** Writes the container's output since the run began to the node's log. */
   async saveLog(): Promise<void> {
-    await mkdir(this.files.directory, { recursive: true });
     const printed = await this.#output();
     const marks: LogMark[] = [];
     await writeFile(this.files.log, logText(printed, this.#parts.system.secrets ?? {}, marks, this.files.log));

@@ -2,7 +2,7 @@ import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { UsageError } from '#foundation';
-import { NodeFiles } from '#harness/stored';
+import type { NodeFiles } from '#harness/stored';
 import type { ClockMode, NodeAddress, NodeFile, StartOccasion } from '#interfaces';
 import type { NodeDriver, Started, StopRule } from '../drivers.ts';
 import type { ClockAgent } from '../injectors/clock/clock-agent.ts';
@@ -37,8 +37,8 @@ import { pulledImage } from './system-image.ts';
 export type ContainerDriverParts = ContainerParts &
   Readonly<{
     engine: Engine;
-    /** The run's directory. The node can access only `nodes/<node>/` below it. */
-    runDirectory: string;
+    /** The node can access only their `directory`. */
+    files: NodeFiles;
     /** How the node's clocks can be changed; null: they cannot. */
     clockMode: ClockMode | null;
     /** Changes the clocks of a system that hides them; null or absent: the run needs none. */
@@ -98,8 +98,8 @@ export class ContainerDriver implements NodeDriver {
     const {
       holder: { node },
       clockMode: mode,
+      files,
     } = parts;
-    const files = new NodeFiles(join(parts.runDirectory, 'nodes', node));
     await mkdir(files.data, { recursive: true });
     const interposition = mode === null ? null : { mode, library: faketimeInImage };
     const clocks = new NodeClocks({ node, interposition, directory: files.directory, directoryInside });

@@ -1,13 +1,14 @@
 import type Docker from 'dockerode';
 import type { ContainerSetup, RunContext, System } from '#interfaces';
 import { allOrFirstFailure } from '../cluster.ts';
-import type { ClusterDriver, ClusterResources } from '../drivers.ts';
+import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import { eachImage, imageSources } from '../images/each-image.ts';
 import type { ClockAgent } from '../injectors/clock/clock-agent.ts';
 import { removeDisks } from '../injectors/disk/node-disk.ts';
 import { linkDelays, noDelays } from '../injectors/links/link-delays.ts';
 import { linkQuality, linkSteering } from '../injectors/links/link-steering.ts';
 import type { ProxyNetwork } from '../injectors/links/proxy-network.ts';
+import type { NodeFolders } from '../node-folders.ts';
 import { startClockContainer } from './clock-container.ts';
 import { ContainerDriver } from './container-driver.ts';
 import { hasPath } from './container-file.ts';
@@ -67,7 +68,7 @@ export class DockerCluster implements ClusterDriver {
     this.#parts = parts;
   }
 
-  async create(signal: AbortSignal): Promise<ClusterResources> {
+  async create(signal: AbortSignal, _assertions: AssertionFolders, folders: NodeFolders): Promise<ClusterResources> {
     const { engine, name, labels, system, setup, place, tunnelImage } = this.#parts;
     const { ports = null, startsFirstAlone } = setup;
     const steering = linkSteering(system, place);
@@ -92,7 +93,9 @@ export class DockerCluster implements ClusterDriver {
       imageSources(setup),
       async (source, { node }) => !('name' in source) || hasShell(engine.docker, this.#imageOf(node), labels),
     );
-    const drivers = await allOrFirstFailure(holders.map((holder, index) => this.#createNode(holder, index, addresses)));
+    const drivers = await allOrFirstFailure(
+      holders.map((holder, index) => this.#createNode(holder, index, addresses, folders)),
+    );
     await recordImages(place.directory, drivers);
     await recordVersions(drivers, setup);
     if (tunnelImage !== null) {
@@ -140,7 +143,7 @@ export class DockerCluster implements ClusterDriver {
     });
   }
 
-  #createNode(holder: Holder, index: number, addresses: Addresses): Promise<ContainerDriver> {
+  #createNode(holder: Holder, index: number, addresses: Addresses, folders: NodeFolders): Promise<ContainerDriver> {
     const { engine, name, system, setup, place } = this.#parts;
     const { node, address } = holder;
     const port = setup.ports?.peer;
@@ -157,7 +160,7 @@ export class DockerCluster implements ClusterDriver {
       secrets: system.secrets ?? {},
       place: { name: node, index, address, all: system.nodes, hasShell: this.#hasShell.get(node) ?? true },
       peers: this.#proxies?.peersOf(node) ?? Object.fromEntries(direct),
-      runDirectory: place.directory,
+      files: folders.filesOf(node),
       // Only this image has libfaketime.
       clockMode: 'installation' in setup.image ? (place.clockMode ?? null) : null,
       clockAgent: this.#clockAgent,

@@ -11,11 +11,12 @@ import { recordImages, recordVersions } from '../docker/record-images.ts';
 import { tunnelPort } from '../docker/relay/packet-relay.ts';
 import { needsRelay, RelayedLinks } from '../docker/relay/relayed-links.ts';
 import { RoutedLinks } from '../docker/routed-links.ts';
-import type { ClusterDriver, ClusterResources } from '../drivers.ts';
+import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import { eachImage, imageSources } from '../images/each-image.ts';
 import { linkDelays, noDelays } from '../injectors/links/link-delays.ts';
 import { linkQuality, linkSteering } from '../injectors/links/link-steering.ts';
 import type { ProxyNetwork } from '../injectors/links/proxy-network.ts';
+import type { NodeFolders } from '../node-folders.ts';
 import { NodeContainer, type NodeContainerSpec, nodeContainerSpec } from './node-container.ts';
 import { hostsFile, sharedFile } from './node-pod.ts';
 import type { NodeWish, PodApi, RunningPod } from './pod-api.ts';
@@ -58,7 +59,7 @@ export class PodCluster implements ClusterDriver {
     return this.#lost.signal;
   }
 
-  async create(signal: AbortSignal): Promise<ClusterResources> {
+  async create(signal: AbortSignal, _assertions: AssertionFolders, folders: NodeFolders): Promise<ClusterResources> {
     const { system, setup, place } = this.#parts;
     const planned = await this.#plan();
     signal.throwIfAborted();
@@ -77,7 +78,7 @@ export class PodCluster implements ClusterDriver {
     const packets = this.#relayed;
     const drivers = await allOrFirstFailure(
       holders.flatMap((holder) =>
-        planned.filter(({ node }) => node === holder.node).map((one) => this.#driver(one, holder, addresses)),
+        planned.filter(({ node }) => node === holder.node).map((one) => this.#driver(one, holder, addresses, folders)),
       ),
     );
     await recordImages(place.directory, drivers);
@@ -151,6 +152,7 @@ export class PodCluster implements ClusterDriver {
     planned: PlannedPod,
     holder: PodHolder,
     addresses: Readonly<Record<string, string>>,
+    folders: NodeFolders,
   ): Promise<PodDriver> {
     const { system, setup, place } = this.#parts;
     const { node, address } = holder;
@@ -176,7 +178,7 @@ export class PodCluster implements ClusterDriver {
       upgraded,
       place: { ...this.#placeOf(node, address), hasShell },
       peers: this.#proxies?.peersOf(node) ?? Object.fromEntries(direct),
-      runDirectory: place.directory,
+      files: folders.filesOf(node),
       hasClockFaults: holderCapabilities(place).includes('SYS_PTRACE'),
     });
   }

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { appendFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hiddenSecrets, UsageError } from '#foundation';
-import { NodeFiles } from '#harness/stored';
+import type { NodeFiles } from '#harness/stored';
 import type { Exit, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
 import { sdkLibraryPath } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
@@ -28,7 +28,7 @@ export type PodDriverParts = ContainerStart &
   Readonly<{
     holder: PodHolder;
     system: System;
-    runDirectory: string;
+    files: NodeFiles;
     first: NodeContainer;
     /** The container with the image of the upgrade; null: it is the same. */
     upgraded: NodeContainer | null;
@@ -62,7 +62,7 @@ export class PodDriver implements NodeDriver {
     this.#holder = holder;
     this.#container = parts.first;
     this.node = node;
-    this.files = new NodeFiles(join(parts.runDirectory, 'nodes', node));
+    this.files = parts.files;
     mkdirSync(this.files.data, { recursive: true });
     this.clocks = new NodeClocks({ node, interposition: null, directory: this.files.directory });
     this.serverClocks = parts.hasClockFaults

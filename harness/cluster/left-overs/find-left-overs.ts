@@ -2,11 +2,12 @@ import { resolve } from 'node:path';
 import { clustersOfThisHost } from '../docker/remove-docker-left-overs.ts';
 import { mountedBelow } from '../injectors/disk/node-disk.ts';
 import { orphans } from './orphans.ts';
+import { abandonedFolders } from './private-folder.ts';
 import { liveRunDirectories } from './remove-left-overs.ts';
 
 /**
- * Describes the resources that dead runs in `store` left on this machine: processes, mounts, loop devices, containers and
- * networks. Shares no code with the cleanup.
+ * Describes the resources that dead runs in `store` left on this machine: processes, mounts, loop devices, containers,
+ * networks and private folders. Shares no code with the cleanup.
  */
 export async function findLeftOvers(store: string): Promise<readonly string[]> {
   const clusters = await clustersOfThisHost();
@@ -21,5 +22,8 @@ export async function findLeftOvers(store: string): Promise<readonly string[]> {
     ...clusters
       .filter(({ isDead, runDirectory }) => isDead && resolve(runDirectory).startsWith(`${resolve(store)}/`))
       .map(({ name }) => `containers and network ${name}`),
+    ...abandonedFolders().flatMap(({ path, runDirectory }) =>
+      runDirectory.startsWith(`${resolve(store)}/`) ? path : [],
+    ),
   ];
 }

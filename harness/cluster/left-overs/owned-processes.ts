@@ -1,6 +1,5 @@
-import { hash, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { appendFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { identifyProcess, invariant, type ProcessIdentity } from '#foundation';
 import { noteOwning } from './owning-runs.ts';
@@ -19,11 +18,6 @@ export type Claim = Readonly<{ runId: string; mark: string; controller: ProcessI
 
 /** Each further line: a started process. */
 export type OwnedProcess = Readonly<{ name: string; process: ProcessIdentity }>;
-
-/** The folder outside the store for the files of a run that may contain secrets. It exists only if the run has such files. */
-export function privateFolderOf(mark: string): string {
-  return join(tmpdir(), `ballotproof-files-${hash('sha256', mark).slice(0, 16)}`);
-}
 
 /**
  * Records the processes of a run in a file, in case the controller is killed. `removeLeftOvers` then finds them by their
@@ -51,10 +45,6 @@ export class OwnedProcesses implements Disposable {
     return { [markVariable]: this.#mark, [directoryVariable]: resolve(dirname(this.#path)) };
   }
 
-  get privateFolder(): string {
-    return privateFolderOf(this.#mark);
-  }
-
   /** Records a process that was just started. Null when it has already ended. */
   add(name: string, pid: number): ProcessIdentity | null {
     const identity = identifyProcess(pid);
@@ -64,9 +54,8 @@ export class OwnedProcesses implements Disposable {
     return identity;
   }
 
-  /** Removes the file and the private folder, because all processes have ended. */
+  /** Removes the file, because all processes have ended. */
   [Symbol.dispose](): void {
-    rmSync(this.privateFolder, { recursive: true, force: true });
     rmSync(this.#path, { force: true });
     noteOwning(dirname(this.#path), false);
   }

@@ -1,6 +1,7 @@
 import { errorLine } from '#foundation';
 import { asksForVirtualTime } from '#harness/plan';
 import { removeDockerLeftOvers } from '../docker/remove-docker-left-overs.ts';
+import { abandonedFolders, removeAbandoned } from './private-folder.ts';
 import { removeLeftOvers } from './remove-left-overs.ts';
 
 export type CleanUpOptions = Readonly<{
@@ -16,8 +17,8 @@ export type CleanUpOptions = Readonly<{
 export type CleanUpCounts = Readonly<{ removed: number; failures: number }>;
 
 /**
- * Removes the processes of killed runs in `store`, and the containers and networks of all killed runs. Failures are only
- * reported, because they do not prevent another run.
+ * Removes the processes of killed runs in `store`, and the containers, networks and private folders of all killed runs.
+ * Failures are only reported, because they do not prevent another run.
  */
 export async function removeAllLeftOvers({
   store,
@@ -32,6 +33,8 @@ export async function removeAllLeftOvers({
   }
   for (const failure of processes.failures) say(`could not remove leftover processes of ${failure}`);
   const containers = asksForVirtualTime({ environment }) ? { removed: 0, failures: 0 } : await removeContainers(say);
+  // `findLeftOvers` names a folder that stays, such as one with files of another user.
+  for (const folder of abandonedFolders()) await removeAbandoned(folder).catch(() => undefined);
   return {
     removed: processes.removed.length + containers.removed,
     failures: processes.failures.length + containers.failures,

@@ -1,12 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { identifyProcess, isAlive, type ProcessIdentity, waitUntil } from '#foundation';
 import { asAnotherUser, foreignUser, testFolder } from '#foundation/testing';
-import { ownedFileName, privateFolderOf } from './owned-processes.ts';
+import { ownedFileName } from './owned-processes.ts';
 import { removeLeftOvers } from './remove-left-overs.ts';
 
 type Pids = Readonly<{ noted: number; stopped: number; marked: number }>;
@@ -42,14 +42,6 @@ describe('removing leftovers', () => {
     expect(Object.values(pids).map(identifyProcess)).toEqual([null, null, null]);
     expect(existsSync(join(runDirectory, ownedFileName))).toBe(false);
     expect((await removeLeftOvers(store)).removed).toEqual([]);
-  });
-
-  test('removes the files that a killed run had outside the store', async () => {
-    await killController((await startController()).controller);
-    const [, mark = ''] = /"mark":"([^"]+)"/.exec(await readFile(join(runDirectory, ownedFileName), 'utf8')) ?? [];
-    await mkdir(privateFolderOf(mark));
-    await removeLeftOvers(store);
-    expect(existsSync(privateFolderOf(mark))).toBe(false);
   });
 
   test('in a large store it looks only into the runs that had processes, unless it is thorough', async () => {

@@ -15,7 +15,7 @@ import {
 } from '#foundation';
 import { triesFolder } from '#harness/stored';
 import { removeDisks } from '../injectors/disk/node-disk.ts';
-import { type Claim, markVariable, type OwnedProcess, ownedFileName, privateFolderOf } from './owned-processes.ts';
+import { type Claim, markVariable, type OwnedProcess, ownedFileName } from './owned-processes.ts';
 import { noteOwning, owningRuns, runsIn } from './owning-runs.ts';
 
 /** A terminated process of a killed run. `name`: the node, or null when only the mark of the run identified it. */
@@ -99,10 +99,9 @@ async function removeOf(
   };
 }
 
-/** Removes the disks and private files of a run whose processes have all ended, and then its record. Returns the reason if something remains. */
-async function tidyUp(runDirectory: string, { claim, processes }: OwnedRecord): Promise<string | null> {
+/** Removes the disks of a run whose processes have all ended, and then its record. Returns the reason if something remains. */
+async function tidyUp(runDirectory: string, { processes }: OwnedRecord): Promise<string | null> {
   try {
-    rmSync(privateFolderOf(claim.mark), { recursive: true, force: true });
     await removeDisks(runDirectory);
     if (!processes.every(({ process: identity }) => hasSurelyEnded(identity)))
       return 'a process belongs to another user';

@@ -1,13 +1,14 @@
 import { OperatingError, sum } from '#foundation';
 import type { RunContext } from '#interfaces';
 import { HeldMessages } from '#nemesis';
-import type { ClusterDriver, ClusterResources } from '../drivers.ts';
+import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import { ClockAgent } from '../injectors/clock/clock-agent.ts';
 import { removeDisks } from '../injectors/disk/node-disk.ts';
 import { linkDelays } from '../injectors/links/link-delays.ts';
 import { linkQuality, linkSteering } from '../injectors/links/link-steering.ts';
 import { ProxyNetwork } from '../injectors/links/proxy-network.ts';
 import { OwnedProcesses } from '../left-overs/owned-processes.ts';
+import type { NodeFolders } from '../node-folders.ts';
 import { ConnectionSenders } from './connection-senders.ts';
 import { NamedPort } from './named-port.ts';
 import { ProcessDriver, type ProcessDriverParts } from './process-driver.ts';
@@ -18,6 +19,7 @@ export type ProcessClusterParts = Pick<ProcessDriverParts, 'system' | 'setup' | 
 
 /** Nodes as child processes on loopback, connected through proxies. */
 export class ProcessCluster implements ClusterDriver {
+  readonly keepsDataHere = true;
   readonly #parts: ProcessClusterParts;
   readonly #owned: OwnedProcesses;
   #network: ProxyNetwork | null = null;
@@ -34,7 +36,7 @@ export class ProcessCluster implements ClusterDriver {
     this.#owned = new OwnedProcesses(parts.place.directory, parts.place.runId);
   }
 
-  async create(): Promise<ClusterResources> {
+  async create(_signal: AbortSignal, _assertions: AssertionFolders, folders: NodeFolders): Promise<ClusterResources> {
     const { system, setup, place } = this.#parts;
     const steering = linkSteering(system, place);
     const quality = linkQuality(system, place);
@@ -64,7 +66,7 @@ export class ProcessCluster implements ClusterDriver {
       network,
       namedPorts: this.#namedPorts,
       owned: this.#owned,
-      runDirectory: place.directory,
+      folders,
     };
     const drivers = system.nodes.map(
       (node) => new ProcessDriver({ ...shared, node, hasDisk: place.hasOwnDisks === true }),

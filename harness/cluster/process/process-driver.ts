@@ -12,7 +12,7 @@ import {
   waitUntil,
   warnOnce,
 } from '#foundation';
-import { NodeFiles } from '#harness/stored';
+import type { NodeFiles } from '#harness/stored';
 import type { Exit, Installation, LineRouter, NodeAddress, NodeFile, ProcessSetup, StartAs, System } from '#interfaces';
 import { sdkLibraryPath } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
@@ -26,6 +26,7 @@ import type { NodeLife } from '../injectors/faulty-node.ts';
 import type { ProxyNetwork } from '../injectors/links/proxy-network.ts';
 import { withDescendants } from '../injectors/with-descendants.ts';
 import type { OwnedProcesses } from '../left-overs/owned-processes.ts';
+import type { NodeFolders } from '../node-folders.ts';
 import { preparedCommand } from '../prepared-command.ts';
 import { type Daemon, daemonsOf } from './daemons.ts';
 import { DataWitness } from './data-witness.ts';
@@ -40,8 +41,7 @@ export type ProcessDriverParts = Readonly<{
   node: string;
   system: System;
   setup: ProcessSetup;
-  /** The run's directory. The node's files are in `nodes/<node>/` below it. */
-  runDirectory: string;
+  folders: NodeFolders;
   network: ProxyNetwork;
   /** The further ports of all nodes, by name. */
   namedPorts: ReadonlyMap<string, NamedPort>;
@@ -102,7 +102,7 @@ export class ProcessDriver implements NodeDriver {
   constructor(parts: ProcessDriverParts) {
     this.#parts = parts;
     this.node = parts.node;
-    this.files = new NodeFiles(join(parts.runDirectory, 'nodes', parts.node));
+    this.files = parts.folders.filesOf(parts.node);
     this.dataDirectory = this.files.data;
     this.#dataWitness = parts.system.records === undefined ? new DataWitness(this.files) : null;
     this.clocks = new NodeClocks({ ...parts, directory: this.files.directory });
@@ -169,14 +169,14 @@ export class ProcessDriver implements NodeDriver {
   }
 
   async start(_occasion?: unknown, as: StartAs = 'restart'): Promise<Started> {
-    const { node, system, setup, network, owned, hasDisk } = this.#parts;
+    const { node, system, setup, network, owned, folders, hasDisk } = this.#parts;
     if (hasDisk) this.disk ??= await NodeDisk.create(this.files.data);
     await mkdir(this.files.data, { recursive: true });
     const port = setup.portsIn === undefined ? await freePort() : 0;
     const namedPorts: Record<string, number> = {};
     for (const name of this.#parts.namedPorts.keys()) namedPorts[name] = await freePort();
     const command = preparedCommand(setup, {
-      filesFolder: join(owned.privateFolder, node),
+      filesFolder: join(folders.temporary, node),
       node,
       installation: installedHere,
       ...this.files.forStart,
@@ -245,7 +245,7 @@ export class ProcessDriver implements NodeDriver {
   }
 
   async saveData(): Promise<() => Promise<void>> {
-    const copy = join(this.#parts.owned.privateFolder, '.old-data', this.node);
+    const copy = join(this.#parts.folders.temporary, '.old-data', this.node);
     await rm(copy, { recursive: true, force: true });
     await mkdir(copy, { recursive: true, mode: 0o700 });
     await copyData(this.files.data, copy);

@@ -7,6 +7,7 @@ import { ProxyNetwork } from '../injectors/links/proxy-network.ts';
 import { NodeFaultInjector } from '../injectors/node-fault-injector.ts';
 import { OwnedProcesses } from '../left-overs/owned-processes.ts';
 import { Node } from '../node.ts';
+import { NodeFolders } from '../node-folders.ts';
 import { standInSystem } from '../testing/stand-in-system.ts';
 import { ProcessDriver } from './process-driver.ts';
 
@@ -24,6 +25,7 @@ class DeafNode extends Node {
 
 let directory = '';
 let network: ProxyNetwork;
+let folders: NodeFolders;
 let owned: OwnedProcesses;
 let processes: DeafNode[] = [];
 
@@ -32,11 +34,12 @@ beforeEach(async () => {
   network = await ProxyNetwork.open(nodes);
   owned = new OwnedProcesses(directory, 'run-1');
   const system = standInSystem(nodes);
+  folders = new NodeFolders({ runDirectory: directory });
   const setup = system.process as ProcessSetup;
   const shared = {
     system,
     setup,
-    runDirectory: directory,
+    folders,
     network,
     namedPorts: new Map(),
     owned,
@@ -62,6 +65,7 @@ afterEach(async () => {
   }
   await network[Symbol.asyncDispose]();
   owned[Symbol.dispose]();
+  await folders[Symbol.asyncDispose]();
 });
 
 describe('the probe detects a sabotaged fault:', () => {

@@ -13,7 +13,7 @@ import type { ProcessDriverParts } from './process-driver.ts';
 import { signalProcess, spawnNode } from './spawn-node.ts';
 
 /** `data`: the node's data directory. `pids` finds the processes that have the variables `marks`. */
-type OnceParts = Pick<ProcessDriverParts, 'node' | 'system' | 'setup' | 'owned'> &
+type OnceParts = Pick<ProcessDriverParts, 'node' | 'system' | 'setup' | 'owned' | 'folders'> &
   Readonly<{ data: string; marks: Readonly<Record<string, string>>; pids: () => readonly number[] }>;
 
 type Result = OnceResult & Readonly<{ copy: string }>;
@@ -34,10 +34,10 @@ export async function copyData(from: string, to: string): Promise<void> {
 
 /** The step works in the node's own directory, because it may become a user who cannot reach `folder`. */
 async function perform(parts: OnceParts, folder: string, signal?: AbortSignal): Promise<Result> {
-  const { node, system, setup, owned, data, marks, pids } = parts;
+  const { node, system, setup, owned, folders, data, marks, pids } = parts;
   const ports = [await freePort()];
   for (const _ of setup.portNames ?? []) ports.push(await freePort());
-  const start = loneStart(system, node, { dataDirectory: data, filesFolder: join(owned.privateFolder, node), ports });
+  const start = loneStart(system, node, { dataDirectory: data, filesFolder: join(folders.temporary, node), ports });
   const command = setup.once?.(start) ?? null;
   invariant(command !== null, 'a node with a key has a step');
   const named = namedInputs([...command.args, ...Object.values(command.env)].join(' '), command.folder);

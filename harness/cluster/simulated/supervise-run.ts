@@ -5,7 +5,6 @@ import {
   declaredSecrets,
   fileTextOrNull,
   invariant,
-  maskData,
   OperatingError,
   readJson,
   UsageError,
@@ -118,8 +117,6 @@ export async function superviseRun(
         process.stderr.write(`${error.message} Its run is made again.\n`);
         attempt = { ...attempt, losses: losses + 1 };
       } else throw error;
-    } finally {
-      maskData(directory, execution.system.secrets);
     }
     const made = readdirSync(directory).filter((name) => !before.includes(name));
     for (const path of [...made.map((name) => join(directory, name)), nodes])

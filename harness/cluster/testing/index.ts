@@ -18,6 +18,7 @@ export { KubernetesEnvironment } from '../kubernetes/kubernetes-environment.ts';
 export type { PodApi } from '../kubernetes/pod-api.ts';
 export { PodCluster } from '../kubernetes/pod-cluster.ts';
 export { logTail } from '../log-file.ts';
+export { NodeFolders } from '../node-folders.ts';
 export { NodeLog } from '../node-log.ts';
 export { OutputByLife } from '../output-by-life.ts';
 export { freePort } from '../process/local-ports.ts';

@@ -103,7 +103,7 @@ export async function replayUntil(
     if (runner.stop.aborted) return null;
     throw error;
   } finally {
-    // Only the end of a run hides the secrets in them.
+    // Only the end of a run removes them.
     for (const node of orElse(() => readdirSync(files.nodes), []))
       rmSync(new NodeFiles(join(files.nodes, node)).assertions, { recursive: true, force: true });
     const others = readdirSync(files.directory).filter((entry) => !kept.includes(entry));
