@@ -239,7 +239,7 @@ export function commandLine(end: (status: number) => void): Command {
   withHelp(program.command('clean'), {
     rare: ['--passed'],
     notes: [
-      'It also removes their disks, and leaves alone the runs that are still going. Each run does the same when it starts, and goes on if that fails.',
+      'It also removes their disks and private folders, and leaves alone the runs that are still going. Each run does the same when it starts, and goes on if that fails.',
     ],
     example: ['clean'],
   })

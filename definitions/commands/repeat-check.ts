@@ -1,8 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { type Op, pairOps } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
+import { PrivateFolder } from '#harness/cluster';
 import { opHider } from '#harness/stored';
 import type { CheckAttempts, CommandEnd, FinalCheckRequest } from '#interfaces';
 import { CommandRuns, outputFolder, type RunnableCommand } from './command-runs.ts';
@@ -68,13 +69,13 @@ function trueHistory(
 ): Disposable & Readonly<{ path: string }> {
   const hidden = ops.map(opHider(secrets));
   const hasSecret = hidden.some((op, at) => op !== ops[at]);
-  const folder = hasSecret && hidesAfterJudging ? mkdtempSync(join(tmpdir(), 'ballotproof-history-')) : null;
-  const path = folder === null ? stored : join(folder, 'history.json');
+  const folder = hasSecret && hidesAfterJudging ? new PrivateFolder(tmpdir(), dirname(dirname(stored))) : null;
+  const path = folder === null ? stored : join(folder.path, 'history.json');
   writeFileSync(path, historyText(ops));
   return {
     path,
     [Symbol.dispose]: () => {
-      if (folder !== null) rmSync(folder, { recursive: true, force: true });
+      folder?.[Symbol.dispose]();
       if (hasSecret) writeFileSync(stored, historyText(hidden));
     },
   };

@@ -63,6 +63,7 @@ export { waitOnClock } from './injectors/wait-on-clock.ts';
 export { OutsideOfCluster } from './kubernetes/kubernetes-environment.ts';
 export { keepFailingRun } from './kubernetes/remote-pod-api.ts';
 export { findLeftOvers } from './left-overs/find-left-overs.ts';
+export { PrivateFolder } from './left-overs/private-folder.ts';
 export { removeAllLeftOvers } from './left-overs/remove-all-left-overs.ts';
 export { runDirectories } from './left-overs/remove-left-overs.ts';
 export { NodeListeners } from './node-listeners.ts';

@@ -42,9 +42,9 @@ export class PrivateFolder implements Disposable {
   readonly #removeAtExit = (): void => this[Symbol.dispose]();
 
   constructor(parent: string, runDirectory: string) {
-    // Digits, like those of a run, count for nothing when two messages are compared.
-    this.#top = join(parent, `${prefix}${randomInt(2 ** 47)}`);
-    this.path = join(this.#top, contentName, String(randomInt(2 ** 47)));
+    // The names are short, because the path of a socket in the data has a limit.
+    this.#top = join(parent, `${prefix}${randomInt(2 ** 32)}`);
+    this.path = join(this.#top, contentName, String(randomInt(2 ** 40)));
     // The nodes of root may become another user, who can then enter only a path that it knows.
     const mode = process.getuid?.() === 0 ? 0o711 : 0o700;
     mkdirSync(this.#top, mode);
