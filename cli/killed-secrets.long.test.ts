@@ -100,5 +100,11 @@ for (const { environment, keys, tags } of environments) {
     expect(latest('nodes/n1/node.log')).toContain('login [SHOP_TOKEN]');
     expect(latest('observations.json')).toContain('[SHOP_TOKEN]');
     expect(existsSync(join(store, 'latest/nodes/n1/log-times.json'))).toBe(true);
+    if (environment !== 'sim') return;
+
+    await callBallotproof('replay', join(store, 'latest'), '--until', '0.5', '--core', 'n1', '--store', store);
+    const cores = globSync(`${store}/moments/*/cores/*/core`);
+    expect(cores.map((core) => readFileSync(core).includes(`SHOP_TOKEN=${stars}`))).toEqual([true]);
+    expect(leaksIn(store)).toEqual([]);
   });
 }

@@ -11,8 +11,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { testFolder } from '#foundation/testing';
 import { copyMasked } from './copy-masked.ts';
+import { testFolder } from './testing/test-folder.ts';
 
 const secret = 'r8Kd2mVq7Xw4Lp9Zt3Hn6Bc5';
 const stars = '*'.repeat(secret.length);

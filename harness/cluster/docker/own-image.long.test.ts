@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { declaredSecrets, UsageError, waitUntil } from '#foundation';
@@ -87,7 +87,7 @@ describe('a node with an image of its own', { tags: ['docker'] }, () => {
   test('stores no secret while it runs or after it has crashed', async () => {
     // The engine splits a line after 16 KiB, here in the middle of the secret.
     const script = `printf '%16380s%s\\n' '' $TOKEN; echo last ${secrets.TOKEN} >&2
-      node /serve.cjs & until [ -e /node/crash ]; do sleep 0.1; done; exit 3`;
+      node -e "require('http').createServer(({ url }, response) => url === '/crash' ? process.exit() : response.end()).listen(8080)"; exit 3`;
     await using cluster = await start(withShell, {
       secrets,
       script: () => script,
@@ -95,7 +95,7 @@ describe('a node with an image of its own', { tags: ['docker'] }, () => {
     });
     await (await cluster.faults.inject({ kind: 'kill', nodes: ['n1'] }, never)).heal(never);
     expect(stored()).not.toContain(secrets.TOKEN.slice(4));
-    writeFileSync(join(directory, 'nodes/n1/crash'), '');
+    await expect(fetch(`http://${(await cluster.listening?.('n1'))?.host}:8080/crash`)).rejects.toThrow('fetch failed');
     await waitUntil(() => cluster.unexpectedExits().length > 0, { timeoutMs: 30_000 });
     expect(cluster.unexpectedExits()[0]?.logTail).toContain('last [TOKEN]');
     expect(log().replaceAll(/ {2,}/g, '')).toBe('[TOKEN]\nlast [TOKEN]\n'.repeat(2));
