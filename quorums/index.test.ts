@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cardinalityFamily, withProposers } from './index.ts';
+import { cardinalityFamily, withProposers } from './internal.ts';
 
 test('withProposers works as in earlier releases', () => {
   const family = withProposers(cardinalityFamily({ nodes: 3, phase1: 2, classic: 2, fast: null }), 2);

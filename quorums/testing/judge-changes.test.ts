@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import * as quorums from '../index.ts';
+import * as quorums from '../internal.ts';
 import { allSettings } from './all-settings.ts';
 import { judgeChanges } from './judge-changes.ts';
 import { type Pair, pairsOfSizes, pairsOfWeights, randomPairs } from './judged-pairs.ts';

@@ -1,4 +1,4 @@
-import * as quorums from '../index.ts';
+import * as quorums from '../internal.ts';
 import type { Pair } from './judged-pairs.ts';
 import { type JudgedRules, losingRun } from './losing-run.ts';
 

@@ -22,7 +22,7 @@ process.exitCode = await sweep(process.argv.slice(2));
 
 async function sweep(args: readonly string[]): Promise<number> {
   const at = args.indexOf('--checkout');
-  const other = at < 0 ? null : resolve(args[at + 1] ?? 'DIR', 'quorums/index.ts');
+  const other = at < 0 ? null : resolve(args[at + 1] ?? 'DIR', 'quorums/internal.ts');
   const named = at < 0 ? args : args.toSpliced(at, 2);
   if ((other !== null && !existsSync(other)) || named.some((name) => !Object.hasOwn(groups, name))) {
     console.error(
