@@ -10,7 +10,7 @@ import { reserveRoom, setOutputs, writeSummary } from './ci-files.mjs';
 
 // One job of a user's CI: installs this checkout, prepares the runner, runs BALLOTPROOF_COMMAND in the working directory, writes the job
 // summary, and ends with the status of the command. action.yml and examples/ci/gitlab-ci.yml call it; docs/ci.md has its rules.
-// It runs before anything is installed, so it imports no packages.
+// It starts before anything is installed, so it can import a package only after the installation.
 
 const checkout = fileURLToPath(new URL('..', import.meta.url));
 const { env } = process;
@@ -65,11 +65,10 @@ if (isGitHub && job.status !== 0) console.log(annotation(job));
 process.exitCode = job.status;
 
 async function runJob() {
-  const words = commandWords(env.BALLOTPROOF_COMMAND ?? '');
+  const command = (env.BALLOTPROOF_COMMAND ?? '').replace(/^\s*(?:npx\s+)?ballotproof\s/, '');
   const name = env.BALLOTPROOF_JOB_NAME ?? 'job';
   const earlierNights = nightVersions();
-  const objection = objectionTo(words, name);
-  if (objection !== null) console.error(objection);
+  const objection = objectionTo(command, name);
 
   // The runner may kill this script at any time, so the outputs and the summary always describe a command that did not finish.
   if (objection === null)
@@ -80,7 +79,7 @@ async function runJob() {
       writeSummary(() => jobSummary({ ...current.output, status: harnessFailed }, earlierNights));
   }, summaryEveryMs).unref();
   const freeRoom = reserveRoom();
-  const ended = objection === null ? await installAndRun(words) : { status: wrongUsage, stdout: '', stderr: objection };
+  const ended = objection === null ? await installAndRun(command) : refusal(objection);
   clearInterval(updates);
   freeRoom();
 
@@ -94,30 +93,41 @@ async function runJob() {
   return ended;
 }
 
-/** Splits a command as a suite does: quotes group words, and nothing is expanded. Null: a quote is not closed. */
-function commandWords(command) {
-  const word = /(?:'[^']*'|"[^"]*"|[^\s'"])+/g;
-  const line = command.replace(/^\s*(?:npx\s+)?ballotproof\s/, '');
-  if (line.replaceAll(word, '').trim() !== '') return null;
-  return (line.match(word) ?? []).map((one) => one.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2'));
-}
-
 /** Why the job cannot start; null: it can. */
-function objectionTo(words, name) {
-  if (words === null) return 'The command has a quote that is not closed.';
-  if (words.length === 0)
+function objectionTo(command, name) {
+  if (command.trim() === '')
     return 'The job has no command. Set the input "command", or BALLOTPROOF_COMMAND, for example to "nightly nightly.yaml".';
-  if (words.some((word) => /^--store(?:=|$)/.test(word)))
-    return 'Leave out --store: the job caches and uploads the folder "store" of its working directory.';
   return /^[\w.-]+$/.test(name)
     ? null
     : 'The name of the job may have only letters, digits, dots, dashes and underscores.';
 }
 
-async function installAndRun(words) {
+function refusal(objection) {
+  console.error(objection);
+  return { status: wrongUsage, stdout: '', stderr: objection };
+}
+
+/** Splits a command as a suite does, and expands nothing. Null: a quote is not closed, or a backslash comes last. */
+async function commandWords(command) {
+  const { split } = await import('shlex');
+  try {
+    return split(command);
+  } catch {
+    return null;
+  }
+}
+
+async function installAndRun(command) {
   const installed = await run(process.execPath, [join(checkout, 'dev/scripts/install-and-run.mjs'), 'true']);
   if (isCancelled) return { status: harnessFailed, stdout: '', stderr: 'The job was cancelled before its command.' };
   if (installed.status !== 0) return { ...installed, status: harnessFailed, stdout: '' };
+  const words = await commandWords(command);
+  if (words === null)
+    return refusal(
+      'The input "command", or BALLOTPROOF_COMMAND, has a quote that is not closed or ends with a backslash. Close the quote, or put a backslash before a character that you mean literally.',
+    );
+  if (words.some((word) => /^--store(?:=|$)/.test(word)))
+    return refusal('Leave out --store: the job caches and uploads the folder "store" of its working directory.');
   permitUserNamespaces();
   // The checkout's Node is named by its path. PATH stays as it is, because the system under test may need another Node.
   const node = join(checkout, `node_modules/node-${process.platform}-${process.arch}/bin/node`);

@@ -14,6 +14,8 @@ function runnerWith(body: string) {
   for (const file of ['ci-job.mjs', 'ci-files.mjs', 'ci-archive.mjs'])
     runner.write(`checkout/bin/${file}`, readFileSync(join(import.meta.dirname, '../bin', file), 'utf8'));
   runner.write('checkout/dev/scripts/install-and-run.mjs', '');
+  for (const file of ['package.json', 'shlex.js'].map((name) => `node_modules/shlex/${name}`))
+    runner.write(`checkout/${file}`, readFileSync(join(import.meta.dirname, '..', file), 'utf8'));
   runner.write('checkout/bin/ballotproof.mjs', body);
   return { ...runner, job: runner.job.bind(null, join(runner.folder, 'checkout')) };
 }
@@ -37,8 +39,8 @@ test.each([
 
 test('the command is split into words, and no shell reads it', async () => {
   const { job } = runnerWith('console.log(JSON.stringify(process.argv.slice(2)))');
-  const { summary } = await job(`npx ballotproof hunt\n --set 'a=b c' --nemesis hold@n1>n2 $HOME; *`);
-  expect(summary).toContain(JSON.stringify(['hunt', '--set', 'a=b c', '--nemesis', 'hold@n1>n2', '$HOME;', '*']));
+  const { summary } = await job(`npx ballotproof hunt\n --set 'a=b'\\''s c' --nemesis hold@n1>n2 $HOME; *`);
+  expect(summary).toContain(JSON.stringify(['hunt', '--set', "a=b's c", '--nemesis', 'hold@n1>n2', '$HOME;', '*']));
 });
 
 test.each([

@@ -16,6 +16,9 @@ function suiteWith(text: string): string {
 
 test.each([
   ['  - run bank --nemesys kill', "unknown option '--nemesys'"],
+  ['  - run bank --nemesis "kill', 'a quote is not closed'],
+  ['  - { command: "run bank --nemesis {fault}", fault: ["kill\'"] }', 'a quote is not closed'],
+  ["  - retest 'faults/a.yaml", 'a quote is not closed'],
   ['  - run bnak', 'unknown preset "bnak"'],
   ['  - run bank --time-limit 2x', '--time-limit takes'],
   ['  - run bank --seed', 'argument missing'],

@@ -6,6 +6,8 @@ test.each([
   String.raw`["a","a",{"x":"}","y":"{\"x\":"}]`,
   '{"a":"b","b":"a","":{"":[]}}',
   '7',
+  '[1.5e3,-0,9007199254740993]',
+  '{"a":1,"a":1}',
 ])('%s is read like JSON', (text) => {
   expect(parseJsonText(text)).toEqual(JSON.parse(text));
 });
@@ -15,16 +17,16 @@ test('a byte order mark is ignored', () => {
 });
 
 test.each([
-  ['{"a":1,"a":1}', '"a"'],
-  ['{"x":[{"a":1,"b":{"a":1},"a" : 2}]}', '"a"'],
-  ['{"a":{"b":1},"c":"{","a":{}}', '"a"'],
-  [String.raw`{"a":1,"\u0061":2}`, String.raw`"\u0061"`],
-  [String.raw`{"\"":1,"\"":2}`, String.raw`"\""`],
-])('%s is rejected because of a duplicate key', (text, key) => {
+  ['{"x":[{"a":1,"b":{"a":1},"a" : 2}]}', 'a'],
+  ['{"a":{"b":1},"c":"{","a":{}}', 'a'],
+  [String.raw`{"a":1,"\u0061":2}`, 'a'],
+  [String.raw`{"\"":1,"\"":2}`, '"'],
+])('%s is rejected because a key has two values', (text, key) => {
   expect(() => parseJsonText(text)).toThrow(SyntaxError);
-  expect(() => parseJsonText(text)).toThrow(`duplicate key ${key} in one object`);
+  expect(() => parseJsonText(text)).toThrow(`Duplicate key '${key}'`);
 });
 
-test('invalid JSON is rejected', () => {
-  expect(() => parseJsonText('{"a":1,}')).toThrow(SyntaxError);
+test('invalid JSON is rejected with its line', () => {
+  expect(() => parseJsonText('{\r\n"a":1,\r\n}')).toThrow(SyntaxError);
+  expect(() => parseJsonText('{\r\n"a":1,\r\n}')).toThrow("key expected but got '}' in line 3");
 });

@@ -4,8 +4,9 @@ import { UsageError } from './operating-error.ts';
 
 export function textIn(path: string): string {
   try {
-    return decodedText(readFileSync(path));
+    return decodedText(readFileSync(path), path);
   } catch (error) {
+    if (error instanceof UsageError) throw error;
     const code = error instanceof Error && 'code' in error ? error.code : null;
     if (code === 'ENOENT') throw new UsageError(`${path}: there is no such file.`);
     if (code === 'EISDIR') throw new UsageError(`${path} is a folder; give a YAML file.`);

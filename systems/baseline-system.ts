@@ -1,4 +1,4 @@
-import { readFileSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
   composeSources,
@@ -13,7 +13,7 @@ import {
   systemOf,
   withChecksOf,
 } from '#definitions';
-import { UsageError } from '#foundation';
+import { textIn, UsageError } from '#foundation';
 import type { RunPlan, TestedSystem } from '#harness/plan';
 import type { BaselineSystem } from '#harness/search';
 import { loadDefinition } from './load-definition.ts';
@@ -107,7 +107,7 @@ function isYaml({ source, adapted }: LoadedDefinition): boolean {
 async function keysOf(loaded: LoadedDefinition): Promise<unknown> {
   if (!isYaml(loaded)) return loaded.definition;
   const { parse } = await import('yaml');
-  return parse(readFileSync(loaded.source, 'utf8'), { merge: true, logLevel: 'silent' });
+  return parse(textIn(loaded.source), { merge: true, logLevel: 'silent' });
 }
 
 /** The controller of a simulation has another working directory. A link to a definition keeps its own folder. */

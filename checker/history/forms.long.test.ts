@@ -58,7 +58,6 @@ const changes: readonly (readonly [string, (text: string) => string | Uint8Array
   ['a byte order mark', (text) => `\uFEFF${text}`],
   ['line ends of Windows', (text) => text.replaceAll('\n', '\r\n')],
   ['UTF-16', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
-  ['UTF-16 without a mark', (text) => Buffer.from(text, 'utf16le')],
   ['UTF-16, high byte first', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
   ['empty lines', (text) => `\n\n${text.replaceAll('\n', '\n\n')}\n`],
   ['a title', (text) => `History of run 7 (register)\n\n${text}`],

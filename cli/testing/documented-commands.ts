@@ -1,3 +1,5 @@
+import { commandWords } from '#foundation';
+
 /** A `ballotproof` command line in a document or a help text. */
 export type DocumentedCommand = Readonly<{
   file: string;
@@ -35,9 +37,8 @@ function argumentsOf(words: readonly string[]): readonly string[] | null {
   return command[0] === 'ballotproof' ? command.slice(1) : null;
 }
 
-/** Splits words like a shell, up to a redirection or a comment. Quotes are the only special characters. */
+/** Splits words like a shell, up to a redirection, a comment, or a backslash that continues the line. */
 function shellWords(command: string): Readonly<{ before: readonly string[]; comment: string }> {
   const [, before = '', comment = ''] = /^((?:'[^']*'|"[^"]*"|[^'"#>]|(?<=\S)#)*)(.*)$/.exec(command) ?? [];
-  const words = before.match(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g) ?? [];
-  return { before: words.map((word) => word.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2')), comment };
+  return { before: commandWords(before.replace(/ \\$/, '')), comment };
 }

@@ -50,7 +50,7 @@ describe('a quorum system', () => {
     ['is not JSON', '{"system":\n', /: .*JSON/],
     ['makes no sense', '{"system":"grid","rows":0,"columns":2}', /: the number of rows must be /],
     ['is of no known kind', '{"system":"gird"}', /: unknown quorum system "gird"; did you mean "grid"\?/],
-    ['has a duplicate key', '{"system":"grid","rows":1,"columns":2,"rows":2}', /: duplicate key "rows"/],
+    ['has a duplicate key', '{"system":"grid","rows":1,"columns":2,"rows":2}', /: Duplicate key 'rows'/],
     ['is no object', '7', /: /],
     [
       'has quorums for each round',

@@ -121,7 +121,7 @@ function explained<Value>(name: string, parse: () => Value): Value {
   } catch (error) {
     if (error instanceof QuorumSettingError) throw new UsageError(`${name}: ${error.message}.`);
     if (error instanceof RangeError) throw new UsageError(`${name}: the JSON is nested too deeply.`);
-    if (error instanceof SyntaxError) throw new UsageError(`${name}: ${oneLine(error.message)}.`);
+    if (error instanceof SyntaxError) throw new UsageError(`${name}: the JSON is wrong: ${oneLine(error.message)}.`);
     throw error;
   }
 }
@@ -131,11 +131,11 @@ const pipedTexts = new Map<string, string>();
 
 function fileText(path: string, name: string): string {
   try {
-    const text = pipedTexts.get(path) ?? decodedText(readFileSync(path));
+    const text = pipedTexts.get(path) ?? decodedText(readFileSync(path), name);
     if (isPipe(path)) pipedTexts.set(path, text);
     return text;
   } catch (error) {
-    if (!(error instanceof Error && 'code' in error)) throw error;
+    if (error instanceof UsageError || !(error instanceof Error && 'code' in error)) throw error;
     const why = error.code === 'ENOENT' ? 'there is no such file' : error.message;
     throw new UsageError(`${name}: ${why}. It takes a JSON file such as those in examples/, or a zoo.cfg.`);
   }

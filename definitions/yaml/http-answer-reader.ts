@@ -1,135 +1,103 @@
+import { HTTPParser, type OnHeadersCompleteParser } from 'http-parser-js';
 import type { HttpAnswer } from './answer-part.ts';
 
-/** The part of an answer that comes next. `rest`: a body that ends with the connection. */
-type Stage = 'status' | 'header' | 'body' | 'rest' | 'size' | 'chunk' | 'chunk-end' | 'trailer' | 'done';
-
 const answerBytesMax = 10_000_000;
-const lineBytesMax = 65_536;
-const newline = 10;
+const protocol = 'HTTP/';
+/** Answers of the reader to the parser, after the headers. */
+const bodyIs = { read: 0, absent: 1 } as const;
+
+// The default drops the highest bit of each byte in a header.
+HTTPParser.encoding = 'latin1';
+
+class AnswerParser extends HTTPParser {
+  /** How many of the latest bytes it has read. */
+  declare readonly offset: number;
+
+  /** The library would skip such a line, which may be the one that says where the body ends. */
+  override parseHeader(line: string, headers: string[]): void {
+    if (!/^(?:[^\s:]+:|[ \t])/.test(line)) throw new Error('a header has no name');
+    super.parseHeader(line, headers);
+  }
+}
 
 /** Reads one answer of HTTP/1.0 or 1.1 from the bytes of a connection. */
 export class HttpAnswerReader {
   /** Null: the headers are not complete yet. */
   status: number | null = null;
+  readonly #parser = new AnswerParser(HTTPParser.RESPONSE);
   readonly #isHead: boolean;
+  readonly #headers: Record<string, string | undefined> = Object.create(null);
   readonly #body: Buffer[] = [];
-  #stage: Stage = 'status';
-  #headers: Record<string, string | undefined> = Object.create(null);
-  #statusLine = '';
-  #line = '';
-  #leftBytes = 0;
+  #answer: HttpAnswer | null = null;
+  #beginning = '';
   #sizeBytes = 0;
-  #isSpent = false;
+  #answerEnd = 0;
+  #staysOpen = false;
 
   constructor(method: string) {
     this.#isHead = method === 'HEAD';
+    this.#parser[HTTPParser.kOnHeadersComplete] = (head) => this.#takeHead(head);
+    this.#parser[HTTPParser.kOnBody] = (bytes) => void this.#body.push(Buffer.from(bytes));
+    this.#parser[HTTPParser.kOnMessageComplete] = () => this.#complete();
   }
 
   /** After the answer: how long the connection may wait for another request; 0: it must not get one. */
   get idleMs(): number {
-    const { connection = '', 'keep-alive': hint = '' } = this.#headers;
-    const isOld = this.#statusLine.startsWith('HTTP/1.0');
-    if (this.#isSpent || /\bclose\b/i.test(connection) || (isOld && !/\bkeep-alive\b/i.test(connection))) return 0;
+    if (!this.#staysOpen) return 0;
     // A request must not be on its way when the server closes the connection.
-    return Math.max(0, Number(/\btimeout=(\d+)/.exec(hint)?.[1] ?? Infinity) - 1) * 1000;
+    return Math.max(0, Number(/\btimeout=(\d+)/.exec(this.#headers['keep-alive'] ?? '')?.[1] ?? Infinity) - 1) * 1000;
   }
 
   /** Copies what it needs of `bytes`. Null: the answer is not complete yet. @throws Error if it is malformed or too large */
   take(bytes: Buffer): HttpAnswer | null {
     this.#sizeBytes += bytes.length;
     if (this.#sizeBytes > answerBytesMax) throw new Error(`the answer is larger than ${answerBytesMax} bytes`);
-    let at = 0;
-    while (at < bytes.length && this.#stage !== 'done')
-      at = this.#leftBytes > 0 ? this.#takeData(bytes, at) : this.#takeText(bytes, at);
-    this.#isSpent = at < bytes.length;
-    return this.#stage === 'done' ? this.#answer() : null;
+    if (this.#beginning !== protocol) {
+      // A server of another protocol may never end its line.
+      this.#beginning = (this.#beginning + bytes.toString('latin1', 0, 16)).trimStart().slice(0, protocol.length);
+      if (!protocol.startsWith(this.#beginning)) throw malformed(`it does not begin with "${protocol}"`);
+    }
+    const outcome = this.#parser.execute(bytes);
+    if (this.#answer === null && outcome instanceof Error)
+      throw malformed('code' in outcome ? String(outcome.code) : outcome.message);
+    if (this.#answer !== null && this.#answerEnd < bytes.length) this.#staysOpen = false;
+    return this.#answer;
   }
 
   /** The server has closed the connection. @throws Error unless that ends the answer */
   end(): HttpAnswer {
-    if (this.#stage !== 'rest')
-      throw new Error(this.#sizeBytes === 0 ? 'socket hang up' : 'socket hang up in the middle of the answer');
-    this.#isSpent = true;
-    return this.#answer();
+    this.#parser.finish();
+    this.#staysOpen = false;
+    if (this.#answer !== null) return this.#answer;
+    throw new Error(this.#sizeBytes === 0 ? 'socket hang up' : 'socket hang up in the middle of the answer');
   }
 
-  #answer(): HttpAnswer {
-    return { status: this.status ?? 0, headers: this.#headers, body: Buffer.concat(this.#body).toString() };
+  #takeHead({ versionMajor, versionMinor, statusCode, headers }: Parameters<OnHeadersCompleteParser>[0]): number {
+    if (this.#answer !== null) return bodyIs.absent;
+    if (versionMajor !== 1 || statusCode === 101) throw malformed('it switches to another protocol');
+    if (statusCode < 200) return bodyIs.absent;
+    this.status = statusCode;
+    for (let at = 0; at < headers.length; at += 2) this.#addHeader(headers[at] ?? '', headers[at + 1] ?? '');
+    const { connection = '', 'transfer-encoding': encoding, 'content-length': length } = this.#headers;
+    this.#staysOpen = !/\bclose\b/i.test(connection) && (versionMinor > 0 || /\bkeep-alive\b/i.test(connection));
+    if (this.#isHead || statusCode === 204 || statusCode === 304) return bodyIs.absent;
+    if (encoding !== undefined && length !== undefined) throw malformed('it has Content-Length and Transfer-Encoding');
+    // The library would take the sizes of the chunks for a part of the body.
+    if (encoding?.includes(',') === true) throw malformed('it has more than one Transfer-Encoding');
+    return bodyIs.read;
   }
 
-  #takeData(bytes: Buffer, at: number): number {
-    const end = Math.min(bytes.length, at + this.#leftBytes);
-    this.#body.push(Buffer.from(bytes.subarray(at, end)));
-    this.#leftBytes -= end - at;
-    if (this.#leftBytes === 0) this.#stage = this.#stage === 'chunk' ? 'chunk-end' : 'done';
-    return end;
-  }
-
-  #takeText(bytes: Buffer, at: number): number {
-    const end = bytes.indexOf(newline, at);
-    const line = this.#line + bytes.toString('latin1', at, end < 0 ? bytes.length : end);
-    // A server of another protocol may never send a newline.
-    const isOther = this.#stage === 'status' && !'HTTP/'.startsWith(line.trimStart().slice(0, 5));
-    if (isOther) throw malformed('it does not begin with "HTTP/"');
-    if (line.length > lineBytesMax) throw malformed(`a line is longer than ${lineBytesMax} bytes`);
-    this.#line = end < 0 ? line : '';
-    if (end < 0) return bytes.length;
-    this.#stage = this.#afterLine(line.trimEnd());
-    return end + 1;
-  }
-
-  #afterLine(line: string): Stage {
-    switch (this.#stage) {
-      case 'status':
-        if (line === '') return 'status';
-        if (!/^HTTP\/1\.[01] [1-9]\d\d(?: |$)/.test(line)) throw malformed('it has no status line');
-        this.#statusLine = line;
-        return 'header';
-      case 'header':
-        if (line === '') return this.#afterHeaders();
-        this.#addHeader(line);
-        return 'header';
-      case 'size':
-        if (!/^[\da-f]{1,12}[ \t]*(?:;|$)/i.test(line)) throw malformed('a chunk has no size');
-        this.#leftBytes = Number.parseInt(line, 16);
-        return this.#leftBytes === 0 ? 'trailer' : 'chunk';
-      case 'chunk-end':
-        if (line !== '') throw malformed('a chunk is longer than its size');
-        return 'size';
-      case 'trailer':
-        return line === '' ? 'done' : 'trailer';
-      case 'body':
-      case 'rest':
-      case 'chunk':
-      case 'done':
-        return this.#stage; // these have no lines
-    }
-  }
-
-  #addHeader(line: string): void {
-    const colon = line.indexOf(':');
-    const name = line.slice(0, Math.max(0, colon)).toLowerCase();
-    if (!/^\S+$/.test(name)) throw malformed('a header has no name');
+  #addHeader(given: string, value: string): void {
+    const name = given.toLowerCase();
     const earlier = this.#headers[name];
-    const value = line.slice(colon + 1).trim();
     this.#headers[name] = earlier === undefined || earlier === value ? value : `${earlier}, ${value}`;
   }
 
-  #afterHeaders(): Stage {
-    const status = Number(this.#statusLine.slice(9, 12));
-    if (status === 101) throw malformed('it switches to another protocol');
-    if (status < 200) {
-      this.#headers = Object.create(null);
-      return 'status';
-    }
-    this.status = status;
-    const { 'transfer-encoding': encoding, 'content-length': length } = this.#headers;
-    if (this.#isHead || status === 204 || status === 304) return 'done';
-    if (encoding !== undefined && length !== undefined) throw malformed('it has Content-Length and Transfer-Encoding');
-    if (encoding !== undefined && /(?:^|[ ,])chunked$/i.test(encoding)) return 'size';
-    if (length !== undefined && !/^\d+$/.test(length)) throw malformed('its Content-Length is not a number');
-    this.#leftBytes = Number(length ?? Infinity);
-    return length === undefined ? 'rest' : this.#leftBytes === 0 ? 'done' : 'body';
+  /** An interim answer, such as 100, ends too. */
+  #complete(): void {
+    if (this.status === null || this.#answer !== null) return;
+    this.#answer = { status: this.status, headers: this.#headers, body: Buffer.concat(this.#body).toString() };
+    this.#answerEnd = this.#parser.offset;
   }
 }
 

@@ -47,12 +47,15 @@ function mayImport(folder: string, statement: string): boolean {
 test('the folder table in docs/contributing/architecture.md matches what the import test allows', () => {
   expect(rows.length).toBeGreaterThan(10);
   const folders = rows.map(({ folder }) => folder);
+  const { devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+    devDependencies: object;
+  };
+  const tried = ['node:*', ...Object.keys(devDependencies)];
   const said = rows.map(({ folder, imports, typesOf, packages }) => ({
     folder,
     values: imports.toSorted(),
     types: typesOf.toSorted(),
-    node: packages !== '',
-    npm: packages === 'any',
+    packages: packages === 'any' ? tried : tried.filter((name) => named(packages).includes(name)),
   }));
   const permitted = folders.map((folder) => {
     const allowed = (clause: string): string[] =>
@@ -65,8 +68,7 @@ test('the folder table in docs/contributing/architecture.md matches what the imp
       folder,
       values,
       types: allowed('type { A }').filter((other) => !values.includes(other)),
-      node: mayImport(folder, "import { a } from 'node:fs';"),
-      npm: mayImport(folder, "import { a } from 'execa';"),
+      packages: tried.filter((name) => mayImport(folder, `import { a } from '${name}';`)),
     };
   });
   expect(said).toEqual(permitted);

@@ -25,6 +25,7 @@ test.each([
   ['cluster-node/protocol/replica.ts', `import { createHash } from 'node:crypto';`],
   ['checker/history/op.ts', `import { checkSetting } from '#quorums';`],
   ['checker/verdict.ts', `import Piscina from 'piscina';`],
+  ['quorums/family.ts', `import { split } from 'shlex';`],
   ['checker/verdict.ts', `const file = new URL('../harness/worker.ts', import.meta.url);`],
   ['checker/verdict.ts', `const file = moduleUrl('harness/worker.ts');`],
   ['interfaces/rng.ts', `import { strongestVerdict } from '#checker';`],

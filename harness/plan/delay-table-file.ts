@@ -12,7 +12,8 @@ const form = '{"nodes": ["n1", "n2"], "ms": [[0, 5], [5, 0]], "leader": "n1", "c
  */
 export function readDelayTable(path: string, zones: readonly Zone[], option = '--latency'): DelayTable {
   try {
-    return delayTable(parseJsonText(path.trimStart().startsWith('{') ? path : decodedText(readFileSync(path))), zones);
+    const text = path.trimStart().startsWith('{') ? path : decodedText(readFileSync(path), 'the file');
+    return delayTable(parseJsonText(text), zones);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const isMissing = 'code' in error && error.code === 'ENOENT';

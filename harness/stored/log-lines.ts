@@ -1,4 +1,5 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
 import { firstWhere, visibleText } from '#foundation';
 import { type LogTimes, readLogTimes } from './adapters/log-times.ts';
 
@@ -7,7 +8,6 @@ export const lineBytesMax = 2000;
 
 const chunkBytes = 1 << 20;
 const newline = 0x0a;
-const colourCode = new RegExp(String.raw`${String.fromCodePoint(0x1b)}\[[\d;]*m`, 'g');
 
 /** The lines of a node's log and their times, by index. Only their positions are in memory, because a log may have gigabytes. */
 export class LogLines implements Disposable {
@@ -35,17 +35,12 @@ export class LogLines implements Disposable {
     return this.#start(line + 1) - this.#start(line);
   }
 
-  /** The line without colour codes. Other control characters are written as escapes. */
+  /** The line without terminal escape sequences such as colours. Other control characters are written as escapes. */
   text(line: number): string {
     const sizeBytes = this.sizeBytes(line);
     const bytes = Buffer.alloc(Math.min(sizeBytes, lineBytesMax));
     readSync(this.#file, bytes, 0, bytes.length, this.#start(line));
-    const text = visibleText(
-      bytes
-        .toString()
-        .replace(/\r?\n$/, '')
-        .replaceAll(colourCode, ''),
-    );
+    const text = visibleText(stripVTControlCharacters(bytes.toString().replace(/\r?\n$/, '')));
     return sizeBytes > lineBytesMax + 1 ? `${text}… (${sizeBytes - lineBytesMax} more bytes)` : text;
   }
 

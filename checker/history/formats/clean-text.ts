@@ -1,11 +1,10 @@
+import { stripVTControlCharacters } from 'node:util';
 import { HistoryError } from '../history-error.ts';
 import { fence, plainLayout, type TextLayout } from './text-layout.ts';
 
-/** Terminal escape sequences such as colours, and a partial sequence at the end of a chunk. */
+/** The beginning of a terminal escape sequence at the end of a chunk. */
 // oxlint-disable-next-line eslint/no-control-regex -- the pattern has to match control characters
-const terminalMark = /\u001b\[[\d;?]*[A-Za-z]/g;
-// oxlint-disable-next-line eslint/no-control-regex -- the pattern has to match control characters
-const cutMark = /\u001b(?:\[[\d;?]*)?$/;
+const cutMark = /\u001b[[(]?[\d;?]*$/;
 
 /**
  * Strips terminal escape sequences and the text around the history from a stream of chunks. Lines before the history
@@ -22,7 +21,7 @@ export async function* cleanText(
     cut = '';
     if (text.includes('\u001b')) {
       cut = cutMark.exec(text)?.[0] ?? '';
-      text = text.slice(0, text.length - cut.length).replaceAll(terminalMark, '');
+      text = stripVTControlCharacters(text.slice(0, text.length - cut.length));
     }
     for (; titlesLeft > 0 && text.includes('\n'); titlesLeft -= 1) {
       yield '\n';

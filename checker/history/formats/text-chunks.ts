@@ -2,6 +2,8 @@ import { isAscii } from 'node:buffer';
 import { createReadStream } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
+import { encodingObjection } from '#foundation';
 import { HistoryError } from '../history-error.ts';
 import { cleanText } from './clean-text.ts';
 import { malformed } from './position.ts';
@@ -19,9 +21,9 @@ export type TextOptions = Readonly<{
 }>;
 
 /**
- * Yields the text of a UTF-8 or UTF-16 file in chunks, decompressing gzip and stripping terminal escape sequences. A
- * chunk may end anywhere except inside a character. Pipes and devices are rejected, because a history is read more than
- * once and they may never end.
+ * Yields the text of a file in chunks, decompressing gzip and stripping terminal escape sequences. The file is in
+ * UTF-8, or in UTF-16 with a byte order mark. A chunk may end anywhere except inside a character. Pipes and devices
+ * are rejected, because a history is read more than once and they may never end.
  * @throws HistoryError HISTORY_UNREADABLE, or HISTORY_MALFORMED with the line and column of undecodable bytes
  */
 export function textChunks(file: string, { mayBeCut = false, layout }: TextOptions = {}): AsyncGenerator<string> {
@@ -72,19 +74,9 @@ export async function isGzip(file: string): Promise<boolean> {
   }
 }
 
-type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
-
-/** PowerShell writes UTF-16, with or without a byte order mark. Without one, every second byte at the start is 0. */
-function encodingOf([first, second, third, fourth]: Uint8Array): Encoding {
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  if (first === 0xfe && second === 0xff) return 'utf-16be';
-  if (first !== 0 && second === 0 && third !== 0 && fourth === 0) return 'utf-16le';
-  return first === 0 && second !== 0 && third === 0 && fourth !== 0 ? 'utf-16be' : 'utf-8';
-}
-
 /** Decodes text strictly: invalid bytes cause an error with their location. */
 class StrictDecoder {
-  #encoding: Encoding = 'utf-8';
+  #encoding = 'utf-8';
   #decoder: InstanceType<typeof TextDecoder> | null = null;
   readonly #file: string;
   #line = 1;
@@ -96,7 +88,9 @@ class StrictDecoder {
 
   decode(bytes: Uint8Array): string {
     if (this.#decoder === null) {
-      this.#encoding = encodingOf(bytes);
+      const objection = encodingObjection(bytes, this.#file);
+      if (objection !== null) throw new HistoryError('HISTORY_MALFORMED', objection, { line: 1 });
+      this.#encoding = getBOMEncoding(bytes) ?? 'utf-8';
       this.#decoder = new TextDecoder(this.#encoding, { fatal: true });
     }
     try {

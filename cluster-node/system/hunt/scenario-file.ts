@@ -8,7 +8,7 @@ import { decodedText, parseJsonText, UsageError } from '#foundation';
  */
 export function readScenarioFile(path: string): SimScenario {
   try {
-    const text = decodedText(readFileSync(path));
+    const text = decodedText(readFileSync(path), path);
     return /\.txt$/i.test(path) ? scenarioOfStory(text) : parseScenario(parseJsonText(text));
   } catch (error) {
     if (error instanceof ScenarioError || error instanceof StoryError)
@@ -16,7 +16,8 @@ export function readScenarioFile(path: string): SimScenario {
     if (error instanceof SyntaxError) {
       throw new UsageError(`${path} is not JSON: ${error.message.replaceAll(/\s+/g, ' ')}.`);
     }
-    if (!(error instanceof Error && 'code' in error)) throw error;
+    if (error instanceof RangeError) throw new UsageError(`${path}: the JSON is nested too deeply.`);
+    if (error instanceof UsageError || !(error instanceof Error && 'code' in error)) throw error;
     throw new UsageError(`${path} cannot be read; give a scenario file such as those in testdata/directed.`, {
       cause: error,
     });

@@ -153,13 +153,24 @@ async function contextFiles(): Promise<readonly ContextFile[]> {
     holder: 'harness/cluster/docker/holder',
   };
   const sources = await Promise.all(
-    Object.entries(folders).map(([name, folder]) => sourcesIn(fileURLToPath(new URL(folder, programRoot)), name)),
+    Object.entries(folders).map(([name, folder]) =>
+      filesIn(fileURLToPath(new URL(folder, programRoot)), name, isSource),
+    ),
   );
   return [
     { name: 'Dockerfile', content: await readFile(dockerfile) },
     { name: 'ballotproof/package.json', content: Buffer.from(JSON.stringify(await packageOfNode())) },
     ...sources.flat(),
+    ...(isBundled ? [] : await Promise.all(packagesOfSources.map(packageFiles))).flat(),
   ];
+}
+
+/** The npm packages that `foundation` and `quorums` import. None of them imports another one. */
+const packagesOfSources = ['@exodus/bytes', 'dot-properties', 'fastest-levenshtein', 'lossless-json', 'shlex'];
+
+function packageFiles(name: string): Promise<readonly ContextFile[]> {
+  const folder = `node_modules/${name}`;
+  return filesIn(fileURLToPath(new URL(folder, packageRoot)), folder, (path) => /\.(?:c?js|json)$/.test(path));
 }
 
 /** The part of package.json that resolves imports between the node's sources. */
@@ -179,8 +190,12 @@ async function packageOfNode(): Promise<object> {
   };
 }
 
-async function sourcesIn(folder: string, name: string): Promise<readonly ContextFile[]> {
-  const paths = (await readdir(folder, { recursive: true })).toSorted().filter(isSource);
+async function filesIn(
+  folder: string,
+  name: string,
+  isNeeded: (path: string) => boolean,
+): Promise<readonly ContextFile[]> {
+  const paths = (await readdir(folder, { recursive: true })).toSorted().filter(isNeeded);
   return Promise.all(
     paths.map(async (path) => ({
       name: `ballotproof/${name}/${path}`,

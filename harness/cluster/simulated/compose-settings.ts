@@ -1,6 +1,6 @@
 /** What the keys of a Compose service mean in a simulation. */
 
-import { isObject } from '#foundation';
+import { commandWords, errorMessage, isObject, oneLine, UsageError } from '#foundation';
 import type { Sysctls } from '#simulator';
 import type { ComposeService } from '../compose/compose-file.ts';
 import { listedPorts } from '../compose/ports.ts';
@@ -143,12 +143,9 @@ function healthSettings(
 /** Compose 1 leaves a command as one text. It is split as by a shell, but nothing is expanded. */
 function wordsOf(command: unknown): readonly string[] {
   if (Array.isArray(command)) return command.map(String);
-  const part = /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)/gs;
-  return Array.from(String(command).matchAll(/(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|\S)+/gs), ([word]) =>
-    word.replaceAll(
-      part,
-      (_, single?: string, double?: string, escaped?: string) =>
-        single ?? double?.replaceAll(/\\(["\\])/g, '$1') ?? escaped ?? '',
-    ),
-  );
+  try {
+    return commandWords(String(command));
+  } catch (error) {
+    throw new UsageError(`the Compose file has the command "${oneLine(String(command), 40)}": ${errorMessage(error)}`);
+  }
 }

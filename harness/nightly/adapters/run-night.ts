@@ -1,8 +1,7 @@
 import { randomInt } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { durationMs, errorLine, oneLine, type Reason, screenSize } from '#foundation';
+import { durationMs, errorLine, oneLine, type Reason, screenSize, textIn } from '#foundation';
 import { isWorker } from '#harness/search';
 import { withLearnedFacts } from '../learned-facts.ts';
 import { isOpen } from '../ledger/bug.ts';
@@ -105,7 +104,7 @@ export async function mergeNights(
     : await beforeNight(store, options.say, read);
   const started = new Date();
   using _ = NightFiles.claim(store);
-  const files = NightFiles.create(store, readFileSync(suitePath, 'utf8'), started);
+  const files = NightFiles.create(store, textIn(suitePath), started);
   files.markAs({ ...wholeSuite, isMerged: true });
   // The store of the merge, or those of the shards, may have lost their earlier nights.
   const ledger = before.reduce(withBugsOf, files.earlier.ledger);

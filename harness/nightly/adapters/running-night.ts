@@ -1,8 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import {
   counted,
-  decodedText,
   errorLine,
   lacksRoom,
   orElse,
@@ -10,6 +9,7 @@ import {
   ReservedRoom,
   StoreFull,
   shownPath,
+  textIn,
 } from '#foundation';
 import { storedDoubts } from '#harness/judge';
 import { KeptRuns } from '../kept-runs.ts';
@@ -68,7 +68,7 @@ export class RunningNight implements Disposable {
     const { store, shard, signal, say } = place;
     const resources = this.#resources;
     const now = new Date();
-    const text = decodedText(readFileSync(path));
+    const text = textIn(path);
     const last = NightFiles.unfinished(store, shard);
     const isContinued = last !== null && last.suiteText === text && isOfShard(last, place);
     if (last !== null && !isContinued) close(last, place);

@@ -299,6 +299,13 @@ describe('the test file of a bug', () => {
   });
 });
 
+test('a stored command with an open quote is not tried again, and its bug stays open', () => {
+  const { bugs = [] } = last(['a', [needs('network'), needs('power', { command: 'run set --nemesis "power' })]]);
+  expect(bugs.map(({ state }) => state)).toEqual(['new', 'new']);
+  const retries = retriesOf(bugs, { known: [], tests: [], timeLimitMs: 1 }, null);
+  expect(retries.map(({ command }) => command)).toEqual(['run set']);
+});
+
 test('a bug that is not listed is tried again before a known one', () => {
   const { bugs = [] } = last(['a', [needs('network'), needs('power')]]);
   const known = [{ fingerprint: 'abcdef12-network', ticket: '', until: null }];

@@ -1,5 +1,5 @@
 /** How a night tries the open bugs again. Pure. */
-import { shellQuoted } from '#foundation';
+import { commandWords, orElse, shellQuoted } from '#foundation';
 import type { NightRecord } from '../night.ts';
 import type { Suite } from '../suite.ts';
 import { type Bug, isOpen, reportedFingerprint } from './bug.ts';
@@ -27,8 +27,9 @@ export function retriesOf(
     const { id, test, sighting, isRetried } = bug;
     const isKnown = entryOf(bug, suite.known) !== undefined || sighting.entry !== undefined;
     const common = { bug: id, fingerprint: reportedFingerprint(bug), isKnown };
-    const repeated =
-      sighting.retests === undefined ? [{ ...common, command: sighting.command, seed: sighting.seed }] : [];
+    // A stored command that cannot be split would end the whole night.
+    const isRepeatable = sighting.retests === undefined && orElse(() => commandWords(sighting.command), null) !== null;
+    const repeated = isRepeatable ? [{ ...common, command: sighting.command, seed: sighting.seed }] : [];
     if (test === null || testPath === null) return repeated.map((one) => ({ ...one, isDue: !isRetried }));
     const command = `retest ${shellQuoted(testPath(bug))} --seeds ${runsOfTest(test)} --time-limit ${seconds}`;
     // Only the command of the sighting tells whether its build has changed.

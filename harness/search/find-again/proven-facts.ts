@@ -1,7 +1,7 @@
 /** What experiments have stored about a finding. A night copies it to its journal, because the files of a run do not outlive a CI job. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { orElse } from '#foundation';
+import { orElse, textIn } from '#foundation';
 import { fingerprintOf, systemOfPlan } from '#harness/judge';
 import { YamlValue } from '#harness/plan';
 import { readExplained } from '#harness/report';
@@ -42,5 +42,5 @@ function testIn(path: string): (Rate & Readonly<Record<'text' | 'kind', string>>
   if (kind === undefined) return null;
   const source = systemOfFile(path, system);
   const line = `system: ${JSON.stringify(existsSync(source) ? portablePath(source, dirname(path)) : source)}`;
-  return { ...failed, kind, text: readFileSync(path, 'utf8').replace(/^system: .*$/m, () => line) };
+  return { ...failed, kind, text: textIn(path).replace(/^system: .*$/m, () => line) };
 }
