@@ -10,7 +10,6 @@
 export { checkFile, type FileCheck, type FileCheckOptions } from './check-file.ts';
 export { checkHistory, type HistoryCheckOptions, type HistoryVerdict } from './check-history.ts';
 export { checkInWorker, type WorkerCheckOptions } from './check-in-worker.ts';
-export * from './deprecated.ts';
 export { type Explanation, type ExplanationForms, explanationForms } from './explain/explanation.ts';
 export type { Mapping } from './history/fields/mapping.ts';
 export type { Format } from './history/formats/detect-format.ts';

@@ -1,11 +1,4 @@
-/**
- * `ballotproof/quorums`: quorum systems, their safety and costs, and schedules that break the unsafe ones.
- *
- * Entry point: `examineQuorums`.
- *
- * Invariant: it is pure, and an undecided question is never called safe.
- */
-
+// The parts of the quorum algebra that the other folders of this project use. Programs import `index.ts`.
 export { assertMeaningful, type CardinalitySetting, QuorumSettingError, settingText } from './cardinality.ts';
 export { changeSteps, pickNeededBy } from './change/change-steps.ts';
 export { type Procedure, type ProcedureStep, procedureSteps } from './change/procedure-steps.ts';

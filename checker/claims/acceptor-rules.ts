@@ -10,27 +10,6 @@ import { roundText } from './round-text.ts';
  * Checks each acceptor's journal, record by record. Promises never decrease, even across restarts. A vote is never below a
  * promise (for all instances or for that instance), and never at or below the round of the last vote unless it repeats that
  * vote. A damaged journal is checked up to the damage, and the verdict is `unknown` at best.
- *
- * ```ts
- * import { checkAcceptorRules } from 'ballotproof/checker';
- * import { cardinalityFamily } from 'ballotproof/quorums';
- *
- * const nodes = ['n1', 'n2', 'n3'];
- * const family = cardinalityFamily({ nodes: 3, phase1: 2, classic: 2, fast: 3 });
- * const vote = { kind: 'vote', instance: 1, round: 5, roundKind: 'classic', value: 'a' } as const;
- * const journals = nodes.map(
- *   (node) =>
- *     ({
- *       node,
- *       state: 'complete',
- *       records: [
- *         { record: 1, kind: 'promise', round: 9 },
- *         { record: 2, ...vote },
- *       ],
- *     }) as const,
- * );
- * console.log(checkAcceptorRules({ nodes, family, journals, traces: [] }).kind); // → invalid
- * ```
  */
 export function checkAcceptorRules(run: ClaimedRun): Verdict {
   const findings = new Findings();

@@ -10,21 +10,6 @@ import { type Ballot, VoteIndex } from './vote-index.ts';
  * Compares the learners' claims with the voters' journals. Each vote that a learner counted must be in its voter's journal,
  * the counted votes must form a phase-2 quorum, each value known to be chosen must have a quorum in the journals, and all
  * nodes must know the same value for an instance. `unknown` when a required journal is missing or damaged.
- *
- * ```ts
- * import { checkCountedVotes } from 'ballotproof/checker';
- * import { cardinalityFamily } from 'ballotproof/quorums';
- *
- * const nodes = ['n1', 'n2', 'n3'];
- * const family = cardinalityFamily({ nodes: 3, phase1: 2, classic: 2, fast: 3 });
- * const round = { instance: 1, round: 5, roundKind: 'classic', value: 'a' } as const;
- * const journals = nodes.map(
- *   (node) => ({ node, state: 'complete', records: [{ record: 1, kind: 'vote', ...round }] }) as const,
- * );
- * const decided = { kind: 'decided', ...round, voters: ['n1', 'n2'] } as const;
- * const traces = nodes.map((node) => ({ node, state: 'complete', events: [decided] }) as const);
- * console.log(checkCountedVotes({ nodes, family, journals, traces }).kind); // → valid
- * ```
  */
 export function checkCountedVotes(run: ClaimedRun): Verdict {
   const votes = new VoteIndex(run);

@@ -11,14 +11,6 @@ export type PossiblyChosen = 'anything' | ReadonlySet<string>;
  * The universal picking rule, by enumeration of every quorum of every lower round: a coordinator may send 2a(v) only if the
  * result is empty or contains only v. It is independent of the case analysis that coordinators use, so it can check their
  * picks. Distributed Consensus Revised; protocol.md 2.5.
- *
- * ```ts
- * import { possiblyChosen } from 'ballotproof/checker';
- *
- * const roundBelow = { round: 1, quorums: [[0, 1], [0, 2], [1, 2]] };
- * const reports = new Map([[0, { round: 1, value: 'a' }], [1, null]]);
- * console.log(possiblyChosen([roundBelow], reports)); // → Set(1) { 'a' }
- * ```
  * @param roundsBelow must list every minimal quorum; additional quorums do not affect the result
  * @param reports the report of each acceptor, by index; acceptors that did not report are omitted
  */

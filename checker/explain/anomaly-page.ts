@@ -4,27 +4,7 @@ import type { TransactionsExplanation } from './explain-transactions.ts';
 import { endRows, withLeftOutNote } from './left-out.ts';
 import { transactionsHeadline } from './transactions-headline.ts';
 
-/**
- * Renders a transaction anomaly as a self-contained page: the cycle as a diagram and as text, and every transaction.
- *
- * ```ts
- * import { writeFile } from 'node:fs/promises';
- * import { anomalyPage, checkHistory, explainTransactions, tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([
- *   { process: 0, type: 'ok', value: [['append', 'x', 1]] },
- *   { process: 1, type: 'ok', value: [['r', 'x', null]] }, // began after the append was acknowledged
- * ]);
- * const question = {
- *   workload: 'list-append',
- *   consistency: 'strict-serializable',
- *   unwrittenReads: undefined,
- *   hasRealTime: true,
- * } as const;
- * const explanation = explainTransactions(table, checkHistory(table), question);
- * if (explanation) await writeFile('anomaly.html', anomalyPage(explanation));
- * ```
- */
+/** Renders a transaction anomaly as a self-contained page: the cycle as a diagram and as text, and every transaction. */
 export function anomalyPage(explanation: TransactionsExplanation, heading?: string): string {
   const { anomaly, model, transactions, transactionCount, sentences, cycle } = explanation;
   const lead =

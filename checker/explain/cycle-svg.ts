@@ -12,24 +12,6 @@ const charactersMax = 110;
 /**
  * Draws the transactions of an explanation top to bottom as an SVG document. Each arrow is labelled with the reason one
  * transaction precedes the next. The arrow from the last back to the first is drawn in red on the left.
- *
- * ```ts
- * import { writeFile } from 'node:fs/promises';
- * import { checkHistory, cycleSvg, explainTransactions, tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([
- *   { process: 0, type: 'ok', value: [['append', 'x', 1]] },
- *   { process: 1, type: 'ok', value: [['r', 'x', null]] }, // began after the append was acknowledged
- * ]);
- * const question = {
- *   workload: 'list-append',
- *   consistency: 'strict-serializable',
- *   unwrittenReads: undefined,
- *   hasRealTime: true,
- * } as const;
- * const explanation = explainTransactions(table, checkHistory(table), question);
- * if (explanation) await writeFile('anomaly.svg', cycleSvg(explanation));
- * ```
  */
 export function cycleSvg(explanation: TransactionsExplanation): string {
   const { cycle, transactions, anomaly } = explanation;

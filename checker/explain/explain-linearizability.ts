@@ -58,17 +58,6 @@ export type ExplainOptions = Readonly<{
 /**
  * Explains one non-linearizable part: finds a few operations that are illegal by themselves, and their longest legal
  * orders.
- *
- * ```ts
- * import { checkLinearizability, explainLinearizability, readTable } from 'ballotproof/checker';
- *
- * const { table } = await readTable('history.jsonl');
- * const { violations } = checkLinearizability(table, 'register');
- * for (const violation of violations) {
- *   const { operations, orders } = explainLinearizability(table, 'register', violation);
- *   console.log(operations.map(({ label }) => label), orders[0]?.trials);
- * }
- * ```
  * @throws ModelError if the model is unknown or does not support one of the operations
  */
 export function explainLinearizability(

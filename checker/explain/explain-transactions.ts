@@ -48,23 +48,6 @@ const shownMax = 12;
  * Explains the first anomaly of an `invalid` verdict: finds a few transactions that show it by themselves, and adds the
  * writers of the values they read. An anomaly in a subset is also one in the whole history, because any dependency
  * within the subset also holds in the whole. Returns null if no anomaly can be shown within the time limit.
- *
- * ```ts
- * import { checkHistory, explainTransactions, tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([
- *   { process: 0, type: 'ok', value: [['append', 'x', 1]] },
- *   { process: 1, type: 'ok', value: [['r', 'x', null]] }, // began after the append was acknowledged
- * ]);
- * const question = {
- *   workload: 'list-append',
- *   consistency: 'strict-serializable',
- *   unwrittenReads: undefined,
- *   hasRealTime: true,
- * } as const;
- * const explanation = explainTransactions(table, checkHistory(table), question);
- * for (const sentence of explanation?.sentences ?? []) console.log(sentence);
- * ```
  * @throws TransactionError if the history does not consist of such transactions
  */
 export function explainTransactions(

@@ -7,20 +7,7 @@ const namedMax = 12;
 /** An explanation as text: sentences about the conflict and the omitted operations, and one line per operation. */
 export type ExplanationInWords = Readonly<{ sentences: readonly string[]; operations: readonly string[] }>;
 
-/**
- * Formats an explanation for the terminal and for the top of a page.
- *
- * ```ts
- * import { checkLinearizability, explainLinearizability, explanationSentences, readTable } from 'ballotproof/checker';
- *
- * const { table } = await readTable('stale.jsonl');
- * const [violation] = checkLinearizability(table, 'register').violations;
- * if (violation) {
- *   const explanation = explainLinearizability(table, 'register', violation);
- *   for (const sentence of explanationSentences(explanation).sentences) console.log(sentence);
- * }
- * ```
- */
+/** Formats an explanation for the terminal and for the top of a page. */
 export function explanationSentences(explanation: LinearizabilityExplanation): ExplanationInWords {
   const { operations, orders, culprit } = explanation;
   const [order] = orders;

@@ -7,18 +7,6 @@ type Line = Readonly<Record<string, unknown>>;
  * Formats operations as a standalone history that `check` can read, with the events in their original order. An
  * operation that never returned has no completion line. `index` is the position in the full history, which explanations
  * refer to; readers ignore it.
- *
- * ```ts
- * import { writeFileSync } from 'node:fs';
- * import { checkLinearizability, explainLinearizability, minimalHistory, readTable } from 'ballotproof/checker';
- *
- * const { table } = await readTable('history.jsonl');
- * const [violation] = checkLinearizability(table, 'register').violations;
- * if (violation) {
- *   const { operations } = explainLinearizability(table, 'register', violation);
- *   writeFileSync('minimal.jsonl', minimalHistory(operations).join(''));
- * }
- * ```
  */
 export function minimalHistory(operations: readonly Operation[]): readonly string[] {
   const events = operations.flatMap(linesOf).toSorted((one, other) => one.position - other.position);

@@ -17,18 +17,6 @@ const stateLengthMax = 16;
 /**
  * Draws the operations of an explanation over time as an SVG document, one row per process. Boxes show the operations,
  * numbered points show one of the longest legal orders, and the misfit is red.
- *
- * ```ts
- * import { writeFile } from 'node:fs/promises';
- * import { checkLinearizability, explainLinearizability, readTable, timelineSvg } from 'ballotproof/checker';
- *
- * const { table } = await readTable('stale.jsonl');
- * const [violation] = checkLinearizability(table, 'register').violations;
- * if (violation) {
- *   const explanation = explainLinearizability(table, 'register', violation);
- *   await writeFile('violation.svg', timelineSvg(explanation));
- * }
- * ```
  */
 export function timelineSvg(
   explanation: LinearizabilityExplanation,

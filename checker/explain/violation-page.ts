@@ -10,18 +10,6 @@ import { timelineWithOrders } from './timeline-svg.ts';
 /**
  * Renders a violation as a self-contained page without scripts: the timeline, a choice of the longest legal orders
  * (radio buttons, for keyboard access), each order with its states, and every operation.
- *
- * ```ts
- * import { writeFile } from 'node:fs/promises';
- * import { checkLinearizability, explainLinearizability, readTable, violationPage } from 'ballotproof/checker';
- *
- * const { table } = await readTable('stale.jsonl');
- * const [violation] = checkLinearizability(table, 'register').violations;
- * if (violation) {
- *   const explanation = explainLinearizability(table, 'register', violation);
- *   await writeFile('violation.html', violationPage([explanation]));
- * }
- * ```
  */
 export function violationPage(explanations: readonly LinearizabilityExplanation[], heading?: string): string {
   const sections = explanations.map((explanation, number) =>

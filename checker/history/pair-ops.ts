@@ -5,16 +5,6 @@ import type { Operation } from './operation.ts';
 /**
  * Pairs the lines of each process into operations, in invocation order. Only the order of the lines counts as time.
  * Nemesis lines are skipped; an operation still open at the end becomes `info`.
- *
- * ```ts
- * import { type Op, pairOps } from 'ballotproof/checker';
- *
- * const ops: Op[] = [
- *   { index: 0, process: 1, type: 'invoke', f: 'write', value: 7, timeNs: 0 },
- *   { index: 1, process: 1, type: 'ok', f: 'write', value: 7, timeNs: 2_000_000 },
- * ];
- * console.log(pairOps(ops).map(({ f, input, type }) => `${f} ${input}: ${type}`)); // → [ 'write 7: ok' ]
- * ```
  * @throws HistoryError HISTORY_UNPAIRED if a process does not alternate between invocations and completions
  */
 export function pairOps(ops: readonly Op[]): readonly Operation[] {

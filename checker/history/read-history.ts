@@ -13,13 +13,6 @@ export type History = Readonly<{ ops: readonly Op[]; tornTail: boolean }>;
 /**
  * Reads a `history.jsonl` line by line. The recorder ends every line with a newline before the op continues. So a last
  * line that has no newline (or is not JSON) is an op that had not begun, or a response that nothing relied on.
- *
- * ```ts
- * import { pairOps, readHistory } from 'ballotproof/checker';
- *
- * const { ops, tornTail } = await readHistory('history.jsonl');
- * console.log(pairOps(ops).length, tornTail); // → 2 false
- * ```
  * @throws HistoryError HISTORY_UNREADABLE, or HISTORY_MALFORMED with the line number and the expected content
  */
 export async function readHistory(file: string): Promise<History> {

@@ -47,15 +47,6 @@ const telling: ReadonlySet<string> = new Set(['write', 'add', 'enqueue', 'push']
  * process, because the old operation may still take effect. An operation still running at the end is `info`.
  * Transactions may come as completions only, in which case there is no real-time information. Linear in the number of
  * events.
- *
- * ```ts
- * import { TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 0, f: 'write', value: 3 });
- * builder.complete({ process: 0, type: 'ok', value: 3 });
- * const table = builder.build();
- * ```
  */
 export class TableBuilder {
   readonly #process: Int32Column;

@@ -5,16 +5,6 @@ import { TableBuilder } from './table-builder.ts';
 
 /**
  * Converts a history to a table. Nemesis ops only use up positions, so that a position equals an op's index.
- *
- * ```ts
- * import { type Op, tableOfOps } from 'ballotproof/checker';
- *
- * const ops: Op[] = [
- *   { index: 0, process: 1, type: 'invoke', f: 'write', value: 7, timeNs: 0 },
- *   { index: 1, process: 1, type: 'ok', f: 'write', value: 7, timeNs: 2_000_000 },
- * ];
- * console.log(tableOfOps(ops).size); // → 1
- * ```
  * @throws HistoryError HISTORY_UNPAIRED if a process does not alternate between invocations and completions
  */
 export function tableOfOps(ops: readonly HistoryEvent[]): OperationTable {
@@ -32,17 +22,7 @@ export function asTable(history: OperationTable | readonly HistoryEvent[]): Oper
   return 'size' in history ? history : tableOfOps(history);
 }
 
-/**
- * One row as an object, for explanations. The table does not store errors or the `final` flag.
- *
- * ```ts
- * import { operationOfRow, readTable } from 'ballotproof/checker';
- *
- * const { table } = await readTable('history.jsonl');
- * const { f, key, output } = operationOfRow(table, 1);
- * console.log(f, key, output); // → read x 1
- * ```
- */
+/** One row as an object, for explanations. The table does not store errors or the `final` flag. */
 export function operationOfRow(table: OperationTable, row: number): Operation {
   const { times, homes } = table;
   const key = table.key[row] ?? -1;

@@ -10,13 +10,6 @@ import { operationOfRow, opsOfTable } from './table-rows.ts';
 /**
  * The events of a table as lines of a `history.jsonl`, each with its newline. Crashed operations have no completion.
  * Indices count from 0. Operations without a known process have no `process`.
- *
- * ```ts
- * import { jsonLines, readTable } from 'ballotproof/checker';
- *
- * const { table } = await readTable('history.edn', { byKey: true });
- * for (const line of jsonLines(table)) process.stderr.write(line);
- * ```
  */
 export function* jsonLines(table: OperationTable): Generator<string> {
   for (const op of opsOfTable(table)) {
@@ -29,14 +22,6 @@ export function* jsonLines(table: OperationTable): Generator<string> {
  * The events of a table as Jepsen writes them, one map per line, each with its newline. An operation's key and value
  * become a pair `[key value]`, as in `jepsen.independent`. Crashed operations are completed with `info` at the end, because
  * Elle fails on a read whose writer has no completion.
- *
- * ```ts
- * import { ednLines, readTable } from 'ballotproof/checker';
- *
- * const { table } = await readTable('history.jsonl');
- * const [first] = ednLines(table);
- * console.log(first?.trimEnd()); // → {:index 0, :type :invoke, :process 0, :f :write, :value ["x" 1], :time 0}
- * ```
  */
 export function* ednLines(table: OperationTable): Generator<string> {
   let index = 0;

@@ -37,19 +37,6 @@ const stepsOfFirstRound = 100_000;
  * deciders. The verdict is `unknown` if a limit is reached or no operation ended in `ok`. The history is a list of
  * events or a table, which easily holds a million operations. This function is synchronous; `checkInWorker` runs the
  * check in a thread that can be stopped.
- *
- * ```ts
- * import { checkLinearizability, type Op } from 'ballotproof/checker';
- *
- * const history: Op[] = [
- *   { index: 0, process: 1, type: 'invoke', f: 'write', value: 1, timeNs: 0 },
- *   { index: 1, process: 1, type: 'ok', f: 'write', value: 1, timeNs: 10 },
- *   { index: 2, process: 2, type: 'invoke', f: 'read', value: null, timeNs: 20 },
- *   { index: 3, process: 2, type: 'ok', f: 'read', value: null, timeNs: 30 },
- * ];
- * const result = checkLinearizability(history, 'register');
- * console.log(result.kind, result.kind === 'unknown' ? result.reasons : result.evidence); // invalid: the read is stale
- * ```
  * @throws ModelError if the model is unknown, is incomplete or does not support an operation; HistoryError if a process
  *   does not alternate between invocations and completions
  */

@@ -15,7 +15,7 @@ export type ModelDefinition<State extends object, Input, Output> = Omit<
  * Test the model with `modelLaws`.
  *
  * ```ts
- * import { checkLinearizability, defineModel } from 'ballotproof/checker';
+ * import { checkHistory, defineModel } from 'ballotproof/checker';
  *
  * // A light with a switch. Each press returns whether the light is on now.
  * const light = defineModel<{ on: boolean }, null, boolean>({
@@ -24,12 +24,10 @@ export type ModelDefinition<State extends object, Input, Output> = Omit<
  *   parse: ({ output, type }) => ({ input: null, output: type === 'ok' ? output === true : undefined }),
  *   step: ({ on }, _press, told) => (told === undefined || told === !on ? { on: !on } : null),
  * });
- * const press = (index: number, process: number, type: 'invoke' | 'ok', value: unknown) =>
- *   ({ index, process, type, f: 'press', value, timeNs: index });
- * const history = [
- *   press(0, 1, 'invoke', null), press(1, 2, 'invoke', null), press(2, 1, 'ok', false), press(3, 2, 'ok', true),
- * ];
- * console.log(checkLinearizability(history, light).kind); // valid: 2 pressed before 1
+ * const press = (process: number, type: 'invoke' | 'ok', value: unknown) => ({ process, type, f: 'press', value });
+ * // Process 2 has pressed before process 1.
+ * const history = [press(1, 'invoke', null), press(2, 'invoke', null), press(1, 'ok', false), press(2, 'ok', true)];
+ * console.log(checkHistory(history, { model: light }).kind); // → valid
  * ```
  * @throws ModelError if a part is missing. The search throws it if a state without a `key` is not JSON.
  */

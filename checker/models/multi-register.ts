@@ -12,13 +12,6 @@ export type MultiRegisterState = Readonly<Record<string, Scalar>>;
  * Multiple registers, where one operation reads and writes any number of them atomically. Its value is a list of
  * `["read", register, value]` and `["write", register, value]`, also spelt `r` and `w`. `initial` holds the initial
  * values; other registers start as null. If `nilReads` is `unknown`, a read of null is always legal, as in Knossos.
- *
- * ```ts
- * import { checkLinearizability, multiRegisterModel, tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([{ process: 1, type: 'ok', value: [['r', 'x', 5], ['w', 'y', 6]] }]);
- * console.log(checkLinearizability(table, multiRegisterModel({ x: 5 })).kind); // → valid
- * ```
  */
 export function multiRegisterModel(
   initial: MultiRegisterState = {},

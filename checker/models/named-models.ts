@@ -48,12 +48,6 @@ export const modelNames: readonly string[] = Object.keys(namedModels);
 
 /**
  * The model with this name or alias. For example, `cas-register` is an alias of `register`.
- *
- * ```ts
- * import { modelNamed } from 'ballotproof/checker';
- *
- * console.log(modelNamed('cas-register').name); // → register
- * ```
  * @throws ModelError if there is none
  */
 export function modelNamed(name: string): AnyModel {

@@ -32,17 +32,6 @@ export type BankOptions = Readonly<{ accounts?: readonly string[]; total?: numbe
 /**
  * Checks `read`s of all accounts, which return a map from account to balance, during `transfer`s. Every read needs the same accounts
  * and the same total, and no balance below zero unless that is allowed. Linear.
- *
- * ```ts
- * import { checkBank, TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 1, f: 'read', value: null });
- * builder.complete({ process: 1, type: 'ok', value: { ann: 10, bob: 10 } });
- * builder.invoke({ process: 1, f: 'read', value: null });
- * builder.complete({ process: 1, type: 'ok', value: { ann: 4, bob: 10 } });
- * console.log(checkBank(builder.build()).firstError?.type); // → wrong-total
- * ```
  * @throws ModelError for other operations, and if a read returns something other than a map
  */
 export function checkBank(table: OperationTable, options: BankOptions = {}): BankResult {

@@ -19,19 +19,6 @@ export type CommentsResult = PlainResult<{
  * write that was ok before that one began (the comments workload of Jepsen's test of CockroachDB: T1 < T2, and T2 is seen without
  * T1). Completed writes form one list, and each write needs a prefix of it, so the longest prefix is compared. Linear, except for
  * sorting.
- *
- * ```ts
- * import { checkComments, TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 1, f: 'write', value: 1 });
- * builder.complete({ process: 1, type: 'ok', value: 1 });
- * builder.invoke({ process: 1, f: 'write', value: 2 });
- * builder.complete({ process: 1, type: 'ok', value: 2 });
- * builder.invoke({ process: 2, f: 'read', value: null });
- * builder.complete({ process: 2, type: 'ok', value: [2] });
- * console.log(checkComments(builder.build()).errors[0]?.missing); // → [ 1 ]
- * ```
  */
 export function checkComments(table: OperationTable): CommentsResult {
   const operations = knownOperations(table, vocabulary);

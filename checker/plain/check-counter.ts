@@ -13,17 +13,6 @@ export type CounterResult = PlainResult<{ reads: readonly CounterRead[]; errors:
  * Checks `read`s of a counter that starts at 0 and changes by `add`, `increment` and `decrement`. Changes that completed before
  * a read began count. Those that ran during the read, or crashed before it ended, may count: increments raise the upper bound,
  * decrements lower the lower bound. Without decrements these are the bounds of Jepsen's checker. A read of null is 0. O(n log n).
- *
- * ```ts
- * import { checkCounter, TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 1, f: 'add', value: 1 });
- * builder.complete({ process: 1, type: 'ok', value: 1 });
- * builder.invoke({ process: 1, f: 'read', value: null });
- * builder.complete({ process: 1, type: 'ok', value: 3 });
- * console.log(checkCounter(builder.build()).errors); // → [ [ 1, 3, 1 ] ]
- * ```
  */
 export function checkCounter(table: OperationTable): CounterResult {
   const operations = knownOperations(table, vocabulary).filter(({ type }) => type !== 'fail');

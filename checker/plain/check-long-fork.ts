@@ -27,18 +27,6 @@ export type LongForkResult = PlainResult<{
  * snapshot isolation the reads of a group are totally ordered, each seeing everything the previous one saw; parallel
  * snapshot isolation lets them fork (Sovran et al., SOSP 2011). Each group is sorted by the number of writes seen, and
  * each read is compared with the next. O(n log n), if no key is in two groups.
- *
- * ```ts
- * import { checkLongFork, tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([
- *   { process: 1, type: 'ok', value: [['w', 'x', 1]] },
- *   { process: 2, type: 'ok', value: [['w', 'y', 1]] },
- *   { process: 3, type: 'ok', value: [['r', 'x', 1], ['r', 'y', null]] },
- *   { process: 4, type: 'ok', value: [['r', 'x', null], ['r', 'y', 1]] },
- * ]);
- * console.log(checkLongFork(table).forks.length); // → 1
- * ```
  */
 export function checkLongFork(table: OperationTable): LongForkResult {
   const operations = knownOperations(table, vocabulary);

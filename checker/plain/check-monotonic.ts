@@ -16,18 +16,6 @@ export type MonotonicResult = PlainResult<{
 /**
  * Checks `read`s of registers that only grow. They return a number, or a map from keys to numbers. No read may return less than a
  * read that had completed before it began. O(n log n) in the numbers read.
- *
- * ```ts
- * import { checkMonotonic, TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 1, f: 'read', value: null });
- * builder.complete({ process: 1, type: 'ok', value: 5 });
- * builder.invoke({ process: 2, f: 'read', value: null });
- * builder.complete({ process: 2, type: 'ok', value: 4 });
- * const [first] = checkMonotonic(builder.build()).regressions;
- * console.log(first?.from, first?.to); // → 5 4
- * ```
  */
 export function checkMonotonic(table: OperationTable): MonotonicResult {
   const reads = knownOperations(table, vocabulary).filter(({ f, type }) => f === 'read' && type === 'ok');

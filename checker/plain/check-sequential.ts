@@ -18,15 +18,6 @@ export type SequentialResult = PlainResult<{
  * Checks `read`s of values that one client wrote one after the other. Another client reads them in the opposite order, so a list
  * has the latest value first, and null for missing ones. After the first value that exists, none may be missing (the sequential
  * workload of Jepsen's tests of CockroachDB, TiDB and Dgraph). Linear.
- *
- * ```ts
- * import { checkSequential, TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 1, f: 'read', value: null });
- * builder.complete({ process: 1, type: 'ok', value: ['second', null] });
- * console.log(checkSequential(builder.build()).badCount); // → 1
- * ```
  */
 export function checkSequential(table: OperationTable): SequentialResult {
   const reads = knownOperations(table, vocabulary).filter(({ f, type }) => f === 'read' && type === 'ok');

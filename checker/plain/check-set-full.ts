@@ -28,19 +28,6 @@ type Fate = 'stable' | 'stale' | 'lost' | 'never-read';
  * lost if a later read misses it and no read after that one sees it. It is stale if a later read misses it and another one sees it
  * again, which is an error only if the set promises to be `linearizable`. An element that nobody had added is an error too. Linear in
  * the elements of all reads.
- *
- * ```ts
- * import { checkSetFull, TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 1, f: 'add', value: 7 });
- * builder.complete({ process: 1, type: 'ok', value: 7 });
- * builder.invoke({ process: 1, f: 'read', value: null });
- * builder.complete({ process: 1, type: 'ok', value: [7] });
- * builder.invoke({ process: 1, f: 'read', value: null });
- * builder.complete({ process: 1, type: 'ok', value: [] });
- * console.log(checkSetFull(builder.build()).lost); // → [ 7 ]
- * ```
  */
 export function checkSetFull(table: OperationTable, options: Readonly<{ linearizable?: boolean }> = {}): SetFullResult {
   const operations = knownOperations(

@@ -21,17 +21,6 @@ export type SetResult = PlainResult<{
  * Checks the last `read` of a set. It must contain every element whose `add` was ok before it began (else the element is lost), and no
  * element whose add failed or had not begun (unexpected). Elements of crashed adds may be present (recovered). The verdict is
  * `unknown` without a read, or if the read lacks an element that was acknowledged later. Linear.
- *
- * ```ts
- * import { checkSet, TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 1, f: 'add', value: 7 });
- * builder.complete({ process: 1, type: 'ok', value: 7 });
- * builder.invoke({ process: 1, f: 'read', value: null });
- * builder.complete({ process: 1, type: 'ok', value: [] });
- * console.log(checkSet(builder.build()).lost); // → [ 7 ]
- * ```
  */
 export function checkSet(table: OperationTable): SetResult {
   const operations = knownOperations(table, setVocabulary('jepsen-set'));

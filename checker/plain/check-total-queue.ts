@@ -26,18 +26,6 @@ export type TotalQueueResult = PlainResult<{
  * element whose enqueue failed or is missing (unexpected). Elements that came out too often (duplicated) or whose enqueue crashed
  * (recovered) are only reported. A crashed drain may have taken any element, so nothing counts as lost and the verdict
  * is `unknown`, as in Jepsen. Linear.
- *
- * ```ts
- * import { checkTotalQueue, TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 1, f: 'enqueue', value: 7 });
- * builder.complete({ process: 1, type: 'ok', value: 7 });
- * builder.invoke({ process: 1, f: 'dequeue', value: null });
- * builder.complete({ process: 1, type: 'ok', value: 8 });
- * const { lost, unexpected } = checkTotalQueue(builder.build());
- * console.log(lost, unexpected); // → [ 7 ] [ 8 ]
- * ```
  */
 export function checkTotalQueue(table: OperationTable): TotalQueueResult {
   const operations = knownOperations(table, vocabulary);

@@ -11,20 +11,7 @@ export type UniqueIdsResult = PlainResult<{
   duplicated: readonly (readonly [id: unknown, count: number])[];
 }>;
 
-/**
- * Checks that each `generate` returned a new identifier. Linear.
- *
- * ```ts
- * import { checkUniqueIds, TableBuilder } from 'ballotproof/checker';
- *
- * const builder = new TableBuilder();
- * builder.invoke({ process: 1, f: 'generate', value: null });
- * builder.complete({ process: 1, type: 'ok', value: 7 });
- * builder.invoke({ process: 2, f: 'generate', value: null });
- * builder.complete({ process: 2, type: 'ok', value: 7 });
- * console.log(checkUniqueIds(builder.build()).duplicated); // → [ [ 7, 2 ] ]
- * ```
- */
+/** Checks that each `generate` returned a new identifier. Linear. */
 export function checkUniqueIds(table: OperationTable): UniqueIdsResult {
   const generates = knownOperations(table, vocabulary).filter(({ f }) => f === 'generate');
   const ids = generates.filter(({ type }) => type === 'ok').map(({ output }) => output);

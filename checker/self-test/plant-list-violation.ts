@@ -7,20 +7,6 @@ import { type Choice, shuffled } from './shuffled.ts';
 /**
  * Copies a list-append history and removes the last element from one read, although that element's append was
  * acknowledged before the read began. The result is not strict-serializable; a checker that accepts it is broken.
- *
- * ```ts
- * import { checkTransactions, opsOfTable, plantStaleListRead, tableOfOps, tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([
- *   { process: 0, type: 'ok', value: [['append', 'x', 1]] },
- *   { process: 1, type: 'ok', value: [['append', 'x', 2]] },
- *   { process: 2, type: 'ok', value: [['r', 'x', [1, 2]]] },
- * ]);
- * const planting = plantStaleListRead([...opsOfTable(table)], () => 0);
- * if (planting.kind === 'planted') {
- *   console.log(checkTransactions(tableOfOps(planting.ops), { workload: 'list-append' }).kind); // → invalid
- * }
- * ```
  */
 export function plantStaleListRead(ops: readonly Op[], choose: Choice): Planting {
   for (const { read, list } of shuffled(readsAlone(ops), choose)) {
@@ -36,20 +22,6 @@ export function plantStaleListRead(ops: readonly Op[], choose: Choice): Planting
 /**
  * Copies a list-append history and makes an acknowledged append vanish: no read shows it, not even a longest read that
  * began after the acknowledgement. The result is not strict-serializable.
- *
- * ```ts
- * import { checkTransactions, opsOfTable, plantLostAppend, tableOfOps, tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([
- *   { process: 0, type: 'ok', value: [['append', 'x', 1]] },
- *   { process: 1, type: 'ok', value: [['append', 'x', 2]] },
- *   { process: 2, type: 'ok', value: [['r', 'x', [1, 2]]] },
- * ]);
- * const planting = plantLostAppend([...opsOfTable(table)], () => 0);
- * if (planting.kind === 'planted') {
- *   console.log(checkTransactions(tableOfOps(planting.ops), { workload: 'list-append' }).kind); // → invalid
- * }
- * ```
  */
 export function plantLostAppend(ops: readonly Op[], choose: Choice): Planting {
   const appends = listsOf(ops).flatMap((list) => list.appends.map((append) => ({ append, list })));
@@ -71,21 +43,6 @@ export function plantLostAppend(ops: readonly Op[], choose: Choice): Planting {
 /**
  * Copies a list-append history and swaps the last two elements of one read, while another read keeps their original
  * order. No order of the transactions explains both.
- *
- * ```ts
- * import { checkTransactions, opsOfTable, plantSwappedAppends, tableOfOps, tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([
- *   { process: 0, type: 'ok', value: [['append', 'x', 1]] },
- *   { process: 1, type: 'ok', value: [['append', 'x', 2]] },
- *   { process: 2, type: 'ok', value: [['r', 'x', [1, 2]]] },
- *   { process: 2, type: 'ok', value: [['r', 'x', [1, 2]]] },
- * ]);
- * const planting = plantSwappedAppends([...opsOfTable(table)], () => 0);
- * if (planting.kind === 'planted') {
- *   console.log(checkTransactions(tableOfOps(planting.ops), { workload: 'list-append' }).kind); // → invalid
- * }
- * ```
  */
 export function plantSwappedAppends(ops: readonly Op[], choose: Choice): Planting {
   for (const { read, list } of shuffled(readsAlone(ops), choose)) {

@@ -18,18 +18,7 @@ export type Availability = Readonly<{
   longestGapMs: number;
 }>;
 
-/**
- * The availability in each of `windows`, in their order. Windows may overlap.
- *
- * ```ts
- * import { measureAvailability, pairOps, readHistory } from 'ballotproof/checker';
- *
- * const { ops } = await readHistory('history.jsonl');
- * const fault = { name: 'kill n1', kind: 'kill', startNs: 0, endNs: 2_000_000 };
- * const [during] = measureAvailability(pairOps(ops), [fault]);
- * console.log(during?.counts.ok, during?.longestGapMs); // → 2 1.997
- * ```
- */
+/** The availability in each of `windows`, in their order. Windows may overlap. */
 export function measureAvailability(
   operations: readonly Operation[],
   windows: readonly TimeWindow[],
@@ -51,33 +40,6 @@ export function measureAvailability(
       longestGapMs: longestGapNs(ended, window) / 1e6,
     };
   });
-}
-
-/**
- * The windows between faults, each from a heal to the next injection (or to `endNs`). A window is named after the fault that ended
- * last. If faults overlap, the window begins when all of them have ended.
- *
- * ```ts
- * import { windowsAfterHeals } from 'ballotproof/checker';
- *
- * const fault = { name: 'kill n1', kind: 'kill', startNs: 0, endNs: 2_000_000 };
- * console.log(windowsAfterHeals([fault], 9_000_000).map(({ name }) => name)); // → [ 'after kill n1' ]
- * ```
- */
-export function windowsAfterHeals(faults: readonly TimeWindow[], endNs: number): readonly TimeWindow[] {
-  const ordered = faults.toSorted((one, other) => one.startNs - other.startNs);
-  const windows: TimeWindow[] = [];
-  let last: TimeWindow | null = null; // the fault so far that ends last
-  for (const fault of ordered) {
-    if (last !== null && fault.startNs > last.endNs) windows.push(afterHeal(last, fault.startNs));
-    if (last === null || fault.endNs > last.endNs) last = fault;
-  }
-  if (last !== null && endNs > last.endNs) windows.push(afterHeal(last, endNs));
-  return windows;
-}
-
-function afterHeal(fault: TimeWindow, endNs: number): TimeWindow {
-  return { name: `after ${fault.name}`, kind: fault.kind, startNs: fault.endNs, endNs };
 }
 
 type Ended = Operation & Readonly<{ completeNs: number }>;

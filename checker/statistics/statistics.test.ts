@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { pairOps } from '../history/pair-ops.ts';
 import { historyOf } from '../testing/history-of.ts';
-import { measureAvailability, type TimeWindow, windowsAfterHeals } from './measure-availability.ts';
+import { measureAvailability, type TimeWindow } from './measure-availability.ts';
 import { summarizeOperations } from './summarize-operations.ts';
 
 // The line with index i is i milliseconds after the run began.
@@ -54,15 +54,4 @@ test('the longest gap without a success extends to the edges of the window', () 
     (one) => one.longestGapMs,
   );
   expect(gaps).toEqual([5, 21, 3]);
-});
-
-test('after each heal there is a window until the next fault, or the end; overlapping faults heal together', () => {
-  const faults = [windowOf(10, 20, 'a'), windowOf(30, 50, 'b'), windowOf(35, 40, 'c')];
-  expect(windowsAfterHeals(faults, 70e6).map(({ name, startNs, endNs }) => [name, startNs / 1e6, endNs / 1e6])).toEqual(
-    [
-      ['after a', 20, 30],
-      ['after b', 50, 70],
-    ],
-  );
-  expect(windowsAfterHeals([], 70e6)).toEqual([]);
 });

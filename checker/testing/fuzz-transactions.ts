@@ -16,12 +16,6 @@ const largerOneIn = 16;
  * Checks `count` small random transaction histories with `checkHistory` and by trying every commit order, each at a random isolation
  * level. The verdicts must agree. An illegal history must be explained by transactions that are illegal by themselves, and must not
  * become valid among more transactions. The history for a seed does not depend on `count`.
- *
- * ```ts
- * import { fuzzTransactions } from 'ballotproof/checker/testing';
- *
- * console.log(fuzzTransactions({ seed: 1, count: 1_000 })); // how many were valid and invalid, by workload
- * ```
  * @throws Disagreement
  */
 export function fuzzTransactions({ seed, count }: Readonly<{ seed: number; count: number }>): FuzzCounts {

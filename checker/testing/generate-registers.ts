@@ -49,22 +49,6 @@ type Register = { value: number | null; readonly past: number[]; lastAcknowledge
  * distributed latencies, and each operation takes effect halfway. The history has a legal order, unless a stale read of
  * unique values is planted. An `info` operation ends its client's process. The same parameters give the same history.
  * For benchmarks and tests.
- *
- * ```ts
- * import { checkHistory } from 'ballotproof/checker';
- * import { generateRegisters } from 'ballotproof/checker/testing';
- *
- * const wanted = {
- *   seed: 7,
- *   operations: 1000,
- *   clients: 10,
- *   keys: 1,
- *   values: 'unique',
- *   crashPercent: 1,
- *   hasStaleRead: true,
- * } as const;
- * console.log(checkHistory(generateRegisters(wanted), { model: 'register' }).kind); // → invalid
- * ```
  */
 export function generateRegisters(wanted: GeneratedRegisters): OperationTable {
   return new Generator(wanted).run();

@@ -100,15 +100,7 @@ const ofRegisters: Scripts = {
   'cyclic-versions': lines('a=1 a+2', 'a=2 a+1'),
 };
 
-/**
- * The anomalies that can be planted in histories of a workload.
- *
- * ```ts
- * import { plantableAnomalies } from 'ballotproof/checker/testing';
- *
- * console.log(plantableAnomalies('rw-register').includes('lost-update')); // true
- * ```
- */
+/** The anomalies that can be planted in histories of a workload. */
 export function plantableAnomalies(workload: TransactionWorkload): readonly string[] {
   return Object.keys(scriptsOf(workload));
 }

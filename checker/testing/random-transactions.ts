@@ -33,15 +33,6 @@ type MutableRow = { -readonly [Field in keyof TransactionRow]: TransactionRow[Fi
  * Generates a transaction history from a store that executes each transaction atomically between its invocation and
  * completion. It is strictly serializable except for planted anomalies. The same shape gives the same history. For
  * tests and benchmarks.
- *
- * ```ts
- * import { checkHistory } from 'ballotproof/checker';
- * import { randomTransactions } from 'ballotproof/checker/testing';
- *
- * const shape = { seed: 1, transactions: 1_000, processes: 20, operationsMax: 4, liveKeys: 10, writesPerKey: 250 };
- * const table = randomTransactions({ ...shape, workload: 'list-append', plant: ['G2-item'] });
- * console.log(checkHistory(table).kind); // → invalid
- * ```
  */
 export function randomTransactions(shape: TransactionShape): OperationTable {
   const { workload, failPercent = 0, crashPercent = 0, plant = [] } = shape;

@@ -72,17 +72,6 @@ export const hindrances: ReadonlySet<string> = new Set(['empty-transaction-graph
  * of versions, which implies an order of transactions. A cycle in that order is an anomaly of a known kind. There are no false
  * positives, but detection depends on the reads; `checkHistory` also proves a valid answer. Linear, except for the search for cycles, which is bounded. If a limit of
  * time or memory is reached, the anomalies found so far count; without any, the result is unknown.
- *
- * ```ts
- * import { checkTransactions, tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([
- *   { process: 0, type: 'ok', value: [['append', 'x', 1]] },
- *   { process: 1, type: 'ok', value: [['r', 'x', null]] }, // began after the append was acknowledged
- * ]);
- * const { kind, not } = checkTransactions(table, { workload: 'list-append' });
- * console.log(kind, not); // → invalid [ 'strong-snapshot-isolation' ]
- * ```
  * @throws TransactionError if the history does not consist of such transactions
  * @throws UnknownModelError if `consistency` is not the name of a model
  * @example

@@ -149,15 +149,7 @@ function namedLike(word: string): string | undefined {
   return begun ?? nearestWord(word, modelNames);
 }
 
-/**
- * The friendly name of the model called `name`. @throws UnknownModelError if there is none
- *
- * ```ts
- * import { consistencyModel } from 'ballotproof/checker';
- *
- * console.log(consistencyModel('PL-3')); // → serializable
- * ```
- */
+/** The friendly name of the model called `name`. @throws UnknownModelError if there is none */
 export function consistencyModel(name: string): string {
   const model = aliases[name] ?? name;
   if (!consistencyModels.includes(model)) throw new UnknownModelError(name);

@@ -14,16 +14,7 @@ export type TransactionRow = Readonly<{
   commit?: number;
 }>;
 
-/**
- * Transactions as an operation table, in the given order, each with a separate entry in `values`.
- *
- * ```ts
- * import { tableOfTransactions } from 'ballotproof/checker';
- *
- * const table = tableOfTransactions([{ process: 0, type: 'ok', value: [['append', 'x', 1], ['r', 'x', [1]]] }]);
- * console.log(table.size); // → 1
- * ```
- */
+/** Transactions as an operation table, in the given order, each with a separate entry in `values`. */
 export function tableOfTransactions(rows: readonly TransactionRow[]): OperationTable {
   const places = Int32Array.from(rows, (_, row) => row);
   return {

@@ -19,7 +19,7 @@ const library = [
   'checker/testing/index.ts',
   'api/run/index.ts',
   'api/vitest/index.ts',
-  'quorums/internal.ts',
+  'quorums/index.ts',
   'definitions/index.ts',
 ];
 

@@ -78,7 +78,6 @@ test.each([
   ['harness/judge/judge-run.ts', `import type { Clock } from '#interfaces';`],
   ['harness/judge/judge-run.test.ts', `import { generateRegisters } from '#checker/testing';`],
   ['dev/bench/measure-cell.ts', `import { generateRegisters } from '#checker/testing';`],
-  ['checker/deprecated.ts', `export { modelLaws } from './testing/index.ts';`],
   ['vitest.config.ts', `import { defineConfig } from 'vitest/config';`],
 ])('%s may contain: %s', (path, source) => {
   expect(forbiddenImports(path, source)).toEqual([]);
