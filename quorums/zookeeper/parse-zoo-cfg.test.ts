@@ -103,3 +103,8 @@ test('too many servers are refused before their addresses are read', () => {
   const text = Array.from({ length: 32 }, (_, index) => `server.${index + 1}=?`).join('\n');
   expect(() => parseZooCfg(text, () => '')).toThrow('there are 32 nodes; the maximum is 31');
 });
+
+test('a server behind a no-break space is not dropped', () => {
+  const text = 'server.1=a:1:2\nserver.2=b:1:2\n\u00a0server.3=c:1:2\n';
+  expect(() => parseZooCfg(text, () => '')).toThrow(/^line 3, .*unusual space/);
+});

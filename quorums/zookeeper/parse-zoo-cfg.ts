@@ -33,6 +33,9 @@ export function looksLikeZooCfg(text: string): boolean {
  */
 export function parseZooCfg(text: string, dynamicText: (path: string) => string): ZooCfg {
   const properties = zooProperties(text);
+  // A copy from a web page may have one. ZooKeeper would not know the key, but its author probably means it.
+  const spaced = [...properties.values()].find(({ key }) => key !== key.trim());
+  if (spaced !== undefined) refuse(spaced, 'the key has an unusual space, such as U+00A0; remove it');
   const oracle = properties.get('oraclePath');
   if (oracle !== undefined) refuse(oracle, 'an oracle lets a minority decide, so these servers have no quorum system');
   const mayStandAlone = properties.get('standaloneEnabled')?.value.trim().toLowerCase() !== 'false';
