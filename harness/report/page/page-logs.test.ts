@@ -35,14 +35,14 @@ test('the lines of all nodes are merged by the time at which they began', () => 
         [100, 'ä\nb'],
         [300, 'c\nd'],
       ]),
-      logged('n2', [[200, '\u001b[31mred\u001b[0m\u001b[2J\r\n']]),
+      logged('n2', [[200, '\u001b[31mred\u001b[0m\u001b[2J\u0008\r\n']]),
     ],
     nothing,
   );
   expect(logs?.rows).toEqual([
     [100, 0, 1, 'ä'],
     [100, 0, 2, 'bc'],
-    [200, 1, 1, String.raw`red\u001b[2J`],
+    [200, 1, 1, String.raw`red\u0008`],
     [300, 0, 3, 'd'],
   ]);
   expect(logs?.notes).toEqual([expect.stringContaining('at most 20 ms after')]);
