@@ -47,7 +47,7 @@ export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinitio
     ...(failStatuses !== undefined && {
       failStatuses: [...new Set([baseline.failStatuses ?? [], failStatuses].flat())],
     }),
-    ...(reachesOutside === false && { reachesOutside }),
+    ...(baseline.reachesOutside === true && { reachesOutside: reachesOutside === true }),
     ...(tested.startsPrograms === true && { startsPrograms: true }),
     sendsOnlyRequests: baseline.sendsOnlyRequests === true && tested.sendsOnlyRequests === true,
     secrets: [...new Set([baseline.secrets ?? [], tested.secrets ?? []].flat())],

@@ -23,6 +23,8 @@ export const remedies = {
   },
   'Too few operations succeeded': {
     noSuccess: 'Check the requests and the port in the definition. `history.jsonl` has the error of each operation.',
+    closedNetwork:
+      'Add what the service needs to the system. To let the tests use the real thing, write `reachesOutside: true` in the definition, and do not simulate.',
     noOperation: 'Raise `--rate` or `--time-limit`.',
     noProgressUnderFault:
       'The fault may be shorter than an election, so raise `--nemesis-interval`, or state `failoverSeconds`. If your system needs more nodes to work, correct `needs`.',

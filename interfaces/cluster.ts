@@ -61,6 +61,9 @@ export type UnexpectedExit = Readonly<{
   isOfCancelledJob?: boolean;
 }>;
 
+/** A service has tried to leave its closed network. `target`: a name, or an address that may have a port; null: it is not known. */
+export type BlockedAttempt = Readonly<{ service: string; target: string | null }>;
+
 /** How often a node of a role with `restarts` has ended by itself, and how it did so last. `isLooping`: it did not stay up at the end. */
 export type NodeRestarts = Pick<UnexpectedExit, 'node' | 'status' | 'logTail'> &
   Readonly<{ count: number; isLooping: boolean }>;
@@ -198,6 +201,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   readonly calls?: ((nowMs: number) => SeenCalls) | undefined;
   /** Kills and restarts that did not happen as planned, in sentences. After one, the nodes cannot be blamed. Absent: none. */
   deviations?(): readonly string[];
+  /** Those seen until now, or until `collect`. Absent: its network is not closed. */
+  blockedAttempts?(): Promise<readonly BlockedAttempt[]>;
   /** The results of the assertions in the nodes' code, after `collect`. Absent: they cannot write any. */
   assertions?(): CollectedAssertions;
   /** The files of real nodes with state that a power failure has spared, after `collect`. Absent: none are looked for. */

@@ -368,19 +368,21 @@ export type ExternalNodes = Readonly<{
   ofRoles?: Readonly<{ restarting: readonly string[] }>;
 }> &
   (
-    | Readonly<{ compose: readonly string[]; profiles?: readonly string[]; isList?: boolean; reachesOutside?: boolean }>
+    | Readonly<{ compose: readonly string[]; profiles?: readonly string[]; isList?: boolean }>
     | Readonly<{ containers: string }>
   );
 
 /** How the nodes of a system run in containers. */
 export interface ContainerSetup {
-  /** `installation`: the image of the harness, with Node, libfaketime and the sources. For external nodes, all other fields are unused. */
+  /** `installation`: the image of the harness, with Node, libfaketime and the sources. External nodes use only `reachesOutside` beside it. */
   readonly image: Readonly<{ byNode: NodeImages }> | ExternalNodes | Readonly<{ installation: true }>;
   /**
    * The ports of a node that reaches its peers only at `NodeStart.peers`. Its links are then cut by port and can pass through proxies, and
    * the controller reaches it on 127.0.0.1. Absent: nodes reach each other by name, on any port.
    */
   readonly ports?: NodePorts;
+  /** Whether the containers that the run starts may connect to other machines, and to servers on this one (default: false). */
+  readonly reachesOutside?: boolean;
   /** Whether a node runs without capabilities and with a read-only root (default: false). */
   readonly isConfined?: boolean;
   /** Whether a program that `script` gives as a list writes to `NodeStart.logFile` itself (default: false). */

@@ -41,7 +41,6 @@ function settleOpenKeys(written: YamlDefinition, seen: readonly SeenService[]): 
     parts,
     entry,
     isChosen: writtenClientRole(written) !== undefined,
-    isClosed: written.reachesOutside === false,
   });
   const clientRole = writtenClientRole(written) ?? front[0]?.role;
   if (clientRole === undefined || (entry === null && !hasWorkload(written))) throw noEntry(lasting);
@@ -123,8 +122,7 @@ function refuseFailures(
     parts,
     entry,
     isChosen,
-    isClosed,
-  }: Readonly<{ parts: readonly SeenService[]; entry: Settlement['entry']; isChosen: boolean; isClosed: boolean }>,
+  }: Readonly<{ parts: readonly SeenService[]; entry: Settlement['entry']; isChosen: boolean }>,
 ): void {
   const works = isChosen || (entry?.kind === 'web' && isDeep(entry));
   for (const one of all) {
@@ -142,9 +140,8 @@ function refuseFailures(
           ? 'never listened for other hosts'
           : `failed each request (GET ${requests[0]?.path}: ${requests[0]?.status ?? 'no answer'})`;
     const tail = logTail.trim().replaceAll('\n', ' / ').slice(-tailLengthMax);
-    const hint = isClosed ? ' If it needs other machines, write "reachesOutside: true" and use Docker.' : '';
     throw new UsageError(
-      `${name} ${what}, without any fault. If your system does not need it, remove the role ${role}.${hint} ${tail === '' ? 'Its log is empty.' : `Its log ends with: ${tail}`}`,
+      `${name} ${what}, without any fault. If your system does not need it, remove the role ${role}. ${tail === '' ? 'Its log is empty.' : `Its log ends with: ${tail}`}`,
     );
   }
 }

@@ -64,6 +64,7 @@ function changingContainer(
   const of = (node: string): ContainerSetup => (upgraded.has(node) ? own : first);
   return {
     ...first,
+    reachesOutside: first.reachesOutside === true && own.reachesOutside === true, // both builds use one network
     environment: (node) => of(node.name).environment(node),
     files: (node) => of(node.name).files(node),
     script: (node, ...rest) => of(node.name).script(node, ...rest),

@@ -51,7 +51,7 @@ export function withNodesOf(definition: SystemDefinition, changed: SystemDefinit
 }
 
 function externalSource(definition: SystemDefinition): ExternalNodes | null {
-  const { compose, containers, profiles, jobs, reachesOutside } = definition;
+  const { compose, containers, profiles, jobs } = definition;
   const selected = declaredServices(definition);
   if (compose !== undefined)
     return {
@@ -59,7 +59,6 @@ function externalSource(definition: SystemDefinition): ExternalNodes | null {
       isList: typeof compose !== 'string',
       ...(profiles !== undefined && { profiles }),
       ...(jobs !== undefined && { jobs }),
-      ...(reachesOutside !== undefined && { reachesOutside }),
       ...selected,
     };
   return containers === undefined ? null : { containers, ...selected };

@@ -37,6 +37,7 @@ export function containerSetup(
   if (external === null && images.size < declaredRoles(definition).length) return null;
   return {
     image: external ?? { byNode: imagesByNode(parts, images) },
+    reachesOutside: definition.reachesOutside === true,
     startsFirstAlone: start === 'first-alone',
     environment: (node) =>
       called('environment', () => ({

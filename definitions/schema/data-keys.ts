@@ -76,7 +76,7 @@ export const dataKeys: is.Shape = {
   profiles: optional(list(text), 'The Compose profiles to enable (default: `COMPOSE_PROFILES`).'),
   reachesOutside: optional(
     flag,
-    'Whether the services of `compose` may reach other machines in Docker (default: they may, with a warning).',
+    'Whether the containers that a run starts may reach other machines, and servers on your own (default: false).',
     'Builds always may, and simulated services never do.',
   ),
   services: optional(

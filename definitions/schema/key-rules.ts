@@ -60,8 +60,14 @@ function* originRules(keys: Keys): Iterable<BrokenRule> {
     yield broken('profiles', '"profiles" belong to "compose"; add it, or remove them.', 'modules');
   if (keys.jobs !== undefined && keys.compose === undefined)
     yield broken('jobs', '"jobs" belong to "compose"; add it, or remove them.');
-  if (keys.reachesOutside !== undefined && keys.compose === undefined)
-    yield broken('reachesOutside', '"reachesOutside" works only with "compose"; remove it.');
+  const startsContainers = [keys, ...Object.values(keys.roles ?? {})].some((level: Keys) =>
+    [level.packages, level.image, level.dockerfile, level.compose, level.versions].some((one) => one !== undefined),
+  );
+  if (keys.reachesOutside !== undefined && !startsContainers)
+    yield broken(
+      'reachesOutside',
+      '"reachesOutside" has no effect, because only the containers that a run starts have closed networks; remove it.',
+    );
   if (keys.services !== undefined && !isExternal(keys))
     yield broken(
       'services',

@@ -43,8 +43,8 @@ export type DefinitionData = Readonly<{
   /** The Compose profiles to enable (default: `COMPOSE_PROFILES`). */
   profiles?: readonly string[];
   /**
-   * Whether the services of `compose` may reach other machines in Docker (default: they may, with a warning). Builds always may, and
-   * simulated services never do.
+   * Whether the containers that a run starts may reach other machines, and servers on your own (default: false). Builds always may,
+   * and simulated services never do.
    */
   reachesOutside?: boolean;
   /**

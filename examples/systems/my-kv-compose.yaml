@@ -1,5 +1,4 @@
 compose: ./docker-compose.yml
-reachesOutside: false
 services: [node1, node2, node3]
 register:
   read: GET /kv/{key}

@@ -1,6 +1,7 @@
 import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
 import { LogTimer, runFiles } from '#harness/stored';
 import type {
+  BlockedAttempt,
   Clock,
   Cluster,
   ClusterNode,
@@ -22,10 +23,12 @@ import type {
 } from '#interfaces';
 import { roleOfNode } from '#nemesis';
 import { AdminPorts } from './admin-ports.ts';
+import { explainRefusal, searchedLines } from './blocked-attempts.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
 import { CostSampler } from './costs/cost-sampler.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './injectors/node-fault-injector.ts';
+import { logTail } from './log-file.ts';
 import { Node } from './node.ts';
 import { NodeFolders } from './node-folders.ts';
 import { NodeListeners } from './node-listeners.ts';
@@ -77,14 +80,23 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
     await cluster.start(signal);
     return cluster;
   } catch (error) {
-    if (error instanceof UsageError && parts.driver.startHint !== undefined) {
-      const hint = await parts.driver.startHint().catch(() => null);
-      if (hint !== null) error.message = `${error.message.replace(/\.?$/, '.')} ${hint}`;
-    }
+    if (error instanceof UsageError && !(error instanceof RefusedCluster))
+      explainRefusal(error, await (cluster?.blockedAttempts() ?? attemptsOf(parts.driver, [])));
     if (cluster === null) await parts.beforeRemoval?.();
     await (cluster?.[Symbol.asyncDispose]() ?? remove());
     throw error;
   }
+}
+
+/** They only explain a failure. If a container is missing, the watch of the engine tells that. */
+async function attemptsOf(driver: ClusterDriver, nodes: readonly Node[]): Promise<readonly BlockedAttempt[]> {
+  const logOf = async (name: string): Promise<string> => {
+    const node = nodes.find((one) => one.node === name);
+    if (node === undefined) return '';
+    await node.logTail(); // it saves the log
+    return logTail(node.driver.files.log, searchedLines).catch(() => ''); // a node that never ran has none
+  };
+  return (await driver.blockedAttempts?.(logOf).catch(() => [])) ?? [];
 }
 
 /** A cluster of real nodes, for every driver. */
@@ -116,6 +128,8 @@ class NodeCluster implements Cluster {
   readonly #unexpectedExits: UnexpectedExit[] = [];
   readonly #wereReady = new Set<string>();
   readonly #deviations = new Set<string>();
+  /** Null until `collect`. */
+  #blocked: readonly BlockedAttempt[] | null = null;
   #isRemoved = false;
 
   constructor(parts: StartedParts, resources: ClusterResources, assertions: ClusterAssertions) {
@@ -252,6 +266,10 @@ class NodeCluster implements Cluster {
     return [...this.#deviations, ...this.#members.flatMap(({ serverClocks }) => serverClocks?.deviation?.() ?? [])];
   }
 
+  async blockedAttempts(): Promise<readonly BlockedAttempt[]> {
+    return this.#blocked ?? attemptsOf(this.#parts.driver, this.#members);
+  }
+
   assertions(): CollectedAssertions {
     return this.#assertions.read();
   }
@@ -264,6 +282,7 @@ class NodeCluster implements Cluster {
     this.#costs?.save(runFiles(this.#parts.runDirectory).costs);
     const restarting = this.#members.filter(({ comesBack }) => comesBack);
     if (restarting.length > 0) await Promise.all(restarting.map(({ lives }) => lives.staysUp(signal)));
+    this.#blocked = await this.blockedAttempts();
     this.#resources.router?.end();
     for (const { driver, offDisk } of this.#members.filter(({ driver }) => driver.processes !== undefined)) {
       await offDisk?.look();
@@ -334,11 +353,13 @@ class NodeCluster implements Cluster {
       if (!isNotReady || signal.aborted || node.isClosed) throw error;
       const failure = system.failedStart?.(await node.failedStart(readyTimeoutMs)) ?? error;
       if (!(failure instanceof UsageError)) throw failure;
+      const blocked = await this.blockedAttempts();
+      explainRefusal(failure, blocked);
       if (system.goesOnAfter?.(failure, node.node) === true) return;
       const unexpectedExits = this.#unexpectedExits.filter(
         (exit) => this.#wereReady.has(exit.node) && !isOnTrial(this.#named(exit.node)),
       );
-      throw new RefusedCluster(failure.message, { unexpectedExits, assertions: this.assertions() });
+      throw new RefusedCluster(failure.message, { unexpectedExits, blocked, assertions: this.assertions() });
     }
   }
 

@@ -1,5 +1,6 @@
 import type { NodeFiles } from '#harness/stored';
 import type {
+  BlockedAttempt,
   Cluster,
   Endpoint,
   Exit,
@@ -160,8 +161,8 @@ export interface ClusterDriver {
   readonly keepsDataHere?: boolean;
   /** `assertions` is for the services that are no nodes. */
   create(signal: AbortSignal, assertions: AssertionFolders, folders: NodeFolders): Promise<ClusterResources>;
-  /** A sentence about a possible cause of a refused start; null: there is none. */
-  startHint?(): Promise<string | null>;
+  /** Those seen until now, also after `create` has failed. `logOf` gives the end of a node's log. Absent: it closes no network. */
+  blockedAttempts?(logOf: (node: string) => Promise<string>): Promise<readonly BlockedAttempt[]>;
   /** Removes everything, also after `create` has failed. @throws OperatingError if something is left for `clean` */
   remove(): Promise<void>;
 }

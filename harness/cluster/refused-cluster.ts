@@ -1,10 +1,12 @@
 import { UsageError } from '#foundation';
-import type { CollectedAssertions, CollectedNode, UnexpectedExit } from '#interfaces';
+import type { BlockedAttempt, CollectedAssertions, CollectedNode, UnexpectedExit } from '#interfaces';
+import { explainRefusal } from './blocked-attempts.ts';
 
 /** What the nodes did until then. `unexpectedExits`: only of nodes that had become ready. `collected` absent: some node never did. */
 type Seen = Readonly<{
   unexpectedExits: readonly UnexpectedExit[];
   assertions: CollectedAssertions | undefined;
+  blocked?: readonly BlockedAttempt[];
   collected?: readonly CollectedNode[];
 }>;
 
@@ -15,5 +17,6 @@ export class RefusedCluster extends UsageError {
   constructor(message: string, seen: Seen) {
     super(message);
     this.seen = seen;
+    explainRefusal(this, seen.blocked ?? []);
   }
 }

@@ -13,6 +13,7 @@ import {
 import type { SystemProfile } from '#interfaces';
 import { clientNodes, leaderNodes } from '#nemesis';
 import { costFindings } from './costs/cost-findings.ts';
+import { discountBlocked } from './discount-blocked.ts';
 import { discountIgnored } from './discount-ignored.ts';
 import { discountSpoiled } from './discount-spoiled.ts';
 import { discountUnsupported } from './discount-unsupported.ts';
@@ -138,8 +139,9 @@ export async function judgeRun({ files, plan, profile, truth }: JudgedRun, limit
       ? [...findings(seen), ...ofCosts]
       : [{ row: rowOf('lostNode'), verdict: 'unknown', exitStatus: exitStatus.unknown, sentence: loss }];
   const ignored = simulation?.ignoredSettings ?? [];
+  const blocked = observations?.blocked ?? [];
   const { facts, found } = discountSpoiled(
-    discountIgnored({ facts: seen, found: ofRules }, ignored, windows),
+    discountBlocked(discountIgnored({ facts: seen, found: ofRules }, ignored, windows), blocked, ops),
     readRunnerRecord(files),
     (ops.at(-1)?.timeNs ?? 0) / 1e6,
   );

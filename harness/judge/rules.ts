@@ -46,6 +46,7 @@ const rules = {
   wrongRecord: { row: 'the record of the run is wrong', isOfHarness: true },
   filesDiffer: { row: 'the files of the nodes differ from the record', isOfHarness: true },
   ignoredSetting: { row: 'a finding that an ignored setting could explain', isOfHarness: true },
+  closedNetwork: { row: 'a finding that the closed network could explain', isOfHarness: true },
   endedEarly: { row: 'ended at a sign of a violation' },
   recoverySkipped: { row: 'cut short before the check of recovery', reasonId: 'cancelled' },
   maybeOutage: { row: 'no write after all faults, which may be no violation', reasonId: 'maybeStuck' },
@@ -94,6 +95,7 @@ const rules = {
   noLeaseRead: { row: 'no lease read while clocks lied' },
   hostClockMoved: { row: "the host's clock moved", isOfHarness: true },
   recorderLag: { row: 'recorder lag past its bound', isOfHarness: true },
+  blockedAttempt: { row: 'an attempt to leave the closed network' },
   busyMachine: { row: 'a busy machine' },
 } as const;
 

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { NodeRecords } from '#checker';
 import type {
+  BlockedAttempt,
   CollectedNode,
   NodeRestarts,
   RoleReach,
@@ -68,6 +69,8 @@ export type RunObservations = Readonly<{
   mishaps?: readonly string[];
   /** The files of real nodes with state that a power failure has spared. Absent: none was seen. */
   offDisk?: readonly Readonly<{ node: string; path: string }>[];
+  /** The attempts to leave the closed network. Absent: none was seen. */
+  blocked?: readonly BlockedAttempt[];
   /** The host of each node. Absent: all ran on one machine. */
   hosts?: Readonly<Record<string, string>>;
   recorderLagP99Ms: number;

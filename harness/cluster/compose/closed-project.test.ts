@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { closedProject, openServices, withNameServers } from './closed-project.ts';
+import { closedProject, withNameServers } from './closed-project.ts';
 import { type ComposeService, networksOf } from './compose-file.ts';
 import { closedAddresses } from './project-addresses.ts';
 
@@ -15,16 +15,6 @@ test('a service may share the network of another one, but not that of a foreign 
   const modes = ['none', 'service:db', 'container:shop-db'].map((mode) => closed({ network_mode: mode }).network_mode);
   expect(modes).toEqual(['none', 'service:db', 'service:db']);
   expect(() => closed({ network_mode: 'container:vpn' })).toThrow('"reachesOutside: true"');
-});
-
-test('a service is open unless all its networks are internal', () => {
-  const services = {
-    db: { networks: ['back'] },
-    api: { networks: ['back', 'front'] },
-    job: { network_mode: 'none' },
-    tool: { network_mode: 'host' },
-  };
-  expect(openServices({ services, networks: { back: { internal: true }, front: null } })).toEqual(['api', 'tool']);
 });
 
 test('only a name server of the project stays', () => {

@@ -1,4 +1,4 @@
-/** Decides what `reachesOutside: false` changes in a Compose file. Pure. */
+/** Decides what closed networks change in a Compose file. Pure. */
 import { UsageError } from '#foundation';
 import { type ComposeFile, type ComposeService, networksOf } from './compose-file.ts';
 
@@ -18,13 +18,6 @@ export function closedProject(file: ComposeFile, path: string): ComposeFile {
     );
   };
   return withServices(file, closed);
-}
-
-/** The services that can reach other machines if the run closes nothing. */
-export function openServices({ services, networks = {} }: ComposeFile): readonly string[] {
-  const isOpen = (service: ComposeService): boolean =>
-    hasForeignNetwork(service) || Object.keys(networksOf(service)).some((key) => networks[key]?.internal !== true);
-  return Object.entries(services).flatMap(([name, service]) => (isOpen(service) ? name : []));
 }
 
 /** Gives each service the name server of one of its networks, unless its `dns` names a service of the project. */

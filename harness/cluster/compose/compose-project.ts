@@ -23,6 +23,7 @@ export type ProjectStart = Readonly<{
   /** They direct Compose to the engine of `docker`. */
   variables: Readonly<Record<string, string>>;
   source: ProjectSource;
+  reachesOutside: boolean;
   /** The services that must not be left out. */
   tested: readonly string[];
   secrets: Secrets;

@@ -1,9 +1,12 @@
 import { invariant, UsageError } from '#foundation';
-import type { CutLink, ExternalNodes, LinkObservation } from '#interfaces';
+import type { BlockedAttempt, CutLink, ExternalNodes, LinkObservation } from '#interfaces';
 import { clientsSender } from '#nemesis';
+import { searchedLines } from '../blocked-attempts.ts';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';
+import { attemptsInCluster } from '../docker/closed-network.ts';
+import { containerOutput } from '../docker/container-output.ts';
 import { joinNetwork, type Membership } from '../docker/controller/own-container.ts';
 import type { EngineClusterParts } from '../docker/docker-cluster.ts';
 import { filteredSilence } from '../docker/filtered-silence.ts';
@@ -32,6 +35,7 @@ export class ExternalCluster implements ClusterDriver {
   readonly #parts: ExternalClusterParts;
   readonly #joined: Membership[] = [];
   #project: UserProject | null = null;
+  #networks: readonly NodeNetwork[] = [];
 
   constructor(parts: ExternalClusterParts) {
     this.#parts = parts;
@@ -62,6 +66,7 @@ export class ExternalCluster implements ClusterDriver {
     };
     const networks: readonly NodeNetwork[] = system.nodes.map(networkOf);
     const watched = system.look?.services.map(networkOf) ?? [];
+    this.#networks = [...networks, ...watched];
     const { secrets = {} } = system;
     for (const job of source.jobs ?? [])
       if (containers.has(job)) await awaitContainerJob(networkOf(job), secrets, signal);
@@ -82,7 +87,7 @@ export class ExternalCluster implements ClusterDriver {
     );
     // A node's names include those that its peers give it, so all containers are inspected before any is asked.
     await Promise.all(networks.map((network) => network.locate()));
-    for (const { container } of [...networks, ...watched]) {
+    for (const { container } of this.#networks) {
       for (const network of Object.keys((await container.inspect()).NetworkSettings.Networks)) {
         const joined = await joinNetwork(docker, network);
         if (joined !== null) this.#joined.push(joined);
@@ -112,14 +117,18 @@ export class ExternalCluster implements ClusterDriver {
     return { drivers, links, networks: { silence, ...(!isAttached && { move }) } };
   }
 
-  async startHint(): Promise<string | null> {
-    const { engine, source, name } = this.#parts;
-    if (!('compose' in source) || source.reachesOutside !== false) return null;
-    // Without a container, a build or the file has failed.
-    const filters = { label: [`${clusterLabel}=${name}`, serviceLabel] };
-    return (await engine.docker.listContainers({ all: true, filters })).length === 0
-      ? null
-      : 'The services cannot reach other machines. If they need to, write "reachesOutside: true" in the definition.';
+  async blockedAttempts(): Promise<readonly BlockedAttempt[]> {
+    const { engine, source, name, system } = this.#parts;
+    if ('containers' in source || system.container?.reachesOutside === true) return [];
+    const { docker } = engine;
+    const services = [...(await this.#services())].map(([service, container]) => ({
+      service,
+      container,
+      log: () => containerOutput(docker.getContainer(container), { tail: searchedLines }),
+      dialled: async () =>
+        (await Promise.all(this.#networks.flatMap((one) => (one.node === service ? one.unanswered() : [])))).flat(),
+    }));
+    return attemptsInCluster(services, { docker, name, secrets: system.secrets });
   }
 
   remove(): Promise<void> {
@@ -134,11 +143,12 @@ export class ExternalCluster implements ClusterDriver {
     const { docker, variables } = engine;
     if ('containers' in source) return containersLabelled(docker, source);
     const run = { runId: place.runId, directory: place.directory };
-    const { secrets = {}, nodes, look } = this.#parts.system;
+    const { secrets = {}, nodes, look, container } = this.#parts.system;
     this.#project = await startProject({
       docker,
       variables,
       source,
+      reachesOutside: container?.reachesOutside === true,
       tested: look?.services ?? nodes,
       secrets,
       name,
@@ -149,8 +159,13 @@ export class ExternalCluster implements ClusterDriver {
       announce,
       signal,
     });
-    const label = [`${clusterLabel}=${name}`, serviceLabel];
-    const listed = await docker.listContainers({ all: true, filters: { label } });
+    return this.#services();
+  }
+
+  /** The id of the container of each service in the project. */
+  async #services(): Promise<ReadonlyMap<string, string>> {
+    const label = [`${clusterLabel}=${this.#parts.name}`, serviceLabel];
+    const listed = await this.#parts.engine.docker.listContainers({ all: true, filters: { label } });
     return new Map(listed.map(({ Id, Labels }) => [Labels[serviceLabel] ?? '', Id]));
   }
 }

@@ -164,6 +164,10 @@ export class NodeNetwork implements FilteredNetwork {
     return (await this.#ask((agent) => agent.connectedPeers())) ?? [];
   }
 
+  async unanswered(): Promise<readonly string[]> {
+    return (await this.#ask((agent) => agent.unanswered())) ?? [];
+  }
+
   /** It has addresses in place of names. */
   async contacts(): Promise<Contacts> {
     const text = await this.#ask((agent) => agent.ask({ kind: 'contacts' }));

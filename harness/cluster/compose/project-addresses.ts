@@ -1,4 +1,5 @@
 import { UsageError } from '#foundation';
+import { defaultRoute } from '../docker/closed-network.ts';
 import { addressText, type HostRange, hostRange } from '../docker/subnet.ts';
 import { type AddressPool, type ComposeFile, instancesOf, networksOf } from './compose-file.ts';
 
@@ -45,11 +46,7 @@ export function projectAddresses(
   return { fixed, pool: { ...pool, gateway, ...(range !== undefined && { ip_range: range }) } };
 }
 
-/**
- * The same for a closed network. This machine needs an address in it for the clients, and the engine blocks no packet to this machine. So
- * it gets an address that no file names, and the default route of the containers leads to the usual gateway, where nobody answers.
- * @throws UsageError when the pool is too small
- */
+/** The same for a closed network, where this machine gets an address that the file does not name. @throws UsageError */
 export function closedAddresses(file: ComposeFile, place: Parameters<typeof projectAddresses>[1]): ProjectAddresses {
   const member = { networks: [place.key] };
   const [ofNames, ofClients] = ['the name server of the run', 'the clients of the run'] as const;
@@ -58,8 +55,7 @@ export function closedAddresses(file: ComposeFile, place: Parameters<typeof proj
     place,
   );
   const { [ofNames]: nameServer = '', [ofClients]: gateway = '', ...fixed } = all;
-  // The engine gives `gateway` to this machine, and takes the default route from the reserved address with this name.
-  const reserved = { ...pool.aux_addresses, DefaultGatewayIPv4: pool.gateway ?? '' };
+  const reserved = { ...pool.aux_addresses, [defaultRoute]: pool.gateway ?? '' };
   return { fixed, nameServer, pool: { ...pool, gateway, aux_addresses: reserved } };
 }
 

@@ -1,30 +1,33 @@
 import type Docker from 'dockerode';
 import { UsageError } from '#foundation';
 import { refusalStatus } from '../docker/engine.ts';
+import { type NameServerStart, startNameServer } from '../docker/name-server.ts';
 import { createRunNetwork, type SubnetConfig } from '../docker/run-network.ts';
 import { overlaps } from '../docker/subnet.ts';
-import { closedProject, openServices, withNameServers } from './closed-project.ts';
+import { closedProject, withNameServers } from './closed-project.ts';
 import { type AddressPool, type ComposeFile, networksOf } from './compose-file.ts';
 import { announceOnce } from './ignored-keys.ts';
-import { type NameServerStart, startNameServer } from './name-server.ts';
 import type { ProjectNetwork } from './own-project.ts';
 import { closedAddresses, type ProjectAddresses, projectAddresses } from './project-addresses.ts';
-import type { ProjectSource } from './read-project.ts';
 
 type Project = Readonly<{ file: ComposeFile; path: string }>;
-type NetworksStart = NameServerStart & Readonly<{ source: ProjectSource; announce(line: string): void }>;
+type NetworksStart = NameServerStart & Readonly<{ reachesOutside: boolean; announce(line: string): void }>;
 
 /**
- * Creates the networks of a project, by their names in the file, and returns the file that uses them. With `reachesOutside: false` the
+ * Creates the networks of a project, by their names in the file, and returns the file that uses them. Without `reachesOutside` the
  * networks themselves are closed, so that holds for each container from its first packet on. @throws UsageError
  */
 export async function createProjectNetworks(
   { file: given, path }: Project,
   start: NetworksStart,
 ): Promise<Readonly<{ file: ComposeFile; networks: Readonly<Record<string, ProjectNetwork>> }>> {
-  const { reachesOutside } = start.source;
-  const file = reachesOutside === false ? closedProject(given, path) : given;
-  for (const warning of warningsOf(given, reachesOutside)) announceOnce(`warning: ${path}: ${warning}`, start.announce);
+  const file = start.reachesOutside ? given : closedProject(given, path);
+  for (const [name, { network_mode: mode }] of Object.entries(given.services))
+    if (mode === 'host' && !start.reachesOutside)
+      announceOnce(
+        `warning: ${path}: the run ignores "network_mode: host" of ${name}, because its networks are closed.`,
+        start.announce,
+      );
   const networks: Record<string, ProjectNetwork> = {};
   const servers: Readonly<{ key: string; network: string; address: string }>[] = [];
   for (const key of new Set(Object.values(file.services).flatMap((service) => Object.keys(networksOf(service))))) {
@@ -37,32 +40,19 @@ export async function createProjectNetworks(
   return { networks, file: withNameServers(file, new Map(servers.map(({ key, address }) => [key, address]))) };
 }
 
-function warningsOf(file: ComposeFile, reachesOutside: boolean | undefined): readonly string[] {
-  const open = openServices(file);
-  if (reachesOutside === true || open.length === 0) return [];
-  if (reachesOutside === undefined)
-    return [
-      `${open.join(', ')} can reach other machines, such as a real database. Write "reachesOutside: false" in the definition, or "true" to allow it.`,
-    ];
-  return open
-    .filter((name) => file.services[name]?.network_mode === 'host')
-    .map((name) => `the run ignores "network_mode: host" of ${name}, because of "reachesOutside: false".`);
-}
-
 async function createNetwork(
   key: string,
   { file, path }: Project,
-  { docker, name, labels, source }: NetworksStart,
+  { docker, name, labels, reachesOutside }: NetworksStart,
 ): Promise<ProjectAddresses> {
   const network = file.networks?.[key];
-  const { reachesOutside = true } = source;
-  const request = { name, labels, isInternal: !reachesOutside || network?.internal === true };
+  const isInternal = !reachesOutside || network?.internal === true;
   const addressesIn = (pool: AddressPool): ProjectAddresses =>
     (reachesOutside ? projectAddresses : closedAddresses)(file, { key, pool, path });
   const given = network?.ipam?.config?.find((range) => range.subnet?.includes('.'));
   if (given?.subnet !== undefined) {
     const addresses = addressesIn({ ...given, subnet: given.subnet });
-    await createFixedNetwork(docker, { ...request, pool: addresses.pool, key, path });
+    await createFixedNetwork(docker, { name, labels, isInternal, pool: addresses.pool, key, path });
     return addresses;
   }
   if (Object.values(file.services).some((service) => networksOf(service)[key]?.ipv4_address !== undefined)) {
@@ -74,7 +64,7 @@ async function createNetwork(
     const { ip_range: _ofReplicas, ...pool } = addressesIn({ subnet }).pool;
     return engineConfig(pool);
   };
-  const { subnet } = await createRunNetwork(docker, { ...request, reachesOutside, configOf });
+  const { subnet } = await createRunNetwork(docker, { name, labels, access: isInternal ? 'closed' : 'open', configOf });
   return addressesIn({ subnet });
 }
 
@@ -108,6 +98,7 @@ async function createFixedNetwork(docker: Docker, request: FixedNetworkRequest):
       CheckDuplicate: true,
       Labels: { ...labels },
       Internal: isInternal,
+      EnableIPv6: false,
       IPAM: { Driver: 'default', Config: [engineConfig(pool)] },
     });
   } catch (error) {

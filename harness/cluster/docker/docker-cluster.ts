@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import type { ContainerSetup, RunContext, System } from '#interfaces';
+import type { BlockedAttempt, ContainerSetup, RunContext, System } from '#interfaces';
 import { allOrFirstFailure } from '../cluster.ts';
 import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import { eachImage, imageSources } from '../images/each-image.ts';
@@ -10,14 +10,16 @@ import { linkQuality, linkSteering } from '../injectors/links/link-steering.ts';
 import type { ProxyNetwork } from '../injectors/links/proxy-network.ts';
 import type { NodeFolders } from '../node-folders.ts';
 import { startClockContainer } from './clock-container.ts';
+import { attemptsInCluster } from './closed-network.ts';
 import { ContainerDriver } from './container-driver.ts';
 import { hasPath } from './container-file.ts';
 import { joinNetwork } from './controller/own-container.ts';
 import type { Engine } from './engine.ts';
 import { filteredSilence } from './filtered-silence.ts';
 import type { PacketFilter } from './holder/protocol.ts';
-import { Holder } from './holder.ts';
+import { Holder, type HolderParts } from './holder.ts';
 import { LinkFilter } from './link-filter.ts';
+import { startNameServer } from './name-server.ts';
 import { openProxiedLinks, reachProxiedLinks } from './proxied-links.ts';
 import { recordImages, recordVersions } from './record-images.ts';
 import { tunnelPort } from './relay/packet-relay.ts';
@@ -26,7 +28,7 @@ import { tunnelContainers } from './relay/tunnel-containers.ts';
 import { removeCluster, removeContainer } from './remove-cluster.ts';
 import { RoutedLinks } from './routed-links.ts';
 import { createRunNetwork } from './run-network.ts';
-import { gatewayAddress, nodeAddress } from './subnet.ts';
+import { closedPlaces, gatewayAddress, nodeAddress } from './subnet.ts';
 
 /** What every cluster in the engine needs. */
 export type EngineClusterParts = Readonly<{
@@ -62,6 +64,8 @@ export class DockerCluster implements ClusterDriver {
   #proxies: ProxyNetwork | null = null;
   #relayed: RelayedLinks | null = null;
   #clockAgent: ClockAgent | null = null;
+  /** The holders, if their network is closed. */
+  #closed: readonly Holder[] = [];
   #hasShell: ReadonlyMap<string, boolean> = new Map();
 
   constructor(parts: DockerClusterParts) {
@@ -74,10 +78,12 @@ export class DockerCluster implements ClusterDriver {
     const steering = linkSteering(system, place);
     const quality = ports === null ? null : linkQuality(system, place);
     const delays = linkDelays(system.nodes, place);
-    const { subnet } = await createRunNetwork(engine.docker, { name, labels });
+    const access = ports !== null ? 'published' : setup.reachesOutside === true ? 'open' : 'closed';
+    const { subnet } = await createRunNetwork(engine.docker, { name, labels, access });
+    const closed = access === 'closed' ? closedPlaces(subnet) : null;
     signal.throwIfAborted();
     const joined = await joinNetwork(engine.docker, name); // it is left when the network is removed
-    const gateway = joined?.address ?? gatewayAddress(subnet);
+    const gateway = joined?.address ?? closed?.machine ?? gatewayAddress(subnet);
     const addresses = Object.fromEntries(
       system.nodes.map((node, index) => [node, nodeAddress(subnet, index)] as const),
     );
@@ -85,9 +91,15 @@ export class DockerCluster implements ClusterDriver {
       this.#proxies = await openProxiedLinks(addresses, { gateway, ports, steering, quality, delays });
     }
     this.#clockAgent = await startClockContainer(this.#parts);
-    const holders = await allOrFirstFailure(
-      system.nodes.map((node) => this.#startHolder(node, addresses, joined !== null)),
-    );
+    const servers = closed === null ? [] : [{ network: name, address: closed.nameServer }];
+    const toolImage = this.#parts.holderImage;
+    const ofNetwork = { hasControllerJoined: joined !== null, nameServer: closed?.nameServer };
+    const starting = allOrFirstFailure(system.nodes.map((node) => this.#startHolder(node, addresses, ofNetwork)));
+    await allOrFirstFailure<unknown>([
+      starting,
+      startNameServer(servers, { docker: engine.docker, name, labels, toolImage, signal }),
+    ]);
+    const holders = await starting;
     this.#hasShell = await eachImage(
       system,
       imageSources(setup),
@@ -96,6 +108,7 @@ export class DockerCluster implements ClusterDriver {
     const drivers = await allOrFirstFailure(
       holders.map((holder, index) => this.#createNode(holder, index, addresses, folders)),
     );
+    if (closed !== null) this.#closed = holders;
     await recordImages(place.directory, drivers);
     await recordVersions(drivers, setup);
     if (tunnelImage !== null) {
@@ -106,12 +119,25 @@ export class DockerCluster implements ClusterDriver {
     const proxies = this.#proxies;
     const packets = this.#relayed;
     if (proxies !== null) await allOrFirstFailure(holders.map((holder) => reachProxiedLinks(holder, proxies)));
-    const filter = new LinkFilter(holders, { ports, ...(packets !== null && { tunnelPort }) });
+    const onlyTo =
+      access === 'published' ? [...Object.values(addresses), ...(proxies === null ? [] : [gateway])] : null;
+    const filter = new LinkFilter(holders, { ports, onlyTo, ...(packets !== null && { tunnelPort }) });
     await filter.open();
     const links = proxies === null ? filter : new RoutedLinks({ betweenNodes: proxies, fromClients: filter });
     const badLinks = quality?.links ?? packets?.badLinks ?? null;
     const networks = { silence: (node: string) => filteredSilence(filter, node, true) };
     return { drivers, links, networks, badLinks, packets, proxies, steering, startsFirstAlone, gate: packets?.gate };
+  }
+
+  blockedAttempts(logOf: (node: string) => Promise<string>): Promise<readonly BlockedAttempt[]> {
+    const { engine, name, system } = this.#parts;
+    const services = this.#closed.map((holder) => ({
+      service: holder.node,
+      container: holder.id,
+      log: () => logOf(holder.node),
+      dialled: () => holder.unanswered(),
+    }));
+    return attemptsInCluster(services, { docker: engine.docker, name, secrets: system.secrets });
   }
 
   async remove(): Promise<void> {
@@ -126,7 +152,11 @@ export class DockerCluster implements ClusterDriver {
     return this.#parts.images.get(node) ?? this.#parts.holderImage;
   }
 
-  #startHolder(node: string, hosts: Addresses, hasControllerJoined: boolean): Promise<Holder> {
+  #startHolder(
+    node: string,
+    hosts: Addresses,
+    ofNetwork: Pick<HolderParts, 'hasControllerJoined' | 'nameServer'>,
+  ): Promise<Holder> {
     const { engine, holderImage: image, packetFilter, name, labels, setup } = this.#parts;
     return Holder.start({
       docker: engine.docker,
@@ -139,7 +169,7 @@ export class DockerCluster implements ClusterDriver {
       packetFilter,
       hosts,
       ports: setup.ports ?? null,
-      hasControllerJoined,
+      ...ofNetwork,
     });
   }
 

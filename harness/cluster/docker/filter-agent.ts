@@ -65,6 +65,11 @@ export class FilterAgent<More = never> {
     return JSON.parse(await this.ask({ kind: 'peers' })) as readonly string[];
   }
 
+  /** `address:port` of the connections that were seen to wait for their first answer. @throws OperatingError HOLDER_FAILED */
+  async unanswered(): Promise<readonly string[]> {
+    return JSON.parse(await this.ask({ kind: 'unanswered' })) as readonly string[];
+  }
+
   /** Opens and closes a connection from the node's network. @throws OperatingError HOLDER_FAILED */
   async dial(host: string, port: number, timeoutMs: number, localPort?: number): Promise<DialOutcome> {
     const outcome = await this.ask({ kind: 'dial', host, port, timeoutMs, localPort });

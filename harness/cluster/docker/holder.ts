@@ -19,6 +19,8 @@ export type HolderParts = Readonly<{
   hosts: Readonly<Record<string, string>>;
   /** The client and the administration port are published on 127.0.0.1. Null: the node is reached at its own address and name. */
   ports: NodePorts | null;
+  /** The address of the name server of a closed network. */
+  nameServer?: string | undefined;
   /** Whether the controller is in a container on `network`, where it cannot reach published ports. */
   hasControllerJoined?: boolean;
 }>;
@@ -77,7 +79,7 @@ export class Holder extends FilterAgent implements FilteredNetwork {
 }
 
 function holderOptions(parts: HolderParts): Docker.ContainerCreateOptions {
-  const { node, name, image, network, address, labels, packetFilter, hosts, ports } = parts;
+  const { node, name, image, network, address, labels, packetFilter, hosts, ports, nameServer } = parts;
   const published = ports === null ? [] : [`${ports.client}/tcp`, `${ports.admin}/tcp`];
   return {
     name,
@@ -88,6 +90,7 @@ function holderOptions(parts: HolderParts): Docker.ContainerCreateOptions {
     ExposedPorts: Object.fromEntries(published.map((port) => [port, {}])),
     HostConfig: {
       NetworkMode: network,
+      ...(nameServer !== undefined && { Dns: [nameServer] }),
       // The engine adds the container's own name. With a second entry, `hostname -i` would print the address twice.
       ExtraHosts: Object.entries(hosts)
         .filter(([host]) => host !== node)

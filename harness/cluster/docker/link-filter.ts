@@ -31,11 +31,14 @@ export class LinkFilter implements CuttableLinks {
   readonly #silences = new Map<string, RuleSetRequest['silence']>();
   /** Null: the ports of the nodes are not known. */
   readonly ports: NodePorts | null;
-  readonly #exempt: Pick<RuleSetRequest, 'tunnelPort' | 'controlPort'>;
+  readonly #exempt: Pick<RuleSetRequest, 'tunnelPort' | 'controlPort' | 'onlyTo'>;
 
   constructor(
     holders: readonly FilteredNetwork[],
-    { ports, ...exempt }: Readonly<{ ports: NodePorts | null }> & Pick<RuleSetRequest, 'tunnelPort' | 'controlPort'>,
+    {
+      ports,
+      ...exempt
+    }: Readonly<{ ports: NodePorts | null }> & Pick<RuleSetRequest, 'tunnelPort' | 'controlPort' | 'onlyTo'>,
   ) {
     this.#exempt = exempt;
     this.#holders = holders;

@@ -65,3 +65,19 @@ COMMIT
     clients: { passed: 70, dropped: 0 },
   });
 });
+
+test('a node with published ports may dial only the given addresses, and a cut still drops its answers', () => {
+  const request = { peers, cutSenders: ['n3'], ports: { peer: 7100, client: 7200 } };
+  const [open = [], closed = []] = [null, ['198.18.0.11', '198.18.0.12']].map((onlyTo) =>
+    ruleSet({ ...request, onlyTo })
+      .split('\n')
+      .slice(0, -2),
+  );
+  expect(closed).toEqual([
+    ...open,
+    '-A OUTPUT -o lo -j ACCEPT',
+    '-A OUTPUT -d 198.18.0.11,198.18.0.12 -j ACCEPT',
+    '-A OUTPUT -p tcp ! --syn -j ACCEPT',
+    '-A OUTPUT -j DROP',
+  ]);
+});

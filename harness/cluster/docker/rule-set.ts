@@ -16,6 +16,8 @@ export type RuleSetRequest = Readonly<{
   tunnelPort?: number | null;
   /** The TCP port at which the controller talks to the holder. */
   controlPort?: number | null;
+  /** The only addresses to which the node may open a connection. It closes a network that cannot be internal. Null or absent: any. */
+  onlyTo?: readonly string[] | null;
 }>;
 
 /** The numbers of received and dropped packets from one sender. `probes`: those of the dropped ones that were probes. */
@@ -41,7 +43,7 @@ export function ruleSet(request: RuleSetRequest): string {
   const tunnel = tunnelPort === null ? [] : [`-A INPUT -p udp --dport ${tunnelPort} -j ACCEPT`];
   const control = controlPort === null ? [] : [`-A INPUT -p tcp --dport ${controlPort} -j ACCEPT`];
   const chains = ['INPUT', 'FORWARD', 'OUTPUT'].map((chain) => `:${chain} ACCEPT [0:0]`);
-  return `${['*filter', ...chains, ...tunnel, ...control, ...silenceRules(request), ...portRules(request), ...rules, 'COMMIT'].join('\n')}\n`;
+  return `${['*filter', ...chains, ...tunnel, ...control, ...silenceRules(request), ...portRules(request), ...rules, ...closingRules(request), 'COMMIT'].join('\n')}\n`;
 }
 
 /** The name under which the receiver counts the packets of a link. */
@@ -60,6 +62,13 @@ function portRules({ peers, cutSenders, cutPorts = [] }: RuleSetRequest): readon
       `-A INPUT -s ${peers[from]} -p ${protocol} ${own} ${port.id}${more} -m comment --comment ${counter}:${counterName(link)} -j DROP`;
     return [rule('tcp', 'probes', ` ${other} ${probes}`), rule('tcp', 'dropped'), rule('udp', 'dropped')];
   });
+}
+
+/** They come last, so that they let nothing pass that a fault drops. The answers to clients pass, whatever address those have. */
+function closingRules({ onlyTo = null }: RuleSetRequest): readonly string[] {
+  if (onlyTo === null) return [];
+  const allowed = ['-o lo', `-d ${onlyTo.join(',')}`, '-p tcp ! --syn'];
+  return [...allowed.map((match) => `-A OUTPUT ${match} -j ACCEPT`), '-A OUTPUT -j DROP'];
 }
 
 /** The probes of partitions pass. So do datagrams, because their sender would get an error. */

@@ -1,11 +1,18 @@
 import { networkInterfaces } from 'node:os';
 import type Docker from 'dockerode';
 import { OperatingError } from '#foundation';
+import { defaultRoute } from './closed-network.ts';
 import { leaveNetwork } from './controller/own-container.ts';
 import { refusalStatus, unlessRefused } from './engine.ts';
-import { defaultPool, freeSubnets, gatewayAddress, isPool } from './subnet.ts';
+import { closedPlaces, defaultPool, freeSubnets, gatewayAddress, isPool } from './subnet.ts';
 
 export type RunNetwork = Readonly<{ name: string; subnet: string }>;
+
+/**
+ * `open`: containers connect to other machines, with the source address of this one. `closed`: the engine blocks all packets between this
+ * network and others. `published`: it gives no way to other machines, but unlike a closed network it can publish ports.
+ */
+export type NetworkAccess = 'open' | 'closed' | 'published';
 
 /** The addresses of a network, as the engine takes them. */
 export type SubnetConfig = NonNullable<Docker.IPAM['Config']>[number];
@@ -24,16 +31,13 @@ export async function createRunNetwork(
   {
     name,
     labels,
-    reachesOutside = false,
-    isInternal = false,
-    configOf = (subnet) => ({ Subnet: subnet, Gateway: gatewayAddress(subnet) }),
+    access = 'closed',
+    configOf = (subnet) =>
+      access === 'closed' ? closedConfig(subnet) : { Subnet: subnet, Gateway: gatewayAddress(subnet) },
   }: Readonly<{
     name: string;
     labels: Readonly<Record<string, string>>;
-    /** Whether containers can connect to other machines. The source address of such packets is translated. */
-    reachesOutside?: boolean;
-    /** Whether the engine blocks all packets between this network and others. */
-    isInternal?: boolean;
+    access?: NetworkAccess;
     configOf?: (subnet: string) => SubnetConfig;
   }>,
 ): Promise<RunNetwork> {
@@ -47,8 +51,9 @@ export async function createRunNetwork(
         CheckDuplicate: true,
         Labels: { ...labels },
         IPAM: { Driver: 'default', Config: [configOf(subnet)] },
-        Internal: isInternal,
-        Options: { 'com.docker.network.bridge.enable_ip_masquerade': String(reachesOutside) },
+        Internal: access === 'closed',
+        EnableIPv6: false,
+        Options: { 'com.docker.network.bridge.enable_ip_masquerade': String(access === 'open') },
       });
       return { name, subnet };
     } catch (error) {
@@ -77,6 +82,11 @@ export function addressPoolError(): string | null {
   const pool = addressPool();
   if (isPool(pool)) return null;
   return `${poolVariable}: "${pool}" is not an IPv4 range from /8 to /24, for example 10.42.0.0/16.`;
+}
+
+function closedConfig(subnet: string): SubnetConfig {
+  const reserved = { [defaultRoute]: gatewayAddress(subnet) };
+  return { Subnet: subnet, Gateway: closedPlaces(subnet).machine, AuxiliaryAddresses: reserved };
 }
 
 /** The ranges of the engine's networks and of this machine's interfaces, including bridges that a killed engine left. */

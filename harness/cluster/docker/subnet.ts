@@ -31,9 +31,14 @@ export function overlaps(one: string, other: string): boolean {
   return first !== null && second !== null && first.start < second.end && second.start < first.end;
 }
 
-/** The address in `subnet` of the machine that the engine runs on. */
+/** The usual gateway in `subnet`. In an open network, it is the machine that the engine runs on. */
 export function gatewayAddress(subnet: string): string {
   return subnet.replace(/\.0\/24$/, '.1');
+}
+
+/** The addresses of that machine and of the name server, if `subnet` is a closed network of holders. */
+export function closedPlaces(subnet: string): Readonly<{ machine: string; nameServer: string }> {
+  return { machine: nodeAddress(subnet, -1), nameServer: nodeAddress(subnet, -2) };
 }
 
 /** The address of the node at `index` (from 0) in `subnet`. The engine uses the first addresses. */

@@ -21,6 +21,7 @@ export type NodePodParts = Readonly<{
   /** Those that the holder needs for the faults of the run, beside those for signals. */
   capabilities: readonly string[];
   tokenHash: string;
+  reachesOutside: boolean;
   containers: readonly LaunchedContainer[];
 }>;
 
@@ -28,6 +29,8 @@ export const hostsFile = '/etc/hosts';
 /** A container without requests gets almost no processor time on a busy host, and is evicted first. */
 export const resources: object = { requests: { cpu: '50m', memory: '64Mi' } };
 export const clusterLabel = 'ballotproof/cluster';
+/** The pods of nodes with this label may connect to any address. */
+export const openLabel = 'ballotproof/reaches-outside';
 
 // Kubernetes rewrites "$$" and "$(" in commands, so these scripts have neither.
 /** A job gets a session of its own, as in a container. */
@@ -36,7 +39,15 @@ const waitForJob = `${busybox} setsid ${busybox} sh "$1.sh"; echo $? >"$1.status
 const launcher = `while read -r job; do ${busybox} setsid ${busybox} setsid ${busybox} sh -c "$3" "$0" "$job" </dev/null; done <>"$2"`;
 
 /** The pod of a node: a holder, and containers whose launchers wait for jobs. So address, data and rules outlast a kill. */
-export function nodePod({ cluster, node, holderImage, capabilities, tokenHash, containers }: NodePodParts): NewPod {
+export function nodePod({
+  cluster,
+  node,
+  holderImage,
+  capabilities,
+  tokenHash,
+  containers,
+  reachesOutside,
+}: NodePodParts): NewPod {
   const labels = { [clusterLabel]: cluster };
   const volumeMounts = [
     { name: 'pod', mountPath: podFolder },
@@ -77,7 +88,7 @@ export function nodePod({ cluster, node, holderImage, capabilities, tokenHash, c
   }));
   return {
     name: `${cluster}-${node}`,
-    labels,
+    labels: { ...labels, ...(reachesOutside && { [openLabel]: 'true' }) },
     spec: {
       hostname: node,
       shareProcessNamespace: true,

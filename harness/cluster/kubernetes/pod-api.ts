@@ -19,6 +19,7 @@ export type NodeWish = Readonly<{
   /** Those that the holder needs for the faults of the run, beside those for signals. */
   capabilities: readonly string[];
   hasTunnel: boolean;
+  reachesOutside: boolean;
 }>;
 
 /** The `spec` of a pod: https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/#PodSpec */

@@ -122,6 +122,7 @@ export class PodCluster implements ClusterDriver {
         upgrade: system.upgrade?.images?.[node] ?? null,
         capabilities: holderCapabilities(place),
         hasTunnel: needsRelay(system, place),
+        reachesOutside: setup.reachesOutside === true,
       };
       return { node, wish, token, first, upgraded };
     });

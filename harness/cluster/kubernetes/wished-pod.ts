@@ -7,11 +7,11 @@ type Images = Readonly<{ holder: OfferedImage; first: OfferedImage; upgraded: Of
 
 /** The pod of a node, as the user's machine creates it. */
 export function wishedPod(wish: Omit<NodeWish, 'image' | 'upgrade'>, { holder, first, upgraded }: Images): NewPod {
-  const { cluster, node, capabilities, tokenHash, hasTunnel } = wish;
+  const { cluster, node, capabilities, tokenHash, hasTunnel, reachesOutside } = wish;
   const containers = [
     nodeContainerSpec('node', first, wish),
     ...(upgraded === null ? [] : [nodeContainerSpec('upgraded', upgraded, wish)]),
     ...(hasTunnel ? [tunnelContainer(holder)] : []),
   ];
-  return nodePod({ cluster, node, holderImage: holder, capabilities, tokenHash, containers });
+  return nodePod({ cluster, node, holderImage: holder, capabilities, tokenHash, containers, reachesOutside });
 }

@@ -1,13 +1,13 @@
 import { UsageError } from '#foundation';
-import { clusterLabel } from '../kubernetes/node-pod.ts';
+import { clusterLabel, openLabel } from '../kubernetes/node-pod.ts';
 import type { Kubectl } from './kubectl.ts';
 
 /** `labels`: those of all pods of a command. */
 type Owner = Readonly<{ name: string; labels: Readonly<Record<string, string>>; ownerReferences?: readonly object[] }>;
 
 /**
- * Lets the pods of a command accept connections only from each other, and its nodes make no others. Returns why the namespace refuses that;
- * null: it is done. @throws OperatingError
+ * Lets the pods of a command accept connections only from each other, and its nodes make no others unless their definition allows it.
+ * Returns why the namespace refuses that; null: it is done. @throws OperatingError
  */
 export async function createNetworkPolicies(
   kubectl: Kubectl,
@@ -15,7 +15,13 @@ export async function createNetworkPolicies(
   options?: Readonly<{ isDryRun: boolean }>,
 ): Promise<string | null> {
   const own = [{ podSelector: { matchLabels: labels } }];
-  const nodes = { matchLabels: labels, matchExpressions: [{ key: clusterLabel, operator: 'Exists' }] };
+  const nodes = {
+    matchLabels: labels,
+    matchExpressions: [
+      { key: clusterLabel, operator: 'Exists' },
+      { key: openLabel, operator: 'DoesNotExist' },
+    ],
+  };
   // Without an answer, each lookup of a name would stall a server for seconds.
   const lookups = { ports: ['UDP', 'TCP'].map((protocol) => ({ protocol, port: 53 })) };
   const specs = {

@@ -17,6 +17,7 @@ const wish = {
   isConfined: false,
   capabilities: [],
   hasTunnel: false,
+  reachesOutside: false,
 };
 
 async function controller(forbiddenKind?: string) {

@@ -144,6 +144,7 @@ const nodeWish = z.strictObject({
   isConfined: z.boolean(),
   capabilities: z.array(z.enum(['NET_ADMIN', 'SYS_PTRACE'])),
   hasTunnel: z.boolean(),
+  reachesOutside: z.boolean(),
 });
 
 /** A `NodeWish` whose images are not checked yet. */

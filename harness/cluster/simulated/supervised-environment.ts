@@ -9,6 +9,7 @@ import { recordVersions } from '../docker/record-images.ts';
 import type { AssertionFolders, ClusterResources } from '../drivers.ts';
 import { linkDelays } from '../injectors/links/link-delays.ts';
 import { noFaults, supportedFaults } from '../injectors/supported-faults.ts';
+import { attemptsInLogs } from './attempts-in-logs.ts';
 import { composeUp, settle } from './compose-up.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import { HealthChecks } from './health-checks.ts';
@@ -71,6 +72,7 @@ export class SupervisedEnvironment implements Environment {
       return named[name] ?? port;
     };
     const delays = linkDelays(nodes, place);
+    const started: SupervisedContainer[] = [];
     const create = async (_: AbortSignal, assertions: AssertionFolders): Promise<ClusterResources> => {
       const all = [...ports].map(([node, { port, named }]) => [node, [port, ...Object.values(named)]] as const);
       ask(
@@ -85,7 +87,7 @@ export class SupervisedEnvironment implements Environment {
       });
       const { clients = [], ...members }: Members =
         setup === undefined
-          ? await imageNodes(system, { events, readyTimeoutMs, assertions }, signal)
+          ? await imageNodes(system, { events, readyTimeoutMs, assertions, started }, signal)
           : {
               networks: supervisedNetworks(),
               drivers: nodes.map(
@@ -106,7 +108,8 @@ export class SupervisedEnvironment implements Environment {
       };
     };
     // The end of the supervisor removes everything.
-    const driver = { create, remove: async (): Promise<void> => undefined };
+    const remove = async (): Promise<void> => undefined;
+    const driver = { create, remove, blockedAttempts: () => attemptsInLogs(started, system) };
     const { directory: runDirectory, intervalMs, firstStartFaults } = place;
     const cluster = await startCluster(
       { driver, system, runDirectory, readyTimeoutMs, isSimulated: true, intervalMs, firstStartFaults },
@@ -136,7 +139,13 @@ async function imageNodes(
     events,
     readyTimeoutMs,
     assertions,
-  }: Readonly<{ events: ControllerEvents; readyTimeoutMs: number; assertions: AssertionFolders }>,
+    started,
+  }: Readonly<{
+    events: ControllerEvents;
+    readyTimeoutMs: number;
+    assertions: AssertionFolders;
+    started: SupervisedContainer[];
+  }>,
   signal: AbortSignal,
 ): Promise<Members> {
   const { container: setup, nodes, services: hooks } = system;
@@ -148,6 +157,7 @@ async function imageNodes(
   const containers = services.map(
     (service) => new SupervisedContainer(withVariables(service, variablesOf(service)), events),
   );
+  if (hooks === undefined) started.push(...containers); // a set-up has no definition that could open its network
   const drivers = containers
     .slice(0, nodes.length)
     .map((container) => new ImageDriver({ container, system, setup, events }));

@@ -31,6 +31,7 @@ export async function collect(
   hostClock.look();
   observe({ kind: 'phase', phase: 'collect' });
   const collected = relativeTo(live.checked.directory, await cluster.collect(abandon));
+  const blocked = (await cluster.blockedAttempts?.()) ?? [];
   return {
     version: 1,
     isInterrupted: stop.aborted,
@@ -45,6 +46,7 @@ export async function collect(
     ...recovery.readiness,
     digests,
     ...notesOf(cluster),
+    ...(blocked.length > 0 && { blocked }),
     ...recordsOf(live, state),
     alarms: watch.alarms(),
     leaders: watch.leaders.all,
@@ -92,11 +94,12 @@ export function observationsUntil(
   run: StoredRun,
   reports: NodeReports | null,
 ): RunObservations {
-  const { unexpectedExits, assertions, collected } = seen;
+  const { unexpectedExits, assertions, collected, blocked = [] } = seen;
   return {
     version: 1,
     isInterrupted: false,
     isRefused: true,
+    ...(blocked.length > 0 && { blocked }),
     ...(collected !== undefined && { refusal: message }),
     steps: null,
     final: null,

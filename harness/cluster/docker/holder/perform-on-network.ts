@@ -18,6 +18,9 @@ export async function performOnNetwork(request: HolderRequest, packetFilter: str
       return connectedPeers();
     case 'contacts':
       return contacts();
+    case 'unanswered':
+      await noteUnanswered();
+      return JSON.stringify([...unanswered]);
   }
 }
 
@@ -69,6 +72,18 @@ async function contacts(): Promise<string> {
   const others = (isCaller: boolean): readonly string[] =>
     sockets.flatMap(([, port, hex = '']) => (listening.includes(port) === isCaller ? addressIn(hex) : []));
   return JSON.stringify({ callers: others(true), callees: others(false) });
+}
+
+const unanswered = new Set<string>();
+
+/**
+ * Notes the address and port of each connection that waits for its first answer. A connection to the gateway of a closed network waits for 3 s.
+ * The table of sockets is slow to read, so that happens only while some neighbour has not answered.
+ */
+export async function noteUnanswered(): Promise<void> {
+  if (unanswered.size >= 100 || !/ 0x0 /.test(await readFile('/proc/net/arp', 'utf8').catch(() => ''))) return;
+  for (const [, hex = '', port = ''] of (await tcpTables()).matchAll(/^\s*\d+: \S+ \w*(\w{8}):(\w{4}) 02 /gm))
+    unanswered.add(`${addressIn(hex)}:${Number.parseInt(port, 16)}`);
 }
 
 function addressIn(hex: string): string {

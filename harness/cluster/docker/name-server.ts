@@ -5,8 +5,8 @@
  */
 import type Docker from 'dockerode';
 import { OperatingError, waitUntil } from '#foundation';
-import { containerOutput } from '../docker/container-output.ts';
-import { installedInImage } from '../docker/node-image.ts';
+import { containerOutput } from './container-output.ts';
+import { installedInImage } from './node-image.ts';
 
 export type NameServerStart = Readonly<{
   docker: Docker;
@@ -18,10 +18,15 @@ export type NameServerStart = Readonly<{
 
 const startTimeoutMs = 30_000;
 
-/** Sends each question back with the flags for "no such name". */
+/** Sends each question back with the flags for "no such name". It prints the sender and the name of the first thousand different ones. */
 const program = `const socket = require('dgram').createSocket('udp4');
+const seen = new Set();
 socket.on('message', (question, { port, address }) => {
   if (question.length < 12) return;
+  const labels = [];
+  for (let at = 12; question[at] > 0; at += question[at] + 1) labels.push(question.toString('latin1', at + 1, at + 1 + question[at]));
+  const line = address + ' ' + labels.join('.').replace(/[^\\w.-]/g, '?');
+  if (seen.size < 1000 && seen.size < seen.add(line).size) console.log(line);
   question.writeUInt16BE(0x8583, 2);
   socket.send(question, port, address, () => {});
 }).bind(53, () => console.log('listening'))`;
@@ -55,4 +60,13 @@ export async function startNameServer(
   const listens = async (): Promise<boolean> => (await containerOutput(container, {})).includes('listening');
   if (await waitUntil(listens, { timeoutMs: startTimeoutMs, everyMs: 50, signal })) return;
   throw new OperatingError('CONTAINER_NOT_STARTED', `a container did not start within ${startTimeoutMs / 1000} s.`);
+}
+
+/** The names that the name server of the cluster `name` was asked for, each with the address of its sender. */
+export async function askedNames(
+  docker: Docker,
+  name: string,
+): Promise<readonly Readonly<{ sender: string; name: string }>[]> {
+  const output = await containerOutput(docker.getContainer(`${name}-names`), {});
+  return Array.from(output.matchAll(/^(\S+) (\S+)$/gm), ([, sender = '', asked = '']) => ({ sender, name: asked }));
 }

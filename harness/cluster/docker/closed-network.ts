@@ -1,0 +1,65 @@
+/**
+ * The engine blocks the packets that leave an internal network, but none for this machine, which needs an address there for the clients. So
+ * it gets an address that nothing names, and the default route of the containers leads to the usual gateway, where nobody answers.
+ */
+import type Docker from 'dockerode';
+import type { Secrets } from '#foundation';
+import type { BlockedAttempt } from '#interfaces';
+import { blockedAttempts } from '../blocked-attempts.ts';
+import { hostNames } from '../compose/host-names.ts';
+import { clusterLabel } from './labels.ts';
+import { askedNames } from './name-server.ts';
+import { overlaps } from './subnet.ts';
+
+/** `container` owns the network of the service. `dialled`: as `FilterAgent.unanswered`. */
+export type ClosedService = Readonly<{
+  service: string;
+  container: string;
+  log(): Promise<string>;
+  dialled(): Promise<readonly string[]>;
+}>;
+
+/** The engine takes the default route from the reserved address with this name. */
+export const defaultRoute = 'DefaultGatewayIPv4';
+
+/** What the services in the closed networks of the cluster `name` have tried to reach. Its containers have to exist. */
+export async function attemptsInCluster(
+  services: readonly ClosedService[],
+  { docker, name, secrets }: Readonly<{ docker: Docker; name: string; secrets: Secrets | undefined }>,
+): Promise<readonly BlockedAttempt[]> {
+  if (services.length === 0) return [];
+  const [asked, networks, seen] = await Promise.all([
+    askedNames(docker, name),
+    docker.listNetworks({ filters: { label: [`${clusterLabel}=${name}`] } }),
+    Promise.all(
+      services.map(async (one) => ({
+        service: one.service,
+        inspected: await docker.getContainer(one.container).inspect(),
+        log: await one.log(),
+        dialled: await one.dialled(),
+      })),
+    ),
+  ]);
+  const all = seen.map(({ inspected }) => inspected);
+  const pools = networks.flatMap(({ IPAM }): readonly Pool[] => IPAM?.Config ?? []);
+  const traces = seen.map(({ inspected, ...one }) => {
+    // A container that has ended has only the address of its next start.
+    const own = Object.values<Endpoint>(inspected.NetworkSettings.Networks).map(
+      ({ IPAddress, IPAMConfig }) => IPAddress || IPAMConfig?.IPv4Address,
+    );
+    const hasFailed = inspected.State.ExitCode !== 0;
+    return {
+      ...one,
+      hasFailed,
+      lookups: asked.flatMap(({ sender, name: host }) => (own.includes(sender) ? host : [])),
+    };
+  });
+  const hasAddress = (address: string): boolean =>
+    pools.some(
+      (pool) => overlaps(pool.Subnet ?? '', `${address}/32`) && pool.AuxiliaryAddresses?.[defaultRoute] !== address,
+    );
+  return blockedAttempts(traces, { names: all.flatMap((one) => hostNames(one, all)), hasAddress }, secrets);
+}
+
+type Pool = Readonly<{ Subnet?: string | undefined; AuxiliaryAddresses?: Partial<Record<string, string>> | undefined }>;
+type Endpoint = Readonly<{ IPAddress: string; IPAMConfig?: Readonly<{ IPv4Address?: string }> | null }>;
