@@ -101,7 +101,7 @@ describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
 
     const record = join(folder, 'latest/simulation.json');
     const { model: _, ...older } = JSON.parse(readFileSync(record, 'utf8'));
-    writeFileSync(record, JSON.stringify({ ...older, hash: 'another' }));
+    writeFileSync(record, JSON.stringify(older));
     expect(unwrapped((await startBallotproof(...replay).ended).stdout)).toMatch(
       /another version of Ballotproof made the stored run/,
     );

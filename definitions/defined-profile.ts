@@ -36,6 +36,7 @@ export function definedProfile(
     workloadAliases: usualAliases,
     ...(system.hasOwnWorkload === true && { customWorkloads }),
     ...(system.hasFinalCheck === true && { hasFinalCheck: true }),
+    mayLoseNodes: true,
     promisesRecovery,
     times: system.times,
     ...(system.agreeMs !== undefined && { agreeMs: system.agreeMs }),

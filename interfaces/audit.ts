@@ -52,7 +52,7 @@ export type AuditFinding = Readonly<{
   node?: string;
   /** The lines of that node's log that report a crash, counted from 1. */
   lines?: readonly number[];
-  /** The outage that it is about. Earlier releases did not store it. */
+  /** The outage that it is about. Absent: its sentence says all that is known. */
   outage?: Outage;
 }>;
 
@@ -81,9 +81,9 @@ export type SeenSetUp = Readonly<{
   ignored: readonly string[];
   /** The services that have exited with status 0 during the test, and stayed down. */
   ended: readonly string[];
-  /** The processes whose commands were killed because they took too long. Absent in runs of earlier releases. */
-  overdue?: readonly number[];
-  /** When the second half of the time limit began, and whether an assertion of a driver was true since. Absent in runs of earlier releases. */
+  /** The processes whose commands were killed because they took too long. */
+  overdue: readonly number[];
+  /** When the second half of the time limit began, and whether an assertion of a driver was true since. Absent: the run has not watched its drivers. */
   secondHalf?: Readonly<{ fromNs: number; hasDriverAssertion: boolean }>;
   /** Of a set-up without commands: whether an assertion of `watched` held late in the test, or under faults if the workload has ended. */
   withoutCommands?: Readonly<{ watched: readonly string[]; hasLateAssertion: boolean }>;

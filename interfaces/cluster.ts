@@ -106,8 +106,8 @@ export type NodeActivity = Readonly<{
   node: string;
   /** Of its present life; null: it is down. */
   ageMs: number | null;
-  /** Absent in runs of earlier releases. */
-  firstStartAgoMs?: number;
+  /** Null: it is not known, and neither is how the node ran before the faults. */
+  firstStartAgoMs: number | null;
   /** Whether a life has ended by itself without an error. */
   hasFinished: boolean;
   /** The lives that have ended by themselves with an error. `isMended`: a later life has finished. `followsFinish`: the one before had. */

@@ -57,7 +57,7 @@ export type QuorumsFault = Readonly<{
   isRolling?: boolean;
   /** Whether any node coordinates, so that a rolling restart cuts off one of them in place of the leader (default: false). */
   isLeaderless?: boolean;
-  /** Absent: the nodes change their quorums themselves, or an earlier release made the plan. */
+  /** Absent: the change has no steps of its own: the nodes make it themselves, or each restarts once. */
   procedure?: ChangeProcedure;
   /** The one node that restarts with the quorums, and all nodes of these. Absent: the whole cluster changes. */
   only?: Readonly<{ node: string; members: readonly string[] }>;

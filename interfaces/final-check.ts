@@ -33,12 +33,13 @@ export type CheckTest = Readonly<{
   sabotage?: Readonly<{ noticed: string | null; hasStatus: boolean }>;
 }>;
 
-/** What a run stores of that check. `skipped`: why it has no result. Runs of earlier releases lack `test`, and keep their rules. */
+/** What a run stores of that check. `skipped`: why it has no result. */
 export type SeenFinalCheck =
   | Readonly<{ skipped: string }>
   | (CheckAttempts &
       Readonly<{
-        test?: CheckTest;
+        /** Null: the check itself was not tested, so its status alone decides. */
+        test: CheckTest | null;
         /** Present if the output gives others, now that its secrets are hidden. */
         verdicts?: readonly NamedVerdict[];
       }>);

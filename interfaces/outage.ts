@@ -2,7 +2,7 @@ import type { ErrorKind } from '#checker';
 import type { PromisedTime } from './promised-times.ts';
 
 /**
- * Attempts that all failed. `sinceMs`: the start of the first, which earlier releases did not store. `forMs`: from there to the start of the
+ * Attempts that all failed. `sinceMs`: the start of the first, if that is known. `forMs`: from there to the start of the
  * last. `nodes`: where they were sent. `hasEnded`: a later attempt has succeeded (default: false).
  */
 export type Failures = Readonly<{

@@ -75,7 +75,11 @@ export type SystemProfile = Readonly<{
   readonly hasFinalCheck?: boolean;
   /** Whether it promises to serve clients again within its times. */
   promisesRecovery: boolean;
-  /** Absent: it is the built-in node, or an earlier release made the plan. */
+  /** False: its nodes may have no state, so a run neither reads back what it wrote before a fault, nor tries writes at its end (default: true). */
+  keepsState?: boolean;
+  /** Whether a node may stay down after a fault. The faults of the run end then (default: false). */
+  mayLoseNodes?: boolean;
+  /** Absent: it promises no times of its own, like the built-in node. */
   times?: PromisedTimes | undefined;
   /** The errors with which a healthy node refuses an object that has grown too large (default: none). */
   limitErrors?: readonly string[];

@@ -68,6 +68,14 @@ export function isDeclared(kind: FaultKind): boolean {
   return ['action', 'own', 'remove-member', 'replace-member', 'upgrade'].includes(kind);
 }
 
+/** The names of the declared faults among these steps, each once. */
+export function declaredNames(steps: readonly Readonly<{ plan: FaultPlan }>[]): readonly string[] {
+  const names = steps.flatMap(({ plan }) =>
+    namesIn(plan).filter((_, part) => isDeclared(kindsIn(plan)[part] ?? 'kill')),
+  );
+  return [...new Set(names)];
+}
+
 /** The names of all faults in `plan`. */
 export function namesIn(plan: FaultPlan): readonly string[] {
   if (plan.on === 'overlap') return plan.parts.flatMap(namesIn);

@@ -13,11 +13,11 @@ export type PlannedFaults = Readonly<{
   isComparable?: boolean;
 }>;
 
-/** `writes` absent: nobody sees the writes of the clients. `isVirtual`: the cluster is simulated. `judgesProgress`: a dense run waits for a quorum that takes no write (default: false). `asksReady`: as in `ProgressWatch`. */
+/** `writes` absent: nobody sees the writes of the clients. `isVirtual`: the cluster is simulated. `judgesProgress`: a dense run waits for a quorum that takes no write (default: false). */
 export type FaultSurroundings = Omit<SchedulePerformance, 'schedule'> &
   Pick<DensePerformance, 'readyTimeoutMs' | 'isDecided'> &
   Partial<Pick<DensePerformance, 'writes' | 'burst' | 'betweenEpisodes'>> &
-  Readonly<{ isVirtual: boolean; judgesProgress?: boolean; asksReady?: boolean; times?: PromisedTimes | undefined }>;
+  Readonly<{ isVirtual: boolean; judgesProgress?: boolean; times?: PromisedTimes | undefined }>;
 
 /** How long a heal of a dense schedule waits for the last probe. */
 const probeMsMax = { simulated: 1, real: 500 } as const;
@@ -27,7 +27,7 @@ const afterStartMs = 10_000;
 /** Performs the faults of a plan, in windows or densely, and heals all of them at the end. @throws InvariantViolation of an injector */
 export function performFaults(
   { schedule, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs, isComparable }: PlannedFaults,
-  { isVirtual, judgesProgress = false, asksReady = false, times, ...given }: FaultSurroundings,
+  { isVirtual, judgesProgress = false, times, ...given }: FaultSurroundings,
 ): Promise<void> {
   const { ended } = given;
   // An early end is a calm that lasts. Unlike an abort, it lets each fault be probed and healed.
@@ -49,8 +49,7 @@ export function performFaults(
   // In a dense run, a node of the quorum may still recover from an earlier fault. Two times that are not stated share one long wait.
   const extraMs = (mayBeStarting: boolean): number =>
     times !== undefined && (isStated || times.recovery.isStated) ? catchUpMs(times, { mayBeStarting }) : 0;
-  const progress =
-    judgesProgress && quorums ? { quorums, patienceMs: patienceOf(waitMs), lateMs, extraMs, asksReady } : undefined;
+  const progress = judgesProgress && quorums ? { quorums, patienceMs: patienceOf(waitMs), lateMs, extraMs } : undefined;
   const timing = { intervalMs, timeLimitMs, probeMs, givesUpOnRenames, ignoresLog: isComparable === true };
   return performDense({ ...surroundings, ...timing, schedule: schedule.steps, writes, burst, progress });
 }

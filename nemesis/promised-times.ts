@@ -29,7 +29,7 @@ export function promisedTimes(stated: StatedSeconds): PromisedTimes {
   };
 }
 
-/** The times of a plan. The built-in node and the plans of earlier releases have none of their own, and get the usual ones with no longer wait. */
+/** The times of a plan. A system that promises none, such as the built-in node, gets the usual ones with no longer wait. */
 export function timesOf({ times }: Readonly<{ times?: PromisedTimes | undefined }>): PromisedTimes {
   if (times !== undefined) return times;
   const { failover, recovery } = promisedTimes({ ...usualSeconds, startSeconds: 0 });

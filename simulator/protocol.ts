@@ -4,7 +4,7 @@
  * A controller that sends only HTTP requests needs no process, and runs inside the supervisor.
  */
 
-import type { Branch, Secrets } from '#foundation';
+import type { Secrets } from '#foundation';
 import type {
   CallRule,
   Command,
@@ -33,7 +33,6 @@ import type { UserFolders } from './user-folders.ts';
 /** The first line of a run in the supervisor's standard input. A later line `stop` ends the workload; the end of the input ends everything. */
 export type SimulationRequest = Readonly<{
   seed: number;
-  branch?: Branch | undefined;
   /** The wall time at the start, since 1970. */
   epochSeconds: number;
   /** Those of the run that is repeated. Absent: build tools see the real order of the project's files. */
@@ -102,8 +101,6 @@ export type SimulationRequest = Readonly<{
   }>;
   /** Whether the end tells which requests the nodes have sent to each other (default: false). */
   listsExchanges?: boolean;
-  /** Whether prepared statements and the inline commands of Redis have names of their own (default: false). */
-  namesStatements?: boolean;
   /** The functions that the user has named, which the programs must have (default: none). */
   namedFunctions?: readonly string[];
   /** What the command has prepared for the controller. */

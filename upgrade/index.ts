@@ -7,4 +7,7 @@
  */
 
 export { upgradeCertificate } from './certificate.ts';
+export { upgradeFacts } from './facts.ts';
+export { upgradeHistory } from './history.ts';
+export { upgradeObservations } from './observations.ts';
 export { upgradePlan } from './plan.ts';

@@ -11,8 +11,8 @@ import {
 
 /** No `always` is false and no `unreachable` is reached. Each assertion that fails is a check of its own, with its own fingerprint. */
 export function assertionsHold(records: RunRecords): readonly OracleVerdict[] {
-  const { assertions = [], assertionGaps, allowedAssertions = [] } = records;
-  if (assertions.length + (assertionGaps?.length ?? 0) === 0) return [];
+  const { assertions = [], assertionGaps = [], allowedAssertions = [] } = records;
+  if (assertions.length + assertionGaps.length === 0) return [];
   const failed = Map.groupBy(assertions.filter(isFailedAssertion), ({ message }) => message);
   const messages = [...failed.keys()].toSorted();
   const violations = messages
@@ -20,10 +20,10 @@ export function assertionsHold(records: RunRecords): readonly OracleVerdict[] {
     .map((message) => violation(message, failed.get(message) ?? []));
   if (violations.length > 0) return violations;
   const reached = new Set(assertions.flatMap(({ result, message }) => (result === 'declared' ? [] : message)));
-  const [gap] = assertionGaps ?? [];
+  const [gap] = assertionGaps;
   if (gap !== undefined) return [doubt(`assertion-${gap.code}`, gapSentence(gap))];
   // A catalog of assertions that need not be reached has arrived, and expects nothing more.
-  if (assertionGaps !== undefined && reached.size === 0 && assertions.some(({ mustHit }) => mustHit))
+  if (reached.size === 0 && assertions.some(({ mustHit }) => mustHit))
     return [
       untested('assertions', 'no assertion was checked: the nodes declared some, but reached none', 'noAssertion'),
     ];

@@ -204,7 +204,6 @@ describe('assertions', () => {
     expect(codes({ allowedAssertions: ['x'] })).toEqual([]); // an excuse declares no check
     const declared = written(line('x', 'always', { hit: false }));
     expect(codes(declared)).toEqual(['saw-nothing']);
-    expect(judged(declared)).toMatch(/^valid/); // as an earlier release has recorded it
     expect(codes(written(line('x', 'reachability', { hit: false, must_hit: false })))).toEqual(['valid']);
   });
 

@@ -11,11 +11,9 @@ export type SeenLeader = Readonly<{
   node: string;
   term: ExactCount | null;
   source: string;
-  /** The time of its answer, or the line of its log. Earlier releases stored no time. */
+  /** The time of its answer, or the line of its log. */
   atMs?: number;
   line?: number;
-  /** The term that earlier releases read in this line of a log, by which their runs are still judged. Absent: none. */
-  earlierTerm?: ExactCount;
 }>;
 
 /** What a node has answered to `leader`. Its last answer came not before `lastMs`. `led`: its last answer as a leader. */
@@ -88,9 +86,8 @@ export type NodeRecords = Readonly<{
   localReads?: readonly LocalRead[];
   leaders?: readonly SeenLeader[];
   assertions?: readonly SeenAssertion[];
-  /** Absent also in runs of earlier releases, which therefore need not have seen an assertion. */
   assertionGaps?: readonly AssertionGap[];
-  /** Absent: an earlier release made the run, and its oracles had less to prove. */
+  /** Absent: the oracles only look for violations in what there is, as while a run lasts. */
   probes?: Probes;
 }>;
 

@@ -62,6 +62,9 @@ describe('replay', () => {
       2,
       expect.stringContaining('This commit differs: history.jsonl first differs at line 21'),
     ]);
+    const results = join(stored, 'results.json');
+    writeFileSync(results, JSON.stringify({ ...JSON.parse(readFileSync(results, 'utf8')), commit: 'another' }));
+    expect((await run('replay', stored)).stdout).toContain('Not a repetition: another version of Ballotproof');
     const observations = join(stored, 'observations.json');
     const seen = JSON.parse(readFileSync(observations, 'utf8')) as object;
     writeFileSync(observations, JSON.stringify({ ...seen, isInterrupted: true }));

@@ -25,7 +25,7 @@ function op(f: string, type: OpType): Op {
 }
 
 function found(ops: readonly Op[], seen: Partial<SeenSetUp> = {}, more: Partial<HarnessRecord> = {}): string[] {
-  const setUp = { commands, ignored: [], ended: [], ...seen };
+  const setUp = { commands, ignored: [], ended: [], overdue: [0], ...seen };
   const findings = setUpFindings({ ops, digests: null, alarms: [], setUp, ...more }, ['a', 'b']);
   return findings.map(({ verdict, sentence }) => `${verdict}: ${sentence}`);
 }

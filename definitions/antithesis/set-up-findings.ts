@@ -8,14 +8,13 @@ const ofDrivers = /^(?:parallel|serial|singleton)_driver_/;
 
 /** What keeps a run of a set-up from being `valid`, and what its user should know. `nodes`: the targets of faults. */
 export function setUpFindings(record: HarnessRecord, nodes: readonly string[]): readonly AuditFinding[] {
-  const { commands = [], ignored = [], ended = [], overdue: late } = record.setUp ?? {};
+  const { commands = [], ignored = [], ended = [], overdue: late = [] } = record.setUp ?? {};
   const ops = record.ops.filter(({ process }) => process !== 'nemesis');
   const killed = ops.filter(({ type }) => type === 'info');
   const template = (ops[0]?.value as CommandValue | undefined)?.template;
   const own = commands.filter((command) => command.template === template);
   const lacksEnding = own.some(({ name }) => ofEndings.test(name)) && !ops.some(({ f }) => ofEndings.test(f));
-  // Runs of earlier releases have only the words.
-  const overdue = killed.find((op) => late?.includes(Number(op.process)) ?? op.error?.startsWith('killed after'));
+  const overdue = killed.find((op) => late.includes(Number(op.process)));
   const cause = overdue === undefined ? '' : `, because ${commandOf(overdue)} was ${overdue.error}; raise --time-limit`;
   const rows: readonly (readonly [row: string, verdict: AuditFinding['verdict'], sentences: readonly string[]])[] = [
     [

@@ -5,14 +5,9 @@ import { exactCount, type SeenLeader } from '#checker';
 const numberAhead = /^[\s=:#"'\\]*(0x[\da-f]+|\d+)(?!\w|[.:/-]\d)/i;
 
 /** The term after `text` in a line of a log; null: the line does not have the text. */
-export function termAfter(text: string, line: string): Pick<SeenLeader, 'term' | 'earlierTerm'> | null {
-  const asWritten = line.split(text)[1];
-  const rest = asWritten ?? stripVTControlCharacters(line).split(text)[1];
+export function termAfter(text: string, line: string): Pick<SeenLeader, 'term'> | null {
+  const rest = line.split(text)[1] ?? stripVTControlCharacters(line).split(text)[1];
   if (rest === undefined) return null;
   const digits = numberAhead.exec(stripVTControlCharacters(rest))?.[1];
-  const earlierTerm = Number(/^\s*(\d+)/.exec(asWritten ?? '')?.[1]);
-  return {
-    term: digits === undefined ? null : exactCount(BigInt(digits)),
-    ...(Number.isSafeInteger(earlierTerm) && { earlierTerm }),
-  };
+  return { term: digits === undefined ? null : exactCount(BigInt(digits)) };
 }

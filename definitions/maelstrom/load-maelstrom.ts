@@ -86,17 +86,11 @@ function adapted({ adapted: _adapted, ...loaded }: LoadedDefinition): TestedDefi
 }
 
 /**
- * The run keeps no state from before its faults, and tries no clients first: nodes need not have either. Each fault moves to the middle of
+ * The run tries no clients first, because nodes need not serve any yet. Each fault moves to the middle of
  * its window, so that there is work before and after it. As in Maelstrom, the last one may also last to the end, where no later
  * operation repairs what it has dropped.
  */
-function revised({
-  readsBack: _reads,
-  triesEachKind: _tries,
-  judgesRefusals: _judges,
-  warmUpMs: _warmUp,
-  ...plan
-}: RunPlan): RunPlan {
+function revised({ warmUpMs: _warmUp, ...plan }: RunPlan): RunPlan {
   const { schedule, nemesisIntervalMs, register, concurrency, nodes } = plan;
   const quarterMs = schedule.kind === 'dense' ? 0 : Math.floor(nemesisIntervalMs / 4);
   const isLate = eventual.includes(plan.workload) && seededRng(plan.seed).fork('last fault').fraction() < 0.5;

@@ -33,6 +33,7 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
       },
     }),
     // Its nodes may have no state, no quorums and no traffic.
+    keepsState: false,
     waives: ['each-kind', 'traffic', 'busy-links', 'progress', 'rich-history'],
     audit: async (files, record) => {
       // Maelstrom does not search logs, and many nodes print a stack for each refused request.

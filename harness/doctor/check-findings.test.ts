@@ -38,7 +38,10 @@ test.each([
   [2, [{ kind: 'problem', text: expect.stringMatching(/^eventually: the check itself failed.*no driver$/) }]],
 ])('the problems of an "eventually" that exits with status %i', (code, expected) => {
   const last = { exit: { code }, stdout: '', stderr: 'no driver' };
-  const verdicts = judgeFinalCheck({ attempts: 1, waitedMs: 0, output: 'log', last }, { ops: [], nodes: [] });
+  const verdicts = judgeFinalCheck(
+    { attempts: 1, waitedMs: 0, output: 'log', last, test: null },
+    { ops: [], nodes: [] },
+  );
   expect(finalCheckProblems({ verdicts })).toEqual(expected);
 });
 

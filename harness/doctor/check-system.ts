@@ -54,8 +54,7 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   const { plan, system, profile } = test;
   tell({ kind: 'ok', text: `start: ready after ${seconds(cluster.clock.nowNs())} (${plan.nodes.join(', ')})` });
   // The ordinary run has already sabotaged the check.
-  const rules = workload.runRules;
-  const checked = { plan: { ...plan, sabotagesCheck: false }, rules, cluster, directory: check.directory, signal };
+  const checked = { plan: { ...plan, sabotagesCheck: false }, cluster, directory: check.directory, signal };
   const first = system.finalCheck === undefined ? null : await runFirstCheck(system.finalCheck, checked);
   const ops: Op[] = [];
   const warmUp = new WarmUp({ ...plan, concurrency: clientCount(check) }, workload, profile, system.requests);

@@ -22,9 +22,7 @@ export function unprovedActions({
   windows,
   declaredFaults,
 }: Pick<RunFacts, 'windows' | 'declaredFaults'>): readonly Shortfall[] {
-  // Earlier releases asked only for the actions that were refused.
-  const refused = windows.filter((window) => window.kind === 'action' && isRefusedAction(window));
-  return [...new Set(declaredFaults ?? refused.flatMap(({ names }) => names))].flatMap((name) => {
+  return declaredFaults.flatMap((name) => {
     const tries = windows.filter(({ names }) => names.includes(name));
     if (tries.some(({ outcome }) => outcome === 'effective')) return [];
     const last = tries.at(-1);

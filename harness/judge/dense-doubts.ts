@@ -16,7 +16,7 @@ const writesWithoutReadMax = 10;
  * and there have to be writes for them to lose, and reads to show it. The final writes and reads show that the cluster has recovered.
  */
 export function denseDoubts(facts: RunFacts): readonly Shortfall[] {
-  const { dense, windows, hasReads, declaredFaults } = facts;
+  const { dense, windows, hasReads } = facts;
   if (dense === undefined) return [];
   const effective = windows.filter(isEffective).length;
   // A system may refuse an action while other faults disturb it. And a rare place is worth a wait, although most waits are in vain.
@@ -24,9 +24,7 @@ export function denseDoubts(facts: RunFacts): readonly Shortfall[] {
     isRefusedAction(window) || (window.isAtPlace === true && window.outcome === 'idle');
   const expected = effective === 0 ? windows : windows.filter((window) => !mayMiss(window));
   const isLong = windows.length >= faultsOfEpisodes;
-  // Earlier releases asked neither for reads nor for each kind of fault.
-  const lacksReads =
-    declaredFaults !== undefined && hasReads && dense.reads === 0 && (isLong || dense.writes > writesWithoutReadMax);
+  const lacksReads = hasReads && dense.reads === 0 && (isLong || dense.writes > writesWithoutReadMax);
   const lacking = [...(isLong && dense.writes === 0 ? ['write'] : []), ...(lacksReads ? ['read'] : [])];
   return [
     ...windows
@@ -69,7 +67,7 @@ function missedKinds({ windows, declaredFaults }: RunFacts): readonly Shortfall[
           sentence: 'no partition stopped any traffic of the nodes. They may talk past the links that are cut',
         },
       ];
-    if (declaredFaults === undefined || declaredFaults.includes(name)) return [];
+    if (declaredFaults.includes(name)) return [];
     const sentence = `${name} had no effect in ${tries.length} tries (${tries.at(-1)?.evidence})`;
     return [{ demand: 'each-kind', subject: faultSubject(name), sentence }];
   });

@@ -31,7 +31,15 @@ test('an exit counts only after the first success', () => {
     activity: {
       atMs: 5000,
       isWhole: true,
-      nodes: [{ node: 'n1', ageMs: 1, hasFinished: false, failures: [{ agoMs: 5000 - ms, lifeMs: ms }] }],
+      nodes: [
+        {
+          node: 'n1',
+          ageMs: 1,
+          firstStartAgoMs: 5000,
+          hasFinished: false,
+          failures: [{ agoMs: 5000 - ms, lifeMs: ms }],
+        },
+      ],
     },
   });
   expect(subjects('n1 write ok', exitAt(500))).toEqual([]);

@@ -1,7 +1,6 @@
 import type { Op } from '#checker';
 import type { ClockObservation, FaultKind, WindowFault } from '#interfaces';
 import { answeredText, cueTexts, describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
-import { wasUnready } from './earlier-releases.ts';
 
 /** One fault window, reconstructed from the history. Times are nanoseconds since the run began. */
 export type FaultWindow = Readonly<{
@@ -60,7 +59,7 @@ export function healingProblems(
   ops: readonly Op[],
   { wereReadyLater = false }: Readonly<{ wereReadyLater?: boolean }> = {},
 ): readonly HealingProblem[] {
-  const problem = (sentence: string, isUnready = wasUnready(sentence)): HealingProblem => ({ sentence, isUnready });
+  const problem = (sentence: string, isUnready = false): HealingProblem => ({ sentence, isUnready });
   return ops.flatMap((op) => {
     const event = nemesisEvent(op);
     if (event?.phase === 'heal-all' && event.error !== undefined) return problem(event.error, event.isUnready);

@@ -13,7 +13,7 @@
  */
 
 export { type BuildDifference, type BuildEffect, buildDifference, type FirstDifference } from './build-difference.ts';
-export { hasCheckPassed, hasEndedWell, linesOf, newLineOf } from './check-output.ts';
+export { hasCheckPassed, linesOf, newLineOf } from './check-output.ts';
 export { connectionFailureIn, crashLineOf, sureCrashLineOf } from './command-crash.ts';
 export { type FaultCost, faultCosts } from './costs/fault-costs.ts';
 export {
@@ -89,4 +89,4 @@ export {
 } from './verdict/verdict-of.ts';
 export type { RuleResult } from './verdict-table.ts';
 export { isEffective } from './window-outcomes.ts';
-export { type RunWorkload, readsBack, triesEachKind, workloadOf, workloadOfRun } from './workloads.ts';
+export { type RunWorkload, readsBack, workloadOf, workloadOfRun } from './workloads.ts';

@@ -17,6 +17,7 @@ const ended = (last: Partial<CommandEnd> | null): SeenFinalCheck => ({
   attempts: 2,
   waitedMs: 1000,
   output: 'commands/2-eventually.log',
+  test: null,
   last: last && { exit: { code: 1 }, stdout: 'order 7 is lost\n', stderr: '', ...last },
 });
 const verdicts = (seen?: SeenFinalCheck) => judgeFinalCheck(seen, { ops, nodes: ['db'] }).map(({ verdict }) => verdict);

@@ -41,7 +41,7 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
   const code = statusOf(last);
   const lines = linesOf(last.stdout);
   if (hasEndedWell(last)) {
-    const unsure = test === undefined ? null : unsureLineOf(last, test, run.nodes);
+    const unsure = test === null ? null : unsureLineOf(last, test, run.nodes);
     if (unsure === null) return [passOf(effort, lines, test)];
     return unknown(
       `the check exited with status 0, but printed "${unsure}" (see ${output}). After a violation it has to exit with status 1, which a pipe such as "| tee" loses. Print notes on standard error`,
@@ -71,7 +71,7 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
   return [...kinds].slice(0, kindsMax).map(([words, ofKind]) => violationOf(words, ofKind, output));
 }
 
-function passOf(effort: string, lines: readonly string[], test: CheckTest | undefined): NamedVerdict {
+function passOf(effort: string, lines: readonly string[], test: CheckTest | null): NamedVerdict {
   const noticed = test?.sabotage?.noticed;
   const said = lines.length === 0 ? '' : ` It exited with status 0 after the line: ${lines.at(-1)}`;
   const evidence = [

@@ -1,4 +1,4 @@
-import { type NodeRecords, type Op, oracleVerdicts, type RunRecords } from '#checker';
+import { type NodeRecords, type Op, oracleVerdicts } from '#checker';
 import type { NamedVerdict, SystemAudit, SystemProfile } from '#interfaces';
 import { healingProblems } from './fault-windows.ts';
 
@@ -15,25 +15,15 @@ export type RecordedRun = Readonly<{
 /** The verdicts of the oracles. */
 export function judgeRecords({ nodes, mayLead, ops, records, profile, audit }: RecordedRun): readonly NamedVerdict[] {
   if (profile.oracles === undefined) return [];
+  const { leaderLog: text, allowedAssertions } = profile.oracles;
   return oracleVerdicts({
     ...records,
-    ...electionsIn(audit, profile.oracles.leaderLog, records),
+    ...(text !== undefined && { leaderLog: { text, lines: audit.leaders ?? [] } }),
     // A node that is still cut off cannot catch up. Local reads exist only if all nodes were ready.
     ...(healingProblems(ops, { wereReadyLater: true }).length > 0 && { localReads: [] }),
     nodes,
     mayLead,
     ops,
-    allowedAssertions: profile.oracles.allowedAssertions,
+    allowedAssertions,
   });
-}
-
-function electionsIn(
-  { leaders = [] }: RecordedRun['audit'],
-  text: string | undefined,
-  { probes }: NodeRecords,
-): Pick<RunRecords, 'leaderLog'> {
-  if (text === undefined) return {};
-  if (probes !== undefined) return { leaderLog: { text, lines: leaders } };
-  const lines = leaders.flatMap((line) => (line.earlierTerm === undefined ? [] : { ...line, term: line.earlierTerm }));
-  return lines.length === 0 ? {} : { leaderLog: { text, lines } };
 }

@@ -1,4 +1,4 @@
-import { type HistoryVerdict, type Op, type OperationSummary, readHistory, type VerdictKind } from '#checker';
+import { type HistoryVerdict, type Op, type OperationSummary, type VerdictKind } from '#checker';
 import { exitStatus, seededRng } from '#foundation';
 import { loggedNodes, type RunPlan } from '#harness/plan';
 import {
@@ -7,6 +7,7 @@ import {
   readCosts,
   readLoss,
   readObservations,
+  readOps,
   readRunnerRecord,
   readSimulationRecord,
 } from '#harness/stored';
@@ -63,10 +64,15 @@ export type JudgingLimits = Readonly<{ timeLimitMs: number; signal: AbortSignal 
  * Judges a run from its files; the same files give the same judgement.
  * @throws OperatingError RUN_UNREADABLE, or HistoryError when the history is malformed
  */
-export async function judgeRun({ files, plan, profile, truth }: JudgedRun, limits: JudgingLimits): Promise<Judgement> {
+export async function judgeRun(
+  { files, plan, profile: own, truth }: JudgedRun,
+  limits: JudgingLimits,
+): Promise<Judgement> {
   const observations = readObservations(files);
+  // A run shows nothing about state that it has not tried to keep, whatever its system can do.
+  const profile = observations?.untried === 'state' ? { ...own, keepsState: false } : own;
   const loss = readLoss(files);
-  const { ops } = await readHistory(files.history);
+  const ops = await readOps(files);
   const record = {
     directory: files.directory,
     ops,
@@ -169,7 +175,7 @@ async function judgeClients(
   limits: JudgingLimits,
 ): Promise<ClientsJudgement> {
   const byModel = withoutCost(await judgeHistory(ops, workload, { explain: true, ...limits }));
-  const seeksLoss = workload.runRules.keepsState && byModel.kind !== 'invalid';
+  const seeksLoss = profile.keepsState !== false && byModel.kind !== 'invalid';
   const clientsView =
     (seeksLoss ? lostState(ops, workload, { mayLag: profile.agreeMs !== undefined }) : null) ?? byModel;
   // In an invalid history a planted violation proves nothing about the checker.

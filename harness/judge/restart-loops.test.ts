@@ -24,6 +24,7 @@ test.each<[string, Partial<NodeActivity>, boolean]>([
   ['finishes some jobs', { failures: failing(10, 100).map((life, at) => ({ ...life, isMended: at < 70 })) }, false],
   ['failed before the fault too', { failures: failing(2, 100), hasFinished: true }, false],
   ['may always exit with an error after its job', { failures: failing(10, 100, 6000) }, false],
+  ['ran for an unknown time before the fault', { failures: failing(10, 100), firstStartAgoMs: null }, false],
   ['came back, and began to fail later', { failures: failing(40, 100) }, false],
 ])('a worker that %s', (_, own, isLoop) => {
   expect(loops(own)).toBe(isLoop);
@@ -39,6 +40,6 @@ test.each<[Partial<NodeActivity>, boolean]>([
   [{ ageMs: 6000 }, false],
   [{ hasFinished: true }, false],
 ])('soon after its fault, the run waits for a worker with %j: %s', (own, waits) => {
-  const node = { node: 'n1', ageMs: null, hasFinished: false, failures: [], ...own };
+  const node = { node: 'n1', ageMs: null, firstStartAgoMs: 16_000, hasFinished: false, failures: [], ...own };
   expect(mayStillLoop(node, runCourse(timedHistory([], [[5, 10]])), 16_000)).toBe(waits);
 });

@@ -29,10 +29,11 @@ export function mayStillLoop(
 }
 
 function loopOf(
-  { node, ageMs, firstStartAgoMs = 0, hasFinished, failures, traffic }: NodeActivity,
+  { node, ageMs, firstStartAgoMs, hasFinished, failures, traffic }: NodeActivity,
   { beganMs, firstFaultMs, healedMs, recoveryMs }: RunCourse,
   atMs: number,
 ): RestartLoop | null {
+  if (firstStartAgoMs === null) return null;
   const lives = failures.map((life) => ({ ...life, fromMs: atMs - life.agoMs - life.lifeMs, toMs: atMs - life.agoMs }));
   const late = lives.filter(({ fromMs }) => fromMs >= healedMs);
   const forMs = (late.at(-1)?.fromMs ?? 0) - healedMs;

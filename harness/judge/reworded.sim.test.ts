@@ -120,7 +120,4 @@ test('the audit says in a field whether a fault is left', async () => {
   };
   expect(await isFaultLeft({ evidence: 'n1 is not ready', isUnready: false })).toBe(true);
   expect(await isFaultLeft({ evidence: 'other words', isUnready: true })).toBe(false);
-  // Earlier releases stored only the sentence.
-  expect(await isFaultLeft({ evidence: 'n1, process 7, is in state T and is not ready' })).toBe(true);
-  expect(await isFaultLeft({ evidence: 'n1, process 7, is in state S and is not ready' })).toBe(false);
 });

@@ -29,6 +29,7 @@ function factsOf(nodes: readonly Partial<NodeActivity>[], role: Partial<Role> = 
   const all = nodes.map((own, at) => ({
     node: worker.nodes[at] ?? '',
     ageMs: 0,
+    firstStartAgoMs: 100_000,
     hasFinished: false,
     failures: [],
     ...own,

@@ -128,7 +128,7 @@ export function outageRow(what: Outage['what'], verdict: 'invalid' | 'unknown'):
   return outageRows[what][verdict];
 }
 
-/** The rule of a finding, whichever release has stored it. It is empty for a system's own rule, and without a finding. */
+/** The rule of a finding. It is empty for a system's own rule, and without a finding. */
 export function ruleOf(finding: Pick<AuditFinding, 'row'> | undefined): Partial<Rule & Readonly<{ id: RuleId }>> {
   return byRow.get(finding?.row ?? '') ?? {};
 }
@@ -137,7 +137,7 @@ export function rowOf(id: RuleId): string {
   return rules[id].row;
 }
 
-/** The id of a finding that is `unknown`, whichever release has stored it. */
+/** The id of a finding that is `unknown`. */
 export function reasonIdOf(finding: AuditFinding | undefined): ReasonId | undefined {
   if (finding?.verdict !== 'unknown') return undefined;
   const { id = '', reasonId } = ruleOf(finding);

@@ -15,7 +15,7 @@ export function stackFacts(run: GatheredRun): Pick<RunFacts, 'deniedWith' | 'rol
   if (activity === undefined) return denial;
   const course = runCourse(ops, run.profile);
   const roles = roleFacts(plan.roles, course, activity);
-  const loops = run.workload.runRules.unjudged.includes('loops') ? [] : restartLoops(course, activity);
+  const loops = restartLoops(course, activity);
   return {
     ...denial,
     roles,

@@ -40,24 +40,8 @@ test.each([
   );
 });
 
-test('a long run of an earlier release skips some keys, but never the last one', () => {
-  const workload = workloadOf({ workload: 'register' });
-  const keys = (count: number): string[] => Array.from({ length: count }, (_, number) => `register/r${number}`);
-  const nodes = ['n1', 'n2'];
-  expect(workload.finalReadCount(keys(6000), nodes)).toBe(12_000);
-  expect(workload.finalReadCount(keys(6001), nodes)).toBe(6002);
-  const context = { nowNs: 0, free: [0], rng: seededRng(1) };
-  const [first, last] = [workload.finalReads(keys(6001), nodes), workload.finalReads(keys(6002), nodes)].map(
-    ([reads]) => {
-      const next = reads?.next(context);
-      return next?.kind === 'op' ? next.op.key : null;
-    },
-  );
-  expect([first, last]).toEqual(['r0', 'r1']);
-});
-
 test('the final reads of many keys come in batches, which have each key once', () => {
-  const workload = workloadOf({ workload: 'register', readsEveryKey: true });
+  const workload = workloadOf({ workload: 'register' });
   const keys = Array.from({ length: 12_001 }, (_, number) => `register/r${number}`);
   const context = { nowNs: 0, free: [0], rng: seededRng(1) };
   const batches = workload.finalReads(keys, ['n1']).map((batch) => {

@@ -1,6 +1,6 @@
 import { anomaliesForbiddenBy, type HistoryVerdict, type Op, strongestVerdict } from '#checker';
-import { sampleOf, UsageError } from '#foundation';
-import { type PlanSwitches, type RunPlan, type RunRules, runRules } from '#harness/plan';
+import { UsageError } from '#foundation';
+import type { RunPlan } from '#harness/plan';
 import type { Generator, SystemProfile, WorkloadDefinition } from '#interfaces';
 import { clientNodes, equalNodes } from '#nemesis';
 import {
@@ -16,12 +16,15 @@ import {
 } from '#workloads';
 import { judgeHistory } from './judge-history.ts';
 
+/** With this pause after a failure, the attempts of a final read last until the time is up. */
+const finalReadPauseMs = 50;
+/** A batch of so many final reads takes less than half of its time limit. */
+const readsOfBatch = 6000;
+
 /** The workloads of a run. The clients are divided among them, and each is judged by its own check on the operations of its clients. */
 export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'plantings' | 'ending'> &
   Readonly<{
     parts: readonly Workload[];
-    /** The rules of the release that has made the plan. The run and its judge take them from here. */
-    runRules: RunRules;
     /** A process that replaces another belongs to the same workload. */
     partOf(process: number): Workload;
     /** Gives the operations of another generator their workloads and rules. */
@@ -40,7 +43,6 @@ export type RunWorkload = Pick<Workload, 'generator' | 'hasReads' | 'check' | 'p
 
 /** The part of a plan and of its system that determines the workload. */
 export type PlannedWorkload = Pick<RunPlan, 'workload' | 'consistency'> &
-  PlanSwitches &
   Partial<Pick<RunPlan, 'concurrency' | 'roles' | 'schedule' | 'delivery'> & Pick<SystemProfile, 'workloadAliases'>>;
 
 /** The workload of a plan, as its system offers it. */
@@ -56,8 +58,6 @@ export function workloadOf(
   plan: PlannedWorkload,
   custom: Readonly<Record<string, WorkloadDefinition>> = {},
 ): RunWorkload {
-  const rules = runRules(plan);
-  const { finalReadPauseMs, finalReadsMax, readsOfBatch } = rules;
   const names = plan.workload.split(',');
   const parts = names.map((name) => partNamed(name, plan, custom[name]));
   const { concurrency = parts.length } = plan;
@@ -69,13 +69,12 @@ export function workloadOf(
     withRules(only === undefined ? reserve(parts.map(generatorOf), placeOf) : generatorOf(only), partOf);
   const opsOf = (ops: readonly Op[], part: Workload): readonly Op[] =>
     ops.filter(({ process }) => process !== 'nemesis' && partOf(process) === part);
-  const readsOf = (part: Workload, all: readonly string[], nodes: readonly string[]): readonly Intent[] => {
+  const readsOf = (part: Workload, all: readonly string[]): readonly Intent[] => {
     const keys = all.filter((key) => key.startsWith(`${part.name}/`)).map((key) => key.slice(part.name.length + 1));
-    return part.finalReads?.(sampleOf(keys, finalReadsMax, nodes.length)) ?? [];
+    return part.finalReads?.(keys) ?? [];
   };
   return {
     parts,
-    runRules: rules,
     partOf,
     generator: (options) =>
       together((part) =>
@@ -94,7 +93,7 @@ export function workloadOf(
       return key === undefined ? [] : [`${name}/${key}`];
     },
     finalReads: (keys, nodes, backsOff = false) => {
-      const reads = new Map(parts.map((part) => [part, readsOf(part, keys, nodes)]));
+      const reads = new Map(parts.map((part) => [part, readsOf(part, keys)]));
       const count = [...reads.values()].flat().length * nodes.length;
       const length = Math.max(1, Math.ceil(count / readsOfBatch));
       return Array.from({ length }, (_, batch) =>
@@ -107,7 +106,7 @@ export function workloadOf(
         }),
       );
     },
-    finalReadCount: (keys, nodes) => parts.flatMap((part) => readsOf(part, keys, nodes)).length * nodes.length,
+    finalReadCount: (keys, nodes) => parts.flatMap((part) => readsOf(part, keys)).length * nodes.length,
     ...(parts.some(({ ending }) => ending !== undefined) && {
       ending: together(({ ending }) => ending ?? untilOk(0, [])),
     }),
@@ -192,12 +191,10 @@ function combinedVerdict(verdicts: readonly (readonly [name: string, verdict: Hi
   return kind === 'unknown' ? { kind, reasonId, reasons: sentences, ...rest } : { kind, evidence: sentences, ...rest };
 }
 
-/** Whether a run keeps state. A list of operations and a played scenario have no room for more operations. */
-export function readsBack(plan: RunPlan, { script }: Pick<SystemProfile, 'script'>, rules: RunRules): boolean {
-  return rules.keepsState && plan.operations === undefined && script === undefined;
-}
-
-/** Whether a run tries each kind of operation again after the faults. A list of operations has no room for more. */
-export function triesEachKind(plan: RunPlan, rules: RunRules): boolean {
-  return rules.recovery === 'each kind' && plan.operations === undefined && plan.ratePerSecond !== 0;
+/** Whether a run reads back its state, and tries writes after its faults. A list of operations and a played scenario have no room for that. */
+export function readsBack(
+  plan: RunPlan,
+  { script, keepsState = true }: Pick<SystemProfile, 'script' | 'keepsState'>,
+): boolean {
+  return keepsState && plan.operations === undefined && script === undefined;
 }

@@ -33,7 +33,6 @@ export {
   storedPlan,
   withoutEarlyEnd,
 } from './run-plan.ts';
-export { type PlanSwitches, type RunRules, runRules } from './run-rules.ts';
 export { startDateFor, usualStartDate, type Validity } from './start-date.ts';
 export {
   type AskedRun,

@@ -1,5 +1,4 @@
 import { suggestion, UsageError } from '#foundation';
-import { namedRoles } from '#nemesis';
 import { environmentNames, traitsOf, usualEnvironment } from './environment-traits.ts';
 import { type Preset, presets } from './presets.ts';
 import {
@@ -74,7 +73,7 @@ export function prepareRun<Asked, Own extends object>(
   const names = Object.keys(runOptions).filter((name) => name !== 'when' && name !== 'episodes');
   const fields: OptionFields[OptionName][] = names.map((name) => context.read(name as OptionName));
   const plan: RunPlan & Own = Object.assign(
-    { version: 1, scenario: preset.name, nodes: system.nodes, roles: system.roles },
+    { version: 2, scenario: preset.name, nodes: system.nodes, roles: system.roles },
     system.own,
     ...fields,
   );
@@ -83,23 +82,12 @@ export function prepareRun<Asked, Own extends object>(
     system.triesClients === true || (!traitsOf(plan.environment).isVirtual && plan.schedule.steps.length > 0);
   const whole = {
     ...plan,
-    ...(namedRoles(system).length > 0 && { watchesRoles: true }),
     ...(system.everyNode !== undefined && { everyNode: system.everyNode }),
-    readsBack: true,
-    triesEachKind: true,
-    judgesRefusals: true,
-    judgesReach: true,
-    recordsErrorKinds: true,
-    readsEveryKey: true,
-    sparesDeadNodes: true,
-    endsWaitsEarly: true,
-    ...(system.reliance !== undefined && { reliesOnHitNodes: true, reliance: system.reliance }),
-    ...(system.hasFinalCheck === true && { testsCheck: true }),
+    ...(system.reliance !== undefined && { reliance: system.reliance }),
     ...(system.usesZero === true && { usesZero: true }),
     ...(system.delivery !== undefined && { delivery: system.delivery }),
     ...(system.without?.includes('commit') === true && { hasCommits: false }),
     ...lackedOperations(system.without),
-    ...(system.triesClients === true && { endsAtLostNode: true }),
     ...(warmsUp && { warmUpMs }),
     ...(system.seeksStaleReads === true && { hasImpatientClients: true }),
   };

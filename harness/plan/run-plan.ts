@@ -1,11 +1,9 @@
 import type { Delivery } from '#checker';
-import type { Branch } from '#foundation';
 import type { AppendOptions, CostLimit, NodesInRoles, Role } from '#interfaces';
 import { type DenseOptions, equalNodes, type FaultStep, namedRoles, scheduleOf } from '#nemesis';
 import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
 import type { OptionFields } from './run-options.ts';
-import type { PlanSwitches } from './run-rules.ts';
 
 /** With ten lists of up to 128 elements, clients compete for the same lists, and responses stay within a few hundred bytes. */
 export const appendDefaults: AppendOptions = { keysInUse: 10, appendsPerKey: 128, microsMax: 4 };
@@ -15,48 +13,45 @@ export const appendDefaults: AppendOptions = { keysInUse: 10, appendsPerKey: 128
  * tested system has. Most fields come from the options: see `OptionFields`.
  */
 export type RunPlan = Readonly<
-  AllOf<OptionFields[Exclude<keyof OptionFields, keyof DenseOptions>]> &
-    PlanSwitches & {
-      version: 1;
-      /** The name of the preset. */
-      scenario: string;
-      nodes: readonly string[];
-      /** Equal nodes are one role. */
-      roles: readonly Role[];
-      /** The nodes of both settings, if a change of the quorums has to prove itself by writes. A run begins and ends with `nodes`. */
-      everyNode?: NodesInRoles;
-      /** Clients run for at least this long before the time limit and the schedule begin. Absent: both begin at once. */
-      warmUpMs?: number;
-      /** The only operations before the final reads; the warm-up then lasts exactly `warmUpMs`. Absent: the workload draws them. */
-      operations?: readonly ListedOp[];
-      /** Whether the second client of each node gives up early (default: false). */
-      hasImpatientClients?: boolean;
-      /** Whether a cluster that is shown to take no write after the faults gets no final reads. Only experiments have it (default: false). */
-      endsAtOutage?: boolean;
-      /** How the run may take voters away (null: it may not), and whether they keep their data. Absent: the system does not say how many it needs. */
-      reliance?: Readonly<{ by: 'pause' | 'partition' | null; keepsData: boolean }>;
-      /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */
-      usesZero?: boolean;
-      /** What the logs of the system promise (default: `exactly-once`), and whether their clients commit offsets (default: true). */
-      delivery?: Delivery;
-      hasCommits?: boolean;
-      /** What the system does not offer to the workloads `ranges` and `leases`, in the words of `without` (default: nothing). */
-      lacked?: readonly string[];
-      /** The functions in which no thread is held, and the number of the last hold (default: no limits). */
-      holds?: Omit<HoldLimits, 'only'>;
-      /** Where the simulator and the clients change to another seed. Only stored runs of earlier releases have it (default: nowhere). */
-      branch?: Branch;
-      /** Present: while the run has no fault, each `Disturbance` is a violation, unless its subject is `excused`. */
-      calm?: Readonly<{ excused: readonly string[] }>;
-      /** A run whose faults cost more is invalid. A hunt with a baseline sets it (default: there is no limit). */
-      costLimit?: CostLimit;
-      /** The definition with which the nodes begin, and its settings. `upgrade` then gives all of them that of the run (default: they begin with that). */
-      firstBuild?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
-      /** Whether simulated power failures tear and reorder no writes, because the plan comes from real nodes, where they do not (default: false). */
-      hasRealPower?: boolean;
-      /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
-      isEdited?: boolean;
-    }
+  AllOf<OptionFields[Exclude<keyof OptionFields, keyof DenseOptions>]> & {
+    version: 2;
+    /** The name of the preset. */
+    scenario: string;
+    nodes: readonly string[];
+    /** Equal nodes are one role. */
+    roles: readonly Role[];
+    /** The nodes of both settings, if a change of the quorums has to prove itself by writes. A run begins and ends with `nodes`. */
+    everyNode?: NodesInRoles;
+    /** Clients run for at least this long before the time limit and the schedule begin. Absent: both begin at once. */
+    warmUpMs?: number;
+    /** The only operations before the final reads; the warm-up then lasts exactly `warmUpMs`. Absent: the workload draws them. */
+    operations?: readonly ListedOp[];
+    /** Whether the second client of each node gives up early (default: false). */
+    hasImpatientClients?: boolean;
+    /** Whether a cluster that is shown to take no write after the faults gets no final reads. Only experiments have it (default: false). */
+    endsAtOutage?: boolean;
+    /** How the run may take voters away (null: it may not), and whether they keep their data. Absent: the system does not say how many it needs. */
+    reliance?: Readonly<{ by: 'pause' | 'partition' | null; keepsData: boolean }>;
+    /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */
+    usesZero?: boolean;
+    /** What the logs of the system promise (default: `exactly-once`), and whether their clients commit offsets (default: true). */
+    delivery?: Delivery;
+    hasCommits?: boolean;
+    /** What the system does not offer to the workloads `ranges` and `leases`, in the words of `without` (default: nothing). */
+    lacked?: readonly string[];
+    /** The functions in which no thread is held, and the number of the last hold (default: no limits). */
+    holds?: Omit<HoldLimits, 'only'>;
+    /** Present: while the run has no fault, each `Disturbance` is a violation, unless its subject is `excused`. */
+    calm?: Readonly<{ excused: readonly string[] }>;
+    /** A run whose faults cost more is invalid. A hunt with a baseline sets it (default: there is no limit). */
+    costLimit?: CostLimit;
+    /** The definition with which the nodes begin, and its settings. `upgrade` then gives all of them that of the run (default: they begin with that). */
+    firstBuild?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
+    /** Whether simulated power failures tear and reorder no writes, because the plan comes from real nodes, where they do not (default: false). */
+    hasRealPower?: boolean;
+    /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
+    isEdited?: boolean;
+  }
 >;
 
 /** The plan of a run that goes on after a violation, so that it also shows the later ones. */
@@ -64,7 +59,7 @@ export function withoutEarlyEnd({ endsAtViolation: _ends, endsAtOutage: _outage,
   return plan;
 }
 
-/** A plan in files and in JSON output. As in earlier releases, its schedule is a list of steps, and it leaves out the role of equal nodes. */
+/** A plan in files and in JSON output. Its schedule is a list of steps, and it leaves out the role of equal nodes. */
 export type StoredPlan = Omit<RunPlan, 'roles' | 'schedule'> & Partial<Pick<RunPlan, 'roles'>> & StoredSchedule;
 type StoredSchedule = Readonly<{ schedule: readonly FaultStep[] }> & DenseOptions;
 

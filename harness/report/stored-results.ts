@@ -6,6 +6,7 @@ import type { Judgement, Told, Violation } from '#harness/judge';
 import { planOfStored, type StoredPlan } from '#harness/plan';
 import type { RunFiles } from '#harness/stored';
 import type { NamedVerdict } from '#interfaces';
+import { upgradeFacts } from '#upgrade';
 import type { Explained } from './explained.ts';
 import { withEarlierExit } from './failure-words.ts';
 
@@ -71,7 +72,7 @@ function upgraded({ plan, facts, symptoms, ...rest }: Partial<RunResults>): Part
     ...(rest.sentence === undefined ? rest : withEarlierExit({ ...rest, sentence: rest.sentence })),
     ...(plan?.nodes && Array.isArray(plan.schedule) && { plan: planOfStored(plan) }),
     ...(facts && {
-      facts: Array.isArray(facts.verdicts) ? { ...facts, verdicts: facts.verdicts.map(withCode) } : facts,
+      facts: upgradeFacts(Array.isArray(facts.verdicts) ? { ...facts, verdicts: facts.verdicts.map(withCode) } : facts),
     }),
     ...(Array.isArray(symptoms) && { symptoms: symptoms.map(withEarlierExit<Violation>) }),
   };

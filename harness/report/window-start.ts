@@ -7,7 +7,7 @@ import type { WindowFacts } from '#harness/judge';
 export function windowStartMs({
   kind,
   startMs,
-  injectedMs = startMs,
+  injectedMs,
 }: Pick<WindowFacts, 'kind' | 'startMs' | 'injectedMs'>): number {
   return kind === 'crash' ? startMs : injectedMs;
 }

@@ -48,7 +48,7 @@ export class LiveRun implements AsyncDisposable {
     this.execution = execution;
     this.cluster = cluster;
     const signal = AbortSignal.any([stop, abandon]);
-    this.checked = { plan, rules: workload.runRules, cluster, directory: run.files.directory, signal };
+    this.checked = { plan, cluster, directory: run.files.directory, signal };
     this.reports = reports;
     if (reports !== null) reports.nowMs = () => cluster.clock.nowNs() / 1e6;
     this.samples = reports === null || system.digest === undefined ? null : new DigestSamples(cluster);

@@ -36,10 +36,10 @@ export type Timeouts = Readonly<Record<keyof typeof timeouts.whole, number>>;
 export function timeoutsOf(execution: RunExecution): Timeouts {
   if (execution.stop.aborted) return timeouts.interrupted;
   if (execution.profile.script !== undefined) return timeouts.steered;
-  const { times, promisesRecovery } = execution.profile;
+  const { times } = execution.profile;
   const { readyMs, finalReadsMs } = timeouts.whole;
-  // A system that is slow to start may be equally slow to come back. Earlier releases denied that to one that promises recovery.
-  const startMs = times === undefined && promisesRecovery ? 0 : (execution.system.readyTimeoutMs ?? 0);
+  // A system that is slow to start may be equally slow to come back.
+  const startMs = execution.system.readyTimeoutMs ?? 0;
   return {
     ...timeouts.whole,
     readyMs: Math.max(readyMs, startMs),

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Op } from '#checker';
 import { judgeFinalCheck, workloadOf } from '#harness/judge';
-import { type PlanSwitches, runRules } from '#harness/plan';
 import type { CommandEnd, System } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { type CheckedCluster, runFinalCheck, runFirstCheck } from './run-final-check.ts';
@@ -28,7 +27,7 @@ const piped =
   (check: Check): Check =>
   (seen) => ({ ...check(seen), exit: { code: 0 } });
 
-type Setting = Readonly<{ kept?: readonly number[]; plan?: Partial<CheckedCluster['plan']> & PlanSwitches }>;
+type Setting = Readonly<{ kept?: readonly number[]; plan?: Partial<CheckedCluster['plan']> }>;
 
 /** The verdict of a run in which the store ends with the values `kept`, and the names of all calls. */
 async function judged(check: Check, { kept = written, plan = {} }: Setting = {}) {
@@ -48,7 +47,6 @@ async function judged(check: Check, { kept = written, plan = {} }: Setting = {})
   const clock = { wallMs: () => 0, nowNs: () => nowMs * 1e6, sleep: async (ms: number) => void (nowMs += ms) };
   const parts: CheckedCluster = {
     plan: { environment: 'sim', nodes, ...plan },
-    rules: runRules({ testsCheck: true, ...plan }),
     cluster: {
       ...equalNodes(nodes),
       clock,
@@ -123,7 +121,6 @@ test('a check that drains the store keeps its pass', async () => {
 });
 
 test.each([
-  [{ testsCheck: false }, ['final']],
   [{ isEdited: true }, ['first', 'final', 'again', 'deadline-1']],
   [{ sabotagesCheck: false, environment: 'process' }, ['first', 'final']],
 ])('a plan with %j makes the calls %j', async (plan, calls) => {

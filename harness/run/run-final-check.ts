@@ -4,8 +4,8 @@
  */
 
 import type { Op } from '#checker';
-import { hasCheckPassed, hasEndedWell, linesOf, newLineOf, type RunWorkload } from '#harness/judge';
-import { type RunPlan, type RunRules, traitsOf } from '#harness/plan';
+import { hasCheckPassed, linesOf, newLineOf, type RunWorkload } from '#harness/judge';
+import { type RunPlan, traitsOf } from '#harness/plan';
 import type { CheckAttempts, CheckTest, Cluster, CommandEnd, SeenFinalCheck, System } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { accessOf } from '#workloads';
@@ -16,7 +16,6 @@ type FinalCheck = NonNullable<System['finalCheck']>;
 /** `directory`: of the run. */
 export type CheckedCluster = Readonly<{
   plan: Pick<RunPlan, 'environment' | 'nodes' | 'sabotagesCheck' | 'isEdited'>;
-  rules: RunRules;
   cluster: Pick<Cluster, 'addressOf' | 'clock' | 'nodes' | 'roles'>;
   directory: string;
   signal: AbortSignal;
@@ -40,10 +39,7 @@ const cutShort = { skipped: 'the run was cut short' } as const;
 
 /** Runs the check with an empty history before the first operation, until it passes or its time is up. Null: it has no result. */
 export async function runFirstCheck(check: FinalCheck, parts: CheckedCluster): Promise<CommandEnd | null> {
-  const { checkTest } = parts.rules;
-  if (checkTest === 'never') return null;
-  const isPatient = checkTest === 'until it passes';
-  return (await attemptsOf(check, parts, { trial: 'first', ops: [], isPatient }))?.last ?? null;
+  return (await attemptsOf(check, parts, { trial: 'first', ops: [], isPatient: true }))?.last ?? null;
 }
 
 /** Runs the check after the faults, unless its result could say nothing about the system. */
@@ -59,7 +55,7 @@ export async function runFinalCheck(check: FinalCheck, parts: FinalCheckParts): 
   // The work of a node that is down stays undone, also in a correct system.
   if (!parts.isReady || cluster.addressOf === undefined) return { skipped: 'a node was not ready after the faults' };
   let seen = await attemptsOf(check, parts, { ops });
-  if (seen === null || parts.rules.checkTest === 'never') return seen ?? cutShort;
+  if (seen === null) return cutShort;
   if (!isPass(seen)) return { ...seen, test: { first } };
 
   const trial: Trial = (name, given) => attemptsOf(check, parts, { trial: name, ops: given });
@@ -117,12 +113,13 @@ async function sabotageOf(trial: Trial, sabotaged: Sabotaged): Promise<CheckTest
 /** Null: the run was cut short, or no program can reach its nodes. */
 async function attemptsOf(
   check: FinalCheck,
-  { rules, cluster, directory, signal }: CheckedCluster,
+  { cluster, directory, signal }: CheckedCluster,
   asked: Readonly<{ ops: readonly Op[]; trial?: string; isPatient?: boolean }>,
 ): Promise<CheckAttempts | null> {
   const at = cluster.addressOf?.(clientNodes(cluster)[0] ?? '');
-  const hasPassed = rules.checkTest === 'never' ? hasEndedWell : hasCheckPassed;
-  return at === undefined ? null : check.run(at, { ...asked, directory, clock: cluster.clock, signal, hasPassed });
+  return at === undefined
+    ? null
+    : check.run(at, { ...asked, directory, clock: cluster.clock, signal, hasPassed: hasCheckPassed });
 }
 
 function isPass(seen: CheckAttempts | null): boolean {

@@ -3,7 +3,7 @@
  *
  * Entry point: `openRun` for a new run, and `runFiles` for a stored one.
  *
- * Invariant: it needs no cluster, and the files of every earlier release still open.
+ * Invariant: it needs no cluster, and its readers give today's types, with the help of `#upgrade`.
  */
 
 export { AnswerFolder, type AnswerPlace } from './adapters/answer-folder.ts';
@@ -54,4 +54,12 @@ export {
   simulationModel,
   simulationRecord,
 } from './simulation-record.ts';
-export { readLoss, readObservations, readPlan, readRunnerRecord } from './stored-run.ts';
+export {
+  otherVersionText,
+  planAsStored,
+  readLoss,
+  readObservations,
+  readOps,
+  readPlan,
+  readRunnerRecord,
+} from './stored-run.ts';

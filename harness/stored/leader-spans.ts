@@ -1,7 +1,7 @@
 import type { StatusReport } from '#interfaces';
 
-/** The first and the last time at which a leader was seen, in milliseconds since the run began. Earlier releases stored no `node`. */
-export type LeaderSpan = Readonly<{ node?: string; text: string; startMs: number; endMs: number }>;
+/** The first and the last time at which a leader was seen, in milliseconds since the run began. */
+export type LeaderSpan = Readonly<{ node: string; text: string; startMs: number; endMs: number }>;
 
 /** Tracks the leaders over time, from the nodes' reports. */
 export class LeaderSpans {

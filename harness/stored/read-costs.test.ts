@@ -16,7 +16,7 @@ function read(content: object | string): unknown {
   return readCosts({ costs });
 }
 
-test('the costs of a run are read, and a run of an earlier release has none', () => {
+test('the costs of a run are read, and a run without their file has none', () => {
   expect(read({})).toEqual(good);
   expect(readCosts({ costs: join(folder, 'missing.json') })).toBeNull();
 });

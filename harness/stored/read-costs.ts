@@ -3,7 +3,7 @@ import type { CostKind, CostSeries, RunCosts } from '#interfaces';
 import { costKinds } from '#simulator';
 import type { RunFiles } from './run-store.ts';
 
-/** What each node and link of a run has used. Null: the run is of an earlier release, or its file is missing or damaged. */
+/** What each node and link of a run has used. Null: its file is missing or damaged. */
 export function readCosts(files: Pick<RunFiles, 'costs'>): RunCosts | null {
   const value = jsonOrNull(fileTextOrNull(files.costs) ?? '');
   if (!isObject(value)) return null;

@@ -37,33 +37,38 @@ export type RunObservations = Readonly<{
   steps: readonly StepOutcome[] | null;
   /** The planned number of final reads and the time they took; null if the run ended before. */
   final: Readonly<{ wanted: number; waitedMs: number }> | null;
+  /**
+   * What the run has left out of the test of the recovery, which is then not judged. `each kind`: its clients stopped after one write.
+   * `state`: they tried no write either, and read nothing back. Absent: the run did all that its plan has room for.
+   */
+  untried?: 'each kind' | 'state';
   /** Why a node did not answer after the final heal; null if all answered. */
   notReady: string | null;
-  /** That node. Earlier releases and the built-in simulator name it only in `notReady`. */
+  /** That node. Absent: the reason names none. */
   unreadyNode?: string;
   /** How long the run has waited for it. */
   unreadyMs?: number;
   /** State digests of the nodes that answered; null if not requested. */
   digests: readonly Readonly<{ node: string; applied: number; digest: string }>[] | null;
   alarms: readonly Readonly<{ node: string; message: string; atMs?: number }>[];
-  /** For the oracles. Absent: the built-in node, or an older run. */
+  /** For the oracles. Absent: the nodes were not asked, as the built-in node is not. */
   records?: NodeRecords;
   /** Absent: the system has no test commands. */
   setUp?: SeenSetUp;
   /** Absent: the system has no `eventually`. */
   finalCheck?: SeenFinalCheck;
-  /** Sampled once a second. Absent in older runs. */
+  /** Sampled once a second. Absent: none was seen. */
   leaders?: readonly LeaderSpan[];
   unexpectedExits: readonly Omit<UnexpectedExit, 'atNs'>[];
   /** Absent: none. */
   restarts?: readonly NodeRestarts[];
   /** Absent: none. */
   stopNotes?: readonly StopNote[];
-  /** Absent: the rules of the run do not judge it. */
+  /** Absent: the system has no roles, or the run has not watched them. */
   activity?: SeenActivity;
-  /** Absent: the system is no stack, or the rules of the run do not judge it. */
+  /** Absent: the system is no stack, or the run has not traced its work. */
   reach?: readonly RoleReach[];
-  /** What the clients of a defined system got from its nodes. Absent: the built-in node, or an older run. */
+  /** What the clients of a defined system got from its nodes. Absent: they gave no receipts. */
   receipts?: readonly ReceiptCount[];
   /** The deviations from the plan in kills and restarts, in sentences. Absent: none. */
   mishaps?: readonly string[];
@@ -76,7 +81,7 @@ export type RunObservations = Readonly<{
   recorderLagP99Ms: number;
   /** How far the host's wall clock moved relative to its monotonic clock. */
   hostClockMovedMs: number;
-  /** The host's peak one-minute load average per processor. Absent: simulated, or an older run. */
+  /** The host's peak one-minute load average per processor. Absent: it was not measured, as in a simulation. */
   hostLoad?: number;
   /** Paths are relative to the run directory. Absent: a node never became ready, and all files are at their usual places. */
   collected?: readonly CollectedNode[];

@@ -20,7 +20,7 @@ export type RunFiles = Readonly<{
   /** Only in a failing simulated run that was explained: what the experiments have shown, and in one such run its twins side by side. */
   explanation: string;
   twins: string;
-  /** What each node and link has used, second by second. The runs of earlier releases lack it. */
+  /** What each node and link has used, second by second. */
   costs: string;
   /** Only in a failing run that did not repeat: the simulated run in which its failure came back. */
   exact: string;

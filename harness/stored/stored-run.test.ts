@@ -25,7 +25,7 @@ test.each([undefined, { kind: 'grid', rows: 2, columns: 3, fastColumns: 2 } as c
   },
 );
 
-test('a dense plan is stored with a list of steps and its options, as in earlier releases', () => {
+test('a dense plan is stored with a list of steps and its options', () => {
   const options = { when: 'any', episodes: 'chase' };
   const windows = preparePaxosRun('register', { seed: '7', nemesis: 'kill' });
   const plan = { ...windows, schedule: scheduleOf(windows.schedule.steps, options) };
@@ -60,8 +60,8 @@ test('a message schedule in an old plan is read as the equivalent scenario', () 
 
 test('an unsupported file version throws an error that names the file and the version', () => {
   const files = runFiles(directory);
-  writeJson(files.plan, { version: 2 });
-  expect(() => readPlan(files)).toThrow(`${files.plan} has version 2; this ballotproof reads version 1.`);
+  writeJson(files.plan, { version: 3 });
+  expect(() => readPlan(files)).toThrow(`${files.plan} has version 3; this ballotproof reads version 2.`);
   writeJson(files.observations, { version: 3 });
   expect(() => readObservations(files)).toThrow(`${files.observations} has version 3`);
 });

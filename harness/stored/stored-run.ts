@@ -1,31 +1,42 @@
+import { type Op, readHistory } from '#checker';
 import { OperatingError, readJson } from '#foundation';
 import { planOfStored, type RunPlan } from '#harness/plan';
-import { upgradePlan } from '#upgrade';
+import { upgradeHistory, upgradeObservations, upgradePlan } from '#upgrade';
 import type { RunLoss, RunnerRecord, RunObservations } from './run-observations.ts';
 import type { RunFiles } from './run-store.ts';
 
-/**
- * Reads the plan of a stored run. Only the version is validated, because the harness wrote the file. Its system migrates its own
- * fields of older plans.
- * @throws OperatingError RUN_UNREADABLE
- */
-export function readPlan({ plan, directory }: RunFiles): RunPlan {
+/** Why a replay is not compared with its stored run, as a part of a sentence. */
+export const otherVersionText =
+  'another version of Ballotproof made the stored run, and its seed gives another run in this one';
+
+/** Reads the plan of a stored run. Only the version is validated, because the harness wrote the file. @throws OperatingError RUN_UNREADABLE */
+export function readPlan(files: RunFiles): RunPlan {
+  return planOfStored(upgradePlan(planAsStored(files)));
+}
+
+/** The content of `plan.json`, which also tells how the other files of the run are to be read. @throws OperatingError RUN_UNREADABLE */
+export function planAsStored({ plan, directory }: RunFiles): object {
   const value = readJson(plan);
   if (value === undefined)
     throw new OperatingError('RUN_UNREADABLE', `${directory} is not a run: it has no plan.json.`);
-  assertVersion1(value, plan);
-  return planOfStored(upgradePlan(value));
+  assertVersion(value, plan, 2);
+  return value;
+}
+
+/** The history of a stored run, for its judge. @throws OperatingError RUN_UNREADABLE, or HistoryError when it is malformed */
+export async function readOps(files: RunFiles): Promise<readonly Op[]> {
+  return upgradeHistory((await readHistory(files.history)).ops, planAsStored(files));
 }
 
 /**
  * The observations of a stored run; null: there is no such file, because the controller was killed before it wrote one.
  * @throws OperatingError RUN_UNREADABLE
  */
-export function readObservations({ observations }: RunFiles): RunObservations | null {
-  const value = readJson(observations);
+export function readObservations(files: RunFiles): RunObservations | null {
+  const value = readJson(files.observations);
   if (value === undefined) return null;
-  assertVersion1(value, observations);
-  return value as RunObservations;
+  assertVersion1(value, files.observations);
+  return upgradeObservations(value, readJson(files.plan) ?? {});
 }
 
 /** How the run has lost a node; null: it has not. @throws OperatingError RUN_UNREADABLE */
@@ -46,8 +57,12 @@ export function readRunnerRecord({ runner }: RunFiles): RunnerRecord | null {
 
 /** @throws OperatingError RUN_UNREADABLE */
 export function assertVersion1(value: unknown, path: string): asserts value is Readonly<{ version: 1 }> {
+  assertVersion(value, path, 1);
+}
+
+function assertVersion(value: unknown, path: string, newest: number): asserts value is object {
   const version = typeof value === 'object' && value !== null && 'version' in value ? value.version : undefined;
-  if (version === 1) return;
+  if (Number.isInteger(version) && Number(version) >= 1 && Number(version) <= newest) return;
   const found = version === undefined ? 'has no version' : `has version ${JSON.stringify(version)}`;
-  throw new OperatingError('RUN_UNREADABLE', `${path} ${found}; this ballotproof reads version 1.`);
+  throw new OperatingError('RUN_UNREADABLE', `${path} ${found}; this ballotproof reads version ${newest}.`);
 }

@@ -193,15 +193,14 @@ test('a write after the usual time is recorded as late, and the time to catch up
   expect(await stops({ extraMs: () => 12_000 })).toEqual(['41000 stop n2,n3']);
 });
 
-test('the time for a start ends when the quorum is ready, and a plan of an earlier release waits for all of it', async () => {
+test('the time for a start ends when the quorum is ready', async () => {
   const events = [[10, { kind: 'start', node: 'n2' }]] as const;
   const extraMs = (hasRestarted: boolean): number => (hasRestarted ? 60_000 : 0);
-  const stop = async (asksReady: boolean, readyAtMs: number) =>
-    (await perform(longPause, { progress: { ...progress, extraMs, asksReady }, events, readyAtMs }))[1];
-  expect(await stop(true, 0)).toBe('29000 stop n2,n3');
-  expect(await stop(true, 45_000)).toBe('69000 stop n2,n3');
-  expect(await stop(true, 500_000)).toBe('89000 stop n2,n3');
-  expect(await stop(false, 0)).toBe('89000 stop n2,n3');
+  const stop = async (readyAtMs: number) =>
+    (await perform(longPause, { progress: { ...progress, extraMs }, events, readyAtMs }))[1];
+  expect(await stop(0)).toBe('29000 stop n2,n3');
+  expect(await stop(45_000)).toBe('69000 stop n2,n3');
+  expect(await stop(500_000)).toBe('89000 stop n2,n3');
 });
 
 test('nothing waits while the faults leave no quorum, or after a node of it has exited', async () => {

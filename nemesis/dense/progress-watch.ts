@@ -13,10 +13,8 @@ type Patience = Readonly<{
   patienceMs: number;
   /** A write after this time ends the faults too (default: none does). */
   lateMs?: number | undefined;
-  /** Both times are longer by this, depending on whether a node has started again (default: 0). */
+  /** Both times are longer by this, depending on whether a node has started again. The time for that start ends when the quorum is ready (default: 0). */
   extraMs?: (hasRestarted: boolean) => number;
-  /** Whether the time for a start ends as soon as the nodes of the quorum are ready (default: false). */
-  asksReady?: boolean;
 }>;
 
 export type ProgressParts = Readonly<{
@@ -127,11 +125,11 @@ export class ProgressWatch implements Disposable {
 
   async #waitForWrite(stop: Omit<Stop, 'forMs'>, patience: Patience, over: AbortSignal): Promise<void> {
     const { cluster, burst, signal, ended = signal } = this.#parts;
-    const { patienceMs, lateMs = Number.POSITIVE_INFINITY, extraMs = () => 0, asksReady = false } = patience;
+    const { patienceMs, lateMs = Number.POSITIVE_INFINITY, extraMs = () => 0 } = patience;
     const startNs = cluster.clock.nowNs();
     const either = AbortSignal.any([signal, ended, over]);
-    const startMs = asksReady ? extraMs(this.#hasRestarted) - extraMs(false) : 0;
-    const allowedMs = extraMs(this.#hasRestarted) - startMs;
+    const startMs = extraMs(this.#hasRestarted) - extraMs(false);
+    const allowedMs = extraMs(false);
     let readyMs = 0;
     if (startMs > 0) {
       burst(stop.quorum, 1);

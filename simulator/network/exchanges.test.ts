@@ -3,9 +3,9 @@ import type { Host } from '../machine/host.ts';
 import { Conversation, Exchanges } from './exchanges.ts';
 
 /** The names of requests, of which each has some writes and gets the same answer. */
-function names(requests: readonly (readonly string[])[], answer: string, namesStatements = true): readonly string[] {
+function names(requests: readonly (readonly string[])[], answer: string): readonly string[] {
   const exchanges = new Exchanges();
-  const world = { exchanges, control: { wanted: new Set() }, request: { secrets: {}, namesStatements } };
+  const world = { exchanges, control: { wanted: new Set() }, request: { secrets: {} } };
   const [api, db] = ['api', 'db'].map((name) => ({ name, world, syncs: 0 })) as unknown as [Host, Host];
   const conversation = new Conversation(api, db);
   for (const writes of requests) {
@@ -26,12 +26,10 @@ test('a prepared statement has its own name, except in the runs of earlier relea
   const split = [long.slice(0, 3), long.slice(3, 2000), long.slice(2000)];
   const requests = [[logIn], [prepare], split, [run('delete from mind')]];
   expect(names(requests, 'Z')).toEqual(['1', '3 insert into notes']);
-  expect(names(requests, 'Z', false)).toEqual(['2', '1 insert into notes', '1 delete from mind']);
 });
 
 test('a plain line is a command if Redis answers it', () => {
   const requests = [['HSET notes 1 sesame\r\n']];
   expect(names(requests, ':1\r\n')).toEqual(['1 HSET']);
   expect(names(requests, 'welcome\r\n')).toEqual(['1']);
-  expect(names(requests, ':1\r\n', false)).toEqual(['1']);
 });

@@ -46,8 +46,7 @@ export class Conversation {
   }
 
   #noteRequest(data: Buffer): void {
-    const mayOpen = !this.hasRequest && this.#caller.world.request.namesStatements === true;
-    if (mayOpen && postgres.isOpenedBy(data, Buffer.alloc(0))) this.#statements = new RunStatements();
+    if (!this.hasRequest && postgres.isOpenedBy(data, Buffer.alloc(0))) this.#statements = new RunStatements();
     const statement = this.#statements?.take(data) ?? null;
     this.#statement ??= statement;
     this.hasRequest = true;
@@ -60,7 +59,7 @@ export class Conversation {
     const {
       control,
       exchanges,
-      request: { secrets, namesStatements = false },
+      request: { secrets },
     } = this.#caller.world;
     const isShort = request.bytes.length <= shortBytes;
     const earlier = isShort ? this.#earlier : null;
@@ -70,7 +69,7 @@ export class Conversation {
       [earlier && wordsOf(earlier), wordsOf(request)].filter(Boolean).join(' then ');
     const textOf = ({ bytes, statement }: Answered): string =>
       hiddenSecrets(statement ?? bytes.toString('latin1', 0, keptBytes), secrets);
-    const inline = namesStatements && isRedisReply(answer) ? inlineName(textOf(request)) : '';
+    const inline = isRedisReply(answer) ? inlineName(textOf(request)) : '';
     const words = inline || both((one) => requestName(textOf(one)));
     const [caller, callee] = [this.#caller.name, this.#callee.name];
     exchanges?.add({ caller, callee, words, count: 1, synced: Number(this.#callee.syncs > this.#syncsBefore) });

@@ -35,5 +35,5 @@ export async function replay(what: string, options: ReplayOptions, openRunner: O
 function comparison(difference: string | null): string {
   return difference === null
     ? 'As recorded: the same event, the same violation, the same hash.'
-    : `This commit differs: ${difference}.`;
+    : `This commit differs: ${difference}. So this is another run.`;
 }

@@ -18,8 +18,8 @@ import {
   type SimObserver,
   sentenceWords,
 } from '#cluster-node/simulator';
-import { invariant, makeFolder, OperatingError, seededRng } from '#foundation';
-import { MessageGate, SimFaultInjector } from '#harness/cluster';
+import { invariant, makeFolder, seededRng } from '#foundation';
+import { MessageGate, NodeNotReady, SimFaultInjector } from '#harness/cluster';
 import type {
   Cluster,
   CollectedNode,
@@ -192,7 +192,7 @@ export class SimRunCluster implements Cluster {
       const [first] = waiting;
       if (first === undefined) return;
       if (this.clock.nowNs() >= untilNs) {
-        throw new OperatingError('NODE_NOT_READY', `${first} was not ready within ${timeoutMs} ms of virtual time.`);
+        throw new NodeNotReady(first, `was not ready within ${timeoutMs} ms of virtual time.`);
       }
       await this.clock.sleep(10, signal);
     }

@@ -12,7 +12,7 @@ import {
   writeJson,
 } from '#foundation';
 import { programSites } from '#harness/coverage';
-import { type PlannedTest, runRules, traitsOf, usualStartDate } from '#harness/plan';
+import { type PlannedTest, traitsOf, usualStartDate } from '#harness/plan';
 import {
   architectureOf,
   exitText,
@@ -183,7 +183,6 @@ async function simulate(
   const end = await superviseWithOnce(
     {
       seed: plan.seed,
-      branch: plan.branch,
       epochSeconds: Date.parse(plan.startDate ?? usualStartDate) / 1000,
       ...hosts,
       fileTimes: stored === null || hasNewImages ? undefined : (stored.fileTimes ?? {}),
@@ -202,7 +201,6 @@ async function simulate(
       tearsNoWrites: system.tearsNoWrites,
       hasRealPower: plan.hasRealPower,
       clockStepNs: clockStepNs ?? (isOfModel6 ? 100 : undefined),
-      namesStatements: runRules(plan).namesStatements,
       failsReads: hitsReads(plan.schedule),
       directory: files.directory,
       folders,

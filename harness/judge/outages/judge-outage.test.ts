@@ -38,7 +38,7 @@ test.each<[string, Partial<Failures>, number | undefined, string, string]>([
   expect(finding?.reasonId).toBe(verdict === 'unknown' ? 'unstatedTime' : undefined);
 });
 
-test('the plan of an earlier release is still convicted after 20 s, in the same words', () => {
+test('a system without times of its own is convicted after 20 s', () => {
   expect(judged(withoutWrites({ hasEnded: true }))).toMatchObject([
     {
       verdict: 'invalid',

@@ -67,7 +67,7 @@ function doubtOf({ what, doubt, time, forMs, hasEnded }: Outage, facts: RunFacts
     const text = `${hasEnded ? 'It then recovered' : 'It may only be slow'}, and the definition states no "${time.key}"`;
     return { text, reasonId: 'unstatedTime' };
   }
-  // Releases that tried no writes at the end did not measure the machine.
+  // Not one read has succeeded in the whole time for a recovery, which no load explains.
   if (what === 'final reads') return null;
   // No fault excuses endless messages.
   if (isFaultLeft && what !== 'messages') return { text: `${despite} a fault may still have been in force` };

@@ -14,8 +14,8 @@ const custom = {
 } as const;
 
 /** The faults last from second 5 to second 10. */
-function kindsOf(workload: string, calls: readonly TimedCall[], judgesRefusals = true): OperationKinds {
-  const outages = new Outages(equalNodes(['n1', 'n2']), workloadOf({ workload, judgesRefusals }, custom), {});
+function kindsOf(workload: string, calls: readonly TimedCall[]): OperationKinds {
+  const outages = new Outages(equalNodes(['n1', 'n2']), workloadOf({ workload }, custom), {});
   for (const op of timedHistory(calls, [[5, 10]])) outages.take(op);
   return outages.kinds;
 }
@@ -69,7 +69,7 @@ test.each([
   [30, false],
   [40, true],
 ])('failures until %i s after a move are an outage: %s', (seconds, isOutage) => {
-  const outages = new Outages(equalNodes(['n1']), workloadOf({ workload: 'log', judgesRefusals: true }, {}), {});
+  const outages = new Outages(equalNodes(['n1']), workloadOf({ workload: 'log' }, {}), {});
   const fault = { kind: 'kill', variant: 'move', nodes: ['db'] };
   const value = { phase: 'probe', window: 0, when: 'injected', fault, effective: true, evidence: '' };
   const calls = Array.from({ length: seconds }, (_, at): TimedCall => ({ at: 10.5 + at, f: 'send', type: 'fail' }));
@@ -78,16 +78,6 @@ test.each([
     outages.take(op);
   }
   expect([outages.withoutWrites !== null, outages.kinds.open.length === 0]).toEqual([isOutage, isOutage]);
-});
-
-test('a stored plan keeps the rules of its release', () => {
-  const doubtOf = (workload: string, f: string, failure: Partial<TimedCall>): unknown =>
-    kindsOf(workload, [{ at: 1, f }, ...failing(f, failure)], false).lost[0]?.doubt;
-  expect(doubtOf('shop', 'order', { type: 'info' })).toBe('may-fail');
-  expect([doubtOf('register', 'cas', {}), doubtOf('register', 'cas', { error: 'mismatch' })]).toEqual([
-    null,
-    'may-fail',
-  ]);
 });
 
 test('a failure that the data excludes is a refusal, whatever its words', () => {
@@ -148,7 +138,7 @@ describe('after two nodes have served an operation', () => {
     ['came before the faults too', [{ ...answer, at: 2 }, ...atSecond], []],
     ['later comes from the other node too', [...atSecond, { ...answer, at: 32 }], []],
     ['lasts for only 5 s', atSecond.slice(0, 6), []],
-    ['is in a history of an earlier release', failing('order', { node: 'n2' }), []],
+    ['has no kind', failing('order', { node: 'n2' }), []],
     [
       'interrupts its refusals',
       [...failing('order', { type: 'info', node: 'n2' }), { ...answer, node: 'n2', at: 20.5 }],

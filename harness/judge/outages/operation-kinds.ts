@@ -1,10 +1,9 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
-import type { RunRules } from '#harness/plan';
 import type { Failures, PromisedTime, SystemProfile } from '#interfaces';
 import { timesOf } from '#nemesis';
 import { accessOf, isTaking, type Workload } from '#workloads';
-import { hasWordsOfData, isTimeout } from './error-meaning.ts';
+import { isTimeout } from './error-meaning.ts';
 import { type Allowance, attemptsMin, extended, type FailureStreak, failuresOf, lasting } from './failure-streak.ts';
 import { KnownObjects } from './known-objects.ts';
 
@@ -61,10 +60,9 @@ export class OperationKinds {
   readonly #nodes: readonly string[];
   readonly #isMixed: boolean;
   readonly #time: PromisedTime;
-  /** Earlier releases forgot refusals that had ended. */
+  /** Refusals that have ended count only against a system that promises times. */
   readonly #keepsLate: boolean;
-  /** Null: the plan is of an earlier release. */
-  readonly #objects: KnownObjects | null;
+  readonly #objects = new KnownObjects();
   readonly #kinds = new Map<string, Kind>();
   /** The locks that may be held for ever, because an operation on them has an unknown outcome. */
   readonly #unsureLocks = new Set<string>();
@@ -72,17 +70,12 @@ export class OperationKinds {
   /** `isMixed`: the run has several workloads. */
   constructor(
     nodes: readonly string[],
-    {
-      isMixed,
-      refusals,
-      times,
-    }: Readonly<{ isMixed: boolean }> & Pick<RunRules, 'refusals'> & Pick<SystemProfile, 'times'>,
+    { isMixed, times }: Readonly<{ isMixed: boolean }> & Pick<SystemProfile, 'times'>,
   ) {
     this.#nodes = nodes;
     this.#isMixed = isMixed;
     this.#time = timesOf({ times }).recovery;
     this.#keepsLate = times !== undefined;
-    this.#objects = refusals === 'data' ? new KnownObjects() : null;
   }
 
   /**
@@ -118,14 +111,14 @@ export class OperationKinds {
 
   /** Takes the first line of an operation after the final heal. */
   begin(part: Workload, invoke: Op): void {
-    this.#objects?.begin(part, invoke);
+    this.#objects.begin(part, invoke);
   }
 
   /** Takes the two lines of an operation. */
   take(part: Workload, [invoke, end]: readonly [Op, Op], moment: Moment): void {
     const { began, isServed, allowance } = moment;
     const { f, key = '', final = false } = invoke;
-    const isDue = this.#objects?.end(invoke, end) === true;
+    const isDue = this.#objects.end(invoke, end);
     // Such a workload only reads to check its state, which the final reads do through each node.
     if (final || (part.kept !== undefined && !part.hasReads && part.operations[f]?.access === 'read')) return;
     const kind = this.#kindOf(part, invoke);
@@ -151,7 +144,6 @@ export class OperationKinds {
     const error = status === null ? null : worseStatus(status, kind);
     if (began === 'after' && error !== null) this.#follow(kind, [invoke, { ...end, error }], 'unclear', allowance);
     else if (began === 'after') this.#follow(kind, [invoke, end], works ? null : failure, allowance);
-    if (this.#objects === null) return;
     if (part.isCustom === true) this.#takeAtNode(kind, [invoke, end], moment);
     else if (part.kept === undefined && part.holdsLocks !== true)
       this.#takeAtNode(kind, [invoke, end], moment, 'only of followers');
@@ -200,7 +192,7 @@ export class OperationKinds {
 
   /** Whether a failure before the first fault is one of a healthy system. Until its first success, the system may still be starting. */
   #isUsual({ hasWorked }: Kind, end: Op): boolean {
-    return this.#objects === null ? end.type === 'fail' : hasWorked || mayBeOfData(end);
+    return hasWorked || mayBeOfData(end);
   }
 
   /** Of a custom workload, only the reads and writes of a data model have a known meaning. */
@@ -213,8 +205,6 @@ export class OperationKinds {
     if (!isOpaque && (type !== 'fail' || !(operations[f]?.refusedBy === 'value' || isTaking(part, f))))
       return 'refusal';
     const isUsual = usualErrors.has(this.#wording(end));
-    if (this.#objects === null)
-      return type === 'fail' && (isUsual || hasWordsOfData(end)) ? 'answer' : isOpaque ? 'unclear' : 'refusal';
     if (!mayBeOfData(end)) return isCustom && isUsual ? 'unclear' : 'refusal';
     // The time before the faults may be too short to show how a held lock is refused.
     return isUsual || (!isCustom && usualErrors.size === 0) ? 'answer' : 'unclear';
@@ -261,7 +251,7 @@ function lossOf(
   return { ...(refused ?? failuresOf(failures)), name, f, doubt: hasWorked ? doubt : 'never-worked' };
 }
 
-/** Null: the node works. `isUsual`: the error also came before the faults. Earlier releases, which have no `errorKind`, count only refusals. */
+/** Null: the node works. `isUsual`: the error also came before the faults. Of errors without a kind, only refusals count. */
 function failureAtNode(end: Op, isUsual: boolean): Failure | null {
   if (end.errorKind === 'not-leader') return null;
   if (!mayBeOfData(end)) return 'refusal';

@@ -60,7 +60,7 @@ test.each<[string, readonly TimedCall[], string?]>([
   ['dequeues', failing('dequeue', [11, 40]), 'single-queue'],
   ['a lock that is held', failing('acquire', [11, 40]), 'single-lock'],
   ['a limit of the system', failing('add', [11, 40], { error: 'list-full' }), 'single-set'],
-  ['a follower in a history of an earlier release', failing('read', [11, 40], { error: 'not the leader' })],
+  ['a follower', failing('read', [11, 40], { errorKind: 'not-leader' })],
 ])('no outage: %s', (_, calls, workload) => {
   const outages = outagesOf(calls, workload);
   expect([outages.withoutWrites, outages.silentNodes.size]).toEqual([null, 0]);

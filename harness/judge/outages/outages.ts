@@ -44,12 +44,12 @@ export class Outages {
 
   constructor(
     plan: Pick<RunPlan, 'nodes' | 'roles'>,
-    { parts, partOf, runRules }: Pick<RunWorkload, 'parts' | 'partOf' | 'runRules'>,
+    { parts, partOf }: Pick<RunWorkload, 'parts' | 'partOf'>,
     { limitErrors = [], times }: Pick<SystemProfile, 'limitErrors' | 'times'>,
   ) {
     const nodes = clientNodes(plan);
     this.time = timesOf({ times }).recovery;
-    this.kinds = new OperationKinds(nodes, { isMixed: parts.length > 1, refusals: runRules.refusals, times });
+    this.kinds = new OperationKinds(nodes, { isMixed: parts.length > 1, times });
     this.#limitErrors = limitErrors;
     this.#nodeCount = nodes.length;
     this.#partOf = partOf;

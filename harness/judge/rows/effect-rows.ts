@@ -98,14 +98,13 @@ export const effectRows: readonly VerdictRow[] = [
     rule: 'unprovedAction',
     verdict: 'unknown',
     demand: 'declarations',
-    find: (facts) => (facts.dense !== undefined && facts.declaredFaults === undefined ? [] : unprovedActions(facts)),
+    find: unprovedActions,
   },
   {
     rule: 'refusedAction',
     verdict: 'valid',
     find: (facts) => {
-      if (facts.dense !== undefined)
-        return facts.declaredFaults === undefined ? unprovedActions(facts).map(({ sentence }) => sentence) : [];
+      if (facts.dense !== undefined) return [];
       return facts.windows
         .filter((window) => isRefusedAction(window) && window.hitsCalls !== true)
         .map((window) => `${windowName(window)} does not count: ${window.evidence}`);

@@ -35,6 +35,7 @@ export function factsOfAGoodRun(changes: Partial<RunFacts> = {}): RunFacts {
       notJudged: [],
       nodeCount: 3,
     },
+    declaredFaults: [],
     faultKinds: ['kill'],
     hasReads: true,
     isInterrupted: false,

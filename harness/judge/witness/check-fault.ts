@@ -32,9 +32,7 @@ export function checkFault(
   const nodes = (cluster.roles.find(({ name }) => name === role)?.nodes ?? usual).length;
   const wanted = sizeOf(word, nodes);
   const hit = 'nodes' in fault ? fault.nodes.length : null;
-  // Earlier releases drew actions among the nodes of all roles.
-  const isAmongAll = fault.kind === 'action' && role === undefined && hit === sizeOf(word, cluster.nodes.length);
-  if (wanted !== null && hit !== null && hit !== wanted && !isAmongAll) {
+  if (wanted !== null && hit !== null && hit !== wanted) {
     return [`should have hit ${plan.on === 'nodes' ? plan.target : ''} of ${nodes} nodes, but hit ${hit}`];
   }
   const link = fault.kind === 'partition' && !oneWay.includes(fault.variant) ? oneWayLink(fault.grudge) : null;

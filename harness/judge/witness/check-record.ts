@@ -32,12 +32,12 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
   // The clients and faults of a played scenario follow the scenario and not the plan.
   const isPlayed = profile.script !== undefined;
   const isWhole = observations?.isInterrupted === false && observations.isRefused !== true;
-  const { waives = [] } = profile;
+  const { waives = [], mayLoseNodes = false } = profile;
   const ofAnyLength = plan.schedule.steps.map((step) => ({ ...step, healAfterMs: 0 }));
   const ofSchedule = (): readonly string[] =>
     waives.includes('whole-schedule') || observations?.endedEarlyMs !== undefined
       ? checkSchedule(ops, withSteps(plan, ofAnyLength), { isWhole: false })
-      : checkSchedule(ops, plan, { isWhole });
+      : checkSchedule(ops, plan, { isWhole, mayLoseNodes });
   if (waives.includes('operations')) return ofSchedule();
   return [
     ...(isPlayed ? [] : checkProcesses(ops, plan)),

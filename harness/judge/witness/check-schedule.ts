@@ -18,9 +18,8 @@ export function checkSchedule(
     faultKinds,
     nodes,
     roles,
-    endsAtLostNode = false,
-  }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes' | 'roles' | 'endsAtLostNode'>,
-  { isWhole }: Readonly<{ isWhole: boolean }>,
+  }: Pick<RunPlan, 'schedule' | 'nemesis' | 'faultKinds' | 'nodes' | 'roles'>,
+  { isWhole, mayLoseNodes = false }: Readonly<{ isWhole: boolean; mayLoseNodes?: boolean }>,
 ): readonly string[] {
   const events = ops.flatMap(({ process, value, timeNs }) =>
     process === 'nemesis' ? [{ ...(value as NemesisEvent), atMs: timeNs / 1e6 }] : [],
@@ -37,7 +36,7 @@ export function checkSchedule(
   const endsSchedule = (event: NemesisEvent): boolean =>
     event.phase === 'scene'
       ? event.isLast === true
-      : endsAtLostNode && event.phase === 'failed' && event.step === 'heal' && event.isUnready === true;
+      : mayLoseNodes && event.phase === 'failed' && event.step === 'heal' && event.isUnready === true;
   const last = windows.find((window) => window.events.some(endsSchedule));
   const isDue = ({ number }: Window): boolean => isWhole && number <= (last?.number ?? number);
   const kinds = new Set<string>(schedule.steps.flatMap(({ plan }) => kindsOf(plan)));

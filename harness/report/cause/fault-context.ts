@@ -16,7 +16,7 @@ export function faultsAround(
     })),
   ];
   const possible = windows.filter(mayHaveHit);
-  const around = possible.filter(({ startMs, injectedMs = startMs, endMs, isAtPlace }) =>
+  const around = possible.filter(({ startMs, injectedMs, endMs, isAtPlace }) =>
     spans.some(({ fromMs, toMs }) => (isAtPlace === true ? startMs : injectedMs) <= toMs && endMs >= fromMs),
   );
   if (around.length > 0) return { around, isBefore: false };
@@ -88,10 +88,7 @@ function timeSentences(
 /** A crash is armed some time before it hits. */
 function windowText(window: WindowFacts): string {
   const fromMs = window.isAtPlace === true ? window.startMs : windowStartMs(window);
-  const armed =
-    window.kind === 'crash' && window.isAtPlace !== true && window.injectedMs !== undefined
-      ? `armed at ${seconds(window.injectedMs)}, `
-      : '';
+  const armed = window.kind === 'crash' && window.isAtPlace !== true ? `armed at ${seconds(window.injectedMs)}, ` : '';
   return `window ${window.number} (${faultWords(window)}, ${armed}${seconds(fromMs)} to ${seconds(window.endMs)})`;
 }
 

@@ -38,7 +38,7 @@ test('every bar in the picture of a run has a label', () => {
     { ...read, index: 0, type: 'invoke', timeNs: 0 },
     { ...read, index: 1, type: 'ok', timeNs: 9e8 },
   ] as const;
-  const leaders = [{ startMs: 100, endMs: 101, text: 'n1 in term 3' }];
+  const leaders = [{ node: 'n1', startMs: 100, endMs: 101, text: 'n1 in term 3' }];
   const data = pageData(ops, { nodes: ['n1'], windows: [], blamed: new Set(), leaders });
   const faults = [0, 1, 400, 899].map((startMs) => bar(startMs, 'killed'));
   const windows = faults.map((one, at) => ({ ...one, number: at + 1, outcome: 'effective' }));

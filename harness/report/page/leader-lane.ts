@@ -1,7 +1,7 @@
 import type { LeaderSpan } from '#harness/stored';
 
 /** `isGap`: no leader was seen in this time. */
-export type LeaderPart = LeaderSpan & Readonly<{ isGap?: true }>;
+export type LeaderPart = Omit<LeaderSpan, 'node'> & Readonly<{ isGap?: true }>;
 
 /** Covers the run from 0 to `endMs`. The leader is sampled, so the time between two spans says only what was seen before and after. */
 export function leaderLane(leaders: readonly LeaderSpan[], endMs: number): readonly LeaderPart[] {

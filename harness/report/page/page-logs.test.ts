@@ -121,8 +121,8 @@ test.each([
 test('the lane of the leader covers the run, and names no leader where none was seen', () => {
   const lane = leaderLane(
     [
-      { text: 'n1', startMs: 1, endMs: 3 },
-      { text: 'n2', startMs: 5, endMs: 5 },
+      { node: 'n1', text: 'n1', startMs: 1, endMs: 3 },
+      { node: 'n2', text: 'n2', startMs: 5, endMs: 5 },
     ],
     9,
   );

@@ -33,8 +33,7 @@ export async function readAllKeys(
   const { clock } = cluster;
   const nodes = clientNodes(cluster);
   const startNs = clock.nowNs();
-  const unrecorded = [...stage.rules.unrecorded, 'refusedBy', 'deniedWith'] as const;
-  const shared = { unrecorded, clients, recorder, receipts, clock, rng: rng.fork('final reads'), signal };
+  const shared = { clients, recorder, receipts, clock, rng: rng.fork('final reads'), signal };
   let idle = processes;
   let endNs = startNs;
   const asked = nodes.filter((node) => !skipped.includes(node));

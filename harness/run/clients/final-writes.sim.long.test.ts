@@ -103,11 +103,6 @@ test('a stop also shortens the final reads that have already begun', async () =>
   expect(judgement.facts.final?.waitedMs).toBeLessThan(7000);
 });
 
-test('a stored run that did not try each kind of operation keeps its verdict', async () => {
-  const { judgement } = await refusingRun(({ f }) => f === 'cas', { triesEachKind: false });
-  expect(judgement.verdict).toBe('valid');
-});
-
 test('the final reads wait for the time that a definition gives in agreeSeconds, and no longer', async () => {
   const store = testFolder('agree-');
   const source = join(store, 'kv.yaml');

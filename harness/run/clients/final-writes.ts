@@ -1,5 +1,5 @@
 import type { OperationKinds } from '#harness/judge';
-import { isJudged, triesEachKind, writesEach } from '#harness/judge';
+import { isJudged, writesEach } from '#harness/judge';
 import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { keysWritten, stagger, until, type Workload } from '#workloads';
@@ -26,7 +26,7 @@ type FinalWrites = Readonly<{ processes: readonly number[]; isCutShort: boolean 
  * through each node in turn. It also ends when an outage has lasted for the whole wait, or soon after `stop`.
  */
 export async function tryFinalWrites(
-  { cluster, workload, readBack, outages, recorder, receipts, clients, rng, plan, rules }: RunStage,
+  { cluster, workload, readBack, outages, recorder, receipts, clients, rng, plan }: RunStage,
   { processes, stop, signal }: Readonly<{ processes: readonly number[]; stop: AbortSignal; signal: AbortSignal }>,
 ): Promise<FinalWrites> {
   if (readBack === null || outages === null || plan.ratePerSecond === 0) return { processes, isCutShort: false };
@@ -34,7 +34,6 @@ export async function tryFinalWrites(
   const { waitMs } = outages.time;
   const nodes = clientNodes(cluster);
   const startNs = clock.nowNs();
-  const isEachKindTried = triesEachKind(plan, rules);
   let writes = 0;
   const hasWrites = workload.parts.some(isJudged);
   let hasWritten = !hasWrites;
@@ -48,7 +47,7 @@ export async function tryFinalWrites(
     hasWritten ||= outages.writtenNs !== null && outages.writtenNs >= startNs - recentMs * 1e6;
     const isStuck =
       outages.givesUpOnWrites && (writes >= writesEach * nodes.length || clock.nowNs() - startNs > waitMs * 1e6);
-    const stillOpen = isEachKindTried ? outages.kinds.open : [];
+    const stillOpen = outages.kinds.open;
     for (const { name } of open) if (!stillOpen.some((kind) => kind.name === name)) settled.add(name);
     open = stillOpen.filter(({ name }) => !settled.has(name));
     const isWaiting = open.some(({ hasFailed }) => hasFailed || clock.nowNs() - startNs < undrawnMs * 1e6);
@@ -73,7 +72,7 @@ export async function tryFinalWrites(
       const part = workload.partOf(next.op.process);
       const name = outages.kinds.nameOf(part, next.op);
       // A custom check may rely on the node of each client, so its operations only leave that if some node has no client.
-      const mayMove = isJudged(part) || (part.isCustom === true && rules.refusals === 'data' && hasBareNode(part));
+      const mayMove = isJudged(part) || (part.isCustom === true && hasBareNode(part));
       if (mayMove && hasWritten && open.some((kind) => kind.of === name)) {
         const turn = turns.get(name) ?? 0;
         turns.set(name, turn + 1);
@@ -106,7 +105,7 @@ export async function tryFinalWrites(
     receipts,
     clock,
     rng: rng.fork('ops'),
-    unrecorded: rules.unrecorded,
+    recordsReasons: true,
     processes,
     signal,
   });

@@ -1,6 +1,5 @@
 import type { Op, OpType } from '#checker';
 import { assertNever } from '#foundation';
-import type { RunRules } from '#harness/plan';
 import type { Clock, Completion, Generator, GeneratorContext, PlannedOp, Recorder, Rng } from '#interfaces';
 import type { Clients } from './clients.ts';
 import type { Receipts } from './receipts.ts';
@@ -22,8 +21,8 @@ export type Interpretation = Readonly<{
   savesTimers?: boolean;
   /** Whether the clock sleeps with the timers of Node, which are expensive and cut off fractions of a millisecond (default: false). */
   hasNodeTimers?: boolean;
-  /** What the history leaves out of the answers (default: `refusedBy` and `deniedWith`). */
-  unrecorded?: RunRules['unrecorded'];
+  /** Whether the history gets `refusedBy` and `deniedWith` of the answers (default: false). */
+  recordsReasons?: boolean;
   /** Gets a function that makes the interpreter ask its generator now. */
   onWake?: (wake: () => void) => void;
   /** Ends the workload early. Open operations are recorded as `info`. */
@@ -140,7 +139,7 @@ class Interpreter {
 
   #record(op: PlannedOp, type: OpType, value: unknown, error?: string, completion?: Completion): Op {
     const { answeredBy, revision, refusedBy, deniedWith, errorKind, replyCode } = completion ?? {};
-    const { recorder, clients, unrecorded = ['refusedBy', 'deniedWith'] } = this.#given;
+    const { recorder, clients, recordsReasons = false } = this.#given;
     const node = clients.home(op);
     const recorded: Op = recorder.record({
       process: op.process,
@@ -149,15 +148,13 @@ class Interpreter {
       ...(op.key !== undefined && { key: op.key }),
       value,
       ...(error !== undefined && { error }),
-      ...(!unrecorded.includes('errorKind') && errorKind !== undefined && { errorKind }),
-      ...(!unrecorded.includes('errorKind') && replyCode !== undefined && { replyCode }),
+      ...(errorKind !== undefined && { errorKind }),
+      ...(replyCode !== undefined && { replyCode }),
       node,
       ...(answeredBy !== undefined && answeredBy !== node && { answeredBy }),
       ...(revision !== undefined && { revision }),
-      ...(!unrecorded.includes('refusedBy') &&
-        refusedBy !== undefined &&
-        op.rules?.refusedBy !== 'node' && { refusedBy }),
-      ...(!unrecorded.includes('deniedWith') && deniedWith !== undefined && { deniedWith }),
+      ...(recordsReasons && refusedBy !== undefined && op.rules?.refusedBy !== 'node' && { refusedBy }),
+      ...(recordsReasons && deniedWith !== undefined && { deniedWith }),
       ...(op.final !== undefined && { final: op.final }),
     });
     this.#generator = this.#generator.update(recorded, this.#context());

@@ -1,6 +1,5 @@
 import { hash } from 'node:crypto';
 import { canonicalJson, type LocalRead } from '#checker';
-import { sampleOf } from '#foundation';
 import type { Cluster } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import type { UsedKeys } from './used-keys.ts';
@@ -18,8 +17,7 @@ export type LocalAnswers = Readonly<{ key: string; values: Answers; again: Answe
 
 type Round = Readonly<{ keys: readonly string[]; used: Pick<UsedKeys, 'isUnordered'>; signal: AbortSignal }>;
 
-/** Of more than `keysMax` keys, a sample is read (default: all are read). */
-type LocalReading = Readonly<{ used: UsedKeys; agreeMs: number; keysMax?: number; signal: AbortSignal }>;
+type LocalReading = Readonly<{ used: UsedKeys; agreeMs: number; signal: AbortSignal }>;
 
 const askTimeoutMs = 2000;
 /** After this many reads in a row without an answer, a node is left alone for the round. */
@@ -31,9 +29,9 @@ const shownLengthMax = 60;
 /** Reads the keys from each node's own state. Those that differ or lack an answer are read again after `agreeMs`. */
 export async function readLocally(
   cluster: ReadCluster,
-  { used, agreeMs, keysMax = Number.POSITIVE_INFINITY, signal }: LocalReading,
+  { used, agreeMs, signal }: LocalReading,
 ): Promise<readonly LocalAnswers[]> {
-  const keys = sampleOf(used.all, keysMax);
+  const keys = used.all;
   const first = await readRound(cluster, { keys, used, signal });
   const open = keys.filter((key) => agreedValue(cluster, first.get(key)) === undefined);
   if (open.length > 0) await cluster.clock.sleep(agreeMs, signal);

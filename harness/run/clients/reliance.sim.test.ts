@@ -8,7 +8,7 @@ const reliance = { by: 'pause', keepsData: true } as const;
 const fault: Sabotage['fault'] = (one) => (one.kind === 'pause' ? { ...one, nodes: [...one.nodes, 'n3'] } : one);
 
 test('a run finds a node on which the cluster cannot rely, and takes its wait for no other outage', async () => {
-  const { judgement } = await sabotagedRun('register', options, { fault, plan: { reliance, reliesOnHitNodes: true } });
+  const { judgement } = await sabotagedRun('register', options, { fault, plan: { reliance } });
   expect(judgement.findings.map(({ sentence }) => sentence)).toContainEqual(
     expect.stringMatching(/^n3 has not recovered: with n\d paused, n\d and n3 took no write for 30 s/),
   );
@@ -16,8 +16,8 @@ test('a run finds a node on which the cluster cannot rely, and takes its wait fo
   expect(judgement.facts.ops.invoked).toBeLessThan(400);
 });
 
-test('the plan of an earlier release takes no node away', async () => {
-  const { judgement } = await sabotagedRun('register', options, { fault, plan: { reliance } });
+test('a run takes no node away from a system that does not say how many it needs', async () => {
+  const { judgement } = await sabotagedRun('register', options, { fault });
   expect(judgement.findings.map(({ sentence }) => sentence).join()).not.toContain('n3 has not recovered');
   expect(judgement.facts.failedReliances).toBeUndefined();
 });

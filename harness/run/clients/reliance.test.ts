@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { type Op, pairOps } from '#checker';
 import { outageText, workloadOf } from '#harness/judge';
 import { failedReliances, relianceNotes } from '#harness/judge/testing';
-import { type RunPlan, runRules } from '#harness/plan';
+import type { RunPlan } from '#harness/plan';
 import type { Fault, SystemProfile } from '#interfaces';
 import { equalNodes, grudgeLinks, type NemesisEvent, promisedTimes, scheduleOf } from '#nemesis';
 import { cardinalityFamily } from '#quorums';
@@ -44,9 +44,6 @@ async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = 
     nodes,
     roles,
     reliance,
-    reliesOnHitNodes: true,
-    endsWaitsEarly: true,
-    readsBack: true,
     opTimeoutMs: 1000,
     nemesisIntervalMs: 1000,
     workload: 'register',
@@ -69,7 +66,6 @@ async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = 
   const stage = {
     plan,
     workload,
-    rules: runRules(plan),
     readBack: {},
     clients: {},
     recorder: { record },

@@ -16,7 +16,7 @@ import {
 import type { RunStage } from './run-stage.ts';
 import { type Trial, WriteTrials } from './write-trials.ts';
 
-type Stage = Pick<RunStage, 'plan' | 'rules' | 'cluster' | 'quorums' | 'workload' | 'recorder' | 'clients'>;
+type Stage = Pick<RunStage, 'plan' | 'cluster' | 'quorums' | 'workload' | 'recorder' | 'clients'>;
 type Purpose = Extract<NemesisEvent, { phase: 'away' }>['purpose'];
 type Outcome = Extract<NemesisEvent, { phase: 'relied' }>['outcome'];
 
@@ -52,9 +52,9 @@ export class Reliance {
 
   /** Null: the plan does not ask for it, or has no writes that could show anything. */
   static of(stage: Stage & Pick<RunStage, 'readBack'>, profile: SystemProfile): Reliance | null {
-    const { plan, rules, readBack, workload } = stage;
+    const { plan, readBack, workload } = stage;
     const hasWrites = readBack !== null && plan.ratePerSecond !== 0 && workload.parts.some(isJudged);
-    const isAsked = rules.reliesOnHitNodes && plan.reliance !== undefined && plan.schedule.kind !== 'scenes';
+    const isAsked = plan.reliance !== undefined && plan.schedule.kind !== 'scenes';
     return isAsked && hasWrites ? new Reliance(stage, profile) : null;
   }
 
@@ -112,9 +112,9 @@ export class Reliance {
 
   /** Tests the nodes that fit into one core. Returns why it could not. */
   async #round(trial: Trial, isFinal: boolean): Promise<string | null> {
-    const { plan, rules, cluster, quorums } = this.#stage;
+    const { plan, cluster, quorums } = this.#stage;
     const { failover, recovery, startMs } = this.#times;
-    const asksReady = !isFinal && rules.endsWaitsEarly && recovery.isStated;
+    const asksReady = !isFinal && recovery.isStated;
     const mayBeStarting = !isFinal && !asksReady;
     const recoveryMs = Math.max(catchUpMs(this.#times, { mayBeStarting }), this.#hit.hasMoved ? movedMs : 0);
     for (let tries = 1, restedMs = 0; ; tries += 1) {

@@ -1,9 +1,9 @@
 import type { Op } from '#checker';
-import { branchingRng, type Secrets } from '#foundation';
+import { type Secrets, seededRng } from '#foundation';
 import { NodeListeners } from '#harness/cluster';
 import type { RunWorkload } from '#harness/judge';
 import { Outages, readsBack } from '#harness/judge';
-import { type RunPlan, type RunRules, traitsOf } from '#harness/plan';
+import { type RunPlan, traitsOf } from '#harness/plan';
 import type { StoredRun } from '#harness/stored';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, ShownRequests, SystemProfile } from '#interfaces';
 import { keysWritten, needsFinalRead } from '#workloads';
@@ -32,7 +32,6 @@ export type RunStageOptions = Readonly<{
 /** The resources shared by the phases of a run: the cluster, its clients and the history recorder. Does not own the cluster. */
 export class RunStage implements AsyncDisposable {
   readonly plan: RunPlan;
-  readonly rules: RunRules;
   readonly cluster: Cluster;
   readonly quorums: QuorumFamily;
   readonly workload: RunWorkload;
@@ -43,12 +42,12 @@ export class RunStage implements AsyncDisposable {
   readonly warmUp: WarmUp | null;
   /** Null: the nodes keep their own record of their clients. */
   readonly receipts: Receipts | null;
-  /** Null: the plan lists its operations, plays a scenario, or is from an earlier release. */
+  /** Null: the plan lists its operations, or plays a scenario, or the system keeps no state. */
   readonly readBack: ReadBack | null;
   readonly outages: Outages | null;
   readonly reliance: Reliance | null;
   /** Reads of registers have to be right at once. Other checks may need a write that still has to spread. */
-  readonly endsWaitsEarly: boolean;
+  readonly hasOnlyRegisters: boolean;
   /** The writes that nodes acknowledge. */
   readonly writes: NodeListeners = new NodeListeners();
   readonly #keys = new Set<string>();
@@ -56,23 +55,20 @@ export class RunStage implements AsyncDisposable {
 
   constructor({ run, plan, profile, workload, cluster, quorums, observe, secrets, requests }: RunStageOptions) {
     this.plan = plan;
-    this.rules = workload.runRules;
     this.cluster = cluster;
     this.quorums = quorums;
     this.workload = workload;
-    this.endsWaitsEarly =
-      this.rules.endsWaitsEarly &&
-      workload.parts.every(({ check }) => typeof check !== 'function' && check.model === 'register');
-    this.rng = branchingRng(plan.seed, plan.branch, () => cluster.clock.nowNs());
+    this.hasOnlyRegisters = workload.parts.every(
+      ({ check }) => typeof check !== 'function' && check.model === 'register',
+    );
+    this.rng = seededRng(plan.seed);
     this.warmUp =
       plan.warmUpMs === undefined || plan.operations !== undefined
         ? null
         : new WarmUp(plan, workload, profile, requests);
     this.receipts = profile.receipts === undefined ? null : new Receipts();
     const homeOf = (process: number): string => this.clients.home({ process });
-    this.readBack = readsBack(plan, profile, this.rules)
-      ? new ReadBack(plan, workload, { homeOf, rng: this.rng })
-      : null;
+    this.readBack = readsBack(plan, profile) ? new ReadBack(plan, workload, { homeOf, rng: this.rng }) : null;
     this.outages = this.readBack === null ? null : new Outages(plan, workload, profile);
     this.#ending = workload.ending;
     const hasScenes = plan.schedule.kind === 'scenes';

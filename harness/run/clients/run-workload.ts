@@ -23,7 +23,8 @@ type WorkloadOptions = Readonly<{
   /** When it aborts, the faults are healed, and only the time for recovery follows. */
   ended: AbortSignal | undefined;
   onLostWrite?: () => void;
-  onLostNode: () => void;
+  /** Null: the faults go on if a node does not come back. */
+  onLostNode: (() => void) | null;
   /** Only a simulation has them. */
   interferences: Interferences | undefined;
   signal: AbortSignal;
@@ -70,7 +71,7 @@ class RunningWorkload {
   }
 
   async runClients(signal: AbortSignal): Promise<void> {
-    const { plan, rules, cluster, clients, recorder, receipts, rng } = this.#stage;
+    const { plan, cluster, clients, recorder, receipts, rng } = this.#stage;
     this.processes = await interpret({
       generator: until(() => this.#endNs(), this.#load.generator),
       clients,
@@ -80,7 +81,7 @@ class RunningWorkload {
       rng: rng.fork('ops'),
       processes: this.processes,
       savesTimers: !traitsOf(plan.environment).isVirtual,
-      unrecorded: rules.unrecorded,
+      recordsReasons: true,
       onWake: this.#load.onWake,
       hasNodeTimers: cluster.clock instanceof SystemClock,
       signal,
@@ -116,11 +117,11 @@ class RunningWorkload {
   }
 
   #performFaults(signal: AbortSignal): Promise<void> {
-    const { plan, rules, cluster, recorder, quorums, workload, readBack, reliance, writes } = this.#stage;
+    const { plan, cluster, recorder, quorums, workload, readBack, reliance, writes } = this.#stage;
     const { firstProcess: _first, interferences: _interferences, onLostNode, ...forNemesis } = this.#options;
     const endEarly = (): void => {
       this.#leastMs = 0;
-      onLostNode();
+      onLostNode?.();
     };
     return performFaults(plan, {
       ...forNemesis,
@@ -131,9 +132,8 @@ class RunningWorkload {
       writes: writes.listen,
       betweenEpisodes: reliance === null ? undefined : () => this.#rely(signal, { isFinal: false }),
       judgesProgress: readBack !== null && plan.ratePerSecond !== 0 && workload.parts.some(isJudged),
-      asksReady: rules.endsWaitsEarly,
       isVirtual: traitsOf(plan.environment).isVirtual,
-      ...(rules.endsAtLostNode && { onLostNode: endEarly }),
+      ...(onLostNode !== null && { onLostNode: endEarly }),
       signal,
     });
   }
@@ -218,9 +218,9 @@ function generatorOf(stage: RunStage, current: () => ClientTurn | null, bursts: 
 }
 
 /** How long clients continue after the last heal: most of the time that the plan reserves for recovery. */
-function recoveryMs({ plan, reliance, endsWaitsEarly }: RunStage): number {
+function recoveryMs({ plan, reliance, hasOnlyRegisters }: RunStage): number {
   const { schedule, timeLimitMs, nemesisIntervalMs } = plan;
-  const isProved = endsWaitsEarly && reliance?.hasProvedAll === true;
+  const isProved = hasOnlyRegisters && reliance?.hasProvedAll === true;
   if (schedule.kind === 'dense') return calmIntervals[isProved ? 'proved' : 'usual'] * nemesisIntervalMs;
   const last = schedule.steps.at(-1);
   if (last === undefined) return 0;

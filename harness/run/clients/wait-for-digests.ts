@@ -1,5 +1,6 @@
 import type { NodeDigest } from '#checker';
 import type { Cluster } from '#interfaces';
+import { clientNodes } from '#nemesis';
 
 const askTimeoutMs = 2000;
 const askAgainMs = 200;
@@ -14,8 +15,7 @@ export async function waitForDigests(
   signal: AbortSignal,
 ): Promise<readonly NodeDigest[]> {
   const untilNs = cluster.clock.nowNs() + timeoutMs * 1e6;
-  // Only nodes with clients are asked. Stored runs have waited for voters too, and have to repeat that.
-  const nodes = cluster.roles.flatMap((role) => (role.servesClients || role.votes === true ? role.nodes : []));
+  const nodes = clientNodes(cluster);
   for (;;) {
     const answers = await Promise.all(
       nodes.map(async (node) => {

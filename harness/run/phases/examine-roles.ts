@@ -2,7 +2,7 @@ import { mayStillLoop, roleFacts, roleReach, runCourse } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import type { RunObservations } from '#harness/stored';
 import type { SeenActivity } from '#interfaces';
-import { isStack, roleOfNode } from '#nemesis';
+import { isStack, namedRoles, roleOfNode } from '#nemesis';
 import type { LiveRun } from '../live-run.ts';
 import { runFinalCheck } from '../run-final-check.ts';
 import type { Recovery } from './await-recovery.ts';
@@ -21,18 +21,15 @@ const everyMs = 1000;
 export async function examineRoles(live: LiveRun, work: Work, recovery: Recovery): Promise<ExaminedRoles> {
   const { cluster, checked, ops } = live;
   const { plan, system, onStuck } = live.execution;
-  const { rules, workload, outages } = live.stage;
+  const { workload, outages } = live.stage;
   const { isReady } = recovery;
-  const reach =
-    isStack(plan) && !rules.unjudged.includes('reach')
-      ? roleReach(plan.roles, ops, cluster.calls?.(cluster.clock.nowNs() / 1e6))
-      : null;
+  const reach = isStack(plan) ? roleReach(plan.roles, ops, cluster.calls?.(cluster.clock.nowNs() / 1e6)) : null;
   const finalCheck =
     system.finalCheck &&
     (await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first: work.firstCheck, isReady }));
   const hasExit = cluster.unexpectedExits().some((exit) => exit.isStuck !== true);
   if (!hasExit && (!isReady || outages?.hasAny === true)) onStuck?.();
-  const activity = rules.unjudged.includes('activity') ? null : await watchRoles(live, work, recovery);
+  const activity = namedRoles(plan).length === 0 ? null : await watchRoles(live, work, recovery);
   return { ...(finalCheck && { finalCheck }), ...(activity && { activity }), ...(reach && { reach }) };
 }
 
@@ -45,15 +42,14 @@ async function watchRoles(live: LiveRun, work: Work, { isReady, readiness }: Rec
   const { roles } = plan;
   const { clock } = cluster;
   const { isVirtual } = traitsOf(plan.environment);
-  const judgesLoops = profile.promisesRecovery && !stage.rules.unjudged.includes('loops');
   // Only the wait shows whether a node that restarts ever comes back.
-  const mayComeBack = judgesLoops && roleOfNode(plan, readiness.unreadyNode ?? '')?.restarts === true;
+  const mayComeBack = profile.promisesRecovery && roleOfNode(plan, readiness.unreadyNode ?? '')?.restarts === true;
   const mayWait =
     (isReady || mayComeBack) && work.endedEarlyMs === null && !live.isDecided() && stage.outages?.hasAny !== true;
   const course = runCourse(ops, profile);
   const hasWorker = roles.some(({ restarts, servesClients }) => restarts === true && !servesClients);
   const watched = roles.flatMap(({ restarts, servesClients, nodes }) =>
-    judgesLoops && restarts === true && !servesClients ? nodes : [],
+    profile.promisesRecovery && restarts === true && !servesClients ? nodes : [],
   );
   const leastMs = isVirtual && hasWorker ? course.healedMs + workerMsMin : 0;
   const usualEndMs = clock.nowNs() / 1e6 + waitMsMax[isVirtual ? 'virtual' : 'real'];

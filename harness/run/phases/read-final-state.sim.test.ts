@@ -9,7 +9,7 @@ const asked = { environment: 'sim', seed: '1', nodes: '3', nemesis: 'none', time
 const agreeMs = 10_000;
 
 /** The time before the final reads of the clients, in a run whose nodes agree at once. */
-async function waitedMs(ofPlan: Readonly<{ episodes?: string; endsWaitsEarly: boolean }>): Promise<number> {
+async function waitedMs(ofPlan: Readonly<{ episodes?: string }>): Promise<number> {
   const builtIn = paxosTest({ ...preparePaxosRun('register', asked), ...ofPlan });
   const profile = { ...builtIn.profile, agreeMs, oracles: { hasLocalReads: true, allowedAssertions: [] } };
   const never = new AbortController().signal;
@@ -22,13 +22,12 @@ async function waitedMs(ofPlan: Readonly<{ episodes?: string; endsWaitsEarly: bo
 }
 
 test('a run that ends with its listed episodes goes on as soon as the nodes agree', async () => {
-  expect(await waitedMs({ episodes: 'chase,end', endsWaitsEarly: true })).toBeLessThan(agreeMs / 2);
+  expect(await waitedMs({ episodes: 'chase,end' })).toBeLessThan(agreeMs / 2);
 });
 
 test.each([
-  ['drawn episodes', { endsWaitsEarly: true }],
-  ['drawn episodes after the listed ones', { episodes: 'chase', endsWaitsEarly: true }],
-  ['a plan of an earlier release', { episodes: 'chase,end', endsWaitsEarly: false }],
+  ['drawn episodes', {}],
+  ['drawn episodes after the listed ones', { episodes: 'chase' }],
 ])('a run with %s gives idle nodes all their time, in which they may still lose data', async (_, ofPlan) => {
   expect(await waitedMs(ofPlan)).toBeGreaterThanOrEqual(agreeMs);
 });

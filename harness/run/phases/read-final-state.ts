@@ -20,15 +20,13 @@ export async function readFinalState(live: LiveRun, work: Work, recovery: Recove
   const localAnswers = await readReplicas(live, recovery);
   hostLoad.look();
   const exited = cluster.unexpectedExits().map(({ node }) => node);
-  const troubles = {
-    'lost node': work.hasLostNode,
-    'long wait': limits.finalReadsMs > timeouts.whole.finalReadsMs,
-    'dead node': !isReady || exited.length > 0 || stage.outages?.hasAny === true,
-  };
+  const hasDeadNode = work.hasLostNode || !isReady || exited.length > 0 || stage.outages?.hasAny === true;
+  // The wait is long if it has to outlast a recovery.
+  const isLong = limits.finalReadsMs > timeouts.whole.finalReadsMs;
   const final = await readAllKeys(stage, {
     processes,
     timeLimitMs: isStuck ? 0 : limits.finalReadsMs,
-    backsOff: live.violations !== null || stage.rules.backsOffAfter.some((trouble) => troubles[trouble]),
+    backsOff: live.violations !== null || hasDeadNode || isLong,
     skipped: work.endedEarlyMs !== null && !isReady ? exited : [],
     stop: live.execution.stop,
     signal: live.execution.abandon,
@@ -46,10 +44,10 @@ async function readReplicas(
   const { agreeMs } = profile;
   if (agreeMs === undefined || isStuck) return null;
   const mayRead = (): boolean => isReady && !isCutShort && !(stop.aborted && (used?.all.length ?? 0) > fewKeysMax);
-  const reading = used && { used, agreeMs, keysMax: stage.rules.localReadsMax, signal: abandon };
+  const reading = used && { used, agreeMs, signal: abandon };
   // Idle nodes may still compact or repair their data, so only a run that ends with its listed episodes spares that time.
-  const { plan, endsWaitsEarly } = stage;
-  const isShort = endsWaitsEarly && 'episodes' in plan && String(plan.episodes).endsWith(`,${endName}`);
+  const { plan, hasOnlyRegisters } = stage;
+  const isShort = hasOnlyRegisters && 'episodes' in plan && String(plan.episodes).endsWith(`,${endName}`);
   if (reading !== null && isShort && system.finalCheck === undefined && mayRead()) {
     const answers = await readOnceAgreed(cluster, reading);
     if (answers !== null) return answers;

@@ -50,7 +50,7 @@ export async function workUnderFaults(live: LiveRun): Promise<Work> {
           live.lostWriteMs = cluster.clock.nowNs() / 1e6;
           lostWrite?.abort();
         },
-        onLostNode: () => void (hasLostNode = true),
+        onLostNode: profile.mayLoseNodes === true ? () => void (hasLostNode = true) : null,
         signal,
       }),
     );

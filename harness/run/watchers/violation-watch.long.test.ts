@@ -54,19 +54,13 @@ function system({ script = 'true', keptWrites = 1e6, takenWrites = 1e6, answers 
 }
 
 describe('a run that goes on after a crash', { tags: ['simulator'] }, () => {
-  test('sends few final reads to the dead node, unless an earlier release has planned it', async () => {
+  test('sends few final reads to the dead node', async () => {
     const { call, file } = system({ script: 'exit 3', answers: 100 });
     const run = await call(
       `run --system ${file} --environment sim --workload register --nemesis none --rate 20 --time-limit 6 --seed 1`,
     );
     const { ops } = await readHistory(runFiles(run.directory).history);
     expect(ops.filter(({ final, type }) => final === true && type === 'invoke').length).toBeLessThan(150);
-
-    writeFileSync(
-      runFiles(run.directory).plan,
-      JSON.stringify({ ...storedPlan(run.plan), sparesDeadNodes: undefined }),
-    );
-    expect((await call(`replay ${run.directory}`)).stdout).toContain('not a repetition');
   });
 });
 

@@ -14,6 +14,7 @@ import { type RunResults, resultsAsWritten, resultsPath } from '#harness/report'
 import {
   type DefinitionPaths,
   definitionPlace,
+  planAsStored,
   type RunFiles,
   readObservations,
   readSimulationRecord,
@@ -75,9 +76,9 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
   );
   const definition = place && join(archived.project, clean.input(record?.definition ?? place.definition));
   const source = definition === null ? profile.source : prefix + definition;
-  const own = { ...replacedInJson(planned, clean.input), source };
-  const cleanedPlan: RunPlan & Readonly<{ system: object }> = { ...plan, system: own };
-  stage.putJson(join(archived.run, 'plan.json'), storedPlan(cleanedPlan));
+  const ofSystem = { system: { ...replacedInJson(planned, clean.input), source } };
+  // The history is read together with the plan that its run has stored.
+  stage.putJson(join(archived.run, 'plan.json'), { ...planAsStored(files), ...ofSystem });
 
   const cleanedLines = { ...record?.cleanedLines, ...copyRun(stage, { files, nodes: loggedNodes(plan) }, clean) };
   const kept = [...stage.members].find(
@@ -108,7 +109,7 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
     clean,
     system: clean.output(profile.name),
     source: definition === null ? source : prefix + stage.pathOf(definition),
-    results: { ...replacedInJson(stored, clean.output, clean.paths), plan: cleanedPlan },
+    results: { ...replacedInJson(stored, clean.output, clean.paths), plan: { ...storedPlan(plan), ...ofSystem } },
     record: cleaned,
     missing,
     hasProject: place !== null,

@@ -66,5 +66,5 @@ function leaderAt(ms: number, spans: readonly LeaderSpan[], steps: readonly Begu
   const span = spans.findLast(({ startMs }) => startMs <= ms);
   if (span === undefined || span.endMs < ms - leaderAgeMsMax) return null;
   const isDisturbed = span.endMs < ms && steps.some((step) => step.effectMs < ms && healedMs(step) > span.endMs);
-  return isDisturbed ? null : (span.node ?? null);
+  return isDisturbed ? null : span.node;
 }

@@ -31,9 +31,7 @@ export function withWindows(plan: RunPlan, steps: readonly FaultStep[]): RunPlan
     ...withSteps(plan, steps),
     nemesis: entries.join(',') || 'none',
     faultKinds: [...new Set(live.map((step) => plannedKind(step.plan)))],
-    ...(plan.declaredFaults !== undefined && {
-      declaredFaults: plan.declaredFaults.filter((name) => live.some((step) => namesIn(step.plan).includes(name))),
-    }),
+    declaredFaults: plan.declaredFaults.filter((name) => live.some((step) => namesIn(step.plan).includes(name))),
     clock: kinds.has('clock') ? plan.clock : null,
   };
 }

@@ -5,9 +5,9 @@ import { loggedNodes } from '#harness/plan';
 import { hasResults, partialResults } from '#harness/report';
 import {
   modelOf,
+  otherVersionText,
   type RunFiles,
   readObservations,
-  readPlan,
   readSimulationRecord,
   secretDigests,
   simulationModel,
@@ -46,7 +46,8 @@ export async function replaySimulation(
   { runner, store, tries }: SearchContext,
 ): Promise<ReplayedSimulation> {
   const other = otherArchitecture(files);
-  const isComparable = other === null && isWholeSimulation(files);
+  const hasOtherVersion = isOfOtherVersion(files);
+  const isComparable = other === null && !hasOtherVersion && isWholeSimulation(files);
   const wanted = hasResults(files) ? await storedFailure(files) : null;
   // The nodes may not even start without them.
   const missing = missingSecrets(readSimulationRecord(files) ?? {}, secretDigests((await open(plan)).system.secrets));
@@ -70,14 +71,12 @@ export async function replaySimulation(
   }
   const verdicts = runs.map(({ verdict }): VerdictKind => verdict);
   const isSame = isComparable && runs.length > 0 && comparison.difference === null;
-  const record = readSimulationRecord(files);
-  const mayBeOfOtherVersion = isOfOtherVersion(files) || (record !== null && modelOf(record) !== simulationModel);
   return {
     version: 1,
     // Another run that passes says nothing about the stored failure.
     verdict:
       runs.length === 0 ? 'unknown' : strongestVerdict(wanted === null || isSame ? verdicts : [...verdicts, 'unknown']),
-    sentence: sentenceOf(runs.length, { other, isComparable, isSame, isOfOtherVersion: mayBeOfOtherVersion }),
+    sentence: sentenceOf(runs.length, { other, isComparable, isSame, hasOtherVersion }),
     tally: tallyOf(runs, wanted),
     runs,
     isSame,
@@ -93,12 +92,7 @@ export function isWholeSimulation(files: RunFiles): boolean {
 /** Whether a version of Ballotproof made the run in which seeds give other runs. */
 export function isOfOtherVersion(files: RunFiles): boolean {
   const record = readSimulationRecord(files);
-  if (record === null) return false;
-  // Drawn scenes have replaced the scripted ones, whose choices had a rival.
-  if (readPlan(files).schedule.steps.some(({ plan }) => plan.on === 'quorums' && 'rival' in plan.choice)) return true;
-  // Model 5 changed only how dense runs find the leader. A run of model 6 is repeated with its own rules. Model 8 changed few runs.
-  const isUnchanged = modelOf(record) >= 6 || (modelOf(record) === 4 && readPlan(files).schedule.kind !== 'dense');
-  return modelOf(record) > simulationModel || !isUnchanged;
+  return record !== null && modelOf(record) !== simulationModel;
 }
 
 /** `paths`: further lines, each with its label. */
@@ -138,15 +132,14 @@ export function comparisonLines({ difference, changed }: Comparison): readonly s
 /** `other`: the architecture of the stored run; null: it is that of this machine. */
 function sentenceOf(
   count: number,
-  facts: Readonly<Record<'isComparable' | 'isSame' | 'isOfOtherVersion', boolean> & { other: string | null }>,
+  facts: Readonly<Record<'isComparable' | 'isSame' | 'hasOtherVersion', boolean> & { other: string | null }>,
 ): string {
-  const { other, isComparable, isSame } = facts;
+  const { other, isComparable, isSame, hasOtherVersion } = facts;
   if (count === 0) return 'interrupted before a run ended';
   if (other !== null)
     return `not a repetition: the stored run was made on ${architectureText(other)}, and a binary for ${architectureText(process.arch)} makes another run of its seed`;
+  if (hasOtherVersion) return `not a repetition: ${otherVersionText}`;
   if (!isComparable) return 'not a repetition: the stored run was interrupted, and this one ran its plan to the end';
-  if (!isSame && facts.isOfOtherVersion)
-    return 'not a repetition: another version of Ballotproof made the stored run, and its seed gives another run in this one';
   if (!isSame) return `not a repetition: ${count === 1 ? 'the run' : `try ${count}`} differs from the stored run`;
   const times = count === 1 ? '' : `, ${count} of ${counted(count, 'time')}`;
   return `the same run${times}: its system calls, packets, history and logs equal the stored ones`;

@@ -13,7 +13,7 @@ import {
 } from '#foundation';
 import { environmentNamed, faultsOfPlan, superviseRun } from '#harness/cluster';
 import { partialResults } from '#harness/report';
-import { createRun, NodeFiles, readSimulationRecord } from '#harness/stored';
+import { createRun, NodeFiles, otherVersionText, readSimulationRecord } from '#harness/stored';
 import type { Core } from '#simulator';
 import type { SearchContext } from '../lab/plan-search.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
@@ -61,8 +61,6 @@ export async function replayUntil(
       `--${until === undefined ? 'core' : 'until'} does not work for this run: it was interrupted, so it does not repeat. Leave it out.`,
     );
   }
-  if (isOfOtherVersion(stored.files))
-    runner.say('another version of Ballotproof made the stored run, so its seed gives another run in this one');
   const moment = await momentOf(stored, place);
   if (moment === null) return null;
   const missed = new UsageError(
@@ -93,9 +91,9 @@ export async function replayUntil(
       version: 1,
       untilMs: moment.untilMs ?? (inspected?.endNs ?? 0) / 1e6,
       directory: files.directory,
-      isSame: difference === null,
-      difference,
-      changed,
+      ...(isOfOtherVersion(stored.files)
+        ? { isSame: false, difference: null, changed: [] }
+        : { isSame: difference === null, difference, changed }),
       ...(moment.words !== null && reason.kind === 'until' && { moment: moment.words }),
       ...(core !== undefined && { cores: (inspected?.cores ?? []).map((one) => coreFile(one, files.directory)) }),
     };
@@ -114,7 +112,7 @@ export async function replayUntil(
 export function stoppedReplayText({ untilMs, directory, isSame, moment, cores, ...comparison }: StoppedReplay): string {
   const sameness = isSame
     ? 'Up to then it was the same run.'
-    : 'It is not a repetition: it differs from the stored run.';
+    : `It is not a repetition: ${comparison.difference === null ? otherVersionText : 'it differs from the stored run'}.`;
   const coreSentences = (cores ?? []).map(
     ({ node, program, crash, atMs }) =>
       `${basename(program)} on ${node}${crash === null ? '' : `, which ${crash} at ${seconds(atMs)}`}`,

@@ -1,7 +1,7 @@
 import { readHistory } from '#checker';
 import { counted, errorLine, inOrder, type Job, type Reason, UsageError } from '#foundation';
 import type { SentFinding, Told, Violation, WantedProof } from '#harness/judge';
-import { holdsText, type PlannedTest, type RunPlan, runRules, simulatedWith, withoutEarlyEnd } from '#harness/plan';
+import { holdsText, type PlannedTest, type RunPlan, simulatedWith, withoutEarlyEnd } from '#harness/plan';
 import type { TestRunner } from '#harness/run';
 import { readObservations, readSimulationRecord, runFiles } from '#harness/stored';
 import type { KnownBug } from '#interfaces';
@@ -146,7 +146,7 @@ export async function retest(
   // Only a run tells which files and images the new program has.
   // The change may also have blinded the check, so this run sabotages it.
   const again = await runNew(
-    { ...plan, ...(runRules(plan).checkTest !== 'never' && { sabotagesCheck: true }) },
+    { ...plan, ...(profile.hasFinalCheck === true && { sabotagesCheck: true }) },
     { mustStart: true },
   );
   const firstDirectory = again?.directory ?? null;

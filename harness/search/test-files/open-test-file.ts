@@ -1,8 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { counted, orElse, seededRng, UsageError } from '#foundation';
-import { prepareRun, type RunPlan, runRules, type TestedSystem, YamlValue } from '#harness/plan';
-import { denseOptions, type FaultStep, isDeclared, kindsIn, namesIn, scheduleOf } from '#nemesis';
+import { prepareRun, type RunPlan, type TestedSystem, YamlValue } from '#harness/plan';
+import { declaredNames, denseOptions, type FaultStep, scheduleOf } from '#nemesis';
 import { withWindows } from '../lab/edit-plan.ts';
 import type { Reach } from '../retest/reach/reach.ts';
 import { readPlace } from '../retest/reach/written-place.ts';
@@ -113,12 +113,9 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
         schedule.push({ ...step, atMs });
         owners.push(index);
       }
-    const declared = schedule.flatMap((step) =>
-      namesIn(step.plan).filter((_, part) => isDeclared(kindsIn(step.plan)[part] ?? 'kill')),
-    );
     const nemesis = steps.map(({ fault }) => fault).join();
     const whole: RunPlan = {
-      ...withWindows({ ...base, schedule: empty, nemesis, clock, declaredFaults: [...new Set(declared)] }, schedule),
+      ...withWindows({ ...base, schedule: empty, nemesis, clock, declaredFaults: declaredNames(schedule) }, schedule),
       ...(steps.length > 0 && { timeLimitMs: Math.ceil(limitMs) }),
       // With `races`, the seed decides the usual number of keys.
       register: { ...(base.races === undefined ? base : prepared(seed)).register, ...keys },
@@ -127,7 +124,7 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
       seed,
       isEdited: true,
       // A test file passes for years, and its check may go blind in that time.
-      ...(runRules(base).checkTest !== 'never' && { sabotagesCheck: true }),
+      ...(planned.hasFinalCheck === true && { sabotagesCheck: true }),
     };
     return { plan: at(yaml, () => planned.revised?.(whole) ?? whole), owners };
   };

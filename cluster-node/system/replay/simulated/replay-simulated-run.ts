@@ -2,9 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RunRecorder, relevantEvents } from '#cluster-node/simulator';
+import { sourceCommit } from '#foundation';
 import { nemesisEvent, nemesisLines } from '#harness/judge';
+import { partialResults } from '#harness/report';
 import type { ReportedRun, TestRunner } from '#harness/run';
-import { type RunEvent, type RunFiles, readObservations, runFiles } from '#harness/stored';
+import { otherVersionText, type RunEvent, type RunFiles, readObservations, runFiles } from '#harness/stored';
 import { type DiagramRequest } from '../../diagram/diagram-options.ts';
 import { withDiagram } from '../../diagram/with-diagram.ts';
 import { paxosTest } from '../../paxos.ts';
@@ -32,7 +34,13 @@ export async function replaySimulatedRun(
   try {
     using runner = openRunner(store);
     const again = new Repetition(run, diagram);
-    const { verdict, result, sentence } = outcomeOf(run, await again.repeat(runner), runner.stop.aborted);
+    const repeated = await again.repeat(runner);
+    const commit = await sourceCommit();
+    const isOfOtherCommit = (partialResults(run.before).commit ?? commit) !== commit;
+    const { verdict, result, sentence } = outcomeOf(run, repeated, {
+      wasStopped: runner.stop.aborted,
+      isOfOtherCommit,
+    });
     const title = `${run.plan.scenario}, seed ${run.plan.seed}`;
     const text = withDiagram(again.recorder.events, diagram, { names: run.plan.nodes, title, after: [sentence] });
     return { verdict, result: { version: 1, ...result }, text };
@@ -108,9 +116,12 @@ class Repetition {
   }
 }
 
+/** `isOfOtherCommit`: Ballotproof has changed since the stored run. */
+type Circumstances = Readonly<{ wasStopped: boolean; isOfOtherCommit: boolean }>;
+
 type Outcome = Omit<Replayed, 'text'> & Readonly<{ sentence: string }>;
 
-function outcomeOf({ before, plan }: SimulatedRun, again: Repeated, wasStopped: boolean): Outcome {
+function outcomeOf({ before, plan }: SimulatedRun, again: Repeated, circumstances: Circumstances): Outcome {
   if (again.kind === 'ended') {
     const { until, lines, objections } = again;
     const difference = differenceInHistory(before, again.files, lines);
@@ -118,7 +129,7 @@ function outcomeOf({ before, plan }: SimulatedRun, again: Repeated, wasStopped: 
     const same =
       difference === null
         ? `As recorded: the same ${lines} lines of the history`
-        : `This commit differs: ${difference}`;
+        : differenceText(difference, circumstances);
     const objected =
       objection === null
         ? 'no invariant check found a violation'
@@ -133,16 +144,20 @@ function outcomeOf({ before, plan }: SimulatedRun, again: Repeated, wasStopped: 
   const { verdict } = again.judgement;
   const difference = differenceBetween(before, again.files, plan.nodes);
   return {
-    sentence: `${comparison(before, difference, wasStopped)}; ${verdict}.`,
+    sentence: `${comparison(before, difference, circumstances)}; ${verdict}.`,
     result: { difference, verdict },
     verdict: difference === null ? verdict : 'unknown',
   };
 }
 
-function comparison(before: RunFiles, difference: string | null, wasStopped: boolean): string {
+function comparison(before: RunFiles, difference: string | null, circumstances: Circumstances): string {
   if (difference === null) return 'As recorded: the same history, the same traces and the same journals, byte for byte';
-  if (wasStopped) return `Stopped before the end: ${difference}`;
+  if (circumstances.wasStopped) return `Stopped before the end: ${difference}`;
   return readObservations(before)?.isInterrupted === true
     ? `The recorded run was interrupted, this one was not: ${difference}`
-    : `This commit differs: ${difference}`;
+    : differenceText(difference, circumstances);
+}
+
+function differenceText(difference: string, { isOfOtherCommit }: Circumstances): string {
+  return isOfOtherCommit ? `Not a repetition: ${otherVersionText}` : `This commit differs: ${difference}`;
 }
