@@ -113,11 +113,10 @@ describe('a history', () => {
   });
 });
 
-test('the facts of a result get the start of each injection, and the names of reads', () => {
-  const stored = JSON.parse('{"windows": [{"startMs": 7}], "outages": {}}');
+test('the facts of a result get the start of each injection', () => {
+  const stored = JSON.parse('{"windows": [{"startMs": 7}]}');
   expect(upgradeFacts(stored)).toMatchObject({
     declaredFaults: [],
     windows: [{ injectedMs: 7 }],
-    outages: { reads: expect.arrayContaining(['read']) },
   });
 });

@@ -10,6 +10,7 @@ export function goodWindow(changes: Partial<WindowFacts> = {}): WindowFacts {
     targets: 'n2',
     outcome: 'effective',
     evidence: 'process 4711 is gone',
+    injectedMs: changes.startMs ?? 5000,
     startMs: 5000,
     endMs: 10_000,
     prediction: 'must',

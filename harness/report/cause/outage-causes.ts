@@ -14,7 +14,7 @@ const isUsualError =
 
 /** An outage with its beginning and the words of the servers. Null: no client has seen it, so the history adds nothing to its finding. */
 export function outageTrouble(outage: Outage, facts: RunFacts, { ops }: Course): Trouble | null {
-  const reads = facts.outages?.reads ?? readNames(bundledWorkloads);
+  const { reads = readNames(bundledWorkloads) } = facts.outages ?? {};
   const isWrite = ({ f, final, process }: Op): boolean => process !== 'nemesis' && final !== true && !reads.includes(f);
   const detail = timeText(outage);
   const said = { what: outageText(outage), ...(detail !== undefined && { detail }) };

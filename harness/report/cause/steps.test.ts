@@ -12,6 +12,7 @@ function kill(number: number): WindowFacts {
     targets: 'n1',
     outcome: 'effective',
     evidence: '',
+    injectedMs: number * 1000,
     startMs: number * 1000,
     endMs: number * 1000 + 500,
     prediction: 'may',

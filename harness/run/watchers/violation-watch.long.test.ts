@@ -5,7 +5,6 @@ import { readHistory } from '#checker';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { knownVariable } from '#harness/nightly/testing';
-import { storedPlan } from '#harness/plan';
 import type { HuntedSystem } from '#harness/search';
 import { readPlan, readSimulationRecord, runFiles } from '#harness/stored';
 import { startBallotproof } from '../../../cli/testing/start-ballotproof.ts';

@@ -76,9 +76,10 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
   );
   const definition = place && join(archived.project, clean.input(record?.definition ?? place.definition));
   const source = definition === null ? profile.source : prefix + definition;
-  const ofSystem = { system: { ...replacedInJson(planned, clean.input), source } };
+  const own = { ...replacedInJson(planned, clean.input), source };
+  const cleanedPlan: RunPlan & Readonly<{ system: object }> = { ...plan, system: own };
   // The history is read together with the plan that its run has stored.
-  stage.putJson(join(archived.run, 'plan.json'), { ...planAsStored(files), ...ofSystem });
+  stage.putJson(join(archived.run, 'plan.json'), { ...planAsStored(files), system: own });
 
   const cleanedLines = { ...record?.cleanedLines, ...copyRun(stage, { files, nodes: loggedNodes(plan) }, clean) };
   const kept = [...stage.members].find(
@@ -109,7 +110,7 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
     clean,
     system: clean.output(profile.name),
     source: definition === null ? source : prefix + stage.pathOf(definition),
-    results: { ...replacedInJson(stored, clean.output, clean.paths), plan: { ...storedPlan(plan), ...ofSystem } },
+    results: { ...replacedInJson(stored, clean.output, clean.paths), plan: cleanedPlan },
     record: cleaned,
     missing,
     hasProject: place !== null,
