@@ -2,12 +2,10 @@ import type { RunFacts } from '#harness/judge';
 
 /** The `facts` in a `results.json` with today's fields. The file may be incomplete. */
 export function upgradeFacts(facts: RunFacts): RunFacts {
-  const { declaredFaults = [], windows } = facts;
+  if (facts.windows === undefined) return facts;
   return {
     ...facts,
-    declaredFaults,
-    ...(Array.isArray(windows) && {
-      windows: facts.windows.map((window) => ({ ...window, injectedMs: window.injectedMs ?? window.startMs })),
-    }),
+    declaredFaults: facts.declaredFaults ?? [],
+    windows: facts.windows.map((window) => ({ ...window, injectedMs: window.injectedMs ?? window.startMs })),
   };
 }
