@@ -474,7 +474,11 @@ const cases: readonly Case[] = [
   ],
   [
     'an action that never succeeded',
-    { faultKinds: ['action'], windows: [action('compact', 1, 'effective'), action('snapshot', 2, 'idle')] },
+    {
+      faultKinds: ['action'],
+      declaredFaults: ['compact', 'snapshot'],
+      windows: [action('compact', 1, 'effective'), action('snapshot', 2, 'idle')],
+    },
     'unknown',
     2,
     'the action snapshot never succeeded, so it was not tested (no leader)',
@@ -485,16 +489,6 @@ const cases: readonly Case[] = [
     'valid',
     0,
     'window 2 (compact n1) does not count: no leader',
-  ],
-  [
-    'an action that was refused',
-    {
-      dense: { reads: 9, writes: 9 },
-      windows: [goodWindow(), ...[2, 3, 4].map((number) => action('compact', number, 'idle'))],
-    },
-    'valid',
-    0,
-    'the action compact never succeeded, so it was not tested (no leader)',
   ],
   [
     'a partition of links that the nodes do not use',

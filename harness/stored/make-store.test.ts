@@ -7,7 +7,7 @@ import { newDirectory } from './run-store.ts';
 test.each([
   ['a new store', [], 'register', true],
   ['a new store that begins with an experiment', [], 'tries/register', true],
-  ['the store of an earlier release', ['memory/kv.json', 'index.html', 'set/1/plan.json'], 'register', true],
+  ['a store without its .gitignore', ['memory/kv.json', 'index.html', 'set/1/plan.json'], 'register', true],
   ['a folder with a file of the user', ['kv.yaml'], 'register', false],
   ['a folder with a page of the user', ['index.html'], 'register', false],
   ['a folder with a folder of the user', ['src/main.c'], 'register', false],
