@@ -36,8 +36,13 @@ export function upgradePlan(stored: object): StoredPlan {
     ...plan,
     version: 2,
     append: plan.append ?? firstAppend,
-    declaredFaults: plan.declaredFaults ?? declaredNames(plan.schedule.filter(({ isMuted }) => isMuted !== true)),
+    declaredFaults: plan.declaredFaults ?? certainFaults(plan),
   };
+}
+
+/** A dense schedule is cut off at the time limit, and made no room for its declared faults before it listed them. */
+function certainFaults({ when, schedule }: AnyPlan): readonly string[] {
+  return when === undefined ? declaredNames(schedule.filter(({ isMuted }) => isMuted !== true)) : [];
 }
 
 /** Before roles, a plan listed its proposers. The other nodes were the acceptors. */

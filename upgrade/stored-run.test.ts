@@ -23,6 +23,10 @@ describe('a plan', () => {
     expect(upgradePlan(plan)).toEqual(plan);
   });
 
+  test('with a dense schedule demands no fault that its run may not have reached', () => {
+    expect(upgradePlan({ ...first, when: 'any', schedule: [step(compact)] }).declaredFaults).toEqual([]);
+  });
+
   test('with proposers keeps the nodes that it has drawn for an action among all roles', () => {
     const { schedule } = upgradePlan({ ...first, proposers: ['n1'], schedule: [step(compact, 'all')] });
     expect(schedule).toEqual([step(compact)]);
