@@ -88,7 +88,10 @@ function timeSentences(
 /** A crash is armed some time before it hits. */
 function windowText(window: WindowFacts): string {
   const fromMs = window.isAtPlace === true ? window.startMs : windowStartMs(window);
-  const armed = window.kind === 'crash' && window.isAtPlace !== true ? `armed at ${seconds(window.injectedMs)}, ` : '';
+  const armed =
+    window.kind === 'crash' && window.isAtPlace !== true && window.injectedMs < window.startMs
+      ? `armed at ${seconds(window.injectedMs)}, `
+      : '';
   return `window ${window.number} (${faultWords(window)}, ${armed}${seconds(fromMs)} to ${seconds(window.endMs)})`;
 }
 
