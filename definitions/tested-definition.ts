@@ -13,6 +13,7 @@ import {
   traitsOf,
 } from '#harness/plan';
 import { systemJson } from '#quorums';
+import { upgradeRequestNames } from '#upgrade';
 import { bundledWorkloads, marksName, usualAliases } from '#workloads';
 import { logPatternText } from './audit/log-pattern.ts';
 import { capabilitiesOf } from './capabilities-of.ts';
@@ -34,7 +35,6 @@ import { secretsOfRun } from './nodes/secrets-of-run.ts';
 import type { Launch } from './nodes/shared-launch.ts';
 import { settingsWithSecrets, storedSetting } from './nodes/stored-settings.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
-import { withoutSecretWords } from './nodes/without-secret-words.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
 import { plannedRules } from './planned-rules.ts';
 import { changeMethodOf, withImpliedSettings } from './quorums/change-method.ts';
@@ -144,7 +144,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           ofTested: loaded.testedSecrets,
         });
       const provesLogin = system.spoken === undefined || system.spoken.provesLogin === true;
-      const plan = withoutSecretWords(
+      const plan = upgradeRequestNames(
         spoken === undefined ? given : { ...given, system: { ...system, spoken: { ...spoken.cluster, provesLogin } } },
         secrets,
       );

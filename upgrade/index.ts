@@ -7,7 +7,9 @@
  */
 
 export { upgradeCertificate } from './certificate.ts';
+export { upgradeEpisodeList, upgradeEpisodeName } from './episode-names.ts';
 export { upgradeFacts } from './facts.ts';
 export { upgradeHistory } from './history.ts';
 export { upgradeObservations } from './observations.ts';
 export { upgradePlan } from './plan.ts';
+export { upgradeRequestName, upgradeRequestNames } from './request-names.ts';

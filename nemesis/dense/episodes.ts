@@ -187,23 +187,10 @@ const scripted: Readonly<Record<ScriptedName, Episode>> = {
   },
 };
 
-/** Earlier releases had more episodes. Their names still work in `--episodes` and in the memory of hunts, and give the nearest of today's. */
-const formerNames: Readonly<Record<string, ScriptedName>> = {
-  laggard: 'relay',
-  pile: 'deposed',
-  straggler: 'chase',
-  blackout: 'outages',
-  relapse: 'outages',
-  flicker: 'burst',
-  operate: 'burst',
-  reshuffle: 'burst',
-  stutter: 'burst',
-};
-
 export const scriptedNames: readonly string[] = Object.keys(scripted);
 
 export function isScripted(name: string): boolean {
-  return Object.hasOwn(scripted, name) || Object.hasOwn(formerNames, name);
+  return Object.hasOwn(scripted, name);
 }
 
 /** The scripted episode of this name, or any other if the name is null or the run does not allow that one. */
@@ -213,7 +200,7 @@ export function scriptedEpisode(
   wanted: string | null,
 ): Readonly<{ name: string; moves: readonly Move[] }> {
   const weighted = Object.entries(policy.mix.weights).flatMap(([name, weight]) => Array<string>(weight).fill(name));
-  const names = [...(wanted === null ? [] : [formerNames[wanted] ?? wanted]), ...draws.rng.shuffled(weighted)];
+  const names = [...(wanted === null ? [] : [wanted]), ...draws.rng.shuffled(weighted)];
   for (const name of names) {
     const moves = scripted[name as ScriptedName](draws, anchor);
     if (moves !== null) return { name, moves: [...moves, ...actionBeside(draws)] };

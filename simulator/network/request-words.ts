@@ -11,7 +11,7 @@ const word = /(?<![\w-])[A-Za-z][A-Za-z_-]{1,22}[A-Za-z_](?![\w-])/g;
 
 /**
  * The first words of a request in any protocol, such as `insert into orders values` or `POST pay`. They leave out what has digits. A fault can
- * wait for them, as those of earlier releases do. They may have arguments, so they are never stored.
+ * wait for them. They may have arguments, so they are never stored.
  */
 export function requestWords(request: Buffer, secrets: Secrets): readonly string[] {
   if (tlsRecord.test(request.toString('hex', 0, 3))) return [];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunPlan } from '#harness/plan';
-import { withoutSecretWords } from './without-secret-words.ts';
+import { upgradeRequestNames } from './request-names.ts';
 
 test.each([
   ['AUTH ann unknown-word', 'AUTH'],
@@ -17,5 +17,5 @@ test.each([
         episodes: `answer:kill:api:db:${words.replaceAll(' ', '+')}`,
       },
     }) as unknown as RunPlan;
-  expect(withoutSecretWords(planOf(before), { PASSWORD: 'open-sesame' })).toEqual(planOf(after));
+  expect(upgradeRequestNames(planOf(before), { PASSWORD: 'open-sesame' })).toEqual(planOf(after));
 });
