@@ -3,7 +3,7 @@ import type { PaxosFacts } from '#cluster-node/system';
 import { objections, simulatedRun } from './testing/simulated-run.ts';
 
 test('quorum changes during other faults lose no data, and each change is confirmed', async () => {
-  const nemesis = 'quorums,partition,kill,pause';
+  const nemesis = 'quorum-change,partition,kill,pause';
   const { judgement } = await simulatedRun('register', { nemesis, nemesisInterval: '2', timeLimit: '16', rate: '50' });
   expect(objections(judgement)).toEqual([]);
   const windows = judgement.facts.windows.filter(({ kind }) => kind === 'quorums');

@@ -80,7 +80,6 @@ export type { TraceEvent, TraceLine } from './protocol/trace-event.ts';
 export { asValue, noOp, type Value, type Vote } from './protocol/value.ts';
 export { defaultProtocolOptions, type ProtocolOptions, protocolChoices, rulesWith } from './protocol-options.ts';
 export { type PastLife, type ReplayedBatch, replayLife } from './replay-life.ts';
-export { currentRulesVersion, type RulesVersion, rulesOfVersion } from './rules-version.ts';
 export { exitAfterFailedSync, Runtime } from './runtime.ts';
 export { decodeCommand, encodeCommand } from './state-machine/command.ts';
 export { dataBugs } from './state-machine/data-bugs.ts';

@@ -7,7 +7,6 @@ import { quorumsOf } from './node-quorums.ts';
 import type { ReadMode, ReplicaConfiguration, RoundsBy } from './protocol/configuration.ts';
 import { paxosRules, type Rules } from './protocol/rules.ts';
 import { defaultProtocolOptions, type ProtocolOptions, protocolChoices, rulesWith } from './protocol-options.ts';
-import { currentRulesVersion, rulesOfVersion } from './rules-version.ts';
 import { dataBugs } from './state-machine/data-bugs.ts';
 
 const mutantNames: readonly string[] = [...mutants.keys(), ...dataBugs.keys()];
@@ -57,7 +56,6 @@ export const nodeUsage: string = `Usage: node cluster-node/main.ts [options]
   --recovery HOW          for collisions. coordinated: by the leader, from the votes it received; new-round: by the leader,
                           after asking all; uncoordinated: by the acceptors, without the leader (default: coordinated)
   --first-leader elected|first-node first-node: the first node leads a new cluster at once (default: elected)
-  --rules-version 1|2     1: the rules of Ballotproof 0.1, to replay its runs (default: ${currentRulesVersion})
   --mutant NAME           break one rule on purpose: ${mutantNames.join(', ')}
 Example: node cluster-node/main.ts --id n1 --nodes n1 --data /tmp/n1 --trace /tmp/n1/trace.jsonl --phase1 1 --classic 1 --fast 1`;
 
@@ -150,7 +148,6 @@ function parsed(argv: readonly string[]): ArgumentValues {
         votes: one,
         recovery: one,
         'first-leader': one,
-        'rules-version': one,
         mutant: one,
       },
     }).values;
@@ -170,13 +167,12 @@ function roundsByOf(values: ArgumentValues): RoundsBy {
 }
 
 function rulesOf(values: ArgumentValues): Rules {
-  const version = oneOf(values, 'rules-version', ['2', '1']) === '1' ? 1 : currentRulesVersion;
   const options: ProtocolOptions = {
     votes: oneOf(values, 'votes', protocolChoices.votes),
     recovery: oneOf(values, 'recovery', protocolChoices.recovery),
     firstLeader: oneOf(values, 'first-leader', protocolChoices.firstLeader),
   };
-  return rulesWith(rulesOfVersion(mutantRules(values), version), options);
+  return rulesWith(mutantRules(values), options);
 }
 
 function mutantRules(values: ArgumentValues): Rules {

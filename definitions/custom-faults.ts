@@ -6,7 +6,7 @@ import { processFaults } from './nodes/named-processes.ts';
 
 /** All faults that a definition adds, by their name in `--nemesis`. */
 export function customFaultsOf(definition: SystemDefinition): Readonly<Record<string, CustomFault>> {
-  return { ...processFaults(definition), ...definition.ownFaults, ...definition.customFaults };
+  return { ...processFaults(definition), ...definition.customFaults };
 }
 
 /** The same faults, with `secrets` hidden in their evidence and their errors. */

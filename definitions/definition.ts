@@ -209,12 +209,8 @@ export type DefinitionFunctions = Readonly<{
   reconfigure?: Readonly<{ perform: ActionAttempt; settings?: Settings }>;
   /** Custom faults, for `--nemesis NAME`. */
   customFaults?: Readonly<Record<string, CustomFault>>;
-  /** @deprecated The earlier name of `customFaults`. */
-  ownFaults?: Readonly<Record<string, CustomFault>>;
   /** Custom workloads. Their clients are in `workloads`, under the same name. */
   customWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
-  /** @deprecated The earlier name of `customWorkloads`. */
-  ownWorkloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** For each workload name, a function that opens a client session at a node. */
   workloads: Readonly<Record<string, (at: ClusterNode, s: Settings) => Promise<Session> | Session>>;
 }>;

@@ -40,5 +40,4 @@ export {
   type StateHash,
   type SystemDefinition,
 } from './definition.ts';
-export type { OwnFault } from './deprecated.ts';
 export { defineWorkload, type HistoryJudge, type Operation, type WorkloadDefinition } from './workload-definition.ts';

@@ -34,16 +34,7 @@ export type PlannedDefinition = Readonly<{
   /** The file from which claims are collected; null: the log. Absent: the nodes report none. */
   claims?: Readonly<{ file: string | null }>;
   alarms: readonly string[];
-  /** Absent: an earlier release made the run. It searched no log for crashes, and all its alarms are plain texts. */
-  allowedAlarms?: readonly string[];
-  /** Whether a member also gets its own removal. Absent: a plan of an earlier release, which asks only the others. */
-  asksLeavingMember?: boolean;
-  /** Whether an HTTP request that fails at another node names it as `answeredBy`. Absent: only if that node has answered. */
-  namesFailedNode?: boolean;
-  /** Whether other nodes stand in for one that refuses a user's own client as a follower. Absent: it has to answer itself. */
-  acceptsFollowers?: boolean;
-  /** Absent: an earlier release made the run. It knew fewer secrets, and judged what was left after hiding them. */
-  hidesAfterJudging?: boolean;
+  allowedAlarms: readonly string[];
   hasLeader: boolean;
   /** Whether the definition has `digest`, and `localRead`; absent: no. */
   hasDigest?: boolean;
@@ -58,8 +49,7 @@ export type PlannedDefinition = Readonly<{
   leaderLog?: string;
   allowedAssertions?: readonly string[];
   promisesRecovery?: boolean;
-  /** Absent: an earlier release made the run, with the same times for every system. */
-  times?: PromisedTimes;
+  times: PromisedTimes;
   /** From `agreeSeconds`; absent: the final reads do not wait. */
   agreeMs?: number;
   /** Whether one of the run's workloads is a custom workload of the definition. */

@@ -76,13 +76,20 @@ test.each<[Partial<AskedDefinedRun>, string]>([
   [{ set: ['isolation=repeatable'] }, '--set isolation "repeatable" is unknown; did you mean "repeatable read"?'],
   [{ set: ['cache=big'] }, '--set cache takes a whole number from 0'],
   [{ set: ['isolatoin=serializable'] }, 'did you mean "isolation"?'],
-  [{ nemesis: 'quorums' }, '--nemesis quorums: database cannot change its quorums while it runs.'],
+  [{ nemesis: 'quorum-change' }, '--nemesis quorum-change: database cannot change its quorums while it runs.'],
   [{ nemesis: 'kill@leader' }, 'does not report its leader. Add "leader" to its definition.'],
   [{ nemesis: 'power' }, 'Add "data" to its definition for containers'],
   [{ environment: 'process' }, 'Add "process" to its definition'],
 ])('%o is rejected with a one-line error', (asked, sentence) => {
   expect(() => planned('append', asked)).toThrow(UsageError);
   expect(() => planned('append', asked)).toThrow(sentence);
+});
+
+test('--image is refused for processes, which would ignore it', () => {
+  const local = { ...database, definition: { ...database.definition, process: () => 'database' } };
+  expect(() => prepareDefinedRun('append', { environment: 'process', image: 'database:2' }, local)).toThrow(
+    '--image needs containers; use --environment docker or sim.',
+  );
 });
 
 describe('externally defined nodes', () => {
@@ -135,17 +142,17 @@ test('each node has a patient and an impatient register client, even after their
   expect(isImpatient(3, { ...plan, workload: 'append' })).toBe(false);
 });
 
-test.each(['customFaults', 'ownFaults'])(
-  'a fault in "%s" is planned under the stored kind, and reaches the system',
-  (key) => {
-    const fault = {
-      inject: async () => null,
-      heal: async () => null,
-      probe: async () => ({ isInForce: true, evidence: '' }),
-    };
-    const tested = testedDefinition({ ...database, definition: { ...database.definition, [key]: { hide: fault } } });
-    const plan = prepareRun('register', { seed: '7', nemesis: 'hide' }, tested);
-    expect(plan.schedule.steps[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'hide', nodes: ['n1'] } });
-    expect(tested.open(plan).system.customFaults?.['hide']).toBe(fault);
-  },
-);
+test('a custom fault is planned under the stored kind, and reaches the system', () => {
+  const fault = {
+    inject: async () => null,
+    heal: async () => null,
+    probe: async () => ({ isInForce: true, evidence: '' }),
+  };
+  const tested = testedDefinition({
+    ...database,
+    definition: { ...database.definition, customFaults: { hide: fault } },
+  });
+  const plan = prepareRun('register', { seed: '7', nemesis: 'hide' }, tested);
+  expect(plan.schedule.steps[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'hide', nodes: ['n1'] } });
+  expect(tested.open(plan).system.customFaults?.['hide']).toBe(fault);
+});

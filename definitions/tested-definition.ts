@@ -13,7 +13,7 @@ import {
   traitsOf,
 } from '#harness/plan';
 import { systemJson } from '#quorums';
-import { upgradeRequestNames } from '#upgrade';
+import { upgradeBundledFaults, upgradeRequestNames } from '#upgrade';
 import { bundledWorkloads, marksName, usualAliases } from '#workloads';
 import { logPatternText } from './audit/log-pattern.ts';
 import { capabilitiesOf } from './capabilities-of.ts';
@@ -36,7 +36,6 @@ import type { Launch } from './nodes/shared-launch.ts';
 import { settingsWithSecrets, storedSetting } from './nodes/stored-settings.ts';
 import { defaultSettings, refuseVersion } from './nodes/versions.ts';
 import type { PlannedDefinition } from './planned-definition.ts';
-import { plannedRules } from './planned-rules.ts';
 import { changeMethodOf, withImpliedSettings } from './quorums/change-method.ts';
 import { clusterQuorums } from './quorums/cluster-quorums.ts';
 import { declaredQuorums, quorumSettings, quorumsOfRun } from './quorums/declared-quorums.ts';
@@ -46,7 +45,6 @@ import { asksForScenes, planRollingChange } from './quorums/plan-rolling-change.
 import { plannedReliance } from './quorums/planned-reliance.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { promisesRecovery, timesOfDefinition } from './recovery-keys.ts';
-import { declaresMembers } from './roles/declared-roles.ts';
 import { planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
 import { customWorkloadsOf, finalCheckOf, ownWorkloadName, ownWorkloadOf } from './workload-definition.ts';
@@ -131,23 +129,13 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     plan: (given) => planned(given, loaded, certificatesOf),
     open: (given) => {
       const { system, nodes, roles, workload } = given;
-      const rules = plannedRules(system);
       const set = settingsWithSecrets(system.set);
       const settings = { ...settingsWithSecrets(defaultSettings(definition)), ...set };
       const secrets =
         loaded.secrets ??
-        secretsOfRun(loaded, {
-          set,
-          nodes,
-          composed: loaded.composed,
-          isEarlier: !rules.hidesAfterJudging,
-          ofTested: loaded.testedSecrets,
-        });
-      const provesLogin = system.spoken === undefined || system.spoken.provesLogin === true;
-      const plan = upgradeRequestNames(
-        spoken === undefined ? given : { ...given, system: { ...system, spoken: { ...spoken.cluster, provesLogin } } },
-        secrets,
-      );
+        secretsOfRun(loaded, { set, nodes, composed: loaded.composed, ofTested: loaded.testedSecrets });
+      const withSpoken = spoken === undefined ? given : { ...given, system: { ...system, spoken: spoken.cluster } };
+      const plan = upgradeRequestNames(upgradeBundledFaults(withSpoken, customFaultsOf(definition)), secrets);
       const { isVirtual } = traitsOf(plan.environment);
       const form = nodeForm(definition, plan.environment, system.image);
       const image = system.image === ownImage ? null : system.image;
@@ -181,7 +169,8 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           firstBuild,
           portOf: (node, word) => cutPort({ definition, nodes, roles, form, isVirtual }, node, word),
           unpackedVersion,
-          rules,
+          // Our own clients go on to the leader.
+          acceptsFollowers: loaded.isBundled !== true && (definition.failStatuses ?? definition.speaks) === undefined,
           quorums: declaredQuorums(system),
           everyNode: given.everyNode,
           changeTo: quorumsOfRun(system)[1],
@@ -238,9 +227,7 @@ function planned(
   const { image: _image, ...withoutImage } = given;
   const asked: Given = given.image === ownImage ? withoutImage : given;
   refuseVersion(definition, set, { image: asked.image, form, isVirtual });
-  // Earlier releases ignore the image for the processes of a user's definition, and commands may rely on that.
-  const ignoresImage = !isVirtual && !isBundled;
-  if (given.image !== undefined && form !== 'image' && !ignoresImage) {
+  if (given.image !== undefined && form !== 'image') {
     throw new UsageError(
       isVirtual
         ? `--image replaces the image of a definition, and ${name} has none.`
@@ -278,11 +265,6 @@ function planned(
     ...plannedClaims(name, definition, form),
     alarms: alarms.map(logPatternText),
     allowedAlarms: (definition.allowedAlarms ?? []).map(logPatternText),
-    ...(declaresMembers(definition) && { asksLeavingMember: true }),
-    namesFailedNode: true,
-    // Our own clients go on to the leader.
-    ...(!isBundled && (failStatuses ?? definition.speaks) === undefined && { acceptsFollowers: true }),
-    hidesAfterJudging: true,
     hasLeader: can.has('leader'),
     ...(definition.digest !== undefined && { hasDigest: true }),
     ...(definition.localRead !== undefined && { hasLocalRead: true }),

@@ -17,7 +17,7 @@ const ruleKeys = [
   'leaderLog',
   'needs',
 ] as const;
-const checkKeys: readonly string[] = [...ruleKeys, 'finalCheck', 'digest', 'localRead', 'ownWorkloads'];
+const checkKeys: readonly string[] = [...ruleKeys, 'finalCheck', 'digest', 'localRead'];
 
 /**
  * The nodes of a baseline, with the workloads and checks of the `tested` definition. `set`: the values of `--set` for that one. The

@@ -9,9 +9,9 @@ export function defineWorkload(definition: WorkloadDefinition): WorkloadDefiniti
   return definition;
 }
 
-/** The custom workloads of a system, under both names of the key. */
+/** The custom workloads of a system. */
 export function customWorkloadsOf(definition: SystemDefinition): Readonly<Record<string, WorkloadDefinition>> {
-  return { ...definition.ownWorkloads, ...definition.customWorkloads };
+  return definition.customWorkloads ?? {};
 }
 
 /** The name of the workload that a YAML definition describes under the key of the same name. */

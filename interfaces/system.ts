@@ -143,8 +143,6 @@ export interface System extends NodesInRoles {
   readonly tearsNoWrites?: boolean;
   /** Values to hide in all that is stored or printed (default: none). */
   readonly secrets?: Secrets;
-  /** Whether it has secrets, and the run is judged as if they were not hidden. Plans of earlier releases are not (default: false). */
-  readonly hidesAfterJudging?: boolean;
   /** The messages of the assertions that may fail (default: none). */
   readonly allowedAssertions?: readonly string[];
   /** The exit codes with which a node may answer SIGTERM (default: all that do not mean a crash, such as the 143 of a JVM). */
@@ -217,10 +215,9 @@ export interface System extends NodesInRoles {
   readonly firstMembers?: NodesInRoles;
   /** Makes one attempt of an operator action, with its own deadline. Rejects unless it has succeeded. Absent: the system has none. */
   act?(request: ActionRequest): Promise<void>;
-  /** Absent: its members never change. `assignJoin` gives a node the settings of a new member. `asksItself`: a member also gets its own removal. */
+  /** Absent: its members never change. `assignJoin` gives a node the settings of a new member. */
   readonly members?: Readonly<{
     startsFirst(node: string): boolean;
-    asksItself?: boolean;
     assignJoin(node: string): void;
   }>;
   /** Absent: the run has no upgrade. */

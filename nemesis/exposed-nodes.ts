@@ -46,7 +46,7 @@ export function protectionOf(role: Role, hazard: Hazard): string | null {
 function permits({ kind, name = kind, variant, ending = null }: Hazard): readonly (readonly string[])[] {
   if (kind === 'crash') return ending === 'power' ? [['power']] : [['crash', 'kill']];
   if (kind === 'quorum') return ['partition', 'kill', 'pause'].map((part) => [kind, part]);
-  if (kind === 'quorums') return [['quorum-change', kind]];
+  if (kind === 'quorums') return [['quorum-change']];
   return [[name, ...(variant === 'stall' ? [variant] : [])], ...(ending === null ? [] : [[ending]])];
 }
 

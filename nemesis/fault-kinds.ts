@@ -43,9 +43,9 @@ export const namedFaults: readonly Readonly<{ word: string; kind: SingleKind; va
   return word === null ? [] : [{ word, kind, variants: [...variants, ...namedVariants, ...Object.keys(shorthands)] }];
 });
 
-/** The kind that a word of `--nemesis` names; null: none. A renamed fault still answers to the name of its kind. */
+/** The kind that a word of `--nemesis` names; null: none. */
 export function kindOfWord(name: string): SingleKind | null {
-  return namedFaults.find(({ word, kind }) => name === word || name === kind)?.kind ?? null;
+  return namedFaults.find(({ word }) => name === word)?.kind ?? null;
 }
 
 /** Narrows a word of a history to a kind of fault. */

@@ -1,7 +1,6 @@
 import { invariant } from '#foundation';
 import type { Cue } from './dense/cue.ts';
 import type { FaultPlan, SinglePlan } from './fault-plan.ts';
-import { scenesOf } from './quorum/variant-scenes.ts';
 
 /** The faults of a run, as plain data. Windows follow each other, and dense steps overlap. With `scenes`, at least one window plays scenes. */
 export type Schedule =
@@ -74,7 +73,7 @@ export function scheduleOf(steps: readonly FaultStep[], { when, episodes }: Dens
     return { kind: 'dense', steps, when, ...(episodes !== undefined && { episodes }) };
   }
   invariant(steps.every(isWindowStep), 'a window has no field of a dense step');
-  const hasScenes = steps.some(({ plan }, window) => plan.on === 'quorums' && scenesOf(plan, window) !== undefined);
+  const hasScenes = steps.some(({ plan }) => plan.on === 'quorums' && plan.scenes !== undefined);
   return { kind: hasScenes ? 'scenes' : 'windows', steps };
 }
 

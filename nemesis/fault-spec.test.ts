@@ -36,8 +36,8 @@ describe('the list of faults on the command line', () => {
   test.each([
     ['partion', 'unknown kind of fault "partion"; did you mean "partition"?'],
     ['kill,', 'unknown kind of fault ""'],
-    ['quorums@n1', '"quorums@n1": the quorums change on all nodes; leave out "@n1"'],
-    ['quorums:fast', '"quorums:fast": quorums has no variants'],
+    ['quorum-change@n1', '"quorum-change@n1": the quorums change on all nodes; leave out "@n1"'],
+    ['quorum-change:fast', '"quorum-change:fast": quorum-change has no variants'],
     ['kill,none', 'unknown kind of fault "none"'],
     ['partition:brigde', 'unknown partition fault "brigde"; did you mean "bridge"?'],
     ['partition:constructor', 'unknown partition fault "constructor"'],
@@ -110,8 +110,9 @@ test('a custom fault from a definition is accepted by name, and is unknown witho
   expect(() => parseFaultSpecs('own', ['n1'])).toThrow('unknown kind of fault "own"');
 });
 
-test.each(['quorum-change', 'quorums'])('"%s" names the fault that stored files call quorums', (word) => {
-  expect(parseFaultSpecs(word, nodes)).toMatchObject([{ kind: 'quorums' }]);
+test('only "quorum-change" names the fault that stored files call quorums', () => {
+  expect(parseFaultSpecs('quorum-change', nodes)).toMatchObject([{ kind: 'quorums' }]);
+  expect(() => parseFaultSpecs('quorums', nodes)).toThrow('"quorums"');
 });
 
 test('a fault needs the capabilities of its kind, and a leader only if that is its target', () => {

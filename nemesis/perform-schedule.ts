@@ -17,7 +17,6 @@ import { absentFault } from './muted-fault.ts';
 import { OverlappingFaults } from './overlapping-faults.ts';
 import { NamedQuorums } from './quorum/named-quorums.ts';
 import { OldDataFault } from './quorum/old-data-fault.ts';
-import { scenesOf } from './quorum/variant-scenes.ts';
 import { mixedQuorums } from './scenes/mixed-settings.ts';
 import type { SceneDraws } from './scenes/scene.ts';
 import { SceneSeries } from './scenes/scene-series.ts';
@@ -130,10 +129,8 @@ class Performer {
   }
 
   async #performStep(window: number, step: WindowStep, startNs: number): Promise<void> {
-    if (step.plan.on === 'quorums') {
-      const draws = this.#cluster.gate === undefined ? step.plan.scenes : scenesOf(step.plan, window);
-      if (draws !== undefined) return step.isMuted === true ? undefined : this.#playScenes(window, step.plan, draws);
-    }
+    if (step.plan.on === 'quorums' && step.plan.scenes !== undefined)
+      return step.isMuted === true ? undefined : this.#playScenes(window, step.plan, step.plan.scenes);
     const found = await this.#findFault(step.plan);
     if (found === null) {
       this.#actions.record(plannedKind(step.plan), { phase: 'no-target', window, plan: step.plan });

@@ -10,8 +10,6 @@ export interface QuorumFamily {
   readonly nodes: number;
   /** How many of the first nodes serve clients. They never vote, but a quorum can act only with one of them. Absent: each node does both. */
   readonly frontNodes?: number;
-  /** The earlier name of `frontNodes`, which only `withProposers` sets. */
-  readonly proposers?: number;
   isPhase1(set: NodeSet): boolean;
   /** Phase 2 of a classic round. */
   isClassic(set: NodeSet): boolean;
@@ -54,11 +52,6 @@ export function withFrontNodes(acceptors: QuorumFamily, frontNodes: number): Quo
     fast: withOne((set) => acceptors.isFast(set)),
   });
   return { ...family, frontNodes };
-}
-
-/** The earlier name of `withFrontNodes`. */
-export function withProposers(acceptors: QuorumFamily, proposers: number): QuorumFamily {
-  return proposers === 0 ? acceptors : { ...withFrontNodes(acceptors, proposers), proposers };
 }
 
 /** The sets that are a quorum of `one` or of `other`, which have the same nodes. */

@@ -32,7 +32,6 @@ export {
   type QuorumFamily,
   type QuorumTest,
   withFrontNodes,
-  withProposers,
 } from './family.ts';
 export {
   fromLamport,

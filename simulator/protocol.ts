@@ -50,14 +50,8 @@ export type SimulationRequest = Readonly<{
   restsIdleMonitors?: boolean;
   /** Whether the own classes of a JVM get probes, which gives it functions but changes its run (default: false). */
   weavesClasses?: boolean;
-  /** Whether programs get the cache of the loader with its real size, as in runs before the model 6 (default: false). */
-  hasRealLoaderCache?: boolean;
   /** Whether faults can hit reads at an offset, which otherwise run without a stop (default: false). */
   failsReads?: boolean;
-  /** Whether pages stay dirty after a failed sync, as in runs before the model 7 (default: false). */
-  keepsFailedPages?: boolean;
-  /** Whether containers have no process ids of their own, and keep /dev and /etc/hosts over a restart, as in runs before the model 9 (default: false). */
-  sharesProcessIds?: boolean | undefined;
   /** Whether a new name survives a power failure only after a sync of its folder (default: false). */
   needsFolderSync?: boolean | undefined;
   /** As in `System`. */
@@ -219,8 +213,8 @@ export type SimulationEnd = Readonly<{
   cpuMs: number;
   /** The resident memory of the supervisor after each simulated minute, and at the end. */
   memoryBytes: readonly number[];
-  /** The most memory that a node has touched during its first start. Runs of earlier releases lack it. */
-  startBytes?: number;
+  /** The most memory that a node has touched during its first start. */
+  startBytes: number;
   /** The programs that ran, and the files outside the run that they opened for reading. */
   files: readonly string[];
   /** Only with `listsSeen`: the paths outside the run whose status they asked for. */

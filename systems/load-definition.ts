@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import {
   composeSources,
+  customWorkloadsOf,
   type DefinedRunPlan,
   definitionIn,
   isMaelstromSource,
@@ -13,9 +14,10 @@ import {
   testedDefinition,
   withChecksOf,
 } from '#definitions';
-import { moduleUrl, nearestWord, orElse, type Secrets, UsageError } from '#foundation';
+import { importDefault, moduleUrl, nearestWord, orElse, type Secrets, UsageError } from '#foundation';
 import { partialResults } from '#harness/report';
 import { findDefinition, type RunFiles } from '#harness/stored';
+import { upgradeCustomWorkloads } from '#upgrade';
 import { knownSystems } from './known-systems.ts';
 import { spokenDefinition } from './spoken-definition.ts';
 
@@ -93,6 +95,17 @@ export function storedSource(files: RunFiles, source: string): string {
   if (found.startsWith(`${files.project}/`))
     process.stderr.write(`${source} is not here, so the copy in ${files.project} is used; --system names another.\n`);
   return found;
+}
+
+/**
+ * The custom workloads of a stored run, from its `storedSource`. No node starts, so the other keys of a module are not checked.
+ * @throws UsageError
+ */
+export async function storedWorkloads(source: string): Promise<ReturnType<typeof customWorkloadsOf>> {
+  const isModule = !Object.hasOwn(knownSystems, source) && existsSync(source) && !/\.(ya?ml|json)$/i.test(source);
+  return isModule
+    ? upgradeCustomWorkloads((await importDefault(source, 'definition')).exported)
+    : customWorkloadsOf((await loadDefinition(source)).definition);
 }
 
 function unknownSystem(source: string): string {

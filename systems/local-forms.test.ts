@@ -130,9 +130,3 @@ test.each([
   const system = await loadSystem('redis');
   expect(() => planTests(system, { environment: 'process', ...request })).toThrow(sentence);
 });
-
-test("the processes of a user's definition still run with --image", async () => {
-  const system = await loadSystem(join(import.meta.dirname, '../examples/systems/my-kv-process.yaml'));
-  const request = { environment: 'process', image: 'my-kv:1' };
-  expect(planTests(system, request)[0]?.plan.environment).toBe('process');
-});

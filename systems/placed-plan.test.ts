@@ -21,7 +21,6 @@ test.each([
   ['docker', {}, 'sim', ownImage],
   ['docker', { image: 'kv:2' }, 'sim', 'kv:2'],
   ['process', {}, 'sim', null],
-  ['process', { image: 'kv:2' }, 'sim', null],
   ['sim', { image: ownImage }, 'docker', null],
   ['sim', { image: 'kv:2' }, 'docker', 'kv:2'],
 ])('a plan from %s with %o runs in %s with the image %s', (from, more, environment, image) => {

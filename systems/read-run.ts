@@ -1,9 +1,8 @@
 import { realpathSync } from 'node:fs';
-import { checkJournals, type PaxosRunPlan, paxosProfile, withCurrentFields } from '#cluster-node/system';
+import { checkJournals, type PaxosRunPlan, paxosProfile } from '#cluster-node/system';
 import {
   type CheckedClaims,
   checkRunClaims,
-  customWorkloadsOf,
   type DefinedRunPlan,
   definedProfile,
   isMaelstromSource,
@@ -15,7 +14,7 @@ import type { RepeatableRun } from '#harness/search';
 import { type RunFiles, readPlan, runFiles } from '#harness/stored';
 import type { QuorumSystem } from '#quorums';
 import { marksDefinition, marksName } from '#workloads';
-import { controller, loadDefinition, storedSource } from './load-definition.ts';
+import { controller, storedSource, storedWorkloads } from './load-definition.ts';
 
 /** A stored run, with the tools that its system has for it. */
 export type RunWithTools = JudgedRun &
@@ -32,7 +31,7 @@ export type RunWithTools = JudgedRun &
 export function readRun(files: RunFiles): RunWithTools {
   const stored = readPlan(files);
   if ('system' in stored) return definedRun(files, stored as DefinedRunPlan);
-  const plan = withCurrentFields(stored);
+  const plan = stored as PaxosRunPlan;
   return {
     files,
     plan,
@@ -53,14 +52,14 @@ export function repeatableRun(
 }
 
 function definedRun(files: RunFiles, plan: DefinedRunPlan): RunWithTools {
-  const { ownOperations, markedWrite, settled } = plan.system;
+  const { ownOperations, markedWrite } = plan.system;
   const custom = async () =>
     (ownOperations ?? markedWrite) !== undefined
       ? {
           ...(ownOperations && storedOwnWorkload(ownOperations)),
           ...(markedWrite !== undefined && { [marksName]: marksDefinition(markedWrite) }),
         }
-      : customWorkloadsOf((await loadDefinition(storedSource(files, plan.system.source), { settled })).definition);
+      : storedWorkloads(storedSource(files, plan.system.source));
   const profile = definedProfile(plan, custom, controller);
   const run = { files, plan, profile: isMaelstromSource(profile.source) ? maelstromProfile(plan, profile) : profile };
   return {

@@ -35,7 +35,7 @@ function retestedSystem(old: Planned, now: Planned, { alarms, assertions }: Stor
   const { source: _source, quorums: _quorums, changeTo: _changeTo, hasOwnWorkload: _own, ...declared } = now;
   const dropped = old.alarms.filter((entry) => !now.alarms.includes(entry));
   // An alarm that only the old definition has keeps its exceptions.
-  const allowed = [...(now.allowedAlarms ?? []), ...(dropped.length > 0 ? (old.allowedAlarms ?? []) : [])];
+  const allowed = [...now.allowedAlarms, ...(dropped.length > 0 ? old.allowedAlarms : [])];
   return {
     ...kept,
     ...declared,

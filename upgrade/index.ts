@@ -6,10 +6,14 @@
  * Invariant: it changes no file, adds only what follows from the stored data, and leaves today's data as it is.
  */
 
+export { upgradeBundledFaults } from './bundled-faults.ts';
 export { upgradeCertificate } from './certificate.ts';
+export { upgradeCustomWorkloads } from './custom-workloads.ts';
 export { upgradeEpisodeList, upgradeEpisodeName } from './episode-names.ts';
 export { upgradeFacts } from './facts.ts';
 export { upgradeHistory } from './history.ts';
 export { upgradeObservations } from './observations.ts';
 export { upgradePlan } from './plan.ts';
 export { upgradeRequestName, upgradeRequestNames } from './request-names.ts';
+export { upgradeScenario } from './scenario.ts';
+export { upgradeSimulation } from './simulation.ts';

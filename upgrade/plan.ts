@@ -1,5 +1,6 @@
 import type { StoredPlan } from '#harness/plan';
 import { declaredNames, type FaultPlan } from '#nemesis';
+import { upgradeSystemAndFaults } from './system-and-faults.ts';
 
 /** Each release that changed a rule added one of these to its plans of version 1. They tell what a stored run has done. */
 const switches = [
@@ -30,7 +31,7 @@ const firstAppend: StoredPlan['append'] = { keysInUse: 10, appendsPerKey: 128, m
 
 /** A stored plan with today's fields. It runs by today's rules. */
 export function upgradePlan(stored: object): StoredPlan {
-  const fields = Object.entries(stored).filter(([name]) => !droppedFields.includes(name));
+  const fields = Object.entries(upgradeSystemAndFaults(stored)).filter(([name]) => !droppedFields.includes(name));
   const plan = withRoles(Object.fromEntries(fields) as AnyPlan);
   return {
     ...plan,

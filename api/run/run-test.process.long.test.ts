@@ -23,7 +23,7 @@ test('a definition may be an object, with its settings and custom workloads', as
       settings: { ticket: '1' },
       ready: async () => true,
       workloads: { draw: (_at, { ticket }) => ({ perform: async () => ticket }) },
-      ownWorkloads: {
+      customWorkloads: {
         draw: { next: () => ({ f: 'draw' }), check: (history) => [`got ${String(history.at(-1)?.value)}`] },
       },
     },

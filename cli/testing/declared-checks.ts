@@ -199,7 +199,6 @@ export const keysWithoutChecks: Readonly<Record<string, readonly string[]>> = {
   ],
   'excuses findings of hunts, which search/excuses.long.test.ts crosses with each command': ['known'],
   'has its own broken applications, in definitions/marks': ['marks'],
-  'is an earlier name of a key with rows': ['ownFaults', 'ownWorkloads'],
 };
 
 /** Simulates the store with the key, and expects one of the exit statuses. */

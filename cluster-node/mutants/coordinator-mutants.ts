@@ -169,6 +169,6 @@ export const coordinatorMutants: readonly Mutant[] = [
 ];
 
 /** Picks as soon as there is one report, without waiting for more. */
-export function pickAtOnce(...[reports, , from, rounds]: Parameters<Rules['decide']>): ReturnType<Rules['decide']> {
+function pickAtOnce(...[reports, , from, rounds]: Parameters<Rules['decide']>): ReturnType<Rules['decide']> {
   return reports.size === 0 ? 'wait' : pickValue(reports, from, rounds);
 }

@@ -1,7 +1,6 @@
 import type { NodeSet, QuorumFamily } from '#quorums';
 import type { Effect } from './effects.ts';
 import type { ChosenEntry, VoteEntry } from './messages.ts';
-import { type CutVotes, cutByInstance } from './phase1b-parts.ts';
 import type { JournalRecord } from './records.ts';
 import { lastStep, type Round } from './round.ts';
 import type { Step } from './step.ts';
@@ -56,8 +55,6 @@ export type AcceptorRules = Readonly<{
   repeatsReport(round: Round, highest: Round): boolean;
   /** The maximum number of votes in one 1b message. A frame can hold this many maximum-size commands, plus as many decisions. */
   votesPerPart: number;
-  /** Splits the votes of a 1b into messages. */
-  cutVotes: CutVotes;
   /** The first instance that an acceptor considers for the next proposal, after a fast vote in `instance`. */
   nextFastPlace(instance: number): number;
   /**
@@ -83,7 +80,6 @@ export const acceptorRules: AcceptorRules = {
   report: (votes, chosen) => ({ votes, chosen }),
   repeatsReport: (round, highest) => highest <= lastStep(round),
   votesPerPart: 16,
-  cutVotes: cutByInstance,
   nextFastPlace: (instance) => instance + 1,
   openRound: (any, promised, led) => (any !== null && any.round >= promised && any.round >= led ? any : null),
 };

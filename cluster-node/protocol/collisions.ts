@@ -171,7 +171,8 @@ export class Collisions {
   /** Asks the acceptors that have neither reported nor been asked. `due`: those whose vote will be a report without a request. */
   #ask(recovery: Recovery, due: NodeSet, step: Step): void {
     const { round, instance, reporters } = recovery;
-    const asked = this.#rules.askedForReports(recovery.unasked & ~reporters, due);
+    // A request would cost those a sync, and arrive after their vote.
+    const asked = recovery.unasked & ~reporters & ~due;
     recovery.unasked &= ~asked;
     broadcastExcept(~asked, this.#rounds.nodes, { kind: 'phase1a-instance', round, instance }, step);
   }

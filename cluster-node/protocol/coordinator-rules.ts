@@ -5,7 +5,6 @@ import { decide, type Pick, type Reports } from './decide.ts';
 import type { MessageOf } from './messages.ts';
 import { nextNumber, type Round, roundStep, withStep } from './round.ts';
 import type { Rounds } from './rounds.ts';
-import { settlesCollisions } from './settles-collisions.ts';
 import type { Step } from './step.ts';
 import type { Vote } from './value.ts';
 
@@ -33,8 +32,6 @@ export type CoordinatorRules = Readonly<{
    * protocol.md 2.3.
    */
   decide(reports: Reports, round: Round, from: Round, rounds: Rounds): Pick | 'wait';
-  /** Can every collision be recovered while only `answering` answer? Then a leader keeps its fast round. protocol.md 4.9. */
-  settlesCollisions(answering: NodeSet, quorums: QuorumFamily): boolean;
   /**
    * The nodes whose votes a coordinator waits for before it treats a collision as certain. `answering`: the nodes that
    * answer its heartbeats; `voting`: the nodes that have just voted, if commands are waiting for each other. Once these form
@@ -42,24 +39,10 @@ export type CoordinatorRules = Readonly<{
    */
   awaited(answering: NodeSet, voting: NodeSet, quorums: QuorumFamily): NodeSet;
   /**
-   * The acceptors that a recovery asks for a report now. `missing`: those that have neither reported nor been asked; `due`: those
-   * that are expected to vote in the instance. A request would cost them a sync and arrive after their vote.
-   */
-  askedForReports(missing: NodeSet, due: NodeSet): NodeSet;
-  /** The nodes that get the votes of a recovery besides the coordinator. `waiting`: those whose commands wait for it. */
-  recoveryListeners(waiting: NodeSet): NodeSet;
-  /**
-   * Is a command that lost an instance of the fast round proposed again? `isInHand`: it is executed, or a recovery may choose it in
-   * another instance. An acceptor that votes for it once more would leave a hole that delays all later commands.
-   */
-  proposesAgain(isInHand: boolean): boolean;
-  /**
    * Does a vote in a round of this coordinator count as a report for the recovery of its instance? Its sender must never vote below
    * the round of the recovery again. protocol.md 4.4.
    */
   isReport(vote: Vote): boolean;
-  /** Does a leader announce a decision of its round that another node reports? `isKnown`: the leader has already learned it. */
-  announcesReported(isKnown: boolean): boolean;
   /** The round in which a collision of the fast round `round` is recovered. */
   recoveryRound(round: Round): Round;
   /**
@@ -69,8 +52,6 @@ export type CoordinatorRules = Readonly<{
   beginsAfterNack(isEstablished: boolean): boolean;
   /** Is a leader protected from elections that cannot succeed, while only `answering` answer it? protocol.md 4.9. */
   isIrreplaceable(answering: NodeSet, quorums: QuorumFamily): boolean;
-  /** Does a leader check with an extra heartbeat that enough nodes are up, before it replaces its own round? protocol.md 4.11. */
-  checksBeforeNewRound(): boolean;
   /** The n of the next round, above those of `seen` and with the quorums of `setting`. */
   nextNumber(seen: readonly Round[], setting: number): number;
   /**
@@ -87,11 +68,6 @@ export type CoordinatorRules = Readonly<{
    * Does node `self` lead in its next round without waiting for promises? `isNew`: it has no journal and knows of no round.
    */
   leadsUnasked(self: number, isNew: boolean): boolean;
-  /**
-   * Does a candidate ask its own acceptor for a promise? `wouldLead`: that promise is the only one that it still needs.
-   * Otherwise a node that has missed some heartbeats could depose a working leader, often with no node able to replace it.
-   */
-  asksItself(wouldLead: boolean): boolean;
   /** Do the promises of `reporters` suffice to lead? `followsNack`: a nack refused the previous round. */
   mayLead(reporters: NodeSet, quorums: QuorumFamily, followsNack: boolean): boolean;
   /**
@@ -123,22 +99,15 @@ export const coordinatorRules: CoordinatorRules = {
   reporter: (sender) => sender,
   isComplete: (missing) => missing === 0,
   decide,
-  settlesCollisions,
   awaited: (answering, voting, quorums) => (quorums.isFast(voting) ? voting : answering),
-  askedForReports: (missing, due) => missing & ~due,
-  recoveryListeners: (waiting) => waiting,
-  proposesAgain: (isInHand) => !isInHand,
   isReport: ({ round }) => roundStep(round) === 1,
-  announcesReported: (isKnown) => !isKnown,
   recoveryRound: (round) => withStep(round, 2),
   beginsAfterNack: (isEstablished) => isEstablished,
   isIrreplaceable: (answering, quorums) => !quorums.isPhase1(answering),
-  checksBeforeNewRound: () => true,
   nextNumber,
   settledThrough: (chosenThrough) => chosenThrough,
   phase1Families: (settings) => settings,
   leadsUnasked: () => false,
-  asksItself: (wouldLead) => wouldLead,
   mayLead: (reporters, quorums) => quorums.isPhase1(reporters),
   finishesThrough: (lastUsed) => lastUsed,
   anyFrom: (next) => next,

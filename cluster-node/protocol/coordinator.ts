@@ -291,7 +291,8 @@ export class Coordinator {
     if (this.#mode === 'fast') {
       for (const loser of lost) {
         if (loser === noOp || this.#learner.isWaiting(loser)) continue;
-        if (this.#rules.proposesAgain(isExecuted(loser) || this.#isBeingRecovered(loser))) this.#propose(loser, step);
+        // An acceptor that votes once more for a command that is in hand would leave a hole, which delays all later commands.
+        if (!isExecuted(loser) && !this.#isBeingRecovered(loser)) this.#propose(loser, step);
       }
     }
     if (this.#mode === 'draining' && this.#proposals.isEmpty) this.#open(step);
@@ -370,7 +371,8 @@ export class Coordinator {
   #pick(instance: number, basis: PickBasis, step: Step): void {
     const value = this.#picking.pick(instance, basis, step);
     if (value === null) return this.stepDown(step);
-    const homes = this.#rules.recoveryListeners(this.#fastStep.homes.waitingFor(instance));
+    // The nodes whose commands wait for a recovery get its votes too.
+    const homes = this.#fastStep.homes.waitingFor(instance);
     this.#proposals.send(instance, basis.round, value, step, homes);
   }
 

@@ -100,8 +100,7 @@ export class Decisions {
   #announceReported(reported: readonly ChosenEntry[], step: Step): void {
     const { coordinator, learner } = this.#roles;
     const entries = reported.filter(
-      ([instance]) =>
-        instance > coordinator.recoveredThrough && this.#rules.announcesReported(learner.isChosen(instance)),
+      ([instance]) => instance > coordinator.recoveredThrough && !learner.isChosen(instance),
     );
     if (entries.length === 0) return;
     const message: Message = { kind: 'chosen', entries, next: learner.highestSeen + 1 };

@@ -6,6 +6,7 @@ import type { Learner } from './learner.ts';
 import type { Round } from './round.ts';
 import type { Rules } from './rules.ts';
 import type { Settled } from './settled.ts';
+import { settlesCollisions } from './settles-collisions.ts';
 import type { Step } from './step.ts';
 
 /** The heartbeats of a leader. Their answers show whether it can still get anything decided. protocol.md 4.9. */
@@ -86,7 +87,6 @@ export class Heartbeats {
       this.#checkedAtMs = null;
       return false;
     }
-    if (!this.#rules.checksBeforeNewRound()) return true;
     if (isEnough(answering & this.#votes.after(step.nowMs - step.pace.tickMs))) return true;
     if (this.#checkedAtMs === null) {
       this.#checkedAtMs = step.nowMs;
@@ -106,12 +106,7 @@ export class Heartbeats {
 
   #mayDecide(answering: NodeSet, quorums: QuorumFamily, isFast: boolean): boolean {
     if (!quorums.isClassic(answering)) return false;
-    return (
-      !isFast ||
-      quorums.isFast(answering) ||
-      quorums.isPhase1(answering) ||
-      this.#rules.settlesCollisions(answering, quorums)
-    );
+    return !isFast || quorums.isFast(answering) || quorums.isPhase1(answering) || settlesCollisions(answering, quorums);
   }
 
   #send(round: Round, step: Step): void {

@@ -78,7 +78,8 @@ export class PhaseOne {
    */
   ask(self: number | null, rounds: Rounds, step: Step): void {
     this.#askedAtMs = step.nowMs;
-    const waits = self !== null && !this.#rules.asksItself(this.#mayLead(this.reporters | (1 << self), rounds));
+    // Otherwise a node that has missed some heartbeats could depose a working leader, often with no node able to replace it.
+    const waits = self !== null && !this.#mayLead(this.reporters | (1 << self), rounds);
     this.#hasAskedItself = !waits;
     broadcastExcept(this.reporters | (waits ? 1 << self : 0), this.#nodes, this.#phase1a, step);
   }

@@ -25,7 +25,6 @@ export {
   type Fingerprint,
   type FingerprintMatch,
   matchFingerprint,
-  ScenarioByMessages,
   simulatedFingerprint,
 } from './counterexample/index.ts';
 export {

@@ -28,7 +28,6 @@ export type { PaxosRunPlan } from './plan/paxos-run-plan.ts';
 export { preparePaxosRun } from './plan/prepare-paxos-run.ts';
 export { askedVariants, variantNames } from './plan/protocol-variants.ts';
 export { wantedMutants } from './plan/wanted-mutants.ts';
-export { withCurrentFields } from './plan/with-current-fields.ts';
 export { type BreakTarget, printedTarget } from './replay/break/break-target.ts';
 export { breakResultText, nothingToBreak, sweepsText, targetSvg, targetsText } from './replay/break/break-text.ts';
 export { targetInFile, targetsOf } from './replay/break/find-targets.ts';

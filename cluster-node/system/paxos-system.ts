@@ -1,12 +1,5 @@
 import { posix } from 'node:path';
-import {
-  currentRulesVersion,
-  defaultProtocolOptions,
-  type ProtocolOptions,
-  type ReadMode,
-  type RoundsBy,
-  type RulesVersion,
-} from '#cluster-node';
+import { defaultProtocolOptions, type ProtocolOptions, type ReadMode, type RoundsBy } from '#cluster-node';
 import { fileAsRun } from '#foundation';
 import type { System } from '#interfaces';
 import { equalNodes } from '#nemesis';
@@ -29,8 +22,6 @@ export type PaxosSettings = Readonly<{
   mutant: string | null;
   /** Absent: the default ones. */
   variants?: ProtocolOptions;
-  /** Absent: the current one. */
-  rulesVersion?: RulesVersion;
   takesSnapshots?: boolean;
 }>;
 
@@ -93,13 +84,12 @@ function placeArguments(start: PaxosStart, nodes: readonly string[]): readonly s
 
 function ruleArguments(settings: PaxosSettings): string[] {
   const { protocol, quorums, onBrokenPick, reads, unsafeQuorums, mutant } = settings;
-  const { rulesVersion = currentRulesVersion, variants = defaultProtocolOptions } = settings;
+  const { variants = defaultProtocolOptions } = settings;
   return [
     ...flags({ protocol, ...quorumOptions(quorums), 'on-broken-pick': onBrokenPick, reads, mutant }),
     ...flags(
       Object.fromEntries(variantOptions(variants).map(([name, value]) => [name, value === true ? null : value])),
     ),
-    ...(rulesVersion === currentRulesVersion ? [] : ['--rules-version', String(rulesVersion)]),
     ...(unsafeQuorums ? ['--unsafe-quorums'] : []),
   ];
 }

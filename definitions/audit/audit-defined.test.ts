@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { equalNodes } from '#nemesis';
+import { equalNodes, timesOf } from '#nemesis';
 import { type AuditedPlan, auditDefined } from './audit-defined.ts';
 
 test.each([
@@ -13,7 +13,14 @@ test.each([
     nemesis: 'none',
     faultKinds: [],
     schedule: { kind: 'windows', steps: [] },
-    system: { ...system, hasLeader: reports, hasDigest: reports, claims: { file: null } },
+    system: {
+      ...system,
+      hasLeader: reports,
+      hasDigest: reports,
+      claims: { file: null },
+      allowedAlarms: [],
+      times: timesOf({}),
+    },
   };
   const { notJudged } = await auditDefined(plan, [], []);
   expect(notJudged.filter((note) => note.includes('does not report them'))).toEqual(notes);

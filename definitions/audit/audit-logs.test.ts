@@ -17,6 +17,7 @@ async function audited(text: string, run: Partial<LoggedRun>, limitBytes?: numbe
   const { alarms, findings } = await auditLogs(files, {
     ...equalNodes(['n1', 'n2']),
     alarms: [],
+    allowedAlarms: [],
     faults: [],
     ops: [],
     ...run,
@@ -35,10 +36,6 @@ test('the first report of a kind is quoted', async () => {
     '2 lost pages',
     'invalid: n1 has a data race in line 2 of its log: WARNING: DATA RACE',
   ]);
-});
-
-test('a run of an earlier release keeps its rule', async () => {
-  expect(await audited(log, { alarms: [...alarms, 'start'] })).toEqual(['started']);
 });
 
 test('allowed lines are no violation, but are mentioned', async () => {
@@ -69,6 +66,7 @@ test('a log names the terms that its node has led', async () => {
   const { leaders } = await auditLogs(files, {
     ...equalNodes(['n1', 'n2']),
     alarms: [],
+    allowedAlarms: [],
     faults: [],
     ops: [],
     leaderLog: 'became leader at term',

@@ -4,7 +4,6 @@ import type { AuditFinding, CollectedNode, NodesInRoles, SystemAudit } from '#in
 import { mayFailMappedFiles } from '#nemesis';
 import { processEndAlarm } from '../nodes/named-processes.ts';
 import type { PlannedDefinition } from '../planned-definition.ts';
-import { plannedRules } from '../planned-rules.ts';
 import { forEachLine } from './for-each-line.ts';
 import { logPattern } from './log-pattern.ts';
 import { ReportLines } from './report-lines.ts';
@@ -12,7 +11,7 @@ import { termAfter } from './term-after.ts';
 import { type LineReader, TrueReadings } from './true-readings.ts';
 
 /** `faults`: those of the schedule, such as `disk:full`. `timeoutMs`: for the search of a thousand lines (default: 30 s). */
-export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'leaderLog' | 'hidesAfterJudging'> &
+export type LoggedRun = Pick<PlannedDefinition, 'alarms' | 'allowedAlarms' | 'leaderLog'> &
   Pick<NodesInRoles, 'roles'> &
   Readonly<{ faults: readonly string[]; ops: readonly Op[]; timeoutMs?: number; secrets?: Secrets | undefined }>;
 
@@ -34,9 +33,7 @@ export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun)
 async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<LogAudit> {
   if (log === null) return { alarms: [], findings: [], leaders: [] };
   const { secrets, timeoutMs = 30_000 } = run;
-  const { hidesAfterJudging } = plannedRules(run);
-  const read = lineReader(run, node);
-  const readings = hidesAfterJudging ? new TrueReadings(log, secrets, () => lineReader(run, node)) : null;
+  const readings = new TrueReadings(log, secrets, () => lineReader(run, node));
   const messages = new Set<string>();
   const crashes = new Map<string, Readonly<{ quoted: string; lines: ReportLines }>>();
   const allowedLines = [] as string[];
@@ -44,7 +41,7 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
   let number = 0;
   const isSearched = await forEachLine(log, timeoutMs, (line, place) => {
     ({ number } = place);
-    const { term, sign } = readings?.of(line, place) ?? read([line], place);
+    const { term, sign } = readings.of(line, place);
     if (term !== null) leaders.push({ node, ...term, line: number, source: `in line ${number} of its log` });
     if (sign === null) {
       for (const { lines } of crashes.values()) lines.follow(number, line);
@@ -68,11 +65,11 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
       lines: lines.finish(),
     }),
   );
-  if (readings?.hasGaps === true) {
+  if (readings.hasGaps) {
     const sentence = `the run ended before the log of ${node} was searched, and some of its lines lack their secrets; make the run again`;
     findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence });
   }
-  if (isSearched) readings?.store();
+  if (isSearched) readings.store();
   else {
     const sentence = `the search of the log of ${node} took too long at line ${number}; simplify the patterns in "alarms" and "allowedAlarms"`;
     findings.push({ row: 'a log was not searched', verdict: 'unknown', sentence, isComplaint: true });
@@ -129,11 +126,8 @@ function lineReader(
 /** Reads the lines of one log in their order. `isStart`: the text is no later part of a long line. */
 function signReader(run: LoggedRun, node: string): (line: string, isStart: boolean) => Sign | null {
   const { allowedAlarms, faults, ops } = run;
-  const { searchesCrashes, hasAlarmPatterns } = plannedRules(run);
-  const alarms = [...run.alarms, processEndAlarm].map((entry) =>
-    hasAlarmPatterns ? logPattern(entry) : (line: string) => line.includes(entry),
-  );
-  const allowed = (allowedAlarms ?? []).map(logPattern);
+  const alarms = [...run.alarms, processEndAlarm].map(logPattern);
+  const allowed = allowedAlarms.map(logPattern);
   const mayExit = run.roles.some(({ nodes, restarts }) => restarts === true && nodes.includes(node));
   const excused: readonly string[] = [
     ...(faults.some(mayFailMappedFiles) ? [busError] : []),
@@ -142,7 +136,7 @@ function signReader(run: LoggedRun, node: string): (line: string, isStart: boole
   const reportIn = crashReader();
   const isEcho = echoTest(ops);
   return (line, isStart) => {
-    const report = searchesCrashes && isStart ? reportIn(line) : null;
+    const report = isStart ? reportIn(line) : null;
     const isAlarm = alarms.some((matches) => matches(line));
     if (!isAlarm && (report === null || excused.includes(report.what) || isEcho(report.text))) return null;
     if (allowed.some((matches) => matches(line))) return 'allowed';

@@ -12,7 +12,7 @@ function logged(parts: readonly string[], secrets: Secrets, rules: Partial<Logge
   const folder = testFolder('true-readings-');
   const log = join(folder, 'node.log');
   writeFileSync(log, parts.map((part) => hiddenLog(part, secrets, log)).join(''));
-  const run = { alarms: [], allowedAlarms: [], roles: [], faults: [], ops: [], hidesAfterJudging: true, ...rules };
+  const run = { alarms: [], allowedAlarms: [], roles: [], faults: [], ops: [], ...rules };
   return {
     log,
     stored: () =>
@@ -44,7 +44,6 @@ test.each([
   const first = await audit({ KEY });
   expect(first).toMatchObject(expected);
   expect(await audit()).toEqual(first);
-  expect(await logged(parts, { KEY }, { ...rules, hidesAfterJudging: false }).audit()).not.toMatchObject(expected);
 });
 
 test('the hidden lines of a killed run accuse nobody, and do not pass', async () => {
@@ -72,7 +71,7 @@ test('claims are read from the true lines', async () => {
   const { log } = logged([`${line}\n`], secrets);
   const parts: unknown = [
     { files: { log }, saveLog: async () => {} },
-    { claims: { file: null }, secrets, hidesAfterJudging: true },
+    { claims: { file: null }, secrets },
   ];
   const output = new NodeLog(...(parts as ConstructorParameters<typeof NodeLog>));
   await output.saveOutput();

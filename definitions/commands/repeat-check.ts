@@ -14,7 +14,6 @@ export type RepeatedCheck = Readonly<{
   scriptOf: (history: string) => string;
   withinMs: number;
   secrets: Secrets;
-  hidesAfterJudging?: boolean;
 }>;
 
 /** A job that a fault has interrupted may run again some seconds later. A check that came at once would pass before that harm is done. */
@@ -65,11 +64,11 @@ export async function repeatCheck(
 function trueHistory(
   stored: string,
   ops: readonly Op[],
-  { secrets, hidesAfterJudging = false }: RepeatedCheck,
+  { secrets }: RepeatedCheck,
 ): Disposable & Readonly<{ path: string }> {
   const hidden = ops.map(opHider(secrets));
   const hasSecret = hidden.some((op, at) => op !== ops[at]);
-  const folder = hasSecret && hidesAfterJudging ? new PrivateFolder(tmpdir(), dirname(dirname(stored))) : null;
+  const folder = hasSecret ? new PrivateFolder(tmpdir(), dirname(dirname(stored))) : null;
   const path = folder === null ? stored : join(folder.path, 'history.json');
   writeFileSync(path, historyText(ops));
   return {

@@ -14,7 +14,6 @@ import { repeatCheck } from '../commands/repeat-check.ts';
 import { customFaultsOf, withoutSecrets } from '../custom-faults.ts';
 import { attemptAction } from '../defined-actions.ts';
 import type { Settings, SystemDefinition } from '../definition.ts';
-import { type PlannedRules, plannedRules } from '../planned-rules.ts';
 import { changeMethodOf } from '../quorums/change-method.ts';
 import { clusterQuorums } from '../quorums/cluster-quorums.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
@@ -54,8 +53,8 @@ export type DefinedSystemParts = NodesInRoles &
     everyNode?: NodesInRoles | undefined;
     changeTo?: QuorumSystem | undefined;
     portOf?: NonNullable<System['portOf']>;
-    /** Default: those of earlier releases. */
-    rules?: PlannedRules;
+    /** Whether other nodes stand in for one that refuses a client as a follower (default: it has to answer itself). */
+    acceptsFollowers?: boolean;
     /** Those that the definition does not declare (default: none). */
     secrets?: Secrets;
     /** Default: none. */
@@ -73,10 +72,8 @@ export type SystemState = NodePlaces &
     requests: SentRequests;
     /** The latest command of each node, as it was filled in. */
     commands: Map<string, string>;
-    rules: PlannedRules;
     variables: Settings;
     secrets: Secrets;
-    hidesAfterJudging: boolean;
     roleOf: (node: string) => SystemDefinition;
     servesClients: (address: NodeAddress) => boolean;
     askDigest: (address: NodeAddress) => Promise<StateDigest>;
@@ -88,7 +85,7 @@ const logMegabytesDefault = 256;
 /** A system as the harness runs it, from its definition and the settings of a run. @throws UsageError when a secret is not set */
 export function definedSystem(given: DefinedSystemParts): System {
   const state = systemState(given);
-  const { parts, name, definition, secrets, hidesAfterJudging } = state;
+  const { parts, name, definition, secrets } = state;
   const setups = nodeSetups(state);
   return {
     name,
@@ -105,7 +102,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     allowedExits: definition.allowedExits ?? [],
     logBytes: (definition.logMegabytes ?? logMegabytesDefault) * 2 ** 20,
     secrets,
-    ...(hidesAfterJudging && { hidesAfterJudging, allowedAssertions: definition.allowedAssertions ?? [] }),
+    allowedAssertions: definition.allowedAssertions ?? [],
     hidesClocks: true,
     possibleImages: () => possibleImages(definition, parts.settings, parts.image),
     ...(parts.portOf !== undefined && { portOf: parts.portOf }),
@@ -115,13 +112,13 @@ export function definedSystem(given: DefinedSystemParts): System {
       definition.askSettings?.({ ...state.at(first), ...(removed && { removed }) }),
     ...probesAndClients(state),
     ...checkAtEnd(state),
-    ...ownFaults(state),
+    ...declaredFaults(state),
     ...setups,
   };
 }
 
 function systemState(given: DefinedSystemParts): SystemState {
-  const { name, definition, quorums = null, rules = plannedRules({}), everyNode } = given;
+  const { name, definition, quorums = null, everyNode } = given;
   const parts = { ...given, ...everyNode, settings: { ...given.settings, ...quorumSettings(quorums) } };
   const variables = readSecrets(name, definition);
   const secrets = { ...parts.secrets, ...variables };
@@ -139,10 +136,8 @@ function systemState(given: DefinedSystemParts): SystemState {
     next,
     requests,
     commands: new Map(),
-    rules,
     variables,
     secrets,
-    hidesAfterJudging: rules.hidesAfterJudging && Object.keys(secrets).length > 0,
     roleOf: (node) => declaredRoleOf(parts, node).definition,
     servesClients: ({ node }) => declaredRoleOf(parts, node).servesClients,
     askDigest: async (address) => digestOf(await digest?.(places.at(address), settings), secrets),
@@ -219,7 +214,7 @@ function probesAndClients(state: SystemState): Pick<System, 'connect' | 'status'
 }
 
 function connector(
-  { parts, definition, secrets, rules, directory, servesClients }: SystemState,
+  { parts, definition, secrets, directory, servesClients }: SystemState,
   open: (address: NodeAddress, workload: string) => Promise<WitnessedSession>,
 ): System['connect'] {
   const [firstWorkload = ''] = parts.workload.split(',');
@@ -235,11 +230,11 @@ function connector(
       receiptOf,
       ...handles,
       deniedWithOf: ({ deniedWith }: WitnessedSession) => deniedWith,
-      ...(rules.namesFailedNode && { lastTriedOf: ({ lastTried }: WitnessedSession) => lastTried }),
+      lastTriedOf: ({ lastTried }: WitnessedSession) => lastTried,
       declaresFollowers: definition.declaresFollowers === true,
       nodeCalled: (said) => directory.called(said)?.name ?? null,
     });
-  if (!rules.acceptsFollowers) return connect;
+  if (parts.acceptsFollowers !== true) return connect;
   const latest = new Map<string, NodeAddress>();
   return (home) => {
     const { node, cluster = [] } = home;
@@ -250,19 +245,18 @@ function connector(
   };
 }
 
-function checkAtEnd({ parts, settings, secrets, hidesAfterJudging, at }: SystemState): Pick<System, 'finalCheck'> {
+function checkAtEnd({ parts, settings, secrets, at }: SystemState): Pick<System, 'finalCheck'> {
   const check = finalCheckOf(parts.definition, parts.workload);
   if (check === null) return {};
   const run: NonNullable<System['finalCheck']>['run'] = (address, request) =>
-    repeatCheck(
-      { ...check, secrets, hidesAfterJudging, scriptOf: (history) => check.script(at(address), settings, history) },
-      request,
-    );
+    repeatCheck({ ...check, secrets, scriptOf: (history) => check.script(at(address), settings, history) }, request);
   return { finalCheck: { workload: check.workload, withinMs: check.withinMs, run } };
 }
 
-function ownFaults(state: SystemState): Pick<System, 'act' | 'members' | 'upgrade' | 'customFaults' | 'assignQuorums'> {
-  const { parts, definition, settings, secrets, rules, roleOf, actingAt, changingAt } = state;
+function declaredFaults(
+  state: SystemState,
+): Pick<System, 'act' | 'members' | 'upgrade' | 'customFaults' | 'assignQuorums'> {
+  const { parts, definition, settings, secrets, roleOf, actingAt, changingAt } = state;
   const { assignJoin, assignQuorums, upgraded } = state.next;
   return {
     act: (request) => {
@@ -270,11 +264,7 @@ function ownFaults(state: SystemState): Pick<System, 'act' | 'members' | 'upgrad
       return attemptAction(request, { definition: roleOf(request.at.node), settings, secrets, nodeAt });
     },
     ...(declaresMembers(definition) && {
-      members: {
-        startsFirst: (node) => roleOf(node).members?.startFirst === true,
-        asksItself: rules.asksLeavingMember,
-        assignJoin,
-      },
+      members: { startsFirst: (node) => roleOf(node).members?.startFirst === true, assignJoin },
     }),
     ...(parts.upgrade && { upgrade: upgradeOfNodes(parts, parts.upgrade, upgraded) }),
     customFaults: withoutSecrets(customFaultsOf(definition), secrets),

@@ -53,11 +53,10 @@ test('a secret may be one very long line', () => {
   expect(hiddenSecrets(`<${value}>`, among({}, { declared: [['bundle', value]] }))).toBe('<[bundle]>');
 });
 
-test('a run of an earlier release repeats with the secrets that it had', () => {
+test('declared values, pairs of a user and a password, and the options of tools are secrets', () => {
   const sources = { declared: [['login', 'first-one']], texts: ['redis-cli -h db -a second-one ping'] } as const;
-  const values = (isEarlier: boolean): readonly string[] =>
-    Object.values(among({ NEO4J_AUTH: 'ann/third-one' }, { ...sources, isEarlier })).map(({ value }) => value);
-  expect([values(false), values(true)]).toEqual([['first-one', 'ann/third-one', 'third-one', 'second-one'], []]);
+  const values = Object.values(among({ NEO4J_AUTH: 'ann/third-one' }, sources)).map(({ value }) => value);
+  expect(values).toEqual(['first-one', 'ann/third-one', 'third-one', 'second-one']);
 });
 
 test('passwords are found in URLs and commands', () => {

@@ -6,12 +6,10 @@ export type Variable = readonly [name: string, value: string];
 /**
  * `texts`: commands, URLs and files. `names`: those of nodes, services and images. `rules`: texts that are searched in the output, such as
  * alarms. `taken`: the secrets that the definition declares. `declared`: those that Compose declares, which count whatever they look like.
- * `isEarlier`: only those that earlier releases found.
  */
 export type SecretSources = Readonly<{
   variables: readonly Variable[];
   declared?: readonly Variable[];
-  isEarlier?: boolean;
   texts?: readonly string[];
   names?: readonly string[];
   rules?: readonly string[];
@@ -53,8 +51,8 @@ const namedInText = [
 
 /** The secrets among the variables and in the texts, by name. A name that two values have gets a number. */
 export function foundSecrets(sources: SecretSources): Readonly<Record<string, FoundSecret>> {
-  const { variables, texts = [], rules = [], taken = {}, isEarlier = false } = sources;
-  const declared = isEarlier ? [] : (sources.declared ?? []).flatMap(withShortLines);
+  const { variables, texts = [], rules = [], taken = {} } = sources;
+  const declared = (sources.declared ?? []).flatMap(withShortLines);
   const named = variables.flatMap(([name, value]) => (nameOfName.test(name) ? value : []));
   const inUrls = [...variables, ...texts.map((text): Variable => ['URL', text])].flatMap(passwordsInUrls);
   const names = [...(sources.names ?? []), ...named, ...inUrls.map(({ user }) => user)];
@@ -64,7 +62,7 @@ export function foundSecrets(sources: SecretSources): Readonly<Record<string, Fo
     ...inUrls.flatMap(({ variables: own }) => own),
     ...inTexts.filter(isSecret),
     ...declared,
-    ...(isEarlier ? [] : [...variables, ...inTexts, ...texts.flatMap(passwordsOfTools)].flatMap(credentialsIn)),
+    ...[...variables, ...inTexts, ...texts.flatMap(passwordsOfTools)].flatMap(credentialsIn),
   ];
   const found: Record<string, FoundSecret> = {};
   const values = new Set(Object.values(taken));

@@ -17,12 +17,11 @@ import { defaultSettings } from './versions.ts';
 /** A larger file is no secret, and no text with variables. */
 const fileBytesMax = 2 ** 18;
 
-/** `isEarlier`: as in `SecretSources`. `ofTested`: for a baseline, the secrets of the tested definition. */
+/** `ofTested`: for a baseline, the secrets of the tested definition. */
 type RunSources = Readonly<{
   set: Settings;
   nodes: readonly string[];
   composed?: SecretSources | undefined;
-  isEarlier?: boolean;
   ofTested?: Secrets | undefined;
 }>;
 
@@ -32,7 +31,7 @@ type RunSources = Readonly<{
  */
 export function secretsOfRun(
   { name, source, definition, isBundled = false }: LoadedDefinition,
-  { set, nodes, composed, isEarlier = false, ofTested = {} }: RunSources,
+  { set, nodes, composed, ofTested = {} }: RunSources,
 ): Secrets {
   const { alarms = [], allowedAlarms = [], allowedAssertions = [], leaderLog = '', choices = {} } = definition;
   const defaults = defaultSettings(definition);
@@ -54,7 +53,6 @@ export function secretsOfRun(
       ...(definition.pasted?.logins ?? []),
     ],
     declared: composed?.declared ?? [],
-    isEarlier,
     texts: [...(composed?.texts ?? []), ...own.texts, text],
     names: [name, ...nodes, ...(composed?.names ?? []), ...roles.map((role) => role.definition.image ?? '')],
     rules: [alarms, allowedAlarms, allowedAssertions, leaderLog, ...Object.values(choices)].flat().map(String),

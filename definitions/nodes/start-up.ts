@@ -95,7 +95,11 @@ function readiness(state: SystemState, readyOf: (node: string) => SystemDefiniti
         if (answer) return true;
         refuse(address.node, '"ready" was not true');
       } catch (error) {
-        if (state.rules.acceptsFollowers && errorKindOf(error) === 'not-leader' && hasServingPeer(address.node))
+        if (
+          state.parts.acceptsFollowers === true &&
+          errorKindOf(error) === 'not-leader' &&
+          hasServingPeer(address.node)
+        )
           return true;
         refuse(address.node, explain(error), error);
       }

@@ -92,10 +92,9 @@ test.each([
   expect(step?.plan).toHaveProperty('fault.procedure', { nodes: expect.any(Array), ...procedure });
 });
 
-test('a model needs quorums, but a module may inherit one that it cannot use', () => {
-  expect(brokenRules({ process: 'store', quorumModel: { rounds: 'elected' } })).toMatchObject([
-    { acceptedIn: undefined },
-  ]);
-  expect(brokenRules({ ...weights, process: 'store', needs: 2 })).toMatchObject([{ acceptedIn: 'modules' }]);
+test('a model needs quorums, or a majority whose weights can be set', () => {
+  const broken = [{ path: ['quorumModel'] }];
+  expect(brokenRules({ process: 'store', quorumModel: { rounds: 'elected' } })).toMatchObject(broken);
+  expect(brokenRules({ ...weights, process: 'store', needs: 2 })).toMatchObject(broken);
   expect(brokenRules({ ...weights, compose: 'compose.yaml' })).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { stringify } from 'yaml';
-import { UsageError } from '#foundation';
+import { UsageError, warnOnce } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { bundledYaml } from '#harness/stored';
 import { knownSystems } from '../../systems/known-systems.ts';
@@ -43,51 +43,53 @@ function linesOf(load: () => unknown): readonly string[] {
 
 const batch = { settings: { batch: '1' } };
 
-test.each<[object, 'error' | 'warning', string]>([
-  [{ nodse: 3 }, 'error', 'unknown key "nodse"; did you mean "nodes"?'],
-  [{ hunt: { fault: [] } }, 'error', 'unknown key "fault"; did you mean "faults"?'],
-  [{ hunt: ['kill'] }, 'error', '"hunt" has to be an object with the keys settings, faults, onlyWith, without, nodes.'],
-  [{ versions: { conad: ['kv'] } }, 'error', 'unknown key "conad"; did you mean "conda"?'],
-  [{ claims: { fiel: 'votes' } }, 'error', 'unknown key "fiel"; did you mean "file"?'],
-  [{ claims: 'logs' }, 'error', 'claims: "logs" is unknown; did you mean "log"?'],
-  [{ changeQuorums: 'rolling' }, 'error', 'did you mean "rolling-restart"?'],
-  [{ ports: [] }, 'warning', 'ports'],
-  [{ ports: { raft: 70_000 } }, 'error', 'ports.raft has to be a whole number from 1 to 65535, not "70000".'],
-  [{ ports: { 'my port': 1 } }, 'error', '"ports.my port" cannot be a name here'],
-  [{ nodes: 0 }, 'error', 'nodes has to be a whole number from 1 to 31, not "0".'],
-  [{ allowedAlarms: ['/[a/'] }, 'error', '"allowedAlarms" has "/[a/", which is no regular expression'],
-  [{ ...batch, hunt: { settings: { bach: ['1'] } } }, 'warning', 'unknown setting "bach"; did you mean "batch"?'],
-  [{ ...batch, hunt: { settings: { batch: [] } } }, 'error', '"hunt.settings.batch" is empty'],
-  [{ ...batch, choices: { batch: 'number' }, hunt: { settings: { batch: ['many'] } } }, 'error', 'batch=many, which'],
-  [{ needs: 'majorty' }, 'warning', 'needs: "majorty" is unknown; did you mean "majority"?'],
-  [{ needs: 4 }, 'warning', 'needs has to be a whole number from 1 to 3, not "4".'],
-  [{ nodes: 32 }, 'warning', 'from 1 to 31, not "32".'],
-  [{ start: 'togther' }, 'warning', 'did you mean "together"?'],
-  [{ startSeconds: 'soon' }, 'warning', 'startSeconds takes a number of seconds'],
-  [{ promisesRecovery: 'ture' }, 'warning', 'did you mean "true"?'],
-  [{ without: ['cass'] }, 'warning', 'without: "cass" is unknown; did you mean "cas"?'],
-  [{ load: { rat: 5 } }, 'warning', 'unknown key "rat"; did you mean "rate"?'],
-  [{ load: { rate: 'mx' } }, 'warning', 'or "max", not "mx".'],
-  [{ load: { lists: { keysInUse: 1, appendsPerKey: 1, microsMax: 1, keys: 'evn' } } }, 'warning', 'mean "even"?'],
-  [{ ...batch, choices: { batch: 'numbr' } }, 'warning', 'choices.batch: "numbr" is unknown; did you mean "number"?'],
-  [{ ...batch, choices: { bach: 'number' } }, 'warning', 'unknown setting "bach"; did you mean "batch"?'],
-  [{ settings: { sync: 'of' }, choices: { sync: ['off', 'always'] } }, 'warning', 'allow; did you mean "off"?'],
-  [{ secrets: ['MY TOKEN'] }, 'warning', 'secrets takes names of environment variables'],
-  [{ data: { path: '/data' } }, 'warning', '"data" has to be a list.'],
-  [{ hunt: { faults: null } }, 'warning', '"hunt.faults" has to be a list.'],
-  [{ zones: null }, 'warning', '"zones" has no value'],
-  [{ packages: ['kv'] }, 'warning', 'packages and image cannot be combined'],
-])('%j gets the same line from YAML and from a module, where it is reported as %s', (keys, inModule, part) => {
+test.each<[object, string]>([
+  [{ nodse: 3 }, 'unknown key "nodse"; did you mean "nodes"?'],
+  [{ hunt: { fault: [] } }, 'unknown key "fault"; did you mean "faults"?'],
+  [{ hunt: ['kill'] }, '"hunt" has to be an object with the keys settings, faults, onlyWith, without, nodes.'],
+  [{ versions: { conad: ['kv'] } }, 'unknown key "conad"; did you mean "conda"?'],
+  [{ claims: { fiel: 'votes' } }, 'unknown key "fiel"; did you mean "file"?'],
+  [{ claims: 'logs' }, 'claims: "logs" is unknown; did you mean "log"?'],
+  [{ changeQuorums: 'rolling' }, 'did you mean "rolling-restart"?'],
+  [{ ports: [] }, 'ports'],
+  [{ ports: { raft: 70_000 } }, 'ports.raft has to be a whole number from 1 to 65535, not "70000".'],
+  [{ ports: { 'my port': 1 } }, '"ports.my port" cannot be a name here'],
+  [{ nodes: 0 }, 'nodes has to be a whole number from 1 to 31, not "0".'],
+  [{ allowedAlarms: ['/[a/'] }, '"allowedAlarms" has "/[a/", which is no regular expression'],
+  [{ ...batch, hunt: { settings: { bach: ['1'] } } }, 'unknown setting "bach"; did you mean "batch"?'],
+  [{ ...batch, hunt: { settings: { batch: [] } } }, '"hunt.settings.batch" is empty'],
+  [{ ...batch, choices: { batch: 'number' }, hunt: { settings: { batch: ['many'] } } }, 'batch=many, which'],
+  [{ needs: 'majorty' }, 'needs: "majorty" is unknown; did you mean "majority"?'],
+  [{ needs: 4 }, 'needs has to be a whole number from 1 to 3, not "4".'],
+  [{ nodes: 32 }, 'from 1 to 31, not "32".'],
+  [{ start: 'togther' }, 'did you mean "together"?'],
+  [{ startSeconds: 'soon' }, 'startSeconds takes a number of seconds'],
+  [{ promisesRecovery: 'ture' }, 'did you mean "true"?'],
+  [{ without: ['cass'] }, 'without: "cass" is unknown; did you mean "cas"?'],
+  [{ load: { rat: 5 } }, 'unknown key "rat"; did you mean "rate"?'],
+  [{ load: { rate: 'mx' } }, 'or "max", not "mx".'],
+  [{ load: { lists: { keysInUse: 1, appendsPerKey: 1, microsMax: 1, keys: 'evn' } } }, 'mean "even"?'],
+  [{ ...batch, choices: { batch: 'numbr' } }, 'choices.batch: "numbr" is unknown; did you mean "number"?'],
+  [{ ...batch, choices: { bach: 'number' } }, 'unknown setting "bach"; did you mean "batch"?'],
+  [{ settings: { sync: 'of' }, choices: { sync: ['off', 'always'] } }, 'allow; did you mean "off"?'],
+  [{ secrets: ['MY TOKEN'] }, 'secrets takes names of environment variables'],
+  [{ data: { path: '/data' } }, '"data" has to be a list.'],
+  [{ hunt: { faults: null } }, '"hunt.faults" has to be a list.'],
+  [{ zones: null }, '"zones" has no value'],
+  [{ alarms: ['/[a/'] }, '"alarms" has "/[a/", which is no regular expression'],
+  [{ profiles: ['a'] }, '"profiles" belong to "compose"'],
+  [{ packages: ['kv'] }, 'packages and image cannot be combined'],
+])('%j is refused with the same line in YAML and in a module', (keys, part) => {
   const [line = '', ...more] = linesOf(() => asYaml(keys));
   expect([line, ...more]).toEqual([expect.stringMatching(/^error: [^\n]*$/)]);
   expect(line).toContain(part);
-  expect(linesOf(() => asModule(keys))).toEqual([line.replace('error', inModule)]);
+  expect(linesOf(() => asModule(keys))).toEqual([line]);
 });
 
 test('so does the name of a workload', () => {
   const [line = ''] = linesOf(() => asYaml({ workloads: ['regster'] }));
   expect(line).toContain('did you mean "register"?');
-  expect(linesOf(() => asModule({ workloads: { regster: nothing } }))).toEqual([line.replace('error', 'warning')]);
+  expect(linesOf(() => asModule({ workloads: { regster: nothing } }))).toEqual([line]);
 });
 
 test.each(['ranges', 'leases'])('a program and a module can have a client for %s', (name) => {
@@ -95,8 +97,8 @@ test.each(['ranges', 'leases'])('a program and a module can have a client for %s
   expect(linesOf(() => asModule({ workloads: { [name]: nothing } }))).toEqual([]);
 });
 
-test.each([asYaml, asModule])('an alarm that was a text to earlier releases is a warning: %o', (load) => {
-  expect(linesOf(() => load({ alarms: ['/[a/'] }))).toEqual([expect.stringMatching(/^warning: "alarms" has/)]);
+test('an action cannot have the name of a fault', () => {
+  expect(() => asModule({ actions: { recreate: nothing } })).toThrow('"recreate" is already a fault');
 });
 
 test.each([asYaml, asModule])('both formats read data in the same ways: %o', (load) => {
@@ -105,14 +107,13 @@ test.each([asYaml, asModule])('both formats read data in the same ways: %o', (lo
   expect(load(keys)).toMatchObject(read);
 });
 
-test('a module keeps its settings and the wrong values that may have worked', () => {
-  const keys = { nodes: 3, needs: 'majorty', startSeconds: 7200, settings: { sync: false } };
-  linesOf(() => expect(asModule(keys)).toEqual({ ...functions, ...keys, needs: undefined }));
+test('a module keeps its settings', () => {
+  const keys = { nodes: 3, settings: { sync: false } };
+  expect(asModule(keys)).toEqual({ ...functions, ...keys });
 });
 
-test('a warning is given once, also if a child process loads the definition again', () => {
-  const load = (): unknown => checkedDefinition({ ...functions, start: 'x' }, 'twice.mjs', folder);
-  expect(linesOf(() => [load(), load()])).toHaveLength(1);
+test('a warning is given once, also in a child process', () => {
+  expect(linesOf(() => [warnOnce('twice.mjs', 'same'), warnOnce('twice.mjs', 'same')])).toHaveLength(1);
   const inChild = `(await import(process.argv[1])).warnOnce('twice.mjs', process.argv[2])`;
   const saidInChild = (message: string): string =>
     spawnSync(
@@ -126,7 +127,7 @@ test('a warning is given once, also if a child process loads the definition agai
       ],
       { encoding: 'utf8', timeout: 120_000 },
     ).stderr;
-  expect(saidInChild('start: "x" is unknown; did you mean "together"? Known: together, first-alone.')).toBe('');
+  expect(saidInChild('same')).toBe('');
   expect(saidInChild('other')).toBe('warning: twice.mjs: other\n');
 });
 

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { isObject, suggestion, UsageError, warnOnce } from '#foundation';
+import { isObject, suggestion, UsageError } from '#foundation';
 import { checked, type Problem } from '#harness/plan';
 import type { Proposers, RoleDefinition, SystemDefinition } from '../definition.ts';
 import { inFolder } from '../nodes/in-folder.ts';
@@ -7,8 +7,7 @@ import { localProcesses } from '../nodes/named-processes.ts';
 import { customWorkloadsOf } from '../workload-definition.ts';
 import { dataKeys } from './data-keys.ts';
 import { moduleSchema } from './definition-schema.ts';
-import { isExternal } from './is-external.ts';
-import { type BrokenRule, brokenRules } from './key-rules.ts';
+import { brokenRules } from './key-rules.ts';
 import { moduleKeys } from './module-keys.ts';
 import { resolvedData, withImagePaths, withKeysOfRoles } from './resolved-data.ts';
 import { workloadNames } from './yaml-keys.ts';
@@ -16,20 +15,18 @@ import { workloadNames } from './yaml-keys.ts';
 type Given = Readonly<Record<string, unknown>>;
 
 /**
- * The definition of a module or of `runTest`, with absolute paths. `folder`: where they begin. A mistake that an earlier release accepted
- * is a warning.
+ * The definition of a module or of `runTest`, with absolute paths. `folder`: where they begin.
  * @throws UsageError with `name`
  */
 export function checkedDefinition(given: unknown, name: string, folder: string): SystemDefinition {
   if (!isObject(given))
     throw new UsageError(`${name}: it has to export its definition: "export default defineSystem({ ... })".`);
-  const { problems } = checked(moduleSchema, given);
-  const definition = usableValues(given, problems);
-  const refused = problems.find((problem) => !wasAccepted(problem, given));
-  const rules = refused === undefined ? [...brokenRules(definition), ...workloadRules(definition)] : [];
-  const error = refused ?? rules.find(({ acceptedIn }) => acceptedIn === undefined);
-  if (error !== undefined) throw new UsageError(`${name}: ${error.message}`);
-  for (const { message } of [...problems, ...rules]) warnOnce(name, message);
+  const refuse = ([first]: readonly Problem[]): void => {
+    if (first !== undefined) throw new UsageError(`${name}: ${first.message}`);
+  };
+  refuse(checked(moduleSchema, given).problems);
+  const definition = parsedValues(given);
+  refuse([...brokenRules(definition), ...workloadRules(definition)]);
   const whole = withKeysOfRoles(definition);
   const { proposers, roles } = whole;
   const inOwnFolder = ({ process }: Pick<Proposers, 'process'>): Pick<Proposers, 'process'> =>
@@ -63,39 +60,17 @@ export function checkedDefinition(given: unknown, name: string, folder: string):
   };
 }
 
-/**
- * Data as the schema reads it, except `settings`, which the module's own code reads. A wrong number or object stays, because it may have
- * worked. Other wrong values are left out.
- */
-function usableValues(given: Given, problems: readonly Problem[]): SystemDefinition {
-  const entries = Object.entries(given).flatMap(([key, value]) => {
+/** Data as the schema reads it, except `settings`, which the module's own code reads. */
+function parsedValues(given: Given): SystemDefinition {
+  const entries = Object.entries(given).map(([key, value]) => {
     const schema =
       key === 'settings' ? undefined : key === 'roles' || key === 'proposers' ? moduleKeys[key] : dataKeys[key];
-    if (!problems.some(({ path }) => path[0] === key))
-      return [[key, schema === undefined ? value : schema.parse(value)]];
-    return typeof value === 'number' || (typeof value === 'object' && value !== null) ? [[key, value]] : [];
+    return [key, schema === undefined ? value : schema.parse(value)];
   });
   return Object.fromEntries(entries) as SystemDefinition;
 }
 
-/** The keys whose values no release checked. A new key does not belong here. */
-const uncheckedKeys = new Set(
-  `packages image dockerfile compose containers profiles services zones settings choices secrets data processes progress start startSeconds
-  prepare leader needs promises load without promisesRecovery deduplicates alarms customFaults ownFaults customWorkloads ownWorkloads`.split(
-    /\s+/,
-  ),
-);
-
-function wasAccepted({ path: [key, inner = ''] }: Problem, given: Given): boolean {
-  const { nodes, hunt, ports, workloads } = given;
-  if (key === 'ports') return Array.isArray(ports) && ports.length === 0;
-  if (key === 'hunt')
-    return isObject(hunt) && ['settings', 'faults', 'without'].some((one) => one === inner && hunt[one] === null);
-  if (key === 'nodes') return isExternal(given) || (Number.isInteger(nodes) && Number(nodes) > 0);
-  return key === 'workloads' ? typeof workloads === 'object' && workloads !== null : uncheckedKeys.has(String(key));
-}
-
-function workloadRules(definition: SystemDefinition): readonly BrokenRule[] {
+function workloadRules(definition: SystemDefinition): readonly Problem[] {
   const path = ['workloads'];
   const names = Object.keys(definition.workloads);
   if (names.length === 0)
@@ -103,9 +78,5 @@ function workloadRules(definition: SystemDefinition): readonly BrokenRule[] {
   const known = [...workloadNames, ...Object.keys(customWorkloadsOf(definition))];
   return names
     .filter((name) => !known.includes(name))
-    .map((name) => ({
-      path,
-      message: `workloads: "${name}" is unknown; ${suggestion(name, known)}`,
-      acceptedIn: 'modules',
-    }));
+    .map((name) => ({ path, message: `workloads: "${name}" is unknown; ${suggestion(name, known)}` }));
 }

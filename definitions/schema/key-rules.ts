@@ -7,9 +7,6 @@ import { versionsObjection } from '../nodes/versions.ts';
 import { isExternal } from './is-external.ts';
 import { type KeysWithRoles, roleRules } from './role-rules.ts';
 
-/** `acceptedIn`: the formats in which an earlier release accepted it. There it is a warning. */
-export type BrokenRule = Problem & Readonly<{ acceptedIn?: 'modules' | 'both' | undefined }>;
-
 type Keys = KeysWithRoles &
   Readonly<{
     command?: unknown;
@@ -27,7 +24,7 @@ export const origins = ['packages', 'image', 'dockerfile', 'compose', 'container
 export const nodesDefault = 3;
 
 /** The rules between keys that a definition breaks. They are the same for YAML and for modules. */
-export function brokenRules(keys: Keys): readonly BrokenRule[] {
+export function brokenRules(keys: Keys): readonly Problem[] {
   return [
     ...roleRules(keys),
     ...originRules(keys),
@@ -40,24 +37,19 @@ export function brokenRules(keys: Keys): readonly BrokenRule[] {
   ];
 }
 
-function broken(key: string | null, message: string, acceptedIn?: BrokenRule['acceptedIn']): BrokenRule {
-  return { path: key === null ? [] : [key], message, acceptedIn };
+function broken(key: string | null, message: string): Problem {
+  return { path: key === null ? [] : [key], message };
 }
 
-function* originRules(keys: Keys): Iterable<BrokenRule> {
+function* originRules(keys: Keys): Iterable<Problem> {
   const given = origins.filter((key) => keys[key] !== undefined);
   const remedy =
     'write one of "packages: [NAME]" (of Debian), "image: NAME", "dockerfile: FOLDER", "compose: FILE" and "containers: LABEL=VALUE", or "process: COMMAND" to run without containers.';
   if (given.length === 0 && (keys.versions ?? keys.process ?? keys.roles) === undefined)
     yield broken(null, `the image is missing; ${remedy}`);
-  if (given.length > 1)
-    yield broken(
-      null,
-      `${given.join(' and ')} cannot be combined; ${remedy}`,
-      isExternal(keys) ? undefined : 'modules',
-    );
+  if (given.length > 1) yield broken(null, `${given.join(' and ')} cannot be combined; ${remedy}`);
   if (keys.profiles !== undefined && keys.compose === undefined)
-    yield broken('profiles', '"profiles" belong to "compose"; add it, or remove them.', 'modules');
+    yield broken('profiles', '"profiles" belong to "compose"; add it, or remove them.');
   if (keys.jobs !== undefined && keys.compose === undefined)
     yield broken('jobs', '"jobs" belong to "compose"; add it, or remove them.');
   const startsContainers = [keys, ...Object.values(keys.roles ?? {})].some((level: Keys) =>
@@ -69,21 +61,17 @@ function* originRules(keys: Keys): Iterable<BrokenRule> {
       '"reachesOutside" has no effect, because only the containers that a run starts have closed networks; remove it.',
     );
   if (keys.services !== undefined && !isExternal(keys))
-    yield broken(
-      'services',
-      '"services" selects nodes of "compose" or "containers"; add one of them, or remove it.',
-      'modules',
-    );
+    yield broken('services', '"services" selects nodes of "compose" or "containers"; add one of them, or remove it.');
   if (keys.once !== undefined && isExternal(keys))
     yield broken('once', '"once" has no effect on nodes that are defined elsewhere; use "prepare".');
   const objection = versionsObjection(keys);
   if (objection !== null) yield broken('versions', objection);
 }
 
-function* nodeRules(keys: Keys): Iterable<BrokenRule> {
+function* nodeRules(keys: Keys): Iterable<Problem> {
   const { needs, nodes = nodesDefault, quorums, processes, command } = keys;
   if (typeof needs === 'number' && needs > nodes && quorums === undefined && !isExternal(keys))
-    yield broken('needs', `needs has to be a whole number from 1 to ${nodes}, not "${needs}".`, 'modules');
+    yield broken('needs', `needs has to be a whole number from 1 to ${nodes}, not "${needs}".`);
   if (keys.localRead !== undefined && keys.agreeSeconds === undefined)
     yield broken(
       'localRead',
@@ -101,17 +89,15 @@ function* nodeRules(keys: Keys): Iterable<BrokenRule> {
   }
 }
 
-function* quorumRules(keys: Keys): Iterable<BrokenRule> {
+function* quorumRules(keys: Keys): Iterable<Problem> {
   const { quorumModel, changeQuorums, roles = {} } = keys;
   const levels = [keys, ...Object.values(roles)];
   const hasQuorums = levels.some(({ quorums }) => quorums !== undefined);
-  // A module that extends a bundled definition inherits both keys, whatever its nodes are and need.
   if ((quorumModel?.settable ?? 'sizes') !== 'sizes') {
     if (!hasQuorums && levels.every(({ needs }) => needs !== 'majority'))
       yield broken(
         'quorumModel',
         '"quorumModel" has no effect without "quorums" or "needs: majority"; add one of them, or remove it.',
-        'modules',
       );
     return;
   }
@@ -129,10 +115,10 @@ function* quorumRules(keys: Keys): Iterable<BrokenRule> {
     );
 }
 
-function* proposerRules(keys: Keys): Iterable<BrokenRule> {
+function* proposerRules(keys: Keys): Iterable<Problem> {
   const { proposers } = keys;
   if (proposers === undefined) return;
-  const rule = (message: string): BrokenRule => broken('proposers', message);
+  const rule = (message: string): Problem => broken('proposers', message);
   if (keys.members !== undefined) yield rule('"members" cannot change a cluster with "proposers"; remove one of them.');
   if (keys.start === 'first-alone') yield rule('a proposer cannot become ready alone; remove "start: first-alone".');
   if (isExternal(keys)) {
@@ -148,7 +134,7 @@ function* proposerRules(keys: Keys): Iterable<BrokenRule> {
   }
 }
 
-function* settingRules(keys: Keys): Iterable<BrokenRule> {
+function* settingRules(keys: Keys): Iterable<Problem> {
   const { settings = {}, versions, choices = {}, hunt, upgrade, roles = {} } = keys;
   const known = Object.keys(settings);
   const remedy = (name: string): string => (known.length > 0 ? suggestion(name, known) : 'add it to "settings".');
@@ -159,9 +145,9 @@ function* settingRules(keys: Keys): Iterable<BrokenRule> {
   };
   for (const name of Object.keys(choices)) {
     const isKnown = known.includes(name) || (name === 'version' && versions !== undefined);
-    if (!isKnown) yield broken('choices', `"choices" has the unknown setting "${name}"; ${remedy(name)}`, 'modules');
+    if (!isKnown) yield broken('choices', `"choices" has the unknown setting "${name}"; ${remedy(name)}`);
     const wrong = settings[name] ? refusal(name, String(settings[name])) : null; // an empty default means "not set"
-    if (wrong !== null) yield broken('settings', `"settings" has ${wrong}`, 'modules');
+    if (wrong !== null) yield broken('settings', `"settings" has ${wrong}`);
   }
   // The functions of a module can read any setting.
   const joinOf = ({ members }: Pick<Keys, 'members'>): Settings | undefined =>
@@ -173,17 +159,14 @@ function* settingRules(keys: Keys): Iterable<BrokenRule> {
   ] as const) {
     const key = path.at(-1);
     for (const [name, value] of Object.entries(changed)) {
-      // A module that extends a bundled definition may have replaced its settings.
       if (!known.includes(name) && !(name === 'version' && versions !== undefined))
-        yield { path, message: `"${key}" has the unknown setting "${name}"; ${remedy(name)}`, acceptedIn: 'modules' };
+        yield { path, message: `"${key}" has the unknown setting "${name}"; ${remedy(name)}` };
       const wrong = refusal(name, value);
       if (wrong !== null) yield { path, message: `"${key}" has ${wrong}` };
     }
   }
   for (const [name, values] of Object.entries(hunt?.settings ?? {})) {
-    // A module that extends a bundled definition may have replaced its settings.
-    if (!known.includes(name))
-      yield broken('hunt', `"hunt" offers the unknown setting "${name}"; ${remedy(name)}`, 'modules');
+    if (!known.includes(name)) yield broken('hunt', `"hunt" offers the unknown setting "${name}"; ${remedy(name)}`);
     for (const wrong of values.flatMap((value) => refusal(name, value) ?? []))
       yield broken('hunt', `"hunt" offers ${wrong}`);
   }
@@ -197,23 +180,21 @@ function* settingRules(keys: Keys): Iterable<BrokenRule> {
 }
 
 /** The name of an action becomes a word of `--nemesis`. */
-function* actionRules({ actions = {} }: Keys): Iterable<BrokenRule> {
+function* actionRules({ actions = {} }: Keys): Iterable<Problem> {
   for (const name of Object.keys(actions)) {
     if (!/^[a-z][\w-]*$/i.test(name))
       yield broken('actions', `an action name may contain only letters, digits and "-", not "${name}".`);
-    // Older definitions may have an action with the name of this fault.
-    if (name === 'none' || (kindOfWord(name) !== null && name !== 'recreate'))
+    if (name === 'none' || kindOfWord(name) !== null)
       yield broken('actions', `"${name}" is already a fault; give the action another name.`);
   }
 }
 
-function* alarmRules(keys: Keys): Iterable<BrokenRule> {
+function* alarmRules(keys: Keys): Iterable<Problem> {
   for (const key of ['alarms', 'allowedAlarms'] as const) {
     for (const entry of [keys[key] ?? []].flat()) {
       const objection = logPatternObjection(logPatternText(entry));
       const shown = typeof entry === 'string' ? JSON.stringify(entry) : String(entry);
-      if (objection !== null)
-        yield broken(key, `"${key}" has ${shown}, ${objection}`, key === 'alarms' ? 'both' : undefined);
+      if (objection !== null) yield broken(key, `"${key}" has ${shown}, ${objection}`);
     }
   }
 }

@@ -187,9 +187,7 @@ const topKeys = {
     'How one request changes all members and quorums. New nodes start before it, with the old quorums.',
   ),
   customFaults: optional(faults, 'Your own faults, for `--nemesis NAME`.'),
-  ownFaults: optional(faults, 'The earlier name of `customFaults`.'),
   customWorkloads: optional(workloads, 'Your own workloads. Their clients are in `workloads`, under the same names.'),
-  ownWorkloads: optional(workloads, 'The earlier name of `customWorkloads`.'),
 };
 
 /** The keys of commands and clients in a module, where they are functions. ../definition.ts has their types. */

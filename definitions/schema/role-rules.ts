@@ -1,8 +1,8 @@
 import { suggestion } from '#foundation';
+import type { Problem } from '#harness/plan';
 import { kindOfWord, membersMin, namedFaults, targetWords } from '#nemesis';
 import type { Settings } from '../definition.ts';
 import { isExternal } from './is-external.ts';
-import type { BrokenRule } from './key-rules.ts';
 import type { DefinitionData, RoleData } from './key-types.ts';
 import { votingRole } from './voting-role.ts';
 
@@ -45,7 +45,7 @@ export const takenNames: readonly string[] = [
 ];
 
 /** The rules of `roles` that a definition breaks. */
-export function* roleRules(keys: KeysWithRoles): Iterable<BrokenRule> {
+export function* roleRules(keys: KeysWithRoles): Iterable<Problem> {
   if (keys.roles === undefined) return;
   const roles = Object.entries(keys.roles);
   for (const [key, remedy] of Object.entries(keysOfEqualNodes)) {

@@ -42,8 +42,10 @@ export class Servers {
       try {
         // A node that is not ready may not have looked at the login, or may be ready only for another one.
         const isReady = await this.#client.ready(server);
-        if (isReady) this.#accepted.set(node.name, { port, login });
-        if (isReady || this.#cluster.provesLogin !== true) return server;
+        if (isReady) {
+          this.#accepted.set(node.name, { port, login });
+          return server;
+        }
         unready ??= server;
       } catch (error) {
         if (error instanceof NotConnected) throw error;

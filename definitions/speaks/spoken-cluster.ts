@@ -18,8 +18,6 @@ export type SpokenCluster = Promises &
     /** The ports that their settings name. */
     ports: readonly number[];
     loginCount: number;
-    /** Whether a login has to show that it can do the work. Otherwise an earlier release made the run, and took the first that could connect. */
-    provesLogin?: boolean;
     /** The folders for a simulated disk. Absent: each node has a volume. */
     data?: readonly string[];
   }>;
@@ -82,7 +80,6 @@ export async function spokenCluster(
       .map(Number)
       .filter((port) => port > 0 && port < 2 ** 16),
     loginCount: logins.length,
-    provesLogin: true,
     ...(found.some(({ hasVolumes }) => !hasVolumes) && {
       data: diskFolders([...volumes, ...client.dataFolders(settings), bitnamiFolder], settings),
     }),

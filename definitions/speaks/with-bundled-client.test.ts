@@ -88,7 +88,7 @@ test('a login that connects but cannot do the work is passed over', async () => 
   const definition = spoken(
     [await greeting(mysql)],
     ['reader', password],
-    { provesLogin: true },
+    {},
     {
       ready: async () => true,
       areJoined: async () => true,

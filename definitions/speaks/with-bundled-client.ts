@@ -14,7 +14,6 @@ type Start = Readonly<{
   client: BundledClient;
   speaks: Speaks;
   timeoutMs: number;
-  provesLogin: boolean;
 }>;
 
 /** An image may create its data first, and a job may join the nodes after a pause. */
@@ -31,8 +30,7 @@ export function withBundledClient(
   const { nodes, needs, data, recovers, elects = true, converges = false, faults = [], without = [] } = spoken.cluster;
   const { roles, hunt = {}, startSeconds = startSecondsDefault } = definition;
   const servers = new Servers(client, speaks, spoken);
-  const { provesLogin = false } = spoken.cluster;
-  const start = { servers, client, speaks, provesLogin, timeoutMs: startSeconds * 1000 };
+  const start = { servers, client, speaks, timeoutMs: startSeconds * 1000 };
   const asking =
     <Answer>(ask: (at: Server) => Answer | Promise<Answer>) =>
     async (at: ClusterNode): Promise<Answer> =>
@@ -63,12 +61,12 @@ export function withBundledClient(
 }
 
 /** Servers that know nothing of each other would seem to lose writes, so they are refused. @throws UsageError */
-async function prepare(first: ClusterNode, { servers, client, speaks, timeoutMs, provesLogin }: Start): Promise<void> {
+async function prepare(first: ClusterNode, { servers, client, speaks, timeoutMs }: Start): Promise<void> {
   const objection = async (at: Server): Promise<string | null> => {
     if (at.all.length > 1 && !(await client.areJoined(await Promise.all(at.all.map(at.peer)))))
       return `${at.all.join(', ')} did not become one cluster. Join them in "prepare", or list only one cluster in "services"`;
     await client.prepare?.(at);
-    if (provesLogin) await client.tryWork?.(at);
+    await client.tryWork?.(at);
     return null;
   };
   // The last objection to each login.
@@ -88,7 +86,7 @@ async function prepare(first: ClusterNode, { servers, client, speaks, timeoutMs,
     const { at } = found;
     objections.delete(undefined);
     objections.set(at?.login, why);
-    if (provesLogin && at !== undefined) servers.passOver(at);
+    if (at !== undefined) servers.passOver(at);
     return false;
   };
   const patience = { timeoutMs, everyMs: 500, pauseShare: 0.1, ...(first.removed && { signal: first.removed }) };

@@ -1,11 +1,10 @@
-import { warnOnce } from '#foundation';
 import type { YamlValue } from '#harness/plan';
 import { quorumPlaceholders } from '../quorums/declared-quorums.ts';
 import { malformedIn, placeholderObjection, placeholdersIn } from './template.ts';
 
 /**
  * Checks all texts in `value`, which the file has at `place`. The names in `plain` are no placeholders.
- * @throws UsageError for a placeholder that is not known
+ * @throws UsageError for a placeholder that is unknown or malformed
  */
 export function checkPlaceholders(
   place: YamlValue,
@@ -26,11 +25,9 @@ export function checkPlaceholders(
   }
   const objection = placeholderObjection(value, known, plain);
   if (objection !== null) throw place.error(objection);
-  // Earlier releases accept these, and the braces may belong to another language.
-  const kept = new Set(malformedIn(value, known).map((text) => text.replace(/\n.*/s, '…')));
-  if (kept.size === 0) return;
-  warnOnce(
-    place.place,
-    `the text keeps ${[...kept].join(' and ')} without replacing the outer braces. Placeholders nest only in the form of a list, as in {nodes:{number}=@}, and the filters are |base64 and |number. For plain text, write \\{.`,
+  const malformed = malformedIn(value, known).find(({ name }) => !plain.includes(name));
+  if (malformed === undefined) return;
+  throw place.error(
+    `${malformed.text.replace(/\n.*/s, '…')} is no placeholder. Placeholders nest only in the form of a list, as in {nodes:{number}=@}, and the filters are |base64 and |number. For plain text, write \\{.`,
   );
 }

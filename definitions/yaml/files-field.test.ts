@@ -23,14 +23,14 @@ test('a process and a container get their own paths', () => {
   expect(files?.(container, {})).toEqual({ 'kv.conf': 'dir /var/kv\nport 80\n' });
 });
 
-test('files that no text names stay as in earlier releases, and so does a setting "data"', () => {
+test('files that no text names keep their last newline, and may have a setting "data"', () => {
   const { files, localFiles } = loadText([
     ...both,
     'process: kv',
     'settings: { data: a }',
     'files:\n  /kv: |\n    {data}',
   ]);
-  expect([files?.(container, { data: 'b' }), localFiles]).toEqual([{ '/kv': 'b' }, undefined]);
+  expect([files?.(container, { data: 'b' }), localFiles]).toEqual([{ '/kv': 'b\n' }, undefined]);
 });
 
 test.each([
@@ -45,10 +45,7 @@ test.each([
   ['{prot} {prot} {host}', '{prot} {prot} {host}', 'The file also keeps {host}.'],
   ['{nodes:{index} {host} {port}}', '0 h 6\n1 198.18.0.11 7', null],
   ['{peers:{index} {hots}}', '0 {hots}', 'the file keeps the unknown placeholder {hots}'],
-  ['{nodez:{index} @}', '{nodez:1 @}', 'kv.yaml:2: the text keeps {nodez:{index} @} without'],
-  ['{nodes:{index} @', '{nodes:1 @', 'the text keeps {nodes: without'],
-  ['{nodes:{peers}}', '{nodes:h:6}', 'the text keeps {nodes:{peers}} without'],
-  ['{port|hex}', '{port|hex}', 'the text keeps {port|hex} without'],
+  ['{nodez:{index} @}', '{nodez:1 @}', 'kv.yaml:2: the file keeps the unknown placeholder {nodez}'],
   [String.raw`\{nodes:{index}}`, '{nodes:1}', null],
 ])('the template %s keeps its own braces', (template, expected, warning) => {
   using write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
@@ -60,12 +57,21 @@ test.each([
 });
 
 test.each([
-  [['process: kv {port:{node}}'], 'kv.yaml:1: the text keeps {port:{node}}'],
-  [['process: kv {log}', 'settings: { log: "{data}/log" }'], 'kv.yaml:2: the setting keeps the placeholder {data}'],
-])('%j gets a warning', (lines, warning) => {
+  ['{nodes:{index} @', 'kv.yaml:2: {nodes: is no placeholder'],
+  ['{nodes:{peers}}', '{nodes:{peers}} is no placeholder'],
+  ['{port|hex}', '{port|hex} is no placeholder'],
+])('the template %s is refused, because it begins like a known placeholder', (t, error) => {
+  expect(() => loadText(['process: kv {file:a}', 'files: { a: { template: t } }', register], { t })).toThrow(error);
+});
+
+test.each(['{port:{node}}', '{prot:{node}}'])('a command with %s is refused', (text) => {
+  expect(() => loadText([`process: kv ${text}`, register])).toThrow(`kv.yaml:1: ${text} is no placeholder`);
+});
+
+test('a placeholder in a setting gets a warning', () => {
   using write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  loadText([...lines, register]);
-  expect(write.mock.calls).toEqual([[expect.stringContaining(warning)]]);
+  loadText(['process: kv {log}', 'settings: { log: "{data}/log" }', register]);
+  expect(write.mock.calls).toEqual([[expect.stringContaining('kv.yaml:2: the setting keeps the placeholder {data}')]]);
 });
 
 test('a file can give a process its data folder, and the setting of an upgrade', () => {

@@ -3,7 +3,7 @@ import type { YamlValue } from '#harness/plan';
 import { checkPlaceholders } from './check-placeholders.ts';
 import { fileText } from './file-text.ts';
 import type { YamlSource } from './node-fields.ts';
-import { filled, namesFile, type Placeholders, placeholdersIn, unknownText } from './template.ts';
+import { filled, malformedIn, namesFile, type Placeholders, placeholdersIn, unknownText } from './template.ts';
 
 /** The key `files`. */
 export type FilesField = Readonly<{
@@ -38,9 +38,8 @@ function entryOf(name: string, { keys, file, folder }: YamlSource, areNamed: boo
   const content = keys.files?.[name] ?? '';
   if (areNamed && /(^|\/)\.\.(\/|$)|(^|\/)\.?$|[{}|]/.test(name))
     throw place.error(`"${name}" cannot be the name of a file; write one such as node.conf or /etc/store/node.conf.`);
-  // Many programs need the newline at the end. Earlier releases drop it, and their simulated runs depend on that.
-  if (typeof content === 'string')
-    return { name, place, template: (areNamed ? place.text : null) ?? content, isCopy: false };
+  // Many programs need the newline at the end, which only the text in the YAML file has.
+  if (typeof content === 'string') return { name, place, template: place.text ?? content, isCopy: false };
   const { from, template } = content;
   if (from !== undefined && template === undefined)
     return { name, place: place.at('from'), template: from, isCopy: true };
@@ -52,7 +51,8 @@ function entryOf(name: string, { keys, file, folder }: YamlSource, areNamed: boo
 /** Many formats have braces of their own, so an unknown name stays as it is. It may still be a mistake. */
 function check({ place, template, isCopy }: Entry, known: readonly string[]): void {
   const reserved = [...known, 'occasion', ...(namesFile(template) ? ['file'] : [])];
-  const unknown = isCopy ? [] : placeholdersIn(template, known).filter((name) => !reserved.includes(name));
+  const names = [...placeholdersIn(template, known), ...malformedIn(template, known).map(({ name }) => name)];
+  const unknown = isCopy ? [] : names.filter((name) => !reserved.includes(name));
   checkPlaceholders(place, template, known, unknown);
   const [word, ...others] = new Set(unknown.filter((name) => !/^\d/.test(name)));
   const also = others.length === 0 ? '' : ` The file also keeps ${others.map((name) => `{${name}}`).join(', ')}.`;

@@ -5,7 +5,6 @@ import { testFolder } from '#foundation/testing';
 import type { Completion, NodeAddress } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { definedSystem } from '../nodes/defined-system.ts';
-import { plannedRules } from '../planned-rules.ts';
 import { loadYamlDefinition } from './load-yaml-definition.ts';
 import { type Answer, type Asked, storeServer } from './testing/store-server.ts';
 
@@ -43,7 +42,6 @@ async function cluster(yaml: string, ...answers: readonly Node[]) {
     ...equalNodes(nodes),
     workload: 'register',
     image: null,
-    rules: plannedRules({ namesFailedNode: true }),
   });
   const last = addresses.at(-1) as NodeAddress;
   for (const address of addresses) await system.isReady(address);

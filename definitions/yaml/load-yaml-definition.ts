@@ -47,10 +47,8 @@ export function loadYamlDefinition(
   if (look && (written.compose === undefined || written.roles === undefined))
     throw file.at('look').error('"look" needs "compose" and "roles"; add them, or remove it.');
   const keys = look ? withSettled(written, settled) : written;
-  for (const { path: steps, message, acceptedIn } of brokenRules(keys)) {
-    if (acceptedIn !== 'both') throw file.at(...steps).error(message);
-    warnOnce(file.at(...steps).place, message);
-  }
+  const [broken] = brokenRules(keys);
+  if (broken !== undefined) throw file.at(...broken.path).error(broken.message);
   const given = { file, keys: withKeysOfRoles(keys), folder: resolve(dirname(path)), routes };
   const port =
     keys.port === undefined && keys.roles === undefined && !isExternal(keys) ? portOfProgram(given) : undefined;

@@ -51,7 +51,6 @@ test.each([
     '[{nodes:peer:{"id":{number},"at":{"url":"@"}}}]',
     '[{"id":1,"at":{"url":"h1:171"}},{"id":2,"at":{"url":"h2:172"}}]',
   ],
-  // Earlier releases write these texts too.
   ['{nodes:peer:#=@}\n', 'n1=h1:171,n2=h2:172\n'],
   ['{peers:[{peers}]}', '{peers:[h2:82]}'],
 ])('in the file of a process, %j is %j', (template, expected) => {

@@ -135,8 +135,11 @@ function matchesIn(template: string): readonly Part[] {
   return Array.from(template.matchAll(placeholder), ({ groups = {} }) => groups);
 }
 
-/** The texts that begin like placeholders, but stay because of what follows their names. */
-export function malformedIn(template: string, known: readonly string[]): readonly string[] {
+/** The texts that begin like placeholders, but are none because of what follows their names. */
+export function malformedIn(
+  template: string,
+  known: readonly string[],
+): readonly Readonly<{ name: string; text: string }>[] {
   return matchesIn(template).flatMap((part) => {
     const { escape, name = '', rest } = part;
     if (rest === undefined) return [];
@@ -144,7 +147,7 @@ export function malformedIn(template: string, known: readonly string[]): readonl
       escape !== undefined ||
       /^\d|-/.test(name) ||
       (nestedForm(part, listsAmong(known)) !== null && known.includes(name));
-    return [...(isMeant ? [] : [`{${name}${rest}`]), ...malformedIn(rest, known)];
+    return [...(isMeant ? [] : [{ name, text: `{${name}${rest}` }]), ...malformedIn(rest, known)];
   });
 }
 

@@ -1,6 +1,6 @@
 /**
- * Reports a mistake that an earlier release accepted, once for each command. Its child processes load the file again, so the
- * warnings so far are kept in an environment variable. There `all` stands for every warning.
+ * Prints a warning once for each command. Its child processes load the same files again, so the warnings
+ * so far are kept in an environment variable. There `all` stands for every warning.
  */
 export function warnOnce(place: string, message: string): void {
   const line = `${place}: ${message}`;

@@ -6,7 +6,7 @@ import type { NodeDriver } from './drivers.ts';
 import { logTail } from './log-file.ts';
 import { OutputByLife } from './output-by-life.ts';
 
-type LoggingSystem = Pick<System, 'claims' | 'secrets' | 'hidesAfterJudging'>;
+type LoggingSystem = Pick<System, 'claims' | 'secrets'>;
 
 /** The log of a node, and the output with its claims. A driver may have to fetch them, and two readings must not overlap. */
 export class NodeLog {
@@ -26,9 +26,9 @@ export class NodeLog {
 
   /** The lines have their secrets. */
   get lives(): NodeOutput['lives'] {
-    const { claims, secrets, hidesAfterJudging = false } = this.#system;
+    const { claims, secrets } = this.#system;
     const { lives } = this.#output;
-    const written = hidesAfterJudging && claims?.file === null ? writtenLines(this.#driver.files.log, secrets) : null;
+    const written = claims?.file === null ? writtenLines(this.#driver.files.log, secrets) : null;
     if (written === null) return lives;
     return lives.map((life) => ({ ...life, lines: life.lines.map((line) => written(line)[0] ?? line) }));
   }

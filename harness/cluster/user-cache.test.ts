@@ -41,7 +41,7 @@ test('the cache keeps its limit in bytes, except for what a running command hold
   }
 });
 
-test('a folder of an earlier release is closed to other users when it is used', async () => {
+test('a folder that other users can read is closed to them when it is used', async () => {
   await holdEntry(add('images/one'));
   expect(statSync(cachePath('images')).mode & 0o777).toBe(0o700);
 });

@@ -19,9 +19,9 @@ const machine = `${hostname()}-${orElse(() => readlinkSync('/proc/self/ns/pid'),
 const ownSuffix = ` ${machine} ${process.pid} ${randomUUID()}`;
 const ownMarks = new Set<string>();
 
-/** The name of an entry that depends on the architecture, because machines may share a cache. Earlier releases knew only x86-64. */
+/** The name of an entry that depends on the architecture, because machines may share a cache. */
 export function localName(name: string, architecture: string = process.arch): string {
-  return architecture === 'x64' ? name : `${name}-${architecture}`;
+  return `${name}-${architecture}`;
 }
 
 /** Keeps an entry, which need not exist yet, until this process ends. Call it before you look at the entry. */

@@ -66,7 +66,7 @@ async function executeOnce(test: PlannedTest, options: RunOptions): Promise<Exec
   const { secrets } = test.system;
   const run = openRun({ storeDirectory: store, plan, source, secrets, startedAt: timeStamp(new Date()) });
   const { files } = run;
-  const truth = test.system.hidesAfterJudging === true ? new TrueValues(files, secrets) : undefined;
+  const truth = Object.keys(secrets ?? {}).length > 0 ? new TrueValues(files, secrets) : undefined;
   const hide = opHider(secrets);
   const observeHidden: RunObserver = (event) => {
     if (event.kind === 'op') truth?.take(event.op);

@@ -44,9 +44,7 @@ export {
   type StoredRun,
 } from './run-store.ts';
 export {
-  architectureOf,
   type IgnoredSetting,
-  modelOf,
   onPath,
   readSimulationRecord,
   type SimulationRecord,

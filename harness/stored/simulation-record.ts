@@ -3,6 +3,7 @@ import { release } from 'node:os';
 import { join } from 'node:path';
 import { fileHash, readJson, type Secrets } from '#foundation';
 import { type Need, outsidePath, places, type SimulationEnd, type UserFolders } from '#simulator';
+import { upgradeSimulation } from '#upgrade';
 import type { RunFiles } from './run-store.ts';
 import { assertVersion1 } from './stored-run.ts';
 
@@ -13,14 +14,14 @@ export type SimulationRecord = Omit<
 > &
   Readonly<{
     version: 1;
-    /** The `simulationModel` that made the run. Absent: 1. */
-    model?: number;
+    /** The `simulationModel` that made the run. */
+    model: number;
     /** Whether the controller ran inside the supervisor. Absent: it was a traced process. */
     hasInnerController?: true;
     /** The time that a reading of the clock took. Absent: the usual one. */
     clockStepNs?: number;
-    /** That of its programs, in Node's naming. Absent: `x64`. */
-    architecture?: string;
+    /** That of its programs, in Node's naming. */
+    architecture: string;
     /** What programs asked for and did not get, if it may have changed the run. Absent: nothing. */
     gaps?: readonly string[];
     /** The settings that had no effect, and could explain a finding of this run. Absent: none. */
@@ -31,15 +32,14 @@ export type SimulationRecord = Omit<
     variables: Readonly<Record<string, string>>;
     /** Three digits of the SHA-256 of each secret. Absent: none. */
     secrets?: Readonly<Record<string, string>>;
-    /** The variables that tell where programs are, with the paths that programs see. Absent in runs of earlier releases, as are the next two. */
-    searchPaths?: Readonly<Record<string, string>>;
-    folders?: UserFolders;
-    /** The path of the definition in `folders.project`. */
+    /** The variables that tell where programs are, with the paths that programs see. Null: they are not known. */
+    searchPaths: Readonly<Record<string, string>> | null;
+    folders: UserFolders;
+    /** The path of the definition in `folders.project`. Absent: it is in none. */
     definition?: string;
     /** Only in an exported run: the lines of its history and logs that had private text, by file, counted from 0. */
     cleanedLines?: Readonly<Record<string, readonly number[]>>;
-    /** Runs of earlier releases lack `processor` and `lowLimits`. */
-    machine: Readonly<{ kernel: string; node: string } & Partial<SimulationEnd['machine']>>;
+    machine: Readonly<{ kernel: string; node: string } & SimulationEnd['machine']>;
   }>;
 
 type Inputs = Readonly<{
@@ -117,17 +117,7 @@ export function readSimulationRecord({ simulation }: RunFiles): SimulationRecord
   const value = readJson(simulation);
   if (value === undefined) return null;
   assertVersion1(value, simulation);
-  return value as SimulationRecord;
-}
-
-/** Earlier releases simulated only on x86-64. */
-export function architectureOf({ architecture = 'x64' }: SimulationRecord): string {
-  return architecture;
-}
-
-/** The `simulationModel` of a run. The first one was not recorded. */
-export function modelOf({ model = 1 }: SimulationRecord): number {
-  return model;
+  return upgradeSimulation(value);
 }
 
 export type IgnoredSetting = Readonly<{

@@ -6,8 +6,8 @@ import { testFolder } from '#foundation/testing';
 import { storedPlan } from '#harness/plan';
 import { scheduleOf } from '#nemesis';
 import { readRun } from '#systems';
+import { readPaxosPlan } from '../../cluster-node/system/plan/paxos-run-plan.ts';
 import { preparePaxosRun } from '../../cluster-node/system/plan/prepare-paxos-run.ts';
-import { withCurrentFields } from '../../cluster-node/system/plan/with-current-fields.ts';
 import { runFiles } from './run-store.ts';
 import { readObservations, readPlan } from './stored-run.ts';
 
@@ -48,9 +48,9 @@ test('a message schedule in an old plan is read as the equivalent scenario', () 
   const { system: kind, ...sizes } = schedule.system;
   const plan = preparePaxosRun('register', { seed: '7' });
   writeJson(runFiles(directory).plan, { ...storedPlan(plan), messages: { ...schedule, system: { kind, ...sizes } } });
-  const { messages } = withCurrentFields(readPlan(runFiles(directory)));
+  const { messages } = readPaxosPlan(runFiles(directory));
   expect(messages).toMatchObject({
-    version: 1,
+    version: 2,
     system: { kind, ...sizes },
     roundsBy: 'request',
     onBrokenPick: 'choose',

@@ -104,11 +104,3 @@ test.each([
 ])('--episodes %s is refused', (list, message) => {
   expect(() => parseEpisodes(list, specs)).toThrow(message);
 });
-
-test('the name of an episode of an earlier release gives the nearest of today', () => {
-  expect(
-    episodesOf('laggard,blackout')
-      .slice(0, 2)
-      .map(([first]) => first?.episode),
-  ).toEqual(['relay', 'outages']);
-});

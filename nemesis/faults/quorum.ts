@@ -78,12 +78,7 @@ export const quorum: FaultSource<QuorumPlan> = {
             scenes: {
               seed: random.int(0, 2 ** 30),
               ...scenes,
-              ...(plan.choice.variant === 'scenes' && {
-                isAimed: true,
-                hasElections: true,
-                countsVotes: true,
-                ...(mixed && { mixed }),
-              }),
+              ...(plan.choice.variant === 'scenes' && mixed && { mixed }),
             },
           };
         },

@@ -8,7 +8,6 @@ import { cardinalityQuorums } from '../testing/cardinality-quorums.ts';
 import { NamedQuorums } from './named-quorums.ts';
 import { cutOff } from './quorum-cuts.ts';
 import type { NodeTraits } from './quorum-moment.ts';
-import { scenesOf } from './variant-scenes.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
 const quorums = cardinalityQuorums([3, 2, 2, null]);
@@ -37,9 +36,4 @@ test('without a gate, a duel becomes tight partitions, and gets their name', () 
     variant: 'tight-classic',
     stages: ['n1', 'n2'].map((proposer) => ({ faults: [{ grudge: cutOff(nodes, [proposer, 'n3']) }] })),
   });
-});
-
-test('a stored plan with scripted scenes plays drawn ones', () => {
-  const choice = { variant: 'duel', picker: 'older', rival: 'cas' } as const;
-  expect(scenesOf({ choice, isLeaderless: true }, 3)).toEqual({ ...planned('duel').scenes, seed: 3 });
 });

@@ -1,6 +1,6 @@
 import type { SceneDraws } from '../scenes/scene.ts';
 import type { NodeTraits } from './quorum-moment.ts';
-import type { QuorumChoice, QuorumVariant } from './quorum-variant.ts';
+import type { QuorumVariant } from './quorum-variant.ts';
 
 type VariantScenes = Required<Pick<SceneDraws, 'troubles'>> & Pick<SceneDraws, 'isFast'>;
 
@@ -25,13 +25,4 @@ export function plannedScenes(variant: QuorumVariant, traits: NodeTraits): Omit<
   if (variant === 'scenes') return { count: scenesPerWindow[isLeaderless ? 'withoutLeader' : 'withLeader'], ending };
   const kind = isLeaderless ? variantScenes[variant] : undefined;
   return kind && { ...kind, count: scenesPerWindow.ofOneKind, ending: variant === 'restart-promised' ? ending : null };
-}
-
-/** The scenes of a planned window. In the stored plans of earlier releases, a choice with a `rival` stood for scripted ones. */
-export function scenesOf(
-  plan: NodeTraits & Readonly<{ choice: QuorumChoice; scenes?: SceneDraws }>,
-  window: number,
-): SceneDraws | undefined {
-  const drawn = 'rival' in plan.choice ? plannedScenes(plan.choice.variant, plan) : undefined;
-  return plan.scenes ?? (drawn && { ...drawn, seed: window });
 }

@@ -4,8 +4,8 @@ import { paxosRules } from './paxos-rules.ts';
 import { seenAttempts } from './seen-attempts.ts';
 import type { Story } from './situations.ts';
 
-/** What the elections of a run have shown. `mayPreVote` absent: as in the plans of earlier releases, each request of a candidate counts. */
-export type ElectionHabits = Readonly<{ electsNoneBehind: boolean; mayPreVote?: boolean | undefined }>;
+/** What the elections of a run have shown. */
+export type ElectionHabits = Readonly<{ electsNoneBehind: boolean; mayPreVote: boolean }>;
 
 /**
  * The ids of the rules that a scene has tested, from what was seen of it. `hasDatagrams`: the nodes are known to send some. Pure.
@@ -14,7 +14,7 @@ export function testedRules(
   played: PlayedScene,
   quorums: NamedQuorums,
   hasDatagrams: boolean,
-  { electsNoneBehind, mayPreVote }: ElectionHabits = { electsNoneBehind: false },
+  { electsNoneBehind, mayPreVote }: ElectionHabits = { electsNoneBehind: false, mayPreVote: false },
 ): readonly string[] {
   const hasLeader = played.scene.leader !== undefined;
   const around = { quorums, hasLeader, isOrdered: hasLeader || !hasDatagrams };

@@ -18,17 +18,17 @@ export class ElectionScenes {
   readonly #hasRivals: boolean;
   readonly #candidacies: Candidacy[] = [];
   readonly #counts = { all: 0, rivals: 0, plots: 0 };
-  readonly #votes: VoteScenes | null;
+  readonly #votes: VoteScenes;
   #winsAtOnce = false;
 
-  constructor(quorums: NamedQuorums, { countsVotes = false }: SceneDraws) {
-    this.#votes = countsVotes ? new VoteScenes(quorums) : null;
+  constructor(quorums: NamedQuorums) {
+    this.#votes = new VoteScenes(quorums);
     this.#quorums = quorums;
     this.#hasRivals = rivalQuorums(quorums) !== null;
   }
 
   get habits(): ElectionHabits {
-    return { electsNoneBehind: electsNoneBehind(this.#candidacies), mayPreVote: this.#votes?.mayPreVote };
+    return { electsNoneBehind: electsNoneBehind(this.#candidacies), mayPreVote: this.#votes.mayPreVote };
   }
 
   /** Null: it is the turn of another kind of scene. */
@@ -40,12 +40,12 @@ export class ElectionScenes {
     if (leader === null) return null;
     const plots = electionPlots(this.#winsAtOnce);
     const isDue = this.habits.electsNoneBehind && place % shares.plotsEvery === 1;
-    const plot = this.#votes?.next(place) ?? (isDue ? plots[counts.plots++ % plots.length] : null);
+    const plot = this.#votes.next(place) ?? (isDue ? plots[counts.plots++ % plots.length] : null);
     return plot?.(new LogDraft({ quorums, leader, ending, trouble: 'none' }, rng)) ?? null;
   }
 
   note(played: PlayedScene): void {
-    this.#votes?.note(played);
+    this.#votes.note(played);
     this.#candidacies.push(...candidaciesBehind(played, this.#quorums));
     this.#winsAtOnce ||= played.steps.some(({ outcome, waves = [], hasTalked }, place) => {
       const step = played.scene.steps[place];

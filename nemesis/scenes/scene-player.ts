@@ -47,11 +47,9 @@ const resendsMax = 3;
 export class ScenePlayer {
   /**
    * Whether it allows for the habits of Raft and ZooKeeper. Their leaders may send nothing while a heartbeat has no answer, and an election
-   * may close the connections of the clients.
+   * may close the connections of the clients. A candidate and its voters get the time to sync their disks.
    */
-  isEager = false;
-  /** Whether it gives a candidate and its voters the time to sync their disks. */
-  isPatient = false;
+  readonly #isEager: boolean;
   readonly #stage: SceneStage;
   readonly #quorums: NamedQuorums;
   /** The last request of each node in this scene, and the number of the last message before it. */
@@ -61,7 +59,8 @@ export class ScenePlayer {
   #hasLeader = false;
   #isHolding = false;
 
-  constructor(stage: SceneStage, quorums: NamedQuorums) {
+  constructor(stage: SceneStage, quorums: NamedQuorums, { hasLeader }: Readonly<{ hasLeader: boolean }>) {
+    this.#isEager = hasLeader && !quorums.has('fast');
     this.#stage = stage;
     this.#quorums = quorums;
   }
@@ -132,7 +131,7 @@ export class ScenePlayer {
       const untilAnswer = (): Promise<boolean> =>
         stage.until(() => sent.outcome !== 'open', waitMs.answer, 5 * stage.hopMs);
       await untilAnswer();
-      if (this.isEager && sent.outcome === 'failed' && request !== 'cas') {
+      if (this.#isEager && sent.outcome === 'failed' && request !== 'cas') {
         sent = stage.clients.send(node, request);
         await untilAnswer();
       }
@@ -153,7 +152,7 @@ export class ScenePlayer {
       this.#requests.set(turn.node, { sent, after });
       // The next messages of a leader may be only heartbeats.
       await stage.sleep((this.#hasLeader ? 2 + senders.length : 2) * stage.hopMs);
-      if (!this.isEager) break;
+      if (!this.#isEager) break;
       const hasSent = Object.values(stage.gate.waiting(senders).newest).some((last) => last > after);
       beginsAtOnce = (sent.outcome === 'failed' || !hasSent) && (await stage.leads(turn.node));
       if (!beginsAtOnce || sent.outcome !== 'failed') break;
@@ -189,8 +188,8 @@ export class ScenePlayer {
       quorums: this.#quorums,
       after: 0,
       keepsOrder: true,
-      patienceMs: this.isPatient ? candidateHops * stage.hopMs : 0,
-      isPatient: this.isPatient,
+      patienceMs: this.#isEager ? candidateHops * stage.hopMs : 0,
+      isPatient: this.#isEager,
       isOver,
     });
     if (leads) await this.#untilSending([turn.node], waitMs.heartbeat);
@@ -241,7 +240,7 @@ export class ScenePlayer {
     const active = await cluster.faults.inject(pause, signal, { mayOverlap: true });
     const times = this.#electionTimesMs.toSorted((one, other) => one - other);
     // The longest times may be those of a candidate that asks again only on a new connection.
-    const electionMs = times.at(this.isEager ? (times.length - 1) >> 1 : -1) ?? 0;
+    const electionMs = times.at(this.#isEager ? (times.length - 1) >> 1 : -1) ?? 0;
     await stage.sleep(lonelyElections * Math.max(waitMs.usualTimeout, electionMs));
     await active.heal(signal);
     return outcomeOf(Object.values(stage.gate.waiting(nodes).newest).some((last) => last > count));

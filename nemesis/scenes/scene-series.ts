@@ -37,7 +37,7 @@ export class SceneSeries {
   constructor(parts: SeriesParts) {
     this.#parts = parts;
     this.#stage = new SceneStage(parts);
-    this.#player = new ScenePlayer(this.#stage, parts.quorums);
+    this.#player = new ScenePlayer(this.#stage, parts.quorums, parts);
   }
 
   /** Plays the scenes of a window. They took effect if a node has gone on after the answers that a wave let through. */
@@ -45,14 +45,12 @@ export class SceneSeries {
     const { clients, quorums, hasLeader, isDecided } = this.#parts;
     const rng = seededRng(draws.seed);
     const troubles = new Deck(troublesOf(draws), rng.fork('troubles'));
-    const budget =
-      draws.isAimed === true
-        ? (this.#budget ??= new SceneBudget(sceneKinds(draws, this.#parts), rng.fork('kinds')))
-        : null;
-    const elections = draws.hasElections === true ? (this.#elections ??= new ElectionScenes(quorums, draws)) : null;
+    const hasAllKinds = draws.troubles === undefined;
+    const budget = hasAllKinds
+      ? (this.#budget ??= new SceneBudget(sceneKinds(draws, this.#parts), rng.fork('kinds')))
+      : null;
+    const elections = hasAllKinds ? (this.#elections ??= new ElectionScenes(quorums)) : null;
     const mixed = draws.mixed && new MixedScenes(this.#stage, draws.mixed, rng.fork('mixed'));
-    this.#player.isEager = elections !== null && hasLeader && !quorums.has('fast');
-    this.#player.isPatient = this.#player.isEager && draws.countsVotes === true;
     const draw = (leader: string | null, listed: Scene | undefined): Readonly<{ scene: Scene; kind?: SceneKind }> => {
       const given = listed ?? mixed?.draw(leader) ?? elections?.next(leader, draws, rng);
       if (given) return { scene: given };

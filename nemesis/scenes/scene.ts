@@ -13,15 +13,9 @@ export type SceneDraws = Readonly<{
   count: number;
   /** The harshest way in which a node may end. Null: the nodes keep no data, and are not restarted. */
   ending: 'kill' | 'power' | null;
-  /** The troubles that are drawn, and whether all scenes or none aim at fast rounds. Absent: as the policy says. */
+  /** The troubles that are drawn, and whether all scenes or none aim at fast rounds. Absent: all kinds of scenes come, also elections, and most go to the rules with the least evidence. */
   troubles?: readonly Trouble[];
   isFast?: boolean;
-  /** Whether scenes are spent on the rules with the least evidence. The plans of earlier releases lack it, and replay with their own draws. */
-  isAimed?: boolean;
-  /** Whether the scenes of election-scenes.ts come between the others, and the player is eager. The plans of earlier releases lack it too. */
-  hasElections?: boolean;
-  /** Whether the scenes of vote-scenes.ts come between those too, and elections get more time. Earlier plans lack it as well. */
-  countsVotes?: boolean;
   /** The nodes have two settings, and each drawn scene hands a write from one to the other. Absent: they have one. */
   mixed?: MixedSettings;
   /** These are played by turns, in place of drawn ones. */

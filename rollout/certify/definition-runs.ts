@@ -173,7 +173,7 @@ export class DefinitionRuns {
     const staging = stagingOf(scenes, quorums, this.#environment.name);
     const record = readSimulationRecord(files);
     if (record === null) return { staging };
-    const { calls, startBytes = 0 } = record;
+    const { calls, startBytes } = record;
     return {
       staging,
       cost: sceneCost({ calls, startBytes, operations, nodes: quorums.nodes.length, restarts: restartsIn(scenes) }),

@@ -1,4 +1,3 @@
-import { maskedText } from '#foundation';
 import type { PlaceRule, Strike } from '#interfaces';
 import { filesPattern, isDeep, isNamed, printPlace } from '#nemesis';
 import { syncsEachWrite } from '#simulator/tracer';
@@ -118,14 +117,7 @@ export class PlaceTrap implements BreakpointOwner {
       const visits = isDeep(place) ? deepVisits(thread, visit, place.stack.slice(-1)) : [visit];
       return visits.some((one) => printPlace(one.place) === printPlace(place));
     }
-    // Earlier releases named a line by its first words, with its prefix.
-    if (place.kind === 'line')
-      return (
-        seen.kind === 'line' &&
-        [seen.words, maskedText(detail.trimStart().split('\n', 1).join(), thread.world.request.nodes)].includes(
-          place.words,
-        )
-      );
+    if (place.kind === 'line') return seen.kind === 'line' && seen.words === place.words;
     if (place.kind === 'text') return seen.kind === 'line' && detail.includes(place.text);
     if (place.kind === 'new-change') return takesNewChange(thread, seen);
     if (place.kind !== 'within' || seen.kind !== 'call') return false;

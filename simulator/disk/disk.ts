@@ -95,7 +95,7 @@ export class Disk {
 
   /** Call it when a sync fails. `told`: the open file that gets the error now. The pages of `sync` and `syncfs` are spared. */
   failSync(request: SyncRequest, error: number, told: Descriptor | null): void {
-    if (request === 'everything' || this.#host.world.request.keepsFailedPages === true) return;
+    if (request === 'everything') return;
     for (const { inode, range } of request.parts)
       if (this.cache.failSync(inode, range)) leaveError(this.#host, inode, error);
     if (told !== null) takeError(told);

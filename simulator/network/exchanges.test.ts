@@ -21,7 +21,7 @@ const logIn = typed('', '\0\x03\0\0user\0ann\0\0');
 const prepare = typed('P', 's1\0insert into notes values ($1)\0\0\0');
 const run = (text: string): string => `${typed('B', `\0s1\0\0\0\0\x01\0\0\0\x10${text}\0\0`)}${typed('S', '')}`;
 
-test('a prepared statement has its own name, except in the runs of earlier releases', () => {
+test('a prepared statement has its own name', () => {
   const long = run('7'.repeat(5000));
   const split = [long.slice(0, 3), long.slice(3, 2000), long.slice(2000)];
   const requests = [[logIn], [prepare], split, [run('delete from mind')]];

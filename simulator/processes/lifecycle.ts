@@ -97,8 +97,8 @@ function start(
 }
 
 /** The root of a host that has process ids of its own; null: it has none. */
-function isolatedRoot({ root, world }: Host): ImageRoot | null {
-  return root instanceof ImageRoot && world.request.sharesProcessIds !== true ? root : null;
+function isolatedRoot({ root }: Host): ImageRoot | null {
+  return root instanceof ImageRoot ? root : null;
 }
 
 function enterNamespace(host: Host, placeholder: Injector): Injector {

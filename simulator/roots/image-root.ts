@@ -92,7 +92,6 @@ export class ImageRoot extends NodeRoot {
   beginLife(): void {
     const { host, tree } = this;
     this.loseMemory();
-    if (host.world.request.sharesProcessIds === true) return;
     this.resetDevices();
     if (this.#hostsText !== undefined) writeFileSync(tree.outside('/etc/hosts', true), this.#hostsText);
     updateHostsFile(host);

@@ -31,7 +31,6 @@ export class Stall {
     this.#variant = variant;
     this.#rng = seededRng(seed).fork(host.name);
     this.#callChance = drawBetween(this.#rng, callChance);
-    this.#rng.fraction(); // stored runs have made this draw
     this.#stallsEverySync = this.#rng.fraction() < 1 / 2;
     host.stall?.end();
     host.stall = this;

@@ -87,7 +87,7 @@ function open(thread: Thread, { folder, nameAt, flags }: Arguments<'openat'>, ha
   if (library !== null) return void thread.execute(redirection(thread, path, library) ?? undefined);
   if (isRead && (!process.isController || isOfDefinition(path))) host.noteInput(path);
   if (isRead) noteUnseen(thread, path);
-  const cache = isRead && host.world.request.hasRealLoaderCache !== true ? paddedLoaderCache(root, path) : null;
+  const cache = isRead ? paddedLoaderCache(root, path) : null;
   const other = isRead ? (cache ?? seededLibrary(root, path)) : idleSettings.test(path) ? '/dev/null' : null;
   const changes = redirection(thread, path, other ?? pathFor(thread, path));
   if (changes === null) thread.answer(-ERRNO.ENOENT);

@@ -16,4 +16,3 @@ export {
   type FingerprintMatch,
   matchFingerprint,
 } from './fingerprint.ts';
-export { ScenarioByMessages } from './scenario-by-messages.ts';

@@ -1,4 +1,3 @@
-import { currentRulesVersion } from '#cluster-node';
 import type { Contender, QuorumSystem } from '#quorums';
 import type { MessageRule, SimFault, SimOperation, SimScenario } from '../scenario/index.ts';
 
@@ -58,7 +57,7 @@ export class ScenarioByMessages {
   build(given: Readonly<{ system: QuorumSystem; onBrokenPick: 'stop' | 'choose'; because: string }>): SimScenario {
     const endMs = this.#atMs + 2 * stepMs;
     return {
-      version: currentRulesVersion,
+      version: 2,
       because: given.because,
       seed: 1,
       system: given.system,

@@ -1,11 +1,4 @@
-import {
-  currentRulesVersion,
-  type Message,
-  type ProtocolOptions,
-  roundNumber,
-  roundOwner,
-  roundStep,
-} from '#cluster-node';
+import { type Message, type ProtocolOptions, roundNumber, roundOwner, roundStep } from '#cluster-node';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import type { MessagePattern, MessageRule, SimFault, SimOperation, SimScenario } from '../scenario/index.ts';
 import type { PathStep } from './explore.ts';
@@ -32,7 +25,7 @@ export function pathScenario(
   const endMs = (path.length + 3) * stepMs;
   const parts = path.map((step, index) => partOf(step, (index + 1) * stepMs, names));
   return {
-    version: currentRulesVersion,
+    version: 2,
     because,
     seed: 1,
     system,

@@ -62,7 +62,7 @@ describe('a hunt', () => {
 
   test('of a single scenario varies only the seed', async () => {
     const scenario: SimScenario = {
-      version: 1,
+      version: 2,
       because: 'two clients write at once',
       seed: 0,
       system: { kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: 3 },

@@ -46,7 +46,7 @@ describe('validation names the place and the problem in one line', () => {
   test.each([
     ['an unknown key', { faultz: [] }, 'the scenario has the unknown key "faultz"'],
     ['a report without room for a vote', { votesPerPart: 0 }, 'the scenario: votesPerPart must be '],
-    ['another version', { version: 3 }, 'the scenario: version must be one of 1, 2, not 3'],
+    ['another version', { version: 3 }, 'the scenario: version must be one of 2, not 3'],
     ['quorums that make no sense', { system: { system: 'majority', nodes: 0 } }, 'the scenario: the quorum system: '],
     [
       'a node that there is not',

@@ -58,7 +58,7 @@ export function parseScenario(value: unknown): SimScenario {
   const judgedBy = field('judgedBy').optional((item) => item.oneOf(['clients'] as const));
   const protocol = field('protocol').optional(parseProtocol);
   return {
-    version: field('version').oneOf([1, 2] as const),
+    version: field('version').oneOf([2] as const),
     because: field('because').text(),
     seed: field('seed').wholeNumberFrom(0, Number.MAX_SAFE_INTEGER),
     system,

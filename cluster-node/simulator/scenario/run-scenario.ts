@@ -6,7 +6,6 @@ import {
   paxosRules,
   type Rules,
   roundWords,
-  rulesOfVersion,
   rulesWith,
   type TraceEvent,
 } from '#cluster-node';
@@ -107,15 +106,14 @@ class ScenarioRun {
         onBrokenPick,
         roundsBy,
         rules,
-        rulesVersion: scenario.version,
         network,
         disk,
         seed,
         ...(scenario.uptimeMs !== undefined && { uptimeMs: scenario.uptimeMs }),
         snapshotBytes: scenario.snapshotBytes,
         oracles,
-        // version 1 did not have these rules, and a mutant has to be convicted by the rule that it breaks
-        checksLeaders: scenario.version > 1 && scenario.mutant === null,
+        // a mutant has to be convicted by the rule that it breaks
+        checksLeaders: scenario.mutant === null,
         onViolation: options.onViolation,
         ...this.#messageRules(),
       },
@@ -123,11 +121,7 @@ class ScenarioRun {
     );
     const nodeNamed = (name: string): number => this.#names.indexOf(name);
     const untilMs = scenario.healAtMs + scenario.settleMs;
-    this.#clients = new SimClients(
-      this.#cluster,
-      { operations: scenario.operations, untilMs, repeatsExactly: scenario.version === 1 },
-      nodeNamed,
-    );
+    this.#clients = new SimClients(this.#cluster, { operations: scenario.operations, untilMs }, nodeNamed);
     this.#faults = new SimFaults(scenario, this.#cluster, ({ kind }) => {
       if (kind === 'pause') this.#coverage.count('pause');
     });
@@ -324,10 +318,10 @@ function systemsIn({ system, faults }: SimScenario): readonly QuorumSystem[] {
   return [system, ...faults.flatMap((fault) => (fault.kind === 'quorums' ? [parseQuorumSystem(fault.quorums)] : []))];
 }
 
-function rulesOf({ version, protocol, mutant, votesPerPart, keptInstances }: SimScenario): Rules {
+function rulesOf({ protocol, mutant, votesPerPart, keptInstances }: SimScenario): Rules {
   const found = mutant === null ? { rules: paxosRules } : mutants.get(mutant);
   invariant(found !== undefined, 'a scenario names a mutant that exists', { mutant });
-  const rules = rulesWith(rulesOfVersion(found.rules, version), { ...defaultProtocolOptions, ...protocol });
+  const rules = rulesWith(found.rules, { ...defaultProtocolOptions, ...protocol });
   if (votesPerPart === undefined && keptInstances === undefined) return rules;
   return {
     ...rules,

@@ -37,7 +37,7 @@ export type ClientHistories = Readonly<{ registers: OperationTable; transactions
 /** The number of operations by their outcome. */
 export type AnswerCounts = { ok: number; fail: number; info: number };
 
-type ClientWork = Readonly<{ operations: readonly SimOperation[]; untilMs: number; repeatsExactly: boolean }>;
+type ClientWork = Readonly<{ operations: readonly SimOperation[]; untilMs: number }>;
 
 /**
  * The clients of a scenario. They issue its operations, with retries, and record two histories: one of registers and one of transactions,
@@ -47,7 +47,6 @@ export class SimClients {
   readonly #cluster: SimCluster;
   readonly #nodeNamed: (name: string) => number;
   readonly #untilMs: number;
-  readonly #repeatsExactly: boolean;
   readonly #clients = new Map<number, Client>();
   readonly #calls = new Map<Value, Call>();
   /** Calls that wait for an answer, by node. */
@@ -59,16 +58,8 @@ export class SimClients {
   #ok = 0;
   #failed = 0;
 
-  /**
-   * Operations after `untilMs` are ignored. `repeatsExactly`: a retry acknowledges no more than the first attempt, as in version 1 of
-   * scenarios.
-   */
-  constructor(
-    cluster: SimCluster,
-    { operations, untilMs, repeatsExactly }: ClientWork,
-    nodeNamed: (name: string) => number,
-  ) {
-    this.#repeatsExactly = repeatsExactly;
+  /** Operations after `untilMs` are ignored. */
+  constructor(cluster: SimCluster, { operations, untilMs }: ClientWork, nodeNamed: (name: string) => number) {
     this.#cluster = cluster;
     this.#nodeNamed = nodeNamed;
     this.#waiting = cluster.nodes.map(() => new Set<Call>());
@@ -167,10 +158,8 @@ export class SimClients {
   #askAgain(call: Call, node: string): void {
     this.#toCome -= 1;
     if (call.isAnswered) return;
-    if (!this.#repeatsExactly) {
-      call.value = commandText(call.client, call.sequence, call.operation);
-      this.#calls.set(call.value, call);
-    }
+    call.value = commandText(call.client, call.sequence, call.operation);
+    this.#calls.set(call.value, call);
     this.#ask(call, node);
   }
 

@@ -1,4 +1,4 @@
-import type { ProtocolOptions, ReadMode, RulesVersion } from '#cluster-node';
+import type { ProtocolOptions, ReadMode } from '#cluster-node';
 import type { QuorumSystem } from '#quorums';
 import { type NetworkTiming } from '../cluster/sim-network.ts';
 
@@ -9,8 +9,7 @@ import { type NetworkTiming } from '../cluster/sim-network.ts';
  * change the others. All times are milliseconds of virtual time from the start.
  */
 export type SimScenario = Readonly<{
-  /** Also the version of the nodes' rules: a scenario of version 1 runs with the rules of version 1. */
-  version: RulesVersion;
+  version: 2;
   /** A one-sentence description of the scenario. */
   because: string;
   seed: number;

@@ -1,4 +1,4 @@
-import { currentRulesVersion, encodeCommand, paxosRules } from '#cluster-node';
+import { encodeCommand, paxosRules } from '#cluster-node';
 import { SimCluster } from '../cluster/sim-cluster.ts';
 import { SimFaults } from './perform-faults.ts';
 import { leaderTarget, type SimFault, type SimScenario } from './sim-scenario.ts';
@@ -75,7 +75,7 @@ function scenarioOf({ seconds, seed }: SimLoad): SimScenario {
     }
   });
   return {
-    version: currentRulesVersion,
+    version: 2,
     because: 'five nodes under even load and lasting faults',
     seed,
     system: { kind: 'cardinality', nodes: nodes.length, phase1: 3, classic: 3, fast: 4 },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { currentRulesVersion, type ProtocolOptions } from '#cluster-node';
+import { type ProtocolOptions } from '#cluster-node';
 import { runScenario } from './run-scenario.ts';
 import type { SimScenario } from './sim-scenario.ts';
 
@@ -11,7 +11,7 @@ const atMs = 1_000;
  */
 function collision(recovery: ProtocolOptions['recovery']): SimScenario {
   return {
-    version: currentRulesVersion,
+    version: 2,
     because: 'two homes write at once, far from the leader',
     seed: 1,
     system: { kind: 'cardinality', nodes: 5, phase1: 3, classic: 3, fast: 4 },

@@ -11,7 +11,3 @@ test('random scenarios catch a node that executes an instance that is not vouche
     expect.stringContaining('no coordinator announced it'),
   );
 });
-
-test('scenarios of version 1 still pass, although their nodes did not have this rule', () => {
-  for (const one of scenarios) expect(runScenario({ ...one, version: 1 }).violation).toBeNull();
-});

@@ -1,4 +1,3 @@
-import { currentRulesVersion } from '#cluster-node';
 import { nodeNames } from '#quorums';
 import type { MessagePattern, MessageRule, SimFault, SimOperation, SimScenario } from '../scenario/index.ts';
 import { StoryError } from './story-error.ts';
@@ -96,7 +95,7 @@ export class StoryPlan {
   scenario(because: string): SimScenario {
     const endMs = this.#nowMs;
     return {
-      version: currentRulesVersion,
+      version: 2,
       because,
       seed: 1,
       ...this.#setting,

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { parseScenario, ScenarioError, type SimScenario, StoryError, scenarioOfStory } from '#cluster-node/simulator';
 import { decodedText, parseJsonText, UsageError } from '#foundation';
+import { upgradeScenario } from '#upgrade';
 
 /**
  * Reads a scenario file, or a story (`.txt`) as a scenario.
@@ -9,7 +10,9 @@ import { decodedText, parseJsonText, UsageError } from '#foundation';
 export function readScenarioFile(path: string): SimScenario {
   try {
     const text = decodedText(readFileSync(path), path);
-    return /\.txt$/i.test(path) ? scenarioOfStory(text) : parseScenario(parseJsonText(text));
+    return /\.txt$/i.test(path)
+      ? scenarioOfStory(text)
+      : parseScenario(upgradeScenario(parseJsonText(text), ScenarioError));
   } catch (error) {
     if (error instanceof ScenarioError || error instanceof StoryError)
       throw new UsageError(`${path}: ${error.message}.`);

@@ -1,4 +1,4 @@
-import type { ProtocolOptions, ReadMode, RulesVersion } from '#cluster-node';
+import type { ProtocolOptions, ReadMode } from '#cluster-node';
 import type { SimScenario } from '#cluster-node/simulator';
 import type { QuorumSystem } from '#quorums';
 
@@ -16,8 +16,6 @@ export type PaxosPlan = Readonly<{
   variants: ProtocolOptions;
   /** The deliberately broken protocol that every node runs, for a negative control; null: the correct protocol. */
   mutant: string | null;
-  /** The version of the nodes' rules; a stored run is replayed with its original rules. */
-  rulesVersion: RulesVersion;
   /** Whether real nodes take snapshots instead of recording their inputs; absent: they do not. */
   takesSnapshots?: boolean;
   /** A scenario to play on the nodes, message by message, before the workload; null: none. */

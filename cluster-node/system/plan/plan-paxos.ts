@@ -1,4 +1,4 @@
-import { currentRulesVersion, dataBugs, defaultProtocolOptions, mutants } from '#cluster-node';
+import { dataBugs, defaultProtocolOptions, mutants } from '#cluster-node';
 import { oneOf } from '#foundation';
 import type { NodesInRoles } from '#interfaces';
 import { equalNodes } from '#nemesis';
@@ -21,7 +21,6 @@ export function planPaxos(given: Partial<ReadPaxosRequest>): NodesInRoles & Read
       reads: oneOf('--reads', reads, ['log', 'index', 'lease', 'local']),
       variants: { ...defaultProtocolOptions, ...askedVariants(given) },
       mutant: mutant === undefined ? null : oneOf('--mutant', mutant, [...mutants.keys(), ...dataBugs.keys()]),
-      rulesVersion: currentRulesVersion,
       messages: null,
     },
   };

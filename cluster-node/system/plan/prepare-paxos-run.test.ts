@@ -135,10 +135,10 @@ describe('invalid options are rejected with a one-line error', () => {
     [{ nemesis: 'kil' }, '--nemesis: unknown kind of fault "kil"; did you mean "kill"?'],
     [{ nemesis: 'clock:bump,clock:rate' }, '--nemesis: "clock:rate" needs clock mode rate'],
     [{ nemesis: 'clock:bump', clock: 'rate' }, '--nemesis: "clock:bump" needs clock mode wall'],
-    [{ nemesis: 'quorums', nodes: '1' }, '--nemesis: "quorums" is impossible in a cluster of 1 node.'],
+    [{ nemesis: 'quorum-change', nodes: '1' }, '--nemesis: "quorum-change" is impossible in a cluster of 1 node.'],
     [
-      { nemesis: 'quorums', phase1: '2', classic: '2', unsafeQuorums: true },
-      '--nemesis: "quorums": the quorums of the run are unsafe, so they cannot be changed back.',
+      { nemesis: 'quorum-change', phase1: '2', classic: '2', unsafeQuorums: true },
+      '--nemesis: "quorum-change": the quorums of the run are unsafe, so they cannot be changed back.',
     ],
     [{ clock: 'rate' }, '--nemesis: a clock mode needs a clock fault'],
     [{ nemesis: 'clock', clock: 'fast' }, '--clock "fast" is unknown'],

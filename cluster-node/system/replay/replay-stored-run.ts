@@ -2,12 +2,11 @@ import { readHistory } from '#checker';
 import { UsageError } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { partialResults } from '#harness/report';
-import { nodeFiles, type RunFiles, readObservations, readPlan, runFiles } from '#harness/stored';
+import { nodeFiles, type RunFiles, readObservations, runFiles } from '#harness/stored';
 import { type DiagramOptions, parseDiagramOptions } from '../diagram/diagram-options.ts';
 import { realRunEvents } from '../diagram/real-run-events.ts';
 import { withDiagram } from '../diagram/with-diagram.ts';
-import { type PaxosRunPlan } from '../plan/paxos-run-plan.ts';
-import { withCurrentFields } from '../plan/with-current-fields.ts';
+import { type PaxosRunPlan, readPaxosPlan } from '../plan/paxos-run-plan.ts';
 import { replayRun } from './nodes/replay-run.ts';
 import { replayText } from './nodes/replay-text.ts';
 import { type Replayed } from './replayed.ts';
@@ -23,7 +22,7 @@ export async function replayStoredRun(
   openRunner: OpenRunner,
 ): Promise<Replayed> {
   const before = runFiles(directory);
-  const plan = withCurrentFields(readPlan(before));
+  const plan = readPaxosPlan(before);
   if (traitsOf(plan.environment).isVirtual) {
     return replaySimulatedRun({ before, plan }, parseDiagramOptions(options, plan.nodes), openRunner);
   }

@@ -40,21 +40,10 @@ export class VirtualClock implements Clock {
     });
   }
 
-  /**
-   * A delay of less than a nanosecond can leave `nowNs` unchanged. A caller that waits for the next nanosecond would repeat
-   * the sleep up to 100 000 times. This returns the bit-exact sum of those delays, so that stored runs still replay.
-   */
+  /** A delay of less than a nanosecond can leave `nowNs` unchanged. A caller that waits for the next one would sleep up to 100 000 times. */
   #noticeable(delayMs: number): number {
-    const { nowMs } = this.#time;
-    const nowNs = this.nowNs();
-    const isHidden = (endMs: number): boolean => Math.round(endMs * 1e6) === nowNs;
-    if (delayMs <= 0 || !isHidden(nowMs + delayMs)) return delayMs;
-    let endMs = nowMs + delayMs;
-    while (isHidden(endMs)) {
-      if (endMs + delayMs === endMs) return nanosecondMs;
-      endMs += delayMs;
-    }
-    return endMs - nowMs;
+    const isHidden = delayMs > 0 && Math.round((this.#time.nowMs + delayMs) * 1e6) === this.nowNs();
+    return isHidden ? nanosecondMs : delayMs;
   }
 
   /** Returns a promise that an event settles. Time advances until then. */

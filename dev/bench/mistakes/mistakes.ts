@@ -141,17 +141,8 @@ export function flawsOf(screen: string, mistake: Mistake, original: Original): r
   ];
 }
 
-/** Other words count too, so that earlier releases can be scored. */
 function stageIn(screen: string): StartStage | null {
-  const named = /at the stage "([\w ]+)"/.exec(screen)?.[1] as StartStage | undefined;
-  const words = [
-    ['image', /image of \S+ could not be built/],
-    ['process', /exited with status/],
-    ['port', /It listens on|does not listen|nothing listens|ECONNREFUSED/],
-    ['readiness', /was not ready within/],
-    ['first operation', /a (read|write) (failed|returned)|succeeded within/],
-  ] as const;
-  return named ?? words.find(([, said]) => said.test(screen))?.[0] ?? null;
+  return (/at the stage "([\w ]+)"/.exec(screen)?.[1] as StartStage | undefined) ?? null;
 }
 
 function inCommand({ keys, isContainer }: Original, old: string | RegExp, wrong: string): Keys | null {

@@ -38,7 +38,6 @@ test('a used host folder holds state too, unless it has sources or is too large'
   const file = { name: 'shop', services: { db: { build: `${folder}/built`, volumes } } };
   expect(stateVolumes({ file, folder }, 'db').map(({ target }) => target)).toEqual(['/used']);
   expect(stateVolumes({ file, folder: `${folder}/used` }, 'db')).toEqual([]);
-  expect(stateVolumes({ file, folder, takesOnlyEmptyFolders: true }, 'db')).toEqual([]);
   expect(hasOnlyUsedFolders({ file, folder }, 'db')).toBe(true);
   volumes.push('named:/data');
   expect(hasOnlyUsedFolders({ file, folder }, 'db')).toBe(false);

@@ -5,8 +5,7 @@ import type { ComposeFile } from './compose-file.ts';
 import { isWithin, type Mount, mountOf, realFolder } from './mounts.ts';
 import type { UserProject } from './read-project.ts';
 
-/** `takesOnlyEmptyFolders`: a run of an earlier release is repeated, in which a used host folder held no state. */
-export type StateProject = Pick<UserProject, 'file' | 'folder'> & Readonly<{ takesOnlyEmptyFolders?: boolean }>;
+export type StateProject = Pick<UserProject, 'file' | 'folder'>;
 
 /** A simulated disk is in memory. This is enough for a new database with its logs. */
 const usedFolderMax = { entries: 10_000, bytes: 2 ** 29 } as const;
@@ -48,9 +47,9 @@ export function promisedVolumes(project: StateProject, name: string): readonly s
 
 /** Whether the service may write to a host folder that has files already, and has no other volume of its own. */
 export function hasOnlyUsedFolders(project: StateProject, name: string): boolean {
-  const withoutUsed = { ...project, takesOnlyEmptyFolders: true };
-  const hasUsed = promisedVolumes(project, name).length > promisedVolumes(withoutUsed, name).length;
-  return hasUsed && stateVolumes(withoutUsed, name).length === 0;
+  const mounts = (project.file.services[name]?.volumes ?? []).map(mountOf);
+  const hasUsed = mounts.some((mount) => mayHoldState(mount, project) && isUsedFolder(mount));
+  return hasUsed && stateVolumes(project, name).every(isUsedFolder);
 }
 
 /** The real paths of the files of this machine that a service may change. A run gives it a copy, unless the file is huge or unreadable. */
@@ -77,19 +76,24 @@ export function isOfMachine(mount: Mount): boolean {
 }
 
 /** A used host folder counts, unless it has the sources of the project, or cannot be copied for each run. */
-function mayHoldState(mount: Mount, { file, folder, takesOnlyEmptyFolders = false }: StateProject): boolean {
+function mayHoldState(mount: Mount, { file, folder }: StateProject): boolean {
   const { type, source } = mount;
   if (mount.read_only === true || isOfMachine(mount)) return false;
   if (type !== 'bind' || source === undefined) return type === 'volume';
-  if (!existsSync(source) || orElse(() => readdirSync(source).every((entry) => entry.startsWith('.')), false))
-    return true;
+  if (!isUsedFolder(mount)) return true;
   const contexts = Object.values(file.services).flatMap(({ build }) =>
     typeof build === 'string' ? build : (build?.context ?? []),
   );
   const hasSources = [folder, ...contexts].some((path) =>
     isWithin(realFolder(resolve(folder, path)), realFolder(source)),
   );
-  return !takesOnlyEmptyFolders && !hasSources && orElse(() => isSmall(source), false);
+  return !hasSources && orElse(() => isSmall(source), false);
+}
+
+/** Whether it is a path of the host that has more than hidden files, or cannot be listed. */
+function isUsedFolder({ type, source }: Mount): boolean {
+  if (type !== 'bind' || source === undefined || !existsSync(source)) return false;
+  return orElse(() => readdirSync(source).some((entry) => !entry.startsWith('.')), true);
 }
 
 /** @throws Error if it is no folder, or a part of it cannot be read */

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
-import { cpSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { cpSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { constants, gzipSync, zstdCompressSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -148,13 +148,6 @@ test.each<[string, (layer: Buffer) => Buffer]>([
   ['is empty', () => Buffer.alloc(0)],
 ])('a layer that %s is refused, and is not cached', async (_, compress) => {
   await expect(fromArchive(ociArchive({}, [twoFiles], { compress }))).rejects.toThrow('cannot be unpacked');
-  expect(namesIn((await fromArchive(ociArchive({}, [twoFiles]))).root)).toEqual(['first', 'second']);
-});
-
-test('a root of an earlier release is unpacked again', async () => {
-  const { id, root } = await fromArchive(ociArchive({}, [twoFiles]));
-  rmSync(join(root, 'second'));
-  renameSync(dirname(root), join(root, '../..', id.replace('sha256:', '')));
   expect(namesIn((await fromArchive(ociArchive({}, [twoFiles]))).root)).toEqual(['first', 'second']);
 });
 

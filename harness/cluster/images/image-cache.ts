@@ -25,8 +25,7 @@ import { unpackLayers } from './unpack-layers.ts';
 export type UnpackedImage = Readonly<{ id: string; root: string; settings: ImageSettings; hasShell: boolean }>;
 
 const digits = (id: string): string => id.replace('sha256:', '');
-/** Earlier releases did not compare layers with their digests, and their roots have no suffix. */
-const rootName = (id: string): string => localName(`${digits(id)}-checked`);
+const rootName = (id: string): string => localName(digits(id));
 export const archiveOf = (id: string): string => join(cachePath('images'), `${digits(id)}.tar`);
 const sourceFile = (source: string): string => join(cachePath('images'), '.sources', localName(hash('sha256', source)));
 

@@ -133,8 +133,8 @@ export class MemberChange {
    * one to be asked for its own removal, because it may be the leader.
    */
   async #ask(name: 'remove' | 'add'): Promise<string | null> {
-    const { fault, node, all, members, clock } = this.#parts;
-    const asksItself = members.asksItself === true && name === 'remove' && fault.variant === 'alive';
+    const { fault, node, all, clock } = this.#parts;
+    const asksItself = name === 'remove' && fault.variant === 'alive';
     const round = [
       ...all.filter((other) => other !== node && other.role?.name === node.role?.name),
       ...(asksItself ? [node] : []),

@@ -37,7 +37,7 @@ function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', sl
     new MemberFault({
       fault: { kind: 'replace-member', variant: leader === '' ? 'dead' : 'alive', nodes: names },
       nodes: all.filter(({ node }) => names.includes(node)),
-      members: { startsFirst: () => startsFirst, asksItself: true, assignJoin: () => {} },
+      members: { startsFirst: () => startsFirst, assignJoin: () => {} },
       all,
       begun,
       clock,

@@ -176,15 +176,10 @@ function injectors(
       invariant(upgrade !== undefined, 'the plan has checked that there is an upgrade');
       return new UpgradeFault({ ...on(fault), ...shared, upgrade, graceMs: stopGraceMs });
     },
-    own: (fault, prepare) => {
+    own: (fault) => {
       const { customFaults = {}, settings = {} } = parts.system ?? {};
       const definition = customFaults[fault.name];
       const places = parts.places?.() ?? [];
-      // In the stored plans of earlier releases, these two are custom faults of a bundled system.
-      if (definition === undefined && fault.name === 'replace-member' && members !== undefined)
-        return prepare({ kind: 'replace-member', variant: 'dead', nodes: fault.nodes });
-      if (definition === undefined && fault.name === 'upgrade' && upgrade !== undefined)
-        return prepare({ kind: 'upgrade', variant: 'rollback', nodes: fault.nodes });
       return new DefinedFault({ fault, definition, nodes, places, settings, readyTimeoutMs });
     },
     clock: (fault) => new ClockFault({ fault, nodes: nodes.map((node) => clockedNode(node, clock)), clock, mayIgnore }),

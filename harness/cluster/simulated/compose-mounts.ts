@@ -4,27 +4,18 @@ import { UsageError } from '#foundation';
 import type { ContainerMount } from '#simulator';
 import { isWithin, type Mount, mountOf } from '../compose/mounts.ts';
 import type { UserProject } from '../compose/read-project.ts';
-import {
-  isOfMachine,
-  promisedVolumes,
-  type StateProject,
-  stateVolumes,
-  volumeId,
-  writableFiles,
-} from '../compose/state-volumes.ts';
+import { isOfMachine, promisedVolumes, stateVolumes, volumeId, writableFiles } from '../compose/state-volumes.ts';
 import { type StoredFile, storedFiles } from '../compose/stored-files.ts';
 import type { Service } from './service.ts';
 
 /**
  * `dataOf`: the folders on the disk of a node. Without any, its state volumes are, and the volumes of its image. Shared ones are only with
- * `hasDiskFaults`, because a sync takes time there, and the seeds of other runs would change their meaning. `copiesFiles` false: a run of an
- * earlier release is repeated, in which each mounted file was read-only.
+ * `hasDiskFaults`, because a sync takes time there.
  */
 type MountRules = Readonly<{
   nodes: readonly string[];
   dataOf: (node: string) => readonly string[];
   hasDiskFaults: boolean;
-  copiesFiles?: boolean;
 }>;
 
 /** Decides where the mounts of each service lie in a simulation. */
@@ -32,15 +23,15 @@ export class ProjectMounts {
   /** The real paths, by the keys that the mounts have for them. */
   readonly sources: Record<string, string> = {};
   readonly #keys = new Map<string, string>();
-  readonly #project: UserProject & StateProject;
+  readonly #project: UserProject;
   readonly #nodes: readonly string[];
   readonly #dataOf: MountRules['dataOf'];
   readonly #copied: readonly (string | null)[];
   /** The folders on the disks of nodes that other services have too, by `volumeId`. */
   readonly #shared = new Map<string | null, Readonly<{ node: string; name: string }>>();
 
-  constructor(project: UserProject & StateProject, { nodes, dataOf, hasDiskFaults, copiesFiles = true }: MountRules) {
-    this.#copied = copiesFiles ? writableFiles(project.file) : [];
+  constructor(project: UserProject, { nodes, dataOf, hasDiskFaults }: MountRules) {
+    this.#copied = writableFiles(project.file);
     [this.#project, this.#nodes, this.#dataOf] = [project, nodes, dataOf];
     for (const node of hasDiskFaults ? nodes : []) {
       const data = dataOf(node);

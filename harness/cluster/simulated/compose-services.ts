@@ -70,17 +70,12 @@ export async function composeServices(
     .toSorted(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
     .flatMap(([owner, service]) => ignoredKeys(service).map((key) => ({ owner, key })));
   warnOfIgnored(project, { who: 'the simulator', keys }, request.announce);
-  const { hasOldMounts = false } = request;
   const hosts = hostsOf(project, all);
-  const mounts = new ProjectMounts(
-    { ...project, takesOnlyEmptyFolders: hasOldMounts },
-    {
-      nodes,
-      dataOf: (node) => container?.data?.(node) ?? [],
-      hasDiskFaults: request.hasDiskFaults,
-      copiesFiles: request.hasReadOnlyFiles !== true,
-    },
-  );
+  const mounts = new ProjectMounts(project, {
+    nodes,
+    dataOf: (node) => container?.data?.(node) ?? [],
+    hasDiskFaults: request.hasDiskFaults,
+  });
   const [services, roots]: [Service[], Record<string, string>] = [[], {}];
   for (const [index, [name, service]] of all.entries()) {
     const { root, ...image } = await imageOf(service, project, {
@@ -116,7 +111,7 @@ export async function composeServices(
   }
   const ignored = services.flatMap(({ name, image }) => ignoredSettings(file, name, image.settings.health.test ?? []));
   return {
-    services: hasOldMounts ? services : withNestedFolders(services, mounts.sources),
+    services: withNestedFolders(services, mounts.sources),
     ignored,
     sources: { ...roots, ...mounts.sources },
   };

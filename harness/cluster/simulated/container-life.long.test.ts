@@ -3,13 +3,12 @@ import type { ControllerEvent } from '#simulator';
 import { sysctls, twoLives } from './testing/container-life.ts';
 import { programs, type Simulated, simulate } from './testing/simulate.ts';
 
-function call(name: string, sharesProcessIds = false): Promise<Simulated> {
+function call(name: string): Promise<Simulated> {
   const network = { ownLoopback: true, sysctls };
   return simulate('container_life.py', {
     args: ['--call', name],
     sources: { image: '/', programs },
     networks: { n2: network, n3: network },
-    sharesProcessIds,
   });
 }
 
@@ -35,10 +34,5 @@ describe('a simulated container', { tags: ['simulator', 'python3'] }, () => {
     expect(run.logs[2]).toContain('\n7 8\nparent 0\n7 8\nparent 0\n');
     expect(run.end.needs).toEqual({ n1: [], n2: ['privilege', 'unknown-name', 'writable-image'], n3: [] });
     expect(run.end.outsideSignal).toBeUndefined();
-  });
-
-  test('gets new ids in a run of an earlier release', async () => {
-    using run = await call('ends', true);
-    expect(run.logs[1]).toMatch(/^1\d{3} 1\d{3}$/m);
   });
 });

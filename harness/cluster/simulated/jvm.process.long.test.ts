@@ -56,7 +56,7 @@ describe('a program in Java', { tags: ['simulator', 'python3', 'jdk'] }, () => {
     });
   });
 
-  test('runs as it is for a run of an earlier release', async () => {
+  test('runs as it is without probes', async () => {
     const args = ['--call', 'watch', '1', '0', ...command()];
     using run = await simulate('java_runs.py', { args, listsPlaces, weavesClasses: false });
     expect([run.end.hasWovenClasses, placesOf(run)]).toEqual([undefined, ['create|data/ledger', 'write|data/ledger']]);

@@ -13,19 +13,16 @@ import { nameFiles, type PreparedServices, type Service, type ServiceImage } fro
 export type Prepared = PreparedServices &
   Readonly<{ sources: Readonly<Record<string, string>>; ignored?: readonly IgnoredSetting[] }>;
 
-/** `pinned`: the ids of the images of a stored run, by container. `hasOldMounts`: its release knew no used or nested host folders. */
+/** `pinned`: the ids of the images of a stored run, by container. */
 export type PrepareRequest = Omit<ExportRequest, 'system' | 'pinned'> &
   Readonly<{
     pinned: Readonly<Record<string, string>>;
     hasDiskFaults: boolean;
     hasNewContainers?: boolean;
-    hasOldMounts?: boolean;
-    /** Whether its release let no service change a mounted file. */
-    hasReadOnlyFiles?: boolean;
   }>;
 
-/** The name under which a run records the image of an upgraded node. Earlier releases have one for all, without a node. */
-export function upgradeName(node = ''): string {
+/** The name under which a run records the image of an upgraded node. */
+export function upgradeName(node: string): string {
   return `${node}(upgrade)`;
 }
 
@@ -41,7 +38,7 @@ export async function prepareServices(system: System, request: PrepareRequest): 
     exportedImage(one, { ...request, system: owner, pinned: pinned[node] }),
   );
   const upgrades = await eachImage(system, wanted?.images, (one, { node, owner }) =>
-    exportedImage(one, { ...request, system: owner, pinned: pinned[upgradeName(node)] ?? pinned[upgradeName()] }),
+    exportedImage(one, { ...request, system: owner, pinned: pinned[upgradeName(node)] }),
   );
   const hosts = nodes.map((node, index) => ({
     name: node,

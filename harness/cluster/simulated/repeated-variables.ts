@@ -16,7 +16,7 @@ export function repeatedVariables(
   folders: UserFolders,
 ): Variables {
   const { searchPaths, folders: before } = stored;
-  if (searchPaths === undefined || before === undefined) return own;
+  if (searchPaths === null) return own;
   const partsOf = (list = ''): readonly string[] => list.split(':').map((part) => outsidePath(part, folders));
   const storedPath = partsOf(searchPaths['PATH']);
   const ownPath = partsOf(own['PATH']);

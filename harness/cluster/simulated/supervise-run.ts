@@ -14,9 +14,7 @@ import {
 import { programSites } from '#harness/coverage';
 import { type PlannedTest, traitsOf, usualStartDate } from '#harness/plan';
 import {
-  architectureOf,
   exitText,
-  modelOf,
   type RunEvent,
   type RunFiles,
   readObservations,
@@ -142,7 +140,7 @@ async function simulate(
   const { PATH, BALLOTPROOF_UNPACKED } = variablesOf(upgrade, folders, null);
   const ofUpgrade = upgrade && { [upgradeVariable]: JSON.stringify({ PATH, BALLOTPROOF_UNPACKED }) };
   // The search paths and the images of another architecture lead to programs that cannot run here.
-  const isForeign = stored !== null && architectureOf(stored) !== process.arch;
+  const isForeign = stored !== null && stored.architecture !== process.arch;
   const variables = (earlierFiles && stored?.searchPaths) ?? variablesOf(unpacked, folders, isForeign ? null : stored);
   const module = fileURLToPath(profile.controller);
   const ownArgs = [
@@ -167,14 +165,9 @@ async function simulate(
     hasUpgraded ||= message.events.some(provesUpgrade);
     for (const event of message.events) observe(event);
   };
-  const isOfModel6 = stored !== null && modelOf(stored) < 7;
-  const isOfModel8 = stored !== null && modelOf(stored) < 9;
   const clockStepNs = longerStepNs ?? stored?.clockStepNs;
   const { ignored = [], ...hosts } = await simulatedHosts(system, {
     files,
-    hasSysctls: !isOfModel8,
-    hasOldMounts: isOfModel8,
-    hasReadOnlyFiles: stored !== null && modelOf(stored) < 10,
     hasDiskFaults: plannedNeeds(plan.schedule).has('disks'),
     hasNewContainers: plannedNeeds(plan.schedule).has('new-container'),
     repeats: hasNewImages || isForeign ? undefined : repeats,
@@ -194,13 +187,10 @@ async function simulate(
       tracesEffects: plan.tracesEffects ?? plan.isComparable,
       holds: { ...plan.holds, ...(typeof plan.races === 'object' && { only: plan.races }) },
       weavesClasses: stored === null ? process.env[probesVariable] !== 'off' : stored.hasWovenClasses === true,
-      hasRealLoaderCache: stored !== null && (stored.model ?? 1) < 6,
-      keepsFailedPages: isOfModel6,
-      sharesProcessIds: isOfModel8,
       needsFolderSync: system.needsFolderSync,
       tearsNoWrites: system.tearsNoWrites,
       hasRealPower: plan.hasRealPower,
-      clockStepNs: clockStepNs ?? (isOfModel6 ? 100 : undefined),
+      clockStepNs,
       failsReads: hitsReads(plan.schedule),
       directory: files.directory,
       folders,
@@ -284,11 +274,10 @@ async function simulate(
   const ignoredSettings = ignored.filter(({ node, need }) => need === undefined || end.needs[node]?.includes(need));
   writeJson(files.simulation, {
     ...record,
-    ...(ignoredSettings.length > 0 && !isOfModel8 && { ignoredSettings }),
+    ...(ignoredSettings.length > 0 && { ignoredSettings }),
     ...secretDigests(system.secrets),
     clockStepNs,
     ...(isInner && { hasInnerController: true }),
-    ...(isOfModel8 && { model: isOfModel6 ? 6 : 8 }),
   });
   if (end.holdLog !== undefined) writeFileSync(files.holds, JSON.stringify(end.holdLog));
   if (end.costs !== undefined) writeFileSync(files.costs, JSON.stringify(end.costs));
@@ -381,10 +370,8 @@ async function simulatedHosts(
   {
     files,
     repeats,
-    hasSysctls,
     ...request
-  }: Readonly<{ files: RunFiles; repeats: string | undefined; hasSysctls: boolean }> &
-    Omit<PrepareRequest, 'store' | 'pinned' | 'announce'>,
+  }: Readonly<{ files: RunFiles; repeats: string | undefined }> & Omit<PrepareRequest, 'store' | 'pinned' | 'announce'>,
 ): Promise<HostParts> {
   const limitsOf = (hosts: readonly Pick<Service, 'name' | 'memoryBytes'>[]): Record<string, number> =>
     Object.fromEntries(
@@ -418,7 +405,7 @@ async function simulatedHosts(
     networks: Object.fromEntries(
       services.map(({ name, address, published, sysctls = {} }) => [
         name,
-        { address, ownLoopback: true, published, ...(hasSysctls && { sysctls }) },
+        { address, ownLoopback: true, published, sysctls },
       ]),
     ),
     memoryBytes: limitsOf(services),

@@ -83,7 +83,6 @@ function stepRequest(request: SimulationRequest, node: string, system: System): 
       env: { ...Object.fromEntries(variables), [onceVariable]: node },
     },
     fileTimes: request.fileTimes,
-    sharesProcessIds: request.sharesProcessIds,
     packsData: true,
     listsSeen: true,
     untilNs: null,

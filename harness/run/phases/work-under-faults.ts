@@ -63,9 +63,7 @@ export async function workUnderFaults(live: LiveRun): Promise<Work> {
 
 function leaderWatcher({ execution: { plan }, reports, watch }: LiveRun): Watcher {
   // Dense runs and scenes ask the nodes of a definition for their roles anyway, and each question costs as much as an operation.
-  const asksAnyway =
-    plan.schedule.kind === 'dense' ||
-    plan.schedule.steps.some((step) => step.plan.on === 'quorums' && step.plan.scenes?.isAimed);
+  const asksAnyway = plan.schedule.kind !== 'windows';
   if (!asksAnyway || reports === null || !traitsOf(plan.environment).isVirtual) return watch;
   reports.onStatus = (report) => watch.overhear(report);
   let looks = 0;

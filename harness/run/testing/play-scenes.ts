@@ -1,6 +1,6 @@
 import { checkHistory, type Op } from '#checker';
 import type { Cluster, Completion, Generator, PlannedOp } from '#interfaces';
-import { equalNodes, type NemesisEvent, type PlayedScene, performSchedule, type SceneDraws } from '#nemesis';
+import { equalNodes, type NemesisEvent, type PlayedScene, performSchedule } from '#nemesis';
 import { cardinalityFamily, parseSetting, withFrontNodes } from '#quorums';
 import { SceneRequests } from '#workloads';
 import { ModelNetwork, type Transport } from './model-network.ts';
@@ -18,7 +18,6 @@ type Staged = Readonly<{
   frontNodes?: number;
   seed?: number;
   /** Further settings of the window. */
-  draws?: Partial<SceneDraws>;
 }>;
 
 export type Play = Staged & Readonly<{ protocol: Protocol; mistake: Mistake | null }>;
@@ -98,13 +97,9 @@ export async function playOn<Node extends Model>(
     count,
     ending: isLeaderless ? 'kill' : 'power',
     goesOn,
-    isAimed: true,
-    hasElections: true,
-    countsVotes: true,
     ...(play.changeTo !== undefined && {
       mixed: { from: systemOf(play.setting), to: systemOf(play.changeTo), members: nodes },
     }),
-    ...play.draws,
   } as const;
   const plan = {
     on: 'quorums',

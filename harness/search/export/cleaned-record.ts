@@ -3,7 +3,7 @@ import { readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { orElse } from '#foundation';
 import { onPath, type SimulationRecord } from '#harness/stored';
-import { outsidePath, places, type UserFolders } from '#simulator';
+import { outsidePath, places } from '#simulator';
 import { archived, isInAny, isPublic, nearFolders } from './cleaners.ts';
 import { type Replacer, replacedInJson } from './replacer.ts';
 
@@ -21,7 +21,7 @@ export function privateEntries(record: SimulationRecord): readonly SearchEntry[]
   return Object.entries(record.searchPaths ?? {}).flatMap(([variable, list]) =>
     list.split(':').flatMap((inside) => {
       if (isPublic(inside) || isInAny(inside, [places.packages])) return [];
-      const real = outsidePath(inside, foldersOf(record)).replace(/\/\*?$/, '');
+      const real = outsidePath(inside, record.folders).replace(/\/\*?$/, '');
       const links = orElse(() => readdirSync(real), [])
         .map((name) => [orElse(() => realpathSync(join(real, name)), ''), name] as const)
         .filter(([path]) => path in record.files);
@@ -48,7 +48,7 @@ export function cleanedRecord(record: SimulationRecord, clean: Replacer): Simula
     const parts = list.split(':').map((part) => entryText(variable, part));
     return [variable, parts.join(':')] as const;
   });
-  const { home, project } = foldersOf(record);
+  const { home, project } = record.folders;
   const exported = pathExporter(record, clean);
   return {
     ...replacedInJson(record, clean),
@@ -56,15 +56,15 @@ export function cleanedRecord(record: SimulationRecord, clean: Replacer): Simula
       ...record.variables,
       ...Object.fromEntries(lists.map(([name, list]) => [name, hash('sha256', list)])),
     },
-    ...(record.searchPaths !== undefined && { searchPaths: Object.fromEntries(lists) }),
-    ...(record.folders !== undefined && { folders: { home: home && '~', project: project && archived.project } }),
+    ...(record.searchPaths !== null && { searchPaths: Object.fromEntries(lists) }),
+    folders: { home: home && '~', project: project && archived.project },
     files: Object.fromEntries(Object.entries(record.files).map(([path, digest]) => [exported(path), digest])),
   };
 }
 
 /** Tells where a file that the run has read belongs on another machine: relative to the archive or the home, or on the PATH. */
 export function pathExporter(record: SimulationRecord, clean: Replacer): Replacer {
-  const { home, project } = foldersOf(record);
+  const { home, project } = record.folders;
   const homes = home === null ? [] : [home];
   const entries = privateEntries(record);
   const programs = new Map(entries.filter(isOutside).flatMap(({ uses }) => uses));
@@ -81,8 +81,4 @@ export function pathExporter(record: SimulationRecord, clean: Replacer): Replace
 /** Whether it is a folder of programs outside of the home and the project. */
 function isOutside({ variable, inside }: SearchEntry): boolean {
   return variable === 'PATH' && !isInAny(inside, [places.root]);
-}
-
-function foldersOf({ folders }: SimulationRecord): UserFolders {
-  return folders ?? { home: null, project: null };
 }

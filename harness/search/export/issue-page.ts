@@ -1,7 +1,7 @@
 import { architectureText, counted, firstErrorLine, shellQuoted } from '#foundation';
 import { holdsText } from '#harness/plan';
 import { type Cause, explainedParts, isTooLongToPrint, quoted, type RunResults, type Steps } from '#harness/report';
-import { architectureOf, onPath, type SimulationRecord } from '#harness/stored';
+import { onPath, type SimulationRecord } from '#harness/stored';
 import { archived } from './cleaners.ts';
 import { type Content, otherFiles } from './contents.ts';
 import { expectation } from './expectation.ts';
@@ -145,7 +145,7 @@ function repetition(parts: PageParts): readonly string[] {
   const isShort = results.plan.isEdited !== true && !isTooLongToPrint(results.reproduce);
   return [
     '## Repeat it',
-    `You need ${record === null ? '' : `Linux on ${architectureText(architectureOf(record))}, `}Node 20 or newer, and the package file of Ballotproof, which the reporter has.`,
+    `You need ${record === null ? '' : `Linux on ${architectureText(record.architecture)}, `}Node 20 or newer, and the package file of Ballotproof, which the reporter has.`,
     ...needs(parts),
     variables.length === 0
       ? ''

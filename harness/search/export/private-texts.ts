@@ -27,7 +27,7 @@ type Sources = Readonly<{
 /** Collects what is private, of this account and of the one that made the run. */
 export function privateTexts(account: Account, sources: Sources): PrivateTexts {
   const { directories, projects, record, observations, secrets } = sources;
-  const homes = spellings([...account.homes, ...(record?.folders?.home ? [record.folders.home] : [])]);
+  const homes = spellings([...account.homes, ...(record?.folders.home ? [record.folders.home] : [])]);
   const entries = record === null ? [] : privateEntries(record);
   const unused = entries.filter(({ uses }) => uses.length === 0).map(({ inside }) => inside);
   const hosts = [account.host, ...Object.values(observations?.hosts ?? {})];

@@ -22,7 +22,7 @@ export async function recordedFiles(
   for (const [path, hash] of programsOf(record)) {
     const name = exported(path);
     const isOfProject = place !== null && name.startsWith(`${archived.project}/`);
-    const now = isOfProject ? join(place.project, relative(record.folders?.project ?? place.project, path)) : null;
+    const now = isOfProject ? join(place.project, relative(record.folders.project ?? place.project, path)) : null;
     const isUnchanged = now !== null && (await fileHash(now).catch(() => null)) === hash;
     files.push({ name, hash, copy: isUnchanged ? now : isOfProject ? await keptProgram(hash) : null });
   }

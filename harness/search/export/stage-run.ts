@@ -58,7 +58,7 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
   const [, prefix = '', file = ''] = /^([a-z]+:(?=\/))?(.*)$/s.exec(profile.source) ?? [];
   const place = profile.isBundled === true ? null : definitionPlace(file, record?.definition);
   const { system: planned = {} }: RunPlan & Readonly<{ system?: Readonly<Record<string, unknown>> }> = plan;
-  const project = record?.folders?.project ?? null;
+  const project = record?.folders.project ?? null;
   const texts = privateTexts(account, {
     directories: [files.directory, stored.directory, join(stage.root, archived.run)],
     projects: [project ?? [], place?.project ?? [], stage.pathOf(archived.project)].flat(),
@@ -91,7 +91,7 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
   // A program without a definition has no project in its record.
   const located = record && {
     ...record,
-    ...(record.folders && { folders: { ...record.folders, project: project ?? place?.project ?? null } }),
+    folders: { ...record.folders, project: project ?? place?.project ?? null },
   };
   const cleaned = located && { ...cleanedRecord(located, clean.output), cleanedLines };
   if (cleaned !== null) stage.putJson(join(archived.run, 'simulation.json'), cleaned);

@@ -3,15 +3,7 @@ import { basename, isAbsolute, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { readHistory } from '#checker';
 import { fileTextOrNull, invariant, OperatingError, readJson } from '#foundation';
-import {
-  architectureOf,
-  LogLines,
-  modelOf,
-  programsOf,
-  type RunFiles,
-  readSimulationRecord,
-  type SimulationRecord,
-} from '#harness/stored';
+import { LogLines, programsOf, type RunFiles, readSimulationRecord, type SimulationRecord } from '#harness/stored';
 import { firstDifference, relocatedPath } from '#simulator';
 
 /** The first records in which two simulated runs differ. `place`: such as "line 3 of history.jsonl". Null: that run has no such record. */
@@ -85,12 +77,12 @@ export function changedInputs(
   const versions = [
     ['the kernel', before.machine.kernel, now.machine.kernel],
     ['the processor', before.machine.processor, now.machine.processor],
-    ['the list of low hard limits', ...[before, now].map(({ machine }) => machine.lowLimits?.join(' ') || 'empty')],
+    ['the list of low hard limits', ...[before, now].map(({ machine }) => machine.lowLimits.join(' ') || 'empty')],
     ['Node', before.machine.node, now.machine.node],
     ["Ballotproof's commit", ...[storedCommit, commit].map((one) => (typeof one === 'string' ? one : 'unknown'))],
   ];
-  const model = modelOf(before);
-  const otherModel = modelOf(now);
+  const model = before.model;
+  const otherModel = now.model;
   // Every other difference may follow from this one.
   if (model !== otherModel)
     return [`the version of Ballotproof: it had simulation model ${model}, and has ${otherModel}`];
@@ -144,7 +136,9 @@ export function differenceLines(
 }
 
 function traceDifference(one: RunFiles, other: RunFiles, nodes: readonly string[]): RunDifference | null {
-  const architectures = new Set([one, other].flatMap((files) => readSimulationRecord(files) ?? []).map(architectureOf));
+  const architectures = new Set(
+    [one, other].flatMap((files) => readSimulationRecord(files) ?? []).map((record) => record.architecture),
+  );
   invariant(architectures.size < 2, 'only traces of one architecture are compared', { directory: one.directory });
   try {
     const found = firstDifference(one.trace, other.trace, nodes);
@@ -199,7 +193,6 @@ function changedImages(one: RunFiles, other: RunFiles): readonly string[] {
 /** The files of `before`, under the paths that they have on the machine of `now`. */
 function relocatedFiles({ files, folders: from }: SimulationRecord, now: SimulationRecord): SimulationRecord['files'] {
   const to = now.folders;
-  if (from === undefined || to === undefined) return files;
   const pathOf = (path: string): string => (path in now.files ? path : relocatedPath(path, from, to));
   // An exported run knows only the names of some files.
   const found = (path: string): string =>

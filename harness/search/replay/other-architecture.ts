@@ -1,10 +1,10 @@
 import { architectureText, shellQuoted, UsageError } from '#foundation';
-import { architectureOf, type RunFiles, readSimulationRecord } from '#harness/stored';
+import { type RunFiles, readSimulationRecord } from '#harness/stored';
 
 /** The architecture of a simulated run of a definition, if this machine has another one. Otherwise null. */
 export function otherArchitecture(files: RunFiles): string | null {
   const record = readSimulationRecord(files);
-  return record === null || architectureOf(record) === process.arch ? null : architectureOf(record);
+  return record === null || record.architecture === process.arch ? null : record.architecture;
 }
 
 /** `what`: a command or an option that needs an exact repetition. @throws UsageError */

@@ -4,7 +4,6 @@ import { architectureText, counted, oneScreen, withShortNames } from '#foundatio
 import { loggedNodes } from '#harness/plan';
 import { hasResults, partialResults } from '#harness/report';
 import {
-  modelOf,
   otherVersionText,
   type RunFiles,
   readObservations,
@@ -92,7 +91,7 @@ export function isWholeSimulation(files: RunFiles): boolean {
 /** Whether a version of Ballotproof made the run in which seeds give other runs. */
 export function isOfOtherVersion(files: RunFiles): boolean {
   const record = readSimulationRecord(files);
-  return record !== null && modelOf(record) !== simulationModel;
+  return record !== null && record.model !== simulationModel;
 }
 
 /** `paths`: further lines, each with its label. */

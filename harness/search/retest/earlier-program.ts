@@ -21,7 +21,7 @@ export async function earlierProgram(
   const here = { home: homeFolder(), project: place?.project ?? null };
   const copies: Record<string, string> = {};
   for (const [stored, digest] of programsOf(record)) {
-    const path = resolve(relocatedPath(stored, record.folders ?? here, here));
+    const path = resolve(relocatedPath(stored, record.folders, here));
     const now = await fileHash(path).catch(() => null);
     if (now === digest) continue;
     const copy = await keptProgram(digest);

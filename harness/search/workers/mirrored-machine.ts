@@ -65,7 +65,8 @@ export class MirroredMachine implements AsyncDisposable {
     };
     const add = ({ test, paths, record, error }: Simulated): void => {
       if (record === null) throw error;
-      const { searchPaths = {}, variables, folders } = record;
+      const { variables, folders } = record;
+      const searchPaths = record.searchPaths ?? {};
       const named = Object.keys(variables).find((name) => !(name in searchPaths));
       if (named !== undefined)
         throw new UsageError(
@@ -75,7 +76,7 @@ export class MirroredMachine implements AsyncDisposable {
       Object.assign(this.variables, secretVariables(test.system));
       read.push(...paths.read);
       // It marks the project.
-      seen.push(...paths.seen, ...(folders?.project ? [join(folders.project, '.git')] : []));
+      seen.push(...paths.seen, ...(folders.project ? [join(folders.project, '.git')] : []));
     };
     for (const { test, baseline } of trials) {
       const what = `${test.profile.source}${baseline === undefined ? '' : ' and its baseline'}`;

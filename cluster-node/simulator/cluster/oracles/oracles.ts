@@ -1,4 +1,4 @@
-import type { JournalRecord, Message, ReadMode, RulesVersion, TraceEvent } from '#cluster-node';
+import type { JournalRecord, Message, ReadMode, TraceEvent } from '#cluster-node';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import type { SimEvent } from '../sim-event.ts';
 import { AgreementOracle } from './agreement-oracle.ts';
@@ -26,11 +26,10 @@ import { VouchingOracle } from './vouching-oracle.ts';
  */
 const judgedAfterwards = 1_024;
 
-/** The variant of the protocol that the nodes run. Default: recovery by the coordinator, and the current rules. */
+/** The variant of the protocol that the nodes run. Default: recovery by the coordinator. */
 type Variant = Readonly<{
   reads: ReadMode;
   recoveredBy?: RecoveredBy;
-  rulesVersion?: RulesVersion | undefined;
   /** Whether the rules for irreplaceable leaders are checked. Default: false. */
   checksLeaders?: boolean | undefined;
   /** The reference for restarts from a snapshot. Absent: the nodes take none. */
@@ -54,7 +53,7 @@ export class Oracles {
   readonly #repetitions: RepetitionOracle;
   /** Null while all reads are in the log. */
   readonly #readOracle: ReadOracle | null;
-  /** Null while all reads are in the log, and for version 1 of the rules, which did not have this rule. */
+  /** Null while all reads are in the log. */
   readonly #vouching: VouchingOracle | null;
   readonly #quorums: ListedSettings;
   readonly #names: readonly string[];
@@ -70,7 +69,7 @@ export class Oracles {
   /** `nodes`: access to the nodes' clocks and processes. `onViolation` receives violations; null: they are thrown. */
   constructor(
     system: QuorumSystem,
-    { reads, recoveredBy = 'coordinator', rulesVersion, checksLeaders = false, executed }: Variant,
+    { reads, recoveredBy = 'coordinator', checksLeaders = false, executed }: Variant,
     nodes: Pick<ReadWitness, 'clockMs' | 'isRunning' | 'readBasis'>,
     onViolation: ((violation: OracleViolation) => void) | null = null,
   ) {
@@ -91,7 +90,7 @@ export class Oracles {
       : null;
     const witness = { names: this.#names, memories: this.#memories, quorums: this.#quorums, ...nodes };
     this.#readOracle = reads === 'index' || reads === 'lease' ? new ReadOracle(witness) : null;
-    this.#vouching = this.#readOracle !== null && rulesVersion !== 1 ? new VouchingOracle(this.#names) : null;
+    this.#vouching = this.#readOracle !== null ? new VouchingOracle(this.#names) : null;
   }
 
   /** @throws OracleViolation unless `onViolation` handles it */

@@ -1,4 +1,4 @@
-import { currentRulesVersion, mutantNamed } from '#cluster-node';
+import { mutantNamed } from '#cluster-node';
 import { nodeNames } from '#quorums';
 import type { MessagePattern, MessageRule, SimFault, SimOperation, SimScenario } from '../../scenario/index.ts';
 
@@ -41,7 +41,7 @@ export function scenarioOf({
   const operations = steps.flatMap((step) => step.operations ?? []);
   const nodes = nodeNames(system);
   return {
-    version: currentRulesVersion,
+    version: 2,
     because,
     seed: found.number,
     system,

@@ -40,7 +40,7 @@ export function checkNodes({ plan, nodes, files, journals, faults, hasAlarm }: C
   ];
 }
 
-/** The startup options that a node reports. Older nodes do not report all of them. */
+/** The startup options that a node reports. Only these are compared. */
 type Started = Pick<SeenTraffic, 'quorums' | 'settings'>;
 
 function differencesFrom(plan: PaxosSettings, { quorums = plan.quorums, settings = {} }: Started): readonly string[] {

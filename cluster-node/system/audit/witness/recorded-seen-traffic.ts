@@ -7,7 +7,7 @@ import { readTrafficFile, trafficFile } from './seen-traffic-file.ts';
 
 /**
  * Reads each node's observations: from the file of a simulated node, or from the recorded inputs of a real one. Nodes without either are
- * left out; their run was stored by an older version. `disksLose`: faults destroyed data that real nodes had recorded.
+ * left out. `disksLose`: faults destroyed data that real nodes had recorded.
  */
 export function readTraffic(
   files: readonly CollectedNode[],

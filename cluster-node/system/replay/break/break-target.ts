@@ -1,6 +1,6 @@
 import { breakInSimulator, describeSteps, type Fingerprint, type SimScenario } from '#cluster-node/simulator';
 import { nodeNames, type QuorumSystem, systemJson } from '#quorums';
-import type { ScheduleStep } from './schedule-version-1.ts';
+import type { ScheduleStep } from './schedule-of-counterexample.ts';
 
 /** A scenario that breaks its quorums, and the fingerprint of its violation. */
 export type BreakTarget = Readonly<{

@@ -61,6 +61,7 @@ test('a schedule in the old format becomes a scenario that ends with the fingerp
   const { scenario, fingerprint } = readBreakFile(oldSchedule);
   if (fingerprint === null) throw new Error('a schedule has a fingerprint');
   expect(fingerprint.chosen.map(({ contender }) => contender)).toEqual(['x', 'y']);
+  expect(JSON.parse(text).fingerprint.chosen).toMatchObject(fingerprint.chosen);
   const { outcome, evidence } = breakInSimulator(scenario);
   expect(matchFingerprint(fingerprint, scenario.system, evidence).matches).toBe(true);
   expect(outcome.operations.ok).toBe(2);
@@ -70,22 +71,14 @@ const text = readFileSync(oldSchedule, 'utf8');
 
 test.each([
   ['is not JSON', '{', /it is not JSON; "quorum break --scenario FILE" writes such a file/],
-  ['is of another version', text.replace('"version": 1', '"version": 2'), /"version" has to be 1/],
-  [
-    'names an unknown node',
-    text.replace('"coordinator": "n1"', '"coordinator": "n9"'),
-    /step 1: coordinator has to be one of n1, n2, n3, n4/,
-  ],
-  ['has an unknown step', text.replace('"kind": "begin"', '"kind": "start"'), /step 1: kind has to be one of begin/],
-  ['has a third round', text.replace('"round": 1', '"round": 3'), /"round" has to be 1 or 2/],
-  ['has no steps', JSON.stringify({ ...(JSON.parse(text) as object), steps: [] }), /there are no steps/],
-  ['has an unknown key', text.replace('"because"', '"why"'), /unknown key "why"; known: version, system/],
-  [
-    'has an unknown key in a step',
-    text.replace('"round": 1', '"round": 1, "rnd": 1'),
-    /step 1 has an unknown key "rnd"/,
-  ],
-  ['names other nodes', text.replace('"n1",', '"n9",'), /"nodes" has to name the nodes of the system: n1, n2, n3, n4/],
+  ['is of another version', text.replace('"version": 1', '"version": 2'), /version .*1/],
+  ['names an unknown node', text.replace('"coordinator": "n1"', '"coordinator": "n9"'), /steps\[0\].coordinator .*n1/],
+  ['has an unknown step', text.replace('"kind": "begin"', '"kind": "start"'), /steps\[0\].kind .*begin/],
+  ['has a third round', text.replace('"round": 1', '"round": 3'), /steps\[0\].round .*2/],
+  ['has no steps', JSON.stringify({ ...(JSON.parse(text) as object), steps: [] }), /at least one step/],
+  ['has an unknown key', text.replace('"because"', '"why"'), /unknown key "why"/],
+  ['has an unknown key in a step', text.replace('"round": 1', '"round": 1, "rnd": 1'), /unknown key "rnd"/],
+  ['has nodes that its system lacks', text.replaceAll('"n1"', '"n9"'), /n9/],
 ])('a file that %s is rejected with a one-line error', (_, content, message) => {
   expect(() => readBreakFile(fileWith(content))).toThrow(message);
   expect(() => readBreakFile(fileWith(content))).toThrow(/^[^\n]*$/);

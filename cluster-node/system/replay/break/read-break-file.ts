@@ -1,13 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { parseScenario, ScenarioError, simulatedFingerprint } from '#cluster-node/simulator';
 import { UsageError } from '#foundation';
-import { QuorumSettingError } from '#quorums';
+import { upgradeScenario } from '#upgrade';
 import type { BreakTarget } from './break-target.ts';
-import { parseSchedule, ScheduleError, scenarioOfSchedule } from './schedule-version-1.ts';
 
 /**
- * Reads a scenario file for `quorum break`, or a message schedule in the old format. A schedule contains its fingerprint. For a scenario,
- * the simulator determines it. `fingerprint`: null if the scenario does not break its quorums.
+ * Reads a scenario file for `quorum break`. The simulator determines its `fingerprint`, which is null if the scenario does not break its quorums.
  * @throws UsageError with the location of the error and the expected value
  */
 export function readBreakFile(
@@ -15,20 +13,15 @@ export function readBreakFile(
 ): Omit<BreakTarget, 'fingerprint'> & Readonly<{ fingerprint: BreakTarget['fingerprint'] | null }> {
   const value = readJsonFile(path);
   try {
-    if (typeof value === 'object' && value !== null && 'steps' in value) {
-      const schedule = parseSchedule(value);
-      const { steps, fingerprint } = schedule;
-      return { scenario: scenarioOfSchedule(schedule), fingerprint: { instance: 1, ...fingerprint }, steps };
-    }
-    const scenario = parseScenario(value);
+    const scenario = parseScenario(upgradeScenario(value, ScenarioError));
     if (scenario.mutant !== null) {
-      throw new ScheduleError(
+      throw new ScenarioError(
         `its nodes run the broken protocol ${scenario.mutant}, which would prove nothing about quorums`,
       );
     }
     return { scenario, fingerprint: simulatedFingerprint(scenario), steps: null };
   } catch (error) {
-    if (error instanceof QuorumSettingError || error instanceof ScheduleError || error instanceof ScenarioError) {
+    if (error instanceof ScenarioError) {
       throw new UsageError(`--schedule ${path}: ${error.message}.`); // the message already includes the cause
     }
     throw error;

@@ -1,9 +1,23 @@
-import type { Counterexample, CounterexampleRound, CounterexampleStep } from '#quorums';
-import type { ScheduleStep } from './schedule-version-1.ts';
+import type { Contender, Counterexample, CounterexampleRound, CounterexampleStep } from '#quorums';
+
+/** One step of a message schedule. */
+export type ScheduleStep =
+  | Readonly<{ kind: 'begin'; round: 1 | 2; roundKind: 'classic' | 'fast'; coordinator: string }>
+  | Readonly<{
+      kind: 'deliver';
+      message: 'phase1a' | 'phase1b' | 'any' | 'propose' | 'phase2a' | 'phase2b';
+      round: 1 | 2;
+      value: Contender | null;
+      from: readonly string[];
+      to: readonly string[];
+    }>
+  | Readonly<{ kind: 'invoke' | 'answered'; contender: Contender; node: string }>
+  | Readonly<{ kind: 'pick'; contender: Contender; coordinator: string }>
+  | Readonly<{ kind: 'alarm'; coordinator: string }>;
 
 type Round = Extract<CounterexampleStep, { kind: 'round' }>;
 
-/** Converts the steps of a counterexample to a version 1 message schedule. Scripts read it from `quorum break --json`. */
+/** Converts the steps of a counterexample to a message schedule. Scripts read it from `quorum break --json`. */
 export function scheduleSteps({ steps, nodes, alarm }: Counterexample): readonly ScheduleStep[] {
   const rounds = new Map(steps.flatMap((step) => (step.kind === 'round' ? [[step.round, step] as const] : [])));
   const written = steps.flatMap((step) => {

@@ -2,9 +2,9 @@ import { readHistory } from '#checker';
 import { isObject, itemsOf, OperatingError, UsageError } from '#foundation';
 import { rowOf, workloadOf } from '#harness/judge';
 import { partialResults } from '#harness/report';
-import { readPlan, runFiles } from '#harness/stored';
+import { runFiles } from '#harness/stored';
 import type { Clock } from '#interfaces';
-import { withCurrentFields } from '../../plan/with-current-fields.ts';
+import { readPaxosPlan } from '../../plan/paxos-run-plan.ts';
 import { type FailingScenario, findFailingScenario } from './find-failing-scenario.ts';
 import { resentCommands } from './resent-commands.ts';
 import { scenarioOfRun } from './scenario-of-run.ts';
@@ -33,7 +33,7 @@ const convictingRows: ReadonlySet<unknown> = new Set([rowOf('checker'), rowOf('a
 export async function scenarioNearRun(request: NearRunRequest): Promise<FailingScenario | null> {
   const { directory, observe } = request;
   const files = runFiles(directory);
-  const plan = withCurrentFields(readPlan(files));
+  const plan = readPaxosPlan(files);
   if (plan.messages !== null) {
     throw new OperatingError(
       'RUN_UNREADABLE',

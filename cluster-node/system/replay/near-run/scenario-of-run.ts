@@ -1,5 +1,4 @@
 import type { Op } from '#checker';
-import { currentRulesVersion } from '#cluster-node';
 import type { SimFault, SimOperation, SimScenario } from '#cluster-node/simulator';
 import { faultWindows } from '#harness/judge';
 import { clientOfProcess } from '#harness/run';
@@ -35,7 +34,7 @@ export function scenarioOfRun(plan: PaxosRunPlan, ops: readonly Op[], resent: re
     ...operations.map((operation) => operation.atMs),
   );
   return {
-    version: currentRulesVersion,
+    version: 2,
     because: `from a run on ${plan.environment} with seed ${plan.seed}: ${operations.length} operations, ${faults.length} faults`,
     seed: 1,
     system: plan.quorums,

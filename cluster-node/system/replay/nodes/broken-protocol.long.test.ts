@@ -3,9 +3,8 @@ import { beforeEach, expect, test } from 'vitest';
 import type { Shrunk } from '#cluster-node/simulator';
 import { SystemClock } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { readPlan } from '#harness/stored';
 import { startBallotproof } from '../../../../cli/testing/start-ballotproof.ts';
-import { withCurrentFields } from '../../plan/with-current-fields.ts';
+import { readPaxosPlan } from '../../plan/paxos-run-plan.ts';
 import { shrinkNearRun } from '../near-run/shrink-near-run.ts';
 import { replayRun } from './replay-run.ts';
 import { replayText } from './replay-text.ts';
@@ -18,7 +17,7 @@ beforeEach(() => {
 
 test('a run of a broken protocol replays with that protocol, and shrinks to a few simulator events', async () => {
   const files = await torturedRun(store, '--seed', '8', '--nemesis', 'kill', '--mutant', 'amnesia', '--rate', '50');
-  const replay = replayRun(files, withCurrentFields(readPlan(files)));
+  const replay = replayRun(files, readPaxosPlan(files));
   expect(replay.isSame, replayText(replay)).toBe(true);
 
   const { status, stdout } = await startBallotproof(

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readHistory } from '#checker';
 import { decodeInputs, encodeInputFrame, lineSeparator, mutants } from '#cluster-node';
-import { nodeFiles, type RunFiles, readObservations, readPlan } from '#harness/stored';
+import { nodeFiles, type RunFiles, readObservations } from '#harness/stored';
 import { startBallotproof } from '../../../../cli/testing/start-ballotproof.ts';
 import { drawPaxosViolation } from '../../diagram/draw-violation.ts';
 import { readPaxosFiles } from '../../paxos-files.ts';
-import { withCurrentFields } from '../../plan/with-current-fields.ts';
+import { readPaxosPlan } from '../../plan/paxos-run-plan.ts';
 import { replayRun } from './replay-run.ts';
 import { replayText } from './replay-text.ts';
 import { torturedRun } from './testing/tortured-run.ts';
@@ -40,7 +40,7 @@ describe('a run with kills and pauses on processes', () => {
   });
 
   test('is replayed bit for bit, across all restarts of every node', () => {
-    const replay = replayRun(files, withCurrentFields(readPlan(files)));
+    const replay = replayRun(files, readPaxosPlan(files));
     expect(replay.isSame, replayText(replay)).toBe(true);
     const lives = replay.nodes.flatMap((node) => node.lives);
     expect(lives.length).toBeGreaterThan(3);
@@ -52,7 +52,7 @@ describe('a run with kills and pauses on processes', () => {
   });
 
   test('lists the messages of an instance in causal order', async () => {
-    const plan = withCurrentFields(readPlan(files));
+    const plan = readPaxosPlan(files);
     const { ops } = await readHistory(files.history);
     const nodes = nodeFiles(files, plan.nodes, readObservations(files));
     const { traces } = await readPaxosFiles(nodes);
@@ -96,7 +96,7 @@ describe('a run with kills and pauses on processes', () => {
   });
 
   test('differs when replayed with different protocol rules', () => {
-    const replay = replayRun(files, withCurrentFields(readPlan(files)), mutants.get('amnesia')?.rules);
+    const replay = replayRun(files, readPaxosPlan(files), mutants.get('amnesia')?.rules);
     expect(replay.isSame).toBe(false);
     expect(replayText(replay)).toContain('DIFFERS at step 0, in its journal');
   });
@@ -108,7 +108,7 @@ describe('a run with kills and pauses on processes', () => {
     const before = readFileSync(file);
     rewrite(file, (text) => text.replaceAll('"command","value":"[', '"command","value":" ['));
     expect(decodeInputs(readFileSync(file))?.end).toBe('whole');
-    const replay = replayRun(files, withCurrentFields(readPlan(files)));
+    const replay = replayRun(files, readPaxosPlan(files));
     writeFileSync(file, before);
     expect(replay.isSame).toBe(false);
     const text = replayText(replay);
@@ -118,7 +118,7 @@ describe('a run with kills and pauses on processes', () => {
   test('cannot be replayed without its inputs', () => {
     const directory = join(files.nodes, 'n2', 'data', 'inputs');
     rmSync(join(directory, '1'));
-    const replay = replayRun(files, withCurrentFields(readPlan(files)));
+    const replay = replayRun(files, readPaxosPlan(files));
     expect(replay.isSame).toBe(false);
     expect(replayText(replay)).toContain('n2: the inputs of life 1 are missing');
   });

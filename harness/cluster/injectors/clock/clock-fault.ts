@@ -180,7 +180,6 @@ function sentence(
   { skew, clock, rate }: Readonly<{ skew: ClockSkew; clock: ClockObservation | null; rate: number | null }>,
 ): string {
   if (clock === null) return `${node} did not report its clocks`;
-  // stored runs are replayed byte for byte, so these words must not change
   const monotonic = `its monotonic clock is ${aheadOrBehind(clock.monotonicMs)}`;
   switch (skew.kind) {
     case 'jump':

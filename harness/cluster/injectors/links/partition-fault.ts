@@ -32,7 +32,6 @@ export class PartitionFault implements ActiveFault {
       effective: isCut && bypassed.length === 0,
       ...(isIdle && { isIdle }),
       healed: states.every((state) => state === 'passes'),
-      // stored runs are replayed byte for byte, so these words must not change
       evidence: [
         `${inState('cut').length} of ${states.length} links let nothing pass`,
         ...listing('pass', inState('passes')),

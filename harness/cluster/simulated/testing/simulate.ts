@@ -42,7 +42,6 @@ export type Options = Readonly<{
   listsPlaces?: NonNullable<SimulationRequest['listsPlaces']>;
   coverage?: CoverageOption | undefined;
   restsIdleMonitors?: boolean;
-  sharesProcessIds?: boolean;
   isComparable?: boolean;
   tracesEffects?: boolean;
   /** Default: true. */

@@ -15,17 +15,8 @@ const renamedNodesMax = 13;
 export function scenePlan(plan: RunPlan, listed: readonly Scene[], goesOn = false): RunPlan {
   const [fault] = plan.schedule.steps.flatMap(({ plan: own }) => (own.on === 'quorums' && own.scenes ? own : []));
   invariant(fault?.scenes !== undefined, 'the plan has scenes');
-  const { ending, hasElections, countsVotes, mixed } = fault.scenes;
-  const scenes = {
-    seed: 0,
-    ending,
-    count: listed.length,
-    listed,
-    goesOn,
-    ...(hasElections === true && { hasElections }),
-    ...(countsVotes === true && { countsVotes }),
-    ...(mixed !== undefined && { mixed }),
-  };
+  const { ending, mixed } = fault.scenes;
+  const scenes = { seed: 0, ending, count: listed.length, listed, goesOn, ...(mixed !== undefined && { mixed }) };
   const step = {
     atMs: 0,
     healAfterMs: sceneWindowMs / 2,
