@@ -17,8 +17,15 @@ const comparing: readonly string[] = ['cas', 'dequeue', 'drain', 'attach', 'rene
 export function upgradeHistory(ops: readonly Op[], storedPlan: object): readonly Op[] {
   const plan = storedPlan as AnyPlan;
   if (plan.version !== 1) return ops;
-  const withKinds = ops.map((op) => (op.process === 'nemesis' ? withUnready(op) : withErrorKind(op)));
+  const withCodes = plan.system?.source?.startsWith('maelstrom:') === true ? ops.map(withReplyCode) : ops;
+  const withKinds = withCodes.map((op) => (op.process === 'nemesis' ? withUnready(op) : withErrorKind(op)));
   return plan.triesEachKind === true && plan.judgesRefusals !== true ? withReasons(withKinds, plan) : withKinds;
+}
+
+/** The words of a node for Maelstrom begin with the code of its reply. */
+function withReplyCode(op: Op): Op {
+  const replyCode = op.errorKind === undefined ? /^malformed|(?<=^error )\d+/.exec(op.error ?? '')?.[0] : undefined;
+  return replyCode === undefined ? op : { ...op, replyCode };
 }
 
 /** Any other kind stays unknown. */

@@ -1,6 +1,7 @@
 import type { LeaderSpan, RunObservations } from '#harness/stored';
 import type { AnyPlan } from './plan.ts';
 
+type StoredAlarm = RunObservations['alarms'][number];
 type StoredExit = RunObservations['unexpectedExits'][number];
 
 /** The content of an `observations.json` with today's fields. `storedPlan`: that of its `plan.json`, before any upgrade. */
@@ -15,6 +16,7 @@ export function upgradeObservations(stored: object, storedPlan: unknown): RunObs
     ...seen,
     ...(plan.triesEachKind !== true && { untried: plan.readsBack === true ? 'each kind' : 'state' }),
     ...(unreadyNode !== undefined && { unreadyNode }),
+    alarms: seen.alarms.map(withTime),
     unexpectedExits: seen.unexpectedExits.map(withExit),
     ...(leaders !== undefined && { leaders: leaders.map(withNode) }),
     ...(finalCheck !== undefined &&
@@ -27,6 +29,12 @@ export function upgradeObservations(stored: object, storedPlan: unknown): RunObs
     }),
     ...(setUp !== undefined && { setUp: { ...setUp, overdue: setUp.overdue ?? [] } }),
   };
+}
+
+/** The simulator of the built-in node gave the time of an alarm only in its words. */
+function withTime(alarm: StoredAlarm): StoredAlarm {
+  const seconds = /^the .* oracle objects: .*\(at ([\d.]+) s\)$/s.exec(alarm.message)?.[1];
+  return seconds === undefined ? alarm : { atMs: Number(seconds) * 1000, ...alarm };
 }
 
 /** An exit was only a sentence at first. */

@@ -21,7 +21,11 @@ const switches = [
 /** The content of a `plan.json` of any release. */
 export type AnyPlan = Omit<StoredPlan, 'version' | 'append' | 'declaredFaults'> &
   Partial<Pick<StoredPlan, 'append' | 'declaredFaults'> & Record<(typeof switches)[number], boolean>> &
-  Readonly<{ version: 1 | 2; proposers?: readonly string[]; system?: Readonly<{ hasOwnWorkload?: boolean }> }>;
+  Readonly<{
+    version: 1 | 2;
+    proposers?: readonly string[];
+    system?: Readonly<{ source?: string; hasOwnWorkload?: boolean }>;
+  }>;
 
 /** `branch` changed the seed in the middle of a simulation. */
 const droppedFields: readonly string[] = [...switches, 'branch'];

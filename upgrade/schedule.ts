@@ -7,13 +7,13 @@ type Planned = Faults & Readonly<{ system?: Readonly<{ isForeign?: boolean }> }>
 type Step = StoredPlan['schedule'][number];
 
 /** The faults of a stored plan, with today's names and scenes. */
-export function upgradeSchedule({ schedule, nemesis, episodes, system }: Planned): Faults {
+export function upgradeSchedule({ schedule, nemesis, episodes, system }: Planned): Partial<Faults> {
   // `quorum-change` was typed as `quorums`, which is still its kind. An action or a custom fault may have that name too.
   const changesQuorums = JSON.stringify(schedule).includes('"kind":"quorums"');
   return {
     // Nobody can hold the messages of nodes that are defined elsewhere, so those had stages.
     schedule: system?.isForeign === true ? schedule : schedule.map(withDrawnScenes),
-    nemesis: changesQuorums ? nemesis.replaceAll(/(?<=^ *|[,+] *)quorums(?= *(?:[,+]|$))/g, 'quorum-change') : nemesis,
+    ...(changesQuorums && { nemesis: nemesis.replaceAll(/(?<=^ *|[,+] *)quorums(?= *(?:[,+]|$))/g, 'quorum-change') }),
     ...(episodes !== undefined && { episodes: upgradeEpisodeList(episodes) }),
   };
 }

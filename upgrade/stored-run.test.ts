@@ -34,7 +34,7 @@ describe('a plan', () => {
 });
 
 describe('observations', () => {
-  const seen = { version: 1, notReady: null, unexpectedExits: [] };
+  const seen = { version: 1, notReady: null, alarms: [], unexpectedExits: [] };
 
   test.each([
     [first, 'state'],
@@ -48,6 +48,7 @@ describe('observations', () => {
   test('get as fields what their sentences say, and null for what is not known', () => {
     const stored = {
       notReady: 'n2 was not ready within 30 s.',
+      alarms: [],
       unexpectedExits: ['exited with status 3', 'was ended by SIGSEGV', 'is gone'].map((status) => ({ status })),
       leaders: [{ text: 'n1 in fast round 3' }],
       finalCheck: { attempts: 1 },
@@ -115,6 +116,19 @@ describe('a history', () => {
     const op: Op = { index: 0, timeNs: 0, process: 'nemesis', type: 'info', f: 'pause', value };
     expect(upgradeHistory([op], first)).toEqual([{ ...op, value: { ...value, isUnready } }]);
   });
+});
+
+test('an alarm of the built-in node gets the time that its words have', () => {
+  const alarms = ['the agreement oracle objects: x and y (at 1.25 s)', 'panic'].map((message) => ({ message }));
+  const upgraded = upgradeObservations({ alarms, unexpectedExits: [] }, first);
+  expect(upgraded.alarms.map(({ atMs }) => atMs)).toEqual([1250, undefined]);
+});
+
+test('the errors of a node for Maelstrom get the codes that their words have', () => {
+  const ops = ['error 22: other value', 'malformed reply', 'timeout'].map((error) => ({ process: 0, error }) as Op);
+  const codesWith = (source: string) => upgradeHistory(ops, { ...first, system: { source } }).map((op) => op.replyCode);
+  expect(codesWith('maelstrom:./node.py')).toEqual(['22', 'malformed', undefined]);
+  expect(codesWith('./store.yaml')).toEqual([undefined, undefined, undefined]);
 });
 
 test('the facts of a result get the start of each injection', () => {

@@ -57,11 +57,7 @@ export function maelstromProfile(plan: DefinedRunPlan, defined: SystemProfile): 
 
 /** As in Maelstrom, each kind of operation has to succeed once. */
 function unservedRequests(operations: readonly Operation[], ops: readonly Op[]): readonly AuditFinding[] {
-  const codeOf = ({ completeIndex, error }: Operation): string | undefined => {
-    const { errorKind, replyCode } = ops[completeIndex ?? -1] ?? {};
-    // The histories of earlier releases have only the words.
-    return errorKind === undefined ? /^malformed|(?<=^error )\d+/.exec(error ?? '')?.[0] : replyCode;
-  };
+  const codeOf = ({ completeIndex }: Operation): string | undefined => ops[completeIndex ?? -1]?.replyCode;
   return [...Map.groupBy(operations, ({ f }) => f)].flatMap(([f, all]): AuditFinding[] => {
     const failed = all.filter(({ type }) => type !== 'ok');
     const malformed = failed.filter((one) => codeOf(one) === 'malformed');

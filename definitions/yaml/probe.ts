@@ -85,7 +85,7 @@ function requestProbe(given: Given, { name, place, source: { keys }, http }: Con
         (isOfFollower(answer, followerAnswer(keys)) || (answer.status >= 300 && answer.status < 400))
       : !status.includes(answer.status) && answer.status !== serverError;
   const isAnswer = (answer: HttpAnswer): boolean => saysNo(answer) || status?.includes(answer.status) === true;
-  // The stored runs of other definitions repeat only with the usual timeout.
+  // An application may do its set-up in the first request. A server that is still starting may never answer that one, so it is asked again.
   const isPatient = name === 'ready' && (keys.look === true || keys.marks !== undefined);
   const patient = patientAtFirst<Awaited<ReturnType<Probe['ask']>>>();
   const inTime: typeof patient = isPatient ? patient : (_at, session, ask) => answersInTime(session(), ask);

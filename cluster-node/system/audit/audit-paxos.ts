@@ -52,7 +52,7 @@ export async function auditPaxos(
     quorums,
     quorumText,
     verdicts,
-    alarms: alarms.map(withTime),
+    alarms,
     findings: paxosFindings(facts),
     evidence: paxosEvidence(facts),
     table: { heading: 'Protocol', rows: paxosRows(facts) },
@@ -113,10 +113,4 @@ function claimedRun(
   if (journals.every(({ state }) => state === 'missing')) return null;
   const family = familyOf(noRound);
   return { nodes, family, familyOf, journals, traces, roundText: (round) => roundWords(round, nodes) };
-}
-
-/** Runs of earlier releases have the time of an alarm only in its words. */
-function withTime(alarm: SystemAudit['alarms'][number]): SystemAudit['alarms'][number] {
-  const seconds = /\(at ([\d.]+) s\)/.exec(alarm.message)?.[1];
-  return seconds === undefined ? alarm : { ...alarm, atMs: alarm.atMs ?? Number(seconds) * 1000 };
 }
