@@ -43,7 +43,7 @@ function retestedSystem(old: Planned, now: Planned, { alarms, assertions }: Stor
     image: now.image ?? old.image,
     needs: now.needs ?? old.needs,
     promisesRecovery: now.promisesRecovery === true || old.promisesRecovery === true,
-    ...(old.promisesRecovery === true && old.times !== undefined && { times: old.times }),
+    ...(old.promisesRecovery === true && { times: old.times }),
     alarms: [...now.alarms, ...dropped],
     allowedAlarms: allowed.filter((entry) => !alarms.some(({ message }) => logPattern(entry)(message))),
     allowedAssertions: (now.allowedAssertions ?? []).filter(
