@@ -87,7 +87,7 @@ test.each<[Partial<AskedDefinedRun>, string]>([
 
 test('--image is refused for processes, which would ignore it', () => {
   const local = { ...database, definition: { ...database.definition, process: () => 'database' } };
-  expect(() => prepareDefinedRun('append', { environment: 'process', image: 'database:2' }, local)).toThrow(
+  expect(() => prepareDefinedRun('append', { seed: '7', environment: 'process', image: 'database:2' }, local)).toThrow(
     '--image needs containers; use --environment docker or sim.',
   );
 });
