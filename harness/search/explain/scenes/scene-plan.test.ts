@@ -24,6 +24,7 @@ test.each([
   const drawn: Partial<RunPlan> = {
     ...inOneRole(['n1']),
     nemesis: 'quorum:scenes',
+    declaredFaults: [],
     schedule: {
       kind: 'scenes',
       steps: [{ atMs: 0, healAfterMs: 1, plan: { on: 'quorums', choice: { variant: 'scenes' }, order: [], scenes } }],
