@@ -38,7 +38,6 @@ test('the judge convicts a calculation that assumes one way to pick', () => {
   const assuming = (picks: quorums.Picks): ReturnType<typeof judgeChanges> =>
     judgeChanges(every(5, pairsOfSizes([3])), {
       examineSideBySide: (today, candidate, model) => quorums.examineSideBySide(today, candidate, { ...model, picks }),
-      pickNeededBy: () => null,
       changeSteps: (today, candidate, model) => quorums.changeSteps(today, candidate, { ...model, picks }),
       pickNeededBy: () => null,
     });
