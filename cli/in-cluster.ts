@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { exitStatus, OperatingError } from '#foundation';
 import { type ClusterAccess, runInCluster } from '#harness/cluster';
-import { hasResults, indexReceivedRun, resultsAsWritten } from '#harness/report';
+import { hasResults, indexReceivedRun, storedResults } from '#harness/report';
 import { type CommandMessage, sendResult } from '#harness/run';
 import { runFiles } from '#harness/stored';
 import type { System } from '#interfaces';
@@ -39,7 +39,7 @@ export async function inCluster(
       say(`${sentence}\nINVALID: a run had failed before that: ${failure}`);
       await sendResult(
         hasResults(runFiles(failure))
-          ? { kind: 'run', results: { ...resultsAsWritten(runFiles(failure)), directory: failure } }
+          ? { kind: 'run', results: { ...storedResults(runFiles(failure)), directory: failure } }
           : { kind: 'empty-hunt', verdict: 'invalid', sentence },
       );
       return exitStatus.invalid;

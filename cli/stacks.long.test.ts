@@ -79,7 +79,7 @@ describe('a simulated node', { tags: ['simulator', 'python3', 'c++'], timeout: 3
       },
     );
     expect(symptoms).toMatchObject([
-      { kind: 'deadlock in Stuck.append and Stuck.greet and append and greet', earlierKinds: ['stuck'] },
+      { kind: 'deadlock in Stuck.append and Stuck.greet and append and greet', aliases: ['stuck'] },
     ]);
     expect(summary).toContain('n1: 1 thread of plain is waiting for a lock, in inspect (crashing.cpp:26)');
     expect(summary).toContain('in append (crashing.cpp:24). The thread in greet (crashing.cpp:25) holds it');

@@ -9,11 +9,15 @@
 export { upgradeBundledFaults } from './bundled-faults.ts';
 export { upgradeCertificate } from './certificate.ts';
 export { upgradeCustomWorkloads } from './custom-workloads.ts';
-export { upgradeEpisodeList, upgradeEpisodeName } from './episode-names.ts';
-export { upgradeFacts } from './facts.ts';
+export { upgradeExplanation } from './explanation.ts';
+export { checkAlias, type KindSource, kindAliases, sortAliases } from './fingerprints.ts';
 export { upgradeHistory } from './history.ts';
+export { upgradeHunt } from './hunt.ts';
+export { upgradeMemory, upgradeTriggers } from './memory.ts';
+export { shardOfRecords, upgradeNight, upgradeRebuiltBug, upgradeRecord } from './night.ts';
 export { upgradeObservations } from './observations.ts';
 export { upgradePlan } from './plan.ts';
-export { upgradeRequestName, upgradeRequestNames } from './request-names.ts';
+export { upgradeRequestNames } from './request-names.ts';
+export { upgradeResults } from './results.ts';
 export { upgradeScenario } from './scenario.ts';
 export { upgradeSimulation } from './simulation.ts';

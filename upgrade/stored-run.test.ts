@@ -3,7 +3,8 @@ import type { Op } from '#checker';
 import { Outages, workloadOf } from '#harness/judge';
 import { equalNodes } from '#nemesis';
 import { type TimedCall, timedHistory } from '../harness/judge/testing/timed-history.ts';
-import { upgradeFacts, upgradeHistory, upgradeObservations, upgradePlan } from './index.ts';
+import { upgradeFacts } from './facts.ts';
+import { upgradeHistory, upgradeObservations, upgradePlan } from './index.ts';
 
 const nodes = ['n1', 'n2'];
 const first = { version: 1, nodes, schedule: [] };

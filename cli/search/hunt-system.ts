@@ -3,7 +3,7 @@ import { definitionOptions, type Settled, setUpOptions } from '#definitions';
 import { askedSeed, askedWorkers, durationMs, exitStatus, UsageError, visibleText, wholeNumber } from '#foundation';
 import { expectedFinding, knownBugs, recordFindings } from '#harness/nightly';
 import { asksForVirtualTime, runOptions } from '#harness/plan';
-import { hasResults, resultsAsWritten } from '#harness/report';
+import { hasResults, storedResults } from '#harness/report';
 import { memoryFolder, memoryStart, sendResult, sendsResults } from '#harness/run';
 import {
   type BaselineSystem,
@@ -191,13 +191,13 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
   if (report.page !== null) await sendResult({ kind: 'page', page: report.page });
   await sendResult({
     kind: 'findings',
-    findings: failures.flatMap(({ violations = [] }) => violations).map((finding) => withEntry(finding, system)),
+    findings: failures.flatMap(({ violations }) => violations).map((finding) => withEntry(finding, system)),
   });
-  if (report.shown !== undefined) await sendResult({ kind: 'evidence', ...report.shown });
+  await sendResult({ kind: 'evidence', ...report.shown });
   await sendResult(
     directory === null || !hasResults(runFiles(directory))
       ? { kind: 'empty-hunt', verdict, sentence }
-      : { kind: 'run', results: resultsAsWritten(runFiles(directory)) },
+      : { kind: 'run', results: storedResults(runFiles(directory)) },
   );
   return exitStatus[verdict];
 }

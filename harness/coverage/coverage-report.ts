@@ -18,8 +18,8 @@ type Share = Readonly<{ name: string; reached: number; total: number }>;
 export type CoveredProgram = Share &
   Readonly<{
     unit: Blocks['unit'];
-    /** Phrases for its code that is not counted, apart from the standard library. Earlier releases did not store them. */
-    leftOut?: readonly string[];
+    /** Phrases for its code that is not counted, apart from the standard library. */
+    leftOut: readonly string[];
     /** The packages or files in which the most lines ran: first its own, then dependencies. */
     parts: readonly (Share & Readonly<{ isDependency: boolean }>)[];
     /** The largest functions of those parts that never ran. */
@@ -72,7 +72,7 @@ export function coverageLines({ programs }: CoverageReport): readonly string[] {
 /** The share of a program and the code that is left out, without the last full stop. */
 export function coverageHead(program: CoverageReport['programs'][number]): string {
   if ('obstacle' in program) return `No coverage of ${program.name}: it ${program.obstacle}`;
-  const { name, total, unit, leftOut = [] } = program;
+  const { name, total, unit, leftOut } = program;
   const without = leftOut.length === 0 ? '' : `. Not counted: ${leftOut.join('; ')}`;
   return `Code of ${name}: ${percentText(program)} of ${counted(total, unit)} ran${without}`;
 }

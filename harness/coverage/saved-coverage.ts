@@ -23,7 +23,7 @@ export function mergedCoverage(...saved: readonly unknown[]): SavedCoverage {
   return savedCoverage(knownPrograms(saved));
 }
 
-/** By hash. What is damaged, or comes from a release with other blocks, counts as not reached. */
+/** By hash. What is damaged, or was counted in other blocks, counts as not reached. */
 export function knownPrograms(saved: readonly unknown[]): Map<string, Known> {
   const known = new Map<string, Known>();
   for (const [hash, program] of saved.flatMap((one) => Object.entries(schema.safeParse(one).data?.programs ?? {}))) {

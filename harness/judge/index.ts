@@ -28,7 +28,7 @@ export {
   stackText,
 } from './crash.ts';
 export { firstRequests } from './disturbances.ts';
-export { fingerprintOf, fingerprintOfCheck, fingerprintOfSentence, systemOfPlan } from './failure/fingerprint.ts';
+export { fingerprintOf, fingerprintOfSentence, fingerprintsOf, systemOfPlan } from './failure/fingerprint.ts';
 export { isExpired, knownBugOf, knownBugSchema, knownEntryLine } from './failure/known-bug.ts';
 export type { SentFinding, Standing } from './failure/sent-finding.ts';
 export { isReportOf, type JudgedViolations, splitJudgement } from './failure/split-judgement.ts';

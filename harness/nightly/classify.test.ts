@@ -55,7 +55,7 @@ describe('a nightly run', () => {
   });
 
   test('accepts the fingerprint of an earlier release, and lists the entries to write instead', () => {
-    const crash = (own: string): NightRecord => ({ ...failed, sentence: own, names: { own, earlier: 'f' } });
+    const crash = (own: string): NightRecord => ({ ...failed, sentence: own, names: { own, aliases: ['f'] } });
     const night = summarize([crash('abort'), crash('segfault'), crash('abort'), passed], knowing('f'));
     expect(night.verdict).toBe('green');
     expect(summaryMarkdown(night).match(/fingerprint: "\w+"/g)).toEqual([

@@ -126,7 +126,7 @@ export class NightFiles {
     return fileTextOrNull(this.suitePath);
   }
 
-  /** Null: an earlier release has left the night unfinished. */
+  /** Null: the night has ended before it stored that. */
   get shard(): Shard | null {
     const own = this.#part;
     return own && { part: own.part, parts: own.parts };
@@ -216,7 +216,7 @@ export class NightFiles {
       store,
     );
     const isWritten = writeEssential(join(store, nightsName, 'index.html'), page, this.directory);
-    // Earlier releases did not list their nights.
+    // A CI cache keeps only the summaries, so a night may have lost its entry.
     for (const { directory, summary } of nights) listInIndex(store, directory, indexedNight(summary, store));
     return isWritten;
   }

@@ -57,7 +57,7 @@ export function findingsOfNight(records: readonly NightRecord[], sources: Findin
     // A definition speaks only for the tests of its own file.
     const entry = group.every((one) => one.entry !== undefined) ? first.entry : undefined;
     const listed = [...unexpired(known, startedAt), ...(entry ? [entry] : []), ...known].find(
-      (one) => !isRefuted && [fingerprint, first.names?.earlier].includes(one.fingerprint),
+      (one) => !isRefuted && [fingerprint, ...(first.names?.aliases ?? [])].includes(one.fingerprint),
     );
     const { state: ofBug = 'new' } = bugs.find(({ id }) => id === first.bug) ?? {};
     const ofEntry = listed !== undefined && listed !== entry && isExpired(listed, startedAt) ? 'expired' : 'known';
@@ -108,13 +108,13 @@ export function isStillThere(bug: Bug): boolean {
   return isOpen(bug) && !isSeen(bug) && bug.isSameBuild === true && !bug.isKnown && bug.mayBeKnown !== true;
 }
 
-/** The entries without a trigger that have covered a finding with another fingerprint, as those of earlier releases do. */
+/** The entries without a trigger that have covered a finding with another fingerprint. */
 export function wideEntries(known: readonly KnownBug[], records: readonly NightRecord[]): readonly WideEntry[] {
   const violations = records.filter(hasFinding).flatMap(findingRecords);
   return known.flatMap(({ fingerprint }) => {
     const covered = violations.flatMap(({ fingerprint: listed, names, sentence }) => {
       if (names === undefined || hasTrigger(fingerprint) || names.own === fingerprint) return [];
-      return [listed, names.earlier].includes(fingerprint) ? { fingerprint: names.own, sentence } : [];
+      return [listed, ...names.aliases].includes(fingerprint) ? { fingerprint: names.own, sentence } : [];
     });
     const once = covered.filter(
       (one, at) => covered.findIndex((other) => other.fingerprint === one.fingerprint) === at,

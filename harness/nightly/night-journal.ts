@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { appendEssential, jsonOrNull, orElse } from '#foundation';
-import { isRecord } from './ledger/stored-ledger.ts';
+import { recordOf } from './ledger/stored-ledger.ts';
 import type { NightRecord } from './night.ts';
 import { journalLine } from './subcommand/record-findings.ts';
 
@@ -27,14 +27,17 @@ export class NightJournal {
 
   /** The latest record of each command, from an earlier size of the file on. A torn line is skipped. */
   records(fromBytes: number = 0): readonly NightRecord[] {
-    const all = [...this.#text(fromBytes).split('\n').map(jsonOrNull).filter(isRecord), ...this.#unwritten];
+    const lines = this.#text(fromBytes).split('\n');
+    const all = [...lines.flatMap((line) => recordOf(jsonOrNull(line)) ?? []), ...this.#unwritten];
     return [...new Map(all.map((record, place) => [record.id ?? place, record])).values()];
   }
 
   /** A kill may tear the last line, and loses no record by that. */
   hasTornLine({ isLastCounted }: Readonly<{ isLastCounted: boolean }>): boolean {
     const lines = orElse(() => this.#text(0), '?\n').split('\n');
-    return lines.slice(0, isLastCounted ? undefined : -1).some((line) => line !== '' && !isRecord(jsonOrNull(line)));
+    return lines
+      .slice(0, isLastCounted ? undefined : -1)
+      .some((line) => line !== '' && recordOf(jsonOrNull(line)) === null);
   }
 
   #text(fromBytes: number): string {

@@ -9,7 +9,7 @@ import { writeExplained } from '#harness/search/testing';
 import { runFiles } from '#harness/stored';
 import { expectOneScreen, expectShortLines } from '../../cli/testing/screen-limits.ts';
 import { madeRun } from '../judge/verdict/testing/made-run.ts';
-import { longCrash, longExplained } from '../report/testing/long-failure.ts';
+import { longExplained, toldCrash } from '../report/testing/long-failure.ts';
 import { progressLine } from './adapters/run-night.ts';
 import { summarizeNight } from './classify.ts';
 import type { NightRecord, NightSummary } from './night.ts';
@@ -49,7 +49,7 @@ const failed = passed.slice(0, 12).map(
   ({ shown: _shown, ...record }, at): NightRecord => ({
     ...record,
     verdict: 'invalid',
-    sentence: longCrash,
+    ...toldCrash,
     fingerprint: `f${String(at).padStart(11, '0')}`,
     directory: `tries/register/${at}`,
   }),

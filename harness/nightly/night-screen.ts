@@ -22,7 +22,6 @@ import {
   failureWords,
   isTooLongToPrint,
   readExplained,
-  withEarlierExit,
 } from '#harness/report';
 import { entryPart, exactFinding, exactParts, listPart, verdictParts } from '#harness/search';
 import { bugFacts, bugsToReport, stateWord } from './bug-words.ts';
@@ -103,7 +102,7 @@ export function nightParts(summary: NightSummary, room: 'whole' | 'screen' | 'be
 /** What is known about a finding, and then its paths and commands. */
 export function findingAnswer(finding: NightlyFailure, { records, bugs = [] }: NightSummary, store: string): Answer {
   const { state, sentence, times, first } = finding;
-  const failure = failureWords(withEarlierExit({ ...first, sentence }));
+  const failure = failureWords({ ...first, sentence });
   const runs = runsOfFinding(finding, records, store);
   const explained = runs.map(readExplained).find((one) => one !== null);
   const directory = first.directory === null ? null : join(store, first.directory);
@@ -129,7 +128,7 @@ export function findingAnswer(finding: NightlyFailure, { records, bugs = [] }: N
 }
 
 function findingLine({ state, fingerprint, sentence, first }: NightlyFailure): string {
-  return `${state} (${fingerprint}): ${briefFailure(withEarlierExit({ ...first, sentence }), columns.finding)}`;
+  return `${state} (${fingerprint}): ${briefFailure({ ...first, sentence }, columns.finding)}`;
 }
 
 /** The faults that runs have survived, and the versions. */

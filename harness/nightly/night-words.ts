@@ -31,8 +31,8 @@ export function nightSentence(summary: NightSummary): string {
 }
 
 export function nightHeadline(summary: NightSummary): Headline {
-  const { verdict, findings, limit = '' } = summary;
-  const { head, untested = [] }: Headline = summary.limitParts ?? { head: limit };
+  const { verdict, findings } = summary;
+  const { head = '', untested = [] } = summary.limitParts ?? {};
   const { sentence } = nightVerdicts[verdict];
   const count = (...states: readonly NightlyFailure['state'][]): number =>
     findings.filter(({ state }) => states.includes(state)).length;

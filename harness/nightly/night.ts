@@ -10,7 +10,7 @@ export type NightRecord = Omit<CommandOutcome, 'moreFindings'> &
   Learned &
   Readonly<{
     moreFindings?: readonly (SentFinding & Learned)[];
-    /** A later line with the same id replaces this one. Earlier releases wrote none. */
+    /** A later line with the same id replaces this one (default: none does). */
     id?: string;
     kind: 'test' | 'control' | 'regression';
     command: string;
@@ -23,7 +23,7 @@ export type NightRecord = Omit<CommandOutcome, 'moreFindings'> &
     isRepetition?: boolean;
     /** The number of records from before the last interruption of its night, during which the build may have changed (default: 0). */
     resumedAt?: number;
-    /** The commit or the version of Ballotproof, which is that of the built-in node. Earlier releases wrote none. */
+    /** The commit or the version of Ballotproof, which is that of the built-in node (default: not known). */
     ownCommit?: string;
   }>;
 
@@ -87,7 +87,8 @@ export function findingRecords({ moreFindings = [], ...record }: NightRecord): r
 export function isDetected(control: NightRecord, known: readonly Pick<KnownBug, 'fingerprint'>[] = []): boolean {
   const isNew = ({ standing, evidence, fingerprint, names }: NightRecord): boolean =>
     (standing ?? 'new') === 'new' &&
-    (evidence !== undefined || !known.some((entry) => [fingerprint, names?.earlier].includes(entry.fingerprint)));
+    (evidence !== undefined ||
+      !known.some((entry) => [fingerprint, ...(names?.aliases ?? [])].includes(entry.fingerprint)));
   return control.verdict === 'invalid' && findingRecords(control).some(isNew);
 }
 
@@ -109,7 +110,7 @@ export type NightlyFailure = Readonly<{
   explanation?: readonly string[];
 }>;
 
-/** The content of a night's `summary.json`. Those of earlier releases have no ledger. */
+/** The content of a night's `summary.json`. Without a ledger, as in a night that did not start, the next night takes its records. */
 export type NightSummary = Partial<Ledger> &
   Readonly<{
     version: 1;
@@ -119,7 +120,7 @@ export type NightSummary = Partial<Ledger> &
     verdict: keyof typeof nightVerdicts;
     /** Why it is `unknown`, or what a green night has not tested, as a part of a sentence (default: nothing). */
     limit?: string;
-    /** The parts of `limit`. Absent in the summaries of earlier releases. */
+    /** The parts of `limit`, if there is one. */
     limitParts?: Headline;
     /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
     notes?: readonly string[];

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { fileTextOrNull, jsonOrNull, orElse, shownPath } from '#foundation';
 import { timeOfName } from './adapters/night-names.ts';
 import { withLearnedFacts } from './learned-facts.ts';
-import { isSummary, type LedgerSource } from './ledger/stored-ledger.ts';
+import { type LedgerSource, summaryOf } from './ledger/stored-ledger.ts';
 import type { NightSummary } from './night.ts';
 import { NightJournal } from './night-journal.ts';
 
@@ -16,8 +16,7 @@ export const journalName = 'night.jsonl';
 
 /** The summary in the directory of a night; null: there is none, or it is damaged. */
 export function readNight(directory: string): NightSummary | null {
-  const stored = jsonOrNull(orElse(() => fileTextOrNull(join(directory, summaryName)), null) ?? '');
-  return isSummary(stored) ? stored : null;
+  return summaryOf(jsonOrNull(orElse(() => fileTextOrNull(join(directory, summaryName)), null) ?? ''));
 }
 
 /** What a night adds to the ledger. */

@@ -28,7 +28,7 @@ export type ShownDifference = Pick<FirstDifference, 'kind' | 'atMs' | 'node'> &
     code: ChangedCode | 'none' | 'unknown';
   }>;
 
-/** The content of `builds.json`. `sides` null: an earlier release left them out, because of secrets. */
+/** The content of `builds.json`. `sides` null: the messages of the two runs were not kept. */
 export type BuildsCompared = Readonly<{ version: 1; difference: ShownDifference; sides: Twins | null }>;
 
 /** Changed functions are watched for this long before a difference. Each call costs time. */

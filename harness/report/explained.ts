@@ -11,8 +11,7 @@ import {
 } from '#foundation';
 import type { RunFiles } from '#harness/stored';
 import type { Scene } from '#nemesis';
-import { earlierCauseLines, earlierOrder } from './earlier-explanation.ts';
-import { withEarlierExit } from './failure-words.ts';
+import { upgradeExplanation } from '#upgrade';
 import type { FailedScene } from './scene/failed-scene.ts';
 import { sceneLines } from './scene/scene-story.ts';
 import { type StepWords, stepInstruction } from './step-instruction.ts';
@@ -37,8 +36,8 @@ export type Explained = Readonly<{
   enough: Enough | null;
   /** Only if it failed in a scene. `script`: the reduced scene, and `shown`: a play of it. Without `enough`, both are as the run played it. */
   scene?: Readonly<{ title: string; script: Scene; shown: FailedScene }>;
-  /** The names of the episodes that have a step of `enough`, or else the trigger. Absent in the files of earlier releases. */
-  episodes?: readonly string[];
+  /** The names of the episodes that have a step of `enough`, or else the trigger. */
+  episodes: readonly string[];
   /** The number of runs in a fresh cluster, if none of them failed; otherwise null. */
   freshRunsInVain: number | null;
   /** In words. */
@@ -79,8 +78,8 @@ export type Enough = Readonly<{
   rounds: number;
   seeds: readonly number[];
   failedSeeds: readonly number[];
-  /** The number of runs with these steps muted. None of them failed. Absent in the files of earlier releases. */
-  passedWithoutFault?: number;
+  /** The number of runs with these steps muted. None of them failed. */
+  passedWithoutFault: number;
   /** The same for the holds of a race. */
   passedWithoutHolds?: number;
 }>;
@@ -154,7 +153,7 @@ function gapParts({ gap }: Explained): readonly ExplainedPart[] {
 /** What the steps that are enough were compared with, if the other lines leave a doubt. */
 function controlLines(
   { needsDataLoss, trigger }: Explained,
-  { seeds, failedSeeds, passedWithoutFault = 0, passedWithoutHolds = 0 }: Enough,
+  { seeds, failedSeeds, passedWithoutFault, passedWithoutHolds = 0 }: Enough,
 ): readonly string[] {
   const isRare = failedSeeds.length <= seeds.length / 2;
   const isLossUntold = needsDataLoss === true && (!trigger?.causeLines || trigger.window === 0);
@@ -198,20 +197,10 @@ export function readExplained({ directory, explanation }: RunFiles): Explained |
   const stored = jsonOrNull(fileTextOrNull(explanation) ?? '');
   if (!isObject(stored) || stored['version'] !== 1 || !isObject(stored['directories'])) return null;
   return orElse(() => {
-    const explained = withDirectories(withEarlierFields(stored as Explained), (other) => resolve(directory, other));
+    const explained = withDirectories(upgradeExplanation(stored), (other) => resolve(directory, other));
     explainedLines(explained); // it throws if a field is damaged
     return explained;
   }, null);
-}
-
-/** The files of earlier releases lack these fields. */
-function withEarlierFields({ trigger, enough, ...rest }: Explained): Explained {
-  return {
-    ...rest,
-    ...(rest.scene && { scene: { ...rest.scene, shown: withEarlierExit(rest.scene.shown) } }),
-    trigger: trigger && { ...trigger, causeLines: trigger.causeLines ?? earlierCauseLines(trigger.twins) },
-    enough: enough && { ...enough, orders: enough.orders ?? enough.steps.map(earlierOrder) },
-  };
 }
 
 export function withDirectories(explained: Explained, pathOf: (directory: string) => string | null): Explained {

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { briefFailure, failureWords, withEarlierExit } from './failure-words.ts';
+import { briefFailure, failureWords } from './failure-words.ts';
+import { withExitWords } from './testing/from-sentences.ts';
 
-const stored = (sentence: string) => withEarlierExit({ sentence });
+const stored = (sentence: string) => withExitWords({ sentence });
 const crash =
   'n1 ended by itself (SIGABRT in app::storage::Log::replay (log.cc:57) < app::storage::Log::open) within 1 s after a restart: short record';
 

@@ -5,18 +5,6 @@ import type { Told } from '#harness/judge';
 /** `code`: the frames of a crash, the innermost first; null: the sentence names none. */
 export type FailureWords = Readonly<{ what: string; code: string | null }>;
 
-/** Such as `n1 ended by itself (SIGSEGV in put (kv.c:8) < serve)`. */
-const exitWithFrames = /^(\S+) (ended by itself|cannot start after [^()]+) \(([^()]+?) in ((?:[^()]|\([^()]*\))+)\)/;
-
-/** Only for what is read from a file: earlier releases stored no `exitWords`. */
-export function withEarlierExit<Stored extends Told>(stored: Stored): Stored & Told {
-  if (stored.exitWords !== undefined) return stored;
-  const [, node, deed = '', status = '', frames = ''] = exitWithFrames.exec(stored.sentence) ?? [];
-  // A sanitizer may name two accesses, each with its own frames.
-  if (node === undefined || frames.includes(', and ')) return stored;
-  return { ...stored, exitWords: exitWordsOf(node, deed === 'ended by itself' ? null : deed, status, frames) };
-}
-
 /** `deed` null: the node has ended by itself. */
 export function exitWordsOf(node: string, deed: string | null, status: string, frames: string): Told['exitWords'] {
   const head = `${node} ${deed ?? 'ended by itself'}`;

@@ -24,7 +24,7 @@ export {
   type Trigger,
   withDirectories,
 } from './explained.ts';
-export { briefFailure, codePart, failureWords, withEarlierExit } from './failure-words.ts';
+export { briefFailure, codePart, failureWords } from './failure-words.ts';
 export { indexReceivedRun } from './index-received-run.ts';
 export { type BuildView, effectWords, logReachMs } from './messages/effect-words.ts';
 export { type Message, messagesOf } from './messages/messages.ts';
@@ -40,6 +40,7 @@ export { blamedOperations, runRecords } from './run-records.ts';
 export { type FailedScene, failedScene, timedScenes } from './scene/failed-scene.ts';
 export { sceneLines } from './scene/scene-story.ts';
 export { sceneSvg } from './scene/scene-svg.ts';
+export { neededWindows, readShrunk } from './shrunk-record.ts';
 export { orderVoice, type StepWords, stepInstruction } from './step-instruction.ts';
 export { addToIndex, type IndexedJob, listInIndex, pageLink, writeIndex } from './store-index.ts';
 export {
@@ -47,8 +48,8 @@ export {
   partialResults,
   type RunResults,
   readResults,
-  resultsAsWritten,
   resultsPath,
+  storedResults,
 } from './stored-results.ts';
 export { effectiveFaults } from './tested-parts.ts';
-export { neededWindows, rewriteReport, type WrittenReport, writeReport } from './write-report.ts';
+export { rewriteReport, type WrittenReport, writeReport } from './write-report.ts';

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { stepWords } from '#harness/search/testing';
 import type { WindowFault } from '#interfaces';
 import { faultPhrase } from './cause/fault-phrase.ts';
-import { earlierOrder } from './earlier-explanation.ts';
 import { orderVoice, stepInstruction } from './step-instruction.ts';
+import { orderOf } from './testing/from-sentences.ts';
 
 const nodes = ['n1'];
 const grudge = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] };
@@ -34,24 +34,24 @@ test.each<[WindowFault, string]>([
   const order = faultPhrase(fault, (some) => some.join(' and '), false, orderVoice(0));
   expect(stepInstruction(stepWords(order, fault), { isLast: true })).toBe(instruction);
   const phrase = faultPhrase(fault, (some) => some.join(' and '));
-  expect(stepInstruction(earlierOrder(phrase), { isLast: true })).toBe(instruction);
+  expect(stepInstruction(orderOf(phrase), { isLast: true })).toBe(instruction);
 });
 
 test('the moment of a step stays, and only the last step is followed by its restart at once', () => {
   const step = 'a clean stop of the leader, just after db answered the request "stop and go" of web';
-  expect(stepInstruction(earlierOrder(step), { isLast: false })).toBe(
+  expect(stepInstruction(orderOf(step), { isLast: false })).toBe(
     'Stop the leader cleanly, just after db answered the request "stop and go" of web. Start it again later.',
   );
 });
 
 test('a long description of a node stands at the end of its instruction', () => {
-  expect(
-    stepInstruction(earlierOrder('a partition of a node that has just started from the rest'), { isLast: true }),
-  ).toBe('Cut the network between the rest of the cluster and a node that has just started.');
+  expect(stepInstruction(orderOf('a partition of a node that has just started from the rest'), { isLast: true })).toBe(
+    'Cut the network between the rest of the cluster and a node that has just started.',
+  );
 });
 
 test('a fault without a verb of its own is still an instruction', () => {
-  expect(stepInstruction(earlierOrder('bad links (slow)'), { isLast: true })).toBe('Cause bad links (slow).');
+  expect(stepInstruction(orderOf('bad links (slow)'), { isLast: true })).toBe('Cause bad links (slow).');
 });
 
 test.each([
@@ -72,13 +72,13 @@ test.each([
     'Kill a node that has just written a rare line "up and running". Then start it again.',
   ],
 ])('the nodes of "%s" stay together', (step, instruction) => {
-  expect(stepInstruction(earlierOrder(step), { isLast: true })).toBe(instruction);
+  expect(stepInstruction(orderOf(step), { isLast: true })).toBe(instruction);
 });
 
 test.each(['stuck', 'deadlock in flush'])(
   'a system may be %s while the node is down, so its start does not follow at once',
   (kind) => {
-    expect(stepInstruction(earlierOrder('a kill of the leader'), { isLast: true, kind })).toBe(
+    expect(stepInstruction(orderOf('a kill of the leader'), { isLast: true, kind })).toBe(
       'Kill the leader. Start it again later.',
     );
   },

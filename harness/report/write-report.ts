@@ -1,9 +1,9 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { type ExplanationForms, explanationForms, type Op } from '#checker';
-import { type Answer, type Content, fileTextOrNull, isObject, jsonOrNull, readJson, replaceFile } from '#foundation';
+import { type Answer, type Content, readJson, replaceFile } from '#foundation';
 import { type JudgedRun, type Judgement, nemesisEvent, nemesisLines } from '#harness/judge';
-import { planOfStored, storedPlan } from '#harness/plan';
+import { storedPlan } from '#harness/plan';
 import { nodeFiles, type RunFiles, readCosts, readObservations, runFiles } from '#harness/stored';
 import type { SystemDrawing } from '#interfaces';
 import type { BuildsCompared } from './builds-compared.ts';
@@ -18,8 +18,9 @@ import { reproduceLine, shownCommand } from './reproduce-line.ts';
 import { runAnswer } from './run-answer.ts';
 import { runRecords } from './run-records.ts';
 import { sceneSvg } from './scene/scene-svg.ts';
+import { neededWindows } from './shrunk-record.ts';
 import { pageLink } from './store-index.ts';
-import { hasResults, type RunResults, resultsAsWritten, writeResults } from './stored-results.ts';
+import { hasResults, type RunResults, readResults, writeResults } from './stored-results.ts';
 import { summaryText } from './summary.ts';
 
 /** `answer`: the run on one screen. */
@@ -107,8 +108,8 @@ export async function writeReport(
 
 /** Writes the report of a stored run again, with the judgement and the commit that it has. */
 export async function rewriteReport(run: Pick<JudgedRun, 'files' | 'profile'>, aroundMs?: number): Promise<void> {
-  const stored = resultsAsWritten(run.files);
-  await writeReport(run, { ...stored, plan: planOfStored(stored.plan) }, stored.commit, aroundMs);
+  const stored = readResults(run.files);
+  await writeReport(run, stored, stored.commit, aroundMs);
 }
 
 /** Null: it is the same run, or is gone. */
@@ -152,14 +153,4 @@ function writeViolation({ violation }: RunFiles, forms: ExplanationForms | null)
   else writeFileSync(violation.svg, forms.svg);
   writeFileSync(violation.minimal, forms.minimal.join(''));
   return violation.html;
-}
-
-/** The numbers of the fault windows that `shrink` has shown to be needed. Null: the run is not a result of `shrink`. */
-export function neededWindows({ shrink }: RunFiles): readonly number[] | null {
-  const stored = jsonOrNull(fileTextOrNull(shrink) ?? '');
-  const faults = isObject(stored) && isObject(stored['shrunk']) ? stored['shrunk']['faults'] : null;
-  if (!Array.isArray(faults)) return null;
-  return faults.flatMap((fault: unknown) =>
-    isObject(fault) && fault['isNeeded'] === true ? [Number(fault['window'])] : [],
-  );
 }

@@ -29,6 +29,7 @@ export { type RetestedSystems, retestFailure } from './find-again/retest-failure
 export { shrinkFailure } from './find-again/shrink-failure.ts';
 export { type FixedOptions, likelyCombinations } from './hunt/draws/combinations.ts';
 export { type HuntContext, huntSystem } from './hunt/hunt-system.ts';
+export type { SavedMemory } from './hunt/memory/hunt-memory.ts';
 export type { HuntedSystem } from './hunt/report/hunt-report.ts';
 export { huntScreen } from './hunt/report/hunt-screen.ts';
 export { workerLines } from './hunt/report/hunt-text.ts';

@@ -4,7 +4,7 @@ import type { DefinedRunPlan } from '#definitions';
 import { counted, errorLine, OperatingError, UsageError } from '#foundation';
 import { isTurnSubject, noEvidence, type SentFinding, together } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
-import { resultsAsWritten } from '#harness/report';
+import { storedResults } from '#harness/report';
 import { runAndReport, type TestRunner } from '#harness/run';
 import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/search';
 import { readPlan, runFiles } from '#harness/stored';
@@ -199,7 +199,7 @@ export class DenseHunts implements AsyncDisposable {
       const directory = report.failures[0]?.directory ?? null;
       // Nodes that never pass in the simulator may need something that it lacks, so the real ones decide.
       const counts = environment === this.#request.environment || report.runs.valid > 0;
-      const complaint = counts ? (report.shown?.evidence.complaint ?? null) : null;
+      const complaint = counts ? report.shown.evidence.complaint : null;
       const ofRuns = complaint === null ? {} : { complaint };
       if (directory === null)
         return { hunted, outcome: { ...withoutViolation(doubtAbout(report, target.hasLeader)), ...ofRuns } };
@@ -216,7 +216,7 @@ export class DenseHunts implements AsyncDisposable {
 }
 
 function storedOutcome(directory: string): TrialOutcome {
-  const results = resultsAsWritten(runFiles(directory));
+  const results = storedResults(runFiles(directory));
   return trialOutcome({ kind: 'run', results }, results.reproduce, []);
 }
 
@@ -233,12 +233,7 @@ export function hasOtherFailedRun({
  * short on purpose, so it need not try every kind of fault. The page lists those that it has not. Pure.
  */
 export function doubtAbout(
-  {
-    shown: own = { wanted: [], evidence: noEvidence },
-    runs,
-    tried,
-    unknown: [first],
-  }: Pick<HuntedSystem, 'shown' | 'runs' | 'tried' | 'unknown'>,
+  { shown: own, runs, tried, unknown: [first] }: Pick<HuntedSystem, 'shown' | 'runs' | 'tried' | 'unknown'>,
   hasLeader = true,
 ): string | null {
   const faults = Object.values(tried.faults).reduce((sum, count) => sum + count, 0);

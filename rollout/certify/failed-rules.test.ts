@@ -49,7 +49,7 @@ test('a failed test without a run names no rule, and says so', async () => {
 });
 
 test.each(['report', 'stuck'] as const)('a violation of the family %s is not about any rule', async (family) => {
-  const violations = [{ kind: '', family, sentence: '', check: '', atMs: null }];
+  const violations = [{ kind: '', family, sentence: '', check: '', place: null, atMs: null }];
   const request = { candidate: sizes('3/2/2'), reduced: null, say: () => {} };
   expect(await failedRules([{ ...failed, violations }], request)).toBeNull();
 });

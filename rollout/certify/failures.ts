@@ -50,8 +50,8 @@ export function failsAlike(run: Ended, failed: Ended): boolean {
 
 /** A crash, an alarm or an assertion during a measurement. No run is judged there, so only its sentence identifies it. */
 export function measuredFailure(sentence: string): Ended {
-  const violation = { kind: sentence, family: 'report', sentence, check: sentence, atMs: null } as const;
-  return { verdict: 'invalid', violations: [violation] };
+  const violation = { kind: sentence, family: 'report', sentence, check: sentence, place: null, atMs: null } as const;
+  return { verdict: 'invalid', violations: [{ ...violation, isRough: true }] };
 }
 
 /** A failure that is not known in detail may be of the worst family. */

@@ -23,10 +23,9 @@ type ComparedProgram = Readonly<{
   isSameFile: boolean;
   /** The changed and the new ones. `unknown`: it was never called, but code that may be an inlined copy of it ran. */
   functions: readonly Readonly<{ name: string; isNew: boolean; state: 'ran' | 'untested' | 'unknown'; runs: number }>[];
-  /** Absent in the reports of earlier releases, like the next. */
-  lines?: readonly ReportedLine[];
+  lines: readonly ReportedLine[];
   /** The runs of the baseline that have watched the removed lines. */
-  baselineRuns?: number;
+  baselineRuns: number;
   removed: readonly string[];
   lacks: CodeDifference['lacks'];
   /** Phrases for its code that was not compared. */
@@ -48,7 +47,7 @@ const lineLabels: Readonly<Record<LineState, string>> = {
 /** A sentence for the program, and indented ones with at most `namesMax` names each. */
 export function changeLines(change: ProgramChange, namesMax: number): readonly string[] {
   if ('obstacle' in change) return [`The changed lines of ${change.name} are not known: it ${change.obstacle}.`];
-  const { functions, lines = [], removed, lacks, leftOut } = change;
+  const { functions, lines, removed, lacks, leftOut } = change;
   const listed = (label: string, names: readonly string[]): readonly string[] => {
     const more = names.length > namesMax ? `, and ${names.length - namesMax} more` : '';
     return names.length === 0 ? [] : [`  ${label}: ${names.slice(0, namesMax).join(', ')}${more}.`];

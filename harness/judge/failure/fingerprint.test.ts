@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { failedCheck } from '#harness/report/testing';
+import { preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
 import type { RunFacts } from '../run-facts.ts';
 import { factsOfAGoodRun } from '../testing/facts-of-a-good-run.ts';
 import { findings } from '../verdict-table.ts';
-import { fingerprintOfCheck } from './fingerprint.ts';
+import { fingerprintsOf } from './fingerprint.ts';
+import { splitJudgement } from './split-judgement.ts';
 
 function rejectedBy(...checkers: readonly string[]): Partial<RunFacts> {
   const verdict = {
@@ -43,5 +45,32 @@ test.each<[string, Partial<RunFacts>, string | null, string]>([
   ],
 ])('the fingerprint of %s keeps its value', (_, changes, system, fingerprint) => {
   const facts = factsOfAGoodRun(changes);
-  expect(fingerprintOfCheck(failedCheck({ findings: findings(facts), facts }), system)).toBe(fingerprint);
+  const check = failedCheck({ findings: findings(facts), facts });
+  expect(fingerprintsOf({ kind: 'any', check }, system)).toContain(fingerprint);
+});
+
+const withHex = 'FATAL the epoch, e, is older than the log';
+const endedWith = (logTail: string): Partial<RunFacts> => ({
+  isExitViolation: true,
+  unexpectedExits: [{ node: 'n2', exit: { code: 1 }, status: 'exited with status 1', logTail }],
+});
+const equal = preparePaxosRun('register', { seed: '7', nodes: '3' });
+const roles = [
+  { name: 'api', nodes: ['n1'], servesClients: true },
+  { name: 'db', nodes: ['n2', 'n3'], servesClients: false },
+];
+
+// The commits a776112a and 6f1473c9 and the release 0.4.0 have given these values, the newest first.
+test.each<[string, Partial<RunFacts>, boolean, readonly string[]]>([
+  ['a crash with a hexadecimal number', endedWith(withHex), false, ['4a57922adeba', 'fdb96caf52b5']],
+  ['such an alarm', { alarms: [{ node: 'n2', message: withHex }] }, false, ['4f1b8d955d2d', '8707661776e0']],
+  ['a crash in a role', endedWith('FATAL no disk'), true, ['55da9c3b5deb', '4ea4f283afc3']],
+  ['a crash with both', endedWith(withHex), true, ['f4eb81d29571', '329bab752c21', 'fdb96caf52b5']],
+])('%s keeps its own fingerprint, and all that it ever had', (_, changes, hasRoles, printed) => {
+  const facts = factsOfAGoodRun(changes);
+  const plan = hasRoles ? { ...equal, roles } : equal;
+  const parts = splitJudgement({ verdict: 'invalid', findings: findings(facts), facts, plan });
+  const names = parts.flatMap((part) => fingerprintsOf({ ...part, check: '' }, 'kv'));
+  expect(names[0]).toBe(printed[0]);
+  expect(names).toEqual(expect.arrayContaining([...printed]));
 });

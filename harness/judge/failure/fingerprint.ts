@@ -1,8 +1,19 @@
 import { createHash } from 'node:crypto';
+import { checkAlias } from '#upgrade';
+import type { Violation } from './violation.ts';
 
 /** The short name of a violation, by which a suite lists it as known. `system`: null for the built-in node. */
 export function fingerprintOf({ kind }: Readonly<{ kind: string }>, system: string | null): string {
   return shortHash(JSON.stringify([system, kind]));
+}
+
+/** All fingerprints that name a violation under `known`. Its own comes first. */
+export function fingerprintsOf(
+  { kind, aliases = [], check }: Pick<Violation, 'kind' | 'aliases' | 'check'>,
+  system: string | null,
+): readonly string[] {
+  const ofKinds = [kind, ...aliases].map((one) => fingerprintOf({ kind: one }, system));
+  return [...ofKinds, checkAlias(fingerprintOfSentence(check), system)];
 }
 
 /** The name of the system of a plan, as fingerprints have it. */
@@ -24,11 +35,6 @@ export function fingerprintOfSentence(sentence: string): string {
     .replaceAll(/\s+/g, ' ')
     .trim();
   return shortHash(words);
-}
-
-/** The fingerprint that earlier releases printed, and that suites may still list. It covers every violation of one `failedCheck`. */
-export function fingerprintOfCheck(check: string, system: string | null): string {
-  return shortHash(`${system ?? ''} ${fingerprintOfSentence(check)}`);
 }
 
 function shortHash(text: string): string {

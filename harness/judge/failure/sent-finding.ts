@@ -20,8 +20,8 @@ export type Standing = Readonly<{
 export type SentFinding = Readonly<{
   /** That of the entry of the suite that covers it, or else its own. */
   fingerprint: string;
-  /** Its own fingerprint, and the one that earlier releases gave it. The records of those releases have neither. */
-  names?: Readonly<{ own: string; earlier: string }>;
+  /** Its own fingerprint, and the others that name it under `known`. Absent: it has only `fingerprint`, as in a hunt of the built-in node. */
+  names?: Readonly<{ own: string; aliases: readonly string[] }>;
   /** Whether experiments have shown the trigger that its own fingerprint names. Otherwise that names all earlier faults (default: false). */
   isExplained?: boolean;
   /** Whether it is wrong data, which is the usual consequence of other wrong data in its run (default: false). */

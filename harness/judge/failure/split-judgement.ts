@@ -3,10 +3,11 @@
  * a report begins with it and a hunt groups by it. This file takes a judgement apart into its violations, and says which are alike.
  */
 
-import { gistOfLine, maskedText } from '#foundation';
+import { gistOfLine } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { hasSeveralRoles, roleOfNode } from '#nemesis';
 import type { ThreadStack } from '#simulator';
+import { type KindSource, kindAliases } from '#upgrade';
 import { costViolationKind } from '../costs/fault-costs.ts';
 import { type Crash, crashKey, crashOf, framesKey, sanitizerKey, sanitizerText } from '../crash.ts';
 import { finalChecker } from '../judge-final-check.ts';
@@ -21,10 +22,12 @@ import type { Violation } from './violation.ts';
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
 
 /** A judgement with a single violation. */
-export type JudgementPart = Pick<Violation, 'kind' | 'earlierKinds' | 'family' | 'place' | 'isCustom'> &
-  Readonly<{ judgement: JudgedViolations }>;
+export type JudgementPart = Required<Pick<Violation, 'aliases'>> & Omit<Part, 'report' | 'threads'>;
 
-type Kind = Omit<JudgementPart, 'judgement'>;
+type Kind = KindSource & Pick<Violation, 'family' | 'isCustom'> & Partial<Pick<Violation, 'place'>>;
+type Report = NonNullable<KindSource['report']>;
+type ReportKind = Kind & Readonly<{ report: Report }>;
+type Part = Kind & Readonly<{ judgement: JudgedViolations }>;
 
 /** One lost write has each of these names, depending on which operations happen to see it. */
 const ofLostWrites: readonly string[] = [
@@ -54,11 +57,10 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
   const exits = facts.unexpectedExits
     .filter((exit) => isCrash(exit, facts))
     .map((exit) => ({ ...exit, crash: exit.crash ?? crashOf(exit) }));
-  const oldWords = ({ message }: Crash): string => maskedText(gistOfLine(message), plan.nodes);
   const stuck = invalid.filter((one) => ruleOf(one).family === 'stuck');
   const place = deadlockPlace(facts.threads);
   const others = invalid.filter((one) => !stuck.includes(one) && !ofSingleFacts.some((id) => id === ruleOf(one).id));
-  const all: readonly JudgementPart[] = [
+  const all: readonly Part[] = [
     ...facts.verdicts
       .flatMap((named) => (isCustom(named) ? messagesOf(named, plan.nodes) : anomaliesOf(named)))
       .map((named) => ({
@@ -88,7 +90,7 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
           return kindOfReport(key.words === '' ? `crash ${one.crash.signal ?? status}` : 'crash', key);
         });
         return {
-          ...bySanitizer(one.crash, plain, `crash ${oldWords(one.crash) || one.status}`),
+          ...bySanitizer(one.crash, plain, { sort: 'crash', status: one.status }),
           judgement: inRule('crash', { unexpectedExits: [one] }),
         };
       }),
@@ -97,14 +99,13 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
       : [
           {
             kind: place === null ? 'stuck' : `deadlock in ${place}`,
-            ...(place !== null &&
-              facts.threads?.some(({ waitsFor }) => waitsFor === 'a monitor') === true && { earlierKinds: ['stuck'] }),
+            ...(place !== null && { threads: facts.threads }),
             place,
             family: 'stuck' as const,
             judgement: only(stuck),
           },
         ]),
-    ...others.flatMap((one): readonly JudgementPart[] => {
+    ...others.flatMap((one): readonly Part[] => {
       if (ruleOf(one).id === 'cost' && plan.costLimit !== undefined)
         return [
           {
@@ -126,7 +127,7 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
             return { ...kindOfReport(one.row, key), place: key.functions };
           });
           return {
-            ...bySanitizer(report, plain, `${one.row} ${oldWords(report)}`),
+            ...bySanitizer(report, plain, { sort: one.row }),
             judgement: only([one], { loggedCrashes: [report] }),
           };
         });
@@ -142,17 +143,13 @@ function deadlockPlace(threads: readonly ThreadStack[] = []): string | null {
 }
 
 /** Different programs may end in the same words, so the kind of a report names the role of its node. */
-function withRole(part: JudgementPart): JudgementPart {
-  const {
-    kind,
-    earlierKinds = [],
-    judgement: { facts, plan },
-  } = part;
+function withRole({ report: source, threads, ...part }: Part): JudgementPart {
+  const { facts, plan } = part.judgement;
   const [report] = [...facts.unexpectedExits, ...facts.alarms, ...(facts.loggedCrashes ?? [])];
   const role = report && hasSeveralRoles(plan) ? roleOfNode(plan, report.node) : undefined;
-  if (role === undefined) return part;
-  const inRole = (own: string): string => `${role.name}: ${own}`;
-  return { ...part, kind: inRole(kind), earlierKinds: [kind, ...earlierKinds, ...earlierKinds.map(inRole)] };
+  const inRole = (kind: string): string => (role === undefined ? kind : `${role.name}: ${kind}`);
+  const aliases = kindAliases({ kind: part.kind, report: source, threads }, plan.nodes, inRole);
+  return { ...part, kind: inRole(part.kind), aliases };
 }
 
 type CrashedNode = Readonly<{ node: string; atNs?: number; crash: Crash }>;
@@ -172,24 +169,17 @@ export function isReportOf({ node, atNs, crash }: CrashedNode, report: LoggedCra
   return atNs === undefined || report.atMs === null || Math.abs(atNs / 1e6 - report.atMs) <= reportMs;
 }
 
-/**
- * The report of a sanitizer has one kind, whether or not it ends the node. `plain`: the kind that the crash has without it.
- * `oldKind`: its kind in the releases that read no stacks.
- */
-function bySanitizer({ sanitizer }: Crash, plain: Kind, oldKind: string): Kind {
+/** The report of a sanitizer has one kind, whether or not it ends the node. `plain`: the kind that the crash has without it. */
+function bySanitizer({ sanitizer }: Crash, plain: ReportKind, ofSanitizer: Report['ofSanitizer']): Kind {
   if (sanitizer === undefined) return plain;
   const key = sanitizerKey(sanitizer);
-  return {
-    ...kindOfReport('sanitizer', key),
-    place: key.functions,
-    earlierKinds: [plain.kind, ...(plain.earlierKinds ?? []), oldKind],
-  };
+  return { ...kindOfReport('sanitizer', key), place: key.functions, report: { ...plain.report, ofSanitizer } };
 }
 
-/** Earlier releases took a hexadecimal number such as `e` for a word. Their fingerprints still have to match. */
-function kindOfMessage(message: string, kindOf: (message: string) => Kind): Kind {
-  const [now, before] = [kindOf(withoutHexLetters(message)), kindOf(message)];
-  return now.kind === before.kind ? now : { ...now, earlierKinds: [before.kind] };
+/** A hexadecimal number such as `e` differs from run to run, like any other number. */
+function kindOfMessage(message: string, kindOf: (message: string) => Kind): ReportKind {
+  const own = kindOf(withoutHexLetters(message));
+  return { ...own, report: { message, kindOf: (other) => kindOf(other).kind, plainKind: own.kind } };
 }
 
 function kindOfReport(sort: string, { words, functions }: ReturnType<typeof crashKey>): Kind {
@@ -226,7 +216,6 @@ function messagesOf({ checker, verdict }: NamedVerdict, nodes: readonly string[]
 }
 
 function kindOfVerdict({ checker, verdict: { code = checker } }: NamedVerdict): Kind {
-  // The name of the checker decides, because a report is written again from the results as they are, which may lack the code.
   if (checker.startsWith('assertion [')) return { kind: checker, family: 'report', place: checker };
   if (code === 'Two leaders') return { kind: code, family: 'leaders' };
   return { kind: ofLostWrites.includes(code) ? 'Lost or stale data' : code, family: 'data' };

@@ -15,15 +15,17 @@ export type Violation = Readonly<{
    * Fingerprints are made from it, so its words must not follow a change of the report.
    */
   kind: string;
-  /** The kinds that earlier releases gave it. Suites and stored runs may still have them (default: none). */
-  earlierKinds?: readonly string[];
+  /** Other kinds by which suites and stored runs may name it (default: none). */
+  aliases?: readonly string[];
+  /** Whether too little was recorded to trust its kind. Then any violation with its `check` counts as the same (default: false). */
+  isRough?: boolean;
   family: ViolationFamily;
   sentence: string;
   exitWords?: Told['exitWords'];
   /** Its `failedCheck`, as if it were the only violation. */
   check: string;
-  /** The functions or the message that point to one place in the program. Null: there are none. Absent: an earlier release stored it. */
-  place?: string | null;
+  /** The functions or the message that point to one place in the program. Null: there are none. */
+  place: string | null;
   /** The time from which the run shows it; null: only its end does. */
   atMs: number | null;
   /** The node that has failed. Absent: it is not about a single node. */
@@ -31,7 +33,7 @@ export type Violation = Readonly<{
   /** The indexes in the history at which its operations begin (default: none). */
   operations?: readonly number[];
   claim?: NamedVerdict['verdict']['claim'];
-  /** The sorts of the faults that came before it, as `triggerSorts` names them, and `race` if its run held threads. Absent: an earlier release stored it. */
+  /** The sorts of the faults that came before it, as `triggerSorts` names them, and `race` if its run held threads. Absent: they are not known. */
   after?: readonly string[];
   /** Whether a node has ended by itself while it started again (default: false). */
   isAtStart?: boolean;

@@ -31,7 +31,7 @@ export type Evidence = Readonly<{
   complaint: string | null;
   /** Why the first inconclusive run was so; null: there is none. */
   doubt: string | null;
-  /** The ids of these two sentences. The records of earlier releases have none. */
+  /** The ids of these two sentences (defaults: `complaint` and `manyUnknownRuns`). */
   complaintId?: ReasonId | undefined;
   doubtId?: ReasonId | undefined;
   /** The number of inconclusive runs whose trouble the baseline has too (default: 0). */

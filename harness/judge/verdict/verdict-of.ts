@@ -16,7 +16,7 @@ export type CommandEvidence = Readonly<{
   evidence: Evidence;
   /** Sentences about the command itself that keep it from being `valid`, such as a lost worker (default: none). */
   doubts?: readonly string[];
-  /** Their ids, in the same order. The records of earlier releases have none. */
+  /** Their ids, in the same order (default: `error` for each). */
   doubtIds?: readonly ReasonId[];
 }>;
 
@@ -83,9 +83,9 @@ export function doubtFields(all: readonly Reason[]): Required<Pick<CommandEviden
   return { doubts: [...ids.keys()], doubtIds: [...ids.values()] };
 }
 
-/** The reverse of `doubtFields`. Only nights read stored doubts, and those of earlier releases have no id. */
+/** The reverse of `doubtFields`. */
 export function storedDoubts({ doubts = [], doubtIds = [] }: Partial<CommandEvidence>): readonly Reason[] {
-  return doubts.map((sentence, at) => ({ id: doubtIds[at] ?? 'nightStopped', sentence }));
+  return doubts.map((sentence, at) => ({ id: doubtIds[at] ?? 'error', sentence }));
 }
 
 /** The sum of several executions of one command. It has to show all that any of them had to. */

@@ -12,6 +12,7 @@ import {
   textIn,
 } from '#foundation';
 import { storedDoubts } from '#harness/judge';
+import { shardOfRecords } from '#upgrade';
 import { KeptRuns } from '../kept-runs.ts';
 import type { Bug } from '../ledger/bug.ts';
 import { type Retry, retriesOf } from '../ledger/retries.ts';
@@ -179,11 +180,9 @@ function unansweredBefore({ earlier: { unanswered }, store }: NightFiles): reado
   }));
 }
 
-/** Earlier releases did not store the shard of an unfinished night, so its tests have to tell. */
-function isOfShard({ shard: own, journal }: NightFiles, { shard, suite }: NightPlace): boolean {
-  if (own !== null) return own.part === shard.part && own.parts === shard.parts;
-  const commands = new Set(suite.tests.map(({ command }) => command));
-  return journal.records().every(({ kind, command }) => kind !== 'test' || commands.has(command));
+function isOfShard(last: NightFiles, { shard, suite }: NightPlace): boolean {
+  const own = last.shard ?? shardOfRecords(last.journal.records(), shard, suite.tests);
+  return own?.part === shard.part && own.parts === shard.parts;
 }
 
 /** Gives a night that cannot be continued its answer, so that the next one tries its findings again. */

@@ -10,7 +10,7 @@ export function buildOf({ systems, ownCommit }: NightRecord): readonly SystemVer
   return [{ name: '', ...(ownCommit !== undefined && { commit: ownCommit }) }];
 }
 
-/** Earlier releases stored fewer fields. A missing field does not count as a change. */
+/** A field that one side does not know, such as the commit outside of Git, does not count as a change. */
 export function isAmong(record: NightRecord, builds: readonly SystemVersion[]): boolean {
   return builds.length === 0 || buildOf(record).every((own) => builds.some((one) => isLike(own, one)));
 }

@@ -19,7 +19,7 @@ const retest = { kind: 'regression', command: 'retest bug.yaml', retests: file.h
 
 function after(faults: string, changes: Partial<NightRecord> = {}): NightRecord {
   const own = `abcdef12-${faults}`;
-  const names = { own, earlier: 'old' };
+  const names = { own, aliases: ['old'] };
   return {
     ...common,
     verdict: 'invalid',
@@ -83,7 +83,7 @@ describe('the identity of a bug', () => {
     const garbage = {
       ...after('power', { isWrongData: true }),
       fingerprint: 'bad0-power',
-      names: { own: 'bad0-power', earlier: '' },
+      names: { own: 'bad0-power', aliases: [] },
     };
     const both = (isWrongData: boolean): Night => ['a', [after('power', { isWrongData, moreFindings: [garbage] })]];
     const first: Night = ['a', [after('power')]];
@@ -287,7 +287,7 @@ describe('the test file of a bug', () => {
   });
 
   test('that shows another bug becomes the test of that one too', () => {
-    const crash = { ...after('power', retest), fingerprint: 'c0ffee', names: { own: 'c0ffee', earlier: '' } };
+    const crash = { ...after('power', retest), fingerprint: 'c0ffee', names: { own: 'c0ffee', aliases: [] } };
     const { bugs = [] } = last(first, ['b', [crash, passed]]);
     expect(bugs).toMatchObject([{ test: { result: 'unknown' } }, { state: 'new', test: { symptom: 'c0ffee' } }]);
     const own = { ...passed, ...retest, retests: bugs[1]?.test?.hash ?? '' };

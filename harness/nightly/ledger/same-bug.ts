@@ -34,7 +34,7 @@ export function bugOf(bugs: readonly Bug[], sign: Sign, known: readonly KnownBug
 export function entryOf({ fingerprint, sighting }: Bug, known: readonly KnownBug[]): KnownBug | undefined {
   return known.find(
     (entry) =>
-      entry.fingerprint === sighting.names?.earlier ||
+      sighting.names?.aliases.includes(entry.fingerprint) === true ||
       entry.fingerprint === symptomOf(fingerprint) ||
       (sighting.standing === 'known' && entry.fingerprint === sighting.fingerprint) ||
       (symptomOf(entry.fingerprint) === symptomOf(fingerprint) && isWithin(fingerprint, entry.fingerprint)),

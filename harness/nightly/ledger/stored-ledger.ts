@@ -1,11 +1,12 @@
 /** The ledger of a store: that of its newest summary, and the records of the nights that have none. Pure. */
 import * as z from 'zod/mini';
-import type { SystemVersion } from '#interfaces';
+import { orElse } from '#foundation';
+import { upgradeNight, upgradeRebuiltBug, upgradeRecord } from '#upgrade';
 import type { NightRecord, NightSummary } from '../night.ts';
-import { type Bug, emptyLedger, type Ledger } from './bug.ts';
+import { emptyLedger, type Ledger } from './bug.ts';
 import { ledgerAfter, withBugsOf } from './ledger-after.ts';
 
-/** A night of an earlier release has no ledger. Neither has one that was killed, or whose summary is damaged. */
+/** The ledger of a night, or else its records, as when it was killed or its summary is damaged. */
 export type LedgerSource = Ledger | Readonly<{ startedAt: string; records: readonly NightRecord[] }>;
 
 /** `nights`: the oldest first. Several have a ledger only if the suite was split in another way then. */
@@ -13,15 +14,8 @@ export function ledgerOfNights(nights: readonly LedgerSource[]): Ledger {
   return nights.reduce<Ledger>((before, night) => {
     const { bugs, passedRuns } =
       'bugs' in night ? withBugsOf(night, before) : ledgerAfter(before, { ...night, known: [] });
-    return { bugs: 'bugs' in night ? bugs : bugs.map(withoutOldBuild), passedRuns };
+    return { bugs: 'bugs' in night ? bugs : bugs.map(upgradeRebuiltBug), passedRuns };
   }, emptyLedger);
-}
-
-/** Earlier releases may have stored nothing that shows a change. If such a bug has passed its retry, later builds are not taken for its own. */
-function withoutOldBuild(bug: Bug): Bug {
-  const unlike = (one: SystemVersion): SystemVersion =>
-    (one.commit ?? one.build) === undefined ? { ...one, commit: '', build: '' } : one;
-  return bug.isRetried ? { ...bug, builds: bug.builds.map(unlike) } : bug;
 }
 
 const count = z.number().check(z.nonnegative());
@@ -48,12 +42,12 @@ const summaryShape = z.object({
   bugs: z.optional(z.array(bugShape)),
 });
 
-/** Whether the content of a `summary.json` has what later nights read. */
-export function isSummary(value: unknown): value is NightSummary {
-  return summaryShape.safeParse(value).success;
+/** The content of a `summary.json`; null: it lacks something that later nights read. */
+export function summaryOf(stored: unknown): NightSummary | null {
+  return summaryShape.safeParse(stored).success ? orElse(() => upgradeNight(stored as NightSummary), null) : null;
 }
 
 /** The same for a line of a journal. */
-export function isRecord(value: unknown): value is NightRecord {
-  return recordShape.safeParse(value).success;
+export function recordOf(stored: unknown): NightRecord | null {
+  return recordShape.safeParse(stored).success ? orElse(() => upgradeRecord(stored as NightRecord), null) : null;
 }

@@ -68,7 +68,7 @@ export type CommandOutcome = Pick<
     morePassed?: readonly string[];
     /** The command that repeats it. */
     reproduce: string;
-    /** The versions that it tested; none for the built-in node. Earlier releases did not store them. */
+    /** The versions that it tested; none for the built-in node. Absent: it was cut off before it told them. */
     systems?: readonly SystemVersion[];
     /** The entries of `known` in its definition (default: none). */
     listed?: readonly KnownBug[];
@@ -76,7 +76,7 @@ export type CommandOutcome = Pick<
     page?: string;
     /** Its other findings, with directories as above; absent: none. */
     moreFindings?: readonly SentFinding[];
-    /** What it had to show, and what it has shown. Absent: only its verdict is known, as in the records of earlier releases. */
+    /** What it had to show, and what it has shown. Absent: only its verdict is known, as when it was killed. */
     shown?: CommandEvidence;
     /** Whether it did not reach its end. Then only its findings count (default: false). */
     isCutOff?: boolean;

@@ -151,7 +151,7 @@ class Project {
     bug.hasTest ||= failed > 0;
     return {
       ...record,
-      ...(!isDoubtful && { names: { own: `${symptom}-${trigger}`, earlier: '' }, isExplained: true }),
+      ...(!isDoubtful && { names: { own: `${symptom}-${trigger}`, aliases: [] }, isExplained: true }),
       ...(failed > 0 && { test: { text: '', hash: name, symptom, failed, runs: 3, isDoubtful } }),
     };
   }
@@ -192,7 +192,7 @@ class Project {
   #failure(bug: TrueBug, after: readonly string[]): CommandOutcome {
     this.sighted.add(bug);
     const fingerprint = `${bug.symptom}-${after.join('+')}`;
-    const names = { own: fingerprint, earlier: '' };
+    const names = { own: fingerprint, aliases: [] };
     return { ...this.#outcome('invalid'), sentence: bug.name, fingerprint, names, standing: 'new' };
   }
 

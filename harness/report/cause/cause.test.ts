@@ -422,12 +422,9 @@ test('a kill after an operation may be the trigger of its lost work', () => {
   expect(violations).toMatchObject([{ atMs: 2000, after: ['restart'] }]);
 });
 
-test.each([
-  ['has its code', { code: 'Failed assertion' }],
-  ['has no code, because an earlier release stored it', {}],
-])('a failed assertion is a report of the node if it %s', (_, stored) => {
+test('a failed assertion is a report of the node', () => {
   const checker = 'assertion [the term never falls]';
-  const verdict = { kind: 'invalid', evidence: ['n1 broke an assertion.'], ...stored } as const;
+  const verdict = { kind: 'invalid', evidence: ['n1 broke an assertion.'], code: 'Failed assertion' } as const;
   expect(causeIn({ verdicts: [{ checker, verdict }] }).violations).toMatchObject([
     { kind: checker, family: 'report', place: checker },
   ]);

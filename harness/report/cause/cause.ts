@@ -137,7 +137,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
     if (trouble === null) return [];
     const { moment } = trouble;
     const words = trouble.isTypical === true ? `: ${maskedText(trouble.quote ?? '', whole.plan.nodes)}` : '';
-    const earlierKinds = new Set(parts.flatMap((part) => (part.kind === kind ? (part.earlierKinds ?? []) : [])));
+    const aliases = new Set(parts.flatMap((part) => (part.kind === kind ? part.aliases : [])));
     const atMs = moment === null ? null : (moment.shownMs ?? moment.toMs);
     // The work of an operation may be lost long after its answer.
     const untilMs = moment?.isOfOperation === true ? null : atMs;
@@ -152,7 +152,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
     const claim = judgement.facts.verdicts[0]?.verdict.claim;
     const violation: Violation = {
       kind: place === null ? `${kind}${words}` : kind,
-      ...(earlierKinds.size > 0 && { earlierKinds: Array.from(earlierKinds, (one) => `${one}${words}`) }),
+      ...(aliases.size > 0 && { aliases: Array.from(aliases, (one) => `${one}${words}`) }),
       family,
       sentence:
         (whole.plan.firstBuild !== undefined && earlier.length > 0 ? "On the baseline's data: " : '') +
@@ -220,7 +220,6 @@ function troubleOf(judgement: JudgedViolations, course: Course, { logs }: CauseS
   const exit = unexpectedExits.find((one) => verdict === 'unknown' || isCrash(one, facts));
   if (exit !== undefined) return { ...exitTrouble(exit, course), row: rowOf('unexpectedExit') };
   const rows = findings.map(({ row }) => row);
-  // The facts of every release give the record, although only later ones have stored it.
   const outages = verdict === 'valid' ? [] : outageFindings(facts, verdict).filter(({ row }) => rows.includes(row));
   const [stuck] = outages.flatMap(({ outage }) => outageTrouble(outage, facts, course) ?? []);
   const unready = isFaultLeft || (verdict === 'invalid' && stuck === undefined) ? undefined : facts.unreadyNode;

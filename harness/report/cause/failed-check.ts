@@ -1,8 +1,8 @@
 import { isCrash, type RuleResult, type RunFacts, ruleOf } from '#harness/judge';
 import type { Outage } from '#interfaces';
 
-/** Earlier releases had only the rule about final reads for a cluster that serves nobody, whether or not its writes were tried. */
-const splitFromStall: readonly Outage['what'][] = ['writes', 'operation', 'answers'];
+/** A cluster that serves nobody fails one check, whether its final reads or one of these have shown that. */
+const signsOfStall: readonly Outage['what'][] = ['writes', 'operation', 'answers'];
 
 /**
  * The check that made a run invalid, in the words from which fingerprints are computed. Nights and suites store fingerprints, so
@@ -23,7 +23,7 @@ export function failedCheck({
   const first = findings.find(({ verdict }) => verdict === 'invalid');
   const { unserved } = ruleOf(first);
   const isAllSilent = facts.final !== null && facts.final.wanted > 0 && facts.final.ok === 0;
-  return unserved === 'final reads' || (isAllSilent && splitFromStall.some((one) => one === unserved))
+  return unserved === 'final reads' || (isAllSilent && signsOfStall.some((one) => one === unserved))
     ? 'no final read succeeded within 20 s although everything was healed and every node answered'
     : (first?.row ?? '');
 }

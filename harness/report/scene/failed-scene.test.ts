@@ -26,7 +26,11 @@ const ops = [100, 200].flatMap((atMs, place): readonly Op[] => {
 });
 const logs: PageLogs = { nodes, rows: [[205, 1, 7, '{"instance": 4}']], events: [], openAtMs: null, notes: [] };
 const sceneOf = (own: Partial<Violation>) =>
-  failedScene({ kind: '', family: 'data', sentence: '', check: '', atMs: null, ...own }, { ops, logs }, nodes);
+  failedScene(
+    { kind: '', family: 'data', sentence: '', check: '', place: null, atMs: null, ...own },
+    { ops, logs },
+    nodes,
+  );
 
 test.each<[Partial<Violation>, number | undefined]>([
   [{ operations: [0], atMs: 210 }, 1],

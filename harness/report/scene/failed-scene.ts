@@ -58,7 +58,7 @@ export function timedScenes(ops: readonly Op[]): readonly TimedScene[] {
   });
 }
 
-/** Only for the words of a node or a user's check, and for the violations that earlier releases stored. */
+/** For a violation without a `claim`, such as the words of a node or of a user's check. */
 function claimIn(sentence: string): Violation['claim'] {
   const [, node, line] = /([\w.-]+), line (\d+)/.exec(sentence) ?? [];
   return line === undefined ? { instance: /\binstance (\d+)\b/i.exec(sentence)?.[1] } : { node, line: Number(line) };

@@ -2,4 +2,4 @@
 
 export { failedCheck } from '../cause/failed-check.ts';
 export { verdictSentence } from '../cause/verdict-sentence.ts';
-export { earlierOrder } from '../earlier-explanation.ts';
+export { orderOf, withExitWords } from './from-sentences.ts';

@@ -1,9 +1,8 @@
 /** A crash of a C++ program with long names, and its explanation. */
 
 import type { Told } from '#harness/judge';
-import { earlierOrder } from '../earlier-explanation.ts';
 import type { Explained } from '../explained.ts';
-import { withEarlierExit } from '../failure-words.ts';
+import { orderOf, withExitWords } from './from-sentences.ts';
 
 const journal = 'example::storage::replicated_state_machine::persistence::WriteAheadJournalWithRecovery';
 
@@ -13,7 +12,7 @@ export const longCrash: string =
   `n1 ended by itself (SIGABRT in ${journal}::handle_incomplete_record_at_the_end (store.cc:57) < ${journal}::replay_committed_records_into)` +
   ` within 1 s after a restart: record has only 32 bytes`;
 
-export const toldCrash: Told = withEarlierExit({ sentence: longCrash });
+export const toldCrash: Told = withExitWords({ sentence: longCrash });
 
 export const longExplained: Explained = {
   version: 1,
@@ -30,11 +29,13 @@ export const longExplained: Explained = {
   },
   enough: {
     steps: ['a pause of the leader', 'a kill of a follower just before a write to the disk'],
-    orders: ['a pause of the leader', 'a kill of a follower just before a write to the disk'].map(earlierOrder),
+    orders: ['a pause of the leader', 'a kill of a follower just before a write to the disk'].map(orderOf),
     rounds: 8,
     seeds: [1, 2],
     failedSeeds: [1, 2],
+    passedWithoutFault: 0,
   },
+  episodes: [],
   freshRunsInVain: null,
   notNeeded: ['8 other faults of the run'],
   gap: null,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RunPlan } from '#harness/plan';
 import { stepInstruction } from '#harness/report';
-import { earlierOrder } from '#harness/report/testing';
+import { orderOf } from '#harness/report/testing';
 import type { Fault } from '#interfaces';
 import { aimedGrudge, type FaultStep, hitLinks, hitNodes, withSteps } from '#nemesis';
 import { avoidedOf, avoiding } from './avoidance.ts';
@@ -31,7 +31,7 @@ function wordsOf(plan: RunPlan, anchor: string | null = null): readonly string[]
   const steps = stepsOf(plan).map((step) => ({ ...step, anchor }));
   return candidateRounds(plan, steps, null).flatMap((round) => {
     const nouns = roundWords(round, plan).map(({ words }) => words);
-    const [own, earlier] = [roundWords(round, plan, 0), nouns.map(earlierOrder)].map((orders) =>
+    const [own, earlier] = [roundWords(round, plan, 0), nouns.map(orderOf)].map((orders) =>
       orders.map((one) => stepInstruction(one, { isLast: true })),
     );
     expect(own).toEqual(earlier);

@@ -94,7 +94,7 @@ export function cleanersFor(texts: PrivateTexts, { definition, planWords, isSimu
   const input = replacer([...workingPaths, ...words]);
   const ofPaths = replacer([...paths, ...hidden.filter(({ as }) => as === 'part')]);
   const inLogs = { ...found, ...long };
-  // A run of an earlier release still has the secrets that nobody has declared.
+  // The files of a run may still have secrets that nobody has declared.
   return {
     input: (text) => input(withStandIns(text, unpublished).text),
     output: (text) => output(hiddenSecrets(text, rare)),

@@ -5,7 +5,9 @@ import { expectation } from './expectation.ts';
 const failed = { verdict: 'invalid', findings: [], facts: factsOfAGoodRun(), plan: { workload: 'register' } } as const;
 
 test('a crash that only the log shows is not described as a stuck cluster', () => {
-  const findings = [{ row: 'a runtime error in a log', verdict: 'invalid', sentence: '', exitStatus: 1 }] as const;
+  const findings = [
+    { row: 'a runtime error in a log', verdict: 'invalid', sentence: '', exitStatus: 1, lines: [4] },
+  ] as const;
   expect(expectation({ ...failed, findings })).toMatch(/^No node reports a crash/);
 });
 

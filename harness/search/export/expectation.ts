@@ -1,6 +1,5 @@
 import type { Judgement } from '#harness/judge';
 import { isCrash } from '#harness/judge';
-import { isInLog } from '../lab/earlier-releases.ts';
 
 type Judged = Pick<Judgement, 'verdict' | 'findings' | 'facts'> &
   Readonly<{ plan: Pick<Judgement['plan'], 'workload' | 'consistency'> }>;
@@ -46,7 +45,7 @@ export function expectation({ verdict, findings, facts, plan }: Judged): string 
   if (facts.alarms.length > 0) return noReport;
   if (facts.unexpectedExits.some((exit) => isCrash(exit, facts)))
     return 'No node ends by itself, and a node starts again after a fault.';
-  return findings.some(isInLog)
+  return findings.some(({ lines }) => lines !== undefined)
     ? noReport
     : 'The cluster serves clients when enough of its nodes are up and connected.';
 }

@@ -8,6 +8,7 @@ import {
   blamedOperations,
   neededWindows,
   quoted,
+  readShrunk,
   reproduceLine,
   resultsPath,
   stepsOf,
@@ -18,7 +19,6 @@ import { type RunFiles, readObservations, runFiles } from '#harness/stored';
 import { anomalyName } from '../lab/anomaly-name.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { tallyText } from '../lab/tally.ts';
-import type { ShrunkPlan } from '../shrink/shrink-plan.ts';
 import { cleanedLines } from './cleaned-lines.ts';
 import { archived } from './cleaners.ts';
 import { type Content, contentsOf, pageName } from './contents.ts';
@@ -88,7 +88,7 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
   const trial = tried && {
     reason: hasRecord ? tried.reason && clean.output(tried.reason) : 'the record of the simulation had to be left out.',
   };
-  const shrunk = readJson(files.shrink) as ShrunkPlan | undefined;
+  const shrunk = readShrunk(files);
   const words = [system, anomalyName(results) ?? results.verdict, plan.seed].join('-');
   const archive = resolve(request.out ?? `${words.toLowerCase().replaceAll(/[^a-z\d]+/g, '-')}.tar.gz`);
   const name = basename(archive, '.tar.gz');
@@ -115,7 +115,7 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
     missing,
     contents,
     leftOut,
-    shrunk: shrunk === undefined ? null : { ...shrunk, rate: tallyText(shrunk.tally) },
+    shrunk: shrunk && { ...shrunk, rate: tallyText(shrunk.tally) },
     versionLine: versionLine(files, plan.nodes),
     images: imagesOf(files),
     workloads: parts.map(({ name: workload, description }) => clean.output(`${workload}: ${description}`)),
@@ -132,7 +132,7 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
     verdict: results.verdict,
     sentence: cause.sentence,
     exitWords: cause.exitWords,
-    isShrunk: shrunk !== undefined,
+    isShrunk: shrunk !== null,
     trial,
     members: [...stage.members].toSorted(),
     contents,

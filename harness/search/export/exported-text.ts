@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { type AnswerPart, isObject, oneScreen, orElse, readJson, shellQuoted, toCopy } from '#foundation';
-import { failureWords } from '#harness/report';
+import { type AnswerPart, oneScreen, orElse, shellQuoted, toCopy } from '#foundation';
+import { failureWords, readShrunk } from '#harness/report';
 import { runFiles } from '#harness/stored';
 import type { ExportedRun } from './export-run.ts';
 
@@ -49,10 +49,7 @@ function shrinkAdvice(given: string, directory: string): readonly AnswerPart[] {
         .toSorted()
         .map((name) => join(folder, name)),
     )
-    .findLast((link) => {
-      const shrunk = orElse(() => readJson(runFiles(link).shrink), null);
-      return isObject(shrunk) && shrunk['from'] === directory;
-    });
+    .findLast((link) => orElse(() => readShrunk(runFiles(link)), null)?.from === directory);
   const [advice, command] =
     smaller === undefined
       ? ['. For a shorter report, export the result of:', `shrink ${shellQuoted(given)}`]

@@ -10,7 +10,7 @@ import {
   withoutStandIns,
 } from '#foundation';
 import { loggedNodes, type RunPlan, storedPlan } from '#harness/plan';
-import { type RunResults, resultsAsWritten, resultsPath } from '#harness/report';
+import { type RunResults, resultsPath, storedResults } from '#harness/report';
 import {
   type DefinitionPaths,
   definitionPlace,
@@ -50,7 +50,7 @@ export type StagedRun = Readonly<{
 export async function stageRun(stage: Stage, run: RepeatableRun, account: Account): Promise<StagedRun> {
   const { files, plan } = run;
   refuseLinks(files);
-  const stored = resultsAsWritten(files);
+  const stored = storedResults(files);
   const record = readSimulationRecord(files);
   const { system, profile } = await run.open(plan);
   const { secrets = {} } = system;

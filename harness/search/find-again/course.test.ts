@@ -28,7 +28,10 @@ function lostWrite(seenMs: readonly number[], atMs: number, leaders: readonly Le
   writeJson(files.observations, { version: 1, leaders });
   const operations = [0, ops.findIndex(({ value }) => value === null)];
   const plan = densePlan(...faults.map((fault) => [fault]));
-  return courseOf({ files, plan }, { kind: 'lost', family: 'data', sentence: '', check: '', atMs, operations });
+  return courseOf(
+    { files, plan },
+    { kind: 'lost', family: 'data', sentence: '', check: '', place: null, atMs, operations },
+  );
 }
 
 test('a fault after the violation is no part of its course', async () => {

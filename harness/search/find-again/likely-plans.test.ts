@@ -27,7 +27,14 @@ function failed(
   const steps = stepsOf(plan)
     .slice(0, count)
     .map((step) => ({ ...step, leader }));
-  const violation = { kind: 'lost', family: 'data', sentence: '', check: '', atMs: 1000 * count + 600 } as const;
+  const violation = {
+    kind: 'lost',
+    family: 'data',
+    sentence: '',
+    check: '',
+    place: null,
+    atMs: 1000 * count + 600,
+  } as const;
   const course = { plan, steps, nearest: steps.slice(-1), violation, harmMs: violation.atMs };
   const plans = plansOfRealRun(system.open(plan), system, course);
   return { plan, steps, likely: Array.from({ length: 12 }, () => plans.next().value as LikelyPlan) };

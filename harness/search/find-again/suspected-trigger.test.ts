@@ -35,7 +35,7 @@ test.each([
 
 function course(plan: Course['plan'], harmMs: number): Course {
   const steps = stepsOf(plan);
-  const violation = { kind: 'lost', family: 'data', sentence: '', check: '', atMs: null } as const;
+  const violation = { kind: 'lost', family: 'data', sentence: '', check: '', place: null, atMs: null } as const;
   return { plan, steps, nearest: steps.slice(-1), harmMs, violation };
 }
 

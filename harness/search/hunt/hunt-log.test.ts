@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withEarlierExit } from '#harness/report';
+import { withExitWords } from '#harness/report/testing';
 import { expectShortLines } from '../../../cli/testing/screen-limits.ts';
 import { HuntLog } from './hunt-log.ts';
 import type { Combination } from './runs/combination.ts';
@@ -43,7 +43,7 @@ test('a failure and a reason for unknown are told once', () => {
   ];
   const lines = logged((log) => {
     for (const ended of runs) {
-      if (ended.verdict === 'invalid') log.failed(ended.number, withEarlierExit(ended));
+      if (ended.verdict === 'invalid') log.failed(ended.number, withExitWords(ended));
       log.ended(ended);
     }
   });

@@ -2,6 +2,7 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod/mini';
 import { fileTextOrNull, jsonOrNull, makeFolder, orElse } from '#foundation';
+import { upgradeTriggers } from '#upgrade';
 import { type Avoided, avoidedSchema } from '../explain/avoidance.ts';
 
 /** What a hunt has learned about a finding. `fingerprints`: those by which a suite may list it as known, and the name of a baseline that has it. */
@@ -24,9 +25,8 @@ const keptMax = 100;
 
 /** The triggers that earlier hunts of a system have left in a folder of memory. A damaged file has none. */
 export function readKnownTriggers(folder: string, system: string): readonly KnownTrigger[] {
-  // Earlier releases have the password in the name of this request.
-  const text = fileTextOrNull(knownTriggersPath(folder, system))?.replaceAll(/(?<=\bAUTH)(?: (?!then\b)[\w-]+)+/g, '');
-  return fileSchema.safeParse(jsonOrNull(text ?? '')).data?.findings ?? [];
+  const text = upgradeTriggers(fileTextOrNull(knownTriggersPath(folder, system)) ?? '');
+  return fileSchema.safeParse(jsonOrNull(text)).data?.findings ?? [];
 }
 
 /** The fingerprints of those `known` bugs whose triggers a hunt avoids from its start. `folder` null: it starts afresh. */

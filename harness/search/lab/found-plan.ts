@@ -8,7 +8,7 @@ import { readPlanFor } from './short-plan.ts';
 
 type StoredRun = Pick<RepeatableRun, 'files' | 'plan'>;
 
-/** Null: the run was found itself, or an earlier release has made it. @throws OperatingError */
+/** Null: the run keeps none, so it counts as the one that was found. @throws OperatingError */
 export function readFoundPlan({ files, plan }: StoredRun): RunPlan | null {
   return existsSync(files.foundPlan) ? readPlanFor(plan, { ...files, plan: files.foundPlan }) : null;
 }

@@ -4,13 +4,14 @@ import type { Violation } from '#harness/judge';
 import { fingerprintOfSentence } from '#harness/judge';
 
 /** A violation that a command looks for. `isAnyFailedStart`: lost data leaves any garbage, and a node has other words for each kind of it. */
-export type WantedViolation = Pick<Violation, 'kind' | 'check' | 'place'> & Readonly<{ isAnyFailedStart?: boolean }>;
+export type WantedViolation = Pick<Violation, 'kind' | 'check' | 'place' | 'isRough'> &
+  Readonly<{ isAnyFailedStart?: boolean }>;
 
-/** Whether a violation of some run is the wanted one. Earlier releases had other kinds, so only the check can be compared with theirs. */
+/** Whether a violation of some run is the wanted one. */
 export function isSameViolation(wanted: WantedViolation, other: Violation): boolean {
   if (wanted.kind === other.kind || (wanted.isAnyFailedStart === true && other.isAtStart === true)) return true;
-  if (!saysLittle(wanted) && other.earlierKinds?.includes(wanted.kind) === true) return true;
-  return wanted.place === undefined && fingerprintOfSentence(wanted.check) === fingerprintOfSentence(other.check);
+  if (!saysLittle(wanted) && other.aliases?.includes(wanted.kind) === true) return true;
+  return wanted.isRough === true && fingerprintOfSentence(wanted.check) === fingerprintOfSentence(other.check);
 }
 
 /** Whether both are reports with the same words from the same function. One bug is often reached from several callers. */
@@ -45,6 +46,6 @@ export function mayFollow({ family, isCustom = false }: Violation, cause: Violat
 }
 
 /** Whether many bugs look like this one, as with a lost write. Then only its trigger tells it from them. */
-export function saysLittle({ place = null }: Pick<Violation, 'place'>): boolean {
+export function saysLittle({ place }: Pick<Violation, 'place'>): boolean {
   return place === null;
 }

@@ -44,8 +44,8 @@ export async function storedFailure(
 export async function storedViolations(files: RunFiles): Promise<readonly Violation[]> {
   const judged = readResults(files);
   if (judged.symptoms !== undefined || judged.verdict !== 'invalid') return judged.symptoms ?? [];
-  // The first releases stored no violations, and recorded too little for a place.
+  // Facts that are judged only afterwards may be too few for a place.
   const { ops, logs } = await runRecords(files, judged);
   const { violations } = causeOf(judged, { ops, logs, needed: null });
-  return violations.map(({ place: _place, ...violation }) => violation);
+  return violations.map((violation) => ({ ...violation, place: null, isRough: true }));
 }

@@ -21,7 +21,6 @@ export function writeExplained({ directory, explanation, shortPlan }: RunFiles, 
 /** The plan with the steps that are enough, for the system of `stored`, which is the run's own plan. Null: it has none. @throws OperatingError */
 export function readShortPlan(files: RunFiles, stored: RunPlan): RunPlan | null {
   const explained = readExplained(files);
-  // Earlier releases kept the plan only in the short run.
   const path = existsSync(files.shortPlan) ? files.shortPlan : explained && shortRunOf(explained)?.plan;
   return path ? readPlanFor(stored, { ...files, plan: path }) : null;
 }

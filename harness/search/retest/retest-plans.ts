@@ -1,13 +1,11 @@
 import { existsSync } from 'node:fs';
-import { readJson } from '#foundation';
 import { type RunPlan, withPortableHolds } from '#harness/plan';
-import { readExplained } from '#harness/report';
+import { readExplained, readShrunk } from '#harness/report';
 import { type RunFiles, readPlan, runFiles } from '#harness/stored';
 import { withHarshestFaults } from '../lab/edit-plan.ts';
 import { laterSeed } from '../lab/later-seed.ts';
 import { isRepeatable, repeatedWindows } from '../lab/repeated-steps.ts';
 import { readShortPlan } from '../lab/short-plan.ts';
-import type { ShrunkPlan } from '../shrink/shrink-plan.ts';
 import { atOtherAnswers } from './other-answers.ts';
 
 export type NamedPlan = Readonly<{ name: string; plan: RunPlan }>;
@@ -91,7 +89,7 @@ export function harsherRuns(stored: RunPlan, found: RunPlan | null): readonly Na
 }
 
 /** Null: the run is no result of `shrink`, or the run that was shrunk is gone. */
-export function planBeforeShrinking({ shrink }: RunFiles): RunPlan | null {
-  const { from } = (readJson(shrink) ?? {}) as Partial<ShrunkPlan>;
+export function planBeforeShrinking(files: RunFiles): RunPlan | null {
+  const { from } = readShrunk(files) ?? {};
   return from !== undefined && existsSync(runFiles(from).plan) ? readPlan(runFiles(from)) : null;
 }

@@ -4,7 +4,6 @@ import type { RunPlan } from '#harness/plan';
 import { readResults } from '#harness/report';
 import { type RunFiles, readObservations } from '#harness/stored';
 import type { ListedOp } from '#workloads';
-import { leaderOfSpan } from '../lab/earlier-releases.ts';
 
 /** An operation of a history, as a plan lists it. `isBlamed`: the explanation of the violation has it. */
 export type IssuedOp = Readonly<{ op: ListedOp; process: number; isBlamed: boolean }>;
@@ -56,7 +55,7 @@ export async function failureClues(files: RunFiles, plan: RunPlan): Promise<Fail
     (windows.findLast(({ injectedNs }) => injectedNs <= atNs)?.number ?? 1) - 1;
   const spans = observations?.leaders ?? [];
   const [first, atSuspect] = [spans[0], spans.findLast((span) => span.startMs <= injectedMs)].map((span) =>
-    plan.nodes.find((node) => span !== undefined && node === leaderOfSpan(span)),
+    plan.nodes.find((node) => node === span?.node),
   );
   return {
     issued,

@@ -31,8 +31,8 @@ export type ShrunkPlan = Readonly<{
   version: 1;
   /** The directory of the run that was shrunk. */
   from: string;
-  /** The first sentence of its report. Earlier releases did not store it. */
-  fromSentence?: string;
+  /** The first sentence of its report. */
+  fromSentence: string;
   fromExitWords?: Told['exitWords'];
   /** The names of the anomaly before and after; null: it has none. Absent: it has not changed. */
   anomalies?: readonly [before: string | null, after: string | null];

@@ -11,7 +11,7 @@ export type ShrunkFacts = Readonly<{ isExact: boolean; test: string | null }>;
 
 /** The answer of `shrink` for a plan. */
 export function shrunkPlanText(result: ShrunkPlan, { isExact, test }: ShrunkFacts): string {
-  const { fromSentence = '', anomalies, shrunk, explanation } = result;
+  const { fromSentence, anomalies, shrunk, explanation } = result;
   const others = otherFailuresParts(result.otherFailures);
   const explained = [...(explanation === undefined ? [] : explanationParts(explanation)), ...exactParts(result.exact)];
   const isScene = explanation?.scene !== undefined;

@@ -1,6 +1,6 @@
 /** Which violations an entry of `known` covers. */
 
-import { fingerprintOf, fingerprintOfCheck, type Violation } from '#harness/judge';
+import { fingerprintOf, fingerprintsOf, type Violation } from '#harness/judge';
 import { heldFunctions } from '#harness/plan';
 import { raceSort, shortName, tellingSorts } from '#nemesis';
 import { saysLittle } from '../lab/related-violations.ts';
@@ -53,14 +53,12 @@ export function entriesFor(
   system: string | null,
   known: readonly string[],
 ): readonly KnownEntry[] {
-  const own = [violation.kind, ...(violation.earlierKinds ?? [])].map((kind) => fingerprintOf({ kind }, system));
+  const own = fingerprintsOf(violation, system);
   const possible = [noFault, ...(violation.after ?? [])];
   const withTrigger = known
     .filter((fingerprint) => own.some((one) => fingerprint.startsWith(`${one}-`)))
     .map((fingerprint) => ({ fingerprint, sorts: fingerprint.slice(fingerprint.indexOf('-') + 1).split('+') }))
     .filter(({ sorts }) => sorts.some((sort) => possible.includes(plainSort(sort))));
-  const plain = [...own, fingerprintOfCheck(violation.check, system)].filter((fingerprint) =>
-    known.includes(fingerprint),
-  );
+  const plain = own.filter((fingerprint) => known.includes(fingerprint));
   return [...withTrigger, ...plain.map((fingerprint) => ({ fingerprint, sorts: null }))];
 }

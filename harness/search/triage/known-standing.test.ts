@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fingerprintOfCheck, type Violation } from '#harness/judge';
+import { fingerprintsOf, type Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import { violationOfKind } from '../../judge/failure/testing/violation-of-kind.ts';
 import type { ExplainedFailure, FailingRun } from '../explain/explain-failure.ts';
@@ -41,7 +41,7 @@ test('a known crash covers no other crash, unless the entry is from an earlier r
   const [abort, segfault] = [violationOfKind('abort', 'report'), violationOfKind('segfault', 'report')];
   expect(await standingOf(abort, fingerprintToList(abort, 'kv'))).toBe('known');
   expect(await standingOf(segfault, fingerprintToList(abort, 'kv'))).toBe('new');
-  expect(await standingOf(segfault, fingerprintOfCheck(abort.check, 'kv'))).toBe('known');
+  expect(await standingOf(segfault, fingerprintsOf(abort, 'kv').at(-1) ?? '')).toBe('known');
 });
 
 test('a lost write is new if the known trigger did not come before it', async () => {

@@ -2,6 +2,7 @@
 
 import type { Standing } from '#harness/judge';
 import { raceSort, tellingSorts, triggerSorts } from '#nemesis';
+import { sortAliases } from '#upgrade';
 import { withoutHoldsIn } from '../explain/avoidance.ts';
 import { hasOtherFaults } from '../explain/needed-holds.ts';
 import { withMuted, withoutRaces, withoutSceneSorts } from '../lab/edit-plan.ts';
@@ -24,11 +25,9 @@ export async function knownStanding(suspect: Suspect, entries: readonly KnownEnt
     if (calm !== null && outcomeOf(calm, violation) === 'same') needs = [];
   }
   let trigger = needs === undefined ? await possibleTrigger(suspect, listed) : triggerOf(violation, needs);
-  // Earlier releases gave the failures of `stall:code` the sort of all stalls.
-  const isOfStalls = run.plan.races === undefined && !hasOtherFaults(run.plan);
+  const hasOnlyStalls = run.plan.races === undefined && !hasOtherFaults(run.plan);
   const covers = (sorts: readonly string[], sort: string): boolean =>
-    sorts.includes(sort) ||
-    (plainSort(sort) === raceSort && (sorts.includes(raceSort) || (isOfStalls && sorts.includes('network'))));
+    [sort, plainSort(sort), ...sortAliases(plainSort(sort), { hasOnlyStalls })].some((one) => sorts.includes(one));
   const entryOf = (own: readonly string[]): KnownEntry | undefined =>
     own.every((sort) => covers(listed, sort))
       ? entries.find(({ sorts }) => own.some((sort) => covers(sorts ?? [], sort)))

@@ -1,5 +1,5 @@
 import { commandOn } from '#foundation';
-import { fingerprintOfCheck, type SentFinding, type Standing, type Violation } from '#harness/judge';
+import { fingerprintsOf, type SentFinding, type Standing, type Violation } from '#harness/judge';
 import { mayFollow } from '../lab/related-violations.ts';
 import { fingerprintToList } from './known-findings.ts';
 
@@ -16,11 +16,11 @@ export function sentFinding(
   violation: Violation & Readonly<{ standing?: Standing }>,
   { system, needs, directory, reproduce }: FindingSource,
 ): SentFinding {
-  const { sentence, check, standing: { is, knownAs, evidence } = { is: 'new' } } = violation;
+  const { sentence, standing: { is, knownAs, evidence } = { is: 'new' } } = violation;
   const own = fingerprintToList(violation, system, needs);
   return {
     fingerprint: knownAs ?? own,
-    names: { own, earlier: fingerprintOfCheck(check, system) },
+    names: { own, aliases: fingerprintsOf(violation, system).slice(1) },
     ...(needs !== undefined && { isExplained: true }),
     ...(mayFollow(violation, violation) && { isWrongData: true }),
     standing: is,

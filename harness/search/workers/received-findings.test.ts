@@ -65,7 +65,7 @@ test('an explanation goes to the new finding, and not to the old one of its kind
   record.add(runWith({ ...lost, standing: { is: 'baseline' } }, path('d')));
   const directories = { failingTwin: path('b'), passingTwin: path('e'), result: path('c') };
   const answers = { needsNoFault: false, trigger: null, enough: null, freshRunsInVain: null, notNeeded: [], gap: null };
-  const explained: Explained = { version: 1, kind: 'lost', runs: 1, ...answers, directories };
+  const explained: Explained = { version: 1, kind: 'lost', episodes: [], runs: 1, ...answers, directories };
   const violation = { ...lost, standing: { is: 'new' } } as const;
   const told = { first: runWith(violation, path('a')), violation, explanation: { explained, seen: [] } };
   const message: FindingMessage = { kind: 'finding', ...told, folders: sent(told) };
@@ -102,6 +102,8 @@ test('a changed function is untested only if no worker has reached it, and the c
       const state = count > 0 ? ('ran' as const) : ('untested' as const);
       return { name: `f${at}`, isNew: false, state, runs: count };
     }),
+    lines: [],
+    baselineRuns: 0,
     removed: [],
     lacks: null,
     leftOut: [],

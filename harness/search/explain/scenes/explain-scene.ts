@@ -80,7 +80,9 @@ export async function explainScene(run: FailingRun, request: ExplainSceneRequest
       rounds: confirmed.rounds,
       seeds: confirmed.runs.map(({ seed }) => seed),
       failedSeeds: failing.map(({ seed }) => seed),
+      passedWithoutFault: 0,
     },
+    episodes: [],
     scene: {
       title: `Scene ${found.number} of the run, ${confirmed === null ? 'as it was played' : isReduced ? reduction(original, confirmed.scene) : 'played again; no smaller form was seen to fail'}.`,
       shown: result?.shown ?? found,

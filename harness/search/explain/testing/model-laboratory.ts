@@ -7,7 +7,14 @@ import { type FaultStep, scheduleOf, stepsBeforeCut } from '#nemesis';
 import type { BegunStep } from '../begun-steps.ts';
 import type { Experiment, Experimenter } from '../experimenter.ts';
 
-const violation = { kind: 'lost', family: 'data', sentence: 'a write is lost', check: '', atMs: null } as const;
+const violation = {
+  kind: 'lost',
+  family: 'data',
+  sentence: 'a write is lost',
+  check: '',
+  place: null,
+  atMs: null,
+} as const;
 
 /** Each experiment costs 1, and no node renames a file. `plans` has those that were made. */
 export function modelLaboratory(

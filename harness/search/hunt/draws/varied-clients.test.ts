@@ -84,7 +84,7 @@ test('a crash in the trial of a size is a finding, and a wrong answer is shown b
   const after = (trial: Partial<PlanAttempt>) =>
     new UsableValues(() => {}).run(large, { calmly: async () => attempt({ verdict: 'invalid', ...trial }), asDrawn });
   expect(
-    await after({ violations: [{ kind: 'crash', family: 'report', sentence: '', check: '', atMs: 1 }] }),
+    await after({ violations: [{ kind: 'crash', family: 'report', sentence: '', check: '', place: null, atMs: 1 }] }),
   ).toMatchObject({ verdict: 'invalid', sentence: 'the trial' });
   expect(await after({})).toMatchObject({
     verdict: 'valid',

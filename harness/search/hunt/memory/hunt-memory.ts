@@ -1,6 +1,8 @@
 import * as z from 'zod/mini';
+import { orElse } from '#foundation';
 import { Coverage, type SavedCoverage } from '#harness/coverage';
-import { policy, serviceAimOf } from '#nemesis';
+import { policy } from '#nemesis';
+import { upgradeMemory } from '#upgrade';
 import type { RunStatistics } from '../runs/run-statistics.ts';
 import { CaseTable, casesSchema, type SavedCases } from './case-table.ts';
 import { type ExchangeCell, ExchangeTable, exchangesSchema } from './exchange-table.ts';
@@ -10,7 +12,7 @@ import { type PlaceCell, PlaceTable, placesSchema } from './place-table.ts';
 /** The content of a file in `store/memory`. */
 export type SavedMemory = Readonly<{
   version: 1;
-  /** Absent in a file of an earlier release, whose requests and log lines may have passwords. */
+  /** Its requests and log lines have no passwords. */
   hidesSecrets: true;
   runs: number;
   episodes: number;
@@ -24,14 +26,14 @@ export type SavedMemory = Readonly<{
 
 const schema = z.object({
   version: z.literal(1),
-  hidesSecrets: z.optional(z.boolean()),
+  hidesSecrets: z.literal(true),
   runs: z.number(),
   episodes: z.number(),
   failoversMs: z.array(z.number()),
   pairs: pairsSchema,
-  cases: z.optional(casesSchema),
+  cases: casesSchema,
   places: placesSchema,
-  exchanges: z.optional(exchangesSchema),
+  exchanges: exchangesSchema,
   coverage: z.unknown(),
 });
 
@@ -47,17 +49,15 @@ export class HuntMemory {
   /** The times that the latest changes of leader took. */
   failoversMs: readonly number[] = [];
 
-  /** Takes the result of `save` in place of its own tables. False: it is damaged or from a later release, and nothing has changed. */
+  /** Takes the result of `save` in place of its own tables. False: it is damaged or has an unknown version, and nothing has changed. */
   adopt(saved: unknown): boolean {
-    const known = schema.safeParse(saved).data;
+    const known = schema.safeParse(orElse(() => upgradeMemory(saved), null)).data;
     if (known === undefined) return false;
     this.coverage.merge(known.coverage);
     this.pairs = new PairTable(known.pairs);
     this.cases = new CaseTable(known.cases);
-    // The next run shows the requests and the lines again.
-    const isSafe = known.hidesSecrets === true;
-    this.places = new PlaceTable(isSafe ? known.places : withoutWords(known.places));
-    this.exchanges = new ExchangeTable(isSafe ? known.exchanges : []);
+    this.places = new PlaceTable(known.places);
+    this.exchanges = new ExchangeTable(known.exchanges);
     ({ runs: this.runs, episodes: this.episodes, failoversMs: this.failoversMs } = known);
     return true;
   }
@@ -84,13 +84,4 @@ export class HuntMemory {
     };
     return { version: 1, hidesSecrets: true, runs, episodes, failoversMs, ...tables, exchanges: this.exchanges.save() };
   }
-}
-
-function withoutWords(places: readonly PlaceCell[]): readonly PlaceCell[] {
-  return places
-    .filter(({ place }) => place.kind !== 'line')
-    .map((cell) => ({
-      ...cell,
-      causes: Object.fromEntries(Object.entries(cell.causes).filter(([name]) => serviceAimOf(name) === null)),
-    }));
 }

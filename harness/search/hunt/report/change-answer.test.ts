@@ -21,7 +21,16 @@ function withLines(...given: readonly Partial<ReportedLine>[]): Facts {
   const lines = given.map((one, at) => ({ ...usual, line: at + 1, ...one }));
   const names = new Set(lines.flatMap((one) => one.function ?? []));
   const functions = Array.from(names, (name) => ({ name, isNew: name !== 'put', state: 'ran' as const, runs: 1 }));
-  return changeOf({ name: 'kv', isSameFile: false, functions, lines, removed: [], lacks: null, leftOut: [] });
+  return changeOf({
+    name: 'kv',
+    isSameFile: false,
+    functions,
+    lines,
+    baselineRuns: 0,
+    removed: [],
+    lacks: null,
+    leftOut: [],
+  });
 }
 
 function hunt(facts: Facts): HuntedSystem {
@@ -30,6 +39,7 @@ function hunt(facts: Facts): HuntedSystem {
     ...sentenceOfClauses(['fine', 'more']),
     baseline: 'main.yaml',
     tried: nothingTried,
+    runs: { valid: 1, unknown: 0, invalid: 0 },
   };
   return { ...usual, untried: { faults: [], workloads: [] }, ...withLines(), ...facts } as HuntedSystem;
 }

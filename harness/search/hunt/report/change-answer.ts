@@ -78,7 +78,7 @@ function neverRan(hunted: HuntedSystem): readonly Gap[] {
         ? 'To reach code after a failed call, hunt until "error" is tried.'
         : 'To reach code after a failed call, add "error" to hunt.faults.'
       : 'To reach that code, add an action, a setting or a fault that leads there, or hunt longer.';
-  const oldRuns = Math.max(0, ...programsOf(hunted).map(({ baselineRuns = 0 }) => baselineRuns));
+  const oldRuns = Math.max(0, ...programsOf(hunted).map(({ baselineRuns }) => baselineRuns));
   const asked =
     oldRuns > 0 && missed.some(({ isRemoved }) => isRemoved)
       ? ` Removed lines were watched in ${counted(oldRuns, 'run')} of the baseline.`
@@ -179,7 +179,7 @@ function weakerDefinition({ definitionChange }: HuntedSystem): readonly Gap[] {
 
 /** Old bugs may have spoiled most runs, or all runs with most kinds of fault. */
 function spoiledRuns({ tried, shown, runs }: HuntedSystem): readonly Gap[] {
-  if (shown === undefined || runs.invalid + runs.unknown === 0) return [];
+  if (runs.invalid + runs.unknown === 0) return [];
   const { passed = [], spoiled = [] } = Object.groupBy(Object.keys(tried.faults), (name) =>
     faultSubject(name) in shown.evidence.shown ? 'passed' : 'spoiled',
   );
@@ -210,7 +210,7 @@ function programsOf({ coverage }: HuntedSystem): readonly Compared[] {
 
 /** Edited functions come before those that only one build has, because old callers depend on them. */
 function linesOf(hunted: HuntedSystem): readonly ReportedLine[] {
-  return programsOf(hunted).flatMap(({ lines = [], functions }) => {
+  return programsOf(hunted).flatMap(({ lines, functions }) => {
     const edited = new Set<string | null>(functions.flatMap(({ name, isNew }) => (isNew ? [] : name)));
     return lines.toSorted((one, other) => Number(edited.has(other.function)) - Number(edited.has(one.function)));
   });
@@ -219,7 +219,7 @@ function linesOf(hunted: HuntedSystem): readonly ReportedLine[] {
 function functionsWithoutLines(hunted: HuntedSystem): Compared['functions'] {
   // Go numbers the closures of a function, so a new one renames others.
   const outer = (name: string | null): string | undefined => name?.replace(/\.func\d.*/, '');
-  return programsOf(hunted).flatMap(({ lines = [], functions }) => {
+  return programsOf(hunted).flatMap(({ lines, functions }) => {
     const withLines = new Set(lines.map((one) => outer(one.function)));
     return functions
       .filter(({ name }) => !withLines.has(outer(name)))

@@ -32,7 +32,10 @@ export function failureParts(
   label: string | null,
   hunted: HuntedSystem,
 ): readonly AnswerPart[] {
-  const { difference, violations: [own] = [] } = failure;
+  const {
+    difference,
+    violations: [own],
+  } = failure;
   const evidence = own?.evidence?.replace(/^(?=fails )/, 'It ').replace(/^the /, 'The ');
   const items = [
     ...(label === null ? [] : [failureWords(failure).what]),
@@ -67,7 +70,15 @@ export function othersPart(lead: ReportedFailure, others: readonly ReportedFailu
 
 /** The paths and commands of a finding, in the order in which a user needs them. */
 export function commandParts(failure: ReportedFailure, { store }: HuntedSystem): readonly AnswerPart[] {
-  const { directory, reproduce, replay, shrink, test, explanations, violations: [own] = [] } = failure;
+  const {
+    directory,
+    reproduce,
+    replay,
+    shrink,
+    test,
+    explanations,
+    violations: [own],
+  } = failure;
   const isExplained = explanations.some(({ gap }) => gap === null);
   const retested = (failure.exact ? directory : test) ?? (standingOf(failure) === 'new' ? directory : null);
   return [
@@ -106,7 +117,6 @@ function differenceItems({ kind, code, shifted, node: host, tested, baseline }: 
 }
 
 function unexplainedPart({ run, workload, faults }: ReportedFailure): AnswerPart {
-  if (workload === undefined || faults === undefined) return { items: [] };
   const steps =
     faults.length === 0
       ? `Run the workload ${workload}. Run ${run} failed without any fault.`

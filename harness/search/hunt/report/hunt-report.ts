@@ -51,9 +51,9 @@ export type ReportedFailure = ReportedRun &
   Readonly<{
     replay: string;
     shrink: string;
-    /** Those of its first run. The faults have their names in `--nemesis`. Absent in the reports of earlier releases. */
-    workload?: string;
-    faults?: readonly string[];
+    /** Those of its first run. The faults have their names in `--nemesis`. */
+    workload: string;
+    faults: readonly string[];
     /** Only of a new finding: the path of its test file, or else why it has none, as a sentence. */
     test?: string;
     whyNoTest?: string;
@@ -68,8 +68,8 @@ export type ReportedFailure = ReportedRun &
     ticket?: string;
     /** Where the builds first differ in its run. Absent: it is not new, or they could not be compared. */
     difference?: ReportedDifference;
-    /** Its own violation and those of `alsoSeen`, each with its fingerprint and standing. Absent in the reports of earlier releases. */
-    violations?: readonly SentFinding[];
+    /** Its own violation and those of `alsoSeen`, each with its fingerprint and standing. */
+    violations: readonly SentFinding[];
     /** The folder of the killed hunt that has found it. Absent: this hunt has. */
     killedHunt?: string;
   }>;
@@ -116,20 +116,20 @@ export type HuntedSystem = Readonly<{
   /** The number of the last run that showed a new kind of log line, error or change of leader. */
   lastNewsRun: number;
   untried: Untried;
-  /** The workloads of its runs. Absent in the reports of earlier releases, like the next three. */
-  workloads?: readonly string[];
+  /** The workloads of its runs. */
+  workloads: readonly string[];
   /** All that no passing run has tested, each with the reason. They continue `Not tested:`, and have no full stop. */
-  notTested?: readonly string[];
+  notTested: readonly string[];
   /** The first phrases of `notTested` as data, and what the sentence of an unknown hunt names of them. */
-  untested?: Readonly<Record<'all' | 'inSentence', readonly Untested[]>>;
+  untested: Readonly<Record<'all' | 'inSentence', readonly Untested[]>>;
   /** The results folder, as the user has named it. */
-  store?: string;
+  store: string;
   /** The faults that were injected, and never had an effect. */
   idleFaults: readonly string[];
   /** The checks and faults that no run has seen at work, although the hunt owes them. */
   unproved: readonly Readonly<{ subject: string; why: string }>[];
-  /** What it had to show, and what its runs have shown. Absent in the reports of earlier releases. */
-  shown?: CommandEvidence;
+  /** What it had to show, and what its runs have shown. */
+  shown: CommandEvidence;
   /** The first run of each kind of failure, with the commands for it. */
   failures: readonly ReportedFailure[];
   /** The sentences of the findings whose triggers most runs have avoided. Absent: none. */
@@ -146,8 +146,8 @@ export type HuntedSystem = Readonly<{
   memory?: MemoryReport;
   /** Absent: the user has chosen the faults, the system is a stack, or other machines made the runs. */
   list?: ListReport;
-  /** What each rule of the policy has cost and earned. Absent in the reports of earlier releases. */
-  yields?: readonly RuleYield[];
+  /** What each rule of the policy has cost and earned. */
+  yields: readonly RuleYield[];
   /** Only in `sim`: the code of the nodes that ran. */
   coverage?: CoverageReport;
   /** Only on other machines. */
@@ -309,8 +309,8 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
   };
 }
 
-/** A finding of an earlier release is new. */
-export function standingOf({ violations: [own] = [] }: ReportedFailure): Standing['is'] {
+/** That of its own violation. */
+export function standingOf({ violations: [own] }: ReportedFailure): Standing['is'] {
   return own?.standing ?? 'new';
 }
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { screenSize, unwrapped } from '#foundation';
-import type { Standing } from '#harness/judge';
-import { type Explained, withEarlierExit } from '#harness/report';
-import { earlierOrder } from '#harness/report/testing';
+import { noEvidence, type Standing } from '#harness/judge';
+import type { Explained } from '#harness/report';
+import { orderOf, withExitWords } from '#harness/report/testing';
 import { expectOneScreen } from '../../../../cli/testing/screen-limits.ts';
 import type { ReportedFailure } from './hunt-report.ts';
 import { huntScreen } from './hunt-screen.ts';
@@ -32,11 +32,13 @@ const explained: Explained = {
   },
   enough: {
     steps: ['a kill of a node just before a write to the disk'],
-    orders: ['a kill of a node just before a write to the disk'].map(earlierOrder),
+    orders: ['a kill of a node just before a write to the disk'].map(orderOf),
     rounds: 8,
     seeds: [1, 2],
     failedSeeds: [1, 2],
+    passedWithoutFault: 0,
   },
+  episodes: [],
   freshRunsInVain: null,
   notNeeded: ['8 other faults of the run'],
   gap: null,
@@ -47,10 +49,20 @@ const explained: Explained = {
 function finding(sentence: string, standing: Standing['is'], more: Partial<ReportedFailure> = {}): ReportedFailure {
   const directory = '/store/run';
   const replay = `npx ballotproof replay ${directory}`;
-  const run = { run: 2, seed: 2, sentence, fingerprint: 'f1', directory, count: 1, later: [] };
+  const run = {
+    run: 2,
+    seed: 2,
+    sentence,
+    fingerprint: 'f1',
+    directory,
+    count: 1,
+    later: [],
+    workload: 'register',
+    faults: ['kill'],
+  };
   const violations = [{ fingerprint: 'f1', standing, sentence, directory, reproduce: replay }];
   const commands = { replay, shrink: `npx ballotproof shrink ${directory}` };
-  return { ...withEarlierExit(run), ...commands, explanations: [explained], alsoSeen: [], violations, ...more };
+  return { ...withExitWords(run), ...commands, explanations: [explained], alsoSeen: [], violations, ...more };
 }
 
 function hunt(fields: Partial<WatchedHunt>): WatchedHunt {
@@ -67,6 +79,11 @@ function hunt(fields: Partial<WatchedHunt>): WatchedHunt {
     reached: { leaderChanges: 0, clientErrors: 0, logLines: 0 },
     tried: { faults: { kill: 23, partition: 41 }, events: {}, recoveries: 23 },
     workloads: ['register'],
+    notTested: [],
+    untested: { all: [], inSentence: [] },
+    store: 'store',
+    shown: { wanted: [], evidence: noEvidence },
+    yields: [],
     lastNewsRun: 1,
     untried: { faults: [], workloads: [] },
     idleFaults: [],
@@ -111,6 +128,8 @@ const fiftyChanged = {
     {
       name: 'server',
       isSameFile: false,
+      lines: [],
+      baselineRuns: 0,
       removed: [],
       lacks: null,
       leftOut: [],
@@ -218,10 +237,11 @@ test('a race names the waiting thread and its rival', () => {
     },
     enough: {
       steps: ['threads that wait in flush'],
-      orders: ['threads that wait in flush'].map(earlierOrder),
+      orders: ['threads that wait in flush'].map(orderOf),
       rounds: 1,
       seeds: [1],
       failedSeeds: [1],
+      passedWithoutFault: 0,
     },
   };
   const failures = [finding('Stale read.', 'new', { explanations: [race] }), finding('Lost write.', 'new')];

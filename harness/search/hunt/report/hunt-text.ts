@@ -83,10 +83,10 @@ export const standingLabels = {
 
 /** Says for each finding whether it is old. Empty: all are new, and there is no baseline. */
 function standingLines({ baseline, failures }: HuntedSystem): readonly string[] {
-  const standings = failures.map(({ violations: [own] = [] }) => own?.standing ?? 'new');
+  const standings = failures.map(({ violations: [own] }) => own?.standing ?? 'new');
   if (baseline === undefined && standings.every((standing) => standing === 'new')) return [];
   const width = (baseline === undefined ? standingLabels.undecided : standingLabels.baseline).length + 2;
-  return failures.flatMap(({ sentence, ticket, violations: [own] = [] }) => [
+  return failures.flatMap(({ sentence, ticket, violations: [own] }) => [
     `${standingLabels[own?.standing ?? 'new'].padEnd(width)}${ticket === undefined ? '' : `${ticket}: `}${sentence}`,
     ...(own?.evidence === undefined ? [] : [`${' '.repeat(width)}${own.evidence}`]),
   ]);
@@ -99,7 +99,7 @@ function buildsLines({ sentence, difference }: ReportedFailure, all: readonly Re
 }
 
 /** The entries that would list the violations of a finding as known. */
-function entryLines({ violations = [] }: ReportedFailure): readonly string[] {
+function entryLines({ violations }: ReportedFailure): readonly string[] {
   return violations
     .filter(({ standing }) => standing !== 'known')
     .map(({ fingerprint, sentence }, at) => knownEntryText(fingerprint, at === 0 ? undefined : sentence));
@@ -212,7 +212,7 @@ export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): 
   ];
 }
 
-function untriedLines({ untried: { faults, workloads }, idleFaults, notTested = [] }: HuntedSystem): readonly string[] {
+function untriedLines({ untried: { faults, workloads }, idleFaults, notTested }: HuntedSystem): readonly string[] {
   return [
     ...notTested.map((text) => `Not tested: ${text}.`),
     ...(idleFaults.length === 0 ? [] : [`Faults that never had an effect: ${idleFaults.join(', ')}.`]),

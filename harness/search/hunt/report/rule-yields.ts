@@ -25,7 +25,7 @@ export class RuleYields {
 
   with(findings: readonly Finding[]): readonly RuleYield[] {
     const credits = findings.map(({ first, violation, explanations }) => {
-      const needed = explanations.flatMap(({ episodes = [] }) => episodes);
+      const needed = explanations.flatMap(({ episodes }) => episodes);
       const last = first.performed?.episodes.findLast(({ startNs }) => startNs / 1e6 <= (violation.atMs ?? -1));
       const names = explanations.length > 0 ? needed : last === undefined ? [] : [last.name];
       return { isProved: explanations.length > 0, rules: [`run: ${first.one.sort}`, ...names.map(ruleOf)] };

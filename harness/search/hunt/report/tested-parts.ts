@@ -15,7 +15,7 @@ import { listed } from './listed.ts';
 const unknownKindsMin = 2;
 
 export function testedPart(hunted: HuntedSystem): AnswerPart {
-  const { tried, workloads = [], coverage, list, runsWithHolds = 0 } = hunted;
+  const { tried, workloads, coverage, list, runsWithHolds = 0 } = hunted;
   const faults = Object.entries(tried.faults)
     .toSorted(([, one], [, other]) => other - one)
     .map(([name, count]) => `${count} ${name}`);
@@ -39,7 +39,7 @@ export function testedPart(hunted: HuntedSystem): AnswerPart {
 
 /** `head`: the first line of the screen, whose limits are not repeated. */
 export function notTestedPart(hunted: HuntedSystem, head: string): AnswerPart {
-  const { notTested = [], tried, assertions, properties, repeats } = hunted;
+  const { notTested, tried, assertions, properties, repeats } = hunted;
   const cues = Object.entries(tried.events) as readonly [CueKind, number][];
   const missed = cues.filter(([, count]) => count === 0).map(([on]) => eventTexts(tried.onlyReads)[on]);
   const unreached = properties?.flatMap(({ name, result }) => (result === 'never reached' ? name : []));
@@ -95,8 +95,8 @@ export function notesPart({ tried }: HuntedSystem): AnswerPart {
 
 /** The first line of an unknown answer names only the subjects that the hunt owes. Others may have the same reason. Null: `head` lacks this reason. */
 function beyondHead({ untested }: HuntedSystem, at: number, head: string): readonly string[] | null {
-  const { names = [], reason } = untested?.all[at] ?? {};
-  const told = untested?.inSentence.find((one) => one.reason === reason);
+  const { names = [], reason } = untested.all[at] ?? {};
+  const told = untested.inSentence.find((one) => one.reason === reason);
   // A long first line is cut.
   if (told === undefined || !head.includes(told.reason)) return null;
   const others = names.filter((name) => !told.names.includes(name));

@@ -24,7 +24,16 @@ export type LinkTo = (run: string | null, text: string) => Content;
 type Surroundings = Readonly<{ linkTo: LinkTo; hasBaseline: boolean; heading: string }>;
 
 export function findingSection(failure: ReportedFailure, { linkTo, hasBaseline, heading }: Surroundings): Markup {
-  const { sentence, count, explanations, alsoSeen, difference, exact, ticket, violations: [own] = [] } = failure;
+  const {
+    sentence,
+    count,
+    explanations,
+    alsoSeen,
+    difference,
+    exact,
+    ticket,
+    violations: [own],
+  } = failure;
   const { standing = 'new', evidence } = own ?? {};
   const title = [
     ...(hasBaseline || standing !== 'new' ? [standingLabels[standing]] : []),
@@ -47,7 +56,7 @@ export function unknownSection(run: ReportedRun, linkTo: LinkTo): Markup {
 }
 
 function findingCommands(failure: ReportedFailure): Content {
-  const { replay, shrink, test, whyNoTest, explanations, violations = [] } = failure;
+  const { replay, shrink, test, whyNoTest, explanations, violations } = failure;
   const sceneTests = explanations
     .flatMap(({ directories: { result } }) => (result === null ? [] : runFiles(result).scene.test))
     .filter((path) => path !== test && existsSync(path));

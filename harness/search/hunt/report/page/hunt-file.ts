@@ -3,6 +3,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { claimFolder, fileTextOrNull, jsonOrNull, orElse, ReservedRoom, writeEssential } from '#foundation';
+import { upgradeHunt } from '#upgrade';
 import { needsAttention } from '../finding-parts.ts';
 import type { HuntedSystem, Inherited } from '../hunt-report.ts';
 import { huntSummary } from '../hunt-text.ts';
@@ -83,7 +84,8 @@ export class HuntFile implements Disposable {
     const hunt = jsonOrNull(text ?? '') as StoredHunt | null;
     const { system, isOfNight, continuedBy } = hunt?.unfinished ?? {};
     const isOwed = system === this.#unfinished.system && isOfNight === false && continuedBy === undefined;
-    return isOwed && hunt?.version === 1 && Array.isArray(hunt.failures) ? movedTo(storeOf(directory), hunt) : null;
+    if (!isOwed || hunt?.version !== 1 || !Array.isArray(hunt.failures)) return null;
+    return orElse(() => upgradeHunt(movedTo(storeOf(directory), hunt)), null);
   }
 }
 

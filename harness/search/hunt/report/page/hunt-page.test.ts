@@ -45,7 +45,7 @@ test('the page says what was tested, and what was not', () => {
     baseline: 'main/kv.yaml',
     compared: { runs: 3, alike: 2 },
     untried: { faults: ['power'], workloads: ['set'] },
-    unproved: [{ subject: 'check:final', why: 'the final check never ran' }],
+    notTested: ['the final check never ran'],
     repeats: { twice: 0, different: 0, first: null },
     memory: { earlierRuns: 0, pairs: {}, places: [], exchanges },
   });

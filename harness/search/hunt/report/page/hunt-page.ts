@@ -94,7 +94,7 @@ function testedLines(hunt: WatchedHunt): readonly string[] {
 }
 
 function limitLines(hunt: WatchedHunt): readonly string[] {
-  const { untried, unproved, tried, repeats, notTested = unproved.map(({ why }) => why) } = hunt;
+  const { untried, tried, repeats, notTested } = hunt;
   return [
     ...(untried.faults.length === 0 ? [] : [`Faults never tried: ${untried.faults.join(', ')}.`]),
     ...(untried.workloads.length === 0 ? [] : [`Workloads never tried: ${untried.workloads.join(', ')}.`]),

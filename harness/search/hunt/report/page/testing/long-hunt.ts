@@ -1,3 +1,4 @@
+import { noEvidence } from '#harness/judge';
 import { nothingTried } from '../../../runs/tried.ts';
 import type { WatchedHunt } from '../hunt-watch.ts';
 import { outlookOf, Timeline } from '../timeline.ts';
@@ -18,6 +19,7 @@ export function longHunt(runs: number, text: string): WatchedHunt {
   const program = {
     ...share,
     unit: 'line',
+    leftOut: [],
     parts: Array.from({ length: 40 }, () => ({ ...share, isDependency: false })),
     neverRan: Array.from({ length: 5 }, () => ({ name: text, size: 3, part: text })),
   } as const;
@@ -36,9 +38,24 @@ export function longHunt(runs: number, text: string): WatchedHunt {
     tried: { ...nothingTried, faults: { [text]: 1 } },
     lastNewsRun: 1,
     untried: { faults: [], workloads: [text] },
+    workloads: [text],
+    notTested: [text],
+    untested: { all: [], inSentence: [] },
+    store: 'store',
+    shown: { wanted: [], evidence: noEvidence },
+    yields: [],
     idleFaults: [],
     unproved: [{ subject: `check:${text}`, why: text }],
-    failures: Array.from({ length: 20 }, () => ({ ...run, ...commands, count: 2, explanations: [], alsoSeen: [text] })),
+    failures: Array.from({ length: 20 }, () => ({
+      ...run,
+      ...commands,
+      count: 2,
+      workload: text,
+      faults: [text],
+      explanations: [],
+      alsoSeen: [text],
+      violations: [],
+    })),
     unknown: [{ ...run, ...commands, count: 2 }],
     memory: {
       earlierRuns: 0,

@@ -1,6 +1,25 @@
-/** The explanations of earlier releases have only sentences. These patterns are for their files alone, and follow no change of words. */
+import type { Enough, Explained, StepWords, Trigger } from '#harness/report';
+import { withExitWords } from './exit-words.ts';
+import type { Lacking } from './lacking.ts';
 
-import type { StepWords } from './step-instruction.ts';
+/** The content of an `explanation.json` of any release. */
+type AnyExplained = Omit<Lacking<Explained, 'episodes'>, 'trigger' | 'enough'> &
+  Readonly<{
+    trigger: Lacking<Trigger, 'causeLines'> | null;
+    enough: Lacking<Enough, 'orders' | 'passedWithoutFault'> | null;
+  }>;
+
+/** A stored explanation with today's fields. The first ones had only sentences, so the patterns below follow no change of today's words. */
+export function upgradeExplanation(stored: object): Explained {
+  const { trigger, enough, ...rest } = stored as AnyExplained;
+  return {
+    episodes: [],
+    ...rest,
+    ...(rest.scene && { scene: { ...rest.scene, shown: withExitWords(rest.scene.shown) } }),
+    trigger: trigger && { ...trigger, causeLines: trigger.causeLines ?? causeLinesOf(trigger.twins) },
+    enough: enough && { passedWithoutFault: 0, ...enough, orders: enough.orders ?? enough.steps.map(orderOfStep) },
+  };
+}
 
 /** The nodes of a fault end where its moment, its variant or the next fault begins. They may be a list, and have an event with a quote. */
 const nodes = '((?:"[^"]*"|[^"])+?)(?=, just |(?<! that has) just | that leaves | with a restart |; then |$)';
@@ -40,7 +59,8 @@ const verbs: readonly (readonly [noun: RegExp, verb: string])[] = [
 
 const endedNodes = new RegExp(`(?:a kill|a power failure|a clean stop) of ${nodes}`, 'g');
 
-export function earlierOrder(step: string): StepWords {
+/** The order that a step in words stands for. */
+export function orderOfStep(step: string): StepWords {
   const faults = step.split(' together with ');
   const orders = faults.map((fault) => {
     const [noun = '', verb = ''] = verbs.find(([one]) => one.test(fault)) ?? [];
@@ -57,6 +77,6 @@ export function earlierOrder(step: string): StepWords {
   };
 }
 
-export function earlierCauseLines(twins: readonly string[]): number {
+function causeLinesOf(twins: readonly string[]): number {
   return twins.findLastIndex((line) => /^(?:Meanwhile|So the failure needs the loss of data) /.test(line)) + 1;
 }
