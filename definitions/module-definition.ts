@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { importDefault } from '#foundation';
+import { upgradeModule } from '#upgrade';
 import type { SystemDefinition } from './definition.ts';
 import { checkedDefinition } from './schema/checked-definition.ts';
 
@@ -9,5 +10,5 @@ import { checkedDefinition } from './schema/checked-definition.ts';
  */
 export async function moduleDefinition(path: string): Promise<SystemDefinition> {
   const { exported } = await importDefault(path, 'definition');
-  return checkedDefinition(exported, path, dirname(resolve(path)));
+  return checkedDefinition(upgradeModule(exported), path, dirname(resolve(path)));
 }

@@ -11,13 +11,14 @@ import {
   plannedSetUp,
   type Settled,
   type Spoken,
+  type SystemDefinition,
   testedDefinition,
   withChecksOf,
 } from '#definitions';
 import { importDefault, moduleUrl, nearestWord, orElse, type Secrets, UsageError } from '#foundation';
 import { partialResults } from '#harness/report';
 import { findDefinition, type RunFiles } from '#harness/stored';
-import { upgradeCustomWorkloads } from '#upgrade';
+import { upgradeModule } from '#upgrade';
 import { knownSystems } from './known-systems.ts';
 import { spokenDefinition } from './spoken-definition.ts';
 
@@ -103,9 +104,9 @@ export function storedSource(files: RunFiles, source: string): string {
  */
 export async function storedWorkloads(source: string): Promise<ReturnType<typeof customWorkloadsOf>> {
   const isModule = !Object.hasOwn(knownSystems, source) && existsSync(source) && !/\.(ya?ml|json)$/i.test(source);
-  return isModule
-    ? upgradeCustomWorkloads((await importDefault(source, 'definition')).exported)
-    : customWorkloadsOf((await loadDefinition(source)).definition);
+  if (!isModule) return customWorkloadsOf((await loadDefinition(source)).definition);
+  const { exported } = await importDefault(source, 'definition');
+  return customWorkloadsOf(upgradeModule(exported ?? {}) as SystemDefinition);
 }
 
 function unknownSystem(source: string): string {

@@ -8,12 +8,12 @@
 
 export { upgradeBundledFaults } from './bundled-faults.ts';
 export { upgradeCertificate } from './certificate.ts';
-export { upgradeCustomWorkloads } from './custom-workloads.ts';
 export { upgradeExplanation } from './explanation.ts';
 export { checkAlias, type KindSource, kindAliases, sortAliases } from './fingerprints.ts';
 export { upgradeHistory } from './history.ts';
 export { upgradeHunt } from './hunt.ts';
 export { upgradeMemory, upgradeTriggers } from './memory.ts';
+export { upgradeModule } from './module.ts';
 export { shardOfRecords, upgradeNight, upgradeRebuiltBug, upgradeRecord } from './night.ts';
 export { upgradeObservations } from './observations.ts';
 export { upgradePlan } from './plan.ts';
