@@ -42,6 +42,7 @@ const certificate: Certificate = {
   isTodayUnsafe: false,
   addedSettings: [],
   softwareFindings: [],
+  takesQuorums: true,
   isBuiltIn: true,
   controlsIntro: 'The same random clusters with a deliberate bug:',
   paths: [],

@@ -79,6 +79,8 @@ export type DenseHunt = Pick<HuntedSystem, 'runs' | 'tried'> &
 /** All results of `quorum certify`. Stored in `certificate.json` and shown on the page. */
 export type Certificate = Readonly<{
   version: 1;
+  /** A system that cannot be given quorums gets no certificate. */
+  takesQuorums: true;
   startedAt: string;
   tookMs: number;
   command: string;

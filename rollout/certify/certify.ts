@@ -108,6 +108,7 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
     const habits = phases ?? builtInHabits;
     const certificate: Certificate = {
       version: 1,
+      takesQuorums: true,
       startedAt: started.toISOString(),
       tookMs: Math.round(nowMs()),
       command: commandOf(file, { ...options, ...source.drawn, ...(environment !== null && { environment }) }),
