@@ -83,7 +83,7 @@ export type SeenSetUp = Readonly<{
   ended: readonly string[];
   /** The processes whose commands were killed because they took too long. */
   overdue: readonly number[];
-  /** When the second half of the time limit began, and whether an assertion of a driver was true since. Absent: the run has not watched its drivers. */
+  /** When the second half of the time limit began, and whether an assertion of a driver was true since. Absent: no such assertion was seen, and the whole test counts. */
   secondHalf?: Readonly<{ fromNs: number; hasDriverAssertion: boolean }>;
   /** Of a set-up without commands: whether an assertion of `watched` held late in the test, or under faults if the workload has ended. */
   withoutCommands?: Readonly<{ watched: readonly string[]; hasLateAssertion: boolean }>;

@@ -4,11 +4,10 @@ export { changeSteps, pickNeededBy } from './change/change-steps.ts';
 export { type Procedure, type ProcedureStep, procedureSteps } from './change/procedure-steps.ts';
 export {
   availability,
-  availabilityOfBothPhases,
   availabilityOfWrites,
   type FailureProbabilities,
 } from './costs/availability.ts';
-export { collisionProbability, collisionProbabilityBetween } from './costs/collision-probability.ts';
+export { collisionProbability } from './costs/collision-probability.ts';
 export { type CrashTolerance, crashTolerance, smallestBlockingSet } from './costs/crash-tolerance.ts';
 export { type DelaysMs, expectedLatencies, type Geography, type Latency } from './costs/latency.ts';
 export { type MessageCosts, messageCosts } from './costs/message-costs.ts';

@@ -41,9 +41,8 @@ function rankOf(type: string): number {
 
 /** The examples of each anomaly, the shortest cycle first. */
 function examplesIn(details: unknown): readonly Readonly<{ type: string; example: Example }>[] {
-  if (!isObject(details)) return [];
-  const { anomalies, cycles, sessions } = details;
-  if (!isObject(anomalies)) return [...examplesIn(cycles), ...examplesIn(sessions)];
+  const anomalies = isObject(details) ? details['anomalies'] : null;
+  if (!isObject(anomalies)) return [];
   return Object.entries(anomalies).flatMap(([type, examples]) =>
     itemsOf(examples)
       .filter(isObject)

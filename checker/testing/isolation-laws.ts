@@ -78,5 +78,5 @@ function sawNothing({ transactions }: TransactionHistory, { kind, details }: His
 function listed(details: unknown, field: string): readonly unknown[] {
   if (!isObject(details)) return [];
   const list = details[field];
-  return Array.isArray(list) ? list : listed(details['cycles'], field);
+  return Array.isArray(list) ? list : [];
 }

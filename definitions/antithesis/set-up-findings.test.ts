@@ -25,7 +25,14 @@ function op(f: string, type: OpType): Op {
 }
 
 function found(ops: readonly Op[], seen: Partial<SeenSetUp> = {}, more: Partial<HarnessRecord> = {}): string[] {
-  const setUp = { commands, ignored: [], ended: [], overdue: [0], ...seen };
+  const setUp = {
+    commands,
+    ignored: [],
+    ended: [],
+    overdue: [0],
+    secondHalf: { fromNs: 0, hasDriverAssertion: true },
+    ...seen,
+  };
   const findings = setUpFindings({ ops, digests: null, alarms: [], setUp, ...more }, ['a', 'b']);
   return findings.map(({ verdict, sentence }) => `${verdict}: ${sentence}`);
 }
@@ -48,13 +55,6 @@ test('a run is unknown if its last command does not run or does not end', () => 
 test('the record says which command took too long, whatever its error says', () => {
   const ops = [op('anytime_look', 'ok'), { ...op('singleton_driver_all', 'info'), error: 'stopped' }];
   expect(found(ops, { overdue: [0] })).toEqual([expect.stringContaining('was stopped; raise --time-limit')]);
-});
-
-test('in a run of an earlier release, any success or Always is enough', () => {
-  const endless = [op('singleton_driver_all', 'info')];
-  const seen = { commands: commands.slice(0, 1) };
-  expect(found(endless, seen)).toEqual(['unknown: no test command succeeded, and no Always held']);
-  expect(found(endless, seen, { assertions: [held] })).toEqual([]);
 });
 
 test.each([

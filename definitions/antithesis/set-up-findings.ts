@@ -50,7 +50,7 @@ export function setUpFindings(record: HarnessRecord, nodes: readonly string[]): 
 }
 
 /** Why the run could not have failed. `names`: the commands of its template. */
-function untested({ ops, setUp, assertions = [] }: HarnessRecord, names: readonly string[]): readonly AuditFinding[] {
+function untested({ ops, setUp }: HarnessRecord, names: readonly string[]): readonly AuditFinding[] {
   const finding = (sentence: string): AuditFinding => ({
     row: 'no test command succeeded',
     verdict: 'unknown',
@@ -62,11 +62,7 @@ function untested({ ops, setUp, assertions = [] }: HarnessRecord, names: readonl
     const sentence = `no assertion of ${watched.join(', ')} held late in the test, and the set-up has no test commands; raise --time-limit, or check that its workload goes on`;
     return hasLateAssertion ? [] : [{ row: 'no assertion held', verdict: 'unknown', sentence }];
   }
-  if (setUp?.secondHalf === undefined) {
-    const isTested = ops.some(isOk) || assertions.some(({ kind, result }) => kind === 'always' && result === 'true');
-    return isTested ? [] : [finding('no test command succeeded, and no Always held')];
-  }
-  const { fromNs, hasDriverAssertion } = setUp.secondHalf;
+  const { fromNs = 0, hasDriverAssertion = false } = setUp?.secondHalf ?? {};
   if (hasDriverAssertion) return [];
   const hasDrivers = names.some((name) => ofDrivers.test(name));
   const load = ops.filter(({ f, type }) => type !== 'invoke' && (hasDrivers ? ofDrivers : /^anytime_/).test(f));

@@ -36,14 +36,6 @@ export function availability(
   return byPath(system, (phases) => overZones(system, phases, probabilities.nodes, probabilities.zones ?? []));
 }
 
-/** The probability that the live nodes contain both a phase-1 and a classic quorum. Null if it is too expensive to compute. */
-export function availabilityOfBothPhases(
-  system: QuorumSystem,
-  { nodes, zones = [] }: FailureProbabilities,
-): number | null {
-  return overZones(system, ['phase1', 'classic'], nodes, zones);
-}
-
 /** The probability that the live nodes are enough for writes in each case. Null if it is too expensive to compute. */
 export function availabilityOfWrites(
   system: QuorumSystem,

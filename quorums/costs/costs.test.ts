@@ -3,7 +3,7 @@ import { checkSetting } from '../requirement.ts';
 import { parseQuorumSystem } from '../systems/parse-quorum-system.ts';
 import type { QuorumSystem } from '../systems/system.ts';
 import { availability } from './availability.ts';
-import { collisionProbability, collisionProbabilityBetween } from './collision-probability.ts';
+import { collisionProbability } from './collision-probability.ts';
 import { crashTolerance } from './crash-tolerance.ts';
 import { expectedLatencies } from './latency.ts';
 import { messageCosts } from './message-costs.ts';
@@ -69,7 +69,6 @@ test.each([
 
 test('without fast rounds there are no collisions', () => {
   expect(collisionProbability(sizes(5, 3, 3))).toBeNull();
-  expect(collisionProbabilityBetween(sizes(5, 3, 3), { delaysMs: [], homes: [0, 1], windowMs: 1 })).toBeNull();
 });
 
 /** n1 to n3 are close to each other, and 30 ms from n4 and n5, which are close to each other. */
@@ -101,17 +100,6 @@ test('home nodes are weighted by how often they are listed', () => {
 test('a matrix that does not match the nodes is a programming error', () => {
   expect(() => expectedLatencies(sizes(4, 3, 3), { delaysMs, leader: 0, homes: [0] })).toThrow('a non-negative delay');
   expect(() => expectedLatencies(sizes(5, 3, 3), { delaysMs, leader: 5, homes: [0] })).toThrow('are nodes');
-});
-
-test('proposals from two regions collide unless one is much earlier', () => {
-  const collision = (fast: number, homes: [number, number], windowMs: number): number | null =>
-    collisionProbabilityBetween(sizes(5, 5, 1, fast), { delaysMs, homes, windowMs });
-  // n1 to n3 receive n1 up to 29 ms later than n5, and n4 receives n5 up to 29 ms later: four votes take 29 ms.
-  expect(collision(4, [0, 4], 10)).toBe(1);
-  expect(collision(4, [0, 4], 58)).toBeCloseTo(0.5, 9);
-  expect(collision(3, [0, 4], 58)).toBe(0);
-  expect(collision(4, [0, 0], 58)).toBe(0);
-  expect(collision(4, [0, 4], 0)).toBe(1);
 });
 
 test('crash tolerance follows from the quorum sizes', () => {

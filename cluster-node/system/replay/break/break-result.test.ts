@@ -7,7 +7,7 @@ import type { BreakTarget } from './break-target.ts';
 function target(onBrokenPick: 'stop' | 'choose'): BreakTarget {
   const found = counterexampleOf({ kind: 'cardinality', nodes: 5, phase1: 4, classic: 4, fast: 3 }, onBrokenPick);
   if (found === null) throw new Error('there is no counterexample');
-  return { scenario: counterexampleScenario(found), fingerprint: counterexampleFingerprint(found), steps: null };
+  return { scenario: counterexampleScenario(found), fingerprint: counterexampleFingerprint(found) };
 }
 
 const unsafe: BreakRun = {

@@ -19,7 +19,7 @@ export function readBreakFile(
         `its nodes run the broken protocol ${scenario.mutant}, which would prove nothing about quorums`,
       );
     }
-    return { scenario, fingerprint: simulatedFingerprint(scenario), steps: null };
+    return { scenario, fingerprint: simulatedFingerprint(scenario) };
   } catch (error) {
     if (error instanceof ScenarioError) {
       throw new UsageError(`--schedule ${path}: ${error.message}.`); // the message already includes the cause
