@@ -4,29 +4,36 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 /** Files that start no real node and have no time budget, so that the load of the machine cannot change their results. */
 const computing = [
   'checker/**/*',
-  'cli/{disk-faults,documented-cheap-pages,pre-votes,promised-times,quorum-fault-runs,repeatable-runs,simulated-definitions,transaction-runs}',
-  'cli/{ci-job,disk-bugs,documented-steps,export,logs,maelstrom,marks,node-limits,one-screen,restarted-roles,role-members,stacks}',
-  'cli/quorum/simulated-paxos',
+  'cli/{documented-cheap-pages,lost-workers,simulated-definitions}',
+  'cli/{ci-job,documented-steps,export,marks,node-limits,one-screen,stacks}',
   'cli/systems/new',
-  'cli/search/{aimed-runs,costs,coverage,debugging,dense-runs,exact-search,excuses,explained,failed-scenes,member-runs,new-findings,opening,operator-runs,other-architecture,places,retest,round-test-file,simulation,stops-and-memory,test-files,watching}',
+  'cli/search/{aimed-runs,coverage,exact-search,opening,operator-runs,retest,simulation,watching}',
   'cluster-node/simulator/**/*',
   'cluster-node/specification/{play-behaviour,search}',
   'cluster-node/system/replay/play/shrink-for-nodes',
-  'definitions/roles/role-runs',
   'dev/bench/bugs/bugs-benchmark',
   'harness/coverage/go-lines',
   'harness/cluster/compose/read-project',
   'harness/cluster/simulated/{container-life,crashes-and-limits,native-comparison,supervise-with-once,system-calls}',
-  'harness/judge/{forged-files,sabotaged-harness}',
+  'harness/judge/forged-files',
   'harness/{report,search/hunt/report}/page/*',
-  'harness/run/data-bugs',
-  'harness/run/watchers/violation-watch',
+  'quorums/testing/judge-changes',
+].map((name) => `${name}.long.test.ts`);
+
+/** Computing files that make their runs in their own process. They share that process, and so its loaded code and its warm supervisor. */
+const calling = [
+  'cli/{changed-members,changed-nodes,disk-bugs,disk-faults,logs,maelstrom,pre-votes,promised-times,restarted-roles,role-members}',
+  'cli/{quorum-fault-runs,quorum/simulated-paxos,repeatable-runs,transaction-runs}',
+  'cli/search/{costs,debugging,dense-runs,excuses,explained,failed-scenes,member-runs,new-findings,other-architecture}',
+  'cli/search/{places,round-test-file,stops-and-memory,test-files}',
+  'definitions/roles/role-runs',
+  'harness/{judge/sabotaged-harness,run/data-bugs,run/watchers/violation-watch}',
 ].map((name) => `${name}.long.test.ts`);
 
 /** Files whose real nodes mostly wait. They measure no speed, and need no leftovers of a killed run, which any other run removes. */
 const waiting = [
   'cli/{append,call-faults,custom-faults,installed-package,local-reads,network-faults,own-system,secrets,stopped-processes,versions}',
-  'cli/search/{hunt-system,stored-plan,two-bugs}',
+  'cli/search/{exact-findings,hunt-system,known-on-real-nodes,stored-plan,two-bugs}',
   'cli/systems/check',
   'cluster-node/specification/check-records',
   'definitions/nodes/named-processes',
@@ -38,14 +45,14 @@ const waiting = [
 ].map((name) => `${name}.long.test.ts`);
 
 /** Files like those of the projects `unit` and `sim` that are too slow for `npm test`. They share worker processes, as they would there. */
-const units = ['**/*.{unit,property,sim}.long.test.ts'];
+const units = ['**/*.{unit,property,sim}.long.test.ts', ...calling];
 
 /** The same for the project `process`. As a project of their own they run beside each other, and not beside computing files. */
 const clusters = ['**/*.{process,docker}.long.test.ts'];
 
 /** Files whose real nodes have to keep their timing. They bear one neighbour of their kind, but no busy machine. */
 const paced = [
-  'cli/{documented-definitions,long-run,mutants,quorum/break,search/play}',
+  'cli/{documented-definitions,in-controller,long-run,mutants,quorum/break,quorum/measure,search/play}',
   'cluster-node/{large-values,system/replay/nodes/broken-protocol}',
   'harness/cluster/injectors/clock/{clocks-in-containers,clocks-of-processes,patched-clocks}',
 ].map((name) => `${name}.long.test.ts`);

@@ -1,15 +1,15 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { python } from '../harness/cluster/simulated/testing/simulate.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const firstStart = 'crash --when any --episodes first-start --time-limit 1';
 const windows = (faults: string, count: number): string => `${faults} --nemesis-interval 3 --time-limit ${3 * count}`;
 
-function outputOf(bug: string, faults: string, store = 'slot-store.py', file?: object): string {
+async function outputOf(bug: string, faults: string, store = 'slot-store.py', file?: object): Promise<string> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-disk-'));
   const definition = {
     nodes: 1,
@@ -18,13 +18,13 @@ function outputOf(bug: string, faults: string, store = 'slot-store.py', file?: o
     promisesRecovery: true,
     register: { read: 'GET /{key}', write: 'PUT /{key}/{value}' },
   };
-  writeFileSync(join(folder.path, 'slots.yaml'), JSON.stringify(definition));
-  writeFileSync(join(folder.path, 'test.yaml'), JSON.stringify({ system: './slots.yaml', steps: [faults], ...file }));
+  const [system, steps] = [join(folder.path, 'slots.yaml'), join(folder.path, 'test.yaml')];
+  writeFileSync(system, JSON.stringify(definition));
+  writeFileSync(steps, JSON.stringify({ system: './slots.yaml', steps: [faults], ...file }));
   const words = file
-    ? 'retest test.yaml --seeds 1'
-    : `run register --system ./slots.yaml --environment sim --seed 1 --rate 10 --nemesis ${faults}`;
-  const args = [join(import.meta.dirname, '../bin/ballotproof.mjs'), ...words.split(' ')];
-  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder.path, encoding: 'utf8' });
+    ? `retest ${steps} --seeds 1 --workers 1`
+    : `run register --system ${system} --environment sim --seed 1 --rate 10 --nemesis ${faults}`;
+  const { stdout, stderr } = await callBallotproof(...words.split(' '), '--store', join(folder.path, 'store'));
   return `${unwrapped(stdout)}${stderr}`;
 }
 
@@ -41,22 +41,22 @@ describe('a simulated store', { tags: ['simulator', 'python3'] }, () => {
     ['hides-error', windows('error:read-eio', 1), /^INVALID/],
     ['skips-folder', windows('power', 1), /^INVALID/],
     ['times-itself', windows('pause', 1), /^VALID/],
-  ])('with the bug %s under %s', (bug, faults, expected) => {
-    expect(outputOf(bug, faults)).toMatch(expected);
+  ])('with the bug %s under %s', async (bug, faults, expected) => {
+    expect(await outputOf(bug, faults)).toMatch(expected);
   });
 
   test.each([
     ['refuses-torn', false, /^INVALID.*torn record/s],
     ['refuses-torn', true, /^VALID/],
     ['skips-folder', true, /^INVALID/],
-  ])('with the bug %s, if realPower is %s', (bug, realPower, expected) => {
-    expect(outputOf(bug, 'crash:before-sync+power@all', undefined, { realPower, rounds: 6 })).toMatch(expected);
+  ])('with the bug %s, if realPower is %s', async (bug, realPower, expected) => {
+    expect(await outputOf(bug, 'crash:before-sync+power@all', undefined, { realPower, rounds: 6 })).toMatch(expected);
   });
 
   test.each([
     ['none', /^VALID/],
     ['ignores-count', /^INVALID/],
-  ])('that replaces its file, with the bug %s on a disk that fills', (bug, expected) => {
-    expect(outputOf(bug, windows('disk:full', 2), 'file-store.py')).toMatch(expected);
+  ])('that replaces its file, with the bug %s on a disk that fills', async (bug, expected) => {
+    expect(await outputOf(bug, windows('disk:full', 2), 'file-store.py')).toMatch(expected);
   });
 });

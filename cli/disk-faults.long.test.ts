@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { python } from '../harness/cluster/simulated/testing/simulate.ts';
-import { startBallotproof } from './testing/start-ballotproof.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const store = join(import.meta.dirname, '../harness/cluster/injectors/testing/log_store.py');
 
@@ -17,7 +17,7 @@ async function summaryOf(nemesis: string, flaw: string): Promise<string> {
     JSON.stringify({ nodes: 1, process, register: { read: 'GET /{key}', write: 'PUT /{key}?{value}' } }),
   );
   const options = '--environment sim --seed 1 --rate 30 --time-limit 5 --nemesis-interval 5'.split(' ');
-  const { ended } = startBallotproof(
+  const { stdout } = await callBallotproof(
     'run',
     'register',
     '--system',
@@ -28,7 +28,7 @@ async function summaryOf(nemesis: string, flaw: string): Promise<string> {
     folder,
     ...options,
   );
-  return unwrapped((await ended).stdout);
+  return unwrapped(stdout);
 }
 
 describe('a store with a preallocated log', { tags: ['simulator', 'python3'] }, () => {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
-import { startBallotproof } from './testing/start-ballotproof.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
 
 const system = join(import.meta.dirname, 'testing/log-store.yaml');
 const store = suiteFolder('ballotproof-logs-');
@@ -18,7 +18,7 @@ describe('the simulated log store', { tags: ['simulator', 'python3'] }, () => {
     ['commit-regression', 'INVALID: Committed offset went back'],
   ])('with the bug %s is %s', async (bug, start) => {
     const line = `run log --environment sim --seed 1 --time-limit 2 --nemesis kill --nemesis-interval 2 --rate 60 --set bug=${bug}`;
-    const { stdout } = await startBallotproof(...line.split(' '), '--system', system, '--store', store).ended;
+    const { stdout } = await callBallotproof(...line.split(' '), '--system', system, '--store', store);
     expect(stdout.slice(0, start.length)).toBe(start);
   });
 });

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { unwrapped } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
-import { type Ended, startBallotproof } from './testing/start-ballotproof.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
+import type { Ended } from './testing/start-ballotproof.ts';
 
 const node = join(import.meta.dirname, '../definitions/maelstrom/testing/node.py');
 const store = suiteFolder('ballotproof-maelstrom-');
@@ -12,7 +13,7 @@ afterEach(() => void vi.unstubAllEnvs());
 /** Later options replace earlier ones. Arguments are the flaws of the node. */
 function maelstrom(line: string): Promise<Ended> {
   const words = `maelstrom test --node-count 3 --time-limit 4 --rate 20 --seed 1 ${line}`.split(' ');
-  return startBallotproof(...words, '--bin', node, '--store', store).ended;
+  return callBallotproof(...words, '--bin', node, '--store', store);
 }
 
 describe('a simulated node for Maelstrom', { tags: ['simulator', 'python3'] }, () => {
@@ -34,7 +35,7 @@ describe('a simulated node for Maelstrom', { tags: ['simulator', 'python3'] }, (
     expect(correct.stdout).toMatch(/^ +servers +\d+ +\d+ +[1-9]\d* /m);
     expect((await maelstrom(`${options} once`)).stdout).toMatch(/^INVALID: Lost write/);
 
-    const { stdout } = await startBallotproof('replay', join(store, 'latest'), '--messages', '--store', store).ended;
+    const { stdout } = await callBallotproof('replay', join(store, 'latest'), '--messages', '--store', store);
     expect(stdout).toMatch(/^INVALID: the same run/);
     const messages = readFileSync(/\S+messages\.txt/.exec(stdout)?.[0] ?? '', 'utf8');
     expect(messages).toMatch(/n\d → n\d +\{type:"gossip" elements:\[\d+\].*link down, never arrived/);

@@ -36,8 +36,14 @@ import { sendError } from './tell-parent.ts';
 import { withVisibleText } from './visible-output.ts';
 import { clusterAccess } from './workers-cluster.ts';
 
-/** Runs a command line (without the program's name) and returns its exit status; never rejects. */
-export async function main(argv: readonly string[]): Promise<number> {
+/**
+ * Runs a command line (without the program's name) and returns its exit status; never rejects. `hasNext`: this process will run another
+ * command, which can use the warm supervisors of this one.
+ */
+export async function main(
+  argv: readonly string[],
+  { hasNext = false }: Readonly<{ hasNext?: boolean }> = {},
+): Promise<number> {
   if (orElse(() => process.cwd(), null) === null) {
     say('the working folder was deleted; change to another one.');
     return exitStatus.usage;
@@ -62,7 +68,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     if (guard !== null) guards.use(guard);
     if (slowCommands.test(name)) {
       progress.use(showProgress(name));
-      progress.defer(async () => (await import('./cluster-parts.ts')).endIdleSupervisors());
+      if (!hasNext) progress.defer(async () => (await import('./cluster-parts.ts')).endIdleSupervisors());
     }
     await announceBuiltIn(named);
   });

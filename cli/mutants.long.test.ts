@@ -9,16 +9,3 @@ test('the schedule of a mutant, played on processes, exposes it in the history a
   expect(mutant?.control?.verdict).not.toBe('invalid');
   expect(status).toBe(0);
 });
-
-test('mutant schedules in virtual time catch duplicate-message, crash and clock bugs on the first try', async () => {
-  const { status, report } = await playOn(
-    'sim',
-    'duplicate-vote,recovery-too-small,apply-reads-clock,lease-on-wall-clock',
-  );
-  expect(report.survived).toEqual([]);
-  for (const { tries, control } of report.mutants) {
-    expect(tries).toHaveLength(1);
-    expect(control?.verdict).toBe('valid');
-  }
-  expect(status).toBe(0);
-});

@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { expectOneScreen, expectShortLines } from './testing/screen-limits.ts';
-import { startBallotproof } from './testing/start-ballotproof.ts';
+import { interruptAt, startBallotproof } from './testing/start-ballotproof.ts';
 
 describe('the answers about a C++ program with long names', { tags: ['simulator', 'c++'] }, () => {
   const folder = realpathSync(suiteFolder('ballotproof-screen-'));
@@ -14,10 +14,11 @@ describe('the answers about a C++ program with long names', { tags: ['simulator'
   const hunt = '--environment sim --workers 1 --seed 1';
   let found = '';
 
-  /** Runs a command, and checks its status and the limits of the screen. */
-  async function answerOf(line: string, status: number): Promise<string> {
-    const { stdout, stderr, ...ended } = await startBallotproof(...line.split(' '), '--store', join(folder, 'store'))
-      .ended;
+  /** Runs a command, and checks its status and the limits of the screen. It is interrupted when its progress matches `enough`. */
+  async function answerOf(line: string, status: number, enough?: RegExp): Promise<string> {
+    const started = startBallotproof(...line.split(' '), '--store', join(folder, 'store'));
+    if (enough !== undefined) interruptAt(started, enough);
+    const { stdout, stderr, ...ended } = await started.ended;
     expect(ended.status, stderr + stdout).toBe(status);
     expectOneScreen(stdout);
     expectShortLines(stderr);
@@ -67,13 +68,15 @@ describe('the answers about a C++ program with long names', { tags: ['simulator'
   });
 
   test('a green hunt says what it has not tested', async () => {
-    const green = await answerOf(`hunt --system ${correct} --baseline ${broken} ${hunt} --seeds 3`, 0);
+    const green = await answerOf(`hunt --system ${correct} --baseline ${broken} ${hunt} --seeds 3 --rate 20`, 0);
     expect(green).toMatch(/^VALID: [^]*^Tested: [^]*^Not tested: [^]*power/m);
   });
 
   test('a nightly run leads with its finding', async () => {
     const suite = join(folder, 'nightly.yaml');
     writeFileSync(suite, `tests:\n  - retest ${testFile()} --workers 1\n`);
-    expect(await answerOf(`nightly ${suite} --time-limit 75s`, 1)).toMatch(/^RED: [^]*record has only 32 bytes/);
+    // After it has shrunk the finding, it would only repeat its test until the time ends.
+    const answer = await answerOf(`nightly ${suite} --time-limit 75s`, 1, /^shrinking [^]*^INVALID /m);
+    expect(answer).toMatch(/^RED: [^]*record has only 32 bytes/);
   });
 });

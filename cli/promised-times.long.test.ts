@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { startBallotproof } from './testing/start-ballotproof.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
 
 /** After a restart, the store serves reads at once, and writes only when it has checked its data for so many seconds. */
 const store = `
@@ -63,7 +63,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
       'run --environment sim --nemesis kill --when any --nemesis-interval 1 --time-limit 3 --rate 8 --seed 1'.split(
         ' ',
       );
-    const run = await startBallotproof(...words, '--system', file, '--store', folder).ended;
+    const run = await callBallotproof(...words, '--system', file, '--store', folder);
     expect([run.status, unwrapped(run.stdout)]).toEqual([status, expect.stringMatching(new RegExp(text, 'is'))]);
   });
 });

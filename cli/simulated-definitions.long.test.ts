@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { callNumber } from '#simulator/tracer/call-numbers';
-import { startBallotproof } from './testing/start-ballotproof.ts';
+import { callBallotproof } from './testing/call-ballotproof.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -37,7 +37,7 @@ function definition(start = 'pass', keys = ''): string {
 }
 
 async function check(start?: string, keys?: string): Promise<readonly [number | null, readonly string[]]> {
-  const { status, stdout } = await startBallotproof(
+  const { status, stdout } = await callBallotproof(
     'systems',
     'check',
     definition(start, keys),
@@ -45,7 +45,7 @@ async function check(start?: string, keys?: string): Promise<readonly [number | 
     'sim',
     '--store',
     folder,
-  ).ended;
+  );
   return [
     status,
     unwrapped(stdout)
@@ -58,7 +58,7 @@ describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
   test('has a report with its hash, its limits and the measured clock rate, and "check" writes the same', async () => {
     const options = '--environment sim --nemesis clock:rate --nemesis-interval 4 --time-limit 4 --rate 40 --seed 1';
     const system = definition('print(time.strftime("%F %H"), flush=True)');
-    await startBallotproof(
+    await callBallotproof(
       'run',
       '--system',
       system,
@@ -67,7 +67,7 @@ describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
       '2031-02-03T04:05',
       '--store',
       folder,
-    ).ended;
+    );
     const read = (name: string): string => readFileSync(join(folder, 'latest', name), 'utf8');
     const reports = (): readonly string[] => ['summary.txt', 'report.html', 'results.json'].map(read);
     const [summary, page, results = ''] = reports();
@@ -82,7 +82,7 @@ describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
     }
     const [, measured, asked] = /on n1 read clocks that ran at (\S+) \(asked: (\S+)\)/.exec(page ?? '') ?? [];
     expect(Number(measured)).toBeCloseTo(Number(asked), 2);
-    await startBallotproof('check', directory).ended;
+    await callBallotproof('check', directory);
     expect(reports()).toEqual([summary, page, results]);
   });
 
@@ -91,7 +91,7 @@ describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
     const copy = join(folder, 'a copy of Ballotproof at a longer path');
     const system = join(root, 'examples/systems/my-kv-process.yaml');
     const options = '--environment sim --nodes 1 --nemesis none --time-limit 1 --rate 20 --seed 1'.split(' ');
-    await startBallotproof('run', '--system', system, ...options, '--store', folder).ended;
+    await callBallotproof('run', '--system', system, ...options, '--store', folder);
     for (const name of ['bin', 'dist', 'package.json']) cpSync(join(root, name), join(copy, name), { recursive: true });
     symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
     const replay = ['replay', join(folder, 'latest'), '--store', join(folder, 'replays')];
@@ -102,7 +102,7 @@ describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
     const record = join(folder, 'latest/simulation.json');
     const { model: _, ...older } = JSON.parse(readFileSync(record, 'utf8'));
     writeFileSync(record, JSON.stringify(older));
-    expect(unwrapped((await startBallotproof(...replay).ended).stdout)).toMatch(
+    expect(unwrapped((await callBallotproof(...replay)).stdout)).toMatch(
       /another version of Ballotproof made the stored run/,
     );
   });
@@ -125,7 +125,7 @@ links = [server.accept()]`;
       '--environment sim --nodes 2 --nemesis power@n2 --nemesis-interval 3 --time-limit 15 --rate 2 --seed 1'.split(
         ' ',
       );
-    const { stderr } = await startBallotproof('run', '--system', system, ...options, '--store', folder).ended;
+    const { stderr } = await callBallotproof('run', '--system', system, ...options, '--store', folder);
     const log = readFileSync(join(folder, 'latest/nodes/n1/node.log'), 'utf8').split('\n');
     expect(log, stderr).toEqual(expect.arrayContaining(["b''", 'Connection reset by peer']));
   });
@@ -135,7 +135,7 @@ links = [server.accept()]`;
     const options = '--environment sim --nemesis pause --time-limit 4 --nemesis-interval 4 --rate 20 --seed 1'.split(
       ' ',
     );
-    const { stdout } = await startBallotproof('run', 'watch', '--system', system, ...options, '--store', folder).ended;
+    const { stdout } = await callBallotproof('run', 'watch', '--system', system, ...options, '--store', folder);
     expect(stdout).toMatch(/^VALID[^]*Faults that took effect: .*1 pause/);
   });
 

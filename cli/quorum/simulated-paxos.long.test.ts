@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';
 import { type Patch, type PaxosExample, patchedExample, wrongRules } from './testing/broken-examples.ts';
 
@@ -12,7 +12,7 @@ const wrong = wrongRules['fast-paxos'];
 async function simulate(command: string, patch?: Patch, example: PaxosExample = 'fast-paxos') {
   const store = testFolder('ballotproof-paxos-');
   const options = ['--system', patchedExample(example, store, patch), '--environment', 'sim', '--store', store];
-  return { store, ...(await startBallotproof(...command.split(' '), ...options, '--seed', '1').ended) };
+  return { store, ...(await callBallotproof(...command.split(' '), ...options, '--seed', '1')) };
 }
 
 function staged(fault: string, windows: number): string {

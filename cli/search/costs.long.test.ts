@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 
 /** With it, the store opens two files whenever it goes on after a pause. */
 const leak = `
@@ -27,7 +27,7 @@ test('a leak is new, its test file passes only with the fix, and one line accept
 }, async () => {
   const folder = testFolder('ballotproof-costs-');
   const [leaking, fixed] = [built(join(folder, 'leaking'), leak), built(join(folder, 'fixed'), '')];
-  const command = (words: string) => startBallotproof(...words.split(' '), '--store', join(folder, 'store')).ended;
+  const command = (words: string) => callBallotproof(...words.split(' '), '--store', join(folder, 'store'));
   const options = `--system ${leaking} --environment sim --rate 4 --concurrency 2 --nemesis pause --nemesis-interval 6 --seed 1`;
   const hunt = `hunt ${options} --baseline ${fixed} --seeds 1 --workers 1 --json`;
 

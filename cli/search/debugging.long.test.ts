@@ -6,9 +6,10 @@ import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { suiteFolder } from '#foundation/testing';
 import type { StoppedReplay } from '#harness/search/testing';
 import { findBrowser } from '../../harness/report/page/testing/find-browser.ts';
-import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
+import type { Ended } from '../testing/start-ballotproof.ts';
 
-const call = (...words: readonly string[]): Promise<Ended> => startBallotproof(...words).ended;
+const call = (...words: readonly string[]): Promise<Ended> => callBallotproof(...words);
 const folder = suiteFolder('ballotproof-debugging-');
 const store = join(folder, 'store');
 
@@ -135,6 +136,8 @@ describe('a failing simulated run', { tags: ['simulator', 'python3', 'chromium',
     const { status, stdout, stderr } = await call(
       'shrink',
       await failingRun('secret', { more: 'secrets: [STORE_PASSWORD]' }),
+      '--workers',
+      '1',
       '--json',
       '--store',
       store,

@@ -6,14 +6,14 @@ import { shellQuoted, unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import type { HuntedSystem } from '#harness/search';
 import { readPlan, runFiles } from '#harness/stored';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { wholeSummary } from '../testing/whole-summary.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
 
 function inNewStore() {
   const store = testFolder('dense-runs-');
-  return { store, call: (...args: string[]) => startBallotproof(...args, '--store', store).ended };
+  return { store, call: (...args: string[]) => callBallotproof(...args, '--store', store) };
 }
 
 test.for([

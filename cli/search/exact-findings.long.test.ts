@@ -2,7 +2,7 @@ import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { HuntedSystem } from '#harness/search';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { interruptAt, startBallotproof } from '../testing/start-ballotproof.ts';
 import { type TinyStore, tinyStore } from '../testing/tiny-store.ts';
 
 const hunting = '--environment process --seed 1 --seeds 3 --nemesis kill --nemesis-interval 1 --rate 20 --json';
@@ -50,12 +50,9 @@ describe('a finding on processes', { tags: ['simulator', 'cc'] }, () => {
   });
 
   test('outlasts a signal during the search', async () => {
-    const { child, ended } = startBallotproof(...hunt, '--store', join(store.folder, 'stopped'));
-    child.stderr?.on(
-      'data',
-      (text: Buffer) => String(text).includes('looking for its failure') && child.kill('SIGINT'),
-    );
-    const { status, stdout } = await ended;
+    const started = startBallotproof(...hunt, '--store', join(store.folder, 'stopped'));
+    interruptAt(started, /looking for its failure/);
+    const { status, stdout } = await started.ended;
     expect([status, JSON.parse(stdout).failures]).toMatchObject([
       1,
       [{ fingerprint: finding.fingerprint, whyNoTest: expect.any(String) }],

@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { nightScreen, runCommand } from '#harness/nightly';
 import { summarizeNight } from '#harness/nightly/testing';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 import type { Ended } from '../testing/start-ballotproof.ts';
 import { type TinyBug, type TinyStore, tinyStore } from '../testing/tiny-store.ts';
 
@@ -55,7 +56,7 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
   };
 
   beforeAll(async () => {
-    store = tinyStore();
+    store = tinyStore(callBallotproof);
     const words = `--system ${build(['crashesAtStart'])} ${hunting} --seed 1 --no-explain`.split(' ');
     const { stdout } = await store.call('hunt', ...words);
     fingerprint = /^Entry for "known": - \{ fingerprint: "(\w+)" \}$/m.exec(stdout)?.[1] ?? expect.fail(stdout);

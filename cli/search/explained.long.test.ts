@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import type { HuntedSystem } from '#harness/search';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 
 const source = join(import.meta.dirname, '../testing/compacting-store.c');
 const faults = '--when function=save_values --nemesis crash+power --nemesis-interval 0.3 --rate 40 --concurrency 2';
@@ -17,7 +17,7 @@ function inNewFolder() {
   const clients = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';
   writeFileSync(join(folder, 'kv.yaml'), `nodes: 1\nprocess: exec ./kv {port} {data}\n${clients}\n`);
   const hunt = `hunt --system ${join(folder, 'kv.yaml')} --environment sim ${faults}`;
-  const call = (words: string) => startBallotproof(...words.split(' '), '--store', join(folder, 'store')).ended;
+  const call = (words: string) => callBallotproof(...words.split(' '), '--store', join(folder, 'store'));
   return { folder, call, hunt };
 }
 
@@ -46,7 +46,7 @@ describe('a simulated finding', { tags: ['simulator', 'python3', 'cc'], timeout:
     expect(JSON.parse(readFileSync(`${result}/found-plan.json`, 'utf8')).seed).toBe(failures[0]?.seed);
 
     const archive = join(folder, 'bug.tar.gz');
-    await startBallotproof('export', `${failures[0]?.directory}`, '--out', archive).ended;
+    await callBallotproof('export', `${failures[0]?.directory}`, '--out', archive);
     expect(execFileSync('tar', ['-xOf', archive, 'bug/README.md'], { encoding: 'utf8' })).toContain(
       '## What experiments show',
     );

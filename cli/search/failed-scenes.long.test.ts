@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 
 const examples = join(import.meta.dirname, '../../examples/systems');
 const head = 'system: cas-paxos.yaml\noptions: { quorums: 3/2/2 }\nrounds: 3\nscene:';
@@ -21,7 +21,7 @@ test('a failed scene is reduced to a test file that tells the bug from the fix',
   for (const name of ['cas-paxos', 'cas-paxos.yaml'])
     cpSync(join(examples, name), join(folder, name), { recursive: true });
   const call = async (...words: readonly string[]): Promise<string> => {
-    const { stdout, stderr } = await startBallotproof(...words, '--store', join(folder, 'store')).ended;
+    const { stdout, stderr } = await callBallotproof(...words, '--workers', '1', '--store', join(folder, 'store'));
     return unwrapped(stdout) || stderr;
   };
   const [server, written] = [join(folder, 'cas-paxos/server.py'), join(folder, 'test.yaml')];

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
-import { type Ended, startBallotproof } from '../testing/start-ballotproof.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
+import type { Ended } from '../testing/start-ballotproof.ts';
 
 /** n1 has the values and the list of members, and the others pass requests on to it. Each start logs its settings and its data. */
 const server = `
@@ -52,7 +53,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function run(options: string, release = 'new'): Promise<Ended> {
   writeFileSync(join(folder, 'store.yaml'), definition(release));
   const words = `run register --environment sim --nemesis-interval 3 --rate 10 --concurrency 3 --seed 1 ${options}`;
-  return startBallotproof(...words.split(' '), '--system', join(folder, 'store.yaml'), '--store', folder).ended;
+  return callBallotproof(...words.split(' '), '--system', join(folder, 'store.yaml'), '--store', folder);
 }
 
 function logged(node: string, topic: 'starts' | 'members'): readonly string[] {

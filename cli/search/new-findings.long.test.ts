@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { runCommand } from '#harness/nightly';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { expectOneScreen } from '../testing/screen-limits.ts';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
 
 /** Changes of a correct store. The first two both lose writes: one in a power failure, and one in any restart. */
 const bugs = {
@@ -51,7 +51,7 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     const baseline = built('neverSyncs');
     const hunt = (system: string) => {
       const words = `hunt --system ${system} --baseline ${baseline} ${load} --nemesis power,kill --seed 1 --seeds 3`;
-      return startBallotproof(...words.split(' '), '--workers', '1', '--store', store).ended;
+      return callBallotproof(...words.split(' '), '--workers', '1', '--store', store);
     };
     const unchanged = await hunt(copied(baseline));
     // The command names the power failure, and no run survives one.
@@ -74,7 +74,7 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     const { store, built } = inNewFolder();
     const systems = `--system ${built('forgets', 'abortsAtRestart')} --baseline ${built('forgets')}`;
     const words = `hunt ${systems} ${load} --nemesis kill --no-explain --seed 1 --seeds 1 --workers 1`;
-    const { stdout } = await startBallotproof(...words.split(' '), '--store', store).ended;
+    const { stdout } = await callBallotproof(...words.split(' '), '--store', store);
     expect(stdout).toMatch(/^INVALID: 1 new finding\.\nNew: .*SIGABRT/);
     expect(unwrapped(stdout)).toMatch(/\nChanged: (?:.*\n)?.*, n1 ends with status 134/);
   });
@@ -83,7 +83,7 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     const { store, built } = inNewFolder();
     const systems = `--system ${built('removesBeforeSync')} --baseline ${built('removesFirst')}`;
     const words = `hunt ${systems} ${load} --nemesis crash:before-sync --when function=save_values --seed 1 --seeds 1 --workers 1`;
-    const { stdout } = await startBallotproof(...words.split(' '), '--store', store).ended;
+    const { stdout } = await callBallotproof(...words.split(' '), '--store', store);
     expect(unwrapped(stdout)).toMatch(
       /^INVALID: 1 new finding\.\n[^]*widens an old window: .* just after the unlink of .*journal/,
     );
@@ -100,7 +100,7 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     appendFileSync(tested, 'eventually: { command: "sh check.sh {history}", within: 0 }\n');
     const hunt = async (): Promise<string> => {
       const words = `hunt --system ${tested} --baseline ${baseline} ${load} --nemesis none --no-explain --seed 1 --seeds 1`;
-      return (await startBallotproof(...words.split(' '), '--workers', '1', '--store', store).ended).stdout;
+      return (await callBallotproof(...words.split(' '), '--workers', '1', '--store', store)).stdout;
     };
     expect(summaryOf(await hunt())).toMatch(/^Also on the baseline: .*a write has no receipt/m);
     writeFileSync(baseline, readFileSync(baseline, 'utf8').replace('./kv', join(dirname(tested), 'kv')));
@@ -111,7 +111,7 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     const { store, built } = inNewFolder();
     const systems = `--system ${built('neverSyncs', 'readsLess', 'asksWhy')} --baseline ${built('neverSyncs')}`;
     const words = `hunt ${systems} ${load} --nemesis none --seed 1 --seeds 1 --json --store ${store}`;
-    const { coverage, page } = JSON.parse((await startBallotproof(...words.split(' ')).ended).stdout);
+    const { coverage, page } = JSON.parse((await callBallotproof(...words.split(' '))).stdout);
     expect(coverage.changes[0].functions).toEqual([
       { name: 'load', isNew: false, state: 'ran', runs: 2 }, // the calm run counts too
       { name: 'never_called', isNew: false, state: 'untested', runs: 0 },
@@ -162,6 +162,6 @@ test.for([
     return join(folder, 'kv.yaml');
   });
   const words = `hunt --system ${tested} --baseline ${baseline} --environment sim --seed 1 --seeds 1 --no-explain`;
-  const { stdout, stderr } = await startBallotproof(...words.split(' '), '--store', store).ended;
+  const { stdout, stderr } = await callBallotproof(...words.split(' '), '--store', store);
   expect(summaryOf(stdout), stderr).toMatch(expected);
 });

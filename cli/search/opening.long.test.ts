@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { interruptAt, startBallotproof } from '../testing/start-ballotproof.ts';
 import { type TinyStore, tinyStore } from '../testing/tiny-store.ts';
 
 /** A correct store that keeps its files in `folder`, and starts after a role without clients. */
@@ -22,14 +22,10 @@ describe('a hunt with a baseline', { tags: ['simulator', 'cc'], timeout: 600_000
     using store = tinyStore();
     const builds = ['--system', built(store, 'new', '{data}/v2'), '--baseline', built(store, 'old', '{data}/v1')];
     const options = '--environment sim --seed 1 --seeds 1 --workers 1 --no-explain --json'.split(' ');
-    const { child, ended } = startBallotproof('hunt', ...builds, ...options, '--store', `${store.folder}/store`);
+    const started = startBallotproof('hunt', ...builds, ...options, '--store', `${store.folder}/store`);
     // The comparison would take ten more runs. A failure that has been announced has to outlast an interrupt.
-    let said = '';
-    child.stderr?.on('data', (text: Buffer | string) => {
-      said += String(text);
-      if (said.includes('has failed') && !child.killed) child.kill('SIGINT');
-    });
-    const { stdout, stderr } = await ended;
+    interruptAt(started, /has failed/);
+    const { stdout, stderr } = await started.ended;
     const report = JSON.parse(stdout);
     expect(report, stderr).toMatchObject({ runs: { invalid: 1 }, baselineData: { state: 'lost' } });
     expect(report.failures[0].sentence).toMatch(/^On the baseline's data: /);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { architectureText, unwrapped } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 
 const source = join(import.meta.dirname, '../testing/compacting-store.c');
 const other = process.arch === 'x64' ? 'arm64' : 'x64';
@@ -15,7 +15,7 @@ describe('a failure from another architecture', { tags: ['simulator', 'python3',
   const folder = suiteFolder('ballotproof-travel-');
   const [there, here] = [join(folder, 'there'), join(folder, 'here')];
   const copy = join(here, 'failure');
-  const call = (words: string) => startBallotproof(...words.split(' '), '--store', join(here, 'store')).ended;
+  const call = (words: string) => callBallotproof(...words.split(' '), '--store', join(here, 'store'));
   const build = (into: string, ...flags: readonly string[]): void => {
     const clients = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';
     mkdirSync(into, { recursive: true });
@@ -28,7 +28,7 @@ describe('a failure from another architecture', { tags: ['simulator', 'python3',
     const faults = '--nemesis crash --when any --episodes burst@crash-after@truncate|data/journal|compact|serve|main';
     const load = '--nemesis-interval 0.3 --time-limit 1 --rate 40 --concurrency 2 --seed 1';
     const words = `run register --system ${there}/kv.yaml --environment sim ${faults} ${load} --store ${there}/store`;
-    await startBallotproof(...words.split(' ')).ended;
+    await callBallotproof(...words.split(' '));
     cpSync(join(there, 'store/latest'), copy, { recursive: true, dereference: true });
     rmSync(there, { recursive: true });
     const path = join(copy, 'simulation.json');

@@ -5,6 +5,7 @@ import { StoreFull } from '#foundation';
 import { runAndReport, type TestRunner } from '#harness/run';
 import { type HuntedSystem, withTestFiles } from '#harness/search';
 import { loadSystem } from '#systems';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { type CompactingStore, compactingStore } from '../testing/compacting-store.ts';
 
 describe('the test file of a hunt', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000 }, () => {
@@ -12,7 +13,7 @@ describe('the test file of a hunt', { tags: ['simulator', 'python3', 'cc'], time
   let hunt: Readonly<{ report: HuntedSystem; stderr: string; path: string; text: string }>;
   const definition = (): string => join(store.folder, 'compacting.yaml');
   beforeAll(async () => {
-    store = compactingStore();
+    store = compactingStore(callBallotproof);
     const faults = '--when function=save_values --nemesis crash --nemesis-interval 0.31 --rate 40 --concurrency 2';
     const words = `--environment sim ${faults} --seed 1 --workers 1 --json`.split(' ');
     const { stdout, stderr } = await store.call('hunt', '--system', definition(), ...words);

@@ -51,7 +51,7 @@ describe('hunt', () => {
 describe('replay', () => {
   test('reproduces a stored simulator run byte for byte, and reports differences', async () => {
     const shape = ['--environment', 'sim', '--nodes', '3', '--seed', '5', '--nemesis', 'kill', '--time-limit', '5'];
-    await run('run', 'register', ...shape, '--nemesis-interval', '4', '--store', store);
+    await run('run', 'register', ...shape, '--nemesis-interval', '4', '--rate', '20', '--store', store);
     const stored = join(store, 'latest');
     const same = await run('replay', stored);
     expect([same.status, same.stdout]).toEqual([0, expect.stringContaining('As recorded: the same history')]);

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { shellQuoted, unwrapped } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import type { HuntedSystem } from '#harness/search';
-import { startBallotproof } from '../testing/start-ballotproof.ts';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 
 const server = shellQuoted(join(import.meta.dirname, '../../examples/systems/my-kv/server.py'));
 
@@ -18,7 +18,7 @@ function withDefinition(keys: object) {
     JSON.stringify({ process: `exec python3 ${server} {node} {port} {nodes} {data}`, nodes: 3, register, ...keys }),
   );
   const call = (words: string) =>
-    startBallotproof(...words.split(' '), '--system', file, '--environment', 'sim', '--store', store).ended;
+    callBallotproof(...words.split(' '), '--system', file, '--environment', 'sim', '--store', store);
   return { store, call };
 }
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { runCommand } from '#harness/nightly';
+import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { compactingStore } from '../testing/compacting-store.ts';
 import { tinyStore } from '../testing/tiny-store.ts';
 
@@ -16,7 +17,7 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
   };
 
   test('fails on the bug, passes on the fix, and is unknown if its function has another name', async () => {
-    using store = compactingStore();
+    using store = compactingStore(callBallotproof);
     const path = written(store.folder, 'function=save_values');
     const on = async (build: string): Promise<string> => {
       const { status, stdout } = await store.call('retest', path, '--set', `build=${build}`, '--seeds', '1');
@@ -34,7 +35,7 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
   });
 
   test('follows a call whose function was inlined', async () => {
-    using store = compactingStore();
+    using store = compactingStore(callBallotproof);
     const path = written(store.folder, 'write of data/journal in put < append < serve < main');
     const { stdout } = await store.call('retest', path, '--set', 'build=fixed', '--seeds', '1');
     expect(unwrapped(stdout)).toMatch(
@@ -43,7 +44,7 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
   });
 
   test('is unknown if no run enters a function that it records, unless the build lacks that', async () => {
-    using store = compactingStore();
+    using store = compactingStore(callBallotproof);
     const reaching = async (code: string): Promise<string> => {
       const path = written(store.folder, 'function=save_values');
       appendFileSync(path, `reached: { code: [${code}] }\n`);
@@ -54,7 +55,7 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
   });
 
   test('goes on without a step that provokes a known bug, unless it records that bug', async () => {
-    using store = tinyStore();
+    using store = tinyStore(callBallotproof);
     const path = join(store.folder, 'test.yaml');
     const definition = store.build('project', ['crashesAtStart']);
     writeFileSync(path, `system: ${definition}\nrounds: 1\nsteps: [pause, { fault: kill, afterHeal: true }]\n`);
@@ -68,7 +69,7 @@ describe('a test file', { tags: ['simulator', 'python3', 'cc'], timeout: 300_000
   });
 
   test('gives a night its finding', async ({ signal }) => {
-    using store = compactingStore();
+    using store = compactingStore(callBallotproof);
     const command = `retest ${written(store.folder, 'function=save_values')}`;
     const request = { command, seed: 1, store: join(store.folder, 'night'), known: [], timeLimitMs: 240_000, signal };
     expect(await runCommand(request)).toMatchObject({

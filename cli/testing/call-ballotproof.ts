@@ -3,13 +3,14 @@ import { main } from '../main.ts';
 import type { Ended } from './start-ballotproof.ts';
 
 /**
- * Runs a command line in this process and returns what it printed. It gives the same result as `startBallotproof`, without the process
- * startup time. Commands that react to signals need the latter, and long simulations run faster there, from bundles.
+ * Runs a command line in this process and returns what it printed. It gives the same result as `startBallotproof`, and saves about a
+ * second of CPU time, because its code is loaded and its supervisor is warm. Commands need a process of their own if they get signals, run
+ * side by side, or load a module that has changed. Long simulations of the built-in node run faster there, from bundles.
  */
 export async function callBallotproof(...args: readonly string[]): Promise<Ended> {
   using stdout = captured(process.stdout);
   using stderr = captured(process.stderr);
-  const status = await main(args);
+  const status = await main(args, { hasNext: true });
   const ended = { status, stdout: stdout.text(), stderr: stderr.text() };
   // The evidence of a failed test has this command too.
   channel('test-command').publish({ ...ended, line: `ballotproof ${args.join(' ')}`, status: `status ${status}` });

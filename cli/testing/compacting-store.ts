@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Ended, startBallotproof } from './start-ballotproof.ts';
+import { type Call, type Ended, spawnBallotproof } from './start-ballotproof.ts';
 
 export type CompactingStore = Disposable &
   Readonly<{
@@ -18,7 +18,7 @@ export type CompactingStore = Disposable &
 const builds = { buggy: [], fixed: ['-DFIXED'], renamed: ['-Dsave_values=save_all'], late: ['-DFIXED', '-DLATE_EXIT'] };
 
 /** Builds compacting-store.c in a folder of its own. `--set build=NAME` chooses among the builds. */
-export function compactingStore(): CompactingStore {
+export function compactingStore(command: Call = spawnBallotproof): CompactingStore {
   const folder = mkdtempSync(join(tmpdir(), 'ballotproof-places-'));
   const [store, definition] = [join(folder, 'store'), join(folder, 'compacting.yaml')];
   const source = join(import.meta.dirname, 'compacting-store.c');
@@ -29,7 +29,7 @@ export function compactingStore(): CompactingStore {
     definition,
     `nodes: 1\nprocess: exec ./{build} {port} {data}\nsettings: { build: buggy }\n${clients}\n`,
   );
-  const call = (...words: readonly string[]): Promise<Ended> => startBallotproof(...words, '--store', store).ended;
+  const call = (...words: readonly string[]): Promise<Ended> => command(...words, '--store', store);
   const usual = 'run register --environment sim --seed 1 --time-limit 1 --nemesis-interval 0.3 --rate 40';
   return {
     folder,

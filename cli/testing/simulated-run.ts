@@ -9,12 +9,12 @@ const never = new AbortController().signal;
 /** Findings about the machine that runs the simulator, not about the simulated system. */
 const rowsOfTheMachine = ['recorder lag past its bound', "the host's clock moved"];
 
-/** Executes a scenario in the simulator, with seed 1 by default. The files are removed after the test. */
+/** Executes a scenario in the simulator, with seed 1 by default. Without a `store`, the files are removed after the test. */
 export async function simulatedRun(
   scenario: string,
   options: Partial<AskedPaxosRun>,
+  store: string = testFolder('simulated-run-'),
 ): Promise<Readonly<{ judgement: Judgement; files: RunFiles }>> {
-  const store = testFolder('simulated-run-');
   const plan = preparePaxosRun(scenario, { environment: 'sim', seed: '1', ...options });
   return executeRun(paxosTest(plan), { store, stop: never, abandon: never });
 }

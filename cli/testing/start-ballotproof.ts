@@ -4,6 +4,9 @@ import { join } from 'node:path';
 /** The exit status and the output of the command. */
 export type Ended = Readonly<{ status: number | null; stdout: string; stderr: string }>;
 
+/** Runs a command to its end. */
+export type Call = (...args: readonly string[]) => Promise<Ended>;
+
 /** A running command. */
 export type Started = Readonly<{ child: ChildProcess; ended: Promise<Ended> }>;
 
@@ -22,4 +25,16 @@ export function startBallotproof(...args: readonly string[]): Started {
   });
   const ended = new Promise<Ended>((resolve) => child.on('close', (status) => resolve({ status, stdout, stderr })));
   return { child, ended };
+}
+
+/** Runs a command to its end in its own process. */
+export const spawnBallotproof: Call = (...args) => startBallotproof(...args).ended;
+
+/** Interrupts a command once, as soon as all that it has written to stderr matches `progress`. */
+export function interruptAt({ child }: Started, progress: RegExp): void {
+  let stderr = '';
+  child.stderr?.on('data', (chunk) => {
+    stderr += String(chunk);
+    if (!child.killed && progress.test(stderr)) child.kill('SIGINT');
+  });
 }

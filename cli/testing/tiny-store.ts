@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Ended, startBallotproof } from './start-ballotproof.ts';
+import { type Call, type Ended, spawnBallotproof } from './start-ballotproof.ts';
 
 /** Each bug has a trigger of its own, so a build may have any of them together. */
 const switches = {
@@ -31,12 +31,12 @@ export type TinyStore = Disposable &
   }>;
 
 /** A temporary folder for builds of tiny-store.c, which is cheap to simulate. A test needs the tags `simulator` and `cc`. */
-export function tinyStore(): TinyStore {
+export function tinyStore(call: Call = spawnBallotproof): TinyStore {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'ballotproof-tiny-')));
   return {
     folder,
     build: (name, bugs, lines = '') => build(join(folder, name), bugs, lines),
-    call: (...words) => startBallotproof(...words, '--store', join(folder, 'store')).ended,
+    call: (...words) => call(...words, '--store', join(folder, 'store')),
     [Symbol.dispose]: () => rmSync(folder, { recursive: true }),
   };
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
-import { startBallotproof } from '../../cli/testing/start-ballotproof.ts';
+import { callBallotproof } from '../../cli/testing/call-ballotproof.ts';
 import { python } from '../../harness/cluster/simulated/testing/simulate.ts';
 
 const folder = suiteFolder('ballotproof-roles-');
@@ -15,7 +15,7 @@ const stored = (name: string): string => join(folder, 'latest', name);
 async function run(file: string, text: string, options: string): Promise<string> {
   writeFileSync(join(folder, file), text);
   const words = `run --environment sim --seed 1 --rate 10 --nemesis-interval 2 --time-limit 4 ${options}`.split(' ');
-  const { stdout, stderr } = await startBallotproof(...words, '--system', join(folder, file), '--store', folder).ended;
+  const { stdout, stderr } = await callBallotproof(...words, '--system', join(folder, file), '--store', folder);
   return `${unwrapped(stdout)}${stderr}`;
 }
 
@@ -73,7 +73,7 @@ describe('a system of two programs', { tags: ['simulator', 'python3'] }, () => {
     );
     const plan = JSON.parse(readFileSync(stored('plan.json'), 'utf8')) as object;
     writeFileSync(stored('plan.json'), JSON.stringify({ ...plan, roles: undefined, proposers: ['p1'] }));
-    const { stdout, stderr } = await startBallotproof('replay', stored(''), '--store', join(folder, 'again')).ended;
+    const { stdout, stderr } = await callBallotproof('replay', stored(''), '--store', join(folder, 'again'));
     expect(`${stdout}${stderr}`).toContain('the same run');
   });
 

@@ -13,6 +13,10 @@ const asked: AskedPaxosRun = {
   nemesis: 'partition,kill',
 };
 
+/** Most mistakes show without faults, or in the first window. */
+const calm = { nemesis: 'none', timeLimit: '2' };
+const oneWindow = (nemesis: string): Partial<AskedPaxosRun> => ({ nemesis, timeLimit: '5' });
+
 const smallest = { kind: 'cardinality', phase1: 1, classic: 1, fast: 1 } as const;
 
 /** Each breaks one part of the harness. The nodes are correct, so the run shows nothing about them. */
@@ -23,47 +27,50 @@ const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string, P
   ],
   'nothing is sent twice': [{ connect: clients.neverResend() }, 'should have been sent more than once'],
   'a retry gets a new number': [{ connect: clients.renumberResends() }, 'commands that are missing from the history'],
-  'two keys are one': [{ connect: clients.mergeKeys() }, 'reached the nodes with different contents'],
+  'two keys are one': [{ connect: clients.mergeKeys() }, 'reached the nodes with different contents', calm],
   'reads come from a cache of the clients': [
     { connect: clients.cacheReads() },
     'succeeded without having reached a node',
+    calm,
   ],
-  'answers are mixed up': [{ connect: clients.mixAnswers() }, 'with an answer that no node gave'],
+  'answers are mixed up': [{ connect: clients.mixAnswers() }, 'with an answer that no node gave', calm],
   'rejections are reported as successes': [{ connect: clients.ignoreRejections() }, 'with an answer that no node gave'],
-  'all clients speak to one node': [{ connect: clients.oneNode }, 'reached different nodes than recorded'],
+  'all clients speak to one node': [{ connect: clients.oneNode }, 'reached different nodes than recorded', calm],
   'clients do not wait for their answers': [
     { connect: clients.impatient },
     'ms timeout, starting with operation',
-    { nemesis: 'none', timeLimit: '2' },
+    calm,
   ],
   'links are cut in one direction only': [
     { fault: (fault) => oneDirection(fault) },
     'window 1 (partition) is recorded as active, but',
-    { nemesis: 'partition:halves' },
+    oneWindow('partition:halves'),
   ],
   'the leader is always n1': [
     { status: (report) => ({ ...report, leads: report.node === 'n1' }) },
     'is recorded as a fault on the leader n1, but',
     { nemesis: 'kill@leader' },
   ],
-  'killed nodes go on': [{ fault: () => null }, 'is recorded as active, but', { nemesis: 'kill' }],
-  'paused nodes go on': [{ fault: () => null }, 'kept working', { nemesis: 'pause' }],
+  'killed nodes go on': [{ fault: () => null }, 'is recorded as active, but', oneWindow('kill')],
+  'paused nodes go on': [{ fault: () => null }, 'kept working', oneWindow('pause')],
   'messages do not suffer on bad links': [
     { fault: () => null },
     'the messages on its links were not affected',
     { nemesis: 'link:loss,link:delay' },
   ],
   'faults are not healed': [{ heals: false }, 'is recorded as healed, but', { nemesis: 'kill@one,pause@one' }],
-  'all digests are the same': [{ digest: () => 'abc' }, 'that does not match its log'],
+  'all digests are the same': [{ digest: () => 'abc' }, 'that does not match its log', calm],
   'nodes are started with quorums that are too small': [
     { nodes: (plan) => ({ ...plan, unsafeQuorums: true, quorums: { ...smallest, nodes: plan.nodes.length } }) },
     'was started with',
+    calm,
   ],
   'nodes are started with other reads': [
     { nodes: (plan) => ({ ...plan, reads: 'index' }) },
     'was started with --reads index instead of log',
+    calm,
   ],
-  'fast rounds are never begun': [{ nodes: withoutFastRounds }, 'fast rounds are on'],
+  'fast rounds are never begun': [{ nodes: withoutFastRounds }, 'fast rounds are on', calm],
 };
 
 describe('a broken harness never yields a verdict', () => {
@@ -73,6 +80,13 @@ describe('a broken harness never yields a verdict', () => {
     expect(judgement.findings.map((finding) => finding.sentence).join('\n')).toContain(sentence);
   });
 });
+
+test.each([calm, oneWindow('kill')])(
+  'with a sound harness, a run with %j is long enough to be valid',
+  async (options) => {
+    expect((await sabotagedRun('register', { ...asked, ...options })).judgement.verdict).toBe('valid');
+  },
+);
 
 function withoutFastRounds<Plan extends Parameters<NonNullable<Sabotage['nodes']>>[0]>(plan: Plan): Plan {
   const { quorums } = plan;

@@ -1,13 +1,33 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Op } from '#checker';
+import { suiteFolder, testFolder } from '#foundation/testing';
+import { runFiles } from '#harness/stored';
 import { readRun } from '#systems';
 import { simulatedRun } from '../../../cli/testing/simulated-run.ts';
 import { writeReport } from '../write-report.ts';
 import { findBrowser } from './testing/find-browser.ts';
 import { unlabelledBars } from './testing/unlabelled-bars.ts';
+
+type Run = Awaited<ReturnType<typeof simulatedRun>>;
+
+const store = suiteFolder('report-page-');
+
+/** Makes a run for the first test that asks for it. Each test gets a copy, which it may change. */
+function recorded(options: Parameters<typeof simulatedRun>[1]): () => Promise<Run> {
+  let run: Promise<Run> | undefined;
+  return async () => {
+    const { judgement, files } = await (run ??= simulatedRun('register', options, store));
+    const copy = testFolder('report-page-');
+    cpSync(files.directory, copy, { recursive: true });
+    return { judgement, files: runFiles(copy) };
+  };
+}
+
+const validRun = recorded({ timeLimit: '10', nemesis: 'kill' });
+const staleRun = recorded({ reads: 'local', nemesis: 'partition', timeLimit: '20' });
 
 describe('the page of a run', { tags: ['chromium'] }, () => {
   let browser: Browser;
@@ -35,8 +55,9 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
     if (complaints.length > 0) throw new Error(`the page complained: ${complaints.join('; ')}`);
   });
 
-  async function openRun(...run: Parameters<typeof simulatedRun>): Promise<string> {
-    const { judgement, files } = await simulatedRun(...run);
+  const openRun = async (...run: Parameters<typeof simulatedRun>): Promise<string> => open(await simulatedRun(...run));
+
+  async function open({ judgement, files }: Run): Promise<string> {
     await writeReport(readRun(files), judgement, null);
     await page.goto(`file://${files.report.html}`);
     // the script draws before the next frame, which a busy machine may delay
@@ -48,7 +69,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
   const inView = async (): Promise<number> => Number.parseInt(await countText(), 10);
 
   test('of a valid run shows all operations, and can filter them', async () => {
-    expect(await openRun('register', { timeLimit: '30' })).toBe('valid');
+    expect(await open(await validRun())).toBe('valid');
     expect(await page.locator('h1').innerText()).toMatch(/^VALID all guarantees held/);
     const all = await inView();
     expect(all).toBeGreaterThan(1000);
@@ -61,12 +82,10 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
   });
 
   test('plots the costs on the time axis of the chart, and zooms them with it', async () => {
-    const { judgement, files } = await simulatedRun('register', { timeLimit: '10', nemesis: 'kill' });
+    const { judgement, files } = await validRun();
     const series = [{ kind: 'dials', node: 'n1', peer: 'n2', values: [0, 0, 9, 0] }];
     writeFileSync(files.costs, JSON.stringify({ version: 1, stepMs: 1000, series }));
-    await writeReport(readRun(files), judgement, null);
-    await page.goto(`file://${files.report.html}`);
-    await page.locator('#count', { hasText: /\d/ }).waitFor();
+    await open({ judgement, files });
     const [chart, plot] = [await page.locator('#chart').boundingBox(), await page.locator('.cost svg').boundingBox()];
     expect(plot).toMatchObject({ x: Number(chart?.x) + 68, width: Number(chart?.width) - 72 });
     const spanMs = async (): Promise<number> =>
@@ -77,7 +96,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
   });
 
   test('can be used with the keyboard and with a pointer', async () => {
-    await openRun('register', { timeLimit: '10', nemesis: 'kill' });
+    await open(await validRun());
     const all = await inView();
     await page.locator('#chart').focus();
     await page.keyboard.press('+');
@@ -96,7 +115,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
   });
 
   test('of an invalid run begins with the offending operations', async () => {
-    const verdict = await openRun('register', { reads: 'local', nemesis: 'partition', timeLimit: '20' });
+    const verdict = await open(await staleRun());
     expect(verdict).toBe('invalid');
     expect(await page.locator('svg.timeline, svg .timeline').count()).toBeGreaterThan(0);
     expect(await page.locator('#rows tr.blamed').count()).toBeGreaterThanOrEqual(2);
@@ -108,7 +127,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
     await page.addInitScript(`
       window.written = [];
       CanvasRenderingContext2D.prototype.fillText = (text) => window.written.push(text);`);
-    await openRun('register', { timeLimit: '10', nemesis: 'pause', nemesisInterval: '0.3' });
+    await openRun('register', { timeLimit: '10', nemesis: 'pause', nemesisInterval: '0.3', rate: '20' });
     const written = await page.evaluate<readonly string[]>('window.written');
     expect(written).toEqual(
       expect.arrayContaining([
@@ -160,7 +179,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
   });
 
   test('escapes user input, however long it is', async () => {
-    const { judgement, files } = await simulatedRun('register', { timeLimit: '10', nemesis: 'none' });
+    const { judgement, files } = await validRun();
     const evil = '</script><img src=x onerror=alert(1)><script>alert(2)</script>\u202e';
     const ops = [evil, 'x'.repeat(1_000_000)].flatMap((value, place): Op[] => [
       { index: 2 * place, process: place, type: 'invoke', f: 'write', key: evil, value, timeNs: place * 1e9 },
@@ -177,11 +196,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
   });
 
   test('opens the logs at the violation, filters them, and shows their markup as text', async () => {
-    const { judgement, files } = await simulatedRun('register', {
-      reads: 'local',
-      nemesis: 'partition',
-      timeLimit: '20',
-    });
+    const { judgement, files } = await staleRun();
     const lines = Array.from({ length: 3000 }, (_, at) => `</script><img src=x onerror=alert(1)> line ${1000 + at}\n`);
     const marks = lines.map((line, at) => [(at + 1) * line.length, at * 10]);
     writeFileSync(join(files.nodes, 'n1/node.log'), lines.join(''));
@@ -206,7 +221,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
 
   test('fits a narrow window', async () => {
     await page.setViewportSize({ width: 400, height: 800 });
-    await openRun('register', { timeLimit: '10', nemesis: 'kill' });
+    await open(await validRun());
     const widths = await page.evaluate('[document.documentElement.scrollWidth, document.documentElement.clientWidth]');
     expect(widths).toEqual([400, 400]);
   });

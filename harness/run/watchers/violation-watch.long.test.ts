@@ -7,7 +7,8 @@ import { testFolder } from '#foundation/testing';
 import { knownVariable } from '#harness/nightly/testing';
 import type { HuntedSystem } from '#harness/search';
 import { readPlan, readSimulationRecord, runFiles } from '#harness/stored';
-import { startBallotproof } from '../../../cli/testing/start-ballotproof.ts';
+import { callBallotproof } from '../../../cli/testing/call-ballotproof.ts';
+import { spawnBallotproof } from '../../../cli/testing/start-ballotproof.ts';
 
 /** The node runs `script` after 5 s. The clients keep the data. The reads of the set lack its first element for a while. */
 function system({ script = 'true', keptWrites = 1e6, takenWrites = 1e6, answers = 1e6 }) {
@@ -35,8 +36,8 @@ function system({ script = 'true', keptWrites = 1e6, takenWrites = 1e6, answers 
        workloads: { register: () => ({ perform: register }), set: () => ({ perform: set }) },
      };`,
   );
-  const call = async (words: string) => {
-    const { stdout } = await startBallotproof(...words.split(' '), '--store', store).ended;
+  const call = async (words: string, command = callBallotproof) => {
+    const { stdout } = await command(...words.split(' '), '--store', store);
     const files = runFiles(join(store, 'latest'));
     const seconds = ((await readHistory(files.history)).ops.at(-1)?.timeNs ?? 0) / 1e9;
     return {
@@ -101,7 +102,8 @@ describe('a run that ends at its first violation', { tags: ['simulator'] }, () =
     const refusing = "f === 'write' && ++writes > 10 && writes % 4 > 0 ? Promise.reject(new Error('busy')) : $&";
     const text = readFileSync(file, 'utf8').replace('++writes > 10 || ', '');
     writeFileSync(file, text.replace("f === 'write'", refusing));
-    const { stdout } = await call(`retest ${join(store, 'latest')} --seeds 1 --workers 1`);
+    // This process has loaded the module before its change.
+    const { stdout } = await call(`retest ${join(store, 'latest')} --seeds 1 --workers 1`, spawnBallotproof);
     expect(unwrapped(stdout)).toMatch(/^UNKNOWN: .*"write" succeeded \d+ times before, and only/);
   });
 
