@@ -70,7 +70,7 @@ async function audited(
   });
   const paths = await definedClaims(
     definitionWith(claims),
-    { ...equalNodes([]), ...upgradePlan({ ...equalNodes([...proposers, ...nodes]), proposers }) },
+    { ...equalNodes([]), ...upgradePlan({ ...equalNodes([...proposers, ...nodes]), proposers, schedule: [] }) },
     { TOKEN: 'hunter2hunter2' },
   ).claims?.collect(outputs, directory);
   const files = outputs.map(({ node }) => ({

@@ -14,7 +14,8 @@ function filesWith(text: string): readonly string[] {
 }
 
 test('only the reader names the file of results', () => {
-  expect(filesWith('results.json')).toEqual(['stored-results.ts']);
+  // The archive of the action imports nothing, and only asks whether the file exists.
+  expect(filesWith('results.json')).toEqual(['ci-archive.mjs', 'stored-results.ts']);
 });
 
 test('only the code that packs a run gets the path of that file', () => {

@@ -158,7 +158,10 @@ test('each report offers to replay and to retest a failure on real nodes', () =>
     readFileSync(join(import.meta.dirname, '../../testdata/run-version-1/plan.json'), 'utf8'),
   ) as object;
   mkdirSync(real.directory);
-  writeFileSync(real.plan, JSON.stringify({ ...plan, environment: 'docker', system: { source: 'kv.yaml' } }));
+  writeFileSync(
+    real.plan,
+    JSON.stringify({ ...plan, environment: 'docker', system: { source: 'kv.yaml', alarms: [] } }),
+  );
   const summary = summarize(
     failed.slice(0, 1).map((record) => ({ ...record, directory: 'tries/real' })),
     0,

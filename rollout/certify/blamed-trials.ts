@@ -72,7 +72,7 @@ function withClearance(blame: Blame, trial: Trial, runsOfToday: readonly Trial[]
   if (worse !== undefined)
     return stillCounts(`because a run with them had a worse failure: ${worse.sentence.replace(/\.$/, '')}`);
   if (trial.hasOnlyCrashes !== true) return stillCounts('because only a crash is no objection to a change');
-  if (trial.violations?.some(({ place = null }) => place === null) === true)
+  if (trial.violations?.some(({ place }) => place === null) === true)
     return stillCounts('because crashes without a stack or a message cannot be told apart');
   // One function may have two bugs, and all runs have the same build.
   const newLine = trial.crashLines?.find((line) => !runsOfToday.some((run) => run.crashLines?.includes(line)));

@@ -88,7 +88,7 @@ export class HuntEnding implements Disposable {
   /** Stores the findings, if they have changed. Call it before a failure is announced. */
   save(): void {
     const report = this.#report([{ id: 'cancelled', sentence: 'the hunt has not reached its end' }]);
-    const findings = report.failures.flatMap(({ violations = [] }) => violations);
+    const findings = report.failures.flatMap(({ violations }) => violations);
     const state = JSON.stringify([
       findings,
       report.failures.map((one) => one.explanations.length),

@@ -5,7 +5,7 @@ import { violationOfKind } from '../../judge/failure/testing/violation-of-kind.t
 import type { Failed } from '../explain/experimenter.ts';
 import { pairPlans, wholePlan } from './pair-plans.ts';
 
-const fields: Partial<RunPlan> = { seed: 1, schedule: scheduleOf([]), nemesisIntervalMs: 1000 };
+const fields: Partial<RunPlan> = { seed: 1, schedule: scheduleOf([]), nemesisIntervalMs: 1000, declaredFaults: [] };
 const plan = fields as RunPlan;
 
 test('a failure without faults has one series, whose runs have new seeds and may excuse it', () => {
