@@ -1,14 +1,10 @@
 // The parts of the quorum algebra that the other folders of this project use. Programs import `index.ts`.
-export { assertMeaningful, type CardinalitySetting, QuorumSettingError, settingText } from './cardinality.ts';
+export { type CardinalitySetting, QuorumSettingError, settingText } from './cardinality.ts';
 export { changeSteps, pickNeededBy } from './change/change-steps.ts';
 export { type Procedure, type ProcedureStep, procedureSteps } from './change/procedure-steps.ts';
-export {
-  availability,
-  availabilityOfWrites,
-  type FailureProbabilities,
-} from './costs/availability.ts';
+export { availability, availabilityOfWrites } from './costs/availability.ts';
 export { collisionProbability } from './costs/collision-probability.ts';
-export { type CrashTolerance, crashTolerance, smallestBlockingSet } from './costs/crash-tolerance.ts';
+export { type CrashTolerance, crashTolerance } from './costs/crash-tolerance.ts';
 export { type DelaysMs, expectedLatencies, type Geography, type Latency } from './costs/latency.ts';
 export { type MessageCosts, messageCosts } from './costs/message-costs.ts';
 export { dominatedBy, paretoSettings, safeSettings } from './costs/pareto-settings.ts';
@@ -17,7 +13,6 @@ export { expectedWaitingTimes } from './costs/waiting-time.ts';
 export { type WriteCase, type WriteNeeds, writesSurvive, writesTest } from './costs/writes-survive.ts';
 export { stoppedWithout, writesStoppedWithout } from './costs/zone-losses.ts';
 export type {
-  ChosenValue,
   Contender,
   Counterexample,
   CounterexampleRound,
@@ -32,24 +27,17 @@ export {
   type QuorumTest,
   withFrontNodes,
 } from './family.ts';
-export {
-  fromLamport,
-  type LamportSetting,
-  largestClassicCrashes,
-  largestFastCrashes,
-  toLamport,
-} from './lamport.ts';
+export { fromLamport, largestClassicCrashes, largestFastCrashes, toLamport } from './lamport.ts';
 export type { Picks, QuorumModel, Rounds, Settable } from './model.ts';
 export { nearestSafeSettings, smallestClassic, smallestFast } from './nearest-safe-settings.ts';
 export { nearestSafeSystem } from './nearest-safe-system.ts';
 export { fullNodeSet, type NodeSet, nodeSetNodesMax, nodeSetSize } from './node-set.ts';
 export { looksLikeSetting, parseSetting } from './parse-setting.ts';
 export { quorumObjection } from './quorum-objection.ts';
-export { type CrashesSurvived, checkSetting, type QuorumReport, type QuorumRequirement } from './requirement.ts';
+export { checkSetting } from './requirement.ts';
 export { asListed } from './safety/as-listed.ts';
 export { closestQuorums } from './safety/closest-quorums.ts';
 export {
-  disjointFastQuorums,
   disjointPhase1Quorums,
   type ExaminedRequirement,
   examineQuorums,
@@ -59,7 +47,7 @@ export {
 export { examineRounds, type RoundPair, type RoundsExamination } from './safety/examine-rounds.ts';
 export { minimalSets } from './safety/minimal-sets.ts';
 export { passThrough } from './safety/pass-through.ts';
-export type { QuorumPhase, QuorumSide } from './safety/quorum-side.ts';
+export type { QuorumPhase } from './safety/quorum-side.ts';
 export { examineSideBySide, type MissedPick, type SideBySide, safetySideBySide } from './safety/side-by-side.ts';
 export type { ExaminationLimits } from './safety/smallest-meeting.ts';
 export { whyUnsettable } from './settable.ts';
@@ -71,20 +59,11 @@ export { membersOf, nodeNames, nodeSetOf } from './systems/nodes.ts';
 export { nodesOfBoth, overNodes } from './systems/over-nodes.ts';
 export { parseQuorumSystem, parseRoundFamilies } from './systems/parse-quorum-system.ts';
 export { quorumFamily } from './systems/quorum-family.ts';
-export type {
-  CardinalitySystem,
-  ExplicitSystem,
-  GridSystem,
-  GroupSystem,
-  QuorumSystem,
-  WeightedSystem,
-  ZoneRule,
-  ZoneSystem,
-} from './systems/system.ts';
+export type { CardinalitySystem, ExplicitSystem, QuorumSystem, ZoneRule, ZoneSystem } from './systems/system.ts';
 export { systemJson } from './systems/system-json.ts';
 export { systemText } from './systems/system-text.ts';
 export { parseZoneList, type Zone } from './zones.ts';
 export { type MovedServer, movedServers, reusedAddresses } from './zookeeper/moved-servers.ts';
 export { looksLikeZooCfg, parseZooCfg, type ZooCfg } from './zookeeper/parse-zoo-cfg.ts';
 export { type ReconfigRequest, reconfigRequest } from './zookeeper/reconfig-request.ts';
-export { serverId, type ZooKeeperSetting, zooKeeperSetting } from './zookeeper/zookeeper-setting.ts';
+export { serverId, zooKeeperSetting } from './zookeeper/zookeeper-setting.ts';
