@@ -55,6 +55,12 @@ test('a host without a name may be a service that has failed', () => {
   expect(blockedAttempts(traces, inside)).toEqual([]);
 });
 
+test('a service that ends because a connect has timed out shows an attempt', () => {
+  const after = (call: string): readonly (string | null)[] =>
+    targetsOf({ log: `    sock.${call}(sa)\nTimeoutError: timed out\n`, hasFailed: true });
+  expect([after('connect'), after('recv')]).toEqual([[null], []]);
+});
+
 test('a secret in a name is hidden', () => {
   expect(targetsOf({ lookups: ['Zq81xKpw.example.com'] }, { token: 'Zq81xKpw' })).toEqual(['[token].example.com']);
 });

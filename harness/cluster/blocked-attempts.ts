@@ -26,6 +26,8 @@ const ofNoMachine = /^(?:0|127|22[4-9]|23\d|255)\./;
 /** A peer that runs gives none of these errors. */
 const noHost =
   /no route to host|(?:network|host) is unreachable|E(?:HOST|NET)UNREACH|EAI_AGAIN|not known|name resolution|unknown.*host|host not found/i;
+/** With a short timeout, Python gives up before it hears that no host answers. Its traceback names none. */
+const endsInConnect = /\.connect\(.*\n(?: .*\n)?\S+: timed out\s*$/;
 /** The ways in which C, Go, Java, Node, PostgreSQL, curl and shells name a host that they cannot resolve. */
 const unresolved =
   /(?:ENOTFOUND|EAI_AGAIN|lookup|UnknownHostException:|host name|resolve(?: host:)?|bad address|getaddrinfo for) ["']?([\w.-]+)|(?<![\w.-])(?!getaddrinfo)([\w.-]+): (?:Name or service not known|Temporary failure in name)/;
@@ -42,18 +44,22 @@ export function blockedAttempts(
   const own = new Set(inside.names.map((name) => name.toLowerCase()));
   const isOutside = (target: string): boolean =>
     !ofNoMachine.test(target) && !inside.hasAddress(hostOf(target), Number(target.split(':')[1]));
-  const attempts = traces.flatMap(({ service, log, lookups = [], dialled = [] }): readonly BlockedAttempt[] => {
-    const lines = log.split('\n').map((line) => line.slice(0, lineLengthMax));
-    const failures = lines.filter(isNetworkFailure).map((line) => failureIn(line, own));
-    const names = outsideNames([...lookups, ...failures.flatMap((one) => one.name ?? [])], own);
-    const addresses = [...dialled, ...failures.flatMap((one) => one.addresses)].filter(isOutside);
-    const hosts = Map.groupBy([...names, ...addresses], hostOf);
-    const targets = [...hosts.values()].map(([first = '']) => hiddenSecrets(first, secrets));
-    if (targets.length > 0) return targets.map((target) => ({ service, target }));
-    // A service that has ended is the likelier host.
-    const mayBePeer = traces.some((other) => other.service !== service && other.hasFailed === true);
-    return !mayBePeer && failures.some(({ isNameless }) => isNameless) ? [{ service, target: null }] : [];
-  });
+  const attempts = traces.flatMap(
+    ({ service, log, lookups = [], dialled = [], hasFailed = false }): readonly BlockedAttempt[] => {
+      const lines = log.split('\n').map((line) => line.slice(0, lineLengthMax));
+      const failures = lines.filter(isNetworkFailure).map((line) => failureIn(line, own));
+      const names = outsideNames([...lookups, ...failures.flatMap((one) => one.name ?? [])], own);
+      const addresses = [...dialled, ...failures.flatMap((one) => one.addresses)].filter(isOutside);
+      const hosts = Map.groupBy([...names, ...addresses], hostOf);
+      const targets = [...hosts.values()].map(([first = '']) => hiddenSecrets(first, secrets));
+      if (targets.length > 0) return targets.map((target) => ({ service, target }));
+      // A service that has ended is the likelier host.
+      const mayBePeer = traces.some((other) => other.service !== service && other.hasFailed === true);
+      const isNameless =
+        failures.some((one) => one.isNameless) || (hasFailed && endsInConnect.test(log.slice(-lineLengthMax)));
+      return !mayBePeer && isNameless ? [{ service, target: null }] : [];
+    },
+  );
   return attempts.slice(0, attemptsMax);
 }
 

@@ -18,7 +18,10 @@ const exitOf = (node: string, logTail: string, exit: Exit = { code: 1 }): Partia
 /** The verdict, or the reason for `unknown`. */
 function outcome(given: Partial<RunFacts>, attempts = ofApi, ops: readonly Partial<Op>[] = []): string | undefined {
   const seen = factsOfAGoodRun(given);
-  const { facts, found } = discountBlocked({ facts: seen, found: findings(seen) }, attempts, ops as readonly Op[]);
+  const { facts, found } = discountBlocked({ facts: seen, found: findings(seen) }, attempts, {
+    ops: ops as readonly Op[],
+    nodes: ['api', 'db'],
+  });
   const verdict = finalVerdict(facts, found);
   const first = found.find((one) => one.verdict === 'unknown');
   return verdict === 'unknown' && first !== undefined ? reasonIdOf(first) : verdict;
@@ -35,6 +38,8 @@ test.each([
 
 test.each<[string, Partial<RunFacts>]>([
   ['a crash with another error', exitOf('api', 'panic: index out of range')],
+  ['a crash about a refused connection', exitOf('api', 'ConnectionRefusedError: [Errno 111] Connection refused')],
+  ['a crash about a peer', exitOf('api', 'panic: heartbeat to db timed out')],
   ['a fatal signal', exitOf('api', '', { signal: 'SIGSEGV' })],
   ['the exit of another node', exitOf('db', '')],
   [
@@ -51,7 +56,7 @@ test('a crash about a host without a name is a violation only after a fault', ()
 });
 
 test('an attempt that explains nothing is a note', () => {
-  const { found } = discountBlocked({ facts: factsOfAGoodRun({}), found: [] }, ofApi, []);
+  const { found } = discountBlocked({ facts: factsOfAGoodRun({}), found: [] }, ofApi, { ops: [], nodes: [] });
   expect(found).toMatchObject([
     { verdict: 'valid', sentence: expect.stringContaining('api tried to reach pay.example.com') },
   ]);

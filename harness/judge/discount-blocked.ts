@@ -8,21 +8,24 @@ import type { RunFacts } from './run-facts.ts';
 import type { RuleResult } from './verdict-table.ts';
 
 type Judged = Readonly<{ facts: RunFacts; found: readonly RuleResult[] }>;
+type Run = Readonly<{ ops: readonly Op[]; nodes: readonly string[] }>;
 type NodeExit = RunFacts['unexpectedExits'][number];
 
 /**
  * Makes each finding `unknown` that the closed network could explain, and names what was blocked. Many programs only look for updates or
  * send statistics, so wrong data stays a violation, and so does a crash with another cause. Pure.
  */
-export function discountBlocked(judged: Judged, attempts: readonly BlockedAttempt[], ops: readonly Op[]): Judged {
+export function discountBlocked(judged: Judged, attempts: readonly BlockedAttempt[], { ops, nodes }: Run): Judged {
   if (attempts.length === 0) return judged;
   const { facts, found } = judged;
   const hosts = attempts.flatMap(({ target }) => target?.replace(/:\d+$/, '') ?? []);
-  const namesTarget = (text: string): boolean =>
-    text.split(/[^\w.-]+/).some((word) => hosts.includes(word.replace(/\.$/, '')));
+  const namesTarget = (text: string): boolean => wordsIn(text).some((word) => hosts.includes(word));
   const mayBeBlocked = (one: NodeExit): boolean => {
     const { message } = one.crash ?? crashOf(one);
     if (namesTarget(message)) return true;
+    // A closed network refuses no connection, and lets the nodes reach each other.
+    const isPeer = (word: string): boolean => word !== one.node && nodes.includes(word);
+    if (/connection refused|ECONNREFUSED/i.test(message) || wordsIn(message).some(isPeer)) return false;
     // After a fault, a host without a name may have been a killed peer.
     const isCalm = !ops.some(({ process, timeNs }) => typeof process !== 'number' && timeNs <= (one.atNs ?? Infinity));
     if (!attempts.some(({ service, target }) => service === one.node && (target !== null || isCalm))) return false;
@@ -59,6 +62,10 @@ export function discountBlocked(judged: Judged, attempts: readonly BlockedAttemp
     },
     found: [...violations, blocked, ...kept.filter((one) => !violations.includes(one))],
   };
+}
+
+function wordsIn(text: string): readonly string[] {
+  return text.split(/[^\w.-]+/).map((word) => word.replace(/\.$/, ''));
 }
 
 /** The part of the system that needs such a host was not tested. */

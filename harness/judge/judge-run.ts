@@ -147,7 +147,10 @@ export async function judgeRun(
   const ignored = simulation?.ignoredSettings ?? [];
   const blocked = observations?.blocked ?? [];
   const { facts, found } = discountSpoiled(
-    discountBlocked(discountIgnored({ facts: seen, found: ofRules }, ignored, windows), blocked, ops),
+    discountBlocked(discountIgnored({ facts: seen, found: ofRules }, ignored, windows), blocked, {
+      ops,
+      nodes: plan.nodes,
+    }),
     readRunnerRecord(files),
     (ops.at(-1)?.timeNs ?? 0) / 1e6,
   );
