@@ -47,6 +47,8 @@ export type ExternalNodeParts = Readonly<{
 
 /** The engine notices an exit within this time. */
 const exitSeenMs = 2000;
+/** A program that retries a connection seldom pauses for longer. */
+const retrySeenMs = 6000;
 
 /** The driver of a node in an externally defined container. */
 export class ExternalNode implements NodeDriver {
@@ -106,12 +108,20 @@ export class ExternalNode implements NodeDriver {
     );
     if (isSettled && seen.exit === null) return;
     const log = { path: this.files.log, tail: await savedLogTail(this) };
-    const ports = seen.exit === null ? await this.openPorts().catch(() => null) : null;
+    const ports = seen.exit === null ? await this.#lookInside(signal).catch(() => null) : null;
     const failure = { node: this.node, driver: this.kind, ...seen, readyTimeoutMs, ports, log } as const;
     throw (
       system.failedStart?.(failure) ??
       new OperatingError('NODE_NOT_READY', `${this.node} did not start. Read ${log.path}.`)
     );
+  }
+
+  /** The open ports of a node that has not become ready. No agent is in its network yet, and it needs time to see a blocked connection. */
+  async #lookInside(signal: AbortSignal): Promise<readonly number[]> {
+    await this.#network.join();
+    const isWaiting = async (): Promise<boolean> => (await this.#network.unanswered()).length > 0;
+    await waitUntil(isWaiting, { timeoutMs: retrySeenMs, everyMs: 500, signal });
+    return this.openPorts();
   }
 
   get address(): NodeAddress {

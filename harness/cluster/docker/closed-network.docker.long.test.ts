@@ -70,6 +70,15 @@ describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () =
     expect(await objectsOf(runId)).toEqual([]);
   });
 
+  test('are named if a service retries without a word until its start times out', async () => {
+    const { address, port } = await database();
+    const retry = `(function dial() { net.connect(${port}, "${address}").on("error", dial); })()`;
+    const web = { image: await image(), entrypoint: ['node', '-e', retry] };
+    await expect(start({ startSeconds: 1 }, { services: { web } })).rejects.toThrow(
+      `web tried to reach ${address}:${port}`,
+    );
+  });
+
   test('are open if the definition says so', async () => {
     const { address, port, reachedAt } = await database();
     const web = { image: await image(), entrypoint: program([address], port, true) };
