@@ -24,6 +24,8 @@ export type NamedSystem = RolloutTools &
     needsThisMachine: boolean;
     /** Whether `hunt` draws scenarios for a simulator of its own, instead of plans for `run`. */
     huntsScenarios: boolean;
+    /** Whether it is a user's definition that says nothing about quorums, so that it may or may not have any. */
+    isSilentOnQuorums: () => Promise<boolean>;
     /** What its software does with its quorums, and how its nodes get new ones. @throws UsageError if it states no quorums */
     quorums: () => Promise<StatedQuorums & Readonly<{ changeMethod: ChangeMethod }>>;
   }>;
@@ -34,6 +36,7 @@ export function systemNamed(source: string = paxos.name): NamedSystem {
     return {
       ...builtInTools,
       load: async () => paxos,
+      isSilentOnQuorums: async () => false,
       quorums: async () => ({
         model: { rounds: 'owned', settable: 'sizes', catchesUp: true },
         whyNotGiven: () => null,
@@ -44,6 +47,10 @@ export function systemNamed(source: string = paxos.name): NamedSystem {
     };
   return {
     load: async (settled) => systemOf(await loadDefinition(source, { settled })),
+    isSilentOnQuorums: async () => {
+      const { isBundled, definition } = await loadDefinition(source);
+      return isBundled !== true && (definition.quorums ?? definition.quorumModel) === undefined;
+    },
     quorums: async () => {
       const loaded = await loadDefinition(source);
       return { ...statedQuorums(loaded), changeMethod: changeMethodOf(loaded.definition) };

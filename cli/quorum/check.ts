@@ -3,6 +3,7 @@ import { quorumsArgument, zooCfgNamed } from '#definitions';
 import { exitStatus, oneScreen, shellQuoted, UsageError, wholeAnswer, wholeNumber } from '#foundation';
 import type { ExaminationLimits, QuorumExamination, QuorumModel, QuorumSystem } from '#quorums';
 import {
+  type CheckReport,
   checkDetailsText,
   checkReport,
   checkText,
@@ -36,6 +37,11 @@ const safetyStatus: Readonly<Record<QuorumExamination['safety'], number>> = {
  */
 export async function checkCommand(file: string | undefined, options: CheckOptions): Promise<number> {
   const asked = askedQuorums(file, options);
+  const { system, ...ofSizes } = options;
+  // Without a change, the question is about the sizes. The answer says that it is not about this system.
+  if ('kind' in asked && system !== undefined && options.today === undefined)
+    if (await (await import('#systems')).systemNamed(system).isSilentOnQuorums())
+      return checkSystem(asked, await askedModel(ofSizes, file), file, { ...ofSizes, unjudged: system });
   const model = await askedModel(options, file);
   return 'kind' in asked ? checkSystem(asked, model, file, options) : checkRounds(asked, model, options);
 }
@@ -44,12 +50,12 @@ async function checkSystem(
   system: QuorumSystem,
   model: QuorumModel,
   file: string | undefined,
-  options: CheckOptions,
+  options: CheckOptions & Pick<CheckReport, 'unjudged'>,
 ): Promise<number> {
   await refuseUnsettable(system, model, options);
   const circumstances = askedCircumstances(options, [system], model);
   const { today } = circumstances;
-  const report = checkReport(system, circumstances, limitsOf(options));
+  const report = { ...checkReport(system, circumstances, limitsOf(options)), unjudged: options.unjudged };
   const { change, answer } =
     today === null || report.safety !== 'safe'
       ? { change: null, answer: null }
