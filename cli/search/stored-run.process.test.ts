@@ -8,5 +8,5 @@ const stored = join(import.meta.dirname, '../../testdata/run-version-1');
 test('a simulated run of version 0.1.0 is replayed by the rules of today, as another run', async () => {
   const { status, stdout } = await startBallotproof('replay', stored).ended;
   expect(stdout.trimEnd().split('\n').at(-1)).toMatch(/^Not a repetition: another version .*; valid\.$/);
-  expect(status).toBe(0);
+  expect(status).toBe(2);
 });
