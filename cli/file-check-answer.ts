@@ -1,5 +1,5 @@
 import { type ExplanationForms, type FileCheck, noCompleteMethod } from '#checker';
-import { type Answer, remedyPart } from '#foundation';
+import { type Answer, remedyPart, untestedLabel } from '#foundation';
 
 /** The verdict on a history file, with the explanation of a violation. `isDrawn`: a page gets the whole explanation. */
 export function fileCheckAnswer(
@@ -24,7 +24,7 @@ export function fileCheckAnswer(
     [
       { label: 'History', items: file === null ? [] : historySentences(file) },
       {
-        label: 'Not tested',
+        label: untestedLabel,
         items: ['Faults, and the agreement, state and logs of the nodes. A history file does not contain them.'],
       },
       { label: 'To do', items: forms === null || isDrawn ? [] : ['Add --html FILE to see the violation on a page.'] },

@@ -12,7 +12,6 @@ import {
   withShortNames,
 } from '#foundation';
 import {
-  askedFaults,
   evidenceOfCommand,
   evidenceOfVerdict,
   hinderedIn,
@@ -71,11 +70,8 @@ export async function runCommand(
     if (!sendsResults()) return;
     const { judgement, cause, files } = run;
     if (judgement.verdict === 'invalid') recordFindings([...earlier, ...unsortedFindings(run, known)]);
-    const { environment, scenario, nemesis } = test.plan;
-    const offer = system.plan({ ...request, environment }, scenario);
-    const asked = request.nemesis === undefined ? [] : askedFaults(nemesis, test.plan, offer);
     const { ops } = await readHistory(files.history);
-    const shown = evidenceOfCommand({ judgement, violations: cause.violations, ops }, asked);
+    const shown = evidenceOfCommand({ judgement, violations: cause.violations, ops });
     await sendResult({ kind: 'evidence', ...shown });
     if (!sortsFindings || judgement.verdict !== 'invalid') return;
     const carry = carrySighting((directory) => repeatableRun(directory, 'replay'));

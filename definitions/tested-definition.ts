@@ -1,4 +1,4 @@
-import { oneOf, type Secrets, suggestion, UsageError, warnOnce, wholeNumber } from '#foundation';
+import { oneOf, type Secrets, suggestion, UsageError, wholeNumber } from '#foundation';
 import { type FoundNode, imageIn } from '#harness/cluster';
 import { knownBugOf } from '#harness/judge';
 import {
@@ -45,6 +45,7 @@ import { asksForScenes, planRollingChange } from './quorums/plan-rolling-change.
 import { plannedReliance } from './quorums/planned-reliance.ts';
 import { quorumRunOptions } from './quorums/quorum-options.ts';
 import { promisesRecovery, timesOfDefinition } from './recovery-keys.ts';
+import { declaredRoles } from './roles/declared-roles.ts';
 import { planRoles } from './roles/plan-roles.ts';
 import { systemVersion } from './system-version.ts';
 import { customWorkloadsOf, finalCheckOf, ownWorkloadName, ownWorkloadOf } from './workload-definition.ts';
@@ -104,6 +105,8 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
   },
 };
 
+const folderSyncLimit = '"needsFolderSync" (that needs --environment sim)';
+
 /** A definition as the harness plans and runs it. */
 export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
   if (loaded.adapted !== undefined) return loaded.adapted(loaded);
@@ -139,8 +142,6 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
       const { isVirtual } = traitsOf(plan.environment);
       const form = nodeForm(definition, plan.environment, system.image);
       const image = system.image === ownImage ? null : system.image;
-      if (definition.needsFolderSync === true && !isVirtual)
-        warnOnce(name, '"needsFolderSync" has no effect on real nodes; use --environment sim.');
       const unpackedVersion =
         isVirtual && form === 'program' && settings['version'] !== '' ? settings['version'] : undefined;
       const { first } = loaded;
@@ -308,6 +309,11 @@ function planned(
     portOf: (node, word) => cutPort({ definition, ...cluster, form, isVirtual }, node, word),
     actions: actionTargets(definition),
     customFaults: Object.fromEntries(faults.map(([key, fault]) => [key, fault.objection?.(settings) ?? null])),
+    declaredFaults: [
+      ...(declaredRoles(definition).some((role) => role.definition.members) ? ['remove-member', 'replace-member'] : []),
+      ...(definition.upgrade === undefined ? [] : ['upgrade']),
+    ],
+    limits: definition.needsFolderSync === true && !isVirtual ? [folderSyncLimit] : [],
     portableFaults: faults.filter(([, fault]) => fault.needsContainers === false).map(([key]) => key),
     rollsBack: upgradeImage(definition, settings) !== null,
     reliance: plannedReliance(definition, cluster, can),

@@ -3,8 +3,11 @@ import { visibleText } from './visible-text.ts';
 /** The room for the answer of a command. */
 export const screenSize = { lines: 24, columns: 120 } as const;
 
+/** The longest label. The account of a test decides what stands under it. */
+export const untestedLabel = 'Not tested';
+
 /** The column in which the items of a labelled part begin. */
-export const labelWidth: number = 'Not tested: '.length;
+export const labelWidth: number = `${untestedLabel}: `.length;
 
 /** One fact of an answer, such as its trigger. A part without items is left out. */
 export type AnswerPart = Readonly<{

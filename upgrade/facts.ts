@@ -5,6 +5,7 @@ export function upgradeFacts(facts: RunFacts): RunFacts {
   if (facts.windows === undefined) return facts;
   return {
     ...facts,
+    promises: facts.promises ?? [],
     declaredFaults: facts.declaredFaults ?? [],
     windows: facts.windows.map((window) => ({ ...window, injectedMs: window.injectedMs ?? window.startMs })),
   };

@@ -13,10 +13,11 @@ type AnyViolation = Lacking<Violation, 'place'> & Readonly<{ earlierKinds?: read
 /** The content of a `results.json` with today's fields. The file may be incomplete. A release that recorded no proofs has none to show. */
 export function upgradeResults(stored: object): Partial<RunResults> {
   const results = withExitWords(stored as Partial<RunResults>);
-  const { plan, facts, findings, symptoms, explanation, proved = [] } = results;
+  const { plan, facts, findings, symptoms, explanation, proved = [], account = { tested: [], missing: [] } } = results;
   return {
     ...results,
     proved,
+    account,
     ...(plan?.nodes && Array.isArray(plan.schedule) && { plan: upgradePlan(plan) }),
     ...(facts && { facts: upgradeFacts(withCodes(facts)) }),
     ...(Array.isArray(findings) && { findings: findings.map(withLines) }),

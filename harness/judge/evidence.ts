@@ -51,7 +51,6 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
     const { p50Ms, p99Ms, maxMs } = summary.latency;
     sentences.push(`Latency: p50 ${p50Ms.toFixed(1)} ms, p99 ${p99Ms.toFixed(1)} ms, max ${maxMs.toFixed(0)} ms.`);
   }
-  sentences.push(...system.notJudged);
   return sentences;
 }
 

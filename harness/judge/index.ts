@@ -8,10 +8,23 @@
  * - `witness` derives the record a second time, so it must not reuse the code that it checks.
  * - `costs` measures what faults have cost, and holds a run to the limit in its plan.
  * - `failure` tells which violations are the same. No identity depends on a sentence of a report, so that reports can be reworded.
+ * - `account` has `accountOf`, the only place that decides what was tested, and the promises that a run can put at stake.
  * - `verdict` has `verdictOf`, which decides whether a command with many runs ends green. Only evidence meets a demand. An excuse takes a
  *   violation off the red list, and does nothing else.
  */
 
+export { type Account, accountOf, type CountedFinding, limit, type MissingProof } from './account/account.ts';
+export {
+  keptPromises,
+  limitPhrases,
+  notTestedPart,
+  promisesText,
+  type Untested,
+  untestedClause,
+  untestedOf,
+  untestedPhrase,
+} from './account/account-words.ts';
+export { evidenceOfPromises } from './account/evidence-of-promises.ts';
 export { type BuildDifference, type BuildEffect, buildDifference, type FirstDifference } from './build-difference.ts';
 export { hasCheckPassed, linesOf, newLineOf } from './check-output.ts';
 export { connectionFailureIn, crashLineOf, sureCrashLineOf } from './command-crash.ts';
@@ -75,15 +88,21 @@ export { askedFaults, proofOfAnyFault, proofsOfAsked } from './verdict/asked-fau
 export { type Evidence, hinderedIn, noEvidence, together, type WantedProof } from './verdict/evidence.ts';
 export { evidenceOfCommand } from './verdict/evidence-of-command.ts';
 export { evidenceOfRun, evidenceOfVerdict } from './verdict/evidence-of-run.ts';
-export { anyFault, effectSubject, heldThreads, isTurnSubject, partSubject, turnSubject } from './verdict/subjects.ts';
+export {
+  anyFault,
+  effectSubject,
+  heldThreads,
+  isTurnSubject,
+  partSubject,
+  subjectOfEntry,
+  turnSubject,
+} from './verdict/subjects.ts';
 export {
   type CommandEvidence,
   type CommandVerdict,
-  type CountedFinding,
   commandsTogether,
   countedFinding,
   doubtFields,
-  type MissingProof,
   storedDoubts,
   verdictOf,
 } from './verdict/verdict-of.ts';

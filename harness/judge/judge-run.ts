@@ -13,6 +13,8 @@ import {
 } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
 import { clientNodes, leaderNodes } from '#nemesis';
+import type { Account } from './account/account.ts';
+import { accountOfRun, unmetDemands } from './account/account-of-run.ts';
 import { costFindings } from './costs/cost-findings.ts';
 import { discountBlocked } from './discount-blocked.ts';
 import { discountIgnored } from './discount-ignored.ts';
@@ -44,6 +46,8 @@ export type Judgement = Readonly<{
   findings: readonly RuleResult[];
   /** The subjects that were seen at work. */
   proved: readonly string[];
+  /** What was promised and asked for, and which of that was tested. */
+  account: Account;
   evidence: readonly string[];
   plan: RunPlan;
   facts: RunFacts;
@@ -146,7 +150,7 @@ export async function judgeRun(
       : [{ row: rowOf('lostNode'), verdict: 'unknown', exitStatus: exitStatus.unknown, sentence: loss }];
   const ignored = simulation?.ignoredSettings ?? [];
   const blocked = observations?.blocked ?? [];
-  const { facts, found } = discountSpoiled(
+  const { facts, found: ofFacts } = discountSpoiled(
     discountBlocked(discountIgnored({ facts: seen, found: ofRules }, ignored, windows), blocked, {
       ops,
       nodes: plan.nodes,
@@ -154,12 +158,16 @@ export async function judgeRun(
     readRunnerRecord(files),
     (ops.at(-1)?.timeNs ?? 0) / 1e6,
   );
+  const proved = provedSubjects(facts, record.assertions);
+  const account = accountOfRun({ judgement: { plan, facts, proved, findings: ofFacts }, ops });
+  const found = [...ofFacts, ...unmetDemands(account, ofFacts)];
   const verdict = finalVerdict(facts, found);
   return {
     verdict,
     exitStatus: exitStatus[verdict],
     findings: found.map((one) => (one.verdict === 'unknown' ? { ...one, reasonId: reasonIdOf(one) } : one)),
-    proved: provedSubjects(facts, record.assertions),
+    proved,
+    account,
     evidence: [
       ...evidenceOf(facts, summary),
       ...kindsOfWorkloads(plan, workload),

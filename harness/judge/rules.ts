@@ -66,6 +66,7 @@ const rules = {
   unreachedRole: { row: 'a role that no operation needed' },
   quietRole: { row: 'a quiet role' },
   ineffectiveKind: { row: 'fault kind never effective' },
+  unmetDemand: { row: 'something that was asked for, and not tested', reasonId: 'notTested' },
   ineffectiveFault: { row: 'fault without effect' },
   bypassedCut: { row: 'partitions that stopped no traffic' },
   idleCut: { row: 'a partition of links that the nodes do not use' },

@@ -1,6 +1,6 @@
 import { counted, type Reason, type ReasonId } from '#foundation';
-import { doubtFields, noEvidence, partSubject, verdictOf } from '#harness/judge';
-import { doubtHeadline, type Headline, headlineText, untestedOf, untestedText } from '#harness/search';
+import { doubtFields, noEvidence, partSubject, untestedOf, verdictOf } from '#harness/judge';
+import { doubtHeadline, type Headline, headlineText, untestedText } from '#harness/search';
 import { type Bug, emptyLedger, isOpen, isSeen, type Ledger, reportedFingerprint } from './ledger/bug.ts';
 import { ledgerAfter, withBugsOfShard } from './ledger/ledger-after.ts';
 import type { Retry } from './ledger/retries.ts';

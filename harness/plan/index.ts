@@ -19,6 +19,7 @@ export {
   traitsOf,
   usualEnvironment,
 } from './environment-traits.ts';
+export { faultObstacle } from './fault-obstacle.ts';
 export { heldFunctions, holdsText, withPortableHolds } from './held-functions.ts';
 export { checkPort, planFaults } from './plan-faults.ts';
 export { refuseWithLocks } from './plan-workload.ts';

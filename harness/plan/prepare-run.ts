@@ -9,7 +9,7 @@ import {
   type RunRequest,
   runOptions,
 } from './run-options.ts';
-import type { RunPlan } from './run-plan.ts';
+import type { Offer, RunPlan } from './run-plan.ts';
 import type { AskedRun, SystemPlan, TestedSystem } from './tested-system.ts';
 
 /** The shortest warm-up of a run on real nodes. */
@@ -82,6 +82,7 @@ export function prepareRun<Asked, Own extends object>(
     system.triesClients === true || (!traitsOf(plan.environment).isVirtual && plan.schedule.steps.length > 0);
   const whole = {
     ...plan,
+    offer: offerOf(tested, system, plan),
     ...(system.everyNode !== undefined && { everyNode: system.everyNode }),
     ...(system.reliance !== undefined && { reliance: system.reliance }),
     ...(system.usesZero === true && { usesZero: true }),
@@ -92,6 +93,21 @@ export function prepareRun<Asked, Own extends object>(
     ...(system.seeksStaleReads === true && { hasImpatientClients: true }),
   };
   return (system.revised?.(whole) ?? whole) as RunPlan & Own;
+}
+
+function offerOf({ hunt = {} }: Pick<TestedSystem, 'hunt'>, system: SystemPlan<unknown>, { workload }: RunPlan): Offer {
+  const { faults = [], without = [], settings = {} } = hunt;
+  const { actions = {}, customFaults = {}, declaredFaults = [], limits = [], workloadAliases } = system;
+  const usable = Object.keys(customFaults).filter((name) => customFaults[name] === null);
+  const used = workload.split(',').flatMap((name) => [name, workloadAliases[name]]);
+  return {
+    can: [...system.can],
+    faults: [...new Set([...faults, ...declaredFaults, ...Object.keys(actions), ...usable])],
+    without,
+    workloads: system.workloads.filter((name) => !used.includes(name)),
+    settings: Object.keys(settings),
+    limits,
+  };
 }
 
 /** `cas`, `commit` and `zero` have fields of their own in a plan. */

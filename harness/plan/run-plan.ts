@@ -1,5 +1,5 @@
 import type { Delivery } from '#checker';
-import type { AppendOptions, CostLimit, NodesInRoles, Role } from '#interfaces';
+import type { AppendOptions, Capability, CostLimit, NodesInRoles, Role } from '#interfaces';
 import { type DenseOptions, equalNodes, type FaultStep, namedRoles, scheduleOf } from '#nemesis';
 import type { HoldLimits } from '#simulator';
 import type { ListedOp } from '#workloads';
@@ -49,10 +49,28 @@ export type RunPlan = Readonly<
     firstBuild?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
     /** Whether simulated power failures tear and reorder no writes, because the plan comes from real nodes, where they do not (default: false). */
     hasRealPower?: boolean;
+    /** Absent: it is not known. */
+    offer?: Offer;
+    /** The subjects of the entries in a `--nemesis` that the user has typed. Each has to take effect (default: none). */
+    owedFaults?: readonly string[];
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
     isEdited?: boolean;
   }
 >;
+
+/** What the system promises and offers besides this run, so that its account can name what was not tested. */
+export type Offer = Readonly<{
+  /** Its capabilities in the environment of the run. */
+  can: readonly Capability[];
+  /** The faults that it lists or declares, and those that it need not survive. */
+  faults: readonly string[];
+  without: readonly string[];
+  /** Its other workloads, and the settings for which it lists several values. */
+  workloads: readonly string[];
+  settings: readonly string[];
+  /** What no run can test here, each with its reason. */
+  limits: readonly string[];
+}>;
 
 /** The plan of a run that goes on after a violation, so that it also shows the later ones. */
 export function withoutEarlyEnd({ endsAtViolation: _ends, endsAtOutage: _outage, ...plan }: RunPlan): RunPlan {

@@ -129,6 +129,10 @@ export type SystemPlan<Own> = Readonly<{
   actions?: Readonly<Record<string, 'leader' | null>>;
   /** The custom faults of its definition, each with the reason why it cannot work with these settings, or null. */
   customFaults?: Readonly<Record<string, string | null>>;
+  /** The bundled faults for which its definition has a key, such as `upgrade` (default: none). */
+  declaredFaults?: readonly string[];
+  /** As in `Offer` (default: none). */
+  limits?: readonly string[];
   /** Its custom faults that need no containers (default: none). */
   portableFaults?: readonly string[];
   /** Whether `upgrade` without a variant is rolled back (default: false). */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { faultCoverage } from '#harness/judge/testing';
 import { type FaultStep, scheduleOf } from '#nemesis';
-import { coverageRows, neverHappened } from './coverage-rows.ts';
+import { coverageRows, missedTargets } from './coverage-rows.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
 const times = { atMs: 0, healAfterMs: 1000 };
@@ -31,11 +31,7 @@ test('the table shows the outcomes for each fault and target, and which never oc
     ['kill', 'leader', 0, 0, 1],
     ['kill', 'n3', 1, 0, 0],
   ]);
-  expect(neverHappened(coverage)).toEqual([
-    'Never happened: partition bridge',
-    'Targets never hit: kill on minority, majority',
-    'Not requested: stop, pause, restart, power, disk, starve, delay, crash, error, stall, link, connection, remove-member, replace-member, upgrade, recreate, clock',
-  ]);
+  expect(missedTargets(coverage)).toEqual(['Targets never hit: kill on minority, majority']);
 });
 
 test('no target is called missing if the faults name none', () => {
@@ -47,5 +43,5 @@ test('no target is called missing if the faults name none', () => {
   const coverage = faultCoverage({ schedule: scheduleOf([aimed], { when: 'any' }), nodes, nemesis: 'kill' }, [
     { number: 1, outcome: 'effective' },
   ]);
-  expect(neverHappened(coverage).join()).not.toContain('Targets never hit');
+  expect(missedTargets(coverage).join()).not.toContain('Targets never hit');
 });

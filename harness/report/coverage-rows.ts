@@ -1,10 +1,9 @@
 import type { FaultCoverage } from '#harness/judge';
 import type { SystemTable } from '#interfaces';
-import { namedFaults } from '#nemesis';
 
-/** The planned faults, with the gaps as notes. */
+/** The planned faults, with the targets that they have missed as a note. */
 export function coverageTable(coverage: readonly FaultCoverage[]): SystemTable {
-  return { heading: 'Coverage', rows: coverageRows(coverage), notes: neverHappened(coverage) };
+  return { heading: 'Coverage', rows: coverageRows(coverage), notes: missedTargets(coverage) };
 }
 
 /** The faults that were planned, one row each. */
@@ -23,39 +22,16 @@ export function coverageRows(coverage: readonly FaultCoverage[]): readonly (read
   ];
 }
 
-/** Lists the gaps in sentences. */
-export function neverHappened(coverage: readonly FaultCoverage[]): readonly string[] {
-  const { faults, targets, kinds } = coverageGaps(coverage);
-  return [
-    ...sentence('Never happened', faults, ', '),
-    ...sentence('Targets never hit', targets, '; '),
-    ...sentence('Not requested', kinds, ', '),
-  ];
-}
-
-/** The `faults` and `targets` that the run could have drawn, and the `kinds` that were not requested. */
-export function coverageGaps(
-  coverage: readonly FaultCoverage[],
-): Readonly<Record<'faults' | 'targets' | 'kinds', readonly string[]>> {
+/** The targets that the planned faults could have drawn, in a sentence. */
+export function missedTargets(coverage: readonly FaultCoverage[]): readonly string[] {
   const asked = coverage.filter(({ isAsked }) => isAsked);
-  const planned = new Set(asked.filter(isPlanned).map(({ fault }) => fault));
-  const faults = new Set(asked.map(({ fault }) => fault).filter((fault) => !planned.has(fault)));
-  const targets = [...planned].flatMap((fault) => {
+  const targets = [...new Set(asked.filter(isPlanned).map(({ fault }) => fault))].flatMap((fault) => {
     // The episodes of a dense run aim their faults without naming a target.
     if (coverage.some((each) => each.fault === fault && each.target === null && isPlanned(each))) return [];
     const missing = asked.filter((each) => each.fault === fault && !isPlanned(each)).map(({ target }) => target);
     return missing.length === 0 ? [] : [`${fault} on ${missing.join(', ')}`];
   });
-  const kinds = asked.map(({ kind }) => kind);
-  // Most systems declare no quorums, so they could not ask for the faults along them.
-  const others = namedFaults.filter(
-    ({ kind }) => ![...kinds, 'quorum', 'quorums'].includes(kind) && coverage.some((each) => each.kind === kind),
-  );
-  return { faults: [...faults], targets, kinds: others.map(({ word }) => word) };
-}
-
-function sentence(what: string, names: readonly string[], separator: string): readonly string[] {
-  return names.length === 0 ? [] : [`${what}: ${names.join(separator)}`];
+  return targets.length === 0 ? [] : [`Targets never hit: ${targets.join('; ')}`];
 }
 
 function isPlanned({ effective, withoutEffect, skipped }: FaultCoverage): boolean {

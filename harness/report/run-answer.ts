@@ -1,6 +1,15 @@
 import type { VerdictKind } from '#checker';
 import { type Answer, type AnswerPart, commandOn, remedyPart, textTable, toCopy, withShortNames } from '#foundation';
-import { crashOf, crashPlace, hasOldData, type Judgement, oldDataNote, ruleOf } from '#harness/judge';
+import {
+  crashOf,
+  crashPlace,
+  hasOldData,
+  type Judgement,
+  notTestedPart,
+  oldDataNote,
+  ruleOf,
+  untestedOf,
+} from '#harness/judge';
 import type { Cause } from './cause/cause.ts';
 import { crashList } from './cause/crash-list.ts';
 import { explanationParts } from './explained.ts';
@@ -8,7 +17,7 @@ import { codePart, failureWords } from './failure-words.ts';
 import { hasLocalNodes, isTooLongToPrint, shownCommand } from './reproduce-line.ts';
 import { sceneLines, sceneTitle } from './scene/scene-story.ts';
 import type { SummaryParts } from './summary.ts';
-import { checkedPart, notTestedPart, testedPart } from './tested-parts.ts';
+import { checkedPart, testedPart } from './tested-parts.ts';
 
 /** The crash that the cause is about. `sentence`: the cause without the frames, which are in `place`. */
 type ToldCrash = Readonly<{ sentence: string; place: string | null; message: string }>;
@@ -43,7 +52,7 @@ function passParts(judgement: Judgement): readonly AnswerPart[] {
   return [
     testedPart(judgement),
     checkedPart(judgement),
-    notTestedPart(judgement),
+    notTestedPart(untestedOf(judgement.account.missing)),
     { label: 'Note', items, itemsMin: Math.max(notesMin, new Set(notes.map(({ row }) => row)).size) },
     ...tableParts(judgement),
   ];

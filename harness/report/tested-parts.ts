@@ -1,9 +1,8 @@
 /** The parts of a run's answer that say what its verdict rests on. */
 
 import type { AnswerPart } from '#foundation';
-import type { Judgement } from '#harness/judge';
+import { type Judgement, keptPromises } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
-import { coverageGaps } from './coverage-rows.ts';
 import { runTitle } from './summary.ts';
 
 /** Such as `stale: [1,2]`, which can be very long. */
@@ -11,14 +10,16 @@ const isListOfElements = /: \[.*\]\.?$/;
 
 /** The system, its operations and its faults. A failure needs only the system. */
 export function testedPart(judgement: Judgement): AnswerPart {
-  const { verdict, facts, evidence, plan } = judgement;
+  const { verdict, facts, evidence, plan, account } = judgement;
   const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
   const names = [...effectiveFaults(judgement)].map(([name, count]) => `${count} ${name}`).join(', ');
   const faults = `Faults that took effect: ${effective.length} of ${facts.windows.length}${names && ` (${names})`}.`;
+  const promises = verdict === 'valid' ? keptPromises(account) : [];
   const items = [
     runTitle(judgement),
     ...(facts.ops.invoked === 0 ? [] : evidence.slice(0, 1)),
     ...(facts.windows.length === 0 ? [] : [faults]),
+    ...(promises.length === 0 ? [] : [`Promises: ${promises.join('; ')}.`]),
     // The last sentence names the hosts of the pods.
     ...(traitsOf(plan.environment).isRemote === true ? evidence.slice(-1) : []),
   ];
@@ -39,26 +40,4 @@ export function checkedPart({ facts: { verdicts, system } }: Judgement): AnswerP
       : [],
   );
   return { label: 'Checked', items: [...held, ...system.evidence], itemsMin: 1 };
-}
-
-/** The limits of a pass. */
-export function notTestedPart({
-  facts: { coverage, system, simulation, waives, testedRoles = [] },
-}: Judgement): AnswerPart {
-  const { faults, kinds } = coverageGaps(coverage);
-  const hasNoRaces = simulation !== undefined && !simulation.holds?.count;
-  // Maelstrom has no such flag.
-  const remedy = waives === undefined ? ' To try them, add --races all.' : '';
-  return {
-    label: 'Not tested',
-    items: [
-      ...(kinds.length === 0 ? [] : [`Other faults: ${kinds.join(', ')}.`]),
-      ...(faults.length === 0 ? [] : [`Faults that this seed did not draw: ${faults.join(', ')}.`]),
-      ...(hasNoRaces ? [`Races between threads, because one ran at a time.${remedy}`] : []),
-      ...[...Map.groupBy(testedRoles, ({ why }) => why)].flatMap(([why, same]) =>
-        why === null ? [] : `The role ${same.map(({ role }) => role).join(', the role ')} (${why}).`,
-      ),
-      ...system.notJudged,
-    ],
-  };
 }

@@ -8,6 +8,7 @@ import {
   moveEarlyToSimulate,
   removeAllLeftOvers,
 } from '#harness/cluster';
+import { askedFaults, subjectOfEntry } from '#harness/judge';
 import {
   type PlannedTest,
   prepareRun,
@@ -30,9 +31,12 @@ export function planTests(
   const seedMax = Number.MAX_SAFE_INTEGER - testCountMax;
   const first = request.seed === undefined ? randomInt(2 ** 31) : wholeNumber('--seed', request.seed, 0, seedMax);
   const environment = request.environment ?? usualEnvironment(system);
-  return Array.from({ length: wholeNumber('--test-count', testCount, 1, testCountMax) }, (_run, run) =>
-    system.open(prepareRun(preset, { ...request, environment, seed: String(first + run) }, system)),
-  );
+  return Array.from({ length: wholeNumber('--test-count', testCount, 1, testCountMax) }, (_run, run) => {
+    const plan = prepareRun(preset, { ...request, environment, seed: String(first + run) }, system);
+    if (request.nemesis === undefined) return system.open(plan);
+    const asked = askedFaults(plan.nemesis, plan, system.plan({ ...request, environment }, plan.scenario));
+    return system.open({ ...plan, owedFaults: asked.map(subjectOfEntry) });
+  });
 }
 
 /**

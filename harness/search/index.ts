@@ -42,7 +42,7 @@ export { type RepeatableRun, storedFailure } from './lab/repeatable-run.ts';
 export { failedAssertions } from './lab/retest-demands.ts';
 export { type RunDifference, runDifference } from './lab/run-difference.ts';
 export { sideFailureLines } from './lab/side-failures.ts';
-export { doubtHeadline, doubtText, type Headline, headlineText, untestedOf, untestedText } from './lab/verdict-text.ts';
+export { doubtHeadline, doubtText, type Headline, headlineText, untestedText } from './lab/verdict-text.ts';
 export { withOwnersFiles } from './lab/with-owners-files.ts';
 export { refuseOtherArchitecture } from './replay/other-architecture.ts';
 export { replayUntil, stoppedReplayText } from './replay/replay-until.ts';

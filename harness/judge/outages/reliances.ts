@@ -57,25 +57,17 @@ export function failedReliances({ ops, operations, workload }: Sources): readonl
   });
 }
 
-/** The evidence of a run: on which nodes the cluster could rely, and which were not tested. */
+/** The evidence of a run: on which nodes the cluster could rely. */
 export function relianceNotes(ops: readonly Op[]): readonly string[] {
   const events = ops.flatMap((op) => nemesisEvent(op) ?? []);
   const proved = events.flatMap((event) =>
     event.phase === 'relied' && event.outcome === 'proved' ? [event.reliedOn] : [],
   );
   const nodes = joined([...new Set(proved.flat())].toSorted());
-  return [
-    ...(proved.length === 0
-      ? []
-      : [
-          `After their faults, the cluster took writes that depended on ${nodes}, in ${counted(proved.length, 'smallest quorum')}.`,
-        ]),
-    ...events.flatMap((event) =>
-      event.phase === 'unrelied'
-        ? `Not tested whether the cluster can rely on ${joined(event.nodes)} again: ${event.reason.replace(/\.$/, '')}.`
-        : [],
-    ),
-  ];
+  const quorums = counted(proved.length, 'smallest quorum');
+  return proved.length === 0
+    ? []
+    : [`After their faults, the cluster took writes that depended on ${nodes}, in ${quorums}.`];
 }
 
 /** The absences that have led to each outcome, without the controls. A fault ends those that have none. */

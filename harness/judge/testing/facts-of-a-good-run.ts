@@ -37,6 +37,7 @@ export function factsOfAGoodRun(changes: Partial<RunFacts> = {}): RunFacts {
       nodeCount: 3,
     },
     declaredFaults: [],
+    promises: [],
     faultKinds: ['kill'],
     hasReads: true,
     isInterrupted: false,

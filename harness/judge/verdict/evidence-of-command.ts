@@ -1,12 +1,19 @@
-import type { SingleSpec } from '#nemesis';
-import { proofOfAnyFault, proofsOfAsked } from './asked-faults.ts';
+import { evidenceOfPromises } from '../account/evidence-of-promises.ts';
+import { proofOfAnyFault } from './asked-faults.ts';
+import { together } from './evidence.ts';
 import { type EvidenceSources, evidenceOfRun } from './evidence-of-run.ts';
 import type { CommandEvidence } from './verdict-of.ts';
 
-/** What one `run` of a night has to show, and has shown. `asked`: the faults of its `--nemesis`. Pure. */
-export function evidenceOfCommand(run: EvidenceSources, asked: readonly SingleSpec[]): CommandEvidence {
-  const { faultKinds, waives = [] } = run.judgement.facts;
+/** What one `run` of a night has to show, and has shown. Pure. */
+export function evidenceOfCommand(run: EvidenceSources): CommandEvidence {
+  const { plan, facts } = run.judgement;
+  const { faultKinds, waives = [], promises } = facts;
   const demandsEffects = faultKinds.length > 0 && !waives.includes('effects') && !waives.includes('busy-links');
-  const wanted = [...proofsOfAsked(asked, 'no run that passed had it'), proofOfAnyFault];
-  return { wanted: demandsEffects ? wanted : [], evidence: evidenceOfRun(run) };
+  const lack = { isRequired: true, why: 'no run that passed had it', reasonId: 'untried' } as const;
+  const wanted = [...(plan.owedFaults ?? []).map((subject) => ({ subject, ...lack })), proofOfAnyFault];
+  const ofRun = evidenceOfRun(run);
+  return {
+    wanted: demandsEffects ? wanted : [],
+    evidence: together([ofRun, evidenceOfPromises(promises, ofRun.runs.passed > 0)]),
+  };
 }

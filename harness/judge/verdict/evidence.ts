@@ -20,11 +20,16 @@ export type WantedProof = Readonly<{
   isHindered?: boolean;
 }>;
 
+/** How often a promise was at stake, such as 31 times a `key`. `longestMs`: for a promised time, the longest that was measured. */
+export type Stake = Readonly<{ count: number; unit: string; longestMs?: number }>;
+
 export type Evidence = Readonly<{
   /** `passed`: the run was checked to its end, and its clients' data was right. `failed`: a violation has spoiled it. */
   runs: Readonly<Record<'passed' | 'failed' | 'inconclusive', number>>;
   /** The number of runs that have shown each subject. */
   shown: Readonly<Record<string, number>>;
+  /** How often those subjects that are promises were at stake in these runs (default: there are none). */
+  stakes?: Readonly<Record<string, Stake>>;
   /** The proofs that the runs have found missing themselves, such as a check that saw nothing. */
   wanted: readonly WantedProof[];
   /** The first sentence with which the system or its check has complained, unless a violation of that run explains it; null: none has. */
@@ -58,7 +63,14 @@ export function together(all: readonly Evidence[]): Evidence {
   const { doubt, doubtId } = all.find((one) => one.doubt !== null) ?? noEvidence;
   const oldInconclusive = all.reduce((sum, one) => sum + (one.oldInconclusive ?? 0), 0);
   const spoiled = all.reduce((sum, one) => sum + (one.spoiled ?? 0), 0);
+  const stakes = Map.groupBy(
+    all.flatMap((one) => Object.entries(one.stakes ?? {})),
+    ([subject]) => subject,
+  );
   return {
+    ...(stakes.size > 0 && {
+      stakes: Object.fromEntries([...stakes].map(([subject, own]) => [subject, stakeSum(own.map(([, one]) => one))])),
+    }),
     ...(oldInconclusive > 0 && { oldInconclusive }),
     ...(spoiled > 0 && { spoiled }),
     runs: { passed: total('passed'), failed: total('failed'), inconclusive: total('inconclusive') },
@@ -68,6 +80,15 @@ export function together(all: readonly Evidence[]): Evidence {
     complaintId,
     doubt,
     doubtId,
+  };
+}
+
+function stakeSum(all: readonly Stake[]): Stake {
+  const times = all.flatMap(({ longestMs }) => longestMs ?? []);
+  return {
+    count: all.reduce((sum, { count }) => sum + count, 0),
+    unit: all[0]?.unit ?? '',
+    ...(times.length > 0 && { longestMs: Math.max(...times) }),
   };
 }
 

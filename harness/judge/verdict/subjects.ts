@@ -81,6 +81,15 @@ export function partSubject(words: string): string {
   return `part:${words}`;
 }
 
+/** Something that the definition promises, such as `recovery within 20 s`. The answer prints `words` as they are. */
+export function promiseSubject(words: string): string {
+  return `promise:${words}`;
+}
+
+export function isPromise(subject: string): boolean {
+  return subject.startsWith(promiseSubject(''));
+}
+
 export function isTurnSubject(subject: string): boolean {
   return subject.startsWith(turnSubject(''));
 }

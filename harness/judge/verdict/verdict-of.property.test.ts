@@ -1,11 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { CountedFinding } from '../account/account.ts';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { proofOfAnyFault } from './asked-faults.ts';
 import { type Evidence, together } from './evidence.ts';
 import { evidenceOfRun } from './evidence-of-run.ts';
 import { type MadeRun, madeRun } from './testing/made-run.ts';
-import { type CommandVerdict, type CountedFinding, verdictOf } from './verdict-of.ts';
+import { type CommandVerdict, verdictOf } from './verdict-of.ts';
 
 const settings = { seed: 20_270_101, numRuns: 400 };
 const faults = fc.subarray(['kill@api', 'kill@db', 'pause@db', 'compact']);

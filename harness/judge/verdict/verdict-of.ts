@@ -1,13 +1,10 @@
 import type { VerdictKind } from '#checker';
 import type { Reason, ReasonId } from '#foundation';
 import type { KnownBug } from '#interfaces';
+import { type Account, accountOf, type CountedFinding, type MissingProof } from '../account/account.ts';
 import type { Standing } from '../failure/sent-finding.ts';
-import { type Evidence, hinderedIn, mergedProofs, together, type WantedProof } from './evidence.ts';
+import { type Evidence, mergedProofs, together, type WantedProof } from './evidence.ts';
 import { anyFault } from './subjects.ts';
-
-/** A violation that the runs have had. `excuse` names its ticket or the baseline. `hinders`: the subjects of the runs that had it. */
-export type CountedFinding = Readonly<{ standing: Standing['is']; excuse?: string; hinders?: readonly string[] }> &
-  Pick<Standing, 'reasonId'>;
 
 /** What a command has to show, and what it has shown. Plain data, which a test of a night sends to the night. */
 export type CommandEvidence = Readonly<{
@@ -22,9 +19,6 @@ export type CommandEvidence = Readonly<{
 
 export type VerdictSources = CommandEvidence & Readonly<{ findings: readonly CountedFinding[] }>;
 
-/** A subject that too few runs have shown. `excuses`: the known bugs that stood in its way. */
-export type MissingProof = WantedProof & Readonly<{ shown: number; excuses: readonly string[] }>;
-
 /** The first rule that decided. */
 export type VerdictReason =
   | Readonly<{ kind: 'new' | 'undecided'; findings: number }>
@@ -32,14 +26,14 @@ export type VerdictReason =
   | Readonly<{ kind: 'missing'; proof: MissingProof }>
   | Readonly<{ kind: 'inconclusive' | 'no-pass' | 'shown' }>;
 
-/** `missing`: each wanted proof that the runs lack. With `valid`, none of them is required. */
-export type CommandVerdict = Readonly<{
-  verdict: VerdictKind;
-  reason: VerdictReason;
-  /** Why it is `unknown`. */
-  reasonId?: ReasonId | undefined;
-  missing: readonly MissingProof[];
-}>;
+/** With `valid`, none of the proofs that the account misses is required. */
+export type CommandVerdict = Account &
+  Readonly<{
+    verdict: VerdictKind;
+    reason: VerdictReason;
+    /** Why it is `unknown`. */
+    reasonId?: ReasonId | undefined;
+  }>;
 
 /**
  * The verdict of every command that makes many runs. The findings only decide between red and the rest, and give words to a missing
@@ -47,12 +41,9 @@ export type CommandVerdict = Readonly<{
  */
 export function verdictOf({ wanted, evidence, findings, doubts = [], doubtIds = [] }: VerdictSources): CommandVerdict {
   const { runs, complaint, complaintId = 'complaint', doubtId = 'manyUnknownRuns', oldInconclusive = 0 } = evidence;
-  const hindered = hinderedIn(evidence);
-  const missing = mergedProofs([...wanted, ...evidence.wanted])
-    .map((proof) => (hindered.includes(kindOf(proof.subject)) ? { ...proof, isHindered: true } : proof))
-    .map((proof): MissingProof => ({ ...proof, shown: shownBy(evidence, proof), excuses: excusesOf(proof, findings) }))
-    .filter((proof) => proof.shown < (proof.runs ?? 1));
-  const ended = (verdict: VerdictKind, reason: VerdictReason): CommandVerdict => ({ verdict, reason, missing });
+  const account = accountOf({ wanted, evidence, findings });
+  const { missing } = account;
+  const ended = (verdict: VerdictKind, reason: VerdictReason): CommandVerdict => ({ verdict, reason, ...account });
   const unknown = (reasonId: ReasonId, reason: VerdictReason): CommandVerdict => ({
     ...ended('unknown', reason),
     reasonId,
@@ -107,21 +98,4 @@ export function countedFinding(
   const ticket = known.find((one) => one.fingerprint === knownAs && one.ticket !== '')?.ticket;
   const excuse = is === 'baseline' ? 'a bug of the baseline' : (ticket ?? `the known bug ${knownAs}`);
   return { standing: is, reasonId, hinders, ...((is === 'known' || is === 'baseline') && { excuse }) };
-}
-
-/** The subject of a fault without its variant and target. */
-function kindOf(subject: string): string {
-  return /^fault:[^:@]*/.exec(subject)?.[0] ?? subject;
-}
-
-function shownBy({ shown }: Evidence, { subject }: WantedProof): number {
-  return Object.hasOwn(shown, subject) ? (shown[subject] ?? 0) : 0;
-}
-
-/** The findings whose own runs had the subject. If there is none, runs have left it out for any of them. */
-function excusesOf({ subject, isHindered }: WantedProof, findings: readonly CountedFinding[]): readonly string[] {
-  if (isHindered !== true) return [];
-  const excused = findings.filter(({ excuse }) => excuse !== undefined);
-  const own = excused.filter(({ hinders = [] }) => [subject, kindOf(subject)].some((one) => hinders.includes(one)));
-  return [...new Set((own.length > 0 ? own : excused).flatMap(({ excuse }) => excuse ?? []))];
 }

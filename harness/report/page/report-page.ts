@@ -28,7 +28,7 @@ import { operationRows } from '../operation-rows.ts';
 import type { FailedScene } from '../scene/failed-scene.ts';
 import { sceneTitle } from '../scene/scene-story.ts';
 import { sceneFigure } from '../scene/scene-svg.ts';
-import { findingGroups, simulationSentences } from '../summary.ts';
+import { accountLists, findingGroups, simulationSentences } from '../summary.ts';
 import { windowStartMs } from '../window-start.ts';
 import { costPlots } from './cost-plots.ts';
 import { overviewSvg } from './overview-svg.ts';
@@ -97,6 +97,7 @@ export function reportPage(parts: ReportPageParts): string {
     explanation !== null && violationSection(explanation),
     messages !== null && messagesSection(messages),
     findingSections(judgement, cause),
+    accountLists(judgement).map(({ label, items }) => listSection(label, items)),
     systemTable(facts.system.violation),
     drawing !== null && drawingSection(drawing),
     markup`<h2>The run over time</h2>`,

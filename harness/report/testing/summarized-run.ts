@@ -24,6 +24,7 @@ export function summarizedRun(
     exitStatus: 0,
     findings: found,
     proved: [],
+    account: { tested: [], missing: [] },
     evidence: evidenceOf(facts, summary),
     plan: preparePaxosRun('register', { seed: '7', nodes: '3', ...asked }),
     facts,

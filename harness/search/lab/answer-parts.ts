@@ -1,9 +1,9 @@
 /** The parts that the answers of several commands share. Pure. */
 
 import { type AnswerPart, commandOn, labelWidth, oneLine, screenSize, toCopy, withShortNames } from '#foundation';
-import { knownEntryLine, type SentFinding, type Told } from '#harness/judge';
+import { knownEntryLine, notTestedPart, type SentFinding, type Told } from '#harness/judge';
 import { failureWords } from '#harness/report';
-import { type Headline, type Untested, untestedPhrase } from './verdict-text.ts';
+import type { Headline } from './verdict-text.ts';
 
 /** The room for one line beside its label. */
 const itemColumns = screenSize.columns - labelWidth;
@@ -13,18 +13,9 @@ export const briefColumns: number = itemColumns - ' (and 999 more)'.length;
 /** The first line of an answer. What was not tested gets a part of its own, so that a long sentence cannot push it off the screen. */
 export function verdictParts(
   verdict: string,
-  { head, untested }: Headline,
+  { head, untested = [] }: Headline,
 ): readonly [head: AnswerPart, untested: AnswerPart] {
-  return [
-    { items: [`${verdict.toUpperCase()}: ${withShortNames(head)}.`] },
-    { label: 'Not tested', items: limitPhrases(untested).map((text) => `${text}.`) },
-  ];
-}
-
-/** An item holds only three lines, so each reason gets its own. Known bugs come first, because a full screen loses its last items. */
-export function limitPhrases(untested: readonly Untested[] = []): readonly string[] {
-  const sorted = untested.toSorted((one, other) => Number(other.isOfBug) - Number(one.isOfBug));
-  return sorted.map((one) => withShortNames(untestedPhrase(one)));
+  return [{ items: [`${verdict.toUpperCase()}: ${withShortNames(head)}.`] }, notTestedPart(untested)];
 }
 
 /** A list with one line for each item. The screen shows at least `itemsMin` of them, and says how many more there are. */

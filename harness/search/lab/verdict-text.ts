@@ -2,23 +2,19 @@
 
 import { counted } from '#foundation';
 import {
-  anyFault,
   type CommandVerdict,
   type Evidence,
-  heldThreads,
   type MissingProof,
-  subjectText,
+  type Untested,
+  untestedClause,
+  untestedOf,
 } from '#harness/judge';
-
-/** The subjects that were not tested for one reason. `reason` continues their list. `isOfBug`: a known bug stood in the way. */
-export type Untested = Readonly<{ names: readonly string[]; reason: string; isOfBug: boolean }>;
 
 /** The sentence of a verdict in its parts, which a screen shows apart. */
 export type Headline = Readonly<{ head: string; untested?: readonly Untested[] }>;
 
 export function headlineText({ head, untested = [] }: Headline): string {
-  const limit = untested.length === 0 ? '' : `not tested: ${untested.map(untestedPhrase).join('; ')}`;
-  return [head, limit].filter((part) => part !== '').join('; ');
+  return [head, untestedClause(untested)].filter((part) => part !== '').join('; ');
 }
 
 /** Why a command without a new finding is `unknown`, as a sentence without its full stop. Null: it is not. */
@@ -64,40 +60,6 @@ function doubtHead(judged: CommandVerdict, { runs, doubt }: Evidence): string | 
 /** Such as `not tested: kill, crash, because of ABC-12`. Null: nothing is missing. */
 export function untestedText(missing: readonly MissingProof[]): string | null {
   return headlineText({ head: '', untested: untestedOf(missing) }) || null;
-}
-
-export function untestedOf(missing: readonly MissingProof[]): readonly Untested[] {
-  return [...Map.groupBy(telling(missing), reasonText)].map(([reason, proofs]) => ({
-    names: [...new Set(proofs.map(({ subject }) => nameOf(subject)))],
-    reason,
-    isOfBug: proofs.some(({ excuses }) => excuses.length > 0),
-  }));
-}
-
-export function untestedPhrase({ names, reason }: Untested): string {
-  return `${names.join(', ')}${reason}`;
-}
-
-/** Leaves out `kill@db` beside `kill`, and "any fault" beside the name of one. */
-function telling(missing: readonly MissingProof[]): readonly MissingProof[] {
-  const subjects = missing.map(({ subject }) => subject);
-  const names = subjects.map(nameOf);
-  const hasNamedFault = subjects.some((subject) => subject !== anyFault && subject.startsWith('fault:'));
-  return missing.filter(({ subject }, at) => {
-    if (subject === anyFault) return !hasNamedFault;
-    const name = nameOf(subject);
-    return names.indexOf(name) === at && !(name.includes('@') && names.includes(name.replace(/@.*/, '')));
-  });
-}
-
-function reasonText({ excuses, why }: MissingProof): string {
-  return excuses.length > 0 ? `, because of ${excuses.join(' and ')}` : ` (${bare(why)})`;
-}
-
-function nameOf(subject: string): string {
-  if (subject === anyFault) return 'any fault';
-  if (subject === heldThreads) return 'races';
-  return /^(?:fault|effect|turn|part):(.*)/s.exec(subject)?.[1] ?? subjectText(subject);
 }
 
 function bare(sentence: string): string {

@@ -9,6 +9,7 @@ import {
   partSubject,
   subjectText,
   together,
+  untestedOf,
   verdictOf,
   type WantedProof,
 } from '#harness/judge';
@@ -16,7 +17,7 @@ import { neededPasses } from '../lab/needed-passes.ts';
 import type { WantedViolation } from '../lab/related-violations.ts';
 import type { ServedAttempt } from '../lab/served-attempt.ts';
 import { outcomeOf, type Tally, tallyOf } from '../lab/tally.ts';
-import { doubtHeadline, type Headline, headlineText, untestedOf } from '../lab/verdict-text.ts';
+import { doubtHeadline, type Headline, headlineText } from '../lab/verdict-text.ts';
 
 /** The runs of one seed on the old and the new program. */
 export type Pair = Readonly<{ before: ServedAttempt; now: ServedAttempt }>;

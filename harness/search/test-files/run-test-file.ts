@@ -9,6 +9,7 @@ import {
   effectSubject,
   partSubject,
   type SentFinding,
+  untestedOf,
   type Violation,
   verdictOf,
 } from '#harness/judge';
@@ -17,7 +18,7 @@ import type { KnownBug } from '#interfaces';
 import { shortLine } from '../lab/answer-parts.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { attemptText } from '../lab/tally.ts';
-import { doubtHeadline, type Headline, headlineText, untestedOf, untestedText } from '../lab/verdict-text.ts';
+import { doubtHeadline, type Headline, headlineText, untestedText } from '../lab/verdict-text.ts';
 import type { Reach } from '../retest/reach/reach.ts';
 import { rebuiltPlaces } from '../retest/reach/written-place.ts';
 import { countedFindings, isExcused, retestFindings } from '../retest/retest-findings.ts';

@@ -1,8 +1,9 @@
 import { basename } from 'node:path';
 import { strongestVerdict, type VerdictKind } from '#checker';
 import { type Answer, counted, oneScreen, remedyPart, withShortNames } from '#foundation';
+import { limitPhrases } from '#harness/judge';
 import { codePart, failureWords } from '#harness/report';
-import { limitPhrases, listPart, runParts, verdictParts } from '../lab/answer-parts.ts';
+import { listPart, runParts, verdictParts } from '../lab/answer-parts.ts';
 import { findingParts } from '../retest/retest-text.ts';
 import type { TestedFile } from './run-test-file.ts';
 

@@ -9,6 +9,9 @@ import {
   noEvidence,
   type SentFinding,
   type Standing,
+  type Untested,
+  untestedOf,
+  untestedPhrase,
   verdictOf,
 } from '#harness/judge';
 import type { Explained } from '#harness/report';
@@ -18,7 +21,7 @@ import { mayFollow } from '../../lab/related-violations.ts';
 import type { RunDifference } from '../../lab/run-difference.ts';
 import type { Attempt } from '../../lab/search.ts';
 import type { SideFailure } from '../../lab/side-failures.ts';
-import { doubtedProofs, type Untested, untestedOf, untestedPhrase } from '../../lab/verdict-text.ts';
+import { doubtedProofs } from '../../lab/verdict-text.ts';
 import type { ReportedDifference } from '../../replay/show-difference.ts';
 import { exactNeeds } from '../../triage/known-findings.ts';
 import { sentFinding } from '../../triage/sent-finding.ts';

@@ -1,0 +1,85 @@
+/** The words for an account. They are the same for runs, hunts, nights, test files and certificates, on screens and on pages. */
+
+import { type AnswerPart, counted, untestedLabel, withShortNames } from '#foundation';
+import { subjectText } from '../proofs.ts';
+import type { Stake } from '../verdict/evidence.ts';
+import { anyFault, heldThreads, isPromise } from '../verdict/subjects.ts';
+import type { Account, MissingProof } from './account.ts';
+
+/** The subjects that were not tested for one reason. `reason` continues their list. `isOfBug`: a known bug stood in the way. */
+export type Untested = Readonly<{ names: readonly string[]; reason: string; isOfBug: boolean }>;
+
+/** `untested` comes from `untestedOf`. Pages take its label as their heading. */
+export function notTestedPart(untested: readonly Untested[]): AnswerPart & Readonly<{ label: string }> {
+  return { label: untestedLabel, items: limitPhrases(untested).map((text) => `${bare(text)}.`) };
+}
+
+/** Each promise that was at stake and held, such as `that writes outlast a kill (31 keys)`. */
+export function keptPromises({ tested }: Pick<Account, 'tested'>): readonly string[] {
+  return tested.flatMap(({ subject, stake }) =>
+    stake === undefined ? [] : `${nameOf(subject)} (${stakeText(stake)})`,
+  );
+}
+
+/** Such as `3 of 4 promises were tested and held`. */
+export function promisesText({ tested, missing }: Account): string {
+  const kept = tested.filter(({ subject }) => isPromise(subject)).length;
+  const all = kept + missing.filter(({ subject }) => isPromise(subject)).length;
+  if (kept === 0) return 'no violation was found';
+  return `${kept} of ${counted(all, 'promise')} ${kept === 1 ? 'was' : 'were'} tested and held`;
+}
+
+export function untestedOf(missing: readonly MissingProof[]): readonly Untested[] {
+  const groups = Map.groupBy(telling(missing), (proof) => reasonText(proof) || proof.subject);
+  return [...groups.values()].map((proofs) => ({
+    names: [...new Set(proofs.map(({ subject }) => nameOf(subject)))],
+    reason: proofs.map(reasonText)[0] ?? '',
+    isOfBug: proofs.some(({ excuses }) => excuses.length > 0),
+  }));
+}
+
+export function untestedPhrase({ names, reason }: Untested): string {
+  return `${names.join(', ')}${reason}`;
+}
+
+/** An item holds only three lines, so each reason gets its own. Known bugs come first, because a full screen loses its last items. */
+export function limitPhrases(untested: readonly Untested[] = []): readonly string[] {
+  const sorted = untested.toSorted((one, other) => Number(other.isOfBug) - Number(one.isOfBug));
+  return sorted.map((one) => withShortNames(untestedPhrase(one)));
+}
+
+/** For a sentence: `not tested: kill, crash, because of ABC-12`. Empty: nothing is missing. */
+export function untestedClause(untested: readonly Untested[]): string {
+  return untested.length === 0 ? '' : `not tested: ${untested.map(untestedPhrase).join('; ')}`;
+}
+
+function stakeText({ count, unit, longestMs }: Stake): string {
+  return `${counted(count, unit)}${longestMs === undefined ? '' : `, at most ${(longestMs / 1000).toFixed(1)} s`}`;
+}
+
+/** Leaves out `kill@db` beside `kill`, and "any fault" beside the name of one. */
+function telling(missing: readonly MissingProof[]): readonly MissingProof[] {
+  const subjects = missing.map(({ subject }) => subject);
+  const names = subjects.map(nameOf);
+  const hasNamedFault = subjects.some((subject) => subject !== anyFault && subject.startsWith('fault:'));
+  return missing.filter(({ subject }, at) => {
+    if (subject === anyFault) return !hasNamedFault;
+    const name = nameOf(subject);
+    return names.indexOf(name) === at && !(name.includes('@') && names.includes(name.replace(/@.*/, '')));
+  });
+}
+
+function reasonText({ excuses, why }: MissingProof): string {
+  if (excuses.length > 0) return `, because of ${excuses.join(' and ')}`;
+  return why === '' ? '' : ` (${bare(why)})`;
+}
+
+function nameOf(subject: string): string {
+  if (subject === anyFault) return 'any fault';
+  if (subject === heldThreads) return 'races';
+  return /^(?:fault|effect|turn|part|promise):(.*)/s.exec(subject)?.[1] ?? subjectText(subject);
+}
+
+function bare(sentence: string): string {
+  return sentence.replace(/\.$/, '');
+}

@@ -1,0 +1,76 @@
+/**
+ * The account of a command: all that its definition promises and its user asks for, and which of that was at stake. Each verdict, and each
+ * `Tested` and `Not tested`, follows from it. A feature that leaves something out adds a `WantedProof` with the reason, and keeps no list.
+ */
+
+import type { ReasonId } from '#foundation';
+import type { Standing } from '../failure/sent-finding.ts';
+import {
+  type Evidence,
+  hinderedIn,
+  mergedProofs,
+  noEvidence,
+  type Stake,
+  type WantedProof,
+} from '../verdict/evidence.ts';
+import { partSubject } from '../verdict/subjects.ts';
+
+export type Account = Readonly<{ tested: readonly TestedProof[]; missing: readonly MissingProof[] }>;
+
+/** A subject that enough runs have shown. `shown`: their number. Only a promise has a `stake`. */
+export type TestedProof = Readonly<{ subject: string; shown: number; stake?: Stake }>;
+
+/** A subject that too few runs have shown. `excuses`: the known bugs that stood in its way. */
+export type MissingProof = WantedProof & Readonly<{ shown: number; excuses: readonly string[] }>;
+
+/** A violation that the runs have had. `excuse` names its ticket or the baseline. `hinders`: the subjects of the runs that had it. */
+export type CountedFinding = Readonly<{ standing: Standing['is']; excuse?: string; hinders?: readonly string[] }> &
+  Pick<Standing, 'reasonId'>;
+
+/** `wanted`: besides the proofs that the runs have found missing. Without `evidence` no run has shown anything. */
+type AccountSources = Readonly<{
+  wanted: readonly WantedProof[];
+  evidence?: Evidence;
+  findings?: readonly CountedFinding[];
+}>;
+
+/** The only place that decides what was tested. The findings only give words to a missing proof. Pure. */
+export function accountOf({ wanted, evidence = noEvidence, findings = [] }: AccountSources): Account {
+  const hindered = hinderedIn(evidence);
+  const all = mergedProofs([...wanted, ...evidence.wanted])
+    .map((proof) => (hindered.includes(kindOf(proof.subject)) ? { ...proof, isHindered: true } : proof))
+    .map((proof) => ({ ...proof, shown: shownBy(evidence, proof) }));
+  const isTested = ({ shown, runs = 1 }: (typeof all)[number]): boolean => shown >= runs;
+  return {
+    tested: all.filter(isTested).map(({ subject, shown }) => {
+      const stake = evidence.stakes?.[subject];
+      return { subject, shown, ...(stake !== undefined && { stake }) };
+    }),
+    missing: all.flatMap((proof) => (isTested(proof) ? [] : { ...proof, excuses: excusesOf(proof, findings) })),
+  };
+}
+
+/**
+ * Something that no run of this command can show, such as `real nodes`. It changes no verdict. `why` continues `words` in parentheses, and
+ * may end with advice that works here. Without it, `words` has to say the reason itself.
+ */
+export function limit(words: string, why = '', reasonId?: ReasonId): WantedProof {
+  return { subject: partSubject(words), isRequired: false, why, ...(reasonId !== undefined && { reasonId }) };
+}
+
+/** The subject of a fault without its variant and target. */
+function kindOf(subject: string): string {
+  return /^fault:[^:@]*/.exec(subject)?.[0] ?? subject;
+}
+
+function shownBy({ shown }: Evidence, { subject }: WantedProof): number {
+  return Object.hasOwn(shown, subject) ? (shown[subject] ?? 0) : 0;
+}
+
+/** The findings whose own runs had the subject. If there is none, runs have left it out for any of them. */
+function excusesOf({ subject, isHindered }: WantedProof, findings: readonly CountedFinding[]): readonly string[] {
+  if (isHindered !== true) return [];
+  const excused = findings.filter(({ excuse }) => excuse !== undefined);
+  const own = excused.filter(({ hinders = [] }) => [subject, kindOf(subject)].some((one) => hinders.includes(one)));
+  return [...new Set((own.length > 0 ? own : excused).flatMap(({ excuse }) => excuse ?? []))];
+}

@@ -1,0 +1,112 @@
+/** What a definition promises, and how often a run has put each promise at stake. Only the record of the run counts, and not its plan. */
+
+import type { Op } from '#checker';
+import { faultObstacle, type RunPlan } from '#harness/plan';
+import type { PromisedTime, Role } from '#interfaces';
+import { hasSeveralRoles, protectionOf } from '#nemesis';
+import { type FaultWindow, nemesisEvent } from '../fault-windows.ts';
+import { joined } from '../outages/outage-words.ts';
+import type { RunFacts } from '../run-facts.ts';
+import type { Stake } from '../verdict/evidence.ts';
+import { promiseSubject } from '../verdict/subjects.ts';
+import { type Ending, endingsOf } from './endings.ts';
+
+/** Without a `stake`, `why` says what this run lacked. `isBarred`: no run with this definition can have it in this environment. */
+export type PromiseFacts = Readonly<{ subject: string } & ({ stake: Stake } | { why: string; isBarred?: true })>;
+
+type Sources = Readonly<{
+  plan: RunPlan;
+  facts: Omit<RunFacts, 'promises'>;
+  faults: readonly FaultWindow[];
+  ops: readonly Op[];
+}>;
+
+/** With fewer resends to expect, a run may well have had none. */
+const resendsMin = 10;
+
+/** The list depends only on the definition and the workload, so the runs of a hunt add up. Pure. */
+export function promisesOfRun(sources: Sources): readonly PromiseFacts[] {
+  return [answers, lastingWrites, failover, recovery, reliance, deduplication].flatMap((promises) => promises(sources));
+}
+
+/** A workload without a check promises nothing, and the evidence of its run says so. */
+function answers({ plan, facts }: Sources): readonly PromiseFacts[] {
+  if (facts.checksNoData === true) return [];
+  const stake = { count: facts.ops.ok, unit: 'operation' };
+  return [promise(`right answers in ${plan.workload}`, stake, 'no operation succeeded')];
+}
+
+/** Replicas make up for the loss of one disk. So only a fault of all nodes of a role shows that they have saved or synced anything. */
+function lastingWrites(sources: Sources): readonly PromiseFacts[] {
+  const { plan, facts, faults } = sources;
+  if (plan.offer?.can.includes('persistence') !== true || facts.checksNoData === true) return [];
+  const { offer } = plan;
+  const effective = facts.windows.flatMap(({ number, outcome }) => (outcome === 'effective' ? number : []));
+  const endings = endingsOf(faults.filter(({ number }) => effective.includes(number)));
+  const lasting = (role: Role, fault: Ending['fault'], isOfAll: boolean): readonly PromiseFacts[] => {
+    if (offer.without.includes(fault) || protectionOf(role, { kind: fault }) !== null) return [];
+    const [place, target] = hasSeveralRoles(plan) ? [` of ${role.name}`, `@${role.name}`] : ['', ''];
+    const all = isOfAll && role.nodes.length > 1;
+    const words = `that writes outlast ${fault === 'kill' ? 'a kill' : 'a power failure'}${all ? ' of all nodes' : ''}${place}`;
+    const isHit = (nodes: readonly string[]): boolean =>
+      role.nodes[all ? 'every' : 'some']((one) => nodes.includes(one));
+    const own = endings.filter((one) => (fault === 'kill' || one.fault === fault) && isHit(one.nodes));
+    const stake = { count: keysAcross(facts, own), unit: 'key' };
+    const obstacle = stake.count > 0 ? null : faultObstacle(fault, offer.can);
+    if (obstacle !== null) return [{ subject: promiseSubject(words), why: obstacle, isBarred: true }];
+    const entry = `${fault}${target}${all ? `${target === '' ? '@' : ':'}all` : ''}`;
+    const why = own.length === 0 ? `try --nemesis ${entry}` : 'nothing that was written before it was read after it';
+    return [promise(words, stake, why)];
+  };
+  return plan.roles
+    .filter(({ isDataless }) => isDataless !== true)
+    .flatMap((role) => [
+      ...lasting(role, 'kill', false),
+      ...(role.nodes.length > 1 ? lasting(role, 'kill', true) : []),
+      ...lasting(role, 'power', true),
+    ]);
+}
+
+// WIRE (keys): the sum of `carried` over the windows of these endings.
+function keysAcross({ keptState = [] }: Sources['facts'], endings: readonly Ending[]): number {
+  return keptState.flatMap(({ unread }) => endings.filter(({ window }) => !unread.includes(window))).length;
+}
+
+// WIRE (failover): promise(`a failover${withinText(facts.times?.failover)}`, { count: atStake, unit: 'absence', longestMs }, why)
+function failover(_sources: Sources): readonly PromiseFacts[] {
+  return [];
+}
+
+/** A cluster that does not recover never passes, so each fault before a whole end has put this at stake. */
+function recovery({ facts }: Sources): readonly PromiseFacts[] {
+  if (!facts.system.promisesRecovery) return [];
+  const words = `recovery${withinText(facts.times?.recovery)}`;
+  const count = facts.windows.filter(({ outcome }) => outcome === 'effective').length;
+  if (facts.skipsRecovery === true) return [promise(words, null, 'the run was cut short')];
+  return [promise(words, { count, unit: 'fault' }, 'no fault took effect')];
+}
+
+function reliance({ plan, ops }: Sources): readonly PromiseFacts[] {
+  const events = plan.reliance === undefined ? [] : ops.flatMap((op) => nemesisEvent(op) ?? []);
+  const proved = events.flatMap((one) => (one.phase === 'relied' && one.outcome === 'proved' ? one.reliedOn : []));
+  const left = events.find((one) => one.phase === 'unrelied');
+  const words = 'that nodes count in quorums after their faults';
+  if (left !== undefined) return [promise(words, null, `for ${joined(left.nodes)}, ${left.reason}`)];
+  return proved.length === 0 ? [] : [promise(words, { count: new Set(proved).size, unit: 'node' }, '')];
+}
+
+function deduplication({ plan: { offer, resendFraction }, facts }: Sources): readonly PromiseFacts[] {
+  if (offer?.can.includes('deduplication') !== true) return [];
+  const stake = facts.ops.ok * resendFraction < resendsMin ? null : { count: facts.ops.ok, unit: 'operation' };
+  const why = resendFraction === 0 ? 'try --resend 20' : 'too few were sent twice; raise --resend or --rate';
+  return [promise('deduplication of resent requests', stake, why)];
+}
+
+function withinText(time: PromisedTime | undefined): string {
+  return time?.isStated === true ? ` within ${time.ms / 1000} s` : '';
+}
+
+function promise(words: string, stake: Stake | null, why: string): PromiseFacts {
+  const subject = promiseSubject(words);
+  return stake === null || stake.count === 0 ? { subject, why } : { subject, stake };
+}
