@@ -2,7 +2,7 @@ import { remedyPart } from '#foundation';
 import { evidenceOfVerdict, verdictOf } from '#harness/judge';
 import type { ReportedRun } from '#harness/run';
 
-const sentence = 'the run was cancelled before its time limit. All guarantees held until then.';
+const sentence = 'the run was cancelled before its time limit. No violation was found until then.';
 
 /** The answer of a command whose run had passed when it was cancelled. The stored run keeps the verdict on the part that it covers. */
 export function cancelledRun({ results, answer }: ReportedRun): Pick<ReportedRun, 'results' | 'answer'> {

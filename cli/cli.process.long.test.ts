@@ -85,7 +85,7 @@ describe('a run', () => {
     const calm = await run('--nodes', '3', '--nemesis', 'none', '--time-limit', '3');
     expect([calm.status, calm.stdout]).toEqual([
       0,
-      expect.stringContaining('VALID: all guarantees held, without faults.'),
+      expect.stringMatching(/VALID: \d of \d promises \w+ tested and held, without faults\./),
     ]);
   });
 

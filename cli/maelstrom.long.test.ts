@@ -31,7 +31,7 @@ describe('a simulated node for Maelstrom', { tags: ['simulator', 'python3'] }, (
   test('loses a broadcast in a partition unless it sends again, and the replay shows the dropped message', async () => {
     const options = '-w broadcast --nemesis partition --latency 50';
     const correct = await maelstrom(options);
-    expect(correct.stdout).toMatch(/^VALID: all guarantees held, and the faults took effect/);
+    expect(correct.stdout).toMatch(/^VALID: .* tested and held, and the faults took effect/);
     expect(correct.stdout).toMatch(/^ +servers +\d+ +\d+ +[1-9]\d* /m);
     expect((await maelstrom(`${options} once`)).stdout).toMatch(/^INVALID: Lost write/);
 

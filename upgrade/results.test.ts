@@ -9,6 +9,7 @@ test('a crash gets its words from its sentence, and is rough without a place', (
     sentence: crash,
     exitWords,
     proved: [],
+    account: { tested: [], missing: [] },
     symptoms: [{ sentence: crash, exitWords, place: null, isRough: true }],
   });
 });
@@ -43,6 +44,7 @@ test('no value that the file has is replaced', () => {
     sentence: crash,
     exitWords: { whole: 'a', brief: 'b', frames: 'c' },
     proved: ['fault:kill'],
+    account: { tested: [{ subject: 'fault:kill', shown: 1 }], missing: [] },
     findings: [{ row: 'a panic in a log', lines: [3] }],
     symptoms: [{ sentence: 'A crash.', place: 'put', aliases: ['crash'] }],
     explanation: { episodes: ['burst'], trigger: { causeLines: 2 }, enough: { orders: [], passedWithoutFault: 4 } },

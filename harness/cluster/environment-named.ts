@@ -47,8 +47,17 @@ export async function environmentFor(system: TestedSystem): ReturnType<typeof de
 export async function environmentNamed(
   name: string,
   faults: readonly string[] = [],
-  { simulation, hidesClocks = false }: Pick<SystemProfile, 'simulation' | 'hidesClocks'> = {},
+  profile: Pick<SystemProfile, 'simulation' | 'hidesClocks'> = {},
 ): Promise<Environment> {
+  return (await checkedEnvironment(name, faults, profile)).environment;
+}
+
+/** The same with the kinds of faults that it refuses on this machine. @throws like `environmentNamed` */
+export async function checkedEnvironment(
+  name: string,
+  faults: readonly string[],
+  { simulation, hidesClocks = false }: Pick<SystemProfile, 'simulation' | 'hidesClocks'>,
+): Promise<Readonly<{ environment: Environment; refused: readonly string[] }>> {
   const environment = traitsOf(name).isVirtual
     ? await simulation?.()
     : environments.find((candidate) => candidate.name === name);
@@ -61,7 +70,7 @@ export async function environmentNamed(
     throw new UsageError(`${refusal.fact}. The command cannot move into a container, because ${obstacle}.`);
   }
   refuseMissingFaults(name, capabilities, faults);
-  return environment;
+  return { environment, refused: Object.keys(capabilities.missing) };
 }
 
 /** Checks the capabilities of an environment. @throws UsageError with the remedy when it cannot inject one of `faults` */

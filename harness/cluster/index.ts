@@ -43,7 +43,7 @@ export { missingTunnels } from './docker/relay/relayed-links.ts';
 export {
   defaultEnvironment,
   environmentFor,
-  environmentNamed,
+  checkedEnvironment, environmentNamed,
   faultsOfPlan,
   refuseMissingFaults,
 } from './environment-named.ts';

@@ -17,28 +17,25 @@ const declared: readonly Capability[] = ['members', 'upgrade', 'known-quorums', 
 
 /**
  * Why a fault such as `power` or `clock:rate` cannot run with these capabilities, with advice that works for them. Null: it can run. Empty: it
- * does not apply to this system, which has not offered it.
+ * does not apply to this system, which has not offered it. `refused`: as in `Offer`.
  */
 export function faultObstacle(
   entry: string,
   can: readonly Capability[],
-  { isOffered = false }: Readonly<{ isOffered?: boolean }> = {},
+  { isOffered = false, refused = [] }: Readonly<{ isOffered?: boolean; refused?: readonly string[] | undefined }> = {},
 ): string | null {
   const [name = '', variant = ''] = entry.split(':');
   const kind = kindOfWord(name);
   if (kind === null) return null;
   const { needs, variantNeeds = {} } = faultSource(kind);
-  const all = [
-    ...needs,
-    ...[variantNeeds[variant] ?? []].flat(),
-    ...(needs.includes('disks') ? (['power'] as const) : []),
-  ];
-  const missing = all.filter((need) => !can.includes(need));
-  if (missing.length === 0) return null;
+  // Only definitions have cues. The built-in node has a simulator of its own, and only its environment knows about its disks.
+  const isDefined = can.includes('cues');
+  const ofDisks = isDefined && needs.includes('disks') ? (['power'] as const) : [];
+  const missing = [...needs, ...[variantNeeds[variant] ?? []].flat(), ...ofDisks].filter((need) => !can.includes(need));
+  if (missing.length === 0 && !refused.includes(kind) && !refused.includes(entry)) return null;
   if (!isOffered && missing.some((need) => declared.includes(need))) return '';
   if (missing.includes('data')) return 'the definition names no folder with data';
-  // Only definitions have cues, and the built-in node has a simulator of its own.
-  const simulates = can.includes('simulation') && can.includes('cues') && !can.includes('supervision');
+  const simulates = isDefined && can.includes('simulation') && !can.includes('supervision');
   return simulates && missing.every((need) => ofSimulator.includes(need))
     ? 'that needs --environment sim'
     : 'that cannot run in this set-up';

@@ -62,6 +62,8 @@ export type RunPlan = Readonly<
 export type Offer = Readonly<{
   /** Its capabilities in the environment of the run. */
   can: readonly Capability[];
+  /** The faults that the machine of the run refuses, as `kind` or `kind:variant`. Absent: the run has not begun. */
+  refused?: readonly string[];
   /** The faults that it lists or declares, and those that it need not survive. */
   faults: readonly string[];
   without: readonly string[];

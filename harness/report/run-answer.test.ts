@@ -37,7 +37,7 @@ test('a pass says what was tested, and keeps all its limits however much was che
   };
   const text = screen({ system, simulation });
   expect(text).toMatch(/^VALID: .*\n\nTested: +register with .*\n.* succeeded .*\n +Faults that took effect: 1 of 1/);
-  expect(text).toMatch(/\(and \d+ more\)\nNot tested: [^]*Races between threads[^]*Not checked: 2\.\n/);
+  expect(text).toMatch(/\(and \d+ more\)\nNot tested: [^]*races \(one thread[^]*Not checked: 2\.\n/);
   expect(text).toMatch(/^Files: \/runs\/7\nReproduce: npx ballotproof run register .*\n$/m);
 });
 
@@ -76,15 +76,14 @@ test('a very long command is replaced by a replay', () => {
 });
 
 test('many notes of one rule hide no other note, and cut no limit', () => {
-  const { judgement, parts } = summarizedRun({ simulation });
+  const notJudged = [`${'A long limit. '.repeat(12)}The end.`];
+  const { judgement, parts } = summarizedRun({ simulation, system: { ...factsOfAGoodRun().system, notJudged } });
   const note = (row: string, sentence: string) => ({ row, verdict: 'valid' as const, exitStatus: 0, sentence });
   const findings = [
     ...numbered(30, 'It does not count: window').map((sentence) => note('idle', sentence)),
     note('quiet', 'The role worker did nothing.'),
   ];
-  const notJudged = [`${'A long limit. '.repeat(12)}The end.`];
-  const facts = { ...judgement.facts, system: { ...judgement.facts.system, notJudged } };
-  const text = unwrapped(oneScreen(runAnswer({ ...judgement, findings, facts }, parts)));
+  const text = unwrapped(oneScreen(runAnswer({ ...judgement, findings }, parts)));
   expect(text).toMatch(/The end\.\n[^]*The role worker did nothing/);
 });
 

@@ -12,7 +12,7 @@ function text(changes: Partial<RunFacts> = {}, asked: Partial<AskedPaxosRun> = {
 
 test('a valid run opens with its verdict, shows its evidence and ends with the reproduce command', () => {
   const lines = text().trimEnd().split('\n');
-  expect(lines[0]).toBe('VALID: all guarantees held, and the faults took effect.');
+  expect(lines[0]).toBe('VALID: 1 of 1 promise was tested and held, and the faults took effect.');
   expect(lines[1]).toContain('register with fast-flexible, N=3 L=2 R=2 F=3, on process, seed 7');
   expect(lines).toContain('  - kill: 1 of 1 faults took effect, and 200 operations succeeded during them.');
   expect(lines).toContain('  - A stale read planted in a copy of this history was detected.');

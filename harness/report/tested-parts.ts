@@ -19,11 +19,12 @@ export function testedPart(judgement: Judgement): AnswerPart {
     runTitle(judgement),
     ...(facts.ops.invoked === 0 ? [] : evidence.slice(0, 1)),
     ...(facts.windows.length === 0 ? [] : [faults]),
-    ...(promises.length === 0 ? [] : [`Promises: ${promises.join('; ')}.`]),
     // The last sentence names the hosts of the pods.
     ...(traitsOf(plan.environment).isRemote === true ? evidence.slice(-1) : []),
+    // On a full screen they make room for what was not tested.
+    ...(promises.length === 0 ? [] : [`Promises: ${promises.join('; ')}.`]),
   ];
-  return { label: 'Tested', items, ...(verdict !== 'valid' && { itemsMin: 1 }) };
+  return { label: 'Tested', items, itemsMin: verdict === 'valid' ? items.length - Math.min(1, promises.length) : 1 };
 }
 
 /** How often each fault took effect, by its name in `--nemesis`. */

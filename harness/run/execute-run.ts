@@ -1,6 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { NoRoute, OperatingError, timeStamp, UsageError, WorkerLost } from '#foundation';
-import { environmentNamed, faultsOfPlan, isSupervised, superviseRun } from '#harness/cluster';
+import { checkedEnvironment, faultsOfPlan, isSupervised, superviseRun } from '#harness/cluster';
 import { type JudgedRun, type Judgement, type JudgingLimits, judgeRun, TrueValues } from '#harness/judge';
 import { type PlannedTest, traitsOf, withoutEarlyEnd } from '#harness/plan';
 import {
@@ -53,11 +53,22 @@ export async function executeRun(test: PlannedTest, options: RunOptions): Promis
   return executeOnce({ ...test, plan: withoutEarlyEnd(test.plan) }, options);
 }
 
-async function executeOnce(test: PlannedTest, options: RunOptions): Promise<ExecutedRun> {
+/** The plan notes what this machine refuses, so that the answer does not advise it. @throws UsageError if the run needs any of that */
+async function onThisMachine(
+  test: PlannedTest,
+  options: Pick<RunOptions, 'environment'>,
+): Promise<Readonly<{ test: PlannedTest; environment: Environment }>> {
+  if (options.environment !== undefined) return { test, environment: options.environment };
+  const { plan, profile } = test;
+  const { environment, refused } = await checkedEnvironment(plan.environment, faultsOfPlan(plan), profile);
+  return { test: { ...test, plan: { ...plan, ...(plan.offer && { offer: { ...plan.offer, refused } }) } }, environment };
+}
+
+async function executeOnce(planned: PlannedTest, options: RunOptions): Promise<ExecutedRun> {
+  const { test, environment } = await onThisMachine(planned, options);
   const { plan, profile } = test;
   const { store, timeUp, abandon, observe = () => undefined } = options;
   const stop = timeUp === undefined ? options.stop : AbortSignal.any([options.stop, timeUp]);
-  const environment = options.environment ?? (await environmentNamed(plan.environment, faultsOfPlan(plan), profile));
   const { container, process: programs } = test.system;
   if (container !== undefined && (traitsOf(plan.environment).hasContainers || (isSupervised(test) && !programs)))
     observe({ kind: 'stage', stage: 'image', detail: '' });

@@ -31,12 +31,9 @@ export function planTests(
   const seedMax = Number.MAX_SAFE_INTEGER - testCountMax;
   const first = request.seed === undefined ? randomInt(2 ** 31) : wholeNumber('--seed', request.seed, 0, seedMax);
   const environment = request.environment ?? usualEnvironment(system);
-  return Array.from({ length: wholeNumber('--test-count', testCount, 1, testCountMax) }, (_run, run) => {
-    const plan = prepareRun(preset, { ...request, environment, seed: String(first + run) }, system);
-    if (request.nemesis === undefined) return system.open(plan);
-    const asked = askedFaults(plan.nemesis, plan, system.plan({ ...request, environment }, plan.scenario));
-    return system.open({ ...plan, owedFaults: asked.map(subjectOfEntry) });
-  });
+  return Array.from({ length: wholeNumber('--test-count', testCount, 1, testCountMax) }, (_run, run) =>
+    system.open(prepareRun(preset, { ...request, environment, seed: String(first + run) }, system)),
+  );
 }
 
 /**
@@ -48,7 +45,7 @@ export async function prepareTests(
   request: TestRequest,
   { store, say }: Readonly<{ store: string; say(line: string): void }>,
 ): Promise<readonly PlannedTest[]> {
-  const tests = planTests(system, request); // wrong options are refused before the slow search for an engine
+  const tests = askedTests(system, request); // wrong options are refused before the slow search for an engine
   const [first] = tests;
   if (first !== undefined && traitsOf(first.plan.environment).isRemote === true) {
     const { plan, profile, system: opened } = first;
@@ -62,5 +59,15 @@ export async function prepareTests(
   const { name, reason } = await environmentFor(system);
   const choice = `environment ${name}: ${reason}; choose another with --environment`;
   say(oneScreen([[{ items: [choice] }]]).trimEnd());
-  return name === tests[0]?.plan.environment ? tests : planTests(system, { ...request, environment: name });
+  return name === tests[0]?.plan.environment ? tests : askedTests(system, { ...request, environment: name });
+}
+
+/** The runs owe each fault that the user has named. @throws UsageError */
+function askedTests(system: TestedSystem, request: TestRequest): readonly PlannedTest[] {
+  const tests = planTests(system, request);
+  const { plan } = tests[0] ?? {};
+  if (plan === undefined || request.nemesis === undefined) return tests;
+  const names = system.plan({ ...request, environment: plan.environment }, plan.scenario);
+  const owedFaults = askedFaults(plan.nemesis, plan, names).map(subjectOfEntry);
+  return tests.map((test) => ({ ...test, plan: { ...test.plan, owedFaults } }));
 }

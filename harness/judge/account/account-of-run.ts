@@ -54,7 +54,7 @@ function otherFaults({ plan, facts: { coverage, windows } }: Run): readonly Want
   const bundled = namedFaults.filter(({ kind }) => roles.some((role) => protectionOf(role, { kind }) === null));
   const others = [...new Set([...bundled.map(({ word }) => word), ...(offer?.faults ?? [])])].flatMap((name) => {
     const isOffered = offer?.faults.includes(name) === true;
-    const obstacle = offer === undefined ? null : faultObstacle(name, offer.can, { isOffered });
+    const obstacle = offer === undefined ? null : faultObstacle(name, offer.can, { ...offer, isOffered });
     const isTold = injected.has(name) || undrawn.some((one) => one.split(':')[0] === name);
     return isTold || obstacle === '' ? [] : { name, why: obstacle ?? 'name them in --nemesis' };
   });

@@ -52,7 +52,7 @@ function lastingWrites(sources: Sources): readonly PromiseFacts[] {
       role.nodes[all ? 'every' : 'some']((one) => nodes.includes(one));
     const own = endings.filter((one) => (fault === 'kill' || one.fault === fault) && isHit(one.nodes));
     const stake = { count: keysAcross(facts, own), unit: 'key' };
-    const obstacle = stake.count > 0 ? null : faultObstacle(fault, offer.can);
+    const obstacle = stake.count > 0 ? null : faultObstacle(fault, offer.can, offer);
     if (obstacle !== null) return [{ subject: promiseSubject(words), why: obstacle, isBarred: true }];
     const entry = `${fault}${target}${all ? `${target === '' ? '@' : ':'}all` : ''}`;
     const why = own.length === 0 ? `try --nemesis ${entry}` : 'nothing that was written before it was read after it';
@@ -67,9 +67,9 @@ function lastingWrites(sources: Sources): readonly PromiseFacts[] {
     ]);
 }
 
-// WIRE (keys): the sum of `carried` over the windows of these endings.
 function keysAcross({ keptState = [] }: Sources['facts'], endings: readonly Ending[]): number {
-  return keptState.flatMap(({ unread }) => endings.filter(({ window }) => !unread.includes(window))).length;
+  const carried = keptState.flatMap((one) => one.carried).filter(({ window }) => endings.some((one) => one.window === window));
+  return carried.reduce((sum, { keys }) => sum + keys, 0);
 }
 
 // WIRE (failover): promise(`a failover${withinText(facts.times?.failover)}`, { count: atStake, unit: 'absence', longestMs }, why)

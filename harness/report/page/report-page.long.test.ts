@@ -70,7 +70,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
 
   test('of a valid run shows all operations, and can filter them', async () => {
     expect(await open(await validRun())).toBe('valid');
-    expect(await page.locator('h1').innerText()).toMatch(/^VALID all guarantees held/);
+    expect(await page.locator('h1').innerText()).toMatch(/^VALID .* tested and held/);
     const all = await inView();
     expect(all).toBeGreaterThan(1000);
     await page.selectOption('#f', { label: 'write' });

@@ -3,6 +3,7 @@ import { paxosTest } from '#cluster-node/system';
 import type { Judgement, RunFacts } from '#harness/judge';
 import { combinedVerdict, evidenceOf, findings } from '#harness/judge/testing';
 import { type AskedPaxosRun, preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
+import { accountOfRun } from '../../judge/account/account-of-run.ts';
 import { factsOfAGoodRun } from '../../judge/testing/facts-of-a-good-run.ts';
 import { causeOf } from '../cause/cause.ts';
 import { reproduceLine } from '../reproduce-line.ts';
@@ -19,14 +20,15 @@ export function summarizedRun(
 ): Readonly<{ judgement: Judgement; parts: SummaryParts }> {
   const facts = factsOfAGoodRun(changes);
   const found = findings(facts);
+  const plan = preparePaxosRun('register', { seed: '7', nodes: '3', ...asked });
   const judgement = {
     verdict: combinedVerdict(found),
     exitStatus: 0,
     findings: found,
     proved: [],
-    account: { tested: [], missing: [] },
+    account: accountOfRun({ judgement: { plan, facts, findings: found, proved: [] }, ops: [] }),
     evidence: evidenceOf(facts, summary),
-    plan: preparePaxosRun('register', { seed: '7', nodes: '3', ...asked }),
+    plan,
     facts,
     summary,
   };

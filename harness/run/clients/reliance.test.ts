@@ -101,7 +101,7 @@ async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = 
   expect(injector.inForce.size).toBe(0);
   const found = failedReliances({ ops, operations: pairOps(ops), workload });
   const findings = found.map(outageText);
-  return { findings, found, notes: relianceNotes(ops), begun: injector.begun, tookMs: nowMs() };
+  return { findings, found, notes: relianceNotes(ops), last: ops.at(-1)?.value, begun: injector.begun, tookMs: nowMs() };
 }
 
 const needsN2 = ({ away }: State): boolean => !away.includes('n2');
@@ -182,7 +182,7 @@ test.each<[string, Setting]>([
   ['not all nodes served their clients in time', { silent: 'n3' }],
   ['the quorums let no write depend on that', { count: 2, faults: [kill('n2')] }],
 ])('no node is taken away, and the evidence says: %s', async (reason, setting) => {
-  const { notes, begun } = await relyOn(needsN2, setting);
+  const { last, begun } = await relyOn(needsN2, setting);
   expect(begun).toEqual([]);
-  expect(notes).toEqual([expect.stringMatching(`^Not tested whether the cluster can rely on n\\d again: ${reason}`)]);
+  expect(last).toMatchObject({ phase: 'unrelied', reason: expect.stringContaining(reason) });
 });
