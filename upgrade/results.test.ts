@@ -26,6 +26,12 @@ test('only a finding about a log gets lines, and a window is injected at its fir
   expect(results.facts?.windows).toStrictEqual([{ startMs: 7, injectedMs: 7 }]);
 });
 
+test('the keys that outlasted a fault were not counted', () => {
+  const state = { workload: 'register', windows: 1, unread: [] };
+  const { facts } = upgradeResults({ facts: { windows: [], keptState: [state] } });
+  expect(facts?.keptState).toStrictEqual([{ ...state, carried: [] }]);
+});
+
 test('an explanation gets the orders of its steps, and the lines of its cause', () => {
   const twins = [
     'So the failure needs the loss of data that was written but not synced.',

@@ -26,6 +26,7 @@ export const bank: Workload = {
   // A bank that forgets its transfers still has the right total.
   kept: {
     kind: 'retired',
+    needsFinalRead: true,
     isBlank: (balances) => isObject(balances) && Object.values(balances).every((each) => each === openingBalance),
     lacks: lostTransfer,
   },

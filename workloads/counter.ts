@@ -16,7 +16,7 @@ export const counter: Workload = {
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEach,
-  kept: { kind: 'retired' },
+  kept: { kind: 'retired', staysVisible: true },
   check: { model: 'counter' },
   plantings: { 'lost increment': plantLostAdd, 'repeated increment': plantRepeatedAdd },
 };

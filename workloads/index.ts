@@ -30,7 +30,7 @@ export { untilOk } from './generator/until-ok.ts';
 export { CheckMistake, guardedWorkload } from './guarded-workload.ts';
 export type { HeldKeys, LeaseAnswer, LeaseGrant, LeaseRequest } from './leases/lease-call.ts';
 export { type MarkState, marksDefinition, marksName } from './marks.ts';
-export { isTaking, keysWritten, onlyObject, valuesRead } from './object-access.ts';
+export { isTaking, keysRead, keysWritten, onlyObject, valuesRead } from './object-access.ts';
 export { accessOf, readNames } from './operation-rules.ts';
 export type { KeyRange, RangeAnswer, RangeEntry, RangeRequest } from './ranges/range-call.ts';
 export type { RegisterOptions } from './register.ts';

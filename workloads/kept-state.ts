@@ -9,6 +9,10 @@ export type KeptState = Readonly<{
    * - `queued`: `dequeue` destroys what it reads, so the last element stays in its queue.
    */
   kind: 'retired' | 'growing' | 'queued';
+  /** Whether a write stays visible after later ones, as an increment does (default: only if the state is `growing`). */
+  staysVisible?: boolean;
+  /** Whether other reads than the final ones may lack a write (default: false). */
+  needsFinalRead?: boolean;
   /** Whether a read returned an object that was never written. Absent: the check of the workload finds every forgotten object. */
   isBlank?: (value: unknown) => boolean;
   /**
@@ -19,3 +23,6 @@ export type KeptState = Readonly<{
 }>;
 
 export type EarlierWrites = Readonly<{ certain: readonly Operation[]; possible: readonly Operation[] }>;
+
+/** A write to `key` that a later read was obliged to show. */
+export type ShownWrite = Readonly<{ key: string; write: Operation; read: Operation }>;

@@ -27,7 +27,7 @@ const exactlyOnce: Workload = {
   hasIndependentOps: true,
   finalReads: (keys) => keys.map((key) => ({ f: 'poll', key, value: { from: 0 } })),
   // A later commit would hide that one was forgotten.
-  kept: { kind: 'retired' },
+  kept: { kind: 'retired', staysVisible: true, needsFinalRead: true },
   ending: finalPolls(rules),
   check: (ops, limits) => checkToTheEnd(ops, { delivery: 'exactly-once', ...limits }),
   earlyCheck: { model: 'log', delivery: 'exactly-once' },

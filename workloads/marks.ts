@@ -2,6 +2,7 @@ import { checkSet, type HistoryVerdict, type Op, type Operation, type Planting, 
 import { counted, isObject, itemsOf } from '#foundation';
 import type { WorkloadDefinition } from '#interfaces';
 import { readEach } from './final-reads.ts';
+import type { ShownWrite } from './kept-state.ts';
 import type { Workload } from './workload.ts';
 
 /**
@@ -47,6 +48,7 @@ export function marksParts({ operations = {} }: WorkloadDefinition): Partial<Wor
     finalReads: readEach,
     isLastRead: (event) => !isPutOff(event),
     asksForTime: isPutOff,
+    shownWrites: shownMarks,
     check: async (ops) => checkMarks(ops, operations['add']?.request ?? ''),
     plantings: { 'lost mark': plantLostMark },
   };
@@ -54,6 +56,20 @@ export function marksParts({ operations = {} }: WorkloadDefinition): Partial<Wor
 
 function isPutOff({ value }: Op): boolean {
   return value === 'not yet known';
+}
+
+/** The marks that a read has listed, or whose fate a final read has told. */
+function shownMarks(operations: readonly Operation[]): readonly ShownWrite[] {
+  const marks = new Map(marksOf(operations).map((mark) => [mark.add.key, mark]));
+  return operations
+    .filter(({ f }) => f === 'read')
+    .flatMap((read) =>
+      (read.final ? [read.key] : itemsOf(read.output)).flatMap((key) => {
+        const mark = marks.get(String(key));
+        const isTold = mark !== undefined && (!read.final || mark.state === 'found' || isGone(mark));
+        return isTold ? { key: String(key), write: mark.add, read } : [];
+      }),
+    );
 }
 
 function checkMarks(ops: readonly Op[], request: string): HistoryVerdict {

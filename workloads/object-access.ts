@@ -23,6 +23,13 @@ export function valuesRead(part: Workload, call: Call): readonly (readonly [key:
   return microsOf(value).map(([, each, read]) => [String(each), read]);
 }
 
+/** The keys whose earlier state a successful operation has returned. */
+export function keysRead(part: Workload, call: Call): readonly string[] {
+  if (part.operations[call.f]?.access !== 'transaction') return valuesRead(part, call).map(([key]) => key);
+  const byKey = Map.groupBy(microsOf(call.value), ([, key]) => String(key));
+  return [...byKey].flatMap(([key, [first]]) => (first?.[0] === 'r' ? key : []));
+}
+
 /** Whether an operation takes elements out of a queue. */
 export function isTaking({ kept }: Workload, f: string): boolean {
   return kept?.kind === 'queued' && f !== 'enqueue';

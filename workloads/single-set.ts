@@ -16,6 +16,7 @@ export const singleSet: Workload = {
   finalReads: () => [{ f: 'read', value: null }],
   kept: {
     kind: 'growing',
+    needsFinalRead: true,
     isBlank: (elements) => !Array.isArray(elements) || elements.length === 0,
     lacks: (value, { certain }) => {
       const elements = new Set<unknown>(Array.isArray(value) ? value : []);

@@ -1,6 +1,7 @@
-import { plantForeignEvent, plantMissedEvent, plantRepeatedEvent } from '#checker';
+import { type Operation, plantForeignEvent, plantMissedEvent, plantRepeatedEvent, pollOf } from '#checker';
 import { catchUp } from './generator/catch-up.ts';
 import { publishAndWatch } from './generator/publish-and-watch.ts';
+import type { ShownWrite } from './kept-state.ts';
 import { read, updateAndReturn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 
@@ -14,6 +15,7 @@ export const watch: Workload = {
   operations: { publish: updateAndReturn, watch: read },
   generator: ({ nodes }) => publishAndWatch(nodes),
   hasReads: true,
+  shownWrites: shownChanges,
   ending: catchUp,
   check: { model: 'watch' },
   plantings: {
@@ -23,3 +25,16 @@ export const watch: Workload = {
   },
   writeOf: (value) => ({ f: 'publish', value }),
 };
+
+/** The changes that subscribers have received. Each counts as a key. */
+function shownChanges(operations: readonly Operation[]): readonly ShownWrite[] {
+  const publishes = new Map<unknown, Operation>(
+    operations.filter(({ f }) => f === 'publish').map((one) => [one.input, one]),
+  );
+  return operations.flatMap((read) =>
+    (pollOf(read.input, read.output)?.changes ?? []).flatMap(([revision, value]) => {
+      const write = publishes.get(value);
+      return write === undefined ? [] : { key: String(revision), write, read };
+    }),
+  );
+}

@@ -1,7 +1,7 @@
-import type { Choice, HistoryQuestion, HistoryVerdict, Op, Planting } from '#checker';
+import type { Choice, HistoryQuestion, HistoryVerdict, Op, Operation, Planting } from '#checker';
 import type { AppendOptions, Generator, OperationRules } from '#interfaces';
 import type { Intent } from './generator/intent.ts';
-import type { KeptState } from './kept-state.ts';
+import type { KeptState, ShownWrite } from './kept-state.ts';
 import type { RegisterOptions } from './register.ts';
 
 /** The operations of clients, and how their history is checked. A new one gets a file in this folder and a line in `bundled-workloads.ts`. */
@@ -30,6 +30,8 @@ export type Workload = Readonly<{
   finalReads?(keys: readonly string[]): readonly Intent[];
   /** How state from before a fault is kept. Every bundled workload with final reads has it, unless its generator leaves old keys alone anyway (default: none is kept). */
   kept?: KeptState;
+  /** If it has state but no `kept`: what the reads among these successful operations had to show, in the order of the reads (default: it has no state). */
+  shownWrites?(operations: readonly Operation[]): readonly ShownWrite[];
   /** Whether a successful final read is the last one for its key and node (default: it is). */
   isLastRead?: (event: Op) => boolean;
   /** Whether the answer to a final read says that its client is still waiting, as for the end of a cache (default: none does). */

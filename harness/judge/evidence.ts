@@ -36,8 +36,8 @@ export function evidenceOf(facts: RunFacts, summary: OperationSummary): readonly
   for (const { violation, outcome } of selfTests) {
     if (outcome === 'convicted') sentences.push(`A ${violation} planted in a copy of this history was detected.`);
   }
-  for (const { workload, windows, unread } of facts.keptState ?? []) {
-    const of = `${windows - unread.length} of the ${windows} faults that took effect`;
+  for (const { workload, windows, carried } of facts.keptState ?? []) {
+    const of = `${carried.filter(({ keys }) => keys > 0).length} of the ${windows} faults that took effect`;
     sentences.push(`After ${of}, the workload ${workload} read state that it had kept from before the fault.`);
   }
   sentences.push(...(facts.relianceNotes ?? []));

@@ -84,8 +84,8 @@ export function provedSubjects(
     ...properties.flatMap(({ kind, name, result }) =>
       kind === 'command' && result !== 'never reached' ? `command:${name}` : [],
     ),
-    ...keptState.flatMap(({ workload, unread }) =>
-      unread.length > 0 ? [] : checkSubject(`earlier state of ${workload}`),
+    ...keptState.flatMap(({ workload, unread, carried }) =>
+      unread.length > 0 || carried.every(({ keys }) => keys === 0) ? [] : checkSubject(`earlier state of ${workload}`),
     ),
     ...windows.flatMap(({ outcome, names }) => (outcome === 'effective' ? names.map(faultSubject) : [])),
     ...roles.flatMap(({ role, work }) =>

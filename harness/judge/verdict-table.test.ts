@@ -376,7 +376,7 @@ const cases: readonly Case[] = [
   ],
   [
     'state from before a fault was not read after it',
-    { keptState: [{ workload: 'bank', windows: 1, unread: [1] }] },
+    { keptState: [{ workload: 'bank', windows: 1, unread: [1], carried: [{ window: 1, keys: 0 }] }] },
     'unknown',
     2,
     'nothing that the workload bank had written before window 1 (kill n2) was read afterwards, so a loss of data would not have been noticed',

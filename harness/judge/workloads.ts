@@ -148,7 +148,8 @@ function partNamed(
   const forbidden = Object.entries(plantings).filter(
     ([violation]) => hasRealTime || !realTimePlantings.includes(violation),
   );
-  return { ...workload, check: { ...check, consistency }, plantings: Object.fromEntries(forbidden) };
+  const kept = workload.kept && { kept: { ...workload.kept, needsFinalRead: !hasRealTime } };
+  return { ...workload, ...kept, check: { ...check, consistency }, plantings: Object.fromEntries(forbidden) };
 }
 
 /** Gives each operation the name of its workload and its rules. */

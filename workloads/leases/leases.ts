@@ -1,7 +1,8 @@
-import type { Op } from '#checker';
+import type { Op, Operation } from '#checker';
 import type { Generator, Rng } from '#interfaces';
 import { drawn } from '../generator/drawn.ts';
 import type { Intent } from '../generator/intent.ts';
+import type { ShownWrite } from '../kept-state.ts';
 import { read, update, updateAndReturn } from '../operation-rules.ts';
 import type { Workload } from '../workload.ts';
 import { checkLeases, plantOutlivingKey, plantVanishedKey } from './check-leases.ts';
@@ -34,6 +35,7 @@ export const leases: Workload = {
     ),
   hasReads: true,
   finalReads: () => [{ f: 'read', value: null }],
+  shownWrites: shownKeys,
   ending: untilExpired(null),
   check: async (ops) => checkLeases(ops),
   plantings: { 'key that vanishes': plantVanishedKey, 'key that outlives its lease': plantOutlivingKey },
@@ -99,4 +101,22 @@ function untilExpired(dueNs: number | null): Generator {
     },
   };
   return generator;
+}
+
+/** The keys that reads have found before their leases were allowed to end. */
+function shownKeys(operations: readonly Operation[]): readonly ShownWrite[] {
+  const attaches = new Map<number, Operation>();
+  const endsNs = new Map<number, number>();
+  return operations.flatMap((operation) => {
+    const { f, input, output, invokeNs, completeNs } = operation;
+    const { lease, ttl, id } = leaseIn(input);
+    if (f === 'attach') attaches.set(id, operation);
+    else if (f !== 'read') endsNs.set(lease, f === 'revoke' || leaseIn(output).isGone ? 0 : invokeNs + ttl * 1e9);
+    return heldIn(output).flatMap(([held]) => {
+      const write = attaches.get(held);
+      const attached = leaseIn(write?.input);
+      const isDue = write !== undefined && (completeNs ?? invokeNs) < (endsNs.get(attached.lease) ?? 0);
+      return isDue ? { key: String(attached.item), write, read: operation } : [];
+    });
+  });
 }

@@ -1,5 +1,6 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { isObject, itemsOf } from '#foundation';
+import type { ShownWrite } from '../kept-state.ts';
 import { numbersOf } from '../own-check.ts';
 
 /** The keys from the first to before the second. */
@@ -56,7 +57,23 @@ export type RangeCall = Readonly<{
 }>;
 
 export function rangeCalls(ops: readonly Op[]): readonly RangeCall[] {
-  return pairOps(ops).map((op) => {
+  return callsOf(pairOps(ops));
+}
+
+/** The keys that reads have found in the present state of the store. */
+export function shownEntries(operations: readonly Operation[]): readonly ShownWrite[] {
+  const calls = callsOf(operations);
+  const writes = new Map(calls.map(({ id, op }) => [id, op]));
+  return calls.flatMap(({ op: read, at, found }) =>
+    (at === null ? found : []).flatMap(([key, id]) => {
+      const write = writes.get(id);
+      return write === undefined ? [] : { key: String(key), write, read };
+    }),
+  );
+}
+
+function callsOf(operations: readonly Operation[]): readonly RangeCall[] {
+  return operations.map((op) => {
     const asked = isObject(op.input) ? op.input : {};
     const said = isObject(op.output) ? op.output : {};
     return {

@@ -5,7 +5,7 @@ import { read, updateAndReturn } from '../operation-rules.ts';
 import type { Workload } from '../workload.ts';
 import { checkRanges } from './check-ranges.ts';
 import { plantDeletedKey, plantMissingKey, plantOldRevision } from './plant-ranges.ts';
-import type { KeyRange, RangeRequest } from './range-call.ts';
+import { type KeyRange, type RangeRequest, shownEntries } from './range-call.ts';
 
 /** Keys are whole numbers below this. */
 const keysEnd = 99_999_999;
@@ -36,6 +36,7 @@ export const ranges: Workload = {
   },
   hasReads: true,
   finalReads: () => [{ f: 'read', value: { read: [0, keysEnd] } }],
+  shownWrites: shownEntries,
   check: async (ops) => checkRanges(ops),
   plantings: { 'missing key': plantMissingKey, 'deleted key': plantDeletedKey, 'old revision': plantOldRevision },
 };

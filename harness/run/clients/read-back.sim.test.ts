@@ -7,7 +7,7 @@ test('the register that was written last before a fault is never written again, 
   const options = { nodes: '3', nemesis: 'kill', nemesisInterval: '4', timeLimit: '8', rate: '10' };
   const { judgement, files } = await simulatedRun('register', options);
   expect(objections(judgement)).toEqual([]);
-  expect(judgement.facts.keptState).toEqual([{ workload: 'register', windows: 2, unread: [] }]);
+  expect(judgement.facts.keptState).toMatchObject([{ workload: 'register', windows: 2, unread: [] }]);
   const { ops } = await readHistory(files.history);
   for (const { injectedNs, endNs } of faultWindows(ops)) {
     const kept = ops.findLast(({ f, type, timeNs }) => type === 'ok' && f !== 'read' && timeNs <= injectedNs);
