@@ -58,6 +58,7 @@ test('no value that the file has is replaced', () => {
       verdicts: [{ checker: 'assertion [has data]', verdict: { kind: 'invalid', code: 'own' } }],
       windows: [{ injectedMs: 5, startMs: 7 }],
       declaredFaults: ['kill'],
+      promises: [{ subject: 'promise:recovery', why: 'no fault took effect' }],
     },
   };
   expect(upgradeResults(whole)).toStrictEqual(whole);

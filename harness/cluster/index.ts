@@ -41,9 +41,10 @@ export { DockerEnvironment } from './docker/docker-environment.ts';
 export { type Engine, engineOrThrow } from './docker/engine.ts';
 export { missingTunnels } from './docker/relay/relayed-links.ts';
 export {
+  checkedEnvironment,
   defaultEnvironment,
   environmentFor,
-  checkedEnvironment, environmentNamed,
+  environmentNamed,
   faultsOfPlan,
   refuseMissingFaults,
 } from './environment-named.ts';

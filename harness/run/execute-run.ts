@@ -61,7 +61,10 @@ async function onThisMachine(
   if (options.environment !== undefined) return { test, environment: options.environment };
   const { plan, profile } = test;
   const { environment, refused } = await checkedEnvironment(plan.environment, faultsOfPlan(plan), profile);
-  return { test: { ...test, plan: { ...plan, ...(plan.offer && { offer: { ...plan.offer, refused } }) } }, environment };
+  return {
+    test: { ...test, plan: { ...plan, ...(plan.offer && { offer: { ...plan.offer, refused } }) } },
+    environment,
+  };
 }
 
 async function executeOnce(planned: PlannedTest, options: RunOptions): Promise<ExecutedRun> {

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Offer, RunPlan } from '#harness/plan';
+import type { RunPlan } from '#harness/plan';
 import { type MadeRun, madeRun } from '../verdict/testing/made-run.ts';
 import { accountOfRun, unmetDemands } from './account-of-run.ts';
 import { untestedOf } from './account-words.ts';
+
+type Offer = NonNullable<RunPlan['offer']>;
 
 const offer: Offer = { can: ['cues', 'simulation'], faults: [], without: [], workloads: [], settings: [], limits: [] };
 

@@ -27,17 +27,10 @@ export function endingsOf(windows: readonly FaultWindow[]): readonly Ending[] {
 
 /** `isInTurn`: the nodes need not have been down at the same time. */
 function endedBy(fault: WindowFault): readonly (Omit<Ending, 'window'> & Readonly<{ isInTurn?: true }>)[] {
-  switch (fault.kind) {
-    case 'kill':
-    case 'power':
-      return [{ fault: fault.kind, nodes: fault.nodes }];
-    case 'crash':
-      return [{ fault: fault.ending === 'power' ? 'power' : 'kill', nodes: fault.nodes, isInTurn: true }];
-    case 'restart':
-      return [{ fault: 'kill', nodes: fault.nodes, isInTurn: true }];
-    case 'quorum':
-      return fault.stages.flatMap(({ faults }) => faults.flatMap(endedBy).map((one) => ({ ...one, isInTurn: true })));
-    default:
-      return [];
-  }
+  if (fault.kind === 'kill' || fault.kind === 'power') return [{ fault: fault.kind, nodes: fault.nodes }];
+  if (fault.kind === 'restart') return [{ fault: 'kill', nodes: fault.nodes, isInTurn: true }];
+  if (fault.kind === 'crash')
+    return [{ fault: fault.ending === 'power' ? 'power' : 'kill', nodes: fault.nodes, isInTurn: true }];
+  const stages = fault.kind === 'quorum' ? fault.stages : [];
+  return stages.flatMap(({ faults }) => faults.flatMap(endedBy).map((one) => ({ ...one, isInTurn: true })));
 }

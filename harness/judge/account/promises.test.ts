@@ -102,5 +102,8 @@ test('runs add up, and one that has failed shows nothing', () => {
   ]);
   const text = (hasPassed: boolean): string =>
     promisesText(accountOf({ wanted: [], evidence: evidenceOfPromises(all, hasPassed) }));
-  expect([text(true), text(false)]).toEqual([expect.stringMatching(/^\d of \d promises were/), 'no violation was found']);
+  expect([text(true), text(false)]).toEqual([
+    expect.stringMatching(/^\d of \d promises were/),
+    'no violation was found',
+  ]);
 });

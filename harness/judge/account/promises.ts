@@ -5,6 +5,7 @@ import { faultObstacle, type RunPlan } from '#harness/plan';
 import type { PromisedTime, Role } from '#interfaces';
 import { hasSeveralRoles, protectionOf } from '#nemesis';
 import { type FaultWindow, nemesisEvent } from '../fault-windows.ts';
+import { finalChecker } from '../judge-final-check.ts';
 import { joined } from '../outages/outage-words.ts';
 import type { RunFacts } from '../run-facts.ts';
 import type { Stake } from '../verdict/evidence.ts';
@@ -51,7 +52,7 @@ function lastingWrites(sources: Sources): readonly PromiseFacts[] {
     const isHit = (nodes: readonly string[]): boolean =>
       role.nodes[all ? 'every' : 'some']((one) => nodes.includes(one));
     const own = endings.filter((one) => (fault === 'kill' || one.fault === fault) && isHit(one.nodes));
-    const stake = { count: keysAcross(facts, own), unit: 'key' };
+    const stake = writesAcross(facts, own);
     const obstacle = stake.count > 0 ? null : faultObstacle(fault, offer.can, offer);
     if (obstacle !== null) return [{ subject: promiseSubject(words), why: obstacle, isBarred: true }];
     const entry = `${fault}${target}${all ? `${target === '' ? '@' : ':'}all` : ''}`;
@@ -67,9 +68,13 @@ function lastingWrites(sources: Sources): readonly PromiseFacts[] {
     ]);
 }
 
-function keysAcross({ keptState = [] }: Sources['facts'], endings: readonly Ending[]): number {
-  const carried = keptState.flatMap((one) => one.carried).filter(({ window }) => endings.some((one) => one.window === window));
-  return carried.reduce((sum, { keys }) => sum + keys, 0);
+/** Only the command of `eventually` knows the data of a user's own operations. It does not count if it has passed a sabotaged history. */
+function writesAcross({ keptState = [], verdicts }: Sources['facts'], endings: readonly Ending[]): Stake {
+  const windows = new Set(endings.map(({ window }) => window));
+  if (keptState.length === 0 && verdicts.some((one) => one.checker === finalChecker && one.noticesSabotage !== false))
+    return { count: windows.size, unit: 'fault' };
+  const carried = keptState.flatMap((one) => one.carried).filter(({ window }) => windows.has(window));
+  return { count: carried.reduce((sum, { keys }) => sum + keys, 0), unit: 'key' };
 }
 
 // WIRE (failover): promise(`a failover${withinText(facts.times?.failover)}`, { count: atStake, unit: 'absence', longestMs }, why)

@@ -83,11 +83,14 @@ export function together(all: readonly Evidence[]): Evidence {
   };
 }
 
-function stakeSum(all: readonly Stake[]): Stake {
+/** Workloads may count in different units. Only those of the first are added. */
+function stakeSum(stakes: readonly Stake[]): Stake {
+  const unit = stakes[0]?.unit ?? '';
+  const all = stakes.filter((one) => one.unit === unit);
   const times = all.flatMap(({ longestMs }) => longestMs ?? []);
   return {
     count: all.reduce((sum, { count }) => sum + count, 0),
-    unit: all[0]?.unit ?? '',
+    unit,
     ...(times.length > 0 && { longestMs: Math.max(...times) }),
   };
 }

@@ -101,7 +101,14 @@ async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = 
   expect(injector.inForce.size).toBe(0);
   const found = failedReliances({ ops, operations: pairOps(ops), workload });
   const findings = found.map(outageText);
-  return { findings, found, notes: relianceNotes(ops), last: ops.at(-1)?.value, begun: injector.begun, tookMs: nowMs() };
+  return {
+    findings,
+    found,
+    notes: relianceNotes(ops),
+    last: ops.at(-1)?.value,
+    begun: injector.begun,
+    tookMs: nowMs(),
+  };
 }
 
 const needsN2 = ({ away }: State): boolean => !away.includes('n2');
