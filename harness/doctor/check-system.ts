@@ -121,7 +121,7 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   if (silent.length > 0 || ofOperations.some(isProblem)) return;
   // The clock is always ahead of the time that has passed, so only `isOver` ends the work.
   const work = (isOver: () => boolean, either: AbortSignal): Promise<void> =>
-    perform(load, () => (isOver() ? 0 : cluster.clock.nowNs() / 1e6), either);
+    perform(load, () => (isOver() ? 0 : cluster.clock.nowNs() / 1e6), either, { isTimed: true });
   await check.times.onCluster({ cluster, ops, recorder: { record }, work }, signal);
 }
 
@@ -175,18 +175,39 @@ async function killEach(
   return true;
 }
 
-/** Performs operations for a limited time, and records them. */
+/**
+ * Performs operations for a limited time, and records them. `isTimed`: there are twice as many clients from then on, and the new ones give
+ * up early. Otherwise a failover would seem to last until the first timeout.
+ */
 function performer(check: SystemCheck, cluster: Cluster, record: Recorder['record']) {
   const { plan } = check.test;
   const { clock } = cluster;
   let processes: readonly number[] = Array.from({ length: clientCount(check) }, (_, index) => index);
   let round = 0;
-  return async (generator: Generator, timeLimitMs: () => number, signal: AbortSignal): Promise<void> => {
+  const count = clientCount(check);
+  return async (
+    generator: Generator,
+    timeLimitMs: () => number,
+    signal: AbortSignal,
+    { isTimed = false } = {},
+  ): Promise<void> => {
+    if (isTimed && count === clientNodes(plan).length) {
+      const first = 2 * count * (1 + Math.floor(Math.max(...processes) / (2 * count)));
+      processes = Array.from({ length: 2 * count }, (_, index) => first + index);
+    }
+    const isImpatient = (process: number): boolean => isTimed && process % processes.length >= clientNodes(plan).length;
     round += 1;
     const rng = seededRng(plan.seed).fork(`check ${round}`);
     const { opTimeoutMs } = plan;
     const startNs = clock.nowNs();
-    await using clients = new Clients({ runId: `check-${round}`, cluster, rng, resendFraction: 0, opTimeoutMs });
+    await using clients = new Clients({
+      runId: `check-${round}`,
+      cluster,
+      rng,
+      resendFraction: 0,
+      opTimeoutMs,
+      isImpatient,
+    });
     processes = await interpret({
       generator: until(() => startNs + timeLimitMs() * 1e6, generator),
       clients,

@@ -44,6 +44,22 @@ test('the failover ends with the first write that another node has taken during 
   expect(measure(call('n2', 'write', [16, 17]))?.failover?.ms).toBe(7000);
 });
 
+test('the longest gap counts, from the time at which a write waits', () => {
+  const early = call('n2', 'write', [11, 11.5]);
+  const refused = call('n3', 'write', [13, 14], { type: 'fail' });
+  expect(measure(early, refused, call('n2', 'write', [18, 19]))?.failover?.ms).toBe(6000);
+  expect(measure(early, call('n2', 'write', [18, 19]))?.failover?.ms).toBe(1500);
+});
+
+test('one more write is no failover if the next ones fail', () => {
+  const time = measure(call('n2', 'write', [11, 11.5]), call('n3', 'write', [13, 14], { type: 'fail' }))?.failover;
+  const { failover } = promisedTimes({ startSeconds: 60, failoverSeconds: 5 });
+  expect(proposedTime(failover, time ?? expect.unreachable(), 'the cut')[1]).toEqual({
+    kind: 'problem',
+    text: expect.stringContaining('the others stopped taking writes 1.5 s after the cut, and took none for 9 s'),
+  });
+});
+
 test.each([
   ['a read', call('n2', 'read', [12, 13])],
   ['a failed write', call('n2', 'write', [12, 13], { type: 'fail' })],

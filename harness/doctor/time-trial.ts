@@ -29,8 +29,9 @@ type LiveCluster = Readonly<{
 /** The fault of one attempt. Without `node`, it hits the leader. */
 type Attempt = Readonly<{ kind: 'partition' | 'kill'; node?: string }>;
 
-/** A shorter cut may stop no traffic, and then proves nothing. */
-const heldMsMin = 1500;
+/** The others may go on for a moment, until they miss the node. */
+const heldMsMin = 5000;
+const killedMs = 1500;
 const everyMs = 100;
 /** A simulated fault cannot end early. So longer ones follow only if they are needed, and get few operations. */
 const simulated = { firstSeconds: 8, secondSeconds: 60, firstRate: 10, laterRate: 4 } as const;
@@ -52,7 +53,7 @@ export class TimeTrial {
     this.#waitSeconds = Math.ceil(Math.max(usual.failover.waitMs, failover.waitMs, recovery.waitMs) / 1000);
   }
 
-  /** Heals the fault as soon as the others take a write. */
+  /** Heals a kill soon, and a cut as soon as it has lasted for a while and the others take writes. */
   onCluster({ cluster, ops, recorder, work }: LiveCluster, signal: AbortSignal): Promise<void> {
     return this.#attempt(async (attempt) => {
       const { schedule } = (await this.#planned(attempt, this.#waitSeconds)).plan;
@@ -66,7 +67,8 @@ export class TimeTrial {
         for (; !isOver; await cluster.clock.sleep(everyMs, either)) {
           const { window, failover, recovery } = this.#read(history(), attempt) ?? {};
           if (window === undefined || recovery === undefined) continue;
-          if (failover?.ms !== null && window.endNs - window.injectedNs >= heldMsMin * 1e6) end.abort();
+          const heldMs = (window.endNs - window.injectedNs) / 1e6;
+          if (failover === undefined ? heldMs >= killedMs : failover.ms !== null && heldMs >= heldMsMin) end.abort();
           isOver ||= recovery.ms !== null || cluster.clock.nowNs() > deadlineNs;
         }
       };
