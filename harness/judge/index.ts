@@ -92,6 +92,7 @@ export {
   anyFault,
   effectSubject,
   heldThreads,
+  isOutageSubject,
   isTurnSubject,
   partSubject,
   subjectOfEntry,

@@ -2,10 +2,12 @@ import { expect, test } from 'vitest';
 import { parseFaultSpecs, partsOf } from '#nemesis';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
 import { rowOf } from '../rules.ts';
-import { hinderedIn, noEvidence } from './evidence.ts';
+import { goodWindow } from '../testing/facts-of-a-good-run.ts';
+import { hinderedIn, noEvidence, together } from './evidence.ts';
 import { evidenceOfRun } from './evidence-of-run.ts';
 import { failingCheck, isTurnSubject, subjectOfEntry, subjectsOfFault } from './subjects.ts';
 import { type MadeRun, madeRun } from './testing/made-run.ts';
+import { verdictOf } from './verdict-of.ts';
 
 const of = (made: MadeRun) => evidenceOfRun(madeRun({ struck: ['kill@db'], proved: ['check:terms'], ...made }));
 const stuck = { verdict: 'unknown', sentence: 'it answers 500', isComplaint: true } as const;
@@ -115,4 +117,18 @@ test('an alarm does not hide that the system has stopped serving', () => {
 test('a check that passes only once has not been tested', () => {
   const verdicts = [{ checker: 'eventually', isSingleUse: true, verdict: { kind: 'valid', evidence: [] } }] as const;
   expect(of({ facts: { verdicts } }).wanted).toMatchObject([{ why: expect.stringContaining('called again') }]);
+});
+
+test('passing runs make up for one outage, but not for a repeated one', () => {
+  const windows = [goodWindow({ names: ['kill'], during: { reads: 0, writes: 0 } })];
+  const finding = { verdict: 'unknown', sentence: 'nothing succeeded', row: rowOf('unpredictedOutage') } as const;
+  const verdictWith = (outages: number) => {
+    const runs = [...Array(outages).fill(of({ findings: [finding], facts: { windows } })), ...Array(9).fill(of({}))];
+    return verdictOf({ wanted: [], evidence: together(runs), findings: [] });
+  };
+  expect(verdictWith(1).verdict).toBe('valid');
+  expect(verdictWith(2)).toMatchObject({
+    verdict: 'unknown',
+    reason: { sentence: expect.stringMatching(/^in 2 runs, no write succeeded during kill/) },
+  });
 });

@@ -12,6 +12,7 @@ import { unusedRolesIn } from '../role-findings.ts';
 import { type RuleId, reasonIdOf, ruleOf } from '../rules.ts';
 import type { RunFacts } from '../run-facts.ts';
 import { reachSubject } from '../tested-roles.ts';
+import { isDemanding } from '../window-outcomes.ts';
 import { type Evidence, mergedProofs, noEvidence, type WantedProof } from './evidence.ts';
 import {
   anyFault,
@@ -19,6 +20,7 @@ import {
   effectSubject,
   failingCheck,
   heldThreads,
+  outageSubject,
   partSubject,
   subjectsOfFault,
   turnSubject,
@@ -38,6 +40,7 @@ type Doubt = Pick<AuditFinding, 'sentence' | 'reasonId' | 'isComplaint' | 'deman
 
 /** Wrong data explains these complaints. It is no reason for a node to be silent or to end. */
 const ofWrongData: readonly RuleId[] = ['digestsDiffer', 'missingFinalReads'];
+const ofOutage: readonly RuleId[] = ['unpredictedOutage', 'noProgressUnderFault'];
 const ofReach: readonly RuleId[] = ['unreachedRole', 'deniedAnswers'];
 
 /**
@@ -68,7 +71,7 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
   const shown = [
     ...(ofCheck?.noticesSabotage === true || ofCheck?.verdict.kind === 'invalid' ? [failingCheck] : []),
     ...faults.tried.map(turnSubject),
-    ...(outcome === 'inconclusive' ? [] : faults.effective.map(effectSubject)),
+    ...(outcome === 'inconclusive' ? outagesIn(unknown, facts) : faults.effective.map(effectSubject)),
     ...(outcome === 'passed' ? [...proved, ...reached, ...faults.subjects, ...alsoShown] : []),
   ];
   return {
@@ -116,6 +119,12 @@ export function evidenceOfVerdict(
       ...(reasonId === 'spoiledRun' && { spoiled: 1 }),
     };
   return { ...noEvidence, runs: { ...runs, passed: 1 }, shown: Object.fromEntries(shown.map((one) => [one, 1])) };
+}
+
+function outagesIn(unknown: readonly AuditFinding[], facts: RunFacts): readonly string[] {
+  if (!unknown.some((one) => ofOutage.some((id) => id === ruleOf(one).id))) return [];
+  const stopped = facts.windows.filter((window) => isDemanding(window, facts) && window.during.writes === 0);
+  return stopped.map(({ names }) => outageSubject(names.join('+')));
 }
 
 /** Whether nodes have only reported something, such as an alarm, and have stayed up to the end. */

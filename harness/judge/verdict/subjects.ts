@@ -90,6 +90,15 @@ export function isPromise(subject: string): boolean {
   return subject.startsWith(promiseSubject(''));
 }
 
+/** Under this fault, no write succeeded although enough nodes were up and connected, and the run ended `unknown` for it. */
+export function outageSubject(name: string): string {
+  return `outage:${name}`;
+}
+
+export function isOutageSubject(subject: string): boolean {
+  return subject.startsWith(outageSubject(''));
+}
+
 export function isTurnSubject(subject: string): boolean {
   return subject.startsWith(turnSubject(''));
 }

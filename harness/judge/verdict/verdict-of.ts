@@ -4,7 +4,7 @@ import type { KnownBug } from '#interfaces';
 import { type Account, accountOf, type CountedFinding, type MissingProof } from '../account/account.ts';
 import type { Standing } from '../failure/sent-finding.ts';
 import { type Evidence, mergedProofs, together, type WantedProof } from './evidence.ts';
-import { anyFault } from './subjects.ts';
+import { anyFault, isOutageSubject, outageSubject } from './subjects.ts';
 
 /** What a command has to show, and what it has shown. Plain data, which a test of a night sends to the night. */
 export type CommandEvidence = Readonly<{
@@ -58,6 +58,8 @@ export function verdictOf({ wanted, evidence, findings, doubts = [], doubtIds = 
   if (open) return unknown(open.reasonId ?? 'undecidedFinding', { kind: 'undecided', findings: count('undecided') });
   if (complaint !== null) return unknown(complaintId, { kind: 'complaint', sentence: complaint });
   if (doubts[0] !== undefined) return unknown(doubtIds[0] ?? 'error', { kind: 'doubt', sentence: doubts[0] });
+  const outage = repeatedOutage(evidence);
+  if (outage !== null) return unknown('noProgressUnderFault', { kind: 'doubt', sentence: outage });
   // Something that we do not understand is going on then, and it may hide a bug.
   if (runs.inconclusive - (runs.passed > 0 ? oldInconclusive + (evidence.spoiled ?? 0) : 0) > runs.passed)
     return unknown(doubtId, { kind: 'inconclusive' });
@@ -66,6 +68,13 @@ export function verdictOf({ wanted, evidence, findings, doubts = [], doubtIds = 
   if (proof === undefined) return ended('valid', { kind: 'shown' });
   const isExcused = (proof.subject === anyFault ? missing : [proof]).some(({ excuses }) => excuses.length > 0);
   return unknown(isExcused ? 'behindKnownBug' : (proof.reasonId ?? 'notTested'), { kind: 'missing', proof });
+}
+
+/** One outage may be chance. Runs that pass say nothing about a repeated one, because their faults may have missed the leader. */
+function repeatedOutage({ shown }: Evidence): string | null {
+  const [subject, runs] = Object.entries(shown).find(([one, count]) => isOutageSubject(one) && count > 1) ?? [];
+  if (subject === undefined) return null;
+  return `in ${runs} runs, no write succeeded during ${subject.slice(outageSubject('').length)}, although enough nodes were up and connected`;
 }
 
 /** Doubts as files and messages have them. Each sentence comes once. */

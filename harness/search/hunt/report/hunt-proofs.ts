@@ -5,6 +5,7 @@ import {
   evidenceOfVerdict,
   faultSubject,
   heldThreads,
+  isOutageSubject,
   noEvidence,
   partSubject,
   proofOfAnyFault,
@@ -115,12 +116,13 @@ export class HuntProofs {
   }
 
   /** Whether the complaint or the doubt of a further run would make the hunt `unknown` if it ended now. */
-  isHeldUpBy({ complaint, wanted }: Evidence): boolean {
+  isHeldUpBy({ complaint, wanted, shown }: Evidence): boolean {
     const { runs, oldInconclusive = 0 } = this.#evidence;
     const isOwed = ({ subject, isRequired }: WantedProof): boolean =>
       subject.startsWith(effectSubject('')) &&
       (isRequired || this.#named.map(effectSubject).includes(subject)) &&
       !this.#has(subject);
+    if (Object.keys(shown).some(isOutageSubject)) return true;
     return complaint !== null || runs.inconclusive - oldInconclusive >= runs.passed || wanted.some(isOwed);
   }
 

@@ -1,4 +1,4 @@
-import { type Evidence, effectSubject, partSubject } from '#harness/judge';
+import { type Evidence, effectSubject, isOutageSubject, partSubject } from '#harness/judge';
 
 export const behindOldTrouble: string = partSubject('what trouble of the baseline may hide');
 
@@ -12,6 +12,7 @@ export function asOldTrouble(evidence: Evidence): Evidence {
   };
   return {
     ...evidence,
+    shown: Object.fromEntries(Object.entries(evidence.shown).filter(([subject]) => !isOutageSubject(subject))),
     wanted: [...wanted.filter(({ subject }) => !subject.startsWith(effectSubject(''))), named],
     complaint: null,
     oldInconclusive: runs.inconclusive,
