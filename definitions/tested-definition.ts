@@ -317,6 +317,7 @@ function planned(
     portableFaults: faults.filter(([, fault]) => fault.needsContainers === false).map(([key]) => key),
     rollsBack: upgradeImage(definition, settings) !== null,
     reliance: plannedReliance(definition, cluster, can),
+    promised: system.promisesRecovery ? system.times : undefined,
     seeksStaleReads: true,
     triesClients: true,
     hasFinalCheck: system.hasFinalCheck === true,

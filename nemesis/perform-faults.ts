@@ -17,6 +17,7 @@ export type PlannedFaults = Readonly<{
 export type FaultSurroundings = Omit<SchedulePerformance, 'schedule'> &
   Pick<DensePerformance, 'readyTimeoutMs' | 'isDecided'> &
   Partial<Pick<DensePerformance, 'writes' | 'burst' | 'betweenEpisodes'>> &
+  Pick<NonNullable<DensePerformance['progress']>, 'probe'> &
   Readonly<{ isVirtual: boolean; judgesProgress?: boolean; times?: PromisedTimes | undefined }>;
 
 /** How long a heal of a dense schedule waits for the last probe. */
@@ -27,7 +28,7 @@ const afterStartMs = 10_000;
 /** Performs the faults of a plan, in windows or densely, and heals all of them at the end. @throws InvariantViolation of an injector */
 export function performFaults(
   { schedule, timeLimitMs, nemesisIntervalMs: intervalMs, opTimeoutMs, isComparable }: PlannedFaults,
-  { isVirtual, judgesProgress = false, times, ...given }: FaultSurroundings,
+  { isVirtual, judgesProgress = false, times, probe, ...given }: FaultSurroundings,
 ): Promise<void> {
   const { ended } = given;
   // An early end is a calm that lasts. Unlike an abort, it lets each fault be probed and healed.
@@ -49,7 +50,8 @@ export function performFaults(
   // In a dense run, a node of the quorum may still recover from an earlier fault. Two times that are not stated share one long wait.
   const extraMs = (mayBeStarting: boolean): number =>
     times !== undefined && (isStated || times.recovery.isStated) ? catchUpMs(times, { mayBeStarting }) : 0;
-  const progress = judgesProgress && quorums ? { quorums, patienceMs: patienceOf(waitMs), lateMs, extraMs } : undefined;
+  const patience = { patienceMs: patienceOf(waitMs), lateMs, extraMs, probe: isStated ? probe : undefined };
+  const progress = judgesProgress && quorums ? { quorums, ...patience } : undefined;
   const timing = { intervalMs, timeLimitMs, probeMs, givesUpOnRenames, ignoresLog: isComparable === true };
   return performDense({ ...surroundings, ...timing, schedule: schedule.steps, writes, burst, progress });
 }

@@ -54,6 +54,8 @@ export type SchedulePerformance = Readonly<{
   onLostWrite?: (() => void) | undefined;
   /** Is called if a node does not come back from a fault, and the schedule then ends. Absent: it goes on. */
   onLostNode?: (() => void) | undefined;
+  /** Gets each fault that is in force, with its planned length and end. The heal waits for it (default: only for the planned end). */
+  outlast?: ((held: Readonly<{ fault: WindowFault; lengthMs: number; endNs: number }>) => Promise<void>) | undefined;
 }>;
 
 /**
@@ -79,6 +81,7 @@ class Performer {
   readonly #signal: AbortSignal;
   readonly #onLostWrite: SchedulePerformance['onLostWrite'];
   readonly #onLostNode: SchedulePerformance['onLostNode'];
+  readonly #outlast: SchedulePerformance['outlast'];
 
   constructor({
     schedule,
@@ -93,7 +96,9 @@ class Performer {
     ended,
     onLostWrite,
     onLostNode,
+    outlast,
   }: SchedulePerformance) {
+    this.#outlast = outlast;
     this.#onLostWrite = onLostWrite;
     this.#onLostNode = onLostNode;
     this.#schedule = schedule;
@@ -119,7 +124,9 @@ class Performer {
         if (this.#actions.hasLostNode && this.#onLostNode !== undefined) return this.#onLostNode();
         if (this.#series?.isOver === true) return;
         // On a machine that is too slow for the schedule, windows start late, but always with a pause between them.
-        restedNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
+        const plannedMs = (this.#schedule[window + 1]?.atMs ?? 0) - step.atMs - step.healAfterMs;
+        const restMs = plannedMs > 0 ? Math.min(step.healAfterMs, plannedMs) : step.healAfterMs;
+        restedNs = this.#cluster.clock.nowNs() + (restMs / 2) * 1e6;
       }
     } catch (error) {
       if (!this.#signal.aborted || error instanceof InvariantViolation) throw error;
@@ -145,7 +152,9 @@ class Performer {
     await this.#actions.probe(window, active, 'injected');
     // A fault that started late, because the leader was hard to find, still lasts for half of its time.
     const earliestNs = this.#cluster.clock.nowNs() + (step.healAfterMs / 2) * 1e6;
-    await this.#actions.holdUntil(Math.max(startNs + (step.atMs + step.healAfterMs) * 1e6, earliestNs));
+    const endNs = Math.max(startNs + (step.atMs + step.healAfterMs) * 1e6, earliestNs);
+    if (step.isMuted !== true) await this.#outlast?.({ fault: active.fault, lengthMs: step.healAfterMs, endNs });
+    await this.#actions.holdUntil(endNs);
     await this.#waitForSuccessor(active.fault);
     await this.#actions.probe(window, active, 'before-heal');
     await this.#actions.heal(window, active);

@@ -130,6 +130,8 @@ export const policy = {
     eachKind: { lengthMs: 10_000, rate: 12 },
     /** The run that ends all nodes at once. A server that syncs several times a second still has a write to lose. */
     blackout: { lengthMs: 4000, rate: 30 },
+    /** The runs that keep the leader away for longer than a failover may take. They mostly wait, so they have few operations. */
+    failover: { turns: { first: 2, every: 2 }, rate: 12, afterMs: 1000 },
     /** A run has `count` windows of scenes. Those take their own time, so a window covers only the recovery. */
     scenes: { count: 2, length: 4, lengthMsMin: 2000, rate: 10 },
   },

@@ -37,14 +37,14 @@ export function timesOf({ times }: Readonly<{ times?: PromisedTimes | undefined 
 }
 
 /**
- * How long a run waits for a write of a connected quorum. A client may have to give up twice before it finds the leader. Without a stated
- * time, the interval of the faults tells how slow the system may be.
+ * How long a dense run waits for a write of a connected quorum. Without a stated time, a client may give up twice before it finds the
+ * leader, and the interval of the faults tells how slow the system may be.
  */
 export function failoverPatienceMs(
   { waitMs, isStated }: Pick<PromisedTime, 'waitMs' | 'isStated'>,
   { opTimeoutMs, nemesisIntervalMs }: Readonly<{ opTimeoutMs: number; nemesisIntervalMs: number }>,
 ): number {
-  return Math.max(waitMs, 2.5 * opTimeoutMs, isStated ? 0 : 20 * nemesisIntervalMs);
+  return isStated ? waitMs : Math.max(waitMs, 2.5 * opTimeoutMs, 20 * nemesisIntervalMs);
 }
 
 /**

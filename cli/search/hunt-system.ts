@@ -57,6 +57,7 @@ const {
   timeLimit: _timeLimit,
   endAt: _endAt,
   sabotage: _sabotage,
+  failover: _failover,
   ...ofRun
 } = { ...runOptions, ...definitionOptions };
 /** Both kinds of hunt take these. */

@@ -40,10 +40,18 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     [30, 0, '^VALID: '],
   ])('a pause of 6 s with failoverSeconds %i ends with %i', async (failoverSeconds, status, text) => {
     const faults = '--nemesis pause@n1 --nemesis-interval 12 --time-limit 24';
-    const run = await withDefinition({ needs: 'majority', failoverSeconds }).call(
-      `run ${faults} --op-timeout 1 --rate 8 --seed 1`,
-    );
+    const run = await withDefinition({ needs: 'majority', failoverSeconds }).call(`run ${faults} --rate 8 --seed 1`);
     expect([run.status, unwrapped(run.stdout)]).toEqual([status, expect.stringMatching(text)]);
+  });
+
+  test('a run that chooses its own faults finds the node that no other replaces', async () => {
+    const run = await withDefinition({ needs: 'majority', failoverSeconds: 6 }).call(
+      'run --nemesis pause --rate 2 --seed 1',
+    );
+    expect([run.status, unwrapped(run.stdout)]).toEqual([
+      1,
+      expect.stringMatching(`^INVALID: ${stop} \\(failoverSeconds is 6`),
+    ]);
   });
 
   test('a hunt goes on from the hunts before it, unless it has a seed', async () => {

@@ -252,7 +252,7 @@ export const dataKeys: is.Shape = {
   ),
   failoverSeconds: optional(
     seconds(1, 3600),
-    'The time within which the nodes that a fault leaves together take writes again, if they are enough.',
+    'The time within which the nodes that a fault leaves together take writes again, if they are enough. A run keeps the leader away for longer than this.',
     'Without it, more than 30 seconds make a run `unknown`, and the run gives up 30 seconds after `startSeconds`.',
   ),
   recoverySeconds: optional(

@@ -207,8 +207,8 @@ export type DefinitionData = Readonly<{
    */
   promisesRecovery?: boolean;
   /**
-   * The time within which the nodes that a fault leaves together take writes again, if they are enough. Without it, more than 30
-   * seconds make a run `unknown`, and the run gives up 30 seconds after `startSeconds`.
+   * The time within which the nodes that a fault leaves together take writes again, if they are enough. A run keeps the leader away
+   * for longer than this. Without it, more than 30 seconds make a run `unknown`, and the run gives up 30 seconds after `startSeconds`.
    */
   failoverSeconds?: number;
   /**

@@ -4,7 +4,7 @@ import { changesMembers, describeFault, neededNodes } from '#nemesis';
 import { keysWritten } from '#workloads';
 import { type FaultWindow, faultWindows, nemesisEvent, partsOfWindow } from './fault-windows.ts';
 import { isJudged } from './outages/outages.ts';
-import { type Wait, type WindowTimes, windowWaits } from './outages/window-waits.ts';
+import type { Wait, Writes } from './outages/window-waits.ts';
 import type { RunWorkload } from './workloads.ts';
 
 /**
@@ -20,8 +20,8 @@ export type StopSources = Readonly<{
   quorums: QuorumFamily;
   workload: Pick<RunWorkload, 'partOf'>;
   limitErrors: readonly string[];
-  /** Absent: the windows of faults are not judged by time. */
-  windowTimes?: WindowTimes | undefined;
+  /** The gaps in windows that were too long (default: none). */
+  waits?: readonly Wait[];
 }>;
 
 /** A node that no fault hits for so long, in a cluster that takes writes, has heard of a change of members. */
@@ -33,7 +33,17 @@ export function stopFacts(sources: StopSources): Stop | null {
     const event = nemesisEvent(op);
     return event?.phase === 'stop' ? [{ ...event, endNs: op.timeNs }] : [];
   });
-  const { operations, workload, limitErrors, windowTimes } = sources;
+  const writes = judgedWrites(sources);
+  const stops = [...recorded, ...(sources.waits ?? [])].flatMap((wait) => stopOf(wait, writes, sources) ?? []);
+  return stops.find(({ hasEnded }) => hasEnded !== true) ?? stops[0] ?? null;
+}
+
+/** The writes that show whether the cluster works. A comparison that has missed shows neither. */
+export function judgedWrites({
+  operations,
+  workload,
+  limitErrors,
+}: Pick<StopSources, 'operations' | 'workload' | 'limitErrors'>): Writes {
   const writes = operations.filter(({ process, f, key, input }) => {
     const part = workload.partOf(Number(process));
     return isJudged(part) && keysWritten(part, { f, key, value: input }).length > 0;
@@ -44,15 +54,13 @@ export function stopFacts(sources: StopSources): Stop | null {
       !limitErrors.includes(error ?? '') &&
       (type === 'info' || (type === 'fail' && workload.partOf(Number(process)).operations[f]?.refusedBy !== 'value')),
   );
-  const ofWindows = windowTimes === undefined ? [] : windowWaits({ ...sources, ...windowTimes, served, failed });
-  const stops = [...recorded, ...ofWindows].flatMap((wait) => stopOf(wait, { served, failed }, sources) ?? []);
-  return stops.find(({ hasEnded }) => hasEnded !== true) ?? stops[0] ?? null;
+  return { served, failed };
 }
 
 /** Null: the history shows that a write was served in time. */
 function stopOf(
-  { quorum, faults, forMs, endNs, hasEnded }: Wait,
-  all: Readonly<Record<'served' | 'failed', readonly Operation[]>>,
+  { quorum, faults, forMs, endNs, hasEnded, isProved }: Wait,
+  all: Writes,
   sources: StopSources,
 ): Stop | null {
   const { ops } = sources;
@@ -81,14 +89,18 @@ function stopOf(
     faults: faults
       .map((fault) => describeFault(fault))
       .map(({ text, targets }) => (text.includes(targets) ? text : `${text} (${targets})`)),
-    doubt: mayBeUnaware ? 'members' : hasEnded === true || clientNodes.every(isTried) ? null : 'few-writes',
+    doubt: mayBeUnaware
+      ? 'members'
+      : (hasEnded ?? isProved) === true || clientNodes.every(isTried)
+        ? null
+        : 'few-writes',
   };
 }
 
 /** Whether a write began after another had failed. A client may send its first ones to a leader that is gone. */
 function isRepeated(failed: readonly Operation[]): boolean {
-  const firstEndNs = Math.min(...failed.map(({ completeNs }) => completeNs ?? Number.POSITIVE_INFINITY));
-  return failed.some(({ invokeNs }) => invokeNs > firstEndNs);
+  const firstEnd = Math.min(...failed.map(({ completeIndex }) => completeIndex ?? Number.POSITIVE_INFINITY));
+  return failed.some(({ invokeIndex }) => invokeIndex > firstEnd);
 }
 
 /**

@@ -21,6 +21,7 @@ export {
 } from './environment-traits.ts';
 export { faultObstacle } from './fault-obstacle.ts';
 export { heldFunctions, holdsText, withPortableHolds } from './held-functions.ts';
+export { usualAbsences } from './plan-failover.ts';
 export { checkPort, planFaults } from './plan-faults.ts';
 export { refuseWithLocks } from './plan-workload.ts';
 export { prepareRun } from './prepare-run.ts';

@@ -32,6 +32,7 @@ export function planFaults(
   text: string,
   system: SystemPlan<unknown>,
   { zones, timeLimitMs, nemesisIntervalMs: intervalMs, askedClock, seed, environment, ...dense }: FaultRequest,
+  option: string = '--nemesis',
 ): Pick<RunPlan, 'clock' | 'faultKinds' | 'schedule' | 'declaredFaults'> {
   const { nodes, roles, quorums, can, customFaults = {}, changeableQuorums = null, seeksStaleReads = false } = system;
   const events = dense.when === undefined ? null : askedEvents(dense.when, system, environment);
@@ -46,7 +47,7 @@ export function planFaults(
     for (const spec of specs.flatMap(partsOf)) {
       const isPortable = spec.kind === 'own' && system.portableFaults?.includes(spec.name) === true;
       const needs = needsOf(spec).filter((need) => !(isPortable && need === 'shell'));
-      requireCapabilities(system, needs, `--nemesis ${spec.text}`);
+      requireCapabilities(system, needs, `${option} ${spec.text}`);
       if (spec.kind === 'quorum' && spec.variants?.includes('scenes') === true)
         requireCapabilities(system, ['gate'], `--nemesis ${spec.text}`);
       if (spec.target?.kind === 'link') checkPort(spec.target.port, system);
@@ -90,7 +91,7 @@ export function planFaults(
     const declared = specs.flatMap(partsOf).filter(({ kind }) => isDeclared(kind));
     return { clock, faultKinds: [...new Set(kinds)], declaredFaults: [...new Set(declared.map(faultName))], schedule };
   } catch (error) {
-    if (error instanceof FaultPlanError) throw new UsageError(`--nemesis: ${error.message}`); // contains the cause
+    if (error instanceof FaultPlanError) throw new UsageError(`${option}: ${error.message}`); // contains the cause
     throw error;
   }
 }

@@ -1,5 +1,6 @@
 import { suggestion, UsageError } from '#foundation';
 import { environmentNames, traitsOf, usualEnvironment } from './environment-traits.ts';
+import { usualAbsences } from './plan-failover.ts';
 import { type Preset, presets } from './presets.ts';
 import {
   askedRate,
@@ -8,6 +9,7 @@ import {
   type OptionName,
   type RunRequest,
   runOptions,
+  wholeMs,
 } from './run-options.ts';
 import type { Offer, RunPlan } from './run-plan.ts';
 import type { AskedRun, SystemPlan, TestedSystem } from './tested-system.ts';
@@ -40,6 +42,30 @@ function denseDefaults(
 }
 
 /**
+ * A run tests a promised failover, unless the user has chosen how long faults last. The absences use only the faults that `--nemesis`
+ * allows on any node. They get at most half of a given time limit, and leave a window for each fault.
+ */
+function withUsualFailover(
+  request: RunRequest & Readonly<{ environment: string }>,
+  system: SystemPlan<unknown>,
+  without: readonly string[],
+): RunRequest {
+  const { failover, when, nemesisInterval, timeLimit, rate, environment } = request;
+  if (system.promised === undefined || (failover ?? when ?? nemesisInterval) !== undefined || rate === '0')
+    return request;
+  const { nemesis = runOptions.nemesis.default ?? '', workload = runOptions.workload.default ?? '' } = request;
+  const among = nemesis.split(',').map((entry) => entry.trim());
+  if (among.some((entry) => /^quorum(:|$)/.test(entry))) return request;
+  const limitMs = timeLimit === undefined ? Number.POSITIVE_INFINITY : wholeMs('--time-limit', timeLimit);
+  const withinMs = Math.min(limitMs / 2, limitMs - among.length * Number(runOptions.nemesisInterval.default) * 1000);
+  const usual = { among, without, workload: system.workloadAliases[workload] ?? workload, environment, withinMs };
+  const absences = usualAbsences(system, usual);
+  if (absences === null) return request;
+  const rest = timeLimit !== undefined && { timeLimit: `${limitMs - absences.lengthMs}ms` };
+  return { ...request, failover: absences.kinds.join(), ...rest };
+}
+
+/**
  * Turns options into a plan: lets the system plan its part, parses every option, and draws the fault schedule from the seed. The options
  * override those of the preset, which override the defaults. Starts nothing. `presetName` undefined: the preset of the workload.
  * @throws UsageError for the first invalid option
@@ -58,12 +84,13 @@ export function prepareRun<Asked, Own extends object>(
   const given = { environment: withoutEngine ?? usualEnvironment(tested), ...preset.options, ...defined };
   const system = tested.plan(given, preset.name);
   const isAlongQuorums = given.nemesis?.split(',').every((entry) => /^\s*quorum(:|\s*$)/.test(entry)) === true;
-  const request: RunRequest = {
+  const withDefaults = {
     ...system.defaults,
     ...denseDefaults(system, given),
     ...(isAlongQuorums && quorumFaultDefaults(system)),
     ...given,
   };
+  const request = withUsualFailover(withDefaults, system, tested.hunt?.without ?? []);
   const context: OptionContext = {
     system,
     request,

@@ -5,6 +5,7 @@ import type {
   Capability,
   HuntOffer,
   KnownBug,
+  PromisedTimes,
   QuorumFamily,
   QuorumSystem,
   Role,
@@ -147,6 +148,8 @@ export type SystemPlan<Own> = Readonly<{
   triesClients?: boolean;
   /** As in the plan. */
   reliance?: RunPlan['reliance'];
+  /** The times within which it promises to serve again. Absent: its definition promises no recovery, or it has no definition. */
+  promised?: PromisedTimes | undefined;
   /** The variants that `partition` stands for (default: all). */
   partitions?: readonly string[];
   /** Whether its clients are its own test commands. They are under test too, and we do not see their writes (default: false). */

@@ -1,5 +1,6 @@
 import type { Cluster, Fault, NodeEvents } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
+import { unansweredMs } from '../failover.ts';
 import { majoritySize } from '../grudge.ts';
 import type { NemesisEvent } from '../nemesis-event.ts';
 import { connectedQuorum, largestGroup, votesOf } from './connected-quorum.ts';
@@ -15,6 +16,8 @@ type Patience = Readonly<{
   lateMs?: number | undefined;
   /** Both times are longer by this, depending on whether a node has started again. The time for that start ends when the quorum is ready (default: 0). */
   extraMs?: (hasRestarted: boolean) => number;
+  /** Sends a write through each node, even if all clients wait. The wait ends with a few of these, after `dueNs` (default: with none). */
+  probe?: ((nodes: readonly string[], dueNs: number) => void) | undefined;
 }>;
 
 export type ProgressParts = Readonly<{
@@ -38,6 +41,8 @@ type Stop = Extract<NemesisEvent, { phase: 'stop' }>;
  */
 const quietIntervals = { usual: 4, sinceChange: 2, most: 12 } as const;
 const burstsPerWait = 12;
+/** The first may go to a leader that its client remembers, and the last one ends the one before it. */
+const probesPerWait = 3;
 
 /**
  * Judges progress while faults last. Each injection and each heal passes through `change`. If a connected quorum has long taken no write,
@@ -125,7 +130,7 @@ export class ProgressWatch implements Disposable {
 
   async #waitForWrite(stop: Omit<Stop, 'forMs'>, patience: Patience, over: AbortSignal): Promise<void> {
     const { cluster, burst, signal, ended = signal } = this.#parts;
-    const { patienceMs, lateMs = Number.POSITIVE_INFINITY, extraMs = () => 0 } = patience;
+    const { patienceMs, lateMs = Number.POSITIVE_INFINITY, extraMs = () => 0, probe } = patience;
     const startNs = cluster.clock.nowNs();
     const either = AbortSignal.any([signal, ended, over]);
     const startMs = extraMs(this.#hasRestarted) - extraMs(false);
@@ -140,10 +145,18 @@ export class ProgressWatch implements Disposable {
       burst(stop.quorum, 1);
       await cluster.clock.sleep((patienceMs + allowedMs) / burstsPerWait, either).catch(() => undefined);
     }
+    const dueNs = cluster.clock.nowNs();
+    for (let count = 0; probe !== undefined && count < probesPerWait && !either.aborted; count += 1) {
+      probe(stop.quorum, dueNs);
+      await cluster.clock.sleep(unansweredMs(0) + 1, either).catch(() => undefined);
+    }
+    const probedMs = Math.floor((cluster.clock.nowNs() - dueNs) / 1e6);
     const writtenMs = (this.#writtenNs - startNs) / 1e6;
     const isLate = writtenMs > readyMs + lateMs + allowedMs;
     this.isStuck = isLate || !either.aborted;
-    const waited = isLate ? { forMs: writtenMs, hasEnded: true as const } : { forMs: readyMs + patienceMs + allowedMs };
+    const waited = isLate
+      ? { forMs: writtenMs, hasEnded: true as const }
+      : { forMs: readyMs + patienceMs + allowedMs + probedMs };
     if (this.isStuck) this.#onStop({ ...stop, ...waited });
   }
 }

@@ -4,10 +4,12 @@ import { accessOf } from '../operation-rules.ts';
 /** `mayVisit`: any process can perform any op at any node. `idleMin`: a burst leaves this many processes idle, because its ops may hang. */
 export type BurstRules = Readonly<{ homeOf: (process: number) => string; mayVisit: boolean; idleMin: number }>;
 
-type Owed = { readonly node: string; writes: number; ops: number };
+type Owed = { readonly node: string; readonly isUrgent?: true; writes: number; ops: number };
 
 /** A workload may have few writes, or none. */
 const opsPerWriteMax = 4;
+/** An urgent write is drawn again, this often, until it is one that cannot miss. */
+const drawsMax = 8;
 
 /** Adds ops to a generator at moments that somebody else chooses, whatever the rate. */
 export class Bursts {
@@ -25,6 +27,12 @@ export class Bursts {
     this.#owed = [...added, ...this.#owed.filter(({ node }) => !fresh.includes(node))];
   }
 
+  /** Like `begin` with one write, which may take the last idle process. */
+  urge(nodes: readonly string[]): void {
+    const added = nodes.map((node) => ({ node, isUrgent: true, writes: 1, ops: opsPerWriteMax }) as const);
+    this.#owed = [...added, ...this.#owed.filter(({ node }) => !nodes.includes(node))];
+  }
+
   around(source: Generator): Generator {
     return {
       next: (context) => {
@@ -37,11 +45,18 @@ export class Bursts {
 
   #nextOfBurst(source: Generator, context: GeneratorContext): Next | null {
     const { homeOf, mayVisit, idleMin } = this.#rules;
-    for (const owed of context.free.length > idleMin ? this.#owed : []) {
+    for (const owed of this.#owed) {
+      if (context.free.length <= idleMin && owed.isUrgent !== true) continue;
       const own = context.free.filter((process) => homeOf(process) === owed.node);
       // The last idle process of a node stays there, so that it can read stale data.
-      const free = mayVisit && own.length < 2 ? context.free.filter((process) => !own.includes(process)) : own;
-      const next = free.length === 0 ? null : source.next({ ...context, free, isBurst: true });
+      const usual = mayVisit && own.length < 2 ? context.free.filter((process) => !own.includes(process)) : own;
+      // The process that was busy last is the least likely to remember a leader that is gone.
+      const free = owed.isUrgent === true ? (own.length > 0 ? own : usual).slice(-1) : usual;
+      const asked = { ...context, free, isBurst: true } as const;
+      let next = free.length === 0 ? null : source.next(asked);
+      for (let draws = 1; owed.isUrgent === true && mayVisit && draws < drawsMax; draws += 1)
+        if (next?.kind === 'op' && (!accessOf(next.op).writes || next.op.rules?.refusedBy === 'value'))
+          next = next.generator.next(asked);
       if (next?.kind !== 'op' || next.op.atNs > context.nowNs) continue;
       owed.ops -= 1;
       if (accessOf(next.op).writes) owed.writes -= 1;

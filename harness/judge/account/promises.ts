@@ -77,9 +77,11 @@ function writesAcross({ keptState = [], verdicts }: Sources['facts'], endings: r
   return { count: carried.reduce((sum, { keys }) => sum + keys, 0), unit: 'key' };
 }
 
-// WIRE (failover): promise(`a failover${withinText(facts.times?.failover)}`, { count: atStake, unit: 'absence', longestMs }, why)
-function failover(_sources: Sources): readonly PromiseFacts[] {
-  return [];
+function failover({ facts }: Sources): readonly PromiseFacts[] {
+  if (facts.failover === null) return [];
+  const { atStake, longestGapMs, why } = facts.failover;
+  const stake = longestGapMs === null ? null : { count: atStake, unit: 'absence', longestMs: longestGapMs };
+  return [promise(`a failover${withinText(facts.times?.failover)}`, stake, why ?? '')];
 }
 
 /** A cluster that does not recover never passes, so each fault before a whole end has put this at stake. */

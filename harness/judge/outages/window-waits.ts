@@ -1,58 +1,105 @@
 import type { Op, Operation } from '#checker';
 import type { RunPlan } from '#harness/plan';
 import type { PromisedTimes, QuorumFamily } from '#interfaces';
-import { catchUpMs, connectedQuorum, failoverPatienceMs, type NemesisEvent } from '#nemesis';
+import { atStakeMs, catchUpMs, type LeftQuorum, type NemesisEvent, quorumLeftBy, unansweredMs } from '#nemesis';
 import { type FaultWindow, faultWindows, partsOfWindow } from '../fault-windows.ts';
 
-/** A time in which a connected quorum should have taken a write. */
-export type Wait = Omit<Extract<NemesisEvent, { phase: 'stop' }>, 'phase'> & Readonly<{ endNs: number }>;
+/** A time in which a connected quorum should have taken a write. `isProved`: each of its nodes has failed a write after the due time. */
+export type Wait = Omit<Extract<NemesisEvent, { phase: 'stop' }>, 'phase'> &
+  Readonly<{ endNs: number; isProved?: true }>;
 
-export type WindowTimes = Readonly<{ times: PromisedTimes; plan: Pick<RunPlan, 'opTimeoutMs'> }>;
+/** A window that left a connected quorum for long enough to test its failover. `waits`: the gaps between writes that are proved too long. */
+export type WindowWaits = LeftQuorum &
+  Readonly<{ window: FaultWindow; longestGapMs: number; hasWrite: boolean; waits: readonly Wait[] }>;
 
-/** `served` and `failed` are the writes of the run. */
-type Sources = WindowTimes &
-  Readonly<{ ops: readonly Op[]; nodes: readonly string[]; quorums: QuorumFamily }> &
-  Readonly<Record<'served' | 'failed', readonly Operation[]>>;
+export type Writes = Readonly<Record<'served' | 'failed', readonly Operation[]>>;
 
-/** The gaps between the writes under one fault, if writes through each node of the quorum still failed after the time for a failover. Pure. */
-export function windowWaits({ ops, nodes, quorums, times, plan, served, failed }: Sources): readonly Wait[] {
-  const allowedMs = failoverPatienceMs(
-    { waitMs: times.failover.ms, isStated: true },
-    { ...plan, nemesisIntervalMs: 0 },
-  );
+/** `isDense`: the heal of a fault has not waited for its nodes. */
+type Sources = Writes &
+  Readonly<{ ops: readonly Op[]; operations: readonly Operation[]; quorums: QuorumFamily; times: PromisedTimes }> &
+  Readonly<{ plan: Pick<RunPlan, 'nodes' | 'opTimeoutMs'>; isDense: boolean }>;
+
+/** Timers may fire a little early. */
+const timeoutShare = 0.9;
+
+/** Measures the gaps between writes under each long fault that no other overlaps. Pure. */
+export function windowWaits(sources: Sources): readonly WindowWaits[] {
+  const { ops, plan, quorums, times } = sources;
   const all = faultWindows(ops);
   // A node that has met an error of its disk may refuse writes until it restarts.
   const unwell = all.findIndex((window) => partsOfWindow(window).some(({ kind }) => kind === 'error'));
-  return all.slice(0, unwell < 0 ? undefined : unwell).flatMap((window, at) => {
-    if (window.outcome !== 'effective' || window.endNs - window.startNs <= allowedMs * 1e6) return [];
-    const parts = partsOfWindow(window);
-    const faults = parts.flatMap((fault) => (fault.kind === 'overlap' || fault.kind === 'quorum' ? [] : [fault]));
-    const quorum = faults.length < parts.length ? null : connectedQuorum({ nodes, faults }, quorums);
-    if (quorum === null) return [];
-    const fronts = nodes.slice(0, quorums.frontNodes).filter((node) => quorum.includes(node));
-    const endsNs = served
-      .flatMap(({ invokeNs, completeNs }) => (invokeNs >= window.startNs && completeNs !== null ? completeNs : []))
-      .filter((timeNs) => timeNs < window.endNs)
-      .toSorted((one, other) => one - other);
-    // Until the quorum has taken a write, one of its nodes may still be recovering from an earlier fault.
-    const firstNs = Math.max(window.startNs, ...all.slice(0, at).map((one) => recoveredNs(one, quorum, times)));
-    return [firstNs, ...endsNs].flatMap((startNs, gap): readonly Wait[] => {
-      const endNs = endsNs[gap] ?? window.endNs;
-      const dueNs = startNs + allowedMs * 1e6;
-      const isRefused = (node: string): boolean =>
-        failed.some((one) => one.node === node && one.invokeNs >= dueNs && (one.completeNs ?? Infinity) <= endNs);
-      if (endNs <= dueNs || !fronts.every(isRefused)) return [];
-      return [
-        { quorum, faults, endNs, forMs: (endNs - startNs) / 1e6, ...(gap < endsNs.length && { hasEnded: true }) },
-      ];
-    });
+  return all.slice(0, unwell < 0 ? undefined : unwell).flatMap((window) => {
+    const { fault, outcome, startNs, endNs } = window;
+    if (fault === null || outcome !== 'effective' || endNs - startNs <= atStakeMs(times.failover) * 1e6) return [];
+    const left = quorumLeftBy(fault, plan.nodes, quorums);
+    const earlier = all.filter((one) => one !== window && one.injectedNs < endNs);
+    if (left === null || earlier.some((one) => one.endNs > startNs)) return [];
+    const recoveredNs = Math.max(0, ...earlier.map((one) => recoveredFrom(one, left.quorum, sources)));
+    return { ...left, window, ...gapsIn(window, left, recoveredNs, sources) };
   });
 }
 
+/** A gap begins when a write waits, because an idle cluster owes nothing, and some fail over only on demand. */
+function gapsIn(
+  window: FaultWindow,
+  { quorum, fronts, faults }: LeftQuorum,
+  recoveredNs: number,
+  sources: Sources,
+): Pick<WindowWaits, 'longestGapMs' | 'hasWrite' | 'waits'> {
+  const { served, failed, times } = sources;
+  const endsNs = served
+    .flatMap(({ invokeNs, completeNs }) => (invokeNs >= window.startNs && completeNs !== null ? completeNs : []))
+    .filter((timeNs) => timeNs < window.endNs)
+    .toSorted((one, other) => one - other);
+  const tried = [...served, ...failed]
+    .filter(({ node, invokeNs }) => fronts.includes(node ?? '') && invokeNs < window.endNs)
+    .toSorted((one, other) => one.invokeNs - other.invokeNs);
+  const waits: Wait[] = [];
+  let [longestNs, first] = [0, 0];
+  for (const [gap, lastNs] of [window.startNs, ...endsNs].entries()) {
+    // Each gap but the first follows the end of a write.
+    while ((tried[first]?.completeNs ?? Infinity) < lastNs + Math.sign(gap)) first += 1;
+    const endNs = endsNs[gap] ?? window.endNs;
+    const waitingNs = Math.max(lastNs, tried[first]?.invokeNs ?? endNs);
+    longestNs = Math.max(longestNs, endNs - waitingNs);
+    // Until the quorum has taken a write, one of its nodes may still be recovering from an earlier fault.
+    const startNs = gap === 0 ? Math.max(waitingNs, recoveredNs) : waitingNs;
+    const dueNs = startNs + times.failover.ms * 1e6;
+    if (endNs <= dueNs) continue;
+    const late = tried.filter(({ invokeNs }) => invokeNs >= dueNs && invokeNs < endNs);
+    const isEvidence = evidenceIn({ startNs: waitingNs, endNs }, sources);
+    if (!fronts.every((node) => late.some((write) => write.node === node && isEvidence(write)))) continue;
+    const forMs = (endNs - startNs) / 1e6;
+    waits.push({ quorum, faults, endNs, forMs, isProved: true, ...(gap < endsNs.length && { hasEnded: true }) });
+  }
+  return { longestGapMs: longestNs / 1e6, hasWrite: endsNs.length > 0, waits };
+}
+
+/**
+ * Whether a write shows that its node did not work in the gap: it was refused, or long had no answer. A client may remember a leader that
+ * is gone, so it has to be new, or have failed in this gap before.
+ */
+function evidenceIn(
+  { startNs, endNs }: Readonly<Record<'startNs' | 'endNs', number>>,
+  { ops, operations, served, plan }: Sources,
+): (write: Operation) => boolean {
+  const latenciesNs = served.map(({ invokeNs, completeNs }) => (completeNs ?? invokeNs) - invokeNs);
+  const usualNs = latenciesNs.toSorted((one, other) => one - other)[Math.floor(served.length / 2)] ?? 0;
+  const longNs = Math.min(unansweredMs(usualNs / 1e6), timeoutShare * plan.opTimeoutMs) * 1e6;
+  return ({ process, type, invokeIndex, invokeNs, completeIndex, completeNs }) => {
+    const { error, errorKind } = ops[completeIndex ?? -1] ?? {};
+    const isRefused =
+      type !== 'ok' && (completeNs ?? Infinity) <= endNs && errorKind !== 'timeout' && error !== 'timeout';
+    if (!isRefused && Math.min(completeNs ?? endNs, endNs) - invokeNs < longNs) return false;
+    const before = operations.findLast((one) => one.process === process && one.invokeIndex < invokeIndex);
+    return before === undefined || (before.type !== 'ok' && (before.completeNs ?? 0) >= startNs);
+  };
+}
+
 /** A fault of links has no nodes, and may hit any. */
-function recoveredNs(window: FaultWindow, quorum: readonly string[], times: PromisedTimes): number {
+function recoveredFrom(window: FaultWindow, quorum: readonly string[], { times, isDense }: Sources): number {
   const hasHit = partsOfWindow(window).some(
     (fault) => !('nodes' in fault) || fault.nodes.some((node) => quorum.includes(node)),
   );
-  return hasHit ? (window.healedNs ?? Infinity) + catchUpMs(times, { mayBeStarting: false }) * 1e6 : 0;
+  return hasHit ? (window.healedNs ?? Infinity) + catchUpMs(times, { mayBeStarting: isDense }) * 1e6 : 0;
 }

@@ -53,6 +53,7 @@ export function factsOfAGoodRun(changes: Partial<RunFacts> = {}): RunFacts {
     hostClockMovedMs: 1,
     hostLoad: 0.5,
     clocks: null,
+    failover: null,
     lists: null,
     verdicts: [{ checker: 'linearizability', verdict: { kind: 'valid', evidence: ['all 12 registers'] } }],
     selfTests: [{ violation: 'stale read', outcome: 'convicted', reason: 'r0 is not linearizable' }],

@@ -25,6 +25,8 @@ export type Interpretation = Readonly<{
   recordsReasons?: boolean;
   /** Gets a function that makes the interpreter ask its generator now. */
   onWake?: (wake: () => void) => void;
+  /** Gets a function that ends the open operation of a process as `info`, so that a new process can go on. */
+  onAbandon?: (abandon: (process: number) => void) => void;
   /** Ends the workload early. Open operations are recorded as `info`. */
   signal: AbortSignal;
 }>;
@@ -44,6 +46,7 @@ export async function interpret(interpretation: Interpretation): Promise<readonl
 class Interpreter {
   readonly #given: Interpretation;
   readonly #running = new Map<number, PlannedOp>();
+  readonly #abandoned = new Set<PlannedOp>();
   #generator: Generator;
   #idle: readonly number[];
   #wake: PromiseWithResolvers<void> = newWake();
@@ -66,6 +69,7 @@ class Interpreter {
     const onAbort = (): void => this.#wake.resolve();
     signal.addEventListener('abort', onAbort);
     this.#given.onWake?.(onAbort);
+    this.#given.onAbandon?.((process) => this.#abandon(process));
     try {
       while (!signal.aborted && (await this.#step()));
       for (const op of this.#running.values()) {
@@ -119,22 +123,28 @@ class Interpreter {
     );
   }
 
-  /** Records how `op` ended, unless it was already recorded as `info`. */
+  #abandon(process: number): void {
+    const op = this.#running.get(process);
+    if (op === undefined) return;
+    this.#abandoned.add(op);
+    this.#end(op, { kind: 'indefinite', error: 'no answer yet', errorKind: 'timeout', sent: true });
+  }
+
+  /** Records how `op` ended, unless it was already recorded as `info`. The client of an abandoned one is closed only when it is idle. */
   #end(op: PlannedOp, completion: Completion): void {
-    if (this.#running.get(op.process) !== op) return;
+    if (this.#running.get(op.process) !== op) return this.#abandoned.delete(op) ? this.#retire(op.process) : undefined;
     this.#running.delete(op.process);
     const { type, value, error } = outcome(op, completion);
-    const next = type === 'info' ? this.#replacement(op.process) : op.process;
+    if (type === 'info' && !this.#abandoned.has(op)) this.#retire(op.process);
+    const next = type === 'info' ? op.process + this.#given.processes.length : op.process;
     this.#idle = [...this.#idle, next];
     const recorded = this.#record(op, type, value, error, completion);
     this.#given.receipts?.add(op, recorded, completion.receipt ?? null);
     this.#wake.resolve();
   }
 
-  #replacement(process: number): number {
-    const { clients, processes } = this.#given;
-    clients.retire(process).catch((error: unknown) => this.#wake.reject(error));
-    return process + processes.length;
+  #retire(process: number): void {
+    this.#given.clients.retire(process).catch((error: unknown) => this.#wake.reject(error));
   }
 
   #record(op: PlannedOp, type: OpType, value: unknown, error?: string, completion?: Completion): Op {

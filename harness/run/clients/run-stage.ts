@@ -2,7 +2,7 @@ import type { Op } from '#checker';
 import { type Secrets, seededRng } from '#foundation';
 import { NodeListeners } from '#harness/cluster';
 import type { RunWorkload } from '#harness/judge';
-import { Outages, readsBack } from '#harness/judge';
+import { isJudged, Outages, readsBack } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import type { StoredRun } from '#harness/stored';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, ShownRequests, SystemProfile } from '#interfaces';
@@ -10,6 +10,7 @@ import { keysWritten, needsFinalRead } from '#workloads';
 import type { RunObserver } from '../run-execution.ts';
 import { clientOfProcess } from './client-of-process.ts';
 import { Clients } from './clients.ts';
+import { FailoverWatch } from './failover-watch.ts';
 import { isImpatient } from './is-impatient.ts';
 import { ReadBack } from './read-back.ts';
 import { Receipts } from './receipts.ts';
@@ -46,6 +47,8 @@ export class RunStage implements AsyncDisposable {
   readonly readBack: ReadBack | null;
   readonly outages: Outages | null;
   readonly reliance: Reliance | null;
+  /** Null: the run has no writes whose failure shows an outage. */
+  readonly failover: FailoverWatch | null;
   /** Reads of registers have to be right at once. Other checks may need a write that still has to spread. */
   readonly hasOnlyRegisters: boolean;
   /** The writes that nodes acknowledge. */
@@ -70,6 +73,8 @@ export class RunStage implements AsyncDisposable {
     const homeOf = (process: number): string => this.clients.home({ process });
     this.readBack = readsBack(plan, profile) ? new ReadBack(plan, workload, { homeOf, rng: this.rng }) : null;
     this.outages = this.readBack === null ? null : new Outages(plan, workload, profile);
+    const hasWrites = this.readBack !== null && plan.ratePerSecond !== 0 && workload.parts.some(isJudged);
+    this.failover = hasWrites ? new FailoverWatch(this, profile) : null;
     this.#ending = workload.ending;
     const hasScenes = plan.schedule.kind === 'scenes';
     const take: OpObserver = (op) => {
@@ -79,6 +84,7 @@ export class RunStage implements AsyncDisposable {
       this.readBack?.take(op);
       this.outages?.take(op);
       this.reliance?.take(op);
+      this.failover?.take(op);
       if (plan.schedule.kind === 'dense') this.#tellWrite(op);
       observe({ kind: 'op', op });
     };

@@ -1,9 +1,9 @@
 import { SystemClock, together } from '#foundation';
-import { isJudged } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import type { Generator, Interferences, PromisedTimes } from '#interfaces';
 import { clientNodes, givesOldData, performFaults } from '#nemesis';
 import { Bursts, byTurns, type ClientTurn, keepReaders, listed, SceneRequests, stagger, until } from '#workloads';
+import type { Probes } from './failover-watch.ts';
 import { interpret } from './interpret.ts';
 import type { RunStage } from './run-stage.ts';
 import { sparingOps } from './sparing-ops.ts';
@@ -13,6 +13,8 @@ const recoveryMsMax = 4000;
 /** The calm after a dense schedule, in intervals. It is shorter if each node that was hit has already taken part in a write. */
 const calmIntervals = { usual: 3, proved: 1 } as const;
 const warmUpRateMin = 12;
+/** The absences of `--failover` are long, and each operation of a simulation takes real time. */
+const absenceRateMax = 20;
 const warmUpBurstEveryMs = 400;
 
 type WorkloadOptions = Readonly<{
@@ -66,7 +68,7 @@ class RunningWorkload {
     this.#fixedWarmUpMs = plan.operations === undefined ? 0 : (plan.warmUpMs ?? 0);
     this.#startNs = warmUp === null && readBack === null ? cluster.clock.nowNs() + this.#fixedWarmUpMs * 1e6 : null;
     this.#leastMs = plan.schedule.kind === 'dense' && plan.schedule.steps.length > 0 ? 0 : plan.timeLimitMs;
-    this.#load = clientLoad(stage);
+    this.#load = clientLoad(stage, () => this.#isSparing());
     this.processes = Array.from({ length: plan.concurrency }, (_, index) => options.firstProcess + index);
   }
 
@@ -83,6 +85,7 @@ class RunningWorkload {
       savesTimers: !traitsOf(plan.environment).isVirtual,
       recordsReasons: true,
       onWake: this.#load.onWake,
+      onAbandon: this.#load.onAbandon,
       hasNodeTimers: cluster.clock instanceof SystemClock,
       signal,
     });
@@ -117,7 +120,9 @@ class RunningWorkload {
   }
 
   #performFaults(signal: AbortSignal): Promise<void> {
-    const { plan, cluster, recorder, quorums, workload, readBack, reliance, writes } = this.#stage;
+    const { plan, cluster, recorder, quorums, failover, reliance, writes } = this.#stage;
+    const { probes } = this.#load;
+    const over = AbortSignal.any([signal, this.#options.ended ?? signal]);
     const { firstProcess: _first, interferences: _interferences, onLostNode, ...forNemesis } = this.#options;
     const endEarly = (): void => {
       this.#leastMs = 0;
@@ -131,11 +136,21 @@ class RunningWorkload {
       quorums,
       writes: writes.listen,
       betweenEpisodes: reliance === null ? undefined : () => this.#rely(signal, { isFinal: false }),
-      judgesProgress: readBack !== null && plan.ratePerSecond !== 0 && workload.parts.some(isJudged),
+      judgesProgress: failover !== null,
+      ...(failover !== null && {
+        probe: (nodes, dueNs) => failover.probe(nodes, dueNs, probes),
+        outlast: plan.schedule.kind === 'windows' ? (held) => failover.outlast(held, probes, over) : undefined,
+      }),
       isVirtual: traitsOf(plan.environment).isVirtual,
       ...(onLostNode !== null && { onLostNode: endEarly }),
       signal,
     });
+  }
+
+  #isSparing(): boolean {
+    const { plan, cluster } = this.#stage;
+    if (plan.failover === undefined || this.#startNs === null || !traitsOf(plan.environment).isVirtual) return false;
+    return cluster.clock.nowNs() < this.#startNs + plan.failover.lengthMs * 1e6;
   }
 
   /** Returns whether the nodes that were tested have recovered. */
@@ -166,17 +181,19 @@ class RunningWorkload {
 type ClientLoad = Readonly<{
   generator: Generator;
   onWake: (wake: () => void) => void;
+  onAbandon: (abandon: Probes['abandon']) => void;
+  probes: Probes;
   controls: Required<Pick<Parameters<typeof performFaults>[1], 'directClients' | 'sceneClients' | 'burst'>>;
 }>;
 
-function clientLoad(stage: RunStage): ClientLoad {
+function clientLoad(stage: RunStage, isSparing: () => boolean): ClientLoad {
   const { plan, workload, clients } = stage;
   const homeOf = (process: number): string => clients.home({ process });
   const mayVisit = workload.parts.every(({ hasIndependentOps }) => hasIndependentOps === true);
   const bursts = new Bursts({ homeOf, mayVisit, idleMin: Math.floor(plan.concurrency / 3) });
   let turn: ClientTurn | null = null;
   let wake = (): void => undefined;
-  const usual = generatorOf(stage, () => turn, bursts);
+  const usual = generatorOf(stage, () => turn, bursts, isSparing);
   const sceneClients = sceneClientsOf(stage, () => wake());
   const directClients = (nodes: readonly string[] | null): void => void (turn = nodes && { nodes });
   const burst = (nodes: readonly string[], count: number): void => {
@@ -185,7 +202,18 @@ function clientLoad(stage: RunStage): ClientLoad {
     wake();
   };
   const generator = sceneClients === undefined ? usual : workload.adopt(sceneClients.around(usual));
-  return { generator, onWake: (ask) => void (wake = ask), controls: { directClients, sceneClients, burst } };
+  let abandon: Probes['abandon'] = () => undefined;
+  const write = (nodes: readonly string[]): void => {
+    bursts.urge(nodes);
+    wake();
+  };
+  return {
+    generator,
+    onWake: (ask) => void (wake = ask),
+    onAbandon: (end) => void (abandon = end),
+    probes: { write, abandon: (process) => abandon(process) },
+    controls: { directClients, sceneClients, burst },
+  };
 }
 
 function sceneClientsOf({ plan, workload, clients }: RunStage, wake: () => void): SceneRequests | undefined {
@@ -197,7 +225,12 @@ function sceneClientsOf({ plan, workload, clients }: RunStage, wake: () => void)
   return new SceneRequests({ register, homeOf: (process) => clients.home({ process }), wake });
 }
 
-function generatorOf(stage: RunStage, current: () => ClientTurn | null, bursts: Bursts): Generator {
+function generatorOf(
+  stage: RunStage,
+  current: () => ClientTurn | null,
+  bursts: Bursts,
+  isSparing: () => boolean,
+): Generator {
   const { plan, cluster, workload, clients, readBack, reliance } = stage;
   const { operations, concurrency, ratePerSecond } = plan;
   const homeOf = (process: number): string => clients.home({ process });
@@ -209,11 +242,14 @@ function generatorOf(stage: RunStage, current: () => ClientTurn | null, bursts: 
   const isDense = plan.schedule.kind === 'dense';
   const keepsReaders = isDense && others.length === 0 && part?.hasIndependentOps === true && part.hasReads;
   const ops = keepsReaders ? keepReaders(homeOf, drawn) : drawn;
-  const paced = ratePerSecond === 'max' ? ops : stagger(ratePerSecond, ops);
+  const paced =
+    ratePerSecond === 'max'
+      ? ops
+      : stagger(() => (isSparing() ? Math.min(absenceRateMax, ratePerSecond) : ratePerSecond), ops);
   const hasStages = plan.schedule.steps.some((step) => step.plan.on === 'quorums');
   const inTurns = hasStages ? byTurns({ current, homeOf }, paced) : paced;
   const usual = reliance === null ? inTurns : sparingOps(reliance, workload, inTurns);
-  const directed = isDense || reliance !== null ? bursts.around(usual) : usual;
+  const directed = isDense || stage.failover !== null ? bursts.around(usual) : usual;
   return readBack?.around(directed) ?? directed;
 }
 

@@ -184,7 +184,7 @@ function drawnPlan(test: PlannedTest, system: TestedSystem, steps: readonly Begu
   const faults = steps.flatMap(({ index }) => plan.schedule.steps[index]?.plan ?? []);
   const words = faults.flatMap((fault) => (kindsIn(fault).some(isDeclared) ? namesIn(fault) : plannedWords(fault)));
   const given = givenOptions(test).filter(
-    ([name, value]) => value !== null && !['system', 'episodes', 'clock'].includes(name),
+    ([name, value]) => value !== null && !['system', 'episodes', 'clock', 'failover'].includes(name),
   );
   const set = given.flatMap(([name, value]) => (name === 'set' ? String(value) : []));
   const options = given.map(([name, value]) => [

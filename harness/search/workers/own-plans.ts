@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { isObject, orElse } from '#foundation';
 import { type PlannedTest, type RunPlan, runOptions, type TestedSystem, usualEnvironment } from '#harness/plan';
-import { denseOptions, eachVariant, type FaultChoice, parseEpisodes, printFault } from '#nemesis';
+import { absenceKinds, denseOptions, eachVariant, type FaultChoice, parseEpisodes, printFault } from '#nemesis';
 import { avoidedSchema } from '../explain/avoidance.ts';
 import { Combinations, type FixedOptions } from '../hunt/draws/combinations.ts';
 import type { Combination } from '../hunt/runs/combination.ts';
@@ -37,6 +37,7 @@ const combination = z.strictObject({
   timeLimitMs: number,
   endsAtViolation: z.optional(z.boolean()),
   tracesEffects: z.optional(z.boolean()),
+  failover: z.optional(z.enum(absenceKinds)),
   sparesCheck: z.optional(z.boolean()),
   holdsThreads: z.optional(z.boolean()),
   processors: number,
@@ -132,7 +133,8 @@ export class HuntPlans {
       seed,
       workload,
       set,
-      timeLimitMs,
+      failover: plan.failover?.kinds[0],
+      timeLimitMs: timeLimitMs - (plan.failover?.lengthMs ?? 0),
       linkDelayMs,
       opTimeoutMs,
       faults: isDrawn ? nemesis.split(',').map((entry) => offered?.get(entry)) : [],

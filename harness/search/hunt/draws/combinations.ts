@@ -13,10 +13,12 @@ import {
   runOptions,
   type TestedSystem,
   traitsOf,
+  usualAbsences,
   usualEnvironment,
 } from '#harness/plan';
 import type { Rng, Role } from '#interfaces';
 import {
+  type AbsenceKind,
   type FaultChoice,
   faultTraits,
   firstStartName,
@@ -217,6 +219,23 @@ export class Combinations {
         variants: variants.filter(isPossible),
       }))
       .filter(({ whole, variants }) => whole !== null || variants.length > 0);
+  }
+
+  /** The kinds of fault that can test a promised failover, each in a run that fits into the hunt. */
+  absences(clients: Pick<Combination, 'workload' | 'set'>): readonly AbsenceKind[] {
+    const system = this.#system.plan(this.#request(withoutFaults(clients)), 'register');
+    if (system.promised === undefined) return [];
+    const { workload } = clients;
+    const room = {
+      without: this.excluded,
+      workload: system.workloadAliases[workload] ?? workload,
+      environment: this.fixed.environment,
+      withinMs: this.runMaxMs,
+    };
+    const allowed = this.faults(clients).map(({ name }) => name);
+    return [['partition', 'pause'], ['kill']].flatMap(
+      (kinds) => usualAbsences(system, { ...room, among: kinds.filter((kind) => allowed.includes(kind)) })?.kinds ?? [],
+    );
   }
 
   /** Whether the nodes are killed and restarted, but the definition neither offers nor excludes power failures. */

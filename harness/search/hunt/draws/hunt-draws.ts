@@ -12,6 +12,7 @@ import { blackoutRun } from './blackout-run.ts';
 import { CaseList } from './case-list.ts';
 import type { Combinations } from './combinations.ts';
 import { DenseDraws, isDense, wholeSeconds } from './dense-draws.ts';
+import { failoverRuns } from './failover-runs.ts';
 import { isTurn } from './is-turn.ts';
 import { RaceDraws } from './race-draws.ts';
 import { ServiceDraws } from './service-draws.ts';
@@ -42,6 +43,9 @@ export class HuntDraws {
   readonly #usable: Set<number | undefined>;
   #isFirst = true;
   #count = 0;
+  #failoverTurns = 0;
+  #failoverRuns = 0;
+  #owesFailover = true;
   #raceRuns = 0;
   #serviceRuns = 0;
   #windowRuns = 0;
@@ -64,6 +68,8 @@ export class HuntDraws {
       this.#isFirst && this.#combinations.beginsWithBlackout ? blackoutRun(this.#combinations, seed) : null;
     this.#isFirst = false;
     if (blackout !== null) return blackout;
+    const failover = this.#drawFailover(seed);
+    if (failover !== null) return failover;
     const racing = this.races.draw(seed, (plain) => this.#drawDense(plain, []));
     this.#raceRuns += Number(racing !== null);
     if (racing !== null) return racing;
@@ -76,7 +82,7 @@ export class HuntDraws {
     if (listed !== null) return listed;
     const sort = this.#nextSort();
     const seesMost = this.#count <= policy.workloads.firstRuns;
-    const turn = seed - this.#serviceRuns - this.#listRuns;
+    const turn = seed - this.#serviceRuns - this.#listRuns - this.#failoverRuns;
     // On real nodes the list takes every second run, so the others must not spend a window on a kind that it has tried.
     const prefers = sort === null && this.#listRuns > 0 ? [({ name }: SurvivedFault) => untried.includes(name)] : [];
     const plain = { ...this.#combinations.draw(seed, { turn, seesMost, prefers }), sort: 'windows' };
@@ -103,6 +109,15 @@ export class HuntDraws {
     return run(usual);
   }
 
+  /** Null: it is not the turn of these runs, or the hunt has made them all. */
+  #drawFailover(seed: number): Combination | null {
+    if (!this.#owesFailover || !isTurn(windows.failover.turns, ++this.#failoverTurns)) return null;
+    const one = failoverRuns(this.#combinations, seed)[this.#failoverRuns] ?? null;
+    this.#owesFailover = one !== null;
+    this.#failoverRuns += Number(one !== null);
+    return one;
+  }
+
   /** Null: it is not the turn of the list, or the hunt is through with it. */
   #drawListed(seed: number, untried: readonly string[]): Combination | null {
     const turns = policy.list.turns[traitsOf(this.#combinations.fixed.environment).isVirtual ? 'simulated' : 'real'];
@@ -119,7 +134,7 @@ export class HuntDraws {
       return null;
     const rows = fixed.when === undefined ? policy.order[hasQuorums ? 'withQuorums' : 'usual'] : [];
     // A short hunt should try each kind, so runs for races, services and the list must not put that off.
-    const others = this.#raceRuns + this.#serviceRuns + this.#listRuns;
+    const others = this.#raceRuns + this.#serviceRuns + this.#listRuns + this.#failoverRuns;
     const overdue = rows.find(
       ({ run, first }) => run === 'untried-slow-kinds' && number < first && number + others >= first,
     );

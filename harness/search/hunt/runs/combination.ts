@@ -1,5 +1,5 @@
 import type { RunRequest } from '#harness/plan';
-import { type EpisodeEntry, type FaultChoice, printEpisodes, printFault } from '#nemesis';
+import { type AbsenceKind, type EpisodeEntry, type FaultChoice, printEpisodes, printFault } from '#nemesis';
 import type { Avoided } from '../../explain/avoidance.ts';
 
 /**
@@ -23,6 +23,8 @@ export type Combination = Readonly<{
   cases?: readonly string[];
   /** The time to replace a leader in a dense run, and otherwise the length of a window. */
   intervalMs: number;
+  /** The kind of fault by which it first keeps the leader away, as `--failover` (default: none). */
+  failover?: AbsenceKind;
   /** Absent: the run has as many windows as fit. */
   timeLimitMs?: number;
   /** Whether the run ends soon after its first violation (default: false). */
@@ -54,6 +56,7 @@ export function optionsOf(one: Combination): RunRequest & Readonly<{ nodes?: str
     workload: one.workload,
     nemesis: one.faults.map(printFault).join(',') || 'none',
     nemesisInterval: seconds(one.intervalMs),
+    failover: one.failover,
     timeLimit: seconds(one.timeLimitMs),
     rate: one.rate,
     when: one.isDense === true ? 'any' : undefined,
