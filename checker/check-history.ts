@@ -91,6 +91,8 @@ export type HistoryVerdict = Verdict &
     anomaly?: string;
     /** When the violation came about, if there are no `explanations` to tell. */
     spanMs?: readonly [number, number];
+    /** Only for lost marks: how long they were waited for, after the last fault and their own writes. */
+    waitedMs?: number;
     /** Only in a run: the first anomaly of each other name than that of `anomaly`. */
     otherAnomalies?: readonly Readonly<{ code: string; anomaly: string; spanMs: readonly [number, number] }>[];
   }>;

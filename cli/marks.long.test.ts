@@ -16,7 +16,7 @@ describe('a pasted write', { tags: ['python3', 'simulator'] }, () => {
       'no',
       '$GUESTBOOK_PASSWORD',
       1,
-      /^INVALID: \d+ acknowledged writes of POST \/entries are gone after a power failure of n1\./,
+      /^INVALID: \d+ acknowledged writes of POST \/entries are gone after a power failure of n1\. The run waited \d{2,3} s\./,
     ],
     ['yes', 'shut-sesame', 254, /the write fails without any fault \(POST \/entries was answered with 401/],
   ])(

@@ -31,7 +31,7 @@ export type NamedVerdict = Readonly<{
       namedOperations?: readonly Operation[];
       leaders?: readonly SeenLeader[];
     }> &
-    Pick<HistoryVerdict, 'otherAnomalies'>;
+    Pick<HistoryVerdict, 'otherAnomalies' | 'waitedMs'>;
 }>;
 
 /** A rule that applied to a run. Programs decide by the fields, and never by `sentence`. */

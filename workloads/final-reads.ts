@@ -15,7 +15,7 @@ export function finalReadsOf(
   const reads = (workload.finalReads?.(keys) ?? []).flatMap((read) =>
     nodes.map((node) => ({ ...read, final: true, node })),
   );
-  return untilOk(attemptsMax, reads, workload.isLastRead, retries);
+  return untilOk(attemptsMax, reads, workload.isLastRead, { ...retries, isFree: workload.asksForTime });
 }
 
 /** A `read` of each key. */

@@ -18,7 +18,8 @@ export type MarkState =
   | 'not yet known'
   | Readonly<{ unsure: string }>;
 
-type Mark = Readonly<{ add: Operation; state: MarkState }>;
+/** `readNs`: the end of the read that gave the state. Absent: none did. */
+type Mark = Readonly<{ add: Operation; state: MarkState; readNs?: number }>;
 /** `struckNs`: the start of its heal. A crash or a slow stop may strike at any time until then. */
 type Fault = Readonly<{ fromNs: number; struckNs: number; toNs: number; mayErase: boolean }>;
 
@@ -86,8 +87,13 @@ function checkMarks(ops: readonly Op[], request: string): HistoryVerdict {
       .map(({ add }) => `${String(add.output)} (line ${add.invokeIndex + 1})`);
     const [fromNs, toNs] = lossSpan(marks, marks.findIndex(isGone));
     const spanMs = [fromNs / 1e6, Math.min(toNs, ops.at(-1)?.timeNs ?? 0) / 1e6] as const;
-    const evidence = [anomaly, `The first marks that are gone: ${examples.join(', ')}.`];
-    return { kind: 'invalid', model: marksName, code: 'Lost write', anomaly, evidence, spanMs };
+    const waitedMs = waitedMsOf(marks.filter(isGone), ops);
+    const evidence = [
+      anomaly,
+      `The first marks that are gone: ${examples.join(', ')}.`,
+      `They did not come within ${Math.floor(waitedMs / 1000)} s. If a queue may take longer, state its time as "agreeSeconds".`,
+    ];
+    return { kind: 'invalid', model: marksName, code: 'Lost write', anomaly, evidence, spanMs, waitedMs };
   }
   const doubts = marks.flatMap(({ state }) =>
     typeof state === 'object' ? state.unsure : state === 'not yet known' ? 'their final reads did not end in time' : [],
@@ -116,6 +122,14 @@ function checkMarks(ops: readonly Op[], request: string): HistoryVerdict {
   return { kind: 'valid', model: marksName, evidence: [`${writes(okCount)} came back at the end.${rest}`] };
 }
 
+/** For how long each of the lost marks could have come after the last fault. */
+function waitedMsOf(gone: readonly Mark[], ops: readonly Op[]): number {
+  const readNs = gone.reduce((ns, mark) => Math.min(ns, mark.readNs ?? 0), Number.POSITIVE_INFINITY);
+  const healedNs = ops.findLast(({ process }) => process === 'nemesis')?.timeNs ?? 0;
+  const sinceNs = gone.reduce((ns, { add }) => Math.max(ns, add.completeNs ?? 0), healedNs);
+  return Math.max(0, readNs - sinceNs) / 1e6;
+}
+
 /** The acknowledged marks in their order, each with the answer on which the nodes agree. */
 function marksOf(operations: readonly Operation[]): readonly Mark[] {
   const finals = Map.groupBy(
@@ -125,7 +139,11 @@ function marksOf(operations: readonly Operation[]): readonly Mark[] {
   const marks = operations
     .filter(({ f }) => f === 'add')
     .map((add): Mark => {
-      const all = (finals.get(add.key) ?? []).map(({ output }) => ({ add, state: output as MarkState }));
+      const all = (finals.get(add.key) ?? []).map(({ output, completeNs }) => ({
+        add,
+        state: output as MarkState,
+        readNs: completeNs ?? 0,
+      }));
       const [found, gone] = [all.find(({ state }) => state === 'found'), all.find(isGone)];
       if (found && gone) return { add, state: { unsure: 'some nodes show them, and others do not' } };
       return found ?? gone ?? all[0] ?? { add, state: 'not yet known' };

@@ -28,6 +28,12 @@ export class ItemReader implements Reader {
     return (await this.#has(entry, application)) ? 'found' : null;
   }
 
+  async shown(entries: readonly Entry[], application: Application): Promise<readonly Entry[]> {
+    const shown: Entry[] = [];
+    for (const entry of entries) if (await this.#has(entry, application)) shown.push(entry);
+    return shown;
+  }
+
   /** A store may keep only its newest or youngest entries. Then new writes, or time, push out the oldest one that is left. */
   async examine(application: Application): ReturnType<Reader['examine']> {
     const ledger = this.#ledger;

@@ -1,4 +1,5 @@
 import type { MarkState } from '#workloads';
+import type { YamlDefinition } from '../schema/key-types.ts';
 import type { HttpAnswer } from '../yaml/answer-part.ts';
 import { leavesOf, writeTraits } from './answer-forms.ts';
 import type { PastedRequest } from './curl-line.ts';
@@ -17,9 +18,17 @@ export interface Reader {
   glance(application: Application): Promise<readonly Entry[]>;
   /** The state of a mark after all faults, as far as a plain read tells it; null: it does not show the mark. */
   find(entry: Entry, application: Application, node: string): Promise<MarkState | null>;
-  /** Tests with new writes what the absence of a mark means. It is called once for each node, and takes some seconds. */
-  examine(application: Application): Promise<(entry: Entry, application: Application) => Promise<MarkState>>;
+  /** Those of `entries` that the application shows now. */
+  shown(entries: readonly Entry[], application: Application): Promise<readonly Entry[]>;
+  /** Tests with new writes what the absence of a mark means. That takes some seconds. */
+  examine(application: Application): Promise<Judge>;
 }
+
+/** Tells the state of a mark after such a test. */
+export type Judge = (entry: Entry, application: Application) => Promise<MarkState>;
+
+/** The times that a definition states. */
+export type StatedTimes = Pick<YamlDefinition, 'agreeSeconds' | 'recoverySeconds' | 'startSeconds'>;
 
 /** An answer that is not like those without faults. */
 export class OddAnswer extends Error {
@@ -35,6 +44,10 @@ export class OddAnswer extends Error {
 const witnessCount = 13;
 const patienceMsMin = 8000;
 const pollMs = 500;
+/** Common queues deliver a message again 30 to 90 seconds after its worker has died. */
+const redeliverySeconds = 90;
+/** A worker may take `startSeconds` to start, although its node is ready. */
+const afterStartSeconds = 30;
 
 /** The marks of one run. All its clients share it. */
 export class Ledger {
@@ -45,22 +58,22 @@ export class Ledger {
   readonly #quote: Quote;
   /** Whether the run has waited for the time within which the system promises to show a write. */
   readonly hasDeadline: boolean;
+  /** Without such a time, a mark is given up when no missing one has arrived for this long. */
+  readonly quietMs: number;
   #serial: number;
   #lags: boolean;
 
   constructor(
     proof: Proof,
-    {
-      write,
-      quote,
-      hasDeadline,
-      nowMs,
-    }: Readonly<{ write: PastedRequest; quote: Quote; hasDeadline: boolean; nowMs: number }>,
+    { write, quote, times, nowMs }: Readonly<{ write: PastedRequest; quote: Quote; times: StatedTimes; nowMs: number }>,
   ) {
     this.proof = proof;
     this.#write = write;
     this.#quote = quote;
-    this.hasDeadline = hasDeadline;
+    const { agreeSeconds, recoverySeconds = 0, startSeconds = 0 } = times;
+    this.hasDeadline = agreeSeconds !== undefined;
+    const slowSeconds = Math.max(redeliverySeconds, recoverySeconds, startSeconds + afterStartSeconds);
+    this.quietMs = slowSeconds * 1000;
     this.#serial = proof.written.at(-1)?.serial ?? 0;
     this.#lags = proof.lagMs !== null;
     for (const one of proof.written)
@@ -74,7 +87,7 @@ export class Ledger {
       });
   }
 
-  /** The time for which a mark has to stay away before it counts as gone. */
+  /** The time for which a test waits for its witnesses, and then for old marks to expire. */
   get patienceMs(): number {
     return patienceMsMin + (this.proof.lagMs ?? 0);
   }

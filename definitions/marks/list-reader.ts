@@ -9,6 +9,8 @@ import { type WholeList, wholeList } from './whole-list.ts';
 
 const stoppedText =
   'the list shows no new writes any more, so they are not stored, or it is full and "read" has to use {mark} or {id}';
+const passedText =
+  'the list shows only its newest entries, and these may have come after it had moved on, so "read" has to use {mark} or {id}';
 
 /** Reads the marks from a list, which may have pages or a cap. */
 export class ListReader implements Reader {
@@ -37,6 +39,11 @@ export class ListReader implements Reader {
     return shown.has(entry) ? 'found' : null;
   }
 
+  async shown(entries: readonly Entry[], application: Application): Promise<readonly Entry[]> {
+    const { marks } = await this.#walk(application);
+    return entries.filter(({ serial }) => marks.has(serial));
+  }
+
   /** A list is complete if it takes more marks, and drops none for them or with time. */
   async examine(application: Application): ReturnType<Reader['examine']> {
     const ledger = this.#ledger;
@@ -62,11 +69,15 @@ export class ListReader implements Reader {
     const oldest = [...ledger.entries.values()].find(({ serial }) => after.marks.has(serial));
     // A list that has stopped taking marks may be full, but its application may also have stopped storing them.
     const hasStopped = !witnesses.some(({ wasSeen }) => wasSeen);
+    const hasLostSeen = lacked.some((entry) => entry.wasSeen && this.#pages.lossOf(entry) !== null);
     return async (entry) => {
       if (before.marks.has(entry.serial) || after.marks.has(entry.serial)) return 'found';
       if (oldest === undefined) return { unsure: 'new writes do not show either' };
       const ofOldest = this.#pages.dropsOld ? null : 'gone with all older';
       const loss = hasAll ? (oldest.acknowledgedMs <= entry.sentMs ? 'gone' : ofOldest) : this.#pages.lossOf(entry);
+      // A list that is sorted by the time of the write never shows a mark that arrives after its place has left the page.
+      const mayBeHidden = !hasAll && !hasLostSeen && !ledger.proof.isVague && oldest.acknowledgedMs > entry.sentMs;
+      if (loss !== null && mayBeHidden) return { unsure: passedText };
       if (loss !== null) return ledger.absent(entry, loss);
       return hasStopped && !entry.wasSeen ? { unsure: stoppedText } : 'out of sight';
     };

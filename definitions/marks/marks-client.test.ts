@@ -69,7 +69,7 @@ describe.each(
       get: all,
       post: (store, { body }) => answer(302, insert(store, body).id > 0, { location: '/notes' }),
     },
-    'writes that show within agreeSeconds': { get: late, hasDeadline: true },
+    'writes that show within agreeSeconds': { get: late, times: { agreeSeconds: 1 } },
   }),
 )('an application with %s', (_name, model) => {
   test('is valid if it keeps its data', async () => {
@@ -131,6 +131,88 @@ describe.each(Object.entries({ 'by id': byId, 'as a list': all }))(
   },
 );
 
+describe.each(Object.entries({ 'by id': byId, 'as a list': all }))(
+  'marks of a queue that are read %s',
+  (_name, get) => {
+    /** From the fault on, each row is away for the time that `awayMs` gives it. */
+    const queued = (awayMs: (row: Row, lastId: number) => number, more: Partial<Model> = {}): Model => {
+      let crash = { atMs: Number.POSITIVE_INFINITY, lastId: 0 };
+      const isAway = (row: Row, nowMs: number): boolean =>
+        nowMs >= crash.atMs && nowMs < crash.atMs + awayMs(row, crash.lastId);
+      return {
+        ...more,
+        get: among(({ rows, nowMs }) => rows.filter((row) => !isAway(row, nowMs)), get),
+        fault: ({ nowMs, lastId }) => void (crash = { atMs: nowMs, lastId }),
+      };
+    };
+    const lastThree = (ms: number) => (row: Row, lastId: number) => (row.id <= lastId && row.id > lastId - 3 ? ms : 0);
+
+    test.each([30_000, 60_000, 90_000])('are found if they come again after %i ms', async (ms) => {
+      expect(await modelRun(queued(lastThree(ms)))).toMatchObject({ kind: 'valid' });
+    });
+
+    test.each([{ startSeconds: 200 }, { recoverySeconds: 230 }])('get more time with %j', async (times) => {
+      expect(await modelRun(queued(lastThree(220_000), { times }))).toMatchObject({ kind: 'valid' });
+    });
+
+    test('are found if one comes each minute', async () => {
+      const drains = (row: Row, lastId: number): number => (row.id <= lastId ? 60_000 * (row.id - lastId + 4) : 0);
+      expect(await modelRun(queued(drains))).toMatchObject({ kind: 'valid' });
+    });
+
+    test('are found if the queue stands still for a minute', async () => {
+      const blocks = (row: Row, lastId: number): number => (row.id > lastId ? 60_000 : 0);
+      expect(await modelRun(queued(blocks))).toMatchObject({ kind: 'valid' });
+    });
+
+    test('are lost if only some come again', async () => {
+      const losesOne = (row: Row, lastId: number): number =>
+        row.id === lastId ? Number.POSITIVE_INFINITY : lastThree(30_000)(row, lastId);
+      expect(await modelRun(queued(losesOne))).toMatchObject({
+        anomaly: '1 acknowledged write of POST /notes is gone.',
+      });
+    });
+
+    test('are not lost if the login ends during the wait', async () => {
+      const model = queued(lastThree(60_000));
+      const odd = answer(200, '<form>Log in</form>');
+      const verdict = await modelRun({
+        ...model,
+        get: (store, url) => (store.nowMs > 50_000 ? odd : model.get(store, url)),
+      });
+      expect(verdict).toMatchObject({ kind: 'unknown' });
+    });
+
+    test.each([
+      [{}, 90, 130],
+      [{ agreeSeconds: 1 }, 8, 30],
+    ])('are lost with %j after a wait of %i to %i s', async (times, min, max) => {
+      const { waitedMs = 0 } = await modelRun({ get, fault: loseTail, times });
+      expect(waitedMs).toSatisfy((ms: number) => ms >= min * 1000 && ms <= max * 1000);
+    });
+  },
+);
+
+test.each([byId, all, list((rows) => rows.slice(-10))])(
+  'a run that misses no mark waits for no queue (%#)',
+  async (get) => {
+    let lastMs = 0;
+    await modelRun({
+      get: (store, url) => {
+        lastMs = store.nowMs;
+        return get(store, url);
+      },
+    });
+    expect(lastMs).toBeLessThan(15_000);
+  },
+);
+
+test('a late mark whose place has left a capped list is not lost', async () => {
+  const newest = list((rows) => rows.slice(-10));
+  const get = among(({ rows, nowMs }) => rows.filter(({ id, atMs }) => id !== 35 || nowMs > atMs + 30_000), newest);
+  expect(await modelRun({ get })).toMatchObject({ kind: 'unknown', reasonId: 'unreadWrites' });
+});
+
 test('a page that is the same after an error acknowledges nothing', async () => {
   const post: Model['post'] = (store, { body }) => {
     if (store.phase !== 'during') insert(store, body);
@@ -163,9 +245,9 @@ describe('an application that acknowledges writes after a fault, but stores none
   });
 
   test('is convicted after agreeSeconds, unless its older marks do not show either', async () => {
-    expect(await modelRun({ get: byId, post, hasDeadline: true })).toMatchObject({ kind: 'invalid' });
+    expect(await modelRun({ get: byId, post, times: { agreeSeconds: 1 } })).toMatchObject({ kind: 'invalid' });
     const get = among(({ rows, phase }) => (phase === 'before' ? rows : []), byId);
-    expect(await modelRun({ get, post, hasDeadline: true })).toMatchObject({ kind: 'unknown' });
+    expect(await modelRun({ get, post, times: { agreeSeconds: 1 } })).toMatchObject({ kind: 'unknown' });
   });
 });
 

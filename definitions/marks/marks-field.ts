@@ -59,8 +59,7 @@ export function withMarks(definition: SystemDefinition, source: YamlSource): Sys
     signal?.addEventListener('abort', close);
     try {
       const proof = await proveMarks({ write, read }, sender, quote);
-      const hasDeadline = keys.agreeSeconds !== undefined;
-      client = new MarksClient(new Ledger(proof, { write, quote, hasDeadline, nowMs: sender.nowMs() }));
+      client = new MarksClient(new Ledger(proof, { write, quote, times: keys, nowMs: sender.nowMs() }));
     } catch (error) {
       signal?.throwIfAborted();
       throw located(error);

@@ -2,8 +2,11 @@ import type { Op } from '#checker';
 import type { Generator } from '#interfaces';
 import type { Intent } from './intent.ts';
 
-/** `pauseMs`: the time after a failure before the next attempt. `backsOff`: a node that only fails gets fewer and fewer of them. */
-export type Retries = Readonly<{ pauseMs?: number; backsOff?: boolean }>;
+/**
+ * `pauseMs`: the time after a failure before the next attempt. `backsOff`: a node that only fails gets fewer and fewer of them.
+ * `isFree`: whether an answer uses up no attempt.
+ */
+export type Retries = Readonly<{ pauseMs?: number; backsOff?: boolean; isFree?: ((event: Op) => boolean) | undefined }>;
 
 /** The time between two repeated attempts at a node, as a share of the time for which it has failed. */
 const backOff = { share: 1 / 4, maxMs: 500 } as const;
@@ -16,12 +19,13 @@ export function untilOk(
   attemptsMax: number,
   intents: readonly Intent[],
   isLast: (event: Op) => boolean = () => true,
-  { pauseMs = 0, backsOff = false }: Retries = {},
+  { pauseMs = 0, backsOff = false, isFree }: Retries = {},
 ): Generator {
   return untilOkWith({
     isLast,
     pauseMs,
     backsOff,
+    isFree,
     waiting: intents.map((intent) => ({ intent, attemptsLeft: attemptsMax, dueNs: 0 })),
     running: new Map(),
     streaks: new Map(),
@@ -41,7 +45,7 @@ type Progress = Required<Retries> &
   }>;
 
 function untilOkWith(progress: Progress): Generator {
-  const { isLast, pauseMs, backsOff, waiting, running, streaks } = progress;
+  const { isLast, isFree, pauseMs, backsOff, waiting, running, streaks } = progress;
   const dueNsOf = ({ dueNs, intent }: Task): number => dueNs && Math.max(dueNs, streaks.get(intent.node)?.dueNs ?? 0);
   const generator: Generator = {
     next({ nowNs, free, rng }) {
@@ -74,11 +78,12 @@ function untilOkWith(progress: Progress): Generator {
       const nextStreaks = new Map(streaks);
       if (event.type === 'ok') nextStreaks.delete(node);
       else if (backsOff && !streaks.has(node)) nextStreaks.set(node, { sinceNs: event.timeNs, dueNs: 0 });
-      const again = !(event.type === 'ok' && isLast(event)) && task.attemptsLeft > 0;
+      const attemptsLeft = task.attemptsLeft + (isFree?.(event) === true ? 1 : 0);
+      const again = !(event.type === 'ok' && isLast(event)) && attemptsLeft > 0;
       const dueNs = event.type === 'ok' || pauseMs === 0 ? 0 : event.timeNs + pauseMs * 1e6;
       return untilOkWith({
         ...progress,
-        waiting: again ? [...waiting, { ...task, dueNs }] : waiting,
+        waiting: again ? [...waiting, { ...task, attemptsLeft, dueNs }] : waiting,
         running: stillRunning,
         streaks: nextStreaks,
       });

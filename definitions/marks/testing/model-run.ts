@@ -3,7 +3,7 @@ import { errorMessage, seededRng } from '#foundation';
 import { customWorkload, marksDefinition, marksName } from '#workloads';
 import type { HttpAnswer } from '../../yaml/answer-part.ts';
 import { curlLine, type PastedRequest } from '../curl-line.ts';
-import { Ledger } from '../ledger.ts';
+import { Ledger, type StatedTimes } from '../ledger.ts';
 import type { Application } from '../line-sender.ts';
 import { MarksClient } from '../marks-client.ts';
 import { proveMarks } from '../prove-marks.ts';
@@ -17,7 +17,7 @@ export type Store = { rows: Row[]; lastId: number; nowMs: number; phase: 'before
 export type Model = Readonly<{
   write?: string;
   read?: string;
-  hasDeadline?: boolean;
+  times?: StatedTimes;
   post?: (store: Store, request: PastedRequest) => HttpAnswer;
   get: (store: Store, url: URL) => HttpAnswer;
   fault?: (store: Store) => void;
@@ -39,7 +39,7 @@ export function parsed(line: string): PastedRequest {
 
 /** The verdict of a run with 30 writes before a kill, 3 during it and 30 after it, in virtual time. @throws UsageError of the proof */
 export async function modelRun(model: Model): Promise<HistoryVerdict> {
-  const { get, post = (own, { body }) => answer(201, { id: insert(own, body).id }), hasDeadline = false } = model;
+  const { get, post = (own, { body }) => answer(201, { id: insert(own, body).id }), times = {} } = model;
   const store: Store = { rows: [], lastId: 0, nowMs: 0, phase: 'before' };
   const application: Application = {
     send: async (request, kind) => {
@@ -59,7 +59,7 @@ export async function modelRun(model: Model): Promise<HistoryVerdict> {
     application,
     String,
   );
-  const ledger = new Ledger(proof, { write, quote: String, hasDeadline, nowMs: store.nowMs });
+  const ledger = new Ledger(proof, { write, quote: String, times, nowMs: store.nowMs });
   const session = new MarksClient(ledger).session('web', () => application);
   const ops: Op[] = [];
   const record = (op: Omit<Op, 'index' | 'timeNs'>): number =>
@@ -85,7 +85,7 @@ export async function modelRun(model: Model): Promise<HistoryVerdict> {
     await perform(definition.next(number, seededRng(1)));
   }
   for (const key of new Set(ops.flatMap((op) => op.key ?? [])))
-    for (let left = 100; left > 0 && (await perform({ f: 'read', key, final: true })) === 'not yet known'; ) left -= 1;
+    for (let left = 1000; left > 0 && (await perform({ f: 'read', key, final: true })) === 'not yet known'; ) left -= 1;
   const { check } = customWorkload(marksName, definition);
   if (typeof check !== 'function') throw new Error('the workload has no check of its own');
   return check(ops, { timeLimitMs: 1000, signal: new AbortController().signal });

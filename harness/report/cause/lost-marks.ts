@@ -5,11 +5,15 @@ import { faultPhrase } from './fault-phrase.ts';
 
 const namedMax = 2;
 
-/** The faults between the last lost mark and the next one that was kept, as in ` after a kill of db`. Empty for other violations. */
+/** The rest of the text about lost marks, as in ` after a kill of db. The run waited 104 s`. Empty for other violations. */
 export function afterLostMarks({ verdicts }: Pick<RunFacts, 'verdicts'>, windows: readonly FaultWindow[]): string {
   const { checker, verdict } = verdicts.find((one) => one.verdict.kind === 'invalid') ?? {};
   if (checker !== marksName || verdict?.spanMs === undefined) return '';
-  const [fromMs, toMs] = verdict.spanMs;
+  return `${faultsText(verdict.spanMs, windows)}. The run waited ${Math.floor((verdict.waitedMs ?? 0) / 1000)} s`;
+}
+
+/** The faults between the last lost mark and the next one that was kept. */
+function faultsText([fromMs, toMs]: readonly [number, number], windows: readonly FaultWindow[]): string {
   const faults = windows
     .filter(({ injectedNs, healedNs }) => injectedNs / 1e6 <= toMs && (healedNs ?? Infinity) / 1e6 >= fromMs)
     .flatMap(partsOfWindow)

@@ -8,13 +8,13 @@ import { interpret } from './interpret.ts';
 import type { RunStage } from './run-stage.ts';
 
 const readsPerSecond = 500;
-/** A batch whose reads ask for more time gets up to this many of its time limits. */
-const limitsMax = 8;
 
 type FinalReads = Readonly<{
   processes: readonly number[];
   /** For each batch of reads. */
   timeLimitMs: number;
+  /** For a batch whose reads ask for more time. */
+  longestMs: number;
   /** After it has aborted, no further batch begins, and the present one gets only the time of an interrupted run. */
   stop: AbortSignal;
   /** Whether a node that only fails gets fewer and fewer reads, as in every dense run (default: false). */
@@ -27,7 +27,7 @@ type FinalReads = Readonly<{
 /** Reads everything through every node, and then performs the ending of the workload. Returns the number of planned reads and the time they took. */
 export async function readAllKeys(
   stage: RunStage,
-  { processes, timeLimitMs, backsOff = false, skipped = [], stop, signal }: FinalReads,
+  { processes, timeLimitMs, longestMs, backsOff = false, skipped = [], stop, signal }: FinalReads,
 ): Promise<NonNullable<RunObservations['final']>> {
   const { cluster, workload, recorder, receipts, clients, rng, keys } = stage;
   const { clock } = cluster;
@@ -39,7 +39,7 @@ export async function readAllKeys(
   const asked = nodes.filter((node) => !skipped.includes(node));
   for (const batch of workload.finalReads([...keys], asked, backsOff)) {
     let batchEndNs = clock.nowNs() + timeLimitMs * 1e6;
-    const latestNs = clock.nowNs() + limitsMax * timeLimitMs * 1e6;
+    const latestNs = clock.nowNs() + Math.max(timeLimitMs, longestMs) * 1e6;
     const reads = watched(stagger(readsPerSecond, batch), (event) => {
       if (!stop.aborted && workload.parts.some(({ asksForTime }) => asksForTime?.(event) === true))
         batchEndNs = Math.min(latestNs, clock.nowNs() + timeLimitMs * 1e6);

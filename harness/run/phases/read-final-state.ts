@@ -1,5 +1,5 @@
 import type { RunObservations } from '#harness/stored';
-import { endName } from '#nemesis';
+import { endName, timesOf } from '#nemesis';
 import { readAllKeys } from '../clients/final-reads.ts';
 import { type LocalAnswers, readLocally, readOnceAgreed } from '../clients/read-locally.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -12,6 +12,8 @@ export type FinalState = Readonly<{ final: RunObservations['final']; localAnswer
 
 /** The most keys for whose local reads an interrupted run has time. */
 const fewKeysMax = 500;
+/** Reads that wait for a queue get this long, besides the times of a start and a recovery. */
+const drainMs = 900_000;
 
 /** Reads every key from the own state of each node, and then as a client does. That is the order because a usual read may repair a replica. */
 export async function readFinalState(live: LiveRun, work: Work, recovery: Recovery): Promise<FinalState> {
@@ -23,9 +25,11 @@ export async function readFinalState(live: LiveRun, work: Work, recovery: Recove
   const hasDeadNode = work.hasLostNode || !isReady || exited.length > 0 || stage.outages?.hasAny === true;
   // The wait is long if it has to outlast a recovery.
   const isLong = limits.finalReadsMs > timeouts.whole.finalReadsMs;
+  const { startMs, recovery: promised } = timesOf(live.execution.profile);
   const final = await readAllKeys(stage, {
     processes,
     timeLimitMs: isStuck ? 0 : limits.finalReadsMs,
+    longestMs: isStuck || live.isDecided() ? 0 : drainMs + startMs + promised.waitMs,
     backsOff: live.violations !== null || hasDeadNode || isLong,
     skipped: work.endedEarlyMs !== null && !isReady ? exited : [],
     stop: live.execution.stop,
