@@ -21,6 +21,10 @@ export type RunnerTrouble = Readonly<{
   kind: keyof typeof spoilers;
   /** The container: the name of a node, or one such as `n1-holder`. */
   part?: string;
+  /** The number of the signal that the container got, as on Linux. Absent: the trouble is no signal. */
+  signal?: number;
+  /** Whether a restart has hit a node that does not promise to keep its data (default: false). */
+  mayErase?: boolean;
   atMs: number;
   /** Absent: its effect lasts until the end of the run. */
   forMs?: number;
@@ -30,7 +34,7 @@ export type RunnerTrouble = Readonly<{
 export interface RunnerWatch {
   readonly over: AbortSignal;
   /** `forMs`: it has lasted that long, and has just ended. */
-  note(trouble: Pick<RunnerTrouble, 'kind' | 'part'>, forMs?: number): void;
+  note(trouble: Omit<RunnerTrouble, 'atMs' | 'forMs'>, forMs?: number): void;
 }
 
 /** Crashes nodes until `started` resolves, at most `count` times. `strike` returns the nodes that it has struck. */

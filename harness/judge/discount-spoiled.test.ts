@@ -30,6 +30,8 @@ const exitOf = (exit?: Exit): Partial<RunFacts> => ({
 const holder: RunnerTrouble = { kind: 'removed', part: 'n2-holder', atMs: 30_000 };
 const removed: RunnerTrouble = { kind: 'removed', part: 'n2', atMs: 20_500 };
 const stopped: RunnerTrouble = { kind: 'stopped', part: 'n2', atMs: 19_000 };
+const signalled = (signal: number): RunnerTrouble => ({ ...stopped, kind: 'signalled', signal });
+const restarted: RunnerTrouble = { ...stopped, kind: 'restarted' };
 const pause = (atMs: number, forMs: number): RunnerTrouble => ({ kind: 'standstill', atMs, forMs });
 
 /** `outcome` is the verdict, or `complaint` or `spoiled` in place of `unknown`. */
@@ -53,6 +55,11 @@ test.each<[string, Partial<RunFacts>, RunnerTrouble, string]>([
   ['a silent node on a busy machine', { ...silent, hostLoad: 9 }, holder, 'complaint'],
   ['a node that is killed with its container', exitOf({ signal: 'SIGKILL' }), removed, 'complaint'],
   ['a node that obeys "docker stop"', exitOf({ code: 0 }), stopped, 'invalid'],
+  ['a node that dies of the stop signal SIGINT', exitOf({ code: 130 }), signalled(2), 'invalid'],
+  ['a node that answers SIGTERM with status 1', exitOf({ code: 1 }), signalled(15), 'invalid'],
+  ['a node that is sent SIGABRT', exitOf({ code: 134 }), signalled(6), 'invalid'],
+  ['a node that is silent after "docker pause"', silent, { kind: 'paused', part: 'n2', atMs: 30_000 }, 'invalid'],
+  ['a lost write after the restart of a node without data', lostWrite, { ...restarted, mayErase: true }, 'invalid'],
   ['a node that the engine no longer tells of', exitOf(), { kind: 'engine', atMs: 20_000 }, 'complaint'],
 ])('%s is excused', (_name, facts, trouble, without) => {
   expect([judged(facts, []).outcome, judged(facts, [trouble]).outcome]).toEqual([without, 'spoiled']);
@@ -63,6 +70,9 @@ test.each<[string, Partial<RunFacts>, RunnerTrouble, string]>([
   ['an alarm', { alarms: [{ node: 'n2', message: 'two values' }] }, holder, 'invalid'],
   ['a crash just before the removal of its container', exitOf({ code: 2 }), removed, 'invalid'],
   ['a crash during "docker stop"', exitOf({ code: 139 }), stopped, 'invalid'],
+  ['a crash after SIGHUP', exitOf({ code: 139 }), signalled(1), 'invalid'],
+  ['an exit after "docker pause"', exitOf({ code: 0 }), { ...stopped, kind: 'paused' }, 'invalid'],
+  ['a lost write after the restart of a node with data', lostWrite, restarted, 'invalid'],
   ['an exit before "docker stop"', exitOf({ code: 0 }), { ...stopped, atMs: 25_000 }, 'invalid'],
   ['a crash during a standstill', exitOf({ code: 1 }), pause(10_000, 35_000), 'invalid'],
   ['a killed node beside a removed one', exitOf({ signal: 'SIGKILL' }), { ...removed, part: 'n1' }, 'complaint'],

@@ -1,6 +1,7 @@
 import { exitStatus, spoilers } from '#foundation';
+import { mayAnswerSigterm } from '#harness/cluster';
 import type { RunnerRecord } from '#harness/stored';
-import type { Outage, RunnerTrouble } from '#interfaces';
+import type { NamedVerdict, Outage, RunnerTrouble } from '#interfaces';
 import { timesOf } from '#nemesis';
 import { exitSentence } from './node-exits.ts';
 import { type RuleId, rowOf, ruleOf } from './rules.ts';
@@ -13,14 +14,17 @@ type NodeExit = RunFacts['unexpectedExits'][number];
 
 /** The engine reports a removal only when it is done, which may be this long after the exit of the node. */
 const removalMs = 10_000;
+/** SIGQUIT, SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV and SIGSYS. A program that gets one may end as after a crash. */
+const crashSignals: readonly unknown[] = [3, 4, 5, 6, 7, 8, 11, 31];
 /** These say that something did not work at the end of the run. */
 const ofLastPhase: readonly Subject[] = ['notHealed', 'missingFinalReads', 'final reads', 'ready'];
 /** These may follow from a missing peer or network, but not from a pause. */
 const ofLostPeers: readonly Subject[] = ['starts', 'restartLoop', 'failingNode', 'stoppedRole', 'failedTakeover'];
 
 /**
- * Replaces the findings that trouble of the machine can explain by one that names this trouble. Wrong data, alarms and a node's own
- * crashes stay, and so does all that was complete before the trouble. `lastMs`: the time of the last line of the history. Pure.
+ * Replaces the findings that trouble of the machine can explain by one that names this trouble. Alarms and a node's own crashes
+ * stay, and so do the outages that were complete before the trouble. Wrong data stays unless a restart may have erased it.
+ * `lastMs`: the time of the last line of the history. Pure.
  */
 export function discountSpoiled(judged: Judged, record: RunnerRecord | null, lastMs: number): Judged {
   if (record === null) return judged;
@@ -52,19 +56,24 @@ export function discountSpoiled(judged: Judged, record: RunnerRecord | null, las
     exitStatus: exitStatus.unknown,
     sentence: `the run was spoiled from outside: ${troubleText(main)}${error === undefined ? '' : `. Its error: ${error}`}`,
   };
+  const isErased = found.some((one) => ruleOf(one).id === 'checker' && !kept.includes(one));
+  const verdicts = facts.verdicts.map(({ verdict, ...rest }): NamedVerdict => {
+    if (!isErased || verdict.kind !== 'invalid') return { ...rest, verdict };
+    return { ...rest, verdict: { kind: 'unknown', reasons: [spoiled.sentence] } };
+  });
   const blaming = kept.filter(({ verdict, isComplaint }) => verdict === 'invalid' || isComplaint === true);
   return {
-    facts: { ...facts, unexpectedExits: own, spoiledBy: spoilers[main.kind] },
+    facts: { ...facts, verdicts, unexpectedExits: own, spoiledBy: spoilers[main.kind] },
     found: [...blaming, spoiled, ...kept.filter((one) => !blaming.includes(one))],
   };
 }
 
 function explainsExit(
   trouble: RunnerTrouble,
-  { node, exit, atNs = Infinity, isStuck }: NodeExit,
+  { node, exit, logTail, atNs = Infinity, isStuck }: NodeExit,
   facts: RunFacts,
 ): boolean {
-  const { kind, part, atMs } = trouble;
+  const { kind, part, signal, atMs } = trouble;
   const exitMs = atNs / 1e6;
   if (isStuck === true) return touches(trouble, exitMs - timesOf(facts).recovery.waitMs, exitMs);
   // Without an exit, only the connection to the engine has ended.
@@ -72,13 +81,15 @@ function explainsExit(
   if (part !== node) return false;
   const isKilled = 'signal' in exit && exit.signal === 'SIGKILL' && exit.memoryLimitBytes === undefined;
   if (kind === 'removed') return isKilled && atMs <= exitMs + removalMs;
-  const hasObeyed = 'code' in exit ? exit.code === 0 : exit.signal === 'SIGTERM';
-  return (isKilled || hasObeyed) && atMs <= exitMs + 1000;
+  if ((kind !== 'stopped' && kind !== 'signalled') || atMs > exitMs + 1000) return false;
+  if ('signal' in exit) return isKilled || exit.signal === 'SIGTERM';
+  return crashSignals.includes(signal) || mayAnswerSigterm({ exit, logTail });
 }
 
 function explains(trouble: RunnerTrouble, finding: RuleResult, facts: RunFacts, lastMs: number): boolean {
   const { outage } = finding;
   const id = outage?.what ?? ruleOf(finding).id;
+  if (id === 'checker') return trouble.mayErase === true;
   const { waitMs } = timesOf(facts).recovery;
   // Clients and nodes do not need the engine, so a slow one delays only starts and faults.
   if (trouble.kind === 'engine' && trouble.forMs !== undefined && id !== 'notHealed') return false;

@@ -10,7 +10,7 @@ import { containerExit, containerLife, containerStopRule, exitOf, signalContaine
 import { stampedOutput } from '../docker/container-output.ts';
 import { containerProcess } from '../docker/container-process.ts';
 import { unlessRefused } from '../docker/engine.ts';
-import { ownRequests } from '../docker/own-requests.ts';
+import { ownRequests, requestOwn } from '../docker/own-requests.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
 import { hasOtherSdkLibrary } from '../docker/sdk-library-mount.ts';
 import { logText, type StampedLines } from '../docker/stamped-lines.ts';
@@ -208,8 +208,8 @@ export class ExternalNode implements NodeDriver {
 
   /** Stops the node as the engine does, with its own signal. */
   stop(timeoutMs: number): Promise<void> {
-    ownRequests.ended.add(this.#network.container.id);
-    return unlessRefused([304, 404], () => this.#network.container.stop({ t: Math.ceil(timeoutMs / 1000) }));
+    const { container } = this.#network;
+    return requestOwn(container, 'stop', [304, 404], () => container.stop({ t: Math.ceil(timeoutMs / 1000) }));
   }
 
   hasOtherSdkLibrary(): Promise<boolean> {

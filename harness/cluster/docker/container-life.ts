@@ -4,7 +4,7 @@ import type { StopRule } from '../drivers.ts';
 import { stopSignalOf } from '../images/image-settings.ts';
 import type { NodeLife } from '../injectors/faulty-node.ts';
 import { unlessRefused } from './engine.ts';
-import { ownRequests } from './own-requests.ts';
+import { requestOwn } from './own-requests.ts';
 
 /** The engine's information about a container's process. */
 export type ContainerState = Readonly<{
@@ -76,11 +76,11 @@ export function signalContainer(
   name: NodeJS.Signals,
   { isOneProcess = false }: System,
 ): Promise<void> {
-  if (name !== 'SIGSTOP' && name !== 'SIGCONT') ownRequests.ended.add(container.id);
-  return unlessRefused([404, 409, 500], () => {
-    if (isOneProcess || (name !== 'SIGSTOP' && name !== 'SIGCONT')) return container.kill({ signal: name });
-    return name === 'SIGSTOP' ? container.pause() : container.unpause();
-  });
+  const notRunning = [404, 409, 500];
+  if (isOneProcess || (name !== 'SIGSTOP' && name !== 'SIGCONT'))
+    return requestOwn(container, 'kill', notRunning, () => container.kill({ signal: name }));
+  if (name === 'SIGSTOP') return requestOwn(container, 'pause', notRunning, () => container.pause());
+  return unlessRefused(notRunning, () => container.unpause());
 }
 
 /** The state that `ps` reports on the engine's machine; null when `ps` fails or the process has ended. */

@@ -5,6 +5,7 @@ import { invariant, UsageError } from '#foundation';
 import type { Capabilities, Cluster, Environment, ImageSource, RunContext, System } from '#interfaces';
 import { startCluster } from '../cluster.ts';
 import { ExternalCluster } from '../compose/external-cluster.ts';
+import { containersLabelled } from '../compose/external-containers.ts';
 import type { ClusterDriver } from '../drivers.ts';
 import { eachImage, imageSources } from '../images/each-image.ts';
 import { missingTracing } from '../injectors/calls/tracing-remedy.ts';
@@ -110,11 +111,17 @@ export class DockerEnvironment implements Environment {
     const labels = labelsOf({ runId: place.runId, runDirectory: directory, cluster: name });
     const parts = { ...prepared, name, labels, system, place: { ...place, directory } };
     const { engine } = prepared;
+    const { image: source } = setup;
     const start = async (driver: ClusterDriver): Promise<Cluster> => {
-      const beforeRemoval = place.runner && (await watchEngine(engine, { name, nodes: system.nodes }, place.runner));
+      const attached =
+        'containers' in source ? await containersLabelled(engine.docker, source) : new Map<string, string>();
+      const forgetful = system.roles.flatMap(({ nodes, isRecreatable }) =>
+        nodes.filter((node) => isRecreatable !== true && (setup.data?.(node) ?? []).length === 0),
+      );
+      const watched = { name, nodes: system.nodes, forgetful, attached };
+      const beforeRemoval = place.runner && (await watchEngine(engine, watched, place.runner));
       return startCluster({ driver, system, runDirectory: directory, readyTimeoutMs, beforeRemoval }, signal);
     };
-    const { image: source } = setup;
     await this.reach(system, signal);
     if ('compose' in source || 'containers' in source) {
       return start(new ExternalCluster({ ...parts, source, readyTimeoutMs, announce: this.#announce }));

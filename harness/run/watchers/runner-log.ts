@@ -35,7 +35,7 @@ export class RunnerLog implements RunnerWatch, Disposable {
     this.#standstills = isVirtual ? null : watchStandstills((forMs) => this.note({ kind: 'standstill' }, forMs));
   }
 
-  note(trouble: Pick<RunnerTrouble, 'kind' | 'part'>, forMs?: number): void {
+  note(trouble: Omit<RunnerTrouble, 'atMs' | 'forMs'>, forMs?: number): void {
     this.#troubles.push({ ...trouble, atMs: this.#nowMs - (forMs ?? 0), ...(forMs !== undefined && { forMs }) });
   }
 
