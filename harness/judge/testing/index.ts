@@ -1,5 +1,6 @@
 /** The names that only the tests of other parts need. */
 
+export { accountOfRun } from '../account/account-of-run.ts';
 export { evidenceOf } from '../evidence.ts';
 export { faultCoverage } from '../fault-coverage.ts';
 export { hostLoadUsual } from '../outages/judge-outage.ts';

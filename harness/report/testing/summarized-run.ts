@@ -1,9 +1,8 @@
 import type { OperationSummary } from '#checker';
 import { paxosTest } from '#cluster-node/system';
 import type { Judgement, RunFacts } from '#harness/judge';
-import { combinedVerdict, evidenceOf, findings } from '#harness/judge/testing';
+import { accountOfRun, combinedVerdict, evidenceOf, findings } from '#harness/judge/testing';
 import { type AskedPaxosRun, preparePaxosRun } from '../../../cluster-node/system/plan/prepare-paxos-run.ts';
-import { accountOfRun } from '../../judge/account/account-of-run.ts';
 import { factsOfAGoodRun } from '../../judge/testing/facts-of-a-good-run.ts';
 import { causeOf } from '../cause/cause.ts';
 import { reproduceLine } from '../reproduce-line.ts';
