@@ -1,6 +1,6 @@
 import type { spoilers } from '#foundation';
 import type { Cluster } from './cluster.ts';
-import type { ClockMode, FaultKind } from './fault-injector.ts';
+import type { ClockMode, FaultKind, NotedFault } from './fault-injector.ts';
 import type { System } from './system.ts';
 
 /** The features that an environment supports on this machine, and how to enable the missing ones. */
@@ -41,6 +41,8 @@ export interface RunnerWatch {
 export type FirstStartFaults = Readonly<{
   count: number;
   strike(cluster: Cluster, started: Promise<unknown>): Promise<readonly string[]>;
+  /** For the kills after which the cluster starts again: with its data, or with empty disks. */
+  noted(cluster: Cluster, purpose: 'second-start' | 'empty-start'): NotedFault;
 }>;
 
 export type RunContext = Readonly<{

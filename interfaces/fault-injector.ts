@@ -148,10 +148,13 @@ export interface ActiveFault {
   heal(signal: AbortSignal): Promise<void>;
 }
 
-/** Injects faults into the cluster of an environment. */
+/** Injects faults into the cluster of an environment. Only `FaultActions` calls it, so that the history has every fault. */
 export interface FaultInjector {
   /** `mayOverlap`: its probe and its heal wait for no answer of a node, because other faults may keep the node from giving one. */
   inject(fault: Fault, signal: AbortSignal, how?: Readonly<{ mayOverlap: boolean }>): Promise<ActiveFault>;
-  /** Undoes every fault that is in force, including those that `inject` has only begun. */
-  healAll(signal: AbortSignal): Promise<void>;
+  /** Undoes every fault that is in force, including those that `inject` has only begun. A restart that this needs goes through `noted`. */
+  healAll(signal: AbortSignal, noted?: NotedFault): Promise<void>;
 }
+
+/** Runs `act`, in which a cluster causes and ends this fault by itself, and puts the fault into the record of the run. */
+export type NotedFault = (fault: Fault, act: () => Promise<void>) => Promise<void>;

@@ -1,17 +1,25 @@
+import type { Op } from '#checker';
 import { errorMessage, InvariantViolation, OperatingError } from '#foundation';
-import type { ActiveFault, Cluster, Fault, Recorder, WindowFault } from '#interfaces';
+import type { ActiveFault, Cluster, Fault, NotedFault, Recorder, WindowFault } from '#interfaces';
 import { faultName } from './fault-plan.ts';
 import type { FaultStep } from './fault-schedule.ts';
 import { absentFault, withoutStrike } from './muted-fault.ts';
-import type { NemesisEvent } from './nemesis-event.ts';
+import type { Absence, AddedPurpose, NemesisEvent } from './nemesis-event.ts';
 
 /** The fault of a window, in force. */
 export type WindowActive = Pick<ActiveFault, 'probe' | 'heal' | 'repairs' | 'struck'> &
   Readonly<{ fault: WindowFault }>;
 
+/** Injects a fault and records it. `how`: as for the injector. */
+export type AddFault = (fault: Fault, how?: How) => Promise<ActiveFault>;
+
+type How = Readonly<{ mayOverlap: boolean }>;
+type Added = Extract<NemesisEvent, { phase: 'added' }>;
+
 export type FaultActionsParts = Readonly<{
-  schedule: readonly FaultStep[];
-  cluster: Cluster;
+  /** Default: no steps. */
+  schedule?: readonly FaultStep[];
+  cluster: Pick<Cluster, 'clock' | 'faults'>;
   recorder: Recorder;
   signal: AbortSignal;
   /** Its result is aborted while the system asks for a time without faults. Faults are then healed, and new ones wait. Absent: it never asks. */
@@ -22,7 +30,7 @@ export type FaultActionsParts = Readonly<{
 
 const calmEveryMs = 100;
 
-/** Probes and heals faults, and records each action as a `NemesisEvent`. */
+/** Injects, probes and heals faults, and records each action as a `NemesisEvent`. Nothing else calls the injector of a cluster. */
 export class FaultActions {
   /** Whether a node has not become ready in a heal. */
   hasLostNode = false;
@@ -41,10 +49,58 @@ export class FaultActions {
   }
 
   /** Injects the fault of a window, or what stands for it if the step is muted. `how`: as for the injector. */
-  async inject(window: number, fault: Fault, how?: Readonly<{ mayOverlap: boolean }>): Promise<ActiveFault> {
+  async inject(window: number, fault: Fault, how?: How): Promise<ActiveFault> {
     const { cluster, schedule, signal } = this.#parts;
-    if (schedule[window]?.isMuted !== true) return cluster.faults.inject(fault, signal, how);
+    if (schedule?.[window]?.isMuted !== true) return cluster.faults.inject(fault, signal, how);
     return 'rules' in fault ? cluster.faults.inject(withoutStrike(fault), signal, how) : absentFault(fault);
+  }
+
+  /**
+   * Injects a fault that is no step of the schedule. It gets no probe and no audit, so it proves nothing about a kind of fault. `injectedAt` is
+   * the line from which it is in force. @throws as the injector
+   */
+  async add(
+    purpose: AddedPurpose,
+    fault: Fault,
+    how?: How & Readonly<{ absence?: Absence }>,
+  ): Promise<ActiveFault & Readonly<{ injectedAt: Op }>> {
+    const { cluster, signal } = this.#parts;
+    signal.throwIfAborted();
+    const { note, noteFailure } = this.#begin(purpose, fault);
+    const active = await cluster.faults.inject(fault, signal, how).catch(noteFailure);
+    const injectedAt = note('injected', how?.absence && { absence: how.absence });
+    const heal = async (healing: AbortSignal): Promise<void> => {
+      note('healing');
+      await active.heal(healing).catch(noteFailure);
+      note('heal');
+    };
+    return { fault, injectedAt, probe: (probing) => active.probe(probing), heal };
+  }
+
+  /** Records the faults that the cluster causes by itself. */
+  noted(purpose: AddedPurpose): NotedFault {
+    return async (fault, act) => {
+      const { note, noteFailure } = this.#begin(purpose, fault);
+      await act().catch(noteFailure);
+      note('heal');
+    };
+  }
+
+  #begin(purpose: AddedPurpose, fault: Fault) {
+    const first = { phase: 'added', stage: 'inject', purpose, fault } as const;
+    const { index: begun } = this.record(fault.kind, first);
+    const note = (stage: Added['stage'], more?: Pick<Added, 'absence' | 'error'>): Op =>
+      this.record(fault.kind, { ...first, stage, begun, ...more });
+    const noteFailure = (error: unknown): never => {
+      note('failed', { error: errorMessage(error) });
+      throw error;
+    };
+    return { note, noteFailure };
+  }
+
+  /** Undoes every fault that is in force. @throws as the injector */
+  undoAll(signal: AbortSignal = this.#parts.signal): Promise<void> {
+    return this.#parts.cluster.faults.healAll(signal, this.noted('renewal'));
   }
 
   /** Adds a fault to the audit. A probe that sees an effect does that too. */
@@ -89,7 +145,7 @@ export class FaultActions {
   async healAndAudit(settle?: () => Promise<void>): Promise<void> {
     const unaborted = new AbortController().signal;
     try {
-      await this.#parts.cluster.faults.healAll(unaborted);
+      await this.undoAll(unaborted);
       this.record('heal-all', { phase: 'heal-all' });
     } catch (error) {
       this.record('heal-all', { phase: 'heal-all', ...failureOf(error) });
@@ -157,10 +213,10 @@ export class FaultActions {
     return !this.isCalm;
   }
 
-  record(f: string, event: NemesisEvent): void {
-    const isMuted = 'window' in event && this.#parts.schedule[event.window]?.isMuted === true;
+  record(f: string, event: NemesisEvent): Op {
+    const isMuted = 'window' in event && this.#parts.schedule?.[event.window]?.isMuted === true;
     const value: NemesisEvent = isMuted ? { phase: 'muted', event } : event;
-    this.#parts.recorder.record({ process: 'nemesis', type: 'info', f: isMuted ? 'muted' : f, value });
+    return this.#parts.recorder.record({ process: 'nemesis', type: 'info', f: isMuted ? 'muted' : f, value });
   }
 }
 

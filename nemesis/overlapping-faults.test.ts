@@ -8,7 +8,10 @@ const kill: Fault = { kind: 'kill', nodes: ['n1'] };
 const cut: Fault = { kind: 'partition', variant: 'test', grudge: { n1: ['n2'] } };
 
 function overlapping(injector: SimInjector, clock = new SimClock()): OverlappingFaults {
-  return new OverlappingFaults({ kind: 'overlap', faults: [kill, cut] }, { injector, clock, gapMs: 100 });
+  return new OverlappingFaults(
+    { kind: 'overlap', faults: [kill, cut] },
+    { inject: (fault) => injector.inject(fault, signal), clock, gapMs: 100 },
+  );
 }
 
 test('overlapping faults start one at a time and end one at a time, links first', async () => {

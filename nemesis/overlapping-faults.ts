@@ -1,4 +1,5 @@
-import type { ActiveFault, Clock, Fault, FaultInjector, OverlapFault, ProbeResult } from '#interfaces';
+import type { ActiveFault, Clock, Fault, OverlapFault, ProbeResult } from '#interfaces';
+import type { AddFault } from './fault-actions.ts';
 import { faultType } from './fault-kinds.ts';
 import { probeAll, together } from './probe-all.ts';
 
@@ -8,20 +9,20 @@ import { probeAll, together } from './probe-all.ts';
  */
 export class OverlappingFaults {
   readonly fault: OverlapFault;
-  readonly #parts: Readonly<{ injector: FaultInjector; clock: Clock; gapMs: number }>;
+  readonly #parts: Readonly<{ inject: AddFault; clock: Clock; gapMs: number }>;
   readonly #active: ActiveFault[] = [];
 
   /** `gapMs`: the time between two injections, and between two heals. */
-  constructor(fault: OverlapFault, parts: Readonly<{ injector: FaultInjector; clock: Clock; gapMs: number }>) {
+  constructor(fault: OverlapFault, parts: Readonly<{ inject: AddFault; clock: Clock; gapMs: number }>) {
     this.fault = fault;
     this.#parts = parts;
   }
 
   async begin(signal: AbortSignal): Promise<void> {
-    const { injector, clock, gapMs } = this.#parts;
+    const { inject, clock, gapMs } = this.#parts;
     for (const [place, fault] of this.fault.faults.entries()) {
       if (place > 0) await clock.sleep(gapMs, signal);
-      this.#active.push(await injector.inject(fault, signal));
+      this.#active.push(await inject(fault));
     }
   }
 

@@ -1,7 +1,7 @@
 import { InvariantViolation, invariant } from '#foundation';
-import type { Cluster, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#interfaces';
+import type { Cluster, Fault, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
-import { FaultActions, type FaultActionsParts, type WindowActive } from './fault-actions.ts';
+import { type AddFault, FaultActions, type FaultActionsParts, type WindowActive } from './fault-actions.ts';
 import {
   type FaultPlan,
   faultOnLeader,
@@ -146,7 +146,7 @@ class Performer {
     this.#actions.record(found.fault.kind, { phase: 'inject', window, ...found });
     const active = await this.#inject(window, found, step);
     if (active === null) {
-      await this.#actions.attempt(window, 'heal', found.fault, () => this.#cluster.faults.healAll(this.#signal));
+      await this.#actions.attempt(window, 'heal', found.fault, () => this.#actions.undoAll());
       return;
     }
     await this.#actions.probe(window, active, 'injected');
@@ -166,6 +166,7 @@ class Performer {
     const { gate } = cluster;
     invariant(gate !== undefined && clients !== undefined, 'the plan has checked that scenes can be played');
     const isDecided = (): boolean => cluster.unexpectedExits().length > 0;
+    const addFault: AddFault = (fault, how) => this.#actions.add('scene', fault, how);
     const both = draws.mixed && mixedQuorums(cluster.nodes, draws.mixed);
     const parts = {
       cluster,
@@ -173,6 +174,7 @@ class Performer {
       clients,
       signal,
       isDecided,
+      addFault,
       isRealTime: this.#isRealTime,
       quorums: both?.from.or(both.to) ?? this.#namedQuorums(),
     };
@@ -190,7 +192,7 @@ class Performer {
         }),
       ),
     );
-    const heal = (): Promise<void> => cluster.faults.healAll(signal);
+    const heal = (): Promise<void> => this.#actions.undoAll();
     if (seen === null) return void (await this.#actions.attempt(window, 'heal', fault, heal));
     const active = { fault, probe: async () => seen, heal };
     await this.#actions.probe(window, active, 'before-heal');
@@ -269,7 +271,7 @@ class Performer {
       if (isMuted) return absentFault(fault);
       if (fault.kind === 'quorum' && fault.variant === 'old-data') return this.#giveOldData(window, fault);
       if (fault.kind === 'quorum') return this.#stage(window, fault, withSuccessor);
-      return this.#overlap(fault, healAfterMs / overlapGaps);
+      return this.#overlap(window, fault, healAfterMs / overlapGaps);
     });
     // Nodes whose data disagree need not become healthy again.
     const isBroken = active instanceof OldDataFault && active.hasLostWrite;
@@ -280,16 +282,19 @@ class Performer {
   async #giveOldData(window: number, fault: QuorumFault): Promise<WindowActive> {
     const [cluster, clients, signal] = [this.#cluster, this.#sceneClients, this.#signal];
     invariant(clients !== undefined, 'a schedule with old data is given clients');
-    const onStage = (stage: string): void => this.#actions.record(fault.kind, { phase: 'stage', window, stage, fault });
-    const active = new OldDataFault({ fault, cluster, clients, onStage, signal });
+    const onStage = (stage: string): void =>
+      void this.#actions.record(fault.kind, { phase: 'stage', window, stage, fault });
+    // A node may need a later stage to become ready.
+    const inject = (part: Fault) => this.#actions.inject(window, part, { mayOverlap: true });
+    const active = new OldDataFault({ fault, cluster, clients, inject, onStage, signal });
     await active.begin();
     if (active.hasLostWrite) this.#onLostWrite?.();
     return active;
   }
 
-  async #overlap(fault: OverlapFault, gapMs: number): Promise<WindowActive> {
-    const { clock, faults: injector } = this.#cluster;
-    const overlapping = new OverlappingFaults(fault, { injector, clock, gapMs });
+  async #overlap(window: number, fault: OverlapFault, gapMs: number): Promise<WindowActive> {
+    const inject = (part: Fault) => this.#actions.inject(window, part);
+    const overlapping = new OverlappingFaults(fault, { inject, clock: this.#cluster.clock, gapMs });
     await overlapping.begin(this.#signal);
     return overlapping;
   }
@@ -303,7 +308,10 @@ class Performer {
     planned: QuorumFault,
     withSuccessor: (successor: string) => QuorumFault | null,
   ): Promise<WindowActive> {
-    const staged = new StagedFault(this.#cluster);
+    const staged = new StagedFault({
+      inject: (part) => this.#actions.inject(window, part),
+      clock: this.#cluster.clock,
+    });
     const firstElection = planned.stages.findIndex(({ untilLedBy }) => untilLedBy !== undefined);
     let fault = planned;
     try {

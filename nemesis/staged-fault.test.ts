@@ -13,10 +13,14 @@ const second = { name: 'cut and asleep', faults: [cut, sleep], forMs: 10 };
 const third = { name: 'another cut', faults: [otherCut], forMs: null };
 const fault: QuorumFault = { kind: 'quorum', variant: 'test', stages: [first, second, third] };
 
+function stagedOn(injector: FaultInjector): StagedFault {
+  return new StagedFault({ inject: (one) => injector.inject(one, signal), clock });
+}
+
 describe('a staged fault', () => {
   test('keeps faults that the next stage shares, and ends the others', async () => {
     const injector = new SimInjector();
-    const staged = new StagedFault({ faults: injector, clock });
+    const staged = stagedOn(injector);
     const inForce: (readonly Fault[])[] = [];
     for (const stage of fault.stages) {
       await staged.enter(stage, signal);
@@ -38,7 +42,7 @@ describe('a staged fault', () => {
       }),
       healAll: () => injector.healAll(signal),
     };
-    const staged = new StagedFault({ faults, clock });
+    const staged = stagedOn(faults);
     await staged.enter(second, signal);
     await staged.enter({ ...third, readyWithinMs: 0 }, signal);
     expect(injector.inForce.has(cut)).toBe(false);
@@ -48,7 +52,7 @@ describe('a staged fault', () => {
 
   test('begins new faults before it ends old ones', async () => {
     const injector = new SimInjector();
-    const staged = new StagedFault({ faults: injector, clock });
+    const staged = stagedOn(injector);
     await staged.enter(first, signal);
     injector.onHeal = () => expect(injector.inForce).toContain(otherCut);
     await staged.enter(third, signal);
@@ -58,7 +62,7 @@ describe('a staged fault', () => {
 
   test('is in force if every fault of the stage is, and healed if nothing of any stage is left', async () => {
     const injector = new SimInjector();
-    const staged = new StagedFault({ faults: injector, clock });
+    const staged = stagedOn(injector);
     await staged.enter(second, signal);
     expect(await staged.probe(signal)).toMatchObject({ effective: true, healed: false });
     injector.inForce.delete(sleep);
@@ -68,7 +72,7 @@ describe('a staged fault', () => {
   });
 
   test('is not in force when the injector ignores it', async () => {
-    const staged = new StagedFault({ faults: new SimInjector('ignores-inject'), clock });
+    const staged = stagedOn(new SimInjector('ignores-inject'));
     for (const stage of fault.stages) {
       await staged.enter(stage, signal);
       expect(await staged.probe(signal)).toMatchObject({ effective: false });
@@ -77,7 +81,7 @@ describe('a staged fault', () => {
 
   test('is not healed while a part of an earlier stage is in force', async () => {
     const injector = new SimInjector('ignores-heal');
-    const staged = new StagedFault({ faults: injector, clock });
+    const staged = stagedOn(injector);
     await staged.enter(first, signal);
     await staged.enter(third, signal);
     await staged.heal(signal);

@@ -1,4 +1,5 @@
-import type { ActiveFault, Clock, Fault, FaultInjector, FaultStage, ProbeResult } from '#interfaces';
+import type { ActiveFault, Clock, Fault, FaultStage, ProbeResult } from '#interfaces';
+import type { AddFault } from './fault-actions.ts';
 import { without } from './grudge.ts';
 import { probeAll, together } from './probe-all.ts';
 
@@ -8,20 +9,20 @@ import { probeAll, together } from './probe-all.ts';
  * is healed when nothing of any stage is left.
  */
 export class StagedFault {
-  readonly #injector: FaultInjector;
+  readonly #inject: AddFault;
   readonly #clock: Clock;
   readonly #begun = new Map<string, ActiveFault>();
   readonly #inForce = new Map<string, ActiveFault>();
   /** The healings that a stage did not wait for. */
   readonly #healings: Promise<void>[] = [];
 
-  constructor({ faults: injector, clock }: Readonly<{ faults: FaultInjector; clock: Clock }>) {
-    this.#injector = injector;
+  constructor({ inject, clock }: Readonly<{ inject: AddFault; clock: Clock }>) {
+    this.#inject = inject;
     this.#clock = clock;
   }
 
   async enter({ faults, readyWithinMs }: FaultStage, signal: AbortSignal): Promise<void> {
-    for (const fault of faults) await this.#begin(fault, signal);
+    for (const fault of faults) await this.#begin(fault);
     const wanted = faults.map((fault) => JSON.stringify(fault));
     const over = [...this.#inForce.keys()].filter((name) => !wanted.includes(name));
     if (readyWithinMs === undefined) {
@@ -51,10 +52,10 @@ export class StagedFault {
     if (this.#healings.length > 0) await Promise.all(this.#healings.splice(0));
   }
 
-  async #begin(fault: Fault, signal: AbortSignal): Promise<void> {
+  async #begin(fault: Fault): Promise<void> {
     const name = JSON.stringify(fault);
     if (this.#inForce.has(name)) return;
-    const active = await this.#injector.inject(fault, signal);
+    const active = await this.#inject(fault);
     this.#inForce.set(name, active);
     this.#begun.set(name, active);
   }

@@ -6,6 +6,7 @@ export function upgradeFacts(facts: RunFacts): RunFacts {
   return {
     ...facts,
     promises: facts.promises ?? [],
+    addedFaults: facts.addedFaults ?? [],
     declaredFaults: facts.declaredFaults ?? [],
     ...(facts.keptState && { keptState: facts.keptState.map((state) => ({ ...state, carried: state.carried ?? [] })) }),
     windows: facts.windows.map((window) => ({ ...window, injectedMs: window.injectedMs ?? window.startMs })),

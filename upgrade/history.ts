@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { maskedText } from '#foundation';
-import type { NemesisEvent } from '#nemesis';
+import { type Absence, type Core, isolate, type NemesisEvent } from '#nemesis';
 import type { AnyPlan } from './plan.ts';
 
 const wordsOfFollower =
@@ -14,12 +14,33 @@ const comparing: readonly string[] = ['cas', 'dequeue', 'drain', 'attach', 'rene
  * A stored history with today's fields. The first releases recorded the meaning of an error only in its words. `storedPlan`: the content of
  * its `plan.json`, before any upgrade.
  */
-export function upgradeHistory(ops: readonly Op[], storedPlan: object): readonly Op[] {
+export function upgradeHistory(stored: readonly Op[], storedPlan: object): readonly Op[] {
+  const ops = withAddedFaults(stored);
   const plan = storedPlan as AnyPlan;
   if (plan.version !== 1) return ops;
   const withCodes = plan.system?.source?.startsWith('maelstrom:') === true ? ops.map(withReplyCode) : ops;
   const withKinds = withCodes.map((op) => (op.process === 'nemesis' ? withUnready(op) : withErrorKind(op)));
   return plan.triesEachKind === true && plan.judgesRefusals !== true ? withReasons(withKinds, plan) : withKinds;
+}
+
+type Away = Core & Readonly<{ phase: 'away'; by: 'pause' | 'partition'; purpose: Absence['use'] }>;
+
+/** The test of recovery wrote `away` when its fault was in force, and `back` before the heal. Each line keeps its index. */
+function withAddedFaults(ops: readonly Op[]): readonly Op[] {
+  let last: Extract<NemesisEvent, { phase: 'added' }> | null = null;
+  return ops.map((op) => {
+    const event = op.process === 'nemesis' ? (op.value as Away | Readonly<{ phase: 'back' }> | null) : null;
+    if (event?.phase === 'back' && last !== null) return { ...op, f: last.fault.kind, value: last };
+    if (event?.phase !== 'away') return op;
+    const { nodes, reliedOn, without, by, purpose: use } = event;
+    const fault =
+      by === 'pause'
+        ? { kind: by, nodes: without }
+        : { kind: by, variant: 'isolate', grudge: isolate([...nodes, ...without].toSorted(), without) };
+    const added = { phase: 'added', purpose: 'recovery', fault } as const;
+    last = { ...added, stage: 'healing', begun: op.index };
+    return { ...op, f: by, value: { ...added, stage: 'injected', absence: { nodes, reliedOn, without, use } } };
+  });
 }
 
 /** The words of a node for Maelstrom begin with the code of its reply. */

@@ -57,6 +57,7 @@ test('no value that the file has is replaced', () => {
     facts: {
       verdicts: [{ checker: 'assertion [has data]', verdict: { kind: 'invalid', code: 'own' } }],
       windows: [{ injectedMs: 5, startMs: 7 }],
+      addedFaults: [],
       declaredFaults: ['kill'],
       promises: [{ subject: 'promise:recovery', why: 'no fault took effect' }],
     },

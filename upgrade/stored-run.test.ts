@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Op } from '#checker';
-import { Outages, workloadOf } from '#harness/judge';
+import { addedFaults, Outages, workloadOf } from '#harness/judge';
 import { equalNodes } from '#nemesis';
 import { type TimedCall, timedHistory } from '../harness/judge/testing/timed-history.ts';
 import { upgradeFacts } from './facts.ts';
@@ -130,6 +130,28 @@ test('the errors of a node for Maelstrom get the codes that their words have', (
   const codesWith = (source: string) => upgradeHistory(ops, { ...first, system: { source } }).map((op) => op.replyCode);
   expect(codesWith('maelstrom:./node.py')).toEqual(['22', 'malformed', undefined]);
   expect(codesWith('./store.yaml')).toEqual([undefined, undefined, undefined]);
+});
+
+test.each([
+  ['pause', { kind: 'pause', nodes: ['n2'] }],
+  ['partition', { kind: 'partition', grudge: { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2'] } }],
+])('a %s of the test of recovery becomes an added fault', (by, fault) => {
+  const core = { nodes: ['n1', 'n3'], reliedOn: ['n3'], without: ['n2'] };
+  const values = [
+    { phase: 'away', ...core, by, purpose: 'last' },
+    { phase: 'back', without: ['n2'] },
+    { phase: 'unrelied' },
+  ];
+  const stored = values.map(
+    (value, index): Op => ({ index, timeNs: 10 * index, process: 'nemesis', type: 'info', f: 'rely', value }),
+  );
+  const ops = upgradeHistory(stored, { ...first, version: 2 });
+  expect(addedFaults(ops)).toMatchObject([{ purpose: 'recovery', fault, injectedNs: 0, endNs: 10 }]);
+  expect(ops.map(({ value }) => value)).toMatchObject([
+    { stage: 'injected', absence: { ...core, use: 'last' } },
+    { stage: 'healing' },
+    { phase: 'unrelied' },
+  ]);
 });
 
 test('the facts of a result get the start of each injection', () => {

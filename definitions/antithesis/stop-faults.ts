@@ -52,7 +52,7 @@ export class StopFaults implements Disposable {
           heal: (until) => active.heal(until).finally(forget),
         };
       },
-      healAll: (signal) => faults.healAll(signal).finally(() => this.#inForce.clear()),
+      healAll: (signal, noted) => faults.healAll(signal, noted).finally(() => this.#inForce.clear()),
     };
   }
 

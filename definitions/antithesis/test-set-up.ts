@@ -98,7 +98,7 @@ function withJobs(cluster: Cluster, services: SetUpServices): Cluster {
   const isDone = (node: string): boolean =>
     services.all.some((one) => one.name === node && one.end !== null && !hasFailed(one));
   const faults: FaultInjector = {
-    healAll: (signal) => cluster.faults.healAll(signal),
+    healAll: (signal, noted) => cluster.faults.healAll(signal, noted),
     inject: async (fault, signal, how) => {
       if (!('nodes' in fault) || !fault.nodes.some(isDone)) return cluster.faults.inject(fault, signal, how);
       const nodes = fault.nodes.filter((node) => !isDone(node));

@@ -21,6 +21,8 @@ const statusTimeoutMs = 1_000;
 
 /** All that a node passes on to its driver or to its system. None of it starts or ends the node. */
 export abstract class DrivenNode {
+  /** Whether it has got a SIGSTOP that is still in force. */
+  protected isPaused = false;
   readonly node: string;
   readonly driver: NodeDriver;
   readonly clocks: NodeClocks;
@@ -93,6 +95,7 @@ export abstract class DrivenNode {
   }
 
   signal(name: NodeJS.Signals): void | Promise<void> {
+    if (['SIGSTOP', 'SIGCONT', 'SIGKILL'].includes(name)) this.isPaused = name === 'SIGSTOP';
     return this.driver.signal(name);
   }
 

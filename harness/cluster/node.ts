@@ -337,7 +337,8 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
   async #terminate(timeoutMs: number): Promise<boolean> {
     const { driver } = this;
     this.#askForEnd('stop');
-    await this.signal('SIGCONT');
+    // A program may handle SIGCONT, and must not get one that belongs to no fault.
+    if (this.isPaused) await this.signal('SIGCONT');
     if (driver.stop !== undefined) await driver.stop(timeoutMs);
     else await this.signal((await driver.stopRule?.())?.signal ?? 'SIGTERM');
     return this.#waitForEnd(timeoutMs);

@@ -30,10 +30,12 @@ export async function startUnderFaults(
   const repeatFirstStart = (repeats: boolean): void => {
     for (const { driver } of nodes) driver.repeatsFirstStart = repeats;
   };
-  const killAll = async (): Promise<void> => {
-    await Promise.all(nodes.map((node) => node.kill()));
-    exits.length = 0;
-  };
+  const killAll = (purpose: 'second-start' | 'empty-start'): Promise<void> =>
+    faults.noted(cluster, purpose)({ kind: 'kill', nodes: nodes.map(({ node }) => node) }, async () => {
+      await Promise.all(nodes.map((node) => node.kill()));
+      exits.length = 0;
+      if (purpose === 'empty-start') for (const node of nodes) await node.erase();
+    });
   repeatFirstStart(true);
   const started = Promise.withResolvers<Error | null>();
   const striking = faults.strike(cluster, started.promise);
@@ -42,12 +44,11 @@ export async function startUnderFaults(
   repeatFirstStart(false);
   if (struck.length === 0 && failure !== null) throw failure;
   if (struck.length === 0) return;
-  if (failure !== null) await killAll();
+  if (failure !== null) await killAll('second-start');
   // Without a failure this only waits, because a node may have been struck after it was ready.
   if ((await failureOfStart(parts, readyTimeoutMs, signal)) === null) return;
   const ends = exits.length > 0 ? [...exits] : await stuckNodes(parts, struck);
-  await killAll();
-  for (const node of nodes) await node.erase();
+  await killAll('empty-start');
   repeatFirstStart(true);
   await parts.prepareRoles();
   await startAll(readyTimeoutMs, signal);

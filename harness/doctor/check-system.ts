@@ -5,7 +5,7 @@ import type { PlannedTest } from '#harness/plan';
 import { Clients, interpret, runFinalCheck, runFirstCheck, WarmUp } from '#harness/run';
 import { valueSecrets } from '#harness/stored';
 import type { Cluster, Environment, Generator, Recorder } from '#interfaces';
-import { clientNodes, exposedNodes } from '#nemesis';
+import { clientNodes, exposedNodes, FaultActions } from '#nemesis';
 import { checkByCommand, stagger, until } from '#workloads';
 import { type CheckFinding, cutFinding, isProblem, operationFindings, restartFindings } from './check-findings.ts';
 import { cutRequest } from './cut-request.ts';
@@ -79,7 +79,7 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
   const ofOperations = operationFindings(ops);
   ofOperations.forEach(tell);
 
-  if (!(await killEach(check, cluster, signal))) return;
+  if (!(await killEach(check, { cluster, recorder: { record } }, signal))) return;
   const countBefore = ops.length;
   const keys = [...new Set(ops.flatMap((op) => workload.keysOf(op)))];
   for (const batch of workload.finalReads(keys, clientNodes(plan)))
@@ -106,7 +106,8 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
     const text = `answers: they contradict each other, although the nodes were only killed one at a time. The system loses data or returns stale data, or the definition misreads the answers: ${verdict.evidence.slice(0, 3).join(' ')}`;
     tell({ kind: 'problem', text });
   } else if (verdict.model !== checkByCommand) {
-    tell({ kind: 'ok', text: `answers: ${ops.length / 2} operations are consistent, even after the kills` });
+    const count = ops.filter(({ type }) => type === 'invoke').length;
+    tell({ kind: 'ok', text: `answers: ${count} operations are consistent, even after the kills` });
   }
   if (system.finalCheck !== undefined) {
     const seen = await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: true });
@@ -145,10 +146,11 @@ function resumable(source: Generator): Generator {
 /** Kills and restarts each node in sequence. Returns false if one does not start again. */
 async function killEach(
   { test: { plan }, tell }: SystemCheck,
-  cluster: Cluster,
+  { cluster, recorder }: Readonly<{ cluster: Cluster; recorder: Recorder }>,
   signal: AbortSignal,
 ): Promise<boolean> {
   const { clock } = cluster;
+  const actions = new FaultActions({ cluster, recorder, signal });
   const victims = exposedNodes(plan, { kind: 'kill' });
   const spared = plan.nodes.filter((node) => !victims.includes(node));
   if (spared.length > 0) tell({ kind: 'skipped', text: `kill: "faults" spares ${spared.join(', ')}` });
@@ -156,7 +158,7 @@ async function killEach(
   let longestNs = 0;
   for (const node of victims) {
     const startNs = clock.nowNs();
-    const fault = await cluster.faults.inject({ kind: 'kill', nodes: [node] }, signal);
+    const fault = await actions.add('check', { kind: 'kill', nodes: [node] });
     try {
       await fault.heal(signal);
     } catch (error) {

@@ -47,6 +47,7 @@ export type { SentFinding, Standing } from './failure/sent-finding.ts';
 export { isReportOf, type JudgedViolations, splitJudgement } from './failure/split-judgement.ts';
 export type { Told, Violation } from './failure/violation.ts';
 export type { FaultCoverage } from './fault-coverage.ts';
+export { type AddedFault, addedFaults, faultRecord, purposeWords } from './fault-record.ts';
 export {
   eventTexts,
   type FaultWindow,
@@ -81,7 +82,7 @@ export { mayStillLoop } from './restart-loops.ts';
 export { roleFacts, runCourse } from './role-facts.ts';
 export { roleReach } from './role-reach.ts';
 export { reasonIdOf, rowOf, ruleOf } from './rules.ts';
-export type { ClockFacts, RunFacts, SimulationFacts, WindowFacts } from './run-facts.ts';
+export type { AddedFacts, ClockFacts, RunFacts, SimulationFacts, WindowFacts } from './run-facts.ts';
 export { firstStopNotes, stopSentences } from './stop-notes.ts';
 export { TrueValues } from './true-values.ts';
 export { askedFaults, proofOfAnyFault, proofsOfAsked } from './verdict/asked-faults.ts';

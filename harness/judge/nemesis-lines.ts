@@ -23,7 +23,7 @@ export function nemesisLines(
       const { fault } = event;
       const over =
         fault.kind === 'quorum' ? stageLines(fault, fault.stages.length - 1, all) : describeFault(fault).lines;
-      return over.map(({ nodes, words }) => ({ nodes, words: `ended: ${words}`, ends: words }));
+      return endsOf(over);
     }
     case 'heal-all':
       if (event.error !== undefined) return [{ nodes: all, words: `not healed: ${event.error}` }];
@@ -32,10 +32,11 @@ export function nemesisLines(
       return [{ nodes: event.quorum, words: `no write for ${Math.round(event.forMs / 1000)} s` }];
     case 'failed':
       return event.step === 'inject' ? [{ nodes: all, words: `no ${event.fault.kind}: ${event.error}` }] : [];
-    case 'away':
-      return [{ nodes: event.without, words: 'taken away' }];
-    case 'back':
-      return [{ nodes: event.without, words: 'ended: taken away', ends: 'taken away' }];
+    case 'added': {
+      const { lines } = describeFault(event.fault);
+      if (event.stage === 'healing') return endsOf(lines);
+      return event.stage === 'injected' ? lines : [];
+    }
     case 'relied':
     case 'unrelied':
     case 'scene':
@@ -49,6 +50,10 @@ export function nemesisLines(
     default:
       return assertNever(event);
   }
+}
+
+function endsOf(lines: readonly NodeLine[]): readonly (NodeLine & Readonly<{ ends: string }>)[] {
+  return lines.map(({ nodes, words }) => ({ nodes, words: `ended: ${words}`, ends: words }));
 }
 
 /** The name of a stage, followed by its faults. */

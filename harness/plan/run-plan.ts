@@ -30,8 +30,11 @@ export type RunPlan = Readonly<
     hasImpatientClients?: boolean;
     /** Whether a cluster that is shown to take no write after the faults gets no final reads. Only experiments have it (default: false). */
     endsAtOutage?: boolean;
-    /** How the run may take voters away (null: it may not), and whether they keep their data. Absent: the system does not say how many it needs. */
-    reliance?: Readonly<{ by: 'pause' | 'partition' | null; keepsData: boolean }>;
+    /**
+     * How the run may take voters away (null: it may not), and whether they keep their data. `isMuted`: an experiment takes none away (default:
+     * false). Absent: the system does not say how many it needs.
+     */
+    reliance?: Readonly<{ by: 'pause' | 'partition' | null; keepsData: boolean; isMuted?: boolean }>;
     /** Whether the workloads also write 0, which programs often mistake for "missing". Absent: their values begin at 1. */
     usesZero?: boolean;
     /** What the logs of the system promise (default: `exactly-once`), and whether their clients commit offsets (default: true). */

@@ -1,7 +1,7 @@
-import { type Op, readHistory } from '#checker';
+import type { Op } from '#checker';
 import type { Judgement } from '#harness/judge';
 import { loggedNodes, traitsOf } from '#harness/plan';
-import { nodeFiles, type RunFiles, type RunObservations, readObservations } from '#harness/stored';
+import { nodeFiles, type RunFiles, type RunObservations, readObservations, readOps } from '#harness/stored';
 import { blamedIn } from './cause/moment.ts';
 import { logEvents } from './page/log-events.ts';
 import { type PageData, pageData } from './page/page-data.ts';
@@ -21,7 +21,7 @@ export async function runRecords(
   { plan, facts }: Pick<Judgement, 'plan' | 'facts'>,
 ): Promise<RunRecords> {
   const blamed = blamedOperations({ facts });
-  const { ops } = await readHistory(files.history);
+  const ops = await readOps(files);
   const observations = readObservations(files);
   const leaders = observations?.leaders ?? [];
   const data = pageData(ops, { nodes: loggedNodes(plan), windows: facts.windows, blamed, leaders });

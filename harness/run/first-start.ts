@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
-import type { FirstStartFaults, Recorder } from '#interfaces';
-import { type Schedule, strikeFirstStart } from '#nemesis';
+import type { Cluster, FirstStartFaults, Recorder } from '#interfaces';
+import { FaultActions, type Schedule, strikeFirstStart } from '#nemesis';
 
 /** `faults` undefined: the schedule has none for the first start. `ops` gets their events, because the history is opened later. */
 export type FirstStart = Readonly<{ faults: FirstStartFaults | undefined; ops: readonly Op[] }>;
@@ -9,13 +9,18 @@ export type FirstStart = Readonly<{ faults: FirstStartFaults | undefined; ops: r
 export function firstStartOf({ steps }: Schedule, signal: AbortSignal): FirstStart {
   const count = steps.filter(({ isInFirstStart }) => isInFirstStart === true).length;
   const ops: Op[] = [];
-  const strike: FirstStartFaults['strike'] = (cluster, started) => {
+  const partsOf = (cluster: Cluster) => {
     const record: Recorder['record'] = (op) => {
       const stamped = { index: ops.length, ...op, timeNs: cluster.clock.nowNs() };
       ops.push(stamped);
       return stamped;
     };
-    return strikeFirstStart({ schedule: steps, cluster, recorder: { record }, signal }, started);
+    return { schedule: steps, cluster, recorder: { record }, signal };
   };
-  return { faults: count === 0 ? undefined : { count, strike }, ops };
+  const faults: FirstStartFaults = {
+    count,
+    strike: (cluster, started) => strikeFirstStart(partsOf(cluster), started),
+    noted: (cluster, purpose) => new FaultActions(partsOf(cluster)).noted(purpose),
+  };
+  return { faults: count === 0 ? undefined : faults, ops };
 }

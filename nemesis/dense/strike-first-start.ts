@@ -8,7 +8,7 @@ export async function strikeFirstStart(
   parts: FaultActionsParts,
   started: Promise<unknown>,
 ): Promise<readonly string[]> {
-  const { schedule, cluster, signal } = parts;
+  const { schedule = [], cluster, signal } = parts;
   const actions = new FaultActions(parts);
   const struck: string[] = [];
   for (const [window, { plan, healAfterMs, isInFirstStart, isMuted }] of schedule.entries()) {

@@ -1,6 +1,7 @@
 import { invariant } from '#foundation';
-import type { Cluster, FaultInjector, FaultStage, ProbeResult, QuorumFault } from '#interfaces';
+import type { Cluster, FaultStage, ProbeResult, QuorumFault } from '#interfaces';
 import { hitNodes } from '../allowed-faults.ts';
+import type { AddFault } from '../fault-actions.ts';
 import type { SceneClients } from '../scenes/scene-stage.ts';
 import { StagedFault } from '../staged-fault.ts';
 
@@ -9,6 +10,7 @@ export type OldDataParts = Readonly<{
   fault: QuorumFault;
   cluster: Cluster;
   clients: SceneClients;
+  inject: AddFault;
   onStage: (name: string) => void;
   signal: AbortSignal;
 }>;
@@ -35,15 +37,9 @@ export class OldDataFault {
   #seen: Pick<ProbeResult, 'effective' | 'evidence'> | null = null;
 
   constructor(parts: OldDataParts) {
-    const { clock, faults } = parts.cluster;
-    // A node may need a later stage to become ready.
-    const impatient: FaultInjector = {
-      inject: (fault, signal) => faults.inject(fault, signal, { mayOverlap: true }),
-      healAll: (signal) => faults.healAll(signal),
-    };
     this.fault = parts.fault;
     this.#parts = parts;
-    this.#staged = new StagedFault({ clock, faults: impatient });
+    this.#staged = new StagedFault({ clock: parts.cluster.clock, inject: parts.inject });
   }
 
   async begin(): Promise<void> {

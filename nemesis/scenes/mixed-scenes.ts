@@ -145,12 +145,12 @@ export class MixedScenes {
   }
 
   async #switch(node: string): Promise<void> {
-    const { cluster, signal } = this.#stage;
+    const { addFault, signal } = this.#stage;
     const { from, to, members } = this.#settings;
     const active = this.#changed.get(node);
     this.#changed.delete(node);
     if (active !== undefined) return active.heal(signal);
     const fault = { kind: 'quorums', text: systemText(to), from, to, during: null } as const;
-    this.#changed.set(node, await cluster.faults.inject({ ...fault, only: { node, members } }, signal));
+    this.#changed.set(node, await addFault({ ...fault, only: { node, members } }));
   }
 }

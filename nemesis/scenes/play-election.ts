@@ -46,7 +46,7 @@ export async function playElection(
   const [only = [], ...more] = groups;
   const asleep = more.length === 0 && only.length > 1 ? without(cluster.nodes, only) : [];
   const pause = { kind: 'pause', nodes: asleep } as const;
-  const active = asleep.length === 0 ? null : await cluster.faults.inject(pause, signal, { mayOverlap: true });
+  const active = asleep.length === 0 ? null : await stage.addFault(pause, { mayOverlap: true });
   await stage.until(haveAllWon, limitMs, askEveryMs);
   if (active !== null) gate.hold(only);
   await active?.heal(signal);

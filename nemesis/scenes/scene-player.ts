@@ -237,7 +237,7 @@ export class ScenePlayer {
     this.#hold([]);
     const { count } = stage.gate.waiting([]);
     const pause = { kind: 'pause', nodes: without(cluster.nodes, nodes) } as const;
-    const active = await cluster.faults.inject(pause, signal, { mayOverlap: true });
+    const active = await stage.addFault(pause, { mayOverlap: true });
     const times = this.#electionTimesMs.toSorted((one, other) => one - other);
     // The longest times may be those of a candidate that asks again only on a new connection.
     const electionMs = times.at(this.#isEager ? (times.length - 1) >> 1 : -1) ?? 0;

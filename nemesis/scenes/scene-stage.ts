@@ -1,4 +1,5 @@
 import type { Cluster, MessageGate } from '#interfaces';
+import type { AddFault } from '../fault-actions.ts';
 import type { PlayedStep } from './scene.ts';
 import type { SceneRequest } from './scene-policy.ts';
 
@@ -19,7 +20,8 @@ export interface SceneClients {
 }
 
 export type SceneParts = Readonly<{
-  cluster: Pick<Cluster, 'nodes' | 'clock' | 'faults' | 'status' | 'openPorts'>;
+  cluster: Pick<Cluster, 'nodes' | 'clock' | 'status' | 'openPorts'>;
+  addFault: AddFault;
   gate: MessageGate;
   clients: SceneClients;
   /** Whether the nodes are real (default: false). */
@@ -41,6 +43,7 @@ const reconnectMs = 220;
 /** What all steps of scenes need: the cluster, its pace, waits and restarts. */
 export class SceneStage {
   readonly cluster: SceneParts['cluster'];
+  readonly addFault: AddFault;
   readonly gate: MessageGate;
   readonly clients: SceneClients;
   readonly signal: AbortSignal;
@@ -49,9 +52,10 @@ export class SceneStage {
   readonly #hopMsMin: number;
   readonly #answerTimesMs: number[] = [];
 
-  constructor({ cluster, gate, clients, signal, isRealTime = false }: SceneParts) {
+  constructor({ cluster, addFault, gate, clients, signal, isRealTime = false }: SceneParts) {
     this.#hopMsMin = isRealTime ? realHopMsMin : hopMsMin;
     this.hopMs = this.#hopMsMin;
+    this.addFault = addFault;
     [this.cluster, this.gate, this.clients, this.signal] = [cluster, gate, clients, signal];
   }
 
@@ -95,7 +99,7 @@ export class SceneStage {
     const portCount = async (): Promise<number> =>
       (await Promise.all(nodes.map(async (node) => (await cluster.openPorts?.(node)) ?? []))).flat().length;
     const portsBefore = await portCount();
-    const active = await cluster.faults.inject({ kind, nodes }, signal, { mayOverlap: true });
+    const active = await this.addFault({ kind, nodes }, { mayOverlap: true });
     const { effective, isIdle = false } = await active.probe(signal);
     for (const node of nodes) gate.disconnect(node);
     await active.heal(signal);

@@ -3,9 +3,10 @@ import type { ClaimFacts, DefinedRunPlan } from '#definitions';
 import { OperatingError, SystemClock, writeJson } from '#foundation';
 import { nodeFailures, workloadOfRun } from '#harness/judge';
 import type { PlannedTest, RunPlan } from '#harness/plan';
-import { SteadyLoad } from '#harness/run';
+import { FileRecorder, SteadyLoad } from '#harness/run';
 import type { StoredRun } from '#harness/stored';
 import type { Cluster, Environment, System } from '#interfaces';
+import { type AddFault, FaultActions } from '#nemesis';
 import { parseQuorumSystem } from '#quorums';
 import { type CrashTrial, observeCrashes } from './observe-crashes.ts';
 import { observeFast } from './observe-fast.ts';
@@ -55,7 +56,12 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
       cluster,
       'crashes' in observation ? trialRatePerSecond : undefined,
     );
-    observed = new ObservedCluster(cluster, load, signal, hasLeader);
+    const { nodes, roles, clock } = cluster;
+    // Its history has only the faults, so the lag of the recorder does not matter.
+    using recorder = new FileRecorder(run.files.history, clock, () => undefined, true);
+    const addFault: AddFault = (fault) => new FaultActions({ cluster, recorder, signal }).add('measure', fault);
+    const seen = { status: cluster.status.bind(cluster), unexpectedExits: () => cluster.unexpectedExits() };
+    observed = new ObservedCluster({ nodes, roles, clock, addFault, ...seen }, load, signal, hasLeader);
     if ('crashes' in observation) return await observeCrashes(quorums, observed, observation);
     if (observation.path === 'fast')
       return await observeFast({

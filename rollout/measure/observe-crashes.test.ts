@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { Cluster } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { nodeNames, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import { sizes } from '../certify/testing/sizes.ts';
@@ -8,7 +7,7 @@ import { crashTrials } from './crash-trials.ts';
 import type { AvailabilityRow } from './measure-results.ts';
 import { observeCrashes } from './observe-crashes.ts';
 import { holds } from './observe-paths.ts';
-import { ObservedCluster } from './observed-cluster.ts';
+import { type MeasuredCluster, ObservedCluster } from './observed-cluster.ts';
 
 const habits = { hasLeader: true, needs: 'phase2' } as const;
 
@@ -33,10 +32,10 @@ function modelOf(
   const cluster = {
     ...equalNodes(nodes),
     clock: { nowNs: () => state.nowMs * 1e6, sleep: async (ms: number) => void (state.nowMs += ms) },
-    faults: { inject },
+    addFault: inject,
     status: async (node: string) => ({ leads: node === state.leader }),
     unexpectedExits: () => (exits && !has('classic') ? [{ node: state.alive[0], status: 'status 1' }] : []),
-  } as unknown as Cluster;
+  } as unknown as MeasuredCluster;
   const hasQuorums = (): boolean => {
     if (!state.isFast) return has('classic');
     return (has('leaderChange') && has('classic')) || (load.together.length <= 1 && has('fast'));

@@ -3,7 +3,7 @@ import type { Cluster } from '#interfaces';
 import { equalNodes, HeldMessages } from '#nemesis';
 import { sizes } from '../certify/testing/sizes.ts';
 import { observeFast } from './observe-fast.ts';
-import { ObservedCluster } from './observed-cluster.ts';
+import { type MeasuredCluster, ObservedCluster } from './observed-cluster.ts';
 
 const signal = new AbortController().signal;
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -49,10 +49,10 @@ function modelOf(rounds: readonly Round[], hasLeader: boolean) {
     ...equalNodes(nodes),
     gate,
     clock: { nowNs: () => state.nowMs * 1e6, sleep },
-    faults: { inject },
+    addFault: inject,
     status: async (node: string) => ({ node, leads: node === leader }),
     unexpectedExits: () => [],
-  } as unknown as Cluster;
+  } as unknown as Cluster & MeasuredCluster;
   const countFromNow = () => () => ({ invoked: 100, written: round() === undefined ? 0 : 100 });
   const load = { lastError: null, isHeld: false, invoked: 0, countFromNow, repeatWrite };
   return { cluster, load, observed: new ObservedCluster(cluster, load, signal, hasLeader) };

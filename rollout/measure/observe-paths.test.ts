@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { ActiveFault, Cluster, UnexpectedExit } from '#interfaces';
+import type { ActiveFault, UnexpectedExit } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { nodeNames, nodeSetOf, type QuorumSystem, quorumFamily } from '#quorums';
 import { readQuorums } from '../../definitions/quorums/quorums-file.ts';
 import { observeFast } from './observe-fast.ts';
 import { observeClassic, observeLeaderChange } from './observe-paths.ts';
-import { ObservedCluster } from './observed-cluster.ts';
+import { type MeasuredCluster, ObservedCluster } from './observed-cluster.ts';
 
 const signal = new AbortController().signal;
 const sized = (text: string): QuorumSystem => readQuorums(text) as QuorumSystem;
@@ -34,10 +34,10 @@ function modelOf(used: string, { electionMs = 1000, termMs, exits = [] }: Behavi
   const cluster = {
     ...equalNodes(nodes),
     clock: { nowNs: () => state.nowMs * 1e6, sleep: async (ms: number) => void (state.nowMs += ms) },
-    faults: { inject: async (fault: Readonly<{ nodes: readonly string[] }>) => kill(fault.nodes) },
+    addFault: async (fault: Readonly<{ nodes: readonly string[] }>) => kill(fault.nodes),
     status: async (node: string) => ({ node, leads: node === leader(), alarms: [] }),
     unexpectedExits: () => exits,
-  } as unknown as Cluster;
+  } as unknown as MeasuredCluster;
   const isWriting = (): boolean => leader() !== undefined && (family.isClassic(up()) || family.isFast(up()));
   const load = { lastError: null, countFromNow: () => () => ({ invoked: 100, written: isWriting() ? 100 : 0 }) };
   return { observed: new ObservedCluster(cluster, load, signal), isFast: () => family.isFast(up()) };

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Cluster } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { nodeNames } from '#quorums';
 import { sizes } from '../certify/testing/sizes.ts';
 import { contradictionText } from './contradiction-text.ts';
 import { neededPhases } from './needed-phases.ts';
 import { observeBothPhases, separatesPhases } from './observe-phases.ts';
-import { ObservedCluster } from './observed-cluster.ts';
+import { type MeasuredCluster, ObservedCluster } from './observed-cluster.ts';
 
 /** `window`: the writes that succeed without a phase-1 quorum. `hiddenLeader`: a node without which none does. */
 async function observed(window: number, hiddenLeader?: string) {
@@ -35,9 +34,9 @@ async function observed(window: number, hiddenLeader?: string) {
   const cluster = {
     ...equalNodes(state.alive),
     clock,
-    faults: { inject },
+    addFault: inject,
     unexpectedExits: () => [],
-  } as unknown as Cluster;
+  } as unknown as MeasuredCluster;
   return observeBothPhases(system, new ObservedCluster(cluster, load, new AbortController().signal, false));
 }
 

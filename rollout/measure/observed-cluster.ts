@@ -2,7 +2,7 @@ import { OperatingError } from '#foundation';
 import { waitOnClock } from '#harness/cluster';
 import type { SteadyLoad } from '#harness/run';
 import type { ActiveFault, BasicFault, Cluster } from '#interfaces';
-import { clientNodes, votingNodes } from '#nemesis';
+import { type AddFault, clientNodes, votingNodes } from '#nemesis';
 import { namesInWords } from './measure-results.ts';
 
 /** What a wait for progress saw. `isSeen` is null if the wait proves nothing. */
@@ -10,6 +10,9 @@ export type WaitResult = Readonly<{ isSeen: boolean | null; afterMs: number; sen
 
 /** What a long wait saw. `isSeen` is true only if the writes never stopped. */
 export type LastingWrites = WaitResult & Readonly<{ writes: number; hasStopped: boolean }>;
+
+export type MeasuredCluster = Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'status' | 'unexpectedExits'> &
+  Readonly<{ addFault: AddFault }>;
 
 type ObservedLoad = Pick<SteadyLoad, 'countFromNow' | 'lastError'> &
   Partial<Pick<SteadyLoad, 'target' | 'isHeld' | 'together'>>;
@@ -32,17 +35,12 @@ export class ObservedCluster {
   readonly hasLeader: boolean;
   /** Whether waits go on after a node has ended by itself. */
   toleratesExits = false;
-  readonly #cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'faults' | 'status' | 'unexpectedExits'>;
+  readonly #cluster: MeasuredCluster;
   readonly #load: ObservedLoad;
   readonly #signal: AbortSignal;
   #alive: readonly string[];
 
-  constructor(
-    cluster: Pick<Cluster, 'nodes' | 'roles' | 'clock' | 'faults' | 'status' | 'unexpectedExits'>,
-    load: ObservedLoad,
-    signal: AbortSignal,
-    hasLeader = true,
-  ) {
+  constructor(cluster: MeasuredCluster, load: ObservedLoad, signal: AbortSignal, hasLeader = true) {
     this.hasLeader = hasLeader;
     this.#cluster = cluster;
     this.#load = load;
@@ -152,10 +150,10 @@ export class ObservedCluster {
 
   async #takeAway(loss: Exclude<BasicFault, { kind: 'partition' }>, holdsClients: boolean): Promise<ActiveFault> {
     const { kind, nodes } = loss;
-    const { clock, faults } = this.#cluster;
+    const { clock, addFault } = this.#cluster;
     this.#load.isHeld = holdsClients;
     if (holdsClients) await clock.sleep(drainMs, this.#signal);
-    const fault = await faults.inject(loss, this.#signal);
+    const fault = await addFault(loss);
     const { effective, evidence } = await fault.probe(this.#signal);
     if (!effective) {
       const verb = kind === 'kill' ? 'killed' : 'paused';

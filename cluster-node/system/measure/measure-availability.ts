@@ -1,6 +1,8 @@
 import { OperatingError, writeJson } from '#foundation';
+import { FileRecorder } from '#harness/run';
 import { openRun } from '#harness/stored';
 import type { Environment } from '#interfaces';
+import { type AddFault, FaultActions } from '#nemesis';
 import { type CrashTolerance, crashTolerance, type QuorumPath, type QuorumSystem, withoutFast } from '#quorums';
 import { type MeasurementContext } from '#rollout';
 import { paxosSystem } from '../paxos-system.ts';
@@ -97,7 +99,11 @@ async function measureOnce(request: AvailabilityRequest, plan: KillPlan, survive
   let result: OneMeasurement;
   try {
     await using cluster = await environment.start(paxosSystem(runPlan, { roundsBy: 'request' }), place, signal);
-    result = { ...reported, results: await measurePath({ system: runSystem, plan, cluster, signal }), problem: null };
+    // Its history has only the faults, so the lag of the recorder does not matter.
+    using recorder = new FileRecorder(run.files.history, cluster.clock, () => undefined, true);
+    const addFault: AddFault = (fault) => new FaultActions({ cluster, recorder, signal }).add('measure', fault);
+    const results = await measurePath({ system: runSystem, plan, cluster, addFault, signal });
+    result = { ...reported, results, problem: null };
   } catch (error) {
     if (!signal.aborted && !(error instanceof OperatingError)) throw error;
     const problem = signal.aborted || !(error instanceof Error) ? interrupted : error.message;

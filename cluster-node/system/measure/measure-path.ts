@@ -2,6 +2,7 @@ import type { RoundKind } from '#cluster-node';
 import { OperatingError } from '#foundation';
 import { waitOnClock } from '#harness/cluster';
 import type { ActiveFault, Cluster } from '#interfaces';
+import type { AddFault } from '#nemesis';
 import { nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import { namesInWords } from '#rollout';
 import { readPaxosFiles } from '../paxos-files.ts';
@@ -30,6 +31,7 @@ export type PathMeasurement = Readonly<{
   plan: KillPlan;
   /** A steered cluster without a leader. */
   cluster: Cluster;
+  addFault: AddFault;
   signal: AbortSignal;
 }>;
 
@@ -66,7 +68,7 @@ async function measureDecisions(measurement: PathMeasurement, path: DecisionPath
   const dead: string[] = [];
   for (const window of ['survived', 'beyond'] as const) {
     const dying = window === 'survived' ? plan.killed : [plan.oneMore];
-    await kill(cluster, dying, signal);
+    await kill(measurement, dying);
     dead.push(...dying);
     await cluster.clock.sleep(times.drain, signal);
     const homes = cluster.nodes.filter((node) => !dead.includes(node));
@@ -105,13 +107,13 @@ async function measureDecisions(measurement: PathMeasurement, path: DecisionPath
 
 /** Invokes two operations that collide so that the live nodes cannot recover the collision, if that is possible. */
 async function divideVotes(
-  { system, plan, cluster, signal }: PathMeasurement,
+  { system, plan, cluster, addFault, signal }: PathMeasurement,
   alive: readonly string[],
 ): Promise<void> {
   const divided = dividedVotes(system, nodeSetOf(alive, cluster.nodes), plan.leader);
   if (divided === null) return;
   const { homes, partition } = divided;
-  const fault = await cluster.faults.inject(partition, signal);
+  const fault = await addFault(partition);
   await invokeOperations({ cluster, window: 'divided', homes, atOnce: true, forMs: 1, before: async () => {}, signal });
   await fault.heal(signal);
 }
@@ -141,14 +143,15 @@ async function openFastRound(
  * Kills the leader and others, one more in total than a change of leaders survives, so that no node can become leader. Then one of
  * them is started again, and a node has to become leader.
  */
-async function measureLeaderChange({ system, plan, cluster, signal }: PathMeasurement): Promise<PathResults> {
+async function measureLeaderChange(measurement: PathMeasurement): Promise<PathResults> {
+  const { system, plan, cluster, signal } = measurement;
   const kind = usesFastRounds(system) ? 'fast' : 'classic';
   await putLeaderInPlace(cluster, plan.leader, { kind, signal });
   const others = plan.killed.filter((node) => node !== plan.leader);
   const dead = [...plan.killed, plan.oneMore];
-  await kill(cluster, others, signal);
-  const oneMore = await kill(cluster, [plan.oneMore], signal);
-  if (plan.leader !== plan.oneMore) await kill(cluster, [plan.leader], signal);
+  await kill(measurement, others);
+  const oneMore = await kill(measurement, [plan.oneMore]);
+  if (plan.leader !== plan.oneMore) await kill(measurement, [plan.leader]);
   const kills = { what: 'kill', atNs: cluster.clock.nowNs() };
   await cluster.clock.sleep(times.drain, signal);
   const beyond = await lookForLeader(cluster, dead, kills, { timeoutMs: times.beyond, signal });
@@ -183,9 +186,9 @@ async function lookForLeader(
 }
 
 /** Null when `nodes` is empty. @throws OperatingError NODE_NOT_KILLED when one of them is still alive */
-async function kill(cluster: Cluster, nodes: readonly string[], signal: AbortSignal): Promise<ActiveFault | null> {
+async function kill({ addFault, signal }: PathMeasurement, nodes: readonly string[]): Promise<ActiveFault | null> {
   if (nodes.length === 0) return null;
-  const fault = await cluster.faults.inject({ kind: 'kill', nodes }, signal);
+  const fault = await addFault({ kind: 'kill', nodes });
   const { effective, evidence } = await fault.probe(signal);
   if (!effective)
     throw new OperatingError('NODE_NOT_KILLED', `${namesInWords(nodes)} could not be killed: ${evidence}.`);

@@ -7,6 +7,7 @@ import type {
   Fault,
   Interferences,
   Membership,
+  NotedFault,
   QuorumNode,
   System,
   Traps,
@@ -101,10 +102,11 @@ export class NodeFaultInjector extends BegunFaults {
     return acrossRestarts(inject, { fault, nodes, clock: this.#clock, signal, wereAllHealed });
   }
 
-  override async healAll(signal: AbortSignal): Promise<void> {
+  override async healAll(signal: AbortSignal, noted: NotedFault = (_fault, act) => act()): Promise<void> {
     this.#finalHeals += 1;
     await super.healAll(signal);
-    for (const { upkeep } of this.#nodes) await upkeep?.renew();
+    for (const { node, upkeep } of this.#nodes)
+      if (upkeep?.needsRenewal === true) await noted({ kind: 'kill', nodes: [node] }, () => upkeep.renew());
     const doubtful = new Map(this.#changes.filter(({ isInDoubt }) => isInDoubt).map((change) => [change.node, change]));
     for (const change of doubtful.values()) await change.addAgain(finalPatienceMs);
   }

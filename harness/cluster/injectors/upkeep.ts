@@ -64,8 +64,12 @@ export class Upkeep {
   }
 
   /** A node that has met an error may look healthy and still refuse some work. So the final checks get a new life. */
+  get needsRenewal(): boolean {
+    return this.#errors.length > 0 && this.#node.isRunning();
+  }
+
   async renew(): Promise<void> {
-    if (this.#errors.length === 0 || !this.#node.isRunning()) return;
+    if (!this.needsRenewal) return;
     await this.holdDown(this);
     await this.release(this);
   }

@@ -37,6 +37,8 @@ export type Violation = Readonly<{
   after?: readonly string[];
   /** Whether a node has ended by itself while it started again (default: false). */
   isAtStart?: boolean;
+  /** Whether the test of recovery has found that the cluster cannot rely on a node (default: false). */
+  isOfRecoveryTest?: boolean;
   /** Whether it is a message of a check that the user wrote. Each is a rule of its own, so no other violation excuses it (default: false). */
   isCustom?: boolean;
 }>;

@@ -103,10 +103,10 @@ export class Outages {
       this.#hasChangedMembers ||= event?.phase === 'inject' && changesMembers(event.fault);
       this.#hasStopped ||= event?.phase === 'stop' && event.hasEnded !== true && !this.#hasChangedMembers;
       // While the run takes nodes away, it has a fault. Between episodes, the final heal has not come yet.
-      const { phase } = event ?? {};
+      const stage = event?.phase === 'added' && event.purpose === 'recovery' ? event.stage : null;
       this.#isHealed ||= f === 'heal-all';
-      if (this.#isHealed && (phase === 'away' || phase === 'back'))
-        this.#healedNs = phase === 'back' ? timeNs : Infinity;
+      if (this.#isHealed && (stage === 'injected' || stage === 'healing'))
+        this.#healedNs = stage === 'healing' ? timeNs : Infinity;
       if (isMove(event)) this.#excusedUntilNs = timeNs + oldAddressMs * 1e6;
       return;
     }

@@ -1,7 +1,7 @@
 import type { Op, Operation } from '#checker';
 import { counted } from '#foundation';
 import type { Outage } from '#interfaces';
-import type { NemesisEvent } from '#nemesis';
+import type { Core } from '#nemesis';
 import { keysWritten } from '#workloads';
 import { nemesisEvent } from '../fault-windows.ts';
 import type { RunWorkload } from '../workloads.ts';
@@ -14,7 +14,7 @@ type Sources = Readonly<{
   operations: readonly Operation[];
   workload: Pick<RunWorkload, 'partOf'>;
 }>;
-type Absence = Extract<NemesisEvent, { phase: 'away' }> & Readonly<{ from: Op; to: Op }>;
+type Absence = Core & Readonly<{ by: 'pause' | 'partition'; from: Op; to: Op }>;
 
 /** Each time at which the run made the cluster depend on some nodes, and they had not recovered. Pure. */
 export function failedReliances({ ops, operations, workload }: Sources): readonly Outage[] {
@@ -78,9 +78,12 @@ function roundsIn(ops: readonly Op[]): readonly Readonly<{ absences: readonly Ab
   for (const op of ops) {
     const event = nemesisEvent(op);
     if (event === null) continue;
-    if (event.phase === 'away') begun = event.purpose === 'control' ? null : { ...event, from: op };
-    else if (event.phase === 'back') absences = begun === null ? absences : [...absences, { ...begun, to: op }];
-    else {
+    if (event.phase === 'added' && event.purpose === 'recovery') {
+      const { stage, absence, fault } = event;
+      const by = fault.kind === 'pause' ? 'pause' : 'partition';
+      if (absence !== undefined) begun = absence.use === 'control' ? null : { ...absence, by, from: op };
+      if (stage === 'healing' && begun !== null) absences = [...absences, { ...begun, to: op }];
+    } else {
       if (event.phase === 'relied') rounds.push({ absences, outcome: event.outcome });
       absences = [];
     }

@@ -43,6 +43,7 @@ export function factsOfAGoodRun(changes: Partial<RunFacts> = {}): RunFacts {
     isInterrupted: false,
     ops: { invoked: 1000, ok: 950, fail: 40, info: 10 },
     final: { wanted: 30, ok: 30, waitedMs: 200 },
+    addedFaults: [],
     windows: [goodWindow()],
     coverage: [],
     notHealed: [],

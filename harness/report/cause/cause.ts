@@ -1,6 +1,8 @@
 import type { Op } from '#checker';
 import { maskedText, type ReasonId } from '#foundation';
 import {
+  type AddedFault,
+  addedFaults,
   faultWindows,
   isCrash,
   type JudgedViolations,
@@ -112,6 +114,7 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
       moment && { ...moment, isLasting },
       needed,
       races !== undefined && hasHolds(judgement) ? holdsText(races) : null,
+      facts.addedFaults.filter((one) => mayHaveCaused(trouble, one)),
     ),
     ...(moment !== null && { atMs: moment.toMs }),
     ...(moment?.node !== undefined && { failed: { node: moment.node, atMs: moment.toMs } }),
@@ -132,6 +135,7 @@ type Sign = Readonly<{ trouble: Trouble; violation: Violation }>;
 /** The first violation of each kind. The earliest comes first. One without a time shows only at the end of the run. */
 function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources): readonly Sign[] {
   const parts = splitJudgement(whole);
+  const added = addedFaults(course.ops);
   const signs = parts.flatMap(({ kind, family, judgement, place = null, isCustom }): readonly Sign[] => {
     const trouble = troubleOf(judgement, course, sources);
     if (trouble === null) return [];
@@ -145,6 +149,9 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
     const sorts = [
       ...(hasHolds(whole) ? [raceSort] : []),
       ...earlier.flatMap(({ fault }) => (fault === null ? [] : triggerSorts(fault))),
+      ...added.flatMap((one) =>
+        mayHaveCaused(trouble, one) && one.injectedNs / 1e6 <= (untilMs ?? Infinity) ? triggerSorts(one.fault) : [],
+      ),
       ...timedScenes(course.ops).flatMap(({ played, fromMs }) =>
         fromMs <= (untilMs ?? fromMs) ? sceneSorts(played.scene) : [],
       ),
@@ -169,6 +176,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
       ...(claim && { claim }),
       after: [...new Set(sorts)],
       ...(trouble.isAtStart === true && { isAtStart: true }),
+      ...(trouble.isOfRecoveryTest === true && { isOfRecoveryTest: true }),
       ...(isCustom === true && { isCustom }),
     };
     return [{ trouble, violation }];
@@ -181,6 +189,11 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
   return [...new Set(ordered.map(({ violation }) => violation.kind))].flatMap(
     (kind) => (isOfData(kind, signs) ? signs : ordered).find(({ violation }) => violation.kind === kind) ?? [],
   );
+}
+
+/** A scene and a script tell of their own faults, and so does the test of recovery when a node fails it. */
+function mayHaveCaused({ isOfRecoveryTest }: Trouble, { purpose }: Pick<AddedFault, 'purpose'>): boolean {
+  return purpose === 'recovery' ? isOfRecoveryTest !== true : purpose !== 'scene' && purpose !== 'script';
 }
 
 /** When a stop during faults was noticed. The faults were then healed, so later lines of a log are about the recovery. */

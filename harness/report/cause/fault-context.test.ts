@@ -56,3 +56,25 @@ test('a fault is needed only if shrinking has shown it', () => {
   expect(textOf([], [1], [])).toMatch('no fault is needed');
   expect(textOf([], [1])).toBe('The run had no faults.');
 });
+
+function withAddedPause(injectedMs: number, atMs: number): readonly string[] {
+  const times = { injectedMs, endMs: injectedMs + 50 };
+  const added = { purpose: 'recovery', kind: 'pause', name: 'pause', text: 'pause n3', targets: 'n3' } as const;
+  return faultContext([kill, pause], { fromMs: atMs, toMs: atMs, operations: [] }, null, null, [
+    { ...added, ...times },
+  ]);
+}
+
+test('a failure that follows an added fault is placed after that one, and not after the last window', () => {
+  expect(withAddedPause(4500, 4600)).toEqual([
+    'It happened at 4.60 s, after a fault that the run itself had added to test recovery: pause n3, 4.50 s to 4.55 s.',
+    'The last fault of the schedule was window 2 (pause n2, 3.00 s to 4.00 s).',
+  ]);
+});
+
+test('an earlier added fault is named too, and a later one is not', () => {
+  const sentence = 'The run itself added 1 fault to test recovery: pause n3, 2.50 s to 2.55 s.';
+  expect(withAddedPause(2500, 4600)).toEqual([expect.stringMatching(/after window 2/), sentence]);
+  expect(withAddedPause(2500, 3600)).toContain(sentence);
+  expect(withAddedPause(4500, 4200).join()).not.toContain('n3');
+});

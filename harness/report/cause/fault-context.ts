@@ -1,4 +1,5 @@
-import type { WindowFacts } from '#harness/judge';
+import { counted } from '#foundation';
+import { type AddedFacts, purposeWords, type WindowFacts } from '#harness/judge';
 import { faultWords } from '../page/fault-words.ts';
 import { windowStartMs } from '../window-start.ts';
 import type { Moment, Span } from './moment.ts';
@@ -33,13 +34,15 @@ export function mayHaveHit({ outcome, hitsCalls }: WindowFacts): boolean {
 
 /**
  * The faults of a run that went wrong: those that are needed, and all others around its moment. `needed`: the windows that `shrink` has shown to be
- * needed; null: the run is not a result of `shrink`. `holds`: the thread delays of `--races` in words, which count as window 0.
+ * needed; null: the run is not a result of `shrink`. `holds`: the thread delays of `--races` in words, which count as window 0. `added`:
+ * the faults that are no steps of the schedule.
  */
 export function faultContext(
   windows: readonly WindowFacts[],
   moment: Moment | null,
   needed: readonly number[] | null,
   holds: string | null = null,
+  added: readonly AddedFacts[] = [],
 ): readonly string[] {
   const ofHolds =
     holds === null
@@ -58,7 +61,7 @@ export function faultContext(
     ...shown.map(
       (window) => `Needed: ${windowText(window)}. Without it, the violation did not come back during shrinking.`,
     ),
-    ...(moment === null ? [] : timeSentences(moment, windows, shown)),
+    ...(moment === null ? addedSentences(added) : timeSentences(moment, windows, shown, added)),
   ];
 }
 
@@ -66,6 +69,7 @@ function timeSentences(
   moment: Moment,
   windows: readonly WindowFacts[],
   needed: readonly WindowFacts[],
+  added: readonly AddedFacts[],
 ): readonly string[] {
   const { fromMs, toMs } = moment;
   const subject =
@@ -76,13 +80,41 @@ function timeSentences(
   const later = windows.filter(
     (window) => moment.isOfOperation === true && mayHaveHit(window) && window.endMs >= toMs && !around.includes(window),
   );
-  if (isBefore && later.length === 0)
-    return [`${when}, ${around[0] === undefined ? 'before the first fault' : `after ${windowText(around[0])}`}.`];
+  const earlier = added.filter(({ injectedMs }) => moment.isOfOperation === true || injectedMs <= toMs);
+  const [latest, [window]] = [earlier.at(-1), around];
+  if (isBefore && later.length === 0) {
+    if (latest === undefined || latest.injectedMs > toMs || latest.injectedMs < (window?.endMs ?? 0))
+      return [
+        `${when}, ${window === undefined ? 'before the first fault' : `after ${windowText(window)}`}.`,
+        ...addedSentences(earlier),
+      ];
+    const relation = latest.injectedMs > fromMs ? 'around' : latest.endMs > toMs ? 'during' : 'after';
+    return [
+      `${when}, ${relation} a fault that the run itself had added ${purposeWords[latest.purpose]}: ${addedText(latest)}.`,
+      ...addedSentences(earlier.slice(0, -1), 'Before that, the run'),
+      ...(window === undefined ? [] : [`The last fault of the schedule was ${windowText(window)}.`]),
+    ];
+  }
   const others = [...around, ...later].filter((window) => !needed.includes(window));
-  if (others.length === 0) return [`${when}.`];
+  if (others.length === 0) return [`${when}.`, ...addedSentences(earlier)];
   const doubt = others.length === 1 ? 'whether this fault matters' : 'which of these faults matter';
   const harm = later.length === 0 ? '' : ', and a later fault may have undone it';
-  return [`${when}${harm}. One run does not show ${doubt}:`, ...others.map(windowText)];
+  // A screen cuts the end of a long list.
+  return [...addedSentences(earlier), `${when}${harm}. One run does not show ${doubt}:`, ...others.map(windowText)];
+}
+
+/** One sentence for each purpose. */
+function addedSentences(added: readonly AddedFacts[], subject = 'The run itself'): readonly string[] {
+  return [...Map.groupBy(added, ({ purpose }) => purpose)].flatMap(([purpose, all]) =>
+    all.slice(-1).map((last) => {
+      const what = `${counted(all.length, 'fault')} ${purposeWords[purpose]}${all.length === 1 ? ':' : '. The last was'}`;
+      return `${subject} added ${what} ${addedText(last)}.`;
+    }),
+  );
+}
+
+function addedText(added: AddedFacts): string {
+  return `${faultWords(added)}, ${seconds(added.injectedMs)} to ${seconds(added.endMs)}`;
 }
 
 /** A crash is armed some time before it hits. */

@@ -30,6 +30,8 @@ export type Trouble = Readonly<{
   isLasting?: boolean;
   /** Whether a node has ended by itself while it started again (default: false). */
   isAtStart?: boolean;
+  /** As in a violation. Its words then name the faults of that test (default: false). */
+  isOfRecoveryTest?: boolean;
 }>;
 
 /** `windows`: only those that may have hit. */

@@ -25,7 +25,8 @@ export function outageTrouble(outage: Outage, facts: RunFacts, { ops }: Course):
       f === outage.f && final !== true && node === (outage.node ?? node);
     return { ...said, ...refusals(ops, isLost) };
   }
-  if (outage.what === 'reliance') return { ...said, moment: momentAt(outage.sinceMs), isLasting: true };
+  if (outage.what === 'reliance')
+    return { ...said, moment: momentAt(outage.sinceMs), isLasting: true, isOfRecoveryTest: true };
   if (outage.what !== 'failover') return null;
   const noticed = ops.find(({ f }) => f === 'progress') ?? ops.at(-1);
   const { nodes, forMs, sinceMs = (noticed?.timeNs ?? 0) / 1e6 - forMs } = outage;

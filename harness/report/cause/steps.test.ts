@@ -25,7 +25,7 @@ function kill(number: number): WindowFacts {
 test('of a hundred faults it shows the needed ones, and those before the violation', () => {
   const windows = Array.from({ length: 100 }, (_, at) => kill(at + 1));
   const unexpectedExits = [{ node: 'n2', status: 'status 2', logTail: '', atNs: 50.7e9 }];
-  const facts = { windows, verdicts: [], alarms: [], unexpectedExits };
+  const facts = { windows, addedFaults: [], verdicts: [], alarms: [], unexpectedExits };
   const { lines, omitted } = stepsOf({ facts, ops: [], leaders: [], needed: [3], blamed: new Set() });
   expect(lines.map((line) => Number(/fault (\d+)/.exec(line)?.[1] ?? 0))).toEqual([
     3, 42, 43, 44, 45, 46, 47, 48, 49, 50, 0,
@@ -37,7 +37,7 @@ test('of a hundred faults it shows the needed ones, and those before the violati
 
 test('a crash that only the log shows ends the steps', () => {
   const windows = Array.from({ length: 100 }, (_, at) => kill(at + 1));
-  const facts = { windows, verdicts: [], alarms: [], unexpectedExits: [] };
+  const facts = { windows, addedFaults: [], verdicts: [], alarms: [], unexpectedExits: [] };
   const failed = { node: 'n2', atMs: 50_700 };
   const { lines } = stepsOf({ facts, ops: [], leaders: [], needed: [], blamed: new Set(), failed });
   expect(lines.slice(-2)).toEqual(['   50.000 s  fault 50, until 50.500 s: kill n1', '!  50.700 s  n2 fails']);

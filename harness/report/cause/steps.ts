@@ -1,6 +1,6 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { counted } from '#foundation';
-import { faultWindows, type RunFacts, type WindowFacts } from '#harness/judge';
+import { faultWindows, purposeWords, type RunFacts, type WindowFacts } from '#harness/judge';
 import type { LeaderSpan } from '#harness/stored';
 import { faultWords } from '../page/fault-words.ts';
 import { windowStartMs } from '../window-start.ts';
@@ -12,7 +12,7 @@ import { quoted } from './server-errors.ts';
 
 /** `needed`: the windows that `shrink` has shown to be needed. `blamed`: the invocations that contradict each other. */
 export type StepSources = Readonly<{
-  facts: Pick<RunFacts, 'windows' | 'verdicts' | 'alarms' | 'unexpectedExits'>;
+  facts: Pick<RunFacts, 'windows' | 'addedFaults' | 'verdicts' | 'alarms' | 'unexpectedExits'>;
   ops: readonly Op[];
   leaders: readonly LeaderSpan[];
   needed: readonly number[];
@@ -25,7 +25,7 @@ export type Steps = Readonly<{ lines: readonly string[]; omitted: string | null 
 
 type Step = Readonly<{ atMs: number; text: string; isWrong?: boolean }>;
 
-const shownMax = { allOperations: 20, operations: 12, faults: 10, leaders: 4, exits: 3 } as const;
+const shownMax = { allOperations: 20, operations: 12, faults: 10, added: 3, leaders: 4, exits: 3 } as const;
 const valueMax = 60;
 
 /** What happened in a run, by time. Of a long run it has the operations of the violation, and the faults that led up to it. */
@@ -43,6 +43,9 @@ export function stepsOf({ facts, ops, leaders, needed, blamed, failed }: StepSou
   const operations = all.length <= shownMax.allOperations ? all : chosenOperations(moment, blamed);
   const possible = facts.windows.filter(mayHaveHit);
   const windows = chosenWindows(possible, moment, needed);
+  const added = facts.addedFaults
+    .filter(({ injectedMs }) => injectedMs <= (moment?.toMs ?? Infinity))
+    .slice(-shownMax.added);
   const faults = new Map(faultWindows(ops).map(({ number, fault }) => [number, fault]));
   const steps: readonly Step[] = [
     ...windows.map((window) => {
@@ -55,6 +58,10 @@ export function stepsOf({ facts, ops, leaders, needed, blamed, failed }: StepSou
       const text = `fault ${window.number}, until ${seconds(window.endMs)}: ${quoted(what, 240)}${mark}`;
       return { atMs: windowStartMs(window), text };
     }),
+    ...added.map((one) => ({
+      atMs: one.injectedMs,
+      text: `added ${purposeWords[one.purpose]}, until ${seconds(one.endMs)}: ${quoted(faultWords(one), 240)}`,
+    })),
     ...operations.map((one) => ({
       atMs: one.invokeNs / 1e6,
       text: operationText(one),
@@ -71,8 +78,9 @@ export function stepsOf({ facts, ops, leaders, needed, blamed, failed }: StepSou
     )
     .slice(-shownMax.leaders)
     .map(({ startMs, text }): Step => ({ atMs: startMs, text: `seen as leader: ${text}` }));
+  const moreFaults = possible.length - windows.length + facts.addedFaults.length - added.length;
   const others = [
-    ...(windows.length < possible.length ? [counted(possible.length - windows.length, 'more fault')] : []),
+    ...(moreFaults > 0 ? [counted(moreFaults, 'more fault')] : []),
     ...(operations.length < all.length ? [counted(all.length - operations.length, 'more operation')] : []),
   ];
   return {

@@ -1,5 +1,5 @@
 import type { Op } from '#checker';
-import { nemesisEvent } from '#harness/judge';
+import { nemesisEvent, purposeWords } from '#harness/judge';
 import type { LeaderSpan } from '#harness/stored';
 import { describeFault, type NemesisEvent } from '#nemesis';
 import { faultWords } from './fault-words.ts';
@@ -11,7 +11,7 @@ export type LogEvent = Readonly<{ kind: 'violation' | 'crash' | 'fault' | 'leade
 /** A violation may consist of thousands of operations, such as lost writes. */
 const blamedMax = 20;
 
-const steps: Readonly<Partial<Record<NemesisEvent['phase'], string>>> = {
+const steps: Readonly<Partial<Record<string, string>>> = {
   inject: 'is being injected',
   healing: 'is being healed',
   heal: 'is healed',
@@ -32,11 +32,12 @@ function faultEvents(op: Op): readonly LogEvent[] {
   const event = nemesisEvent(op);
   const step = event === null ? null : stepOf(event);
   if (event === null || step === null || !('fault' in event)) return [];
+  const name = event.phase === 'added' ? `A fault ${purposeWords[event.purpose]}` : `Fault ${event.window + 1}`;
   return [
     {
       kind: 'fault',
       atMs: op.timeNs / 1e6,
-      text: `Fault ${event.window + 1} ${step}: ${faultWords(describeFault(event.fault))}`,
+      text: `${name} ${step}: ${faultWords(describeFault(event.fault))}`,
     },
   ];
 }
@@ -44,7 +45,7 @@ function faultEvents(op: Op): readonly LogEvent[] {
 /** The operations of a window are counted from its first proof, so the log shows that moment too. */
 function stepOf(event: NemesisEvent): string | null {
   if (event.phase === 'probe') return event.when === 'injected' && event.effective ? 'is proved to be in force' : null;
-  return steps[event.phase] ?? null;
+  return steps[event.phase === 'added' ? event.stage : event.phase] ?? null;
 }
 
 function violationEvents({ operations, functions, keys, nodes }: PageData): readonly LogEvent[] {

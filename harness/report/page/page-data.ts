@@ -1,6 +1,6 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { visibleText } from '#foundation';
-import { faultWindows, partsOfWindow, type WindowFacts } from '#harness/judge';
+import { faultRecord, partsOfWindow, purposeWords, type WindowFacts } from '#harness/judge';
 import type { LeaderSpan } from '#harness/stored';
 import type { WindowFault } from '#interfaces';
 import { describeFault } from '#nemesis';
@@ -43,7 +43,7 @@ export type PageData = Readonly<{
 /** One fault window. */
 export type PageWindow = Readonly<{ number: number; text: string; outcome: string; startMs: number; endMs: number }>;
 
-/** `fault`: its kind, and the number of its window; absent in the lane of the leader. `isGap`: the leader is not known in this time. */
+/** `fault`: its kind, and the number of its window; absent for an added fault, and in the lane of the leader. `isGap`: the leader is not known in this time. */
 export type Lane = Readonly<{
   node: number;
   startMs: number;
@@ -106,14 +106,17 @@ export function pageData(
     })),
     laneNames: leaders.length === 0 ? nodes : [...nodes, 'leader'],
     lanes: [
-      ...faultWindows(ops).flatMap(({ number, kind, fault, injectedNs, startNs, endNs }) => {
+      ...faultRecord(ops).flatMap((one) => {
+        const { kind, fault, injectedNs, startNs, endNs } = one;
         const startMs = windowStartMs({ kind, startMs: ms(startNs), injectedMs: ms(injectedNs) });
         return partsOfWindow({ fault }).flatMap((part) =>
           lanesOf(part, nodes).map((lane) => ({
             ...lane,
             startMs,
             endMs: ms(endNs),
-            fault: { kind: part.kind, number },
+            ...(one.purpose === 'step'
+              ? { fault: { kind: part.kind, number: one.number } }
+              : { text: `${lane.text} ${purposeWords[one.purpose]}` }),
           })),
         );
       }),

@@ -18,6 +18,7 @@ import {
 } from '#foundation';
 import type { Judgement } from '#harness/judge';
 import type { RunCosts, SystemDrawing, SystemTable } from '#interfaces';
+import { addedTable } from '../added-rows.ts';
 import type { BuildsCompared } from '../builds-compared.ts';
 import type { Cause } from '../cause/cause.ts';
 import { coverageTable } from '../coverage-rows.ts';
@@ -103,6 +104,7 @@ export function reportPage(parts: ReportPageParts): string {
     markup`<h2>The run over time</h2>`,
     chart(data, logs, parts.costs ?? null),
     tableSection('Fault windows', windowRows(judgement)),
+    systemTable(addedTable(facts.addedFaults)),
     facts.windows.length > 0 && systemTable(coverageTable(facts.coverage)),
     listSection('Evidence', evidence),
     facts.simulation !== undefined && listSection('Simulation', simulationSentences(facts.simulation)),

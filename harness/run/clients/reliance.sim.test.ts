@@ -21,3 +21,17 @@ test('a run takes no node away from a system that does not say how many it needs
   expect(judgement.findings.map(({ sentence }) => sentence).join()).not.toContain('n3 has not recovered');
   expect(judgement.facts.failedReliances).toBeUndefined();
 });
+
+test('the pauses of the test are in the facts, and count as no window', async () => {
+  const { facts, verdict } = (await sabotagedRun('register', options, { plan: { reliance } })).judgement;
+  expect(verdict).toBe('valid');
+  expect(facts.addedFaults).toContainEqual(expect.objectContaining({ purpose: 'recovery', name: 'pause' }));
+  expect(facts.windows.map(({ kind }) => kind)).toEqual(['kill']);
+  expect(facts.coverage.filter(({ kind, effective }) => kind === 'pause' && effective > 0)).toEqual([]);
+});
+
+test('an experiment can leave the pauses out', async () => {
+  const plan = { reliance: { ...reliance, isMuted: true } };
+  const { facts, verdict } = (await sabotagedRun('register', options, { fault, plan })).judgement;
+  expect([verdict, facts.addedFaults]).toEqual(['valid', []]);
+});

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { type Op, pairOps } from '#checker';
-import { outageText, workloadOf } from '#harness/judge';
+import { nemesisEvent, outageText, workloadOf } from '#harness/judge';
 import { failedReliances, relianceNotes } from '#harness/judge/testing';
 import type { RunPlan } from '#harness/plan';
 import type { Fault, SystemProfile } from '#interfaces';
-import { equalNodes, grudgeLinks, type NemesisEvent, promisedTimes, scheduleOf } from '#nemesis';
+import { equalNodes, grudgeLinks, promisedTimes, scheduleOf } from '#nemesis';
 import { cardinalityFamily } from '#quorums';
 import { standaloneClock } from '../../../cluster-node/system/simulated/virtual-clock.ts';
 import { Reliance } from './reliance.ts';
@@ -55,9 +55,10 @@ async function relyOn(takesWrite: (state: State) => boolean, setting: Setting = 
   const nowMs = (): number => clock.nowNs() / 1e6;
   const record = (line: Omit<Op, 'index' | 'timeNs'>): Op => {
     const op = { ...line, index: ops.length, timeNs: clock.nowNs() };
-    const { phase } = (op.value as Partial<NemesisEvent> | null) ?? {};
-    if (phase === 'away') absences.sinceMs = nowMs();
-    if (phase === 'back') absences.sumMs += nowMs() - absences.sinceMs;
+    const event = nemesisEvent(op);
+    const stage = event?.phase === 'added' ? event.stage : null;
+    if (stage === 'injected') absences.sinceMs = nowMs();
+    if (stage === 'healing') absences.sumMs += nowMs() - absences.sinceMs;
     ops.push(op);
     tested?.take(op);
     return op;

@@ -3,10 +3,12 @@ import { errorMessage, OperatingError } from '#foundation';
 import { isJudged, nemesisEvent } from '#harness/judge';
 import type { Fault, PromisedTimes, SystemProfile } from '#interfaces';
 import {
+  type Absence,
   type Core,
   catchUpMs,
   chooseCore,
   clientNodes,
+  FaultActions,
   findLeader,
   HitNodes,
   isolate,
@@ -17,7 +19,6 @@ import type { RunStage } from './run-stage.ts';
 import { type Trial, WriteTrials } from './write-trials.ts';
 
 type Stage = Pick<RunStage, 'plan' | 'cluster' | 'quorums' | 'workload' | 'recorder' | 'clients'>;
-type Purpose = Extract<NemesisEvent, { phase: 'away' }>['purpose'];
 type Outcome = Extract<NemesisEvent, { phase: 'relied' }>['outcome'];
 
 /** A brief absence is long enough for a few writes, and too short for any election. */
@@ -98,6 +99,7 @@ export class Reliance {
     const { unproved, excuse } = this.#hit;
     if (excuse !== null) return excuse;
     if (plan.reliance?.by === null) return 'the definition allows neither pauses nor partitions';
+    if (plan.reliance?.isMuted === true) return 'this experiment leaves that test out';
     // An election could cure a node that answers nothing, and the end of the run has to see such a node.
     const awaited = isFinal ? clientNodes(plan).filter((node) => unproved.has(node)) : [];
     const withinMs = isFinal ? this.#times.recovery.ms : firstWriteIntervals * plan.nemesisIntervalMs;
@@ -185,11 +187,11 @@ export class Reliance {
   async #writesIn(
     core: Core,
     leader: string | null,
-    purpose: Purpose,
+    use: Absence['use'],
     forMs: number | null,
     trial: Trial,
   ): Promise<boolean> {
-    const { plan, cluster, clients } = this.#stage;
+    const { plan, cluster, recorder, clients } = this.#stage;
     const by = plan.reliance?.by ?? 'pause';
     const fault: Fault =
       by === 'pause'
@@ -199,13 +201,14 @@ export class Reliance {
     const through = leader !== null && served.includes(leader) ? [leader] : served;
     const withinMs = forMs ?? Math.max(brief.msMin, brief.latencies * this.#writes.latencyMs);
     const unaborted = new AbortController().signal;
-    const active = await cluster.faults
-      .inject(fault, trial.signal, { mayOverlap: true })
+    const actions = new FaultActions({ cluster, recorder, signal: trial.signal });
+    const active = await actions
+      .add('recovery', fault, { mayOverlap: true, absence: { ...core, use } })
       .catch(async (error: unknown) => {
-        await cluster.faults.healAll(unaborted);
+        await actions.undoAll(unaborted);
         throw error;
       });
-    const { index, timeNs } = this.#record({ phase: 'away', ...core, by, purpose });
+    const { index, timeNs } = active.injectedAt;
     // A client may send its writes through an absent node, and leaves that one only after a timeout.
     if (forMs === null && this.state === 'waiting') clients.writeDeadlineNs = timeNs + withinMs * 1e6;
     const isWritten = await this.#writes.until(
@@ -215,7 +218,6 @@ export class Reliance {
       trial,
     );
     clients.writeDeadlineNs = Number.POSITIVE_INFINITY;
-    this.#record({ phase: 'back', without: core.without });
     await active.heal(unaborted);
     trial.signal.throwIfAborted();
     return isWritten;
@@ -231,8 +233,8 @@ export class Reliance {
     return writes.until(() => writes.written.index > since && silent().length === 0, through, withinMs, trial);
   }
 
-  #record(value: NemesisEvent): Op {
-    return this.#stage.recorder.record({ process: 'nemesis', type: 'info', f: 'rely', value });
+  #record(value: NemesisEvent): void {
+    this.#stage.recorder.record({ process: 'nemesis', type: 'info', f: 'rely', value });
   }
 }
 

@@ -1,5 +1,6 @@
 import { assertNever, invariant, OperatingError } from '#foundation';
 import type { ActiveFault, Fault, HeldMessage, PlayStage, Steering, StepOutcome } from '#interfaces';
+import { FaultActions } from '#nemesis';
 import { PlayClients } from './play-clients.ts';
 import type { PlayScript, PlayStep } from './play-script.ts';
 import { SilenceWindow } from './silence-window.ts';
@@ -151,8 +152,7 @@ class ScriptPerformer {
   }
 
   #inject(fault: Fault): Promise<ActiveFault> {
-    const { cluster, signal } = this.#stage;
-    return cluster.faults.inject(fault, signal);
+    return new FaultActions(this.#stage).add('script', fault);
   }
 
   /** Releases one held message that matches the link and the content of the step. */
