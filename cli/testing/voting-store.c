@@ -11,6 +11,7 @@
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <signal.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -256,6 +257,7 @@ static void read_members(char *addresses, const char *quorums) {
 }
 
 int main(int argc, char **argv) {
+  if (EXITS_AFTER_PAUSE) signal(SIGCONT, _exit);
   unsigned seed;
   if (argc < 7 || getrandom(&seed, sizeof seed, 0) < 0 || chdir(argv[4])) return 2;
   srandom(seed);

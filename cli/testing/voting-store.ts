@@ -14,6 +14,8 @@ const switches = {
   neverSyncs: 'NEVER_SYNCS',
   /** The vote counts a majority, whatever the phase-1 quorum is. A pre-vote still counts that quorum. */
   electsByMajority: 'ELECTS_BY_MAJORITY',
+  /** A node exits when it wakes from a pause. */
+  exitsAfterPause: 'EXITS_AFTER_PAUSE',
 } as const;
 
 /** Correct Raft libraries differ in these. */

@@ -1,4 +1,4 @@
-import type { Violation } from '#harness/judge';
+import type { AddedFault, Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import type { RunFiles } from '#harness/stored';
 import type { BegunStep, Waits } from './begun-steps.ts';
@@ -40,6 +40,8 @@ export type Failed = Made &
     violation: Violation;
     steps: readonly BegunStep[];
     waits: Waits;
+    /** As in `recoveryFaultsBefore` (default: none). */
+    added?: readonly AddedFault[];
     /** Default: null. */
     holds?: RunHolds | null;
     /** As in `lastIntactMs` (default: null). */

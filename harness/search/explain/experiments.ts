@@ -3,7 +3,7 @@ import { invariant } from '#foundation';
 import { SourceLines } from '#harness/coverage';
 import type { Violation } from '#harness/judge';
 import { verdictOfShortRun } from '#harness/judge';
-import { type RunPlan, simulatedWith } from '#harness/plan';
+import { type RunPlan, simulatedWith, withoutEarlyEnd } from '#harness/plan';
 import { readCapture } from '#harness/report';
 import type { TestRunner } from '#harness/run';
 import { runFiles } from '#harness/stored';
@@ -16,6 +16,7 @@ import type { Attempt } from '../lab/search.ts';
 import { SideFailures } from '../lab/side-failures.ts';
 import { rawCapture, rawName } from '../replay/replay-messages.ts';
 import { isWholeSimulation } from '../replay/replay-simulation.ts';
+import { recoveryFaultsBefore } from './added-steps.ts';
 import { type BegunStep, begunSteps, mentionedMs, waitsIn } from './begun-steps.ts';
 import { EarlyRuns } from './early-runs.ts';
 import { type Asked, type Experiment, type Failed, keyOf, OutOfTime, type Passed } from './experimenter.ts';
@@ -78,9 +79,14 @@ export class Experiments implements Disposable {
     return performed.experiment;
   }
 
-  /** Answers the questions of `search`. `rehearsed` is the same search, without any effect. @throws OutOfTime */
-  async answer(search: Rehearsal['search'], rehearsed: Rehearsal['search'], workers: number): Promise<void> {
-    const { budget, found } = this.#parts;
+  /** Answers the questions of `search`. `rehearsed` is the same search, without any effect. `found`: the run that they are about. @throws OutOfTime */
+  async answer(
+    search: Rehearsal['search'],
+    rehearsed: Rehearsal['search'],
+    workers: number,
+    found: Failed = this.#parts.found,
+  ): Promise<void> {
+    const { budget } = this.#parts;
     const costs = new Map<string, number>();
     const rehearsal: Rehearsal = {
       search: rehearsed,
@@ -156,12 +162,12 @@ export class Experiments implements Disposable {
       return trial;
     };
     if (found.violation.family === 'stuck') return run({ ...plan, endsAtOutage: true });
-    if (!endsEarly) return run(plan);
+    if (!endsEarly && plan.endsAtViolation !== true) return run(plan);
     const early = await run({ ...plan, endsAtViolation: true });
     // Another violation may have ended it before the wanted one could come.
     const isCut =
       early.judged?.judgement.facts.endedEarlyMs !== undefined && !early.judged.cause.violations.some(isWanted);
-    return isCut ? run(plan) : early;
+    return isCut ? run(withoutEarlyEnd(plan)) : early;
   }
 
   async #perform(asked: Asked, unwanted: AbortSignal): Promise<Performed> {
@@ -190,6 +196,7 @@ export class Experiments implements Disposable {
     const course = {
       steps: begunSteps(ops, plan),
       waits: waitsIn(ops),
+      added: recoveryFaultsBefore(ops, violation),
       mentionedMs: mentionedMs(ops, violation),
       holds: runHolds(files, ops, violation),
       ...(keepsMessages && { callOf }),

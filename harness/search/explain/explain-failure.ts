@@ -1,19 +1,26 @@
 /** Explains a failing simulated run by experiments. A run repeats exactly, so one thing can be changed while all before it stays the same. */
 
-import { readHistory } from '#checker';
 import type { Violation } from '#harness/judge';
 import { type Explained, removeRun } from '#harness/report';
+import { readOps } from '#harness/stored';
 import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
 import { simulationCost } from '../lab/run-cost.ts';
 import type { SideFailure } from '../lab/side-failures.ts';
-import { isTelling, unanswered, withoutVoidAnswers } from './answers.ts';
+import {
+  explainingRuns,
+  followsAddedFault,
+  type NeededFaults,
+  neededFaults,
+  recoveryFaultsBefore,
+} from './added-steps.ts';
+import { type Answers, isTelling, unanswered, withoutVoidAnswers } from './answers.ts';
 import type { Avoided } from './avoidance.ts';
 import { avoidedIn } from './avoided-in.ts';
 import { begunSteps, lastIntactMs, mentionedMs, waitsIn } from './begun-steps.ts';
 import { conclusion } from './conclusion.ts';
-import { type Failed, OutOfTime } from './experimenter.ts';
+import { type Experimenter, type Failed, OutOfTime } from './experimenter.ts';
 import { Experiments, type ExperimentsParts } from './experiments.ts';
-import { explanationWords, passingTwinSentence } from './explanation-words.ts';
+import { explanationWords, passingTwinSentence, withAddedFaults } from './explanation-words.ts';
 import { askQuestions, type Questions } from './questions.ts';
 import { withRace } from './race-conclusion.ts';
 import { runHolds } from './run-holds.ts';
@@ -56,25 +63,13 @@ const budget = { runs: 12, least: 650_000 } as const;
 export async function explainFailure(run: FailingRun, request: ExplainRequest): Promise<ExplainedFailure> {
   const ofScene = await explainScene(run, request);
   if (ofScene !== null) return ofScene;
-  const { workers, isOwnPage, remedy = '"shrink" finishes them.' } = request;
+  const { isOwnPage, remedy = '"shrink" finishes them.' } = request;
   using lab = request.begun ?? (await openExperiments(run, request));
-  const { found, lines } = lab;
-  const questions = { ...request, found };
-  const given = unanswered();
-  let isCutShort = false;
-  try {
-    await lab.answer(
-      (real) => askQuestions(questions, given, real),
-      (guessing) => askQuestions(questions, unanswered(), guessing),
-      workers,
-    );
-  } catch (error) {
-    if (!(error instanceof OutOfTime)) throw error;
-    isCutShort = true;
-  }
+  const { lines } = lab;
+  const { found, given, needed, isCutShort } = await askAll(lab, request);
   const answers = withoutVoidAnswers(given);
   const concluded = withRace(conclusion(given, { found, isCutShort }), given.race, { found, isCutShort });
-  const explained = explanationWords(concluded, { lines, remedy });
+  const explained = withAddedFaults(explanationWords(concluded, { lines, remedy }), needed);
   const others = lab.others.all.map(({ directory }) => directory);
   for (const directory of [...Object.values(explained.directories), ...others]) lab.keep(directory);
   await storeExplained(run, { explained, difference: passingTwinSentence(concluded), isOwnPage, others });
@@ -83,6 +78,41 @@ export async function explainFailure(run: FailingRun, request: ExplainRequest): 
     isCutShort && (answers.fresh?.best?.run ?? found).plan.races !== undefined && explained.racing === undefined;
   const isSettled = !mayBeRace && (explained.needsNoFault || explained.enough !== null || isTelling(answers.stored));
   return { explained, avoided: avoidedIn(answers, explained), seen: lab.seen, others: lab.others.all, isSettled };
+}
+
+/** `found`: the run that the answers are about. It is an experiment if added faults have become its steps. */
+type Inquiry = { found: Failed; given: Answers; needed: NeededFaults | null; isCutShort: boolean };
+
+/** The question about the test of recovery comes first if its fault was the latest. Otherwise it is asked of the short runs, which cost less. */
+async function askAll(lab: Experiments, request: ExplainRequest): Promise<Inquiry> {
+  const inquiry: Inquiry = { found: lab.found, given: unanswered(), needed: null, isCutShort: false };
+  const askOfSteps = (): Promise<void> => {
+    const { found, given } = inquiry;
+    // The steps that are new against a baseline are those of the stored run.
+    const questions = { ...request, found, ...(found !== lab.found && { newRound: undefined }) };
+    return lab.answer(
+      (real) => askQuestions(questions, given, real),
+      (guessing) => askQuestions(questions, unanswered(), guessing),
+      request.workers,
+      found,
+    );
+  };
+  const findsNewSteps = async (runs: readonly Failed[]): Promise<boolean> => {
+    const ask = async (real: Experimenter): Promise<void> => void (inquiry.needed = await neededFaults(runs, real));
+    await lab.answer(ask, ask, 1);
+    const found = inquiry.needed?.asSteps ?? null;
+    if (found !== null) Object.assign(inquiry, { found, given: unanswered() });
+    return found !== null;
+  };
+  try {
+    if (followsAddedFault(lab.found)) await findsNewSteps([lab.found]);
+    await askOfSteps();
+    if (inquiry.found === lab.found && (await findsNewSteps(explainingRuns(inquiry.given)))) await askOfSteps();
+  } catch (error) {
+    if (!(error instanceof OutOfTime)) throw error;
+    inquiry.isCutShort = true;
+  }
+  return inquiry;
 }
 
 export async function openExperiments(
@@ -103,10 +133,11 @@ export async function openExperiments(
 }
 
 export async function failedRun({ files, plan }: Omit<FailingRun, 'open'>, violation: Violation): Promise<Failed> {
-  const { ops } = await readHistory(files.history);
+  const ops = await readOps(files);
   const course = {
     steps: begunSteps(ops, plan),
     waits: waitsIn(ops),
+    added: recoveryFaultsBefore(ops, violation),
     holds: runHolds(files, ops, violation),
     violation,
     mentionedMs: mentionedMs(ops, violation),

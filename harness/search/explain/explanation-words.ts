@@ -6,6 +6,7 @@ import type { Explained, StepWords, Trigger } from '#harness/report';
 import { dataLossSentence } from '#harness/report';
 import { shortName } from '#nemesis';
 import { functionOfSite, SITE } from '#simulator';
+import type { NeededFaults } from './added-steps.ts';
 import type { Conclusion, EnoughHolds, EnoughRound, Gap, HoldTrigger, Spared, StepTrigger } from './conclusion.ts';
 import type { Difference, Twin } from './milder-twins.ts';
 import { roundWords, stepWords, triggerWords } from './step-words.ts';
@@ -53,6 +54,21 @@ export function explanationWords(concluded: Conclusion, { lines, remedy }: Askin
     gap: gaps.length === 0 ? null : gaps.map((gap) => gapSentence(gap, remedy, trigger !== null)).join(' '),
     ...(isUnfinished && lines.length > 0 && { soFar: lines }),
     runs: lines.length,
+  };
+}
+
+/** Adds what the experiments have shown about the faults of the test of recovery. `needed` null: nothing. */
+export function withAddedFaults(explained: Explained, needed: NeededFaults | null): Explained {
+  const { trigger } = explained;
+  if (needed === null || trigger === null) return explained;
+  const faults = [...new Set(needed.faults.map(({ text }) => text))].join('; ');
+  const added = `The run itself had added ${counted(needed.faults.length, 'fault')} to test recovery (${faults}), and does not fail like this without that test.`;
+  const sentence = needed.asSteps === null ? `${added} That may only have shifted the timing.` : added;
+  const { twins, causeLines = 0 } = trigger;
+  const isOfShortRun = needed.asSteps === null ? {} : { isOfShortRun: true as const };
+  return {
+    ...explained,
+    trigger: { ...trigger, ...isOfShortRun, twins: [sentence, ...twins], causeLines: causeLines + 1 },
   };
 }
 

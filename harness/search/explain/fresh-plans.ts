@@ -104,7 +104,7 @@ export function withUsualLoad(plan: RunPlan): RunPlan {
 }
 
 /** A round begins when the cluster has recovered from the one before. */
-function afterRecovery(step: FaultStep, { nemesisIntervalMs }: RunPlan): FaultStep {
+export function afterRecovery(step: FaultStep, { nemesisIntervalMs }: RunPlan): FaultStep {
   const cue = { on: 'write', nth: 1, withinMs: recoveryIntervals * nemesisIntervalMs, afterMs: 0 } as const;
   return { cue, ...step, isOpening: true };
 }

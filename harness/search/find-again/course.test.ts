@@ -25,6 +25,7 @@ function lostWrite(seenMs: readonly number[], atMs: number, leaders: readonly Le
   const ops = [...call(100, 'write', 7), ...reads, ...windows].toSorted((one, other) => one.timeNs - other.timeNs);
   const files = runFiles(testFolder('course-'));
   writeFileSync(files.history, ops.map((op, index) => `${JSON.stringify({ index, ...op })}\n`).join(''));
+  writeJson(files.plan, { version: 2 });
   writeJson(files.observations, { version: 1, leaders });
   const operations = [0, ops.findIndex(({ value }) => value === null)];
   const plan = densePlan(...faults.map((fault) => [fault]));

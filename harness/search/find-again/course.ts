@@ -1,8 +1,9 @@
-import { type Op, readHistory } from '#checker';
-import type { Violation } from '#harness/judge';
+import type { Op } from '#checker';
+import type { AddedFault, Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
-import { type LeaderSpan, readObservations } from '#harness/stored';
+import { type LeaderSpan, readObservations, readOps } from '#harness/stored';
 import { episodeStarts } from '#nemesis';
+import { recoveryFaultsBefore } from '../explain/added-steps.ts';
 import { type BegunStep, begunSteps, lastIntactMs } from '../explain/begun-steps.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 
@@ -14,6 +15,10 @@ export type Course = Readonly<{
   steps: readonly BegunStep[];
   /** Those of the episode that came closest to the harm. */
   nearest: readonly BegunStep[];
+  /** The faults of the test of recovery before the violation. Default: none. */
+  added?: readonly AddedFault[];
+  /** The same as steps. They have no place in the schedule, so their index is -1. */
+  addedSteps?: readonly BegunStep[];
   /** The earliest time at which the harm can have shown; 0: the run does not tell. */
   harmMs: number;
 }>;
@@ -25,7 +30,7 @@ export async function courseOf(
   { files, plan }: Pick<RepeatableRun, 'files' | 'plan'>,
   violation: Violation,
 ): Promise<Course> {
-  const { ops } = await readHistory(files.history);
+  const ops = await readOps(files);
   const spans = readObservations(files)?.leaders ?? [];
   const all = begunSteps(ops, plan).filter(({ isIdle }) => !isIdle);
   const steps = all
@@ -38,7 +43,14 @@ export async function courseOf(
   const starts = episodeStarts(plan.schedule);
   const episodeOf = ({ index }: BegunStep): number => starts.findLastIndex((start) => start <= index);
   const nearest = steps.filter((step) => episodeOf(step) === episodeOf(closest ?? step));
-  return { plan, violation, steps, nearest, harmMs: intactMs ?? violation.atMs ?? 0 };
+  const added = recoveryFaultsBefore(ops, violation);
+  const addedSteps = added.map((one): BegunStep => {
+    const effectMs = one.injectedNs / 1e6;
+    const window = { ...one, number: 0, outcome: 'effective', evidence: '', clocks: [], healedNs: one.endNs } as const;
+    const leader = leaderAt(effectMs, spans, all);
+    return { index: -1, fault: one.fault, window, anchor: null, leader, isIdle: false, effectMs };
+  });
+  return { plan, violation, steps, nearest, added, addedSteps, harmMs: intactMs ?? violation.atMs ?? 0 };
 }
 
 export function healedMs({ window }: BegunStep): number {

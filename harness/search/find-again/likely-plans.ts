@@ -14,6 +14,7 @@ import {
   scheduleOf,
   withSteps,
 } from '#nemesis';
+import { followsAddedFault, withAddedSteps } from '../explain/added-steps.ts';
 import type { BegunStep } from '../explain/begun-steps.ts';
 import { freshPlan, lastEpisodes } from '../explain/fresh-plans.ts';
 import { endingWith, withMuted, withWindows } from '../lab/edit-plan.ts';
@@ -79,6 +80,12 @@ export function* plansOfRealRun(test: PlannedTest, system: TestedSystem, course:
       mayStray: canAim,
       plan: affordable(one, turn),
     });
+    // The test of recovery may pause other nodes in a simulation, or not come so far.
+    if (followsAddedFault(course)) {
+      const added = course.added?.slice(-1) ?? [];
+      const alone = withAddedSteps({ ...course, plan: withWindows(plan, []), steps: [], added });
+      yield { ...likely('the fault that the run had added', { ...alone, seed: seed() }, true), mayStray: false };
+    }
     yield likely('the stored faults', turn === 0 ? whole : { ...whole, seed: seed() }, steps.length === nearest.length);
     if (steps.length === 0 || plan.schedule.kind === 'scenes') continue;
     yield { ...likely('the faults just before the violation', repeated(aimed, 0), true), mayStray: false };

@@ -25,10 +25,11 @@ export function tieOf(stored: Course, found: Course, triggers: readonly BegunSte
       isClose: hasPlace || stored.steps.length === 0,
       sentence: 'It needs no fault, and both runs have the same workload.',
     };
+  const { addedSteps: added = [] } = stored;
   const ties = triggers.flatMap((trigger) => {
     const lagMs = hasPlace ? Infinity : Math.max(0, found.harmMs - healedMs(trigger)) * slower.times + slower.ms;
-    return stored.steps.flatMap((step) => {
-      const isNearest = stored.nearest.includes(step);
+    return [...added, ...stored.steps].flatMap((step) => {
+      const isNearest = stored.nearest.includes(step) || (added.includes(step) && followsNearest(step, stored));
       const like = likeness(step, trigger, stored, found);
       if (like === 'other' || (like === 'other target' && !hasPlace)) return [];
       if (!isNearest && healedMs(step) + lagMs < stored.harmMs) return [];
@@ -58,6 +59,11 @@ export function rivalsOf(stored: Course, { step }: Tie, needs?: readonly string[
 export function isDoubtful(stored: Course, tie: Tie, steps: number = 1): boolean {
   const hasSeveral = stored.nearest.length > steps || tie.step?.fault.kind === 'overlap';
   return saysLittle(stored.violation) && (!tie.isClose || hasSeveral || rivalsOf(stored, tie).length > 0);
+}
+
+/** Whether an added fault came after the nearest steps, and before any other. */
+function followsNearest({ effectMs }: BegunStep, { steps, nearest }: Course): boolean {
+  return steps.findLast((step) => step.effectMs <= effectMs) === nearest.at(-1);
 }
 
 /** `open`: the faults are equal, but hit other nodes, and the runs do not tell whether those play the same part. */

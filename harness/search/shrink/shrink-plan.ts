@@ -183,8 +183,13 @@ export async function shrinkPlan(
 /** The short run repeats its steps, so it may have more faults than the run itself. A time limit would then leave a larger result. */
 function startOf({ files, plan }: RepeatableRun, explanation: Explained | null): RunFiles {
   const { result, failingTwin } = explanation?.directories ?? {};
-  const isNoLarger = (other: RunFiles): boolean =>
-    hasResults(other) && faultTexts(readPlan(other), other).size <= faultTexts(plan, files).size;
+  const isNoLarger = (other: RunFiles): boolean => {
+    if (!hasResults(other)) return false;
+    const own = readPlan(other);
+    // Its steps may be the faults that the run has added.
+    const added = own.reliance?.isMuted === true ? readResults(files).facts.addedFaults.length : 0;
+    return faultTexts(own, other).size <= faultTexts(plan, files).size + added;
+  };
   return [result, failingTwin].flatMap((directory) => (directory ? runFiles(directory) : [])).find(isNoLarger) ?? files;
 }
 
