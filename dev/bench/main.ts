@@ -67,6 +67,10 @@ async function bench(args: readonly string[]): Promise<number> {
     const { benchmarkMistakes } = await import('./mistakes/mistakes-benchmark.ts');
     return (await benchmarkMistakes(args.slice(1), console.log)) ? 0 : 1;
   }
+  if (args[0] === 'promises' && !args.includes('--help')) {
+    const { benchmarkPromises } = await import('./promises/promises-benchmark.ts');
+    return (await benchmarkPromises(args.slice(1), console.log)) ? 0 : 1;
+  }
   if (args[0] === 'yield' && !args.includes('--help')) {
     const { benchmarkYield } = await import('./bugs/yield-table.ts');
     benchmarkYield(args.slice(1), console.log);

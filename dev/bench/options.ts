@@ -72,6 +72,10 @@ export const benchUsage = `Usage: npm run bench [-- start]
        npm run bench -- mistakes [--checkout FOLDER]
                         makes the usual mistakes in five definitions, and scores the screens; needs Python 3, Docker and the simulator;
                         exit status 1: fewer than nine of ten have their stage and their evidence, or one has wrong advice
+       npm run bench -- promises [--all | --witnesses] [--checkout FOLDER] [--seed NUMBER] [--keep FOLDER] [--flaw NAMES]
+                                 [--command run,hunt,nightly] [--form process,image,compose] [--environment sim,real] [--nodes 1,3]
+                        tests stores that each break one promise, in a sample of the chosen cells or in all; needs a C compiler, Docker
+                        and the simulator; exit status 1: a flaw passes in silence, a correct store is accused, or a record lacks a fault
        npm run bench -- isolation [--against CHECKOUT] [--only TEXT] [--repetitions NUMBER] [--seed NUMBER]
                                   [--count NUMBER] [--clients NUMBER] [--keys NUMBER] [--staleness NUMBER]
                         cost of checking --count valid transactions (default: 100k) at twelve levels, compared with a tenth of them,
