@@ -59,6 +59,7 @@ const power = /\bpower\b/;
 const failover = /\bfail(s|ed)? ?over|\bleader (was|is|stayed) (never )?(away|gone)/;
 const recovery = /\brecover/;
 const newLeader = /\bterms?\b|\belections?\b|\bleader ?(change|log)|\bchange of (the )?leader/;
+const compared = /\bversion(s|ed)?\b|\bcas\b|\bcompare-and-set/;
 const onKill = '--nemesis kill@all';
 
 /** Each flaw shows only if its promise is at stake, or if its fault is made. A broken node finds no key any more. */
@@ -125,7 +126,7 @@ export const stores: readonly Store[] = [
       keys: { failoverSeconds: 15 },
     },
   ),
-  // After a pause or a restart, a node serves clients, but the leader never hears that it has an entry.
+  // After a restart, a node serves clients, but it never leads, and never tells the leader that it has an entry.
   flawed('unreliable', either(recovery, /\brel(y|ied|ies)\b/), '--nemesis kill@one --time-limit 10', replicated),
   // The front never dials a node again that it has reached once.
   flawed('role', either(kills, /\b(front|db)\d?\b/), '--nemesis kill@db:all', { hasFront: true }),
@@ -142,13 +143,17 @@ export const stores: readonly Store[] = [
   }),
   // The store ignores the expected value, the expected version, or the id of a request.
   flawed('cas', /\bcas\b|\bcompare-and-set/, '--nemesis none'),
-  flawed('version', /\bversion(s|ed)?\b|\bcas\b|\bcompare-and-set/, '--nemesis none --rate 100 --time-limit 5', {
+  flawed('version-cas', compared, '--nemesis none --rate 200 --concurrency 8 --time-limit 3', {
+    flaw: 'version',
+    keys: { register: { ...versioned.register, write, cas: 'PUT /kv?key={key}&value={to}&version={version:0}' } },
+  }),
+  flawed('version', compared, '--nemesis none --rate 200 --concurrency 8 --time-limit 3', {
     keys: versioned,
   }),
   flawed(
     'duplicates',
     /\bdeduplicat|\bduplicate (request|op)|\bre-?sen[dt]|\bsent (again|twice)|\brequest ids?\b|\bonly once/,
-    '--nemesis none --resend 50 --rate 50 --time-limit 10',
+    '--nemesis none --resend 50 --rate 400 --concurrency 8 --time-limit 2',
     {
       keys: deduplicating,
     },

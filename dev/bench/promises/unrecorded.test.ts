@@ -6,7 +6,7 @@ import { checkRecords, type RecordedFault, unrecorded } from './unrecorded.ts';
 
 const fault = (kind: string, node: string, injectedMs: number): RecordedFault => ({
   ...{ kind, names: [kind], text: `${kind} ${node}`, targets: node },
-  ...{ injectedMs, endMs: injectedMs + 5000 },
+  ...{ injectedMs, startMs: injectedMs, endMs: injectedMs + 5000 },
 });
 const faults = [fault('pause', 'n1', 1000), fault('partition', 'n3', 11_000), fault('kill', 'n2', 21_000)];
 const page = faults

@@ -12,6 +12,7 @@ const windowSchema = z.object({
   text: z.string(),
   targets: z.string(),
   injectedMs: z.number(),
+  startMs: z.number(),
   endMs: z.number(),
 });
 export type RecordedFault = z.infer<typeof windowSchema>;
@@ -64,11 +65,15 @@ function explains(fault: RecordedFault, { node, atMs, text }: Note): boolean {
   return isHit && fault.injectedMs <= atMs && atMs - silenceMs <= fault.endMs + cause.lateMs;
 }
 
-/** A row of a table has the fault and the time of its injection. */
-function isOnPage({ text, injectedMs }: RecordedFault, page: string): boolean {
+/** A row of a table has the fault and the time at which it was injected or took effect. */
+function isOnPage({ text, injectedMs, startMs }: RecordedFault, page: string): boolean {
   const words = (html: string): string => html.replaceAll(/&#?\w+;|[^\w.]/g, ' ').replaceAll(/ +/g, ' ');
   const rows = page.match(/<tr[ >].*?<\/tr>/gs) ?? [];
-  return rows.some((row) => row.includes(`>${(injectedMs / 1000).toFixed(1)}<`) && words(row).includes(words(text)));
+  const hasTime = (row: string): boolean =>
+    [...row.matchAll(/>(\d+\.\d+)</g)].some(([, seconds]) =>
+      [injectedMs, startMs].some((ms) => Math.abs(Number(seconds) * 1000 - ms) <= 100),
+    );
+  return rows.some((row) => hasTime(row) && words(row).includes(words(text)));
 }
 
 /** The notes up to the last event of the history. After it, the run ends its nodes. */
