@@ -13,10 +13,17 @@ const port = 8080;
 const replicaKeys = ['members', 'failoverSeconds', 'digest', 'localRead', 'agreeSeconds'];
 const buildMsMax = 120_000;
 
-/** Hunts and nightly runs are bounded, so that a cell takes seconds in the simulator, and about two minutes on real nodes. */
+/**
+ * Hunts and nightly runs are bounded, so that a cell takes seconds in the simulator, and about two minutes on real nodes.
+ * A nightly run starts a test only if its time limit and 20 s more fit, so the simulated one has a short hunt instead of a run of a minute.
+ */
 const bounds = {
-  sim: { hunt: '--seeds 8 --workers 1 --time-limit 120', night: '15s' },
-  real: { hunt: '--seeds 3 --time-limit 150', night: '100s' },
+  sim: {
+    hunt: '--seeds 8 --workers 1 --time-limit 500',
+    night: '33s',
+    test: 'hunt --no-explain --workers 1 --time-limit 12',
+  },
+  real: { hunt: '--seeds 3 --time-limit 150', night: '130s', test: 'run' },
 };
 
 export async function compileStore(folder: string): Promise<string> {
@@ -49,8 +56,8 @@ export function writeCell(cell: Cell, build: Build, folder: string, seed: number
     writeFileSync(join(folder, 'compose.yaml'), stringify(composeFileOf(cell, build), { version: '1.1' }));
   const real = cell.form === 'process' ? 'process' : 'docker';
   const system = `--system ./kv.yaml --environment ${cell.environment === 'sim' ? 'sim' : real}`;
-  const { hunt, night } = bounds[cell.environment];
-  writeFileSync(join(folder, 'suite.yaml'), stringify({ 'time-limit': night, tests: [`run ${system}`] }));
+  const { hunt, night, test } = bounds[cell.environment];
+  writeFileSync(join(folder, 'suite.yaml'), stringify({ 'time-limit': night, tests: [`${test} ${system}`] }));
   const lines = {
     run: `run ${system} --seed ${seed} ${cell.options}`,
     hunt: `hunt ${system} --seed ${seed} --no-explain ${hunt}`,

@@ -35,8 +35,13 @@ export async function benchmarkPromises(args: readonly string[], say: (line: str
   const [simulated = [], real = []] = (['sim', 'real'] as const).map((one) =>
     options.cells.filter(({ environment }) => environment === one),
   );
-  const simulatedAtOnce = Math.max(1, availableParallelism() - (real.length > 0 ? 1 : 0));
-  const lanes = [judgeAll(simulated, simulatedAtOnce, bench), judgeAll(real, realCellsAtOnce, bench)];
+  const [waitingSimulated, waitingReal] = [simulated.values(), real.values()];
+  // One core is left to the real nodes until they are done.
+  const realFirst = async (): Promise<readonly Result[]> => [
+    ...(await judgeAll(waitingReal, realCellsAtOnce, bench)),
+    ...(await judgeAll(waitingSimulated, 1, bench)),
+  ];
+  const lanes = [judgeAll(waitingSimulated, availableParallelism() - 1, bench), realFirst()];
   const results = (await Promise.all(lanes)).flat();
   const scores = Map.groupBy(results, ({ score }) => score);
   const noteCount = results.reduce((sum, result) => sum + result.noteCount, 0);
@@ -48,9 +53,8 @@ export async function benchmarkPromises(args: readonly string[], say: (line: str
   return lackCount === 0 && results.every(({ score }) => score !== 'INERT' && isRight(score));
 }
 
-async function judgeAll(cells: readonly Cell[], atOnce: number, bench: Bench): Promise<readonly Result[]> {
+async function judgeAll(waiting: Iterable<Cell>, atOnce: number, bench: Bench): Promise<readonly Result[]> {
   const results: Result[] = [];
-  const waiting = cells.values();
   const work = async (): Promise<void> => {
     for (const cell of waiting) results.push(await judge(cell, bench));
   };

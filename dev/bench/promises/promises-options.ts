@@ -19,7 +19,13 @@ export function parsePromisesOptions(args: readonly string[]): PromisesOptions {
   const { values } = parsed({
     args: [...args],
     options: {
-      ...{ flaw: text, command: text, form: text, environment: text, nodes: text, checkout: text, keep: text },
+      flaw: text,
+      command: text,
+      form: text,
+      environment: text,
+      nodes: text,
+      checkout: text,
+      keep: text,
       seed: { type: 'string', default: '1' },
       all: { type: 'boolean', default: false },
       witnesses: { type: 'boolean', default: false },

@@ -5,8 +5,13 @@ import { temporaryDirectory } from '../temporary-directory.ts';
 import { checkRecords, type RecordedFault, unrecorded } from './unrecorded.ts';
 
 const fault = (kind: string, node: string, injectedMs: number): RecordedFault => ({
-  ...{ kind, names: [kind], text: `${kind} ${node}`, targets: node },
-  ...{ injectedMs, startMs: injectedMs, endMs: injectedMs + 5000 },
+  kind,
+  names: [kind],
+  text: `${kind} ${node}`,
+  targets: node,
+  injectedMs,
+  startMs: injectedMs,
+  endMs: injectedMs + 5000,
 });
 const faults = [fault('pause', 'n1', 1000), fault('partition', 'n3', 11_000), fault('kill', 'n2', 21_000)];
 const page = faults

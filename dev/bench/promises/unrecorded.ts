@@ -21,16 +21,19 @@ const resultsSchema = z.object({ facts: z.object({ windows: z.array(windowSchema
 const timesSchema = z.object({ marks: z.array(z.tuple([z.number(), z.number().nullable()])) });
 const eventSchema = z.object({ timeNs: z.number() });
 
-const endings = 'stop|upgrade|recreate|member';
+const endings = 'stop|upgrade|recreate|member|quorum';
 
-/** The faults that can cause each note, and how long after their end it may come. A node notices a kill only at its next start. */
+/**
+ * The faults that can cause each note, and how long after their end it may come. A node notices a kill only at its next start.
+ * `quorum` consists of kills, pauses and partitions.
+ */
 const causes: readonly Readonly<{ note: RegExp; faults: RegExp; lateMs: number }>[] = [
   // A stop comes with SIGCONT, so that a paused node gets its signal.
   { note: /SIGCONT/, faults: new RegExp(`pause|starve|${endings}`), lateMs: 1000 },
-  { note: /standstill/, faults: /pause|starve|stall/, lateMs: 1000 },
+  { note: /standstill/, faults: /pause|starve|stall|quorum/, lateMs: 1000 },
   { note: /SIGTERM/, faults: new RegExp(endings), lateMs: 1000 },
   { note: /after a kill/, faults: new RegExp(`kill|restart|power|crash|disk|error|starve|${endings}`), lateMs: 10_000 },
-  { note: /cut link/, faults: /partition|link|connection|starve/, lateMs: 2000 },
+  { note: /cut link/, faults: /partition|link|connection|starve|quorum/, lateMs: 2000 },
   { note: /clock/, faults: /clock/, lateMs: 2000 },
 ];
 
