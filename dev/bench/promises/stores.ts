@@ -24,7 +24,11 @@ const read = 'GET /kv?key={key} -> value';
 const write = 'PUT /kv?key={key}&value={value}';
 
 /** The requests of a store that has no others. */
-export const register = { read, write, cas: 'PUT /kv?key={key}&value={to}&from={from}' };
+export const register: Readonly<Record<'read' | 'write' | 'cas', string>> = {
+  read,
+  write,
+  cas: 'PUT /kv?key={key}&value={to}&from={from}',
+};
 
 const replicated = { sizes: [3] };
 const versioned = { register: { read, write: `${write}&version={version:0}`, version: 'version' } };

@@ -6,6 +6,17 @@ import { readJson } from '#foundation';
 /** A line of a node's log about a disturbance. */
 export type Note = Readonly<{ node: string; atMs: number; text: string }>;
 
+/** A fault window of `results.json`. */
+export type RecordedFault = Readonly<{
+  kind: string;
+  names: readonly string[];
+  text: string;
+  targets: string;
+  injectedMs: number;
+  startMs: number;
+  endMs: number;
+}>;
+
 const windowSchema = z.object({
   kind: z.string(),
   names: z.array(z.string()),
@@ -15,8 +26,6 @@ const windowSchema = z.object({
   startMs: z.number(),
   endMs: z.number(),
 });
-export type RecordedFault = z.infer<typeof windowSchema>;
-
 const resultsSchema = z.object({ facts: z.object({ windows: z.array(windowSchema) }) });
 const timesSchema = z.object({ marks: z.array(z.tuple([z.number(), z.number().nullable()])) });
 const eventSchema = z.object({ timeNs: z.number() });
