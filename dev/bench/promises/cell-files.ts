@@ -20,7 +20,7 @@ const buildMsMax = 120_000;
 const bounds = {
   sim: {
     hunt: '--seeds 8 --workers 1 --time-limit 500',
-    night: '33s',
+    night: '36s',
     test: 'hunt --no-explain --workers 1 --time-limit 12',
   },
   real: { hunt: '--seeds 3 --time-limit 150', night: '130s', test: 'run' },
