@@ -46,6 +46,7 @@ export { firstBuildObstacle } from './nodes/first-build.ts';
 export { foundSecrets } from './nodes/found-secrets.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
 export { ownImage } from './nodes/node-origins.ts';
+export { holdsCode } from './nodes/program-files.ts';
 export { composeSources, projectSources, secretsOfRun } from './nodes/secrets-of-run.ts';
 export { sharedLaunch } from './nodes/shared-launch.ts';
 export { storedSetting } from './nodes/stored-settings.ts';

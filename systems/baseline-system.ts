@@ -4,6 +4,7 @@ import {
   composeSources,
   type DefinedRunPlan,
   firstBuildObstacle,
+  holdsCode,
   type LoadedDefinition,
   launchOf,
   type Settled,
@@ -13,7 +14,7 @@ import {
   systemOf,
   withChecksOf,
 } from '#definitions';
-import { textIn, UsageError } from '#foundation';
+import { isObject, textIn, UsageError } from '#foundation';
 import type { RunPlan, TestedSystem } from '#harness/plan';
 import type { BaselineSystem } from '#harness/search';
 import { loadDefinition } from './load-definition.ts';
@@ -67,10 +68,12 @@ export async function baselineSystem(
     const set = Object.fromEntries(Object.entries(system.set).filter(([key]) => isShared(key)));
     return { set, own: launchOf(now, environment, system), first: launchOf(old, environment, { set, image: null }) };
   };
+  const definitions = { old: await keysOf(old), now: await keysOf(now) };
+  const hasSamePreparation = preparationIn(definitions.old) === preparationIn(definitions.now);
   return {
     source,
     tested,
-    ...(isYaml(old) === isYaml(now) && { definitions: { old: await keysOf(old), now: await keysOf(now) } }),
+    ...(isYaml(old) === isYaml(now) && { definitions }),
     title: [source, ...given.filter(isShared).map((setting) => storedSetting(setting, now.definition))].join(' --set '),
     openAlone,
     open: async (one) => {
@@ -86,8 +89,10 @@ export async function baselineSystem(
     sharedLaunch: (one) => {
       const { own, first } = launchesOf(one as DefinedRunPlan);
       // A run that begins as the baseline reads its files by design.
-      const paths = one.firstBuild === undefined ? sharedLaunch(own, first) : null;
-      return paths && { now: paths[0], baseline: paths[1], runsImage: own.form === 'image' };
+      const shared = one.firstBuild === undefined && hasSamePreparation ? sharedLaunch(own, first) : null;
+      if (shared === null) return null;
+      const { paths, hasSameImageNames } = shared;
+      return { now: paths[0], baseline: paths[1], runsImage: own.form === 'image', hasSameImageNames, holdsCode };
     },
     asFirstBuild: (plan) => {
       if ((old.adapted ?? now.adapted) !== undefined) return { obstacle: 'an adapter starts the nodes' };
@@ -108,6 +113,13 @@ async function keysOf(loaded: LoadedDefinition): Promise<unknown> {
   if (!isYaml(loaded)) return loaded.definition;
   const { parse } = await import('yaml');
   return parse(textIn(loaded.source), { merge: true, logLevel: 'silent' });
+}
+
+/** The steps of `prepare` may configure a server. */
+function preparationIn(keys: unknown): string {
+  const roles = isObject(keys) && isObject(keys['roles']) ? Object.values(keys['roles']) : [];
+  const steps = [keys, ...roles].flatMap((one) => (isObject(one) ? (one['prepare'] ?? []) : []));
+  return JSON.stringify(steps, (_key, value: unknown) => (typeof value === 'function' ? String(value) : value));
 }
 
 /** The controller of a simulation has another working directory. A link to a definition keeps its own folder. */

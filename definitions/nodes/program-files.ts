@@ -1,18 +1,21 @@
 /** Nobody sees which files real nodes read. These are guessed from names, so that logs, data and other stray files stay out. */
-import { existsSync, realpathSync, statSync } from 'node:fs';
-import { basename, delimiter, dirname, extname, join } from 'node:path';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { basename, delimiter, dirname, extname, join, resolve } from 'node:path';
 import { fileTextOrNull, orElse } from '#foundation';
-import { wordsIn } from './shared-launch.ts';
+
+/** `path`: the real path that it names; null: it names none. `index`: where it begins in its script. */
+export type Word = Readonly<{ text: string; path: string | null; index: number }>;
 
 const script = /\.(?:[cm]?[jt]s|py|rb|php|pl|lua|sh|bash)$/;
 const code =
   /\.(?:c|cc|cpp|h|hpp|go|rs|zig|java|kt|scala|clj|cs|exs?|erl|hs|ml|sql|jar|class|dll|so|wasm)$|\/(?:go\.(?:mod|sum)|Cargo\.(?:toml|lock)|package(?:-lock)?\.json|pom\.xml|requirements\.txt|Makefile)$/;
 const configuration = /\.(?:conf|cnf|cfg|ini|toml|ya?ml|json|xml|properties|tmpl|template)$/;
 /** The first word of each shell command. */
-const command = /(?:^|[;&|({]|[[,]"|-c ['"])\s*(?:(?:then|do|else|exec|env|nice|nohup|\w+=\S*) +)*([\w.+-]+)/gm;
+export const command: RegExp =
+  /(?:^|[;&|({]|[[,]"|-c ['"])\s*(?:(?:then|do|else|exec|env|nice|nohup|setsid|\w+=\S*) +)*([\w.+-]+)/gm;
 /** These find the sources by themselves. */
 const buildTool = /\b(?:(?:go|cargo|dotnet) run|npm|pnpm|yarn|mvn|gradlew?|mix|make|python[\d.]* -m) /g;
-const output = /(?<![=-])>>? *[\w./-]+/g;
+export const output: RegExp = /(?<![=-])>>? *[\w./-]+/g;
 
 /** The programs, configuration files and folders that a shell command names, and the programs that it finds on the PATH. */
 export function filesOfCommand(text: string, folder: string, usesPath: boolean = true): readonly string[] {
@@ -26,6 +29,18 @@ export function filesOfCommand(text: string, folder: string, usesPath: boolean =
     ([, name = '']) => places.map((place) => join(place, name)).find(isProgram) ?? [],
   );
   return [...named, ...installed];
+}
+
+/** Relative paths begin at `start`, until the text changes the folder. */
+export function wordsIn(script: string, start: string): readonly Word[] {
+  let folder = start;
+  return [...script.matchAll(/\bcd +(?:'([^']*)'|([^\s;&|]+))|[\p{L}\d_./+@-]+/gu)].flatMap((found) => {
+    const [text, quoted, bare] = found;
+    const next = quoted ?? bare;
+    if (next !== undefined) folder = resolve(folder, next);
+    if (next !== undefined || ['exec', 'exit'].includes(text)) return [];
+    return { text, path: realPathOrNull(resolve(folder, text)), index: found.index };
+  });
 }
 
 /** The files and folders that a Dockerfile copies from its context. */
@@ -60,6 +75,34 @@ export function isSource(path: string): boolean {
   return fileTextOrNull(join(path, '.gitignore')) !== '*\n' && !existsSync(join(path, 'plan.json'));
 }
 
+/** Whether a file is a program, a source or an image, or a folder has one. */
+export function holdsCode(path: string): boolean {
+  const isCode = (file: string): boolean => isProgram(file) || /\.(?:tar|pyc|beam)$|\/Dockerfile$/.test(file);
+  for (const file of isFolder(path) ? filesBelow(path) : [path]) if (isCode(file)) return true;
+  return false;
+}
+
+/** The files of configuration below a folder. */
+export function configurationIn(folder: string): readonly string[] {
+  return [...filesBelow(folder)].filter(isConfiguration);
+}
+
+export function isConfiguration(path: string): boolean {
+  return configuration.test(path) && !code.test(path);
+}
+
+export function realPathOrNull(path: string): string | null {
+  return orElse(() => realpathSync(path), null);
+}
+
+function* filesBelow(folder: string): Generator<string> {
+  for (const entry of orElse(() => readdirSync(folder, { withFileTypes: true }), [])) {
+    const path = join(folder, entry.name);
+    if (!entry.isDirectory()) yield path;
+    else if (isSource(path)) yield* filesBelow(path);
+  }
+}
+
 export function isFolder(path: string): boolean {
   return orElse(() => statSync(path).isDirectory(), false);
 }
@@ -76,7 +119,7 @@ function importsIn(text: string, extension: string): readonly string[] {
   ]);
 }
 
-function isProgram(path: string): boolean {
+export function isProgram(path: string): boolean {
   const status = orElse(() => statSync(path, { throwIfNoEntry: false }), undefined);
   return status?.isFile() === true && (script.test(path) || code.test(path) || (status.mode & 0o100) !== 0);
 }

@@ -1,60 +1,104 @@
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { fileTextOrNull, orElse } from '#foundation';
 import type { NodeForm } from '#harness/plan';
 import type { Settings } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
-import { sampleLaunch } from './sample-launch.ts';
+import { configurationIn, holdsCode, isFolder, type Word, wordsIn } from './program-files.ts';
+import { sampleLaunch, sampleOnce } from './sample-launch.ts';
+import { startedWords } from './started-words.ts';
 import { imageSource } from './versions.ts';
 
 /** How the nodes of a run start. `settings` include the defaults. `image`: the value of `--image`. */
 export type Launch = Pick<LoadedDefinition, 'source' | 'definition'> &
   Readonly<{ form: NodeForm; settings: Settings; image: string | null }>;
 
-/** `path`: the real path that it names; null: it names none. */
-type Word = Readonly<{ text: string; path: string | null }>;
+/** `paths`: the real paths that each of two definitions starts or names. Two names may stand for one image, which only a run shows. */
+export type LaunchPaths = Readonly<{
+  paths: readonly [readonly string[], readonly string[]];
+  hasSameImageNames: boolean;
+}>;
+
+const imageLine = /^\s*image: *(.*)/gm;
 
 /**
- * If two definitions start their nodes with the same words, apart from the paths of files with equal content: the real paths that each of
- * them names. Null: an argument, a setting, an image or a named file differs, and that may choose another build.
+ * If two definitions start their nodes with the same words, apart from the names of images and the paths of files with equal content. Null:
+ * a program, an argument, a setting or a file differs, and that may choose another build.
  */
-export function sharedLaunch(one: Launch, other: Launch): readonly [readonly string[], readonly string[]] | null {
+export function sharedLaunch(one: Launch, other: Launch): LaunchPaths | null {
   const keys = Object.keys(one.settings).filter((key) => key in other.settings);
   const [words, otherWords] = [wordsOf(one, keys), wordsOf(other, keys)];
   if (words.length !== otherWords.length || !words.every((word, at) => areAlike(word, otherWords[at]))) return null;
-  return [words.flatMap(({ path }) => path ?? []), otherWords.flatMap(({ path }) => path ?? [])];
+  return {
+    paths: [words.flatMap(({ path }) => path ?? []), otherWords.flatMap(({ path }) => path ?? [])],
+    hasSameImageNames: isDeepStrictEqual(imageNames(one), imageNames(other)),
+  };
 }
 
 /** `keys`: the settings that count even if no command has them, because a step of `prepare` may use them. */
-function wordsOf({ source, definition, form, settings, image }: Launch, keys: readonly string[]): readonly Word[] {
+function wordsOf(launch: Launch, keys: readonly string[]): readonly Word[] {
+  const { source, definition, form, settings, image } = launch;
   const folder = dirname(source);
-  const ofRoles = declaredRoles(definition).flatMap(({ definition: role }) => {
-    const launch = sampleLaunch(role, form, settings);
-    const origin = form === 'image' ? [imageSource(role, settings, image), role.containers] : [];
-    return [...wordsIn(launch.replaceAll(/\\[nt]/g, ' '), folder), ...wordsIn(JSON.stringify(origin), folder)];
+  const roles = declaredRoles(definition).map((role) => role.definition);
+  const ofRoles = roles.flatMap((role) => {
+    const script = `${sampleLaunch(role, form, settings).replaceAll(/\\[nt]/g, '\n')}\n${sampleOnce(role, settings)}`;
+    if (form === 'program') return startedWords(script, folder, source);
+    const origin = imageSource(role, settings, image);
+    return [
+      // The paths in a container are not those of this machine.
+      ...wordsIn(script, folder).map((word) => ({ ...word, path: null })),
+      ...wordsIn(JSON.stringify([nameOf(origin) === null ? origin : null, role.containers]), folder),
+    ];
   });
-  const ofCompose = (form === 'image' ? [definition.compose ?? []].flat() : []).flatMap((file) =>
-    [file, resolve(file, '../.env')].flatMap((path) => wordsIn(fileTextOrNull(path) ?? '', dirname(file))),
-  );
-  return [...ofRoles, ...ofCompose, ...keys.flatMap((key) => wordsIn(settings[key] ?? '', folder))];
+  const ofCompose = composeFiles(launch).flatMap((file) => [file, resolve(file, '../.env')].flatMap(composeWords));
+  const isOfImage = (key: string): boolean =>
+    form === 'image' && roles.some((role) => role.image?.includes(`{${key}}`));
+  const ofSettings = keys.flatMap((key) => (isOfImage(key) ? [] : wordsIn(settings[key] ?? '', folder)));
+  // A setting such as `mode: server` names no file. If it does, a command has it too.
+  return [...ofRoles, ...ofCompose, ...ofSettings.map((word) => (isPath(word) ? word : { ...word, path: null }))];
 }
 
-/** Relative paths begin at `start`, until the text changes the folder. */
-export function wordsIn(script: string, start: string): readonly Word[] {
-  let folder = start;
-  return [...script.matchAll(/\bcd +(?:'([^']*)'|([^\s;&|]+))|[\p{L}\d_./+@-]+/gu)].flatMap(([text, quoted, bare]) => {
-    const next = quoted ?? bare;
-    if (next !== undefined) folder = resolve(folder, next);
-    if (next !== undefined || ['exec', 'exit'].includes(text)) return [];
-    return { text, path: orElse(() => realpathSync(resolve(folder, text)), null) };
-  });
+/** A service often has the name of a folder, which counts only if an image is built from it. */
+function composeWords(file: string): readonly Word[] {
+  const text = (fileTextOrNull(file) ?? '').replaceAll(imageLine, '');
+  const built = [...text.matchAll(/\b(?:build|context): *["']?([\w-]+)/g)].map(([, name]) => name);
+  return wordsIn(text, dirname(file)).map((word) =>
+    isPath(word) || built.includes(word.text) ? word : { ...word, path: null },
+  );
+}
+
+function imageNames(launch: Launch): readonly unknown[] {
+  const { definition, form, settings, image } = launch;
+  if (form === 'program') return [];
+  return [
+    ...declaredRoles(definition).map((role) => nameOf(imageSource(role.definition, settings, image))),
+    ...composeFiles(launch).flatMap((file) =>
+      [...(fileTextOrNull(file) ?? '').matchAll(imageLine)].map(([, name]) => name),
+    ),
+  ];
+}
+
+/** Null: the image is built, or comes from an archive. */
+function nameOf(origin: ReturnType<typeof imageSource>): string | null {
+  return origin !== null && 'name' in origin && !origin.name.endsWith('.tar') ? origin.name : null;
+}
+
+function composeFiles({ definition, form }: Launch): readonly string[] {
+  return form === 'image' ? [definition.compose ?? []].flat() : [];
+}
+
+function isPath({ text }: Word): boolean {
+  return /[./]/.test(text);
 }
 
 function areAlike(word: Word, other: Word | undefined): boolean {
   if (other === undefined) return false;
   const [path, otherPath] = [word.path, other.path];
   if (path === null || otherPath === null) return word.text === other.text;
-  const contentOf = (file: string): Buffer => (statSync(file).isFile() ? readFileSync(file) : Buffer.alloc(0));
-  return path === otherPath || orElse(() => contentOf(path).equals(contentOf(otherPath)), false);
+  // Only a run shows which code of a folder is used.
+  const contentOf = (own: string): readonly Buffer[] =>
+    (isFolder(own) ? (holdsCode(own) ? [] : configurationIn(own)) : [own]).map((file) => readFileSync(file));
+  return path === otherPath || orElse(() => isDeepStrictEqual(contentOf(path), contentOf(otherPath)), false);
 }

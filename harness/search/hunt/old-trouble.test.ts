@@ -21,10 +21,12 @@ type Old = Readonly<{
   /** Whether the action misses in each of its runs, in turn (default: if its trouble is old). */
   misses?: readonly boolean[];
   isAdded?: true;
+  isTestedBuild?: boolean;
 }>;
 
 /** The verdict of a hunt whose definition has the action `compact`, and what it has not tested. All runs but the first get `isAdded`. */
-async function answerOf(runs: readonly MadeRun[], { isOld, misses = [isOld('spare')], isAdded }: Old): Promise<string> {
+async function answerOf(runs: readonly MadeRun[], old: Old): Promise<string> {
+  const { isOld, misses = [isOld('spare')], isAdded, isTestedBuild = false } = old;
   const directory = testFolder('ballotproof-old-trouble-');
   writeJson(runFiles(directory).plan, storedPlan(preparePaxosRun('register', { seed: '7', nodes: '3' })));
   const kinds = ['kill', 'compact'];
@@ -35,7 +37,7 @@ async function answerOf(runs: readonly MadeRun[], { isOld, misses = [isOld('spar
     return { attempt: { verdict: 'valid' }, judged } as unknown as BaselineTrial;
   };
   const ask: TroubleQuestion = async (time) => ({ is: isOld(time) ? 'baseline' : 'undecided' });
-  const baseline = { trial, discard: () => undefined };
+  const baseline = { trial, discard: () => undefined, isTestedBuild };
   const trouble = new OldTrouble({ record, baseline, triage: { aboutTrouble: async () => ask } });
   for (const [at, made] of runs.entries()) {
     const sources = madeRun(made);
@@ -111,4 +113,8 @@ test.each([
   [[false, false, true], /^unknown/],
 ])('an action that strikes in the twin is tried with other seeds, in which it misses %j', async (misses, answer) => {
   expect(await answerOf([{ ...passed, idle: ['compact'] }], { ...never, misses })).toMatch(answer);
+});
+
+test('a baseline that is the tested build does not excuse an action that never works', async () => {
+  expect(await answerOf([{ ...passed, idle: ['compact'] }], { ...always, isTestedBuild: true })).toMatch(/^unknown/);
 });

@@ -14,7 +14,7 @@ import type { HuntedPlan } from './runs/hunt-runs.ts';
 import { asOldTrouble } from './runs/old-trouble.ts';
 
 type OldTroubleParts = Readonly<{
-  baseline: Pick<Baseline, 'trial' | 'discard'>;
+  baseline: Pick<Baseline, 'trial' | 'discard' | 'isTestedBuild'>;
   triage: Pick<Triage, 'aboutTrouble'>;
   record: Pick<HuntRecord, 'proofs' | 'excuse'>;
 }>;
@@ -88,6 +88,7 @@ export class OldTrouble {
   /** Whether the fault misses on the baseline in as many runs as here, and in at least half of those that it is tried in. */
   async #isIdleToo(name: string): Promise<boolean> {
     const { baseline } = this.#parts;
+    if (baseline.isTestedBuild) return false;
     const plans = this.#idleIn.get(name) ?? [];
     const seeded = (turn: number) => plans.map((plan) => ({ ...plan, seed: laterSeed(plan, turn), isEdited: true }));
     const tries = [plans, ...Array.from({ length: idle.runs }, (_, turn) => seeded(turn))].flat().slice(0, idle.runs);

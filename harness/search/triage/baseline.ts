@@ -16,7 +16,7 @@ import {
   type ShowingContext,
   showDifference,
 } from '../replay/show-difference.ts';
-import type { Inquiry } from './inquiry.ts';
+import { type Inquiry, sameFilesText } from './inquiry.ts';
 import { type Observed, observed, type Symptom } from './observed.ts';
 import { type Inputs, inputsOf, isEqualCopy, runsTestedFiles, type SharedLaunch } from './same-build.ts';
 import { type AnyPlace, isLacking, type PlacesOfBuilds, withStandIns } from './stand-ins.ts';
@@ -44,8 +44,8 @@ export type BaselineSystem = Readonly<{
 
 export type BaselineParts = Readonly<{ system: BaselineSystem; lab: Laboratory; say: (line: string) => void }>;
 
-/** `inputs`: what its nodes have read. */
-export type BaselineTrial = Trial & Readonly<{ inputs: Inputs | null; observed: Observed }>;
+/** `inputs`: what its nodes have read. `images`: the ids of theirs. */
+export type BaselineTrial = Trial & Readonly<{ inputs: Inputs | null; images: unknown; observed: Observed }>;
 
 /** The places at which faults have `struck` in a run of the tested build, and all that it has `reached`. */
 export type Aims = Readonly<{ struck: readonly AnyPlace[]; reached: readonly Place[] }>;
@@ -61,6 +61,7 @@ export class Baseline {
   /** Those that it has reached, by their printed form. */
   readonly #places = new Map<string, Place>();
   #standInTurn = 0;
+  #isTestedBuild = false;
 
   constructor(parts: BaselineParts) {
     this.#parts = parts;
@@ -70,6 +71,11 @@ export class Baseline {
   /** What it has had in any run. */
   get symptoms(): readonly Symptom[] {
     return [...this.#symptoms.values()];
+  }
+
+  /** Whether a comparison has shown that it runs the files of the tested build. */
+  get isTestedBuild(): boolean {
+    return this.#isTestedBuild;
   }
 
   /** The functions that only one of the builds has. */
@@ -120,7 +126,13 @@ export class Baseline {
     const listed = trial.judged === null ? [] : readPlaces(trial.judged.files).map(({ place }) => place);
     for (const place of [...listed, ...seen.struck])
       if (place.kind === 'call' || place.kind === 'line') this.#places.set(printPlace(place), place);
-    return { ...trial, observed: seen, inputs: trial.judged && inputsOf(trial.judged.files, read) };
+    const { files = null } = trial.judged ?? {};
+    return {
+      ...trial,
+      observed: seen,
+      inputs: files && inputsOf(files, read),
+      images: files && readJson(files.images),
+    };
   }
 
   /** Whether it seems to lack a place at which a fault has struck the tested build. */
@@ -147,14 +159,17 @@ export class Baseline {
 
   /** Compares the files of a tested run with those of its `twin`. The calm run stands in for one that the time limit has cut off. */
   async filesBeside(run: Pick<BuildRun, 'files' | 'plan'>, twin: BaselineTrial | null): Promise<Inquiry['files']> {
-    const { system } = this.#parts;
+    const { system, say } = this.#parts;
     const launch = system.sharedLaunch(run.plan);
+    const { inputs = null, images } = (twin?.judged ? twin : this.calm) ?? {};
     const builds = {
-      now: { source: system.tested, inputs: inputsOf(run.files) },
-      baseline: { source: system.source, inputs: twin?.inputs ?? this.calm?.inputs ?? null },
+      now: { source: system.tested, inputs: inputsOf(run.files), images: readJson(run.files.images) },
+      baseline: { source: system.source, inputs, images },
     };
-    if (runsTestedFiles(builds, launch)) return 'tested';
-    return launch !== null && (await isEqualCopy(builds)) ? 'equal' : 'own';
+    if (!runsTestedFiles(builds, launch)) return launch !== null && (await isEqualCopy(builds)) ? 'equal' : 'own';
+    if (!this.#isTestedBuild) say(sameFilesText);
+    this.#isTestedBuild = true;
+    return 'tested';
   }
 
   /** Shows where a tested run first differs from its twin, which has the `files`. Null: that is not known. */

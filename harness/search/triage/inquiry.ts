@@ -69,3 +69,7 @@ export type Inquiry = Readonly<{
 
 /** The next run of one build in a series, or the experiments that explain the failure. */
 export type Request = Readonly<{ is: 'run'; build: BuildName; series: number }> | Readonly<{ is: 'explain' }>;
+
+/** What a hunt says if the `files` are the tested ones. */
+export const sameFilesText =
+  'the baseline runs the very files of the tested build, so it excuses nothing; let it start those of the earlier build';

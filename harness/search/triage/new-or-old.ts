@@ -4,7 +4,7 @@
  */
 import type { Standing } from '#harness/judge';
 import { countsOf, failsAlike, failsMoreOften, type Pair, ratesText } from './failure-rates.ts';
-import type { BuildName, Inquiry, Outcome, Request, Series } from './inquiry.ts';
+import { type BuildName, type Inquiry, type Outcome, type Request, type Series, sameFilesText } from './inquiry.ts';
 import { isLater, type Onset } from './onset.ts';
 
 /** The most runs of the tested build in all pairs, and without faults. */
@@ -38,9 +38,7 @@ export function isRequest(answer: Standing | Request): answer is Request {
 function byFiles({ files }: Inquiry): Standing | null {
   if (files === 'equal') return old('the baseline is an equal copy of this build');
   if (files === 'own') return null;
-  const evidence =
-    'the baseline runs the very files of the tested build, so it excuses nothing; let it start those of the earlier build';
-  return { ...undecided(evidence), reasonId: 'sameFiles' };
+  return { ...undecided(sameFilesText), reasonId: 'sameFiles' };
 }
 
 /** A baseline that fails anyway, for example because it lacks what a new check asks for, also fails at every step of a new bug. */

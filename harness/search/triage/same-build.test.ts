@@ -3,7 +3,7 @@ import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { type Build, isEqualCopy, runsTestedFiles } from './same-build.ts';
+import { type Build, isEqualCopy, runsTestedFiles, type SharedLaunch } from './same-build.ts';
 
 const contents: Readonly<Record<string, string>> = {
   'new/kv.yaml': 'nodes: 1',
@@ -22,6 +22,14 @@ const contents: Readonly<Record<string, string>> = {
   'usr/python': 'interpreter',
 };
 
+const launch: SharedLaunch = {
+  now: [],
+  baseline: [],
+  runsImage: false,
+  hasSameImageNames: true,
+  holdsCode: (path) => !path.endsWith('.conf'),
+};
+
 /** A build is its definition and the files that its nodes read, with spaces between them. */
 function inNewFolder(): (words: string) => Build {
   const folder = realpathSync(testFolder('ballotproof-same-build-'));
@@ -32,7 +40,7 @@ function inNewFolder(): (words: string) => Build {
   return (words) => {
     const [source = '', ...read] = words.split(' ');
     const files = new Map(read.map((path) => [join(folder, path), hash('sha256', contents[path] ?? '')]));
-    return { source: join(folder, source), inputs: { files, images: undefined } };
+    return { source: join(folder, source), inputs: { files, images: undefined }, images: undefined };
   };
 }
 
@@ -41,6 +49,7 @@ test.each([
   ['new/old.yaml usr/python new/kv new/kv.conf', true],
   ['old/kv.yaml new/kv old/kv.conf', true],
   ['old/kv.yaml usr/python', true],
+  ['old/kv.yaml usr/python old/kv.conf', true],
   ['old/kv.yaml old/kv new/kv.conf', false],
   ['copy/kv.yaml usr/python copy/kv new/node_modules/log.js', false],
   ['new/old.yaml new/kv-copy new/kv.conf', false],
@@ -50,7 +59,7 @@ test.each([
     now: build('new/kv.yaml usr/python new/kv new/kv.conf new/node_modules/log.js'),
     baseline: build(words),
   };
-  expect(runsTestedFiles(builds, { now: [], baseline: [], runsImage: false })).toBe(answer);
+  expect(runsTestedFiles(builds, launch)).toBe(answer);
 });
 
 test.each([
@@ -65,20 +74,19 @@ test.each([
   expect(runsTestedFiles(builds, null)).toBe(answer);
 });
 
-test('on real nodes, the commands have to name a file of the tested project, or one image', () => {
+test('two names of one image are one build, if the runs have recorded its id', () => {
   const build = inNewFolder();
-  const real = (source: string): Build => ({ ...build(source), inputs: null });
-  const builds = { now: real('new/kv.yaml'), baseline: real('old/kv.yaml') };
-  const bothName = (path: string, runsImage = false): boolean => {
-    const named = path === '' ? [] : [build(path).source];
-    return runsTestedFiles(builds, { now: named, baseline: named, runsImage });
-  };
-  expect([bothName('new/kv'), bothName('usr/python'), bothName(''), bothName('', true)]).toEqual([
-    true,
-    false,
-    false,
-    true,
-  ]);
+  const isSame = (now: unknown, baseline: unknown): boolean =>
+    runsTestedFiles(
+      {
+        now: { ...build('new/kv.yaml'), inputs: null, images: now },
+        baseline: { ...build('old/kv.yaml'), inputs: null, images: baseline },
+      },
+      { ...launch, runsImage: true, hasSameImageNames: false },
+    );
+  expect(isSame({ n1: 'sha256:a' }, { n1: 'sha256:a' })).toBe(true);
+  expect(isSame({ n1: 'sha256:a' }, { n1: 'sha256:b' })).toBe(false);
+  expect(isSame(undefined, undefined)).toBe(false);
 });
 
 test('a copy is equal only if the files that its own run has not read are equal too', async () => {

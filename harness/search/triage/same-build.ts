@@ -8,11 +8,20 @@ import { definitionPlace, programsOf, type RunFiles, readSimulationRecord } from
 /** What a simulated run has read. `files`: their hashes, by real path. `images`: their ids. */
 export type Inputs = Readonly<{ files: ReadonlyMap<string, string>; images: unknown }>;
 
-/** The real paths that two definitions name, if they start their nodes with the same words. */
-export type SharedLaunch = Readonly<Record<'now' | 'baseline', readonly string[]> & { runsImage: boolean }>;
+/** The real paths that two definitions start or name, if they start their nodes with the same words. */
+export type SharedLaunch = Readonly<Record<'now' | 'baseline', readonly string[]>> &
+  Readonly<{
+    runsImage: boolean;
+    hasSameImageNames: boolean;
+    /** Whether a path has a program or its sources, and not only configuration or data. */
+    holdsCode(path: string): boolean;
+  }>;
 
-/** `source`: the value of `--system`. `inputs` null: the nodes were real, so only the definition says what they ran. */
-export type Build = Readonly<{ source: string; inputs: Inputs | null }>;
+/**
+ * `source`: the value of `--system`. `inputs` null: the nodes were real, so only the definition says which files they ran. `images`: the
+ * ids that a run has recorded; undefined: none.
+ */
+export type Build = Readonly<{ source: string; inputs: Inputs | null; images: unknown }>;
 
 export type Builds = Readonly<Record<'now' | 'baseline', Build>>;
 
@@ -29,11 +38,13 @@ export function inputsOf(run: RunFiles, only?: readonly string[]): Inputs | null
 
 /**
  * Whether the baseline runs the very files of the tested build: nothing differs in how its nodes start or in what they read, and they have
- * no file of their own, or take one from the project of the tested definition. One changed file of the tested build is enough too.
+ * no code of their own, or take a file from the project of the tested definition. One changed file of the tested build is enough too.
  */
 export function runsTestedFiles({ now, baseline }: Builds, launch: SharedLaunch | null): boolean {
   if (borrowsChangedFile({ now, baseline })) return true;
   if (launch === null || !hasNothingElse(baseline.inputs, now.inputs)) return false;
+  const hasSameImages = now.images !== undefined && isDeepStrictEqual(now.images, baseline.images);
+  if (!launch.hasSameImageNames && !hasSameImages) return false;
   const pathsOf = ({ inputs }: Build, named: readonly string[]): readonly string[] =>
     inputs === null ? named : [...inputs.files.keys(), ...(launch.runsImage ? named : [])];
   const [tested, own] = [new Set(pathsOf(now, launch.now)), pathsOf(baseline, launch.baseline)];
@@ -44,9 +55,8 @@ export function runsTestedFiles({ now, baseline }: Builds, launch: SharedLaunch 
   const isOfBaseline = (path: string): boolean =>
     isInside(path, folder) && (folder === folderOf(now) || !isInside(folderOf(now), folder));
   if (!ofProject.every(isOfBaseline)) return true;
-  // A command such as `python3 -m server` names none of its files.
-  const namesAll = baseline.inputs !== null || launch.runsImage || realPath(now.source) === realPath(baseline.source);
-  return shared.length === own.length && (namesAll || ofProject.length > 0);
+  // An equal copy of the configuration does not make the same program another build.
+  return own.every((path) => tested.has(path) || !launch.holdsCode(path));
 }
 
 /** Whether the baseline reads a file of the tested project in place of its own, different copy, as after `pip install -e`. */

@@ -29,6 +29,11 @@ export async function calmPair(given: RunPlan, old: Trial | null, builds: BothBu
   return { first, failure: isSuspect && (await repeatsOnlyHere(plan, subjectsIn(first), builds)) ? first : null };
 }
 
+/** Whether a run has had a violation, an exit or an error. */
+export function hasTrouble(trial: Trial | null): boolean {
+  return violationsIn(trial).length + subjectsIn(trial).length > 0;
+}
+
 async function repeatsOnlyHere(plan: RunPlan, subjects: readonly string[], builds: BothBuilds): Promise<boolean> {
   const isShown = (trial: Trial | null): boolean => subjectsIn(trial).some((subject) => subjects.includes(subject));
   let count = 0;

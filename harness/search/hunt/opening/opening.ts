@@ -5,13 +5,12 @@ import type { Coverage } from '#harness/coverage';
 import { type RunPlan, type SimulationOptions, simulatedWith, type TestedSystem } from '#harness/plan';
 import type { Laboratory, Trial } from '../../lab/laboratory.ts';
 import type { Baseline, BaselineSystem } from '../../triage/baseline.ts';
-import { inputsOf, runsTestedFiles } from '../../triage/same-build.ts';
 import { baselineDataName, type Combinations } from '../draws/combinations.ts';
 import type { HuntedSystem } from '../report/hunt-report.ts';
 import type { Combination } from '../runs/combination.ts';
 import { type PlanAttempt, planAttempt } from '../runs/hunt-runs.ts';
 import type { BothBuilds } from './both-builds.ts';
-import { calmPair } from './calm-pair.ts';
+import { calmPair, hasTrouble } from './calm-pair.ts';
 import { coveredRun } from './covered-run.ts';
 import { type DataStart, dataStart, startWithoutFolder, tooLate, untested } from './data-start.ts';
 import { openingCalmPlan, openingChoice, restartPlan, upgradePlan } from './opening-plans.ts';
@@ -20,7 +19,7 @@ export type OpeningParts = Readonly<{
   system: TestedSystem;
   /** The definition of the baseline, and its runs. */
   earlier: BaselineSystem;
-  baseline: Pick<Baseline, 'calm' | 'trial'>;
+  baseline: Pick<Baseline, 'calm' | 'trial' | 'filesBeside'>;
   combinations: Combinations;
   lab: Laboratory;
   /** Null: the runs go without it. */
@@ -38,7 +37,7 @@ const leftShare = { simulated: 1 / 2, real: 0.85 } as const;
 
 /** Returns what the start on the baseline's data has shown. */
 export async function opening(parts: OpeningParts): Promise<NonNullable<HuntedSystem['baselineData']>> {
-  const { system, earlier, baseline, combinations, lab, timeLimitMs, leftMs, say, log, count } = parts;
+  const { system, baseline, combinations, lab, timeLimitMs, leftMs, say, log, count } = parts;
   const run = (plan: RunPlan, options: SimulationOptions): Promise<Trial | null> =>
     lab.run(plan, (one) => simulatedWith(system.open(one), options));
   const builds: BothBuilds = {
@@ -51,22 +50,18 @@ export async function opening(parts: OpeningParts): Promise<NonNullable<HuntedSy
   const isLate = (): boolean =>
     lab.isOver || leftMs() < (timeLimitMs ?? 0) * leftShare[combinations.canCompare ? 'simulated' : 'real'];
   const plan = openingCalmPlan(combinations);
-  const old = baseline.calm;
-  const isSameBuild = (judged: Trial['judged']): boolean =>
-    runsTestedFiles(
-      {
-        now: { source: earlier.tested, inputs: judged && inputsOf(judged.files) },
-        baseline: { source: earlier.source, inputs: old?.inputs ?? null },
-      },
-      judged && earlier.sharedLaunch(plan),
-    );
 
   if (isLate()) return tooLate;
   log('both builds run without faults');
-  const { first, failure } = await calmPair(plan, isSameBuild(null) ? null : old, builds);
+  const { first, failure: own } = await calmPair(plan, baseline.calm, builds);
+  const files = first?.judged?.files;
+  const isSameBuild = files !== undefined && (await baseline.filesBeside({ files, plan }, null)) === 'tested';
+  // Such a baseline must not excuse what the run without faults has had.
+  const wasExcused = isSameBuild && own === null && [first, baseline.calm].some(hasTrouble);
+  const failure = wasExcused ? (await calmPair(plan, null, { ...builds, baseline: async () => null })).failure : own;
   if (!(await goesOnAfter(failure)) || first?.judged === null) return untested('this build fails without any fault');
   if (first === null || isLate()) return tooLate;
-  if (isSameBuild(first.judged)) return untested('the baseline runs files of this build');
+  if (isSameBuild) return untested('the baseline runs files of this build');
 
   const { failure: lost, ...result } = await onBaselineData(parts, builds).catch((error: unknown) => {
     if (!(error instanceof UsageError)) throw error;

@@ -1,0 +1,104 @@
+import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterEach, expect, test, vi } from 'vitest';
+import { testFolder } from '#foundation/testing';
+import { likelyCombinations } from '#harness/search';
+import { runsTestedFiles } from '#harness/search/testing';
+import { baselineSystem } from './baseline-system.ts';
+import { loadSystem } from './load-system.ts';
+
+const installed = {
+  store: 'a server',
+  'store-copy': 'a server',
+  'store-1.0': 'an older server',
+  'reads-file': 'a server that opens store.conf',
+  runtime: 'an interpreter',
+  wrapper: '#!/bin/sh\nexec runtime main.py "$@"',
+};
+/** Both checkouts have these. Those of `changed` differ, and the definitions name none of them unless a test does. */
+const equal = ['same.conf', 'same.py'];
+const changed = ['store.c', 'store', 'store.conf', 'main.py', 'pkg/server.py', 'conf.d/a.conf', 'app-1.jar'];
+
+afterEach(() => void vi.unstubAllEnvs());
+
+/** Whether the baseline is the tested build on real nodes. Both runs have recorded the same `images`. */
+async function isOneBuild(keys: readonly [string, string], compose: readonly string[] = [], images?: object) {
+  const folder = realpathSync(testFolder('ballotproof-same-build-'));
+  const write = (path: string, text: string, isProgram = false): string => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text, { mode: isProgram ? 0o755 : 0o644 });
+    return join(folder, path);
+  };
+  for (const [name, text] of Object.entries(installed)) write(`bin/${name}`, text, true);
+  symlinkSync('store', join(folder, 'bin/store-link'));
+  vi.stubEnv('PATH', join(folder, 'bin'));
+  const [tested = '', source = ''] = ['new', 'old'].map((build, at) => {
+    for (const name of [...equal, ...changed])
+      write(`${build}/${name}`, equal.includes(name) ? 'equal' : build, name === 'store');
+    write(`${build}/compose.yaml`, compose[at] ?? '');
+    const clients = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';
+    return write(`${build}/kv.yaml`, `${keys[at]?.replace('BIN', join(folder, 'bin'))}\n${clients}\n`);
+  });
+  const environment = keys[0].includes('process') ? 'process' : 'docker';
+  const combinations = likelyCombinations(await loadSystem(tested), { environment });
+  const launch = (await baselineSystem(source, tested, [])).sharedLaunch(combinations.plan(combinations.draw(1)));
+  const builds = { now: { source: tested, inputs: null, images }, baseline: { source, inputs: null, images } };
+  return runsTestedFiles(builds, launch);
+}
+
+test.each([
+  ['exec store', 'exec store', true],
+  ['exec store', 'store-link', true],
+  ['exec store', 'exec BIN/store', true],
+  ['store same.conf', 'store same.conf', true],
+  ['runtime BIN/store', 'runtime BIN/store-link', true],
+  ['runtime -m installed', 'runtime -m installed', true],
+  ['exec store', 'exec store-1.0', false],
+  ['exec store', 'exec store-copy', false],
+  ['exec store', 'exec store --sync', false],
+  ['./store', './store', false],
+  ['$PWD/store', '$PWD/store', false],
+  ['PATH=.:$PATH store', 'PATH=.:$PATH store', false],
+  ['store store.conf', 'store store.conf', false],
+  ['store --include conf.d', 'store --include conf.d', false],
+  ['reads-file', 'reads-file', false],
+  ['runtime main.py', 'runtime main.py', false],
+  ['runtime same.py', 'runtime same.py', false],
+  ['runtime -m pkg.server', 'runtime -m pkg.server', false],
+  ['runtime main:app', 'runtime main:app', false],
+  ['runtime -jar app-*.jar', 'runtime -jar app-*.jar', false],
+  ['npm start', 'npm start', false],
+  ['wrapper', 'wrapper', false],
+])('"%s" and "%s" are one build: %s', async (now, old, answer) => {
+  expect(await isOneBuild([`nodes: 1\nprocess: ${now} {port}`, `nodes: 1\nprocess: ${old} {port}`])).toBe(answer);
+});
+
+test.each([
+  ['once: cp store.conf {data}', 'once: cp store.conf {data}', false],
+  ['once: cp same.conf {data}', 'once: cp same.conf {data}', true],
+  ['prepare: POST /sync/on', 'prepare: POST /sync/off', false],
+  ['environment: { SYNC: "1" }', 'environment: { SYNC: "0" }', false],
+])('one program with "%s" and with "%s" is one build: %s', async (now, old, answer) => {
+  const keys = 'nodes: 1\nprocess: store {port} {data}';
+  expect(await isOneBuild([`${keys}\n${now}`, `${keys}\n${old}`])).toBe(answer);
+});
+
+test('two names are one image only if the runs have had the same id', async () => {
+  const keys = (tag: string, more = ''): string => `nodes: 1\nport: 80\nimage: kv:${tag}\ncommand: store ${more}`;
+  const ids = { n1: 'sha256:a' };
+  expect(await isOneBuild([keys('a'), keys('a')])).toBe(true);
+  expect(await isOneBuild([keys('a'), keys('b')])).toBe(false);
+  expect(await isOneBuild([keys('a'), keys('b')], [], ids)).toBe(true);
+  expect(await isOneBuild([keys('a'), keys('b', '--sync')], [], ids)).toBe(false);
+});
+
+test('a service with the name of a folder is another build only if it is built from that folder', async () => {
+  const keys = 'compose: compose.yaml\nport: 80';
+  const both = (now: string, old = now): Promise<boolean> =>
+    isOneBuild(
+      [keys, keys],
+      [now, old].map((line) => `services:\n  pkg:\n    ${line}\n`),
+      { pkg: 'sha256:a' },
+    );
+  expect([await both('image: kv:a', 'image: kv:b'), await both('build: pkg')]).toEqual([true, false]);
+});
