@@ -12,6 +12,18 @@ test('a memory gets the tables that it lacks, and the causes of its places the n
   });
 });
 
-test('a trigger loses the password of AUTH, and keeps the next request', () => {
-  expect(upgradeTriggers('"AUTH ann open-sesame then GET"')).toBe('"AUTH then GET"');
+test('triggers of version 1 keep their findings and races, and lose their families and the password of AUTH', () => {
+  const trigger = { family: 'partition', losesPower: false, hitsLeader: null, call: null, place: null };
+  const race = { trigger: { ...trigger, family: 'threads:held' }, context: [], racing: ['put'] };
+  const finding = { kind: 'lost', fingerprints: ['0a-network'] };
+  const sentence = 'AUTH ann open-sesame then GET';
+  const upgraded = upgradeTriggers({
+    version: 1,
+    findings: [{ ...finding, sentence, avoided: [{ trigger, context: [] }, race] }],
+  });
+  expect(upgraded).toEqual({
+    version: 2,
+    findings: [{ ...finding, sentence: 'AUTH then GET', avoided: [{ kind: 'race', racing: ['put'] }] }],
+  });
+  expect(upgradeTriggers(upgraded)).toBe(upgraded);
 });

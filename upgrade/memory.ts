@@ -32,7 +32,20 @@ function upgradeCauses(causes: Causes, hidesSecrets: boolean): Causes {
   return Object.fromEntries(counts);
 }
 
-/** The text of a file with the triggers of known bugs. The name of Redis's request `AUTH` had the password. */
-export function upgradeTriggers(text: string): string {
-  return text.replaceAll(/(?<=\bAUTH)(?: (?!then\b)[\w-]+)+/g, '');
+type FirstTriggers = Readonly<{
+  findings: readonly Readonly<{ avoided: readonly Readonly<{ racing?: readonly string[] }>[] }>[];
+}>;
+
+/**
+ * The file with the triggers of known bugs. Version 1 has only the family of each step, which says too little, so a hunt learns those
+ * steps again. There the name of Redis's request `AUTH` may have the password. @throws TypeError if it is damaged
+ */
+export function upgradeTriggers(stored: unknown): unknown {
+  if (!isObject(stored) || stored['version'] !== 1) return stored;
+  const text = JSON.stringify(stored).replaceAll(/(?<=\bAUTH)(?: (?!then\b)[\w-]+)+/g, '');
+  const findings = (JSON.parse(text) as FirstTriggers).findings.map((finding) => ({
+    ...finding,
+    avoided: finding.avoided.flatMap(({ racing }) => (racing === undefined ? [] : { kind: 'race', racing })),
+  }));
+  return { version: 2, findings };
 }

@@ -1,6 +1,6 @@
 import type { Explained } from '#harness/report';
 import { type Answers, shownAnswers } from './answers.ts';
-import { type Avoided, avoidedOf, avoidedRace, widened } from './avoidance.ts';
+import { type Avoided, avoidedOf, avoidedRace } from './avoidance.ts';
 import { liveSteps } from './fresh-plans.ts';
 import { losesData } from './milder-twins.ts';
 import { asHappened } from './without-cues.ts';
@@ -26,7 +26,5 @@ export function avoidedIn(answers: Answers, { trigger, needsDataLoss, racing }: 
   const hasWaited =
     'cue' in step || step.hitWithinMs !== undefined || (struck !== null && 'rules' in struck.step.fault);
   const place = planned === own && hasWaited ? (struck?.call?.place ?? null) : null;
-  const avoided = avoidedOf({ step, place, enough: live }, milder.failing.plan);
-  // Any power failure may lose that data, and other bugs can mostly be reached with kills.
-  return needsDataLoss === true ? widened(avoided) : avoided;
+  return avoidedOf({ step, place, enough: live }, milder.failing.plan);
 }

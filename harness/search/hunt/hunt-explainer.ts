@@ -6,7 +6,7 @@ import { removeRun } from '#harness/report';
 import type { TestRunner } from '#harness/run';
 import { readPlan, runFiles } from '#harness/stored';
 import { tellingSorts } from '#nemesis';
-import { type Avoided, avoidedOf, avoidedRace, isRace, widened } from '../explain/avoidance.ts';
+import { type Avoided, avoidedOf, avoidedText, isKin } from '../explain/avoidance.ts';
 import { type Confirmation, type ConfirmRequest, confirmFailure } from '../explain/confirm-failure.ts';
 import type { Experiments } from '../explain/experiments.ts';
 import {
@@ -72,8 +72,6 @@ const explanationsMax = 3;
 const runsOfExplanationMin = 4;
 /** One of so many runs avoids nothing, and so shows whether the known bugs are still there. */
 const checkingEvery = 8;
-/** A finding that comes in so many of so many runs is avoided more widely. */
-const frequent = { times: 3, runs: 6 } as const;
 
 /** Explains the findings of a simulated hunt, and tells the later runs which steps to avoid. */
 export class HuntExplainer implements Disposable {
@@ -83,7 +81,6 @@ export class HuntExplainer implements Disposable {
   readonly #avoided = new Map<string, Readonly<{ sentence: string; avoided: readonly Avoided[] }>>();
   readonly #guessed: Readonly<{ sentence: string; avoided: Avoided }>[] = [];
   readonly #ofEarlierBaselines: readonly KnownTrigger[];
-  readonly #returnsWithHolds = new Map<Finding, number>();
   readonly #tries = new Map<Finding, number>();
   /** The experiments that were made to confirm a failure, by the directory of its run. */
   readonly #begun = new Map<string, Experiments>();
@@ -122,6 +119,15 @@ export class HuntExplainer implements Disposable {
     return [...explained, ...new Set(this.#guessed.map(({ sentence }) => sentence))];
   }
 
+  /** What those runs leave out, in words. */
+  get avoidedSteps(): readonly string[] {
+    return [...new Set(this.#allAvoided.map(avoidedText))];
+  }
+
+  get #allAvoided(): readonly Avoided[] {
+    return [...this.#avoided.values(), ...this.#guessed].flatMap((finding) => finding.avoided);
+  }
+
   /** Takes the triggers that the other parts of the hunt have learned. */
   adopt(triggers: readonly KnownTrigger[]): void {
     for (const { kind, sentence, avoided } of triggers.filter((trigger) => trigger.avoided.length > 0)) {
@@ -133,7 +139,7 @@ export class HuntExplainer implements Disposable {
 
   /** Call it when the run is drawn, so that it does not depend on when other runs end. */
   avoiding({ avoided: _earlier, ...one }: Combination): Combination {
-    const avoided = [...this.#avoided.values(), ...this.#guessed].flatMap((finding) => finding.avoided);
+    const avoided = this.#allAvoided;
     return avoided.length === 0 || ++this.#drawn % checkingEvery === 0 ? one : { ...one, avoided };
   }
 
@@ -186,9 +192,8 @@ export class HuntExplainer implements Disposable {
         finding.violation = await this.#parts.withOldWindow(finding.violation, failure);
       if (isOld && goesOn) this.#remember(finding, this.#avoided.get(violation.kind)?.avoided ?? []);
       const hasLearned = this.#avoided.get(finding.violation.kind)?.avoided.length !== before;
-      if (hasReturned && (!hasLearned || !isNew(violation))) this.#widen(finding, run);
-      if (hasReturned && !hasLearned && run.hasHolds === true) this.#widenRace(finding);
-      if (isOld && finding.runs.length > 1 && !isAffordable && !this.#avoided.has(violation.kind))
+      const isUnexplained = isOld && finding.runs.length > 1 && !isAffordable && !this.#avoided.has(violation.kind);
+      if (goesOn && (isUnexplained || (hasReturned && !hasLearned)))
         await this.#avoidLastStep(run.directory, violation, finding);
     }
   }
@@ -226,16 +231,18 @@ export class HuntExplainer implements Disposable {
     if (earlier !== undefined && !this.#avoided.has(kind)) this.#avoid(finding, earlier.avoided, true);
   }
 
-  /** For an old finding that keeps coming, when there is no time for experiments. The memory does not keep this guess. */
+  /** For a finding that keeps coming, when experiments have no time or tell nothing new. The memory does not keep this guess. */
   async #avoidLastStep(directory: string, violation: Violation, finding: Finding): Promise<void> {
     const found = await failedRun(this.#failingRun(directory), violation);
     const enough = liveSteps(lastEpisodes(found.plan, likelySteps(guesses(courseOf(found))[0]), 0));
     const step = enough.at(-1);
-    if (step !== undefined)
-      this.#guessed.push({
-        sentence: finding.violation.sentence,
-        avoided: avoidedOf({ step, place: null, enough }, found.plan),
-      });
+    if (step === undefined) return;
+    const own = avoidedOf({ step, place: null, enough }, found.plan);
+    const shown = this.#avoided.get(finding.violation.kind)?.avoided;
+    // If a trigger is known, this step only counts as another form of it, such as another partition.
+    const kin = shown?.filter((one) => one.kind === 'steps').find(({ trigger }) => isKin(trigger, own.trigger));
+    if (shown !== undefined && kin === undefined) return;
+    this.#guessed.push({ sentence: finding.violation.sentence, avoided: { ...(kin ?? own), trigger: own.trigger } });
   }
 
   async #explain(
@@ -310,22 +317,6 @@ export class HuntExplainer implements Disposable {
       this.#avoid(owner, [avoided], goesOn);
   }
 
-  #widen(finding: Finding, { number }: HuntedPlan): void {
-    const recent = finding.runs.filter((run) => run > number - frequent.runs);
-    const { avoided = [] } = this.#avoided.get(finding.violation.kind) ?? {};
-    // Each return of an old finding costs experiments, and they tell nothing new.
-    if (recent.length >= frequent.times || !isNew(finding.violation))
-      this.#avoid(finding, avoided.filter((one) => !isRace(one)).map(widened), true);
-  }
-
-  /** Runs without holds find no other race either, so even an old race has to come back several times. */
-  #widenRace(finding: Finding): void {
-    const returns = (this.#returnsWithHolds.get(finding) ?? 0) + 1;
-    this.#returnsWithHolds.set(finding, returns);
-    const { racing } = finding.explanations.find((one) => one.racing) ?? {};
-    if (racing !== undefined && returns >= frequent.times) this.#avoid(finding, [widened(avoidedRace(racing))], true);
-  }
-
   #avoid(finding: Finding, more: readonly Avoided[], goesOn: boolean): void {
     const { say } = this.#parts;
     const { kind, sentence } = finding.violation;
@@ -343,7 +334,8 @@ export class HuntExplainer implements Disposable {
   #remember({ violation, explanations }: Finding, ofKind: readonly Avoided[]): void {
     // A later hunt that knows this finding must still look for other races with the same violation.
     const avoided = ofKind.filter(
-      (one) => !isRace(one) || explanations.some(({ racing }) => racing && isDeepStrictEqual(racing, one.racing)),
+      (one) =>
+        one.kind !== 'race' || explanations.some(({ racing }) => racing && isDeepStrictEqual(racing, one.racing)),
     );
     const { system, memory, baselineName } = this.#parts;
     const { kind, sentence, standing } = violation;

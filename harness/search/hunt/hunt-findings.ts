@@ -3,7 +3,7 @@
 import type { Change } from '#harness/coverage';
 import type { PlannedTest, RunPlan, TestedSystem } from '#harness/plan';
 import { readPlan, runFiles } from '#harness/stored';
-import { isRace } from '../explain/avoidance.ts';
+import { avoiding } from '../explain/avoidance.ts';
 import type { Confirmation, ConfirmRequest } from '../explain/confirm-failure.ts';
 import { mutedNames } from '../lab/edit-plan.ts';
 import { Laboratory } from '../lab/laboratory.ts';
@@ -15,6 +15,7 @@ import { hasTrigger } from '../triage/known-findings.ts';
 import { OldTime } from '../triage/old-time.ts';
 import { isNew } from '../triage/suspect.ts';
 import { Triage, type TriagedRun } from '../triage/triage.ts';
+import { FaultShares } from './fault-shares.ts';
 import { type ExplainerParts, HuntExplainer } from './hunt-explainer.ts';
 import type { HuntLog } from './hunt-log.ts';
 import type { HuntContext } from './hunt-system.ts';
@@ -43,6 +44,7 @@ export class HuntFindings implements Disposable {
   readonly #oldTrouble: OldTrouble | null;
   readonly #oldTime: OldTime;
   readonly #time: Readonly<Record<'usual' | 'added', TimeForRuns>>;
+  readonly #shares = { usual: new FaultShares(), added: new FaultShares() };
   /** Null: every violation is new. */
   readonly #triage: Triage | null;
   readonly #explainer: HuntExplainer | null;
@@ -110,21 +112,26 @@ export class HuntFindings implements Disposable {
     return !needsExperiments || leftMs() > this.#time[isAdded ? 'added' : 'usual'].reserveMs(record.proofs.owesTurn);
   }
 
-  get avoidance(): Pick<HuntedSystem, 'avoided' | 'avoidingRuns'> {
-    const avoided = this.#explainer?.avoidedFindings ?? [];
-    return avoided.length === 0 ? {} : { avoided, avoidingRuns: this.#avoidingRuns.size };
+  get avoidance(): Pick<HuntedSystem, 'avoided' | 'avoidedSteps' | 'avoidingRuns'> {
+    const { avoidedFindings: avoided = [], avoidedSteps = [] } = this.#explainer ?? {};
+    return avoided.length === 0 ? {} : { avoided, avoidedSteps, avoidingRuns: this.#avoidingRuns.size };
   }
 
-  /** A usual run avoids nothing if it would leave out a fault that still has to take effect. */
+  /** A run avoids nothing if a kind of fault would lose its share, or if it would leave out a fault that still has to take effect. */
   avoiding(one: Combination): Combination {
     const { combinations, record } = this.#parts;
+    const isAdded = one.isAdded === true;
     // What only added runs have met must not take a failure away from the usual ones.
-    if (this.#isLikePlainHunt && one.isAdded !== true) return one;
-    const careful = this.#explainer?.avoiding(one) ?? one;
-    const { avoided, ...whole } = careful;
-    const owed = one.isAdded === true ? [] : record.owedFaults;
-    if (avoided === undefined || owed.length === 0 || combinations.refusal(careful) !== null) return careful;
-    return mutedNames(combinations.plan(careful)).some((name) => owed.includes(name)) ? whole : careful;
+    if (this.#explainer === null || this.avoidance.avoided === undefined || (this.#isLikePlainHunt && !isAdded))
+      return one;
+    const careful = this.#explainer.avoiding(one);
+    const { avoided = [], ...whole } = careful;
+    if (combinations.refusal(whole) !== null) return careful;
+    const drawn = combinations.plan(whole);
+    const muted = avoiding(drawn, avoided);
+    const isOwed = !isAdded && mutedNames(muted).some((name) => record.owedFaults.includes(name));
+    const isAllowed = this.#shares[isAdded ? 'added' : 'usual'].allows(drawn, isOwed ? drawn : muted);
+    return isAllowed && !isOwed ? careful : whole;
   }
 
   /** Takes the triggers that the other parts of the hunt have learned. */
@@ -192,10 +199,13 @@ export class HuntFindings implements Disposable {
     const { continues = false, expects, record } = this.#parts;
     const { races = 'none' } = this.#parts.combinations.fixed;
     const isForRaces = races !== 'none' || (run.hasHolds ?? run.one.holdsThreads) === true;
-    const avoidsRace = isForRaces && run.one.avoided?.some(isRace) === true;
+    const avoidsRace = isForRaces && run.one.avoided?.some(({ kind }) => kind === 'race') === true;
     if (avoidsRace || (run.muted ?? []).length > 0) this.#avoidingRuns.add(run.number);
+    // No further run can decide a finding if the baseline is the tested build.
     const ends = ({ violation }: Finding): boolean =>
-      isNew(violation) || (expects !== undefined && violation.standing?.knownAs === expects);
+      isNew(violation) ||
+      violation.standing?.reasonId === 'sameFiles' ||
+      (expects !== undefined && violation.standing?.knownAs === expects);
     if (!continues && findings.some(ends)) this.#last ??= { run, findings };
     // Once the hunt has its answer, the time belongs to the explanation of that.
     else if (this.goesOn || this.#hasFinished) await this.#explainer?.explain(run, findings, true);

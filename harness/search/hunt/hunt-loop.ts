@@ -1,10 +1,8 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { RunPlan } from '#harness/plan';
 import { pointLatest } from '#harness/stored';
 import { policy } from '#nemesis';
 import { AimedDraws } from './draws/aimed-draws.ts';
 import { linkDelayMs } from './draws/dense-draws.ts';
-import { FailingSettings } from './draws/failing-settings.ts';
 import { HuntDraws } from './draws/hunt-draws.ts';
 import { isTurn } from './draws/is-turn.ts';
 import { isShownByNode, UsableValues } from './draws/varied-clients.ts';
@@ -21,7 +19,6 @@ export class HuntLoop {
   readonly #draws: HuntDraws;
   readonly #aimed: AimedDraws;
   readonly #runs: HuntRuns;
-  readonly #failing: FailingSettings;
   /** Null: there is no baseline or no time limit, or the nodes are real. */
   readonly #overlong: OverlongRuns | null;
   readonly #values: UsableValues;
@@ -39,7 +36,6 @@ export class HuntLoop {
     this.#draws = new HuntDraws(combinations, { sizes, memory, list, untriedFaults: () => record.wantedFaults, say });
     this.#aimed = new AimedDraws(combinations, parts.learning.change, parts);
     this.#runs = new HuntRuns(system, lab, { runner, store, deadline, coverage });
-    this.#failing = new FailingSettings(combinations.settings);
     const { baseline } = parts.findings;
     const { timeLimitMs, isSimulated } = parts;
     const isOver = (): boolean => lab.isOver;
@@ -106,14 +102,11 @@ export class HuntLoop {
   }
 
   #completed(drawn: Combination): Combination {
-    const { combinations, findings, ofEachRun } = this.#parts;
+    const { findings, ofEachRun } = this.#parts;
     const isSlowed = this.#overlong?.hasSeenOne === true && drawn.linkDelayMs !== undefined;
     const links = isSlowed && { linkDelayMs: linkDelayMs(drawn.intervalMs, Math.max(...policy.clients.linkDelays)) };
     const one = { ...this.#draws.races.withoutRefused(drawn), ...ofEachRun, ...this.#sparing, ...links };
-    const other = { ...one, set: this.#failing.avoided(one) };
-    // With another setting, the system may not have to survive the same faults.
-    const chosen = isDeepStrictEqual(combinations.faults(other), combinations.faults(one)) ? other : one;
-    return this.#values.withoutRefused(findings.avoiding(chosen));
+    return this.#values.withoutRefused(findings.avoiding(one));
   }
 
   /** Null: the hunt is over. */
@@ -207,7 +200,6 @@ export class HuntLoop {
     this.#overlong?.learn(ended);
     if (ended.one.sort !== 'costs') this.#aimed.count(ended.one);
     if (ended.one.isAdded === true) return statistics;
-    this.#failing.learn(ended.one, ended.verdict);
     this.#draws.races.learn(ended);
     if (ended.hasSabotaged === true) this.#sparing = { sparesCheck: true };
     const isDrawn = ended.one.cases === undefined || !this.#parts.isSimulated;

@@ -19,14 +19,14 @@ export const knownTriggerSchema: z.ZodMiniType<KnownTrigger> = z.object({
   fingerprints: z.array(z.string()),
   avoided: z.array(avoidedSchema),
 });
-const fileSchema = z.object({ version: z.literal(1), findings: z.array(knownTriggerSchema) });
+const fileSchema = z.object({ version: z.literal(2), findings: z.array(knownTriggerSchema) });
 
 const keptMax = 100;
 
 /** The triggers that earlier hunts of a system have left in a folder of memory. A damaged file has none. */
 export function readKnownTriggers(folder: string, system: string): readonly KnownTrigger[] {
-  const text = upgradeTriggers(fileTextOrNull(knownTriggersPath(folder, system)) ?? '');
-  return fileSchema.safeParse(jsonOrNull(text)).data?.findings ?? [];
+  const stored = jsonOrNull(fileTextOrNull(knownTriggersPath(folder, system)) ?? '');
+  return fileSchema.safeParse(orElse(() => upgradeTriggers(stored), null)).data?.findings ?? [];
 }
 
 /** The fingerprints of those `known` bugs whose triggers a hunt avoids from its start. `folder` null: it starts afresh. */
@@ -48,7 +48,7 @@ export function keepKnownTrigger(folder: string, system: string, trigger: KnownT
     makeFolder(folder);
     writeFileSync(
       `${path}.${process.pid}`,
-      JSON.stringify({ version: 1, findings: [...others, trigger].slice(-keptMax) }),
+      JSON.stringify({ version: 2, findings: [...others, trigger].slice(-keptMax) }),
     );
     renameSync(`${path}.${process.pid}`, path);
   }, undefined);

@@ -137,6 +137,8 @@ export type HuntedSystem = Readonly<{
   failures: readonly ReportedFailure[];
   /** The sentences of the findings whose triggers most runs have avoided. Absent: none. */
   avoided?: readonly string[];
+  /** What those runs have left out, such as `partition:isolate of the leader`. */
+  avoidedSteps?: readonly string[];
   /** The number of runs that have left out a step for that (default: 0). */
   avoidingRuns?: number;
   /** The first run of each reason for `unknown`. */

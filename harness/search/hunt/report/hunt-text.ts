@@ -13,6 +13,7 @@ import { propertyLines } from '../runs/hunted-properties.ts';
 import { stopLines, triedLines } from '../runs/tried.ts';
 import { changeAnswer } from './change-answer.ts';
 import type { HuntedSystem, ReportedFailure, WorkerCounts } from './hunt-report.ts';
+import { listed } from './listed.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
 
 const lostShownMax = 10;
@@ -146,12 +147,12 @@ export function raceLines({ runsWithHolds, runs }: HuntedSystem): readonly strin
   return [`Races: ${runsWithHolds} of ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} delayed threads.`];
 }
 
-export function avoidedLines({ avoided = [], avoidingRuns = 0, runs }: HuntedSystem): readonly string[] {
+export function avoidedLines(hunted: HuntedSystem): readonly string[] {
+  const { avoided = [], avoidedSteps = [], avoidingRuns = 0, runs } = hunted;
   if (avoidingRuns === 0) return [];
   const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
-  return [
-    `${avoidingRuns} of ${total} left out steps that look like the triggers of ${counted(avoided.length, 'finding')}.`,
-  ];
+  const steps = avoidedSteps.length === 0 ? '' : `: ${listed(avoidedSteps)}`;
+  return [`${avoidingRuns} of ${total} left out the triggers of ${counted(avoided.length, 'finding')}${steps}.`];
 }
 
 export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedSystem): string {
