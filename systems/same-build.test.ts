@@ -22,7 +22,7 @@ const changed = ['store.c', 'store', 'store.conf', 'main.py', 'pkg/server.py', '
 afterEach(() => void vi.unstubAllEnvs());
 
 /** Whether the baseline is the tested build on real nodes. Both runs have recorded the same `images`. */
-async function isOneBuild(keys: readonly [string, string], compose: readonly string[] = [], images?: object) {
+async function isOneBuild(keys: readonly [string, string], images?: object) {
   const folder = realpathSync(testFolder('ballotproof-same-build-'));
   const write = (path: string, text: string, isProgram = false): string => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -35,7 +35,6 @@ async function isOneBuild(keys: readonly [string, string], compose: readonly str
   const [tested = '', source = ''] = ['new', 'old'].map((build, at) => {
     for (const name of [...equal, ...changed])
       write(`${build}/${name}`, equal.includes(name) ? 'equal' : build, name === 'store');
-    write(`${build}/compose.yaml`, compose[at] ?? '');
     const clients = 'register: { read: "GET /{key}", write: "PUT /{key} {value}" }';
     return write(`${build}/kv.yaml`, `${keys[at]?.replace('BIN', join(folder, 'bin'))}\n${clients}\n`);
   });
@@ -88,17 +87,6 @@ test('two names are one image only if the runs have had the same id', async () =
   const ids = { n1: 'sha256:a' };
   expect(await isOneBuild([keys('a'), keys('a')])).toBe(true);
   expect(await isOneBuild([keys('a'), keys('b')])).toBe(false);
-  expect(await isOneBuild([keys('a'), keys('b')], [], ids)).toBe(true);
-  expect(await isOneBuild([keys('a'), keys('b', '--sync')], [], ids)).toBe(false);
-});
-
-test('a service with the name of a folder is another build only if it is built from that folder', async () => {
-  const keys = 'compose: compose.yaml\nport: 80';
-  const both = (now: string, old = now): Promise<boolean> =>
-    isOneBuild(
-      [keys, keys],
-      [now, old].map((line) => `services:\n  pkg:\n    ${line}\n`),
-      { pkg: 'sha256:a' },
-    );
-  expect([await both('image: kv:a', 'image: kv:b'), await both('build: pkg')]).toEqual([true, false]);
+  expect(await isOneBuild([keys('a'), keys('b')], ids)).toBe(true);
+  expect(await isOneBuild([keys('a'), keys('b', '--sync')], ids)).toBe(false);
 });

@@ -152,7 +152,7 @@ export function avoidedLines(hunted: HuntedSystem): readonly string[] {
   if (avoidingRuns === 0) return [];
   const total = counted(runs.valid + runs.unknown + runs.invalid, 'run');
   const steps = avoidedSteps.length === 0 ? '' : `: ${listed(avoidedSteps)}`;
-  return [`${avoidingRuns} of ${total} left out the triggers of ${counted(avoided.length, 'finding')}${steps}.`];
+  return [`${avoidingRuns} of ${total} left out steps that trigger ${counted(avoided.length, 'finding')}${steps}.`];
 }
 
 export function runsLine({ runs, firstSeed, durationMs, isInterrupted }: HuntedSystem): string {
