@@ -2,11 +2,8 @@ import { type AddedFacts, purposeWords } from '#harness/judge';
 import type { SystemTable } from '#interfaces';
 import { faultWords } from './page/fault-words.ts';
 
-/** With more added faults, equal ones share a row. */
-const singleRowsMax = 12;
-
-/** The faults that a run has added to its schedule. Null: there are none. */
-export function addedTable(added: readonly AddedFacts[]): SystemTable | null {
+/** The faults that a run has added to its schedule. With more than `singleRowsMax`, equal ones share a row. Null: there are none. */
+export function addedTable(added: readonly AddedFacts[], singleRowsMax = 12): SystemTable | null {
   if (added.length === 0) return null;
   const words = (one: AddedFacts): string => `${faultWords(one)}${one.error === undefined ? '' : ` (${one.error})`}`;
   const keyOf = (one: AddedFacts, at: number): string | number =>

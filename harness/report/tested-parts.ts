@@ -1,7 +1,7 @@
 /** The parts of a run's answer that say what its verdict rests on. */
 
 import type { AnswerPart } from '#foundation';
-import { type Judgement, keptPromises } from '#harness/judge';
+import { type Judgement, keptPromises, purposeWords } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { runTitle } from './summary.ts';
 
@@ -13,7 +13,7 @@ export function testedPart(judgement: Judgement): AnswerPart {
   const { verdict, facts, evidence, plan, account } = judgement;
   const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
   const names = [...effectiveFaults(judgement)].map(([name, count]) => `${count} ${name}`).join(', ');
-  const faults = `Faults that took effect: ${effective.length} of ${facts.windows.length}${names && ` (${names})`}.`;
+  const faults = `Faults that took effect: ${effective.length} of ${facts.windows.length}${names && ` (${names})`}.${addedText(facts)}`;
   const promises = verdict === 'valid' ? keptPromises(account) : [];
   const items = [
     runTitle(judgement),
@@ -25,6 +25,15 @@ export function testedPart(judgement: Judgement): AnswerPart {
     ...(promises.length === 0 ? [] : [`Promises: ${promises.join('; ')}.`]),
   ];
   return { label: 'Tested', items, itemsMin: verdict === 'valid' ? items.length - Math.min(1, promises.length) : 1 };
+}
+
+/** Such as ` The run added 3 pause to test recovery.` A scene and a script tell of their own faults. */
+function addedText({ addedFaults }: Judgement['facts']): string {
+  const own = addedFaults.filter(({ purpose }) => purpose !== 'scene' && purpose !== 'script');
+  const groups = Map.groupBy(own, ({ name, purpose }) => `${name} ${purposeWords[purpose]}`);
+  return groups.size === 0
+    ? ''
+    : ` The run added ${[...groups].map(([words, all]) => `${all.length} ${words}`).join(', ')}.`;
 }
 
 /** How often each fault took effect, by its name in `--nemesis`. */

@@ -6,7 +6,7 @@ import { readJson } from '#foundation';
 /** A line of a node's log about a disturbance. */
 export type Note = Readonly<{ node: string; atMs: number; text: string }>;
 
-/** A fault window of `results.json`. */
+/** A fault window of `results.json`, or a fault that the run has added. */
 export type RecordedFault = Readonly<{
   kind: string;
   names: readonly string[];
@@ -26,7 +26,12 @@ const windowSchema = z.object({
   startMs: z.number(),
   endMs: z.number(),
 });
-const resultsSchema = z.object({ facts: z.object({ windows: z.array(windowSchema) }) });
+const addedSchema = windowSchema
+  .omit({ names: true, startMs: true })
+  .transform((fault) => ({ ...fault, names: [], startMs: fault.injectedMs }));
+const resultsSchema = z.object({
+  facts: z.object({ windows: z.array(windowSchema), addedFaults: z.array(addedSchema).default([]) }),
+});
 const timesSchema = z.object({ marks: z.array(z.tuple([z.number(), z.number().nullable()])) });
 const eventSchema = z.object({ timeNs: z.number() });
 
@@ -51,9 +56,12 @@ export function checkRecords(folder: string): Readonly<{ noteCount: number; lack
   const runs = globSync('**/results.json', { cwd: folder }).map((file) => join(folder, dirname(file)));
   const checked = runs.map((run) => {
     const notes = notesIn(run);
-    const { windows } = resultsSchema.parse(readJson(join(run, 'results.json'))).facts;
+    const { windows, addedFaults } = resultsSchema.parse(readJson(join(run, 'results.json'))).facts;
     const page = existsSync(join(run, 'report.html')) ? readFileSync(join(run, 'report.html'), 'utf8') : '';
-    return { notes, lacks: unrecorded(notes, windows, page).map((lack) => `${basename(run)}: ${lack}`) };
+    return {
+      notes,
+      lacks: unrecorded(notes, [...windows, ...addedFaults], page).map((lack) => `${basename(run)}: ${lack}`),
+    };
   });
   return { noteCount: checked.flatMap(({ notes }) => notes).length, lacks: checked.flatMap(({ lacks }) => lacks) };
 }

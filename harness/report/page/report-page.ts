@@ -104,7 +104,7 @@ export function reportPage(parts: ReportPageParts): string {
     markup`<h2>The run over time</h2>`,
     chart(data, logs, parts.costs ?? null),
     tableSection('Fault windows', windowRows(judgement)),
-    systemTable(addedTable(facts.addedFaults)),
+    systemTable(addedTable(facts.addedFaults, Number.POSITIVE_INFINITY)),
     facts.windows.length > 0 && systemTable(coverageTable(facts.coverage)),
     listSection('Evidence', evidence),
     facts.simulation !== undefined && listSection('Simulation', simulationSentences(facts.simulation)),
