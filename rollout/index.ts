@@ -23,9 +23,10 @@ export {
 export { withChangedHosts } from './certify/changed-hosts.ts';
 export { commandText } from './certify/command-text.ts';
 export { definitionTests } from './certify/definition-tests.ts';
-export { plainProofs } from './certify/proofs.ts';
+export { longerTests, plainProofs } from './certify/proofs.ts';
 export { refuseImpossibleToday } from './certify/refuse-impossible-today.ts';
 export { resultOfTest } from './certify/result-of-test.ts';
+export { type RunAccount, runAccountOf, summedRuns } from './certify/summed-runs.ts';
 export { type Tested, type TestSource, type TestsRequest } from './certify/test-source.ts';
 export { complaintOf } from './certify/trial-outcome.ts';
 export { builtInHabits } from './measure/crash-figures.ts';

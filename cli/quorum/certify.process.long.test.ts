@@ -66,7 +66,7 @@ test('a machine without namespaces tests on real nodes, and stays out of a privi
   );
   expect([exitCode, stderr]).toEqual([2, expect.not.stringContaining('container')]);
   expect(unwrapped(stdout)).toMatch(
-    /^NOT ENOUGH EVIDENCE: .*No drawn scenes were played.*cannot simulate.*did not run at all: the unsafe 3\/1\/2/s,
+    /^NOT ENOUGH EVIDENCE: .*Not tested: .*the control with the unsafe 3\/1\/2.*drawn scenes \(this machine cannot simulate/s,
   );
 });
 

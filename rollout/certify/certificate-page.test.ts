@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { accountOf, limit, noEvidence } from '#harness/judge';
 import type { QuorumSystem } from '#quorums';
 import { comparison, usualCircumstances } from '#quorums/report';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
 import { unlabelledBars } from '../../harness/report/page/testing/unlabelled-bars.ts';
 import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
-import { untestedRules } from '../rules/staged-rules.ts';
 import { type AnswerTimeFacts, answerTime } from './answer-time.ts';
 import type { Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
@@ -54,6 +54,7 @@ const certificate: Certificate = {
   change: null,
   nodes: '',
   changeOver: '',
+  account: { tested: [], missing: [] },
   notCovered: [],
 };
 
@@ -75,16 +76,40 @@ function answerTimeRows(measured: Certificate['measured']): readonly (readonly s
   return rows.map((row) => Array.from(row.matchAll(/<td>(.*?)<\/td>/g), ([, cell = '']) => cell));
 }
 
-test('the answer fits one screen and names the untested rules, which the page lists one by one', () => {
-  const rules = untestedRules('no scene was staged');
-  const trials = [{ what: 'kills', command: '', verdict: 'valid', sentence: '' }] as const;
-  const tested = { ...certificate, rules, trials, contestedPicks: { counts: null, sentence: picksSentence(null) } };
-  const answer = { verdict: 'valid', words: 'NO OBJECTION FOUND', reason: 'all tests passed. It took long' } as const;
-  const text = certifiedText({ certificate: tested, answer, page: '/a/certificate.html' });
+const limits = Array.from({ length: 30 }, (_, at) => limit(`limit ${at}`, `reason ${at}`));
+const account = accountOf({
+  wanted: [{ subject: 'promise:right answers', isRequired: false, why: '' }, ...limits],
+  evidence: {
+    ...noEvidence,
+    shown: { 'promise:right answers': 2 },
+    stakes: { 'promise:right answers': { count: 70, unit: 'operation' } },
+  },
+});
+const green = { verdict: 'valid', words: 'NO OBJECTION FOUND', reason: 'all tests passed. It took long' } as const;
+const kept = '1 of 1 promise was tested and held: right answers (70 operations).';
+
+test('a full screen gives up the details of the tests for the first limits, and the page has the whole account', () => {
+  const tested = { ...certificate, account, mixedScenes: 'Many scenes.' };
+  const text = certifiedText({ certificate: tested, answer: green, page: '/a/certificate.html' });
   expectOneScreen(text);
-  expect(text).toMatch(/^NO OBJECTION FOUND: all tests passed\.\nIt took long\.\n\nRules: +Scenes have tested 0 of/);
-  expect(text).toMatch(/Rules not tested: [^]*^Votes: +No contested pick[^]*^Page: /m);
-  expect(certificatePage(tested, answer).match(/not tested:<\/strong>/g)).toHaveLength(rules.length);
+  expect(text).toMatch(/^NO OBJECTION FOUND: all tests passed\.\nIt took long\.\n\nNot tested: limit 0 \(reason 0\)/);
+  expect(text).toMatch(/limit 18 \(reason 18\)\. \(and 11 more\)\n\nPage: /);
+  const page = certificatePage(tested, green);
+  expect([page.includes(kept), page.match(/limit \d+ \(reason/g)?.length]).toEqual([true, limits.length]);
+});
+
+test('the screen has the kept promises, and does not repeat the reason of its answer', () => {
+  const tested = { ...certificate, account: { ...account, missing: account.missing.slice(0, 2) } };
+  const answer = { verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason: 'reason 0' } as const;
+  expect(certifiedText({ certificate: tested, answer, page: 'page' })).toContain(
+    `Not tested: limit 1 (reason 1).\nTested:     ${kept}`,
+  );
+});
+
+test('an objection claims no kept promise', () => {
+  const [tested, answer] = [{ ...certificate, account }, { ...green, verdict: 'invalid' } as const];
+  expect(certifiedText({ certificate: tested, answer, page: 'page' })).not.toMatch(/tested/i);
+  expect(certificatePage(tested, answer)).not.toContain(kept);
 });
 
 test('a finding of the software follows the answer with its command, on the screen and on the page', () => {
@@ -155,7 +180,7 @@ test('each rule has its count, or the reason why it was not tested', () => {
     { id: 'b', words: 'Another.', scenes: {}, notTested: 'no fast rounds', applies: true },
   ];
   const page = certificatePage({ ...certificate, rules }, { verdict: 'valid', words: '', reason: '' });
-  expect(page).toMatch(/1 of the 2 rules.*One rule.*7 in the simulator.*Another.*not tested.*no fast rounds/s);
+  expect(page).toMatch(/1 of the 2 rules.*One rule.*7 in the simulator.*Another.*none:.*no fast rounds/s);
 });
 
 test('every bar of the comparison has a label', () => {

@@ -11,14 +11,15 @@ import {
 } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { zonesText } from '#quorums/report';
-import { stagedText, testedRulesSentence, weakRulesSentences } from '../rules/rules-text.ts';
+import { stagedText, testedRulesSentence } from '../rules/rules-text.ts';
+import { accountParts } from './account-parts.ts';
 import { type AnswerTime, inMs } from './answer-time.ts';
 import type { Answer, Certificate } from './certificate.ts';
 import { convictingSceneSection } from './convicting-scene.ts';
 import { crashesTable } from './crashes-text.ts';
 import { failedRulesSection } from './failed-rules.ts';
 import { failuresSection, softwareFindingsSection } from './failure-parts.ts';
-import { failuresIn, isLesserFailure } from './failures.ts';
+import { failuresIn } from './failures.ts';
 import { gainsAndLosses } from './gains-and-losses.ts';
 import { gainsSvg } from './gains-svg.ts';
 import { runbookSection } from './runbook/runbook-text.ts';
@@ -29,7 +30,7 @@ const rareFraction = 0.05;
 
 /** The self-contained page to attach to a change request. */
 export function certificatePage(certificate: Certificate, { verdict, words, reason }: Answer): string {
-  const { candidate, today, startedAt, nodes, trials, controls, changeOver, notCovered, command } = certificate;
+  const { candidate, today, startedAt, nodes, trials, controls, changeOver, command } = certificate;
   const { proof, counterexample, contestedPicks, crashes, addedSettings } = certificate;
   const [failed] = failuresIn(trials);
   return htmlPage(
@@ -37,7 +38,6 @@ export function certificatePage(certificate: Certificate, { verdict, words, reas
     markup`<header class="verdict ${verdict}"><h1><strong>${words}:</strong> ${withShortNames(reason)}.</h1>
 ${crashes.loss === null || counterexample.length > 0 ? '' : markup`<p><strong>${crashes.loss}</strong></p>`}
 ${contestedPicks === null ? '' : markup`<p>${contestedPicks.sentence}</p>`}
-${certificate.unplayedScenes !== undefined && markup`<p>${certificate.unplayedScenes}</p>`}
 <p class="faint">Change of the quorums from ${today} to ${candidate}, examined on ${startedAt.slice(0, 10)}</p></header>
 ${counterexample.length === 0 ? '' : markup`<h2>Counterexample</h2>${preformatted(counterexample)}`}
 ${failuresSection(certificate)}
@@ -47,7 +47,7 @@ ${failed === undefined ? '' : markup`<h2>Reproduce the violation</h2><p class="c
 ${runbookSection(certificate.change)}
 ${softwareFindingsSection(certificate)}
 ${comparisonSection(certificate)}
-${missingSection(certificate)}
+${accountSections(certificate, verdict)}
 ${rulesSection(certificate)}
 ${zonesSection(certificate)}
 <h2>Making the change</h2>
@@ -64,8 +64,6 @@ ${table([['Test', 'Result', '', 'Run'], ...trials.map(({ what, verdict: result, 
 ${tightEvents(certificate)}
 ${huntSection(certificate)}
 ${controlsSection(certificate)}
-<h2>Not covered</h2>
-${htmlList(notCovered)}
 <h2>Reproduce the tests</h2>
 <p class="command"><code>${command}</code></p>
 ${list([...trials, ...controls].map((one) => one.command))}`,
@@ -118,11 +116,12 @@ function pathNotes(
   ];
 }
 
-function missingSection({ missing, trials }: Certificate): Content {
-  // The answer has the first one, unless it tells of a crash.
-  if (missing.length < (trials.some(isLesserFailure) ? 1 : 2)) return null;
-  return markup`<h2>Missing evidence</h2>
-${htmlList(missing.map((sentence) => `${sentence}.`))}`;
+/** A failure may have broken a promise that other runs have kept. */
+function accountSections({ account }: Certificate, verdict: Answer['verdict']): Content {
+  const { tested, untested } = accountParts(account, '');
+  return (verdict === 'invalid' ? [untested] : [tested, untested]).map(
+    ({ label, items }) => items.length > 0 && markup`<h2>${label}</h2>${htmlList(items)}`,
+  );
 }
 
 function rulesSection({ rules }: Certificate): Content {
@@ -130,11 +129,11 @@ function rulesSection({ rules }: Certificate): Content {
   const rows = rules.map((rule) =>
     htmlRow([
       rule.words,
-      rule.notTested === null ? stagedText(rule) : markup`<strong>not tested:</strong> ${rule.notTested}`,
+      rule.notTested === null ? stagedText(rule) : markup`<strong>none:</strong> ${rule.notTested}`,
     ]),
   );
   return markup`<h2>Which rules of Paxos were tested?</h2>
-<p>${testedRulesSentence(rules)} ${weakRulesSentences(rules).join(' ')} A scene counts if the situation of the rule was seen on your nodes, and a successful read followed.</p>
+<p>${testedRulesSentence(rules)} A scene counts if the situation of the rule was seen on your nodes, and a successful read followed.</p>
 <div class="scroll">${htmlTable(['Rule', 'Scenes'], rows)}</div>`;
 }
 

@@ -20,7 +20,8 @@ const good = {
 type Tests = Omit<Parameters<typeof answerOf>[0], 'proofs'> & Readonly<{ controls: readonly Control[] }>;
 
 function answerTo(tests: Tests, lost: string | null): Answer {
-  return answerOf({ ...tests, proofs: plainProofs(tests) }, lost);
+  const { account: _account, ...answer } = answerOf({ ...tests, proofs: plainProofs(tests) }, lost);
+  return answer;
 }
 
 test('there is no objection if the tests found no violation and caught every broken control', () => {

@@ -1,6 +1,6 @@
 import type { ContestedPicks } from '#definitions';
 import type { ReasonId } from '#foundation';
-import { type Violation, verdictOf } from '#harness/judge';
+import { type Account, type Violation, verdictOf } from '#harness/judge';
 import type { HuntedSystem } from '#harness/search';
 import type { QuorumExamination, QuorumModel } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
@@ -15,7 +15,7 @@ import type { ComparedCrashes } from './crashes-text.ts';
 import { failedCause, failedRulesSuffix } from './failed-rules.ts';
 import { failuresIn, isCleared, isLesserFailure } from './failures.ts';
 import type { StatedPhases } from './phases-text.ts';
-import { lackOf, type Proofs, required, testedEvidence } from './proofs.ts';
+import { lacking, lackOf, missingProofs, type Proofs, testedEvidence } from './proofs.ts';
 
 /** The result of one test of the candidate. */
 export type Trial = Readonly<{
@@ -74,7 +74,7 @@ export type PathResult = Readonly<{
 
 /** What the dense hunts have tried together. `lines`: the same in sentences, of which the first two sum it up. */
 export type DenseHunt = Pick<HuntedSystem, 'runs' | 'tried'> &
-  Readonly<Record<'environments' | 'untriedFaults' | 'lines', readonly string[]>>;
+  Readonly<Record<'environments' | 'lines', readonly string[]>>;
 
 /** All results of `quorum certify`. Stored in `certificate.json` and shown on the page. */
 export type Certificate = Readonly<{
@@ -97,10 +97,8 @@ export type Certificate = Readonly<{
   performedChange?: string;
   /** Whether a valid run has performed it, and no such run has failed. */
   isChangePerformed?: boolean;
-  /** What the scenes on nodes with today's and the new quorums have put at stake, as sentences. Absent: no such nodes run side by side. */
+  /** What the scenes on nodes with today's and the new quorums have put at stake, as sentences. Absent: no such scenes were played. */
   mixedScenes?: string;
-  /** The scenes and controls that were not played, and why, as sentences. Absent: scenes were played, or no nodes of a definition ran. */
-  unplayedScenes?: string;
   safety: QuorumExamination['safety'];
   /** Why the candidate is unsafe or undecided; null if it is safe. */
   objection: string | null;
@@ -134,7 +132,9 @@ export type Certificate = Readonly<{
   phases: StatedPhases | null;
   /** Each hunt is also one of the `trials`. Null: no dense run has ended, or the system is the built-in node. */
   denseHunt: DenseHunt | null;
-  /** The evidence that is missing, each with its remedy; the most basic first. */
+  /** All that was promised or asked for, and which of it the tests have shown. The answer follows from it. */
+  account: Account;
+  /** The required proofs that `account` misses, each with its remedy; the most basic first. */
   missing: readonly string[];
   /** The file with the delays between the user's nodes; null: they are unknown. */
   delaysFrom: string | null;
@@ -153,6 +153,7 @@ export type Certificate = Readonly<{
   change: Change | null;
   /** How to make the change, in sentences. */
   changeOver: string;
+  /** The other proofs that `account` misses, as sentences. Only for readers of `certificate.json`. */
   notCovered: readonly string[];
 }>;
 
@@ -178,7 +179,7 @@ const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: '
  * The answer to the change request, with the strongest reason. Only a crash that today's quorums have shown too is no objection. A bug
  * that the definition lists as known is one. Pure. `lostText` names the paths that the loss of a zone stops.
  */
-export function answerOf(certificate: Judged, lostText: string | null): Answer {
+export function answerOf(certificate: Judged, lostText: string | null): Answer & Pick<Certificate, 'account'> {
   const { safety, objection, trials, proofs, change, isInterrupted, passedText } = certificate;
   const ofChange = change === null ? null : changeObjection(change);
   const { failedRules: rules, doubt } = certificate;
@@ -191,30 +192,29 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer {
     ...(lostText === null ? [] : [lostText]),
     ...(failed === undefined ? [] : [failureReason(failed, rules)]),
   ];
+  const undecided = objection ?? 'whether the quorums are safe is undecided';
   const wanted = [
-    required('safe quorums', objection ?? 'whether the quorums are safe is undecided', 'undecidedQuorums'),
-    required('the end', 'the certification was interrupted', 'cancelled'),
+    ...lacking('the safety of the quorums', safety === 'undecided' ? undecided : null, 'undecidedQuorums'),
+    ...lacking(
+      'the rest of the certification',
+      isInterrupted ? 'the certification was interrupted' : null,
+      'cancelled',
+    ),
     ...proofs.wanted,
-    required('a safe change', ofChange?.reason ?? null, 'unsafeChange'),
+    ...lacking('a safe change', ofChange && ofChange.verdict !== 'invalid' ? ofChange.reason : null, 'unsafeChange'),
   ];
-  const shown = [
-    ...(safety === 'safe' ? ['safe quorums'] : []),
-    ...(isInterrupted ? [] : ['the end']),
-    ...proofs.shown,
-    ...(ofChange === null ? ['a safe change'] : []),
-  ];
-  const tested = { ...testedEvidence({ wanted, shown }, trials), doubts: doubt === undefined ? [] : [doubt] };
-  const { verdict, reasonId, missing } = verdictOf({
-    ...tested,
-    findings: objections.map(() => ({ standing: 'new' })),
-  });
+  const shown = { ...testedEvidence({ ...proofs, wanted }, trials), doubts: doubt === undefined ? [] : [doubt] };
+  const findings = objections.map(() => ({ standing: 'new' }) as const);
+  const { verdict, reasonId, tested, missing } = verdictOf({ ...shown, findings });
+  const account = { tested, missing };
   // An answer that permits nothing has the condition in its steps.
   const conditions = conditionsOf(certificate, verdict === 'valid');
   return {
     verdict,
     words: answerWords[verdict],
-    reasonId: reasonId && (missing.find(({ why }) => why !== '')?.reasonId ?? reasonId),
-    reason: objections[0] ?? `${conditions}${lackOf(tested) ?? ofSoftware + passedText}`,
+    reasonId: reasonId && (missingProofs(account)[0]?.reasonId ?? reasonId),
+    reason: objections[0] ?? `${conditions}${lackOf(shown) ?? ofSoftware + passedText}`,
+    account,
   };
 }
 

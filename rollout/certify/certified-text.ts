@@ -1,6 +1,6 @@
 import { isProcedure } from '#definitions';
 import { type Answer, type AnswerPart, oneScreen, toCopy, withShortNames } from '#foundation';
-import { testedRulesSentence, weakRulesSentences } from '../rules/rules-text.ts';
+import { accountParts } from './account-parts.ts';
 import type { Certificate } from './certificate.ts';
 import type { Certified } from './certify.ts';
 import { stepLines } from './change-over.ts';
@@ -10,10 +10,12 @@ import { failedRulesParts } from './failed-rules.ts';
 import { failureParts, softwareFindingsPart } from './failure-parts.ts';
 import { failuresIn, isLesserFailure } from './failures.ts';
 
-/** The answer with its reason, on one screen. The page has the scenes of each rule, and all tests. */
+/** A full screen keeps so many of the things that were not tested, and gives up its empty lines and the ends of long lines for them. */
+const untestedMin = 3;
+
+/** The answer with its reason, on one screen. The page has the whole account, the scenes of each rule, and all tests. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
-  const { counterexample, trials, crashes, scene, change, performedChange, doubt, addedSettings, unplayedScenes } =
-    certificate;
+  const { counterexample, trials, crashes, scene, change, performedChange, doubt, addedSettings } = certificate;
   const [failed] = failuresIn(trials);
   const shown = failed ?? certificate.softwareFindings[0];
   const isFinished = failed === undefined || isLesserFailure(failed);
@@ -34,6 +36,10 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   // The note on the keys and the results of the tests leave no room for commands.
   const isCrowded = change?.needsRewrite === true && trials.length > 0;
   const steps = change === null || isRuledOut ? [] : stepLines(change, isCrowded ? { linesMax: 0 } : {});
+  const { tested, untested } = accountParts(certificate.account, answer.reason);
+  const isRed = answer.verdict === 'invalid';
+  // Otherwise the account says why it was not performed.
+  const tellsChange = isFinished && !isAboutSteps && (isRed || certificate.isChangePerformed === true);
   const parts: Answer = [
     [
       { items: reason, isNeverCut: isAboutSteps || (isCrowded && answer.verdict === 'valid' && steps.length > 0) },
@@ -42,14 +48,18 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
       { label: 'Warning', items: warnings },
     ],
     failed === undefined
-      ? isAboutSteps
-        ? []
-        : evidenceParts(certificate, answer.reason)
+      ? []
       : [...failureParts(certificate), ...failedRulesParts(certificate.failedRules), ...convictingSceneParts(scene)],
     [
-      { label: 'Change', items: performedChange !== undefined && isFinished && !isAboutSteps ? [performedChange] : [] },
-      { label: 'Mixed', items: certificate.mixedScenes !== undefined && isFinished ? [certificate.mixedScenes] : [] },
-      { label: 'Scenes', items: unplayedScenes !== undefined && isFinished ? [unplayedScenes] : [], isNeverCut: true },
+      // A full screen loses its optional items from the end, so the details of the tests go before any limit.
+      ...(isRed
+        ? []
+        : [
+            { ...untested, itemsMin: isAboutSteps ? 1 : untestedMin },
+            { ...tested, itemsMin: 0 },
+          ]),
+      ...(isFinished && !isAboutSteps ? detailParts(certificate) : []),
+      { label: 'Change', items: performedChange !== undefined && tellsChange ? [performedChange] : [] },
       {
         label: 'Settings',
         items: addedSettings.length > 0 && trials.length > 0 ? [settingsSentence(addedSettings)] : [],
@@ -72,14 +82,14 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   return oneScreen(parts, isAboutSteps && shown !== undefined ? -steps.length : 0);
 }
 
-function evidenceParts(certificate: Certificate, reason: string): readonly AnswerPart[] {
-  const { counterexample, contestedPicks, denseHunt, trials, phases, rules } = certificate;
-  const ofRules =
-    trials.length > 0 && rules.length > 0 ? [testedRulesSentence(rules), ...weakRulesSentences(rules)] : [];
+function detailParts(certificate: Certificate): readonly AnswerPart[] {
+  const { counterexample, contestedPicks, denseHunt, trials, phases, mixedScenes } = certificate;
   const needsPhases = phases !== null && phases.needs !== 'phase2' && counterexample.length === 0;
+  const ofMixed = { label: 'Mixed', items: mixedScenes === undefined ? [] : [mixedScenes], itemsMin: 0 };
+  if (failuresIn(trials).length > 0) return [ofMixed];
   return [
-    { label: 'Rules', items: ofRules.filter((sentence) => !reason.includes(sentence)) },
-    { label: 'Votes', items: contestedPicks === null ? [] : [contestedPicks.sentence] },
+    { label: 'Votes', items: contestedPicks?.counts ? [contestedPicks.sentence] : [], itemsMin: 0 },
+    ofMixed,
     { label: 'Hunt', items: denseHunt?.lines.slice(0, 2) ?? [], itemsMin: 0 },
     { label: 'Phases', items: needsPhases ? [phases.sentences.join(' ')] : [] },
   ];

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { StoreFull, UsageError } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
+import { limit } from '#harness/judge';
 import { usualCircumstances } from '#quorums/report';
+import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
 import type { Trial } from './certificate.ts';
 import { certifiedText } from './certified-text.ts';
 import { certify } from './certify.ts';
@@ -23,7 +25,7 @@ async function answered(
   file = '3/2/2',
   byLearners?: Readonly<{ isChangePerformed: boolean; show: (text: string) => void }>,
 ): Promise<string> {
-  const nothing = { controls: [], measured: [], paths: [], missing: [], nodes: '', notCovered: [] };
+  const nothing = { controls: [], measured: [], paths: [], nodes: '' };
   const { answer } = await certify({
     candidate: sizes(file),
     file,
@@ -42,7 +44,13 @@ async function answered(
           ...nothing,
           ...(byLearners && { isChangePerformed: byLearners.isChangePerformed, performedChange: 'How.' }),
           trials: [passed],
-          proofs: { wanted: [], shown: [] },
+          proofs: {
+            wanted:
+              byLearners?.isChangePerformed === false
+                ? [limit('the change itself', 'why')]
+                : [limit('real nodes', 'why')],
+            shown: [],
+          },
         };
       },
     },
@@ -96,6 +104,8 @@ test.each([
     expect(await answered('learners', asksForChange, '5/3/3', { isChangePerformed, show })).toBe(
       `NO OBJECTION FOUND: in these steps, which we have ${words}. All held`,
     );
-    expect([screen.includes('etcdctl member promote'), screen.includes('How.')]).toEqual([true, !isChangePerformed]);
+    expectOneScreen(screen);
+    expect(screen).toContain('etcdctl member promote');
+    expect(screen).toContain(`Not tested: ${isChangePerformed ? 'real nodes' : 'the change itself'} (why).`);
   },
 );

@@ -1,6 +1,7 @@
 import { join, resolve } from 'node:path';
 import { isProcedure, storedSetting } from '#definitions';
 import { durationMs, oneOf, shellQuoted, timeStamp } from '#foundation';
+import { limit, notTestedPart, untestedOf, type WantedProof } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
 import { AnswerFolder } from '#harness/stored';
 import { type QuorumSystem, systemJson, systemText } from '#quorums';
@@ -27,7 +28,7 @@ import { comparedCrashes } from './crashes-text.ts';
 import { failedRules } from './failed-rules.ts';
 import { failuresIn, softwareFindingsIn } from './failures.ts';
 import { statedPhases } from './phases-text.ts';
-import { required } from './proofs.ts';
+import { lacking, missingProofs } from './proofs.ts';
 import { recordedTests } from './recorded-tests.ts';
 import { refuseImpossibleToday } from './refuse-impossible-today.ts';
 import type { Tested, TestSource } from './test-source.ts';
@@ -59,6 +60,8 @@ export type CertifyRequest = Readonly<{
 
 /** `page`: the path of the page for the change request. */
 export type Certified = Readonly<{ certificate: Certificate; answer: Answer; page: string }>;
+
+type Unjudged = Omit<Certificate, 'account' | 'missing' | 'notCovered'>;
 
 /**
  * Examines a change of the quorums, tests it, and writes a page. If the same certification was killed after a
@@ -106,7 +109,7 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
   ): StoredCertificate => {
     const phases = source.hasLeader === undefined ? null : statedPhases(foundPhases, source.hasLeader, candidate);
     const habits = phases ?? builtInHabits;
-    const certificate: Certificate = {
+    const certificate: Unjudged = {
       version: 1,
       takesQuorums: true,
       startedAt: started.toISOString(),
@@ -146,10 +149,13 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
       ...source.about,
       change,
       changeOver,
-      notCovered: [...notSpecified(options), ...tests.notCovered],
     };
-    const answer = answerOf({ ...certificate, proofs, passedText: passedTextOf(certificate, source) }, lost);
-    return { ...certificate, answer };
+    const wanted = [...proofs.wanted, ...notSpecified(options)];
+    const judged = { ...certificate, proofs: { ...proofs, wanted }, passedText: passedTextOf(certificate, source) };
+    const { account, ...answer } = answerOf(judged, lost);
+    const missing = [tests.doubt ?? [], missingProofs(account).map(({ why }) => why)].flat();
+    const notCovered = notTestedPart(untestedOf(account.missing.filter(({ isRequired }) => !isRequired))).items;
+    return { ...certificate, account, missing, notCovered, answer };
   };
 
   const startedAt = timeStamp(started);
@@ -174,7 +180,7 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
 }
 
 /** A procedure is safe only in its steps, so the first line names them. */
-function passedTextOf(certificate: Certificate, source: TestSource): string {
+function passedTextOf(certificate: Unjudged, source: TestSource): string {
   const found = source.passedText(certificate);
   if (!isProcedure(certificate.change?.method ?? '') || certificate.performedChange === undefined) return found;
   const performed = certificate.isChangePerformed === true ? 'performed under faults' : 'not performed';
@@ -229,29 +235,24 @@ function whyUntested(change: Change | null, obstacle: string | null): string | n
 }
 
 function noTests(reason: string, obstacle: string | null): Tested {
-  const missing =
-    obstacle === null
-      ? []
-      : [`the quorums are safe, but they were not tested on the nodes of your system: ${obstacle}`];
-  return {
-    proofs: { wanted: [required('tests', missing[0] ?? null)], shown: [] },
-    trials: [],
-    controls: [],
-    measured: [],
-    paths: [],
-    missing,
-    nodes: `No tests ran: ${reason}.`,
-    notCovered: ['Faults, load, answer times and the change itself: no nodes ran.'],
-  };
+  const why = obstacle && `the quorums are safe, but they were not tested on the nodes of your system: ${obstacle}`;
+  const wanted = [
+    ...lacking('your nodes', why),
+    limit('faults, load, answer times and the change itself', 'no nodes ran'),
+  ];
+  const nothing = { trials: [], controls: [], measured: [], paths: [] };
+  return { ...nothing, proofs: { wanted, shown: [] }, nodes: `No tests ran: ${reason}.` };
 }
 
-function notSpecified({ latency, zones, today }: CertifyOptions): readonly string[] {
+function notSpecified({ latency, zones, today }: CertifyOptions): readonly WantedProof[] {
   return [
-    ...(today === undefined ? ['Your current quorums: majorities were assumed; specify others with --today.'] : []),
-    ...(latency === undefined ? ['The delays between your nodes: specify them with --latency.'] : []),
+    ...(today === undefined
+      ? [limit('your current quorums', 'majorities were assumed; name others with --today')]
+      : []),
+    ...(latency === undefined ? [limit('the delays between your nodes', 'name them with --latency')] : []),
     zones === undefined
-      ? 'Which nodes may fail together: specify them with --zones.'
-      : 'The loss of a whole zone: it was computed, not tested.',
+      ? limit('nodes that fail together', 'name them with --zones')
+      : limit('the loss of a whole zone', 'it was only computed'),
   ];
 }
 

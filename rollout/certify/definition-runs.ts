@@ -45,8 +45,6 @@ const lowestRates = { usual: '10', underLoad: '40' } as const;
 
 /** Runs tests and measurements on the nodes of a definition, as long as there is time. */
 export class DefinitionRuns {
-  /** Whether a run had power failures. */
-  hasFailedPower = false;
   /** Null: no measurement has agreed with the quorums. */
   phases: FoundPhases | null = null;
   /** What the most complete measurement of each setting has seen. */
@@ -152,7 +150,6 @@ export class DefinitionRuns {
     const result = await resultOfTest(args, { store, signal, say }, timeLimitMs);
     if (result.kind !== 'run') return signal.aborted ? null : trialOutcome(result, commandText(args), []);
     const { directory, facts } = result.results;
-    this.hasFailedPower ||= facts.windows.some(({ kind, outcome }) => kind === 'power' && outcome === 'effective');
     const leaders = (readObservations(runFiles(directory))?.leaders ?? []).map(({ text }) =>
       text.replace(/ in .*/, ''),
     );

@@ -30,18 +30,23 @@ import { controlOf, type Evidence, proofsOf, stagingsOf, trialsOf } from './evid
 import { failuresIn, measuredFailure } from './failures.ts';
 import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
+import { limitsOfTests } from './limits-of-tests.ts';
 import { mixedScenesText, mixingOf } from './mixed-nodes.ts';
-import { notCovered } from './not-covered.ts';
 import { promisedSettings } from './promised-settings.ts';
-
-import { missingProofs, testedEvidence } from './proofs.ts';
-import { hasSmallBudget, namedQuorums, planOf, type RunTarget, runsWith, simulatorOf } from './run-target.ts';
-
+import {
+  hasSmallBudget,
+  namedQuorums,
+  planOf,
+  type RunTarget,
+  runsWith,
+  simulatorOf,
+  whyUnsimulated,
+} from './run-target.ts';
+import { summedRuns } from './summed-runs.ts';
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
-import { unplayedScenesText, whyUnsimulated } from './unplayed-scenes.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
 import { usualEnvironment } from './usual-environment.ts';
-import { missingOrders, picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
+import { picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
 
 /** After this share of the time limit, the other tests come before further scenes. */
 const scenesFirstShare = 1 / 4;
@@ -147,9 +152,10 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     request.say(`The fast path will not be measured: ${hiddenFast.measured}. Add them, or use --environment sim.`);
   const { hasLeader } = target;
   const playsScenes = can.has('gate') && (runs.isSimulated || !hasLeader);
-  const all = faultTests(candidate, can, { hasClaims, playsScenes });
-  const tests: FaultTest[] = [];
-  for (const test of all) if ((await runs.possible(test, candidate)).length > 0) tests.push(test);
+  const possible = new Map<FaultTest, readonly string[]>();
+  for (const test of faultTests(candidate, can, { hasClaims, playsScenes }))
+    possible.set(test, await runs.possible(test, candidate));
+  const tests = [...possible].flatMap(([test, faults]) => (faults.length > 0 ? test : []));
   const setting = {
     quorums: namedQuorums(target, candidate),
     picks: wantedPicks(candidate),
@@ -159,7 +165,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     failsPower: can.has('power'),
   };
   const simulated = await runs.simulated();
-  const whyNoScenes = playsScenes || simulated !== null ? null : whyUnsimulated();
+  const whyNoScenes = playsScenes || simulated !== null ? null : whyUnsimulated(target);
   const isMixed = isChange && request.testsChange && method !== 'members' && !isProcedure(method);
   const mixedTarget = playsScenes ? target : { ...target, environment: simulatorOf(target) ?? environment };
   const mixing = isMixed
@@ -200,39 +206,39 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
   const tested = [...evidence.tests, { test: denseHuntTest, runs: ofStoppedHunt === null ? [] : [ofStoppedHunt] }];
   const outcomes = tested.flatMap((one) => one.runs);
   const trials = await blamed({ tests: tested, paths: evidence.paths });
-  const proofs = proofsOf(evidence, rules);
-  const controls = evidence.controls.map(controlOf);
+  const ofRules = ruleCounts(stagingsOf(evidence), setting, { playsScenes });
+  const accounts = outcomes.flatMap(({ run }) => run ?? []);
+  const summed = summedRuns(accounts, hunts.evidence, 'try "run" or "hunt"');
+  const whyNot = { change: whyNoChange, scenes: whyNoScenes };
+  const limits = limitsOfTests({
+    ...rules,
+    candidate,
+    can,
+    runs,
+    evidence,
+    summed,
+    ruleCounts: ofRules,
+    possible,
+    whyNot,
+  });
+  const { wanted, shown } = proofsOf(evidence, rules);
   // Wrong data has ended the tests early. If today's quorums have it too, the change may still be made, so its price matters.
   const lacksPrice = isChange && evidence.paths.length === 0 && failuresIn(trials)[0]?.blame?.on === 'today';
   const latePaths = (lacksPrice ? await runs.measure(today) : null) ?? [];
   return {
     contestedPicks: { counts, sentence: picksSentence(counts) },
-    rules: ruleCounts(stagingsOf(evidence), setting, { playsScenes }),
+    rules: ofRules,
     denseHunt: hunts.summary,
     foundPhases: runs.phases,
     crashRows: isSame(today, candidate) ? { ...runs.rows, today: runs.rows.candidate } : runs.rows,
     trials: [...trials, ...failedMeasurements(latePaths)],
-    controls,
-    ...(whyNoScenes !== null && { unplayedScenes: unplayedScenesText(whyNoScenes, controls) }),
+    controls: evidence.controls.map(controlOf),
     measured: [],
     paths: [...evidence.paths, ...latePaths],
-    proofs,
-    missing: missingProofs(testedEvidence(proofs, trials)),
+    proofs: { wanted: [...wanted, ...limits], shown, ofRuns: summed.evidence },
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
     ...(isChange && performedChange(evidence, trials, whyNoChange, { ...request, method })),
-    ...(mixing !== undefined && { mixedScenes: mixedScenesText(mixing, outcomes) }),
-    notCovered: notCovered({
-      candidate,
-      can,
-      runs,
-      hasLeader,
-      hasClaims,
-      whyNoChange,
-      hasSmallBudget: hasSmallBudget(target),
-      paths: evidence.paths,
-      leftOut: all.filter((test) => !tests.includes(test) && test.isSpare !== true),
-      orders: counts === null ? [] : missingOrders(setting.picks, counts),
-    }),
+    ...(mixing?.test && { mixedScenes: mixedScenesText(mixing, outcomes) }),
   };
 }
 

@@ -10,7 +10,6 @@ const enough = {
   shown: { wanted: [], evidence: passed },
   runs: { valid: 3, unknown: 0, invalid: 0 },
   tried: { faults: { partition: 7, kill: 3 }, events: { 'leader-change': 2 }, recoveries: 3 },
-  untried: { faults: ['stop', 'stall'], workloads: [] },
   unknown: [],
 } as const;
 const stuck = {
@@ -43,13 +42,12 @@ test.each([
   expect(doubtAbout({ ...enough, ...change })).toBe(doubt);
 });
 
-test('hunts are summed up, and a fault is untried only if none has tried it', () => {
-  const other = { ...enough, untried: { faults: ['stall', 'link'], workloads: [] }, environment: 'process' };
+test('hunts are summed up', () => {
+  const other = { ...enough, environment: 'process' };
   expect(denseHuntOf([{ ...enough, environment: 'sim' }, other])?.lines).toEqual([
     'The hunt with overlapping faults made 6 runs in the simulator and as processes: 6 valid.',
     'Tried: 20 faults (14 partition, 6 kill); nodes recovered 6 times.',
     expect.stringContaining('(4)'),
-    'Faults never tried: stall.',
   ]);
 });
 

@@ -2,7 +2,7 @@ import { addAbortListener } from 'node:events';
 import { availableParallelism } from 'node:os';
 import type { DefinedRunPlan } from '#definitions';
 import { counted, errorLine, OperatingError, UsageError } from '#foundation';
-import { isTurnSubject, noEvidence, type SentFinding, together } from '#harness/judge';
+import { type Evidence, isTurnSubject, noEvidence, partSubject, type SentFinding, together } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { storedResults } from '#harness/report';
 import { runAndReport, type TestRunner } from '#harness/run';
@@ -43,7 +43,7 @@ const faultsMin = 10;
  */
 const faultsOfQuorums = ['partition', 'kill', 'pause', 'power', 'remove-member', 'replace-member'];
 
-type Hunted = Pick<HuntedSystem, 'runs' | 'tried' | 'untried'> & Readonly<{ environment: string }>;
+type Hunted = Pick<HuntedSystem, 'runs' | 'tried' | 'shown'> & Readonly<{ environment: string }>;
 type FailedRun = Readonly<{ directory: string | null }>;
 /** `hunted` null: the hunt could not run. */
 type Ended = Readonly<{ hunted: Hunted | null; outcome: TrialOutcome }>;
@@ -71,6 +71,11 @@ export class DenseHunts implements AsyncDisposable {
   /** Null: no run has ended. */
   get summary(): DenseHunt | null {
     return denseHuntOf(this.#ended);
+  }
+
+  /** What the runs of each hunt have shown. */
+  get evidence(): readonly Evidence[] {
+    return this.#ended.map(({ shown }) => shown.evidence);
   }
 
   /** Begins the first hunt now, if it is simulated and the other tests keep a core. `run` takes its result. */
@@ -230,7 +235,7 @@ export function hasOtherFailedRun({
 
 /**
  * Why a hunt without a finding proves too little; null: it is enough. It has to show all that any hunt has to, and some more. But it is
- * short on purpose, so it need not try every kind of fault. The page lists those that it has not. Pure.
+ * short on purpose, so it need not try every kind of fault. The account names those that no test had. Pure.
  */
 export function doubtAbout(
   { shown: own, runs, tried, unknown: [first] }: Pick<HuntedSystem, 'shown' | 'runs' | 'tried' | 'unknown'>,
@@ -238,6 +243,7 @@ export function doubtAbout(
 ): string | null {
   const faults = Object.values(tried.faults).reduce((sum, count) => sum + count, 0);
   const counts = { runs: runs.valid, faults, leaders: tried.events['leader-change'] ?? 0 };
+  const shown = Object.fromEntries(Object.entries(counts).map(([words, count]) => [partSubject(words), count]));
   const whyFewRuns =
     first === undefined
       ? 'no run of full length ended in time.'
@@ -250,7 +256,7 @@ export function doubtAbout(
       ...(hasLeader ? [required('leaders', 'the leader never changed.')] : []),
       ...own.wanted.filter(({ subject }) => !isTurnSubject(subject)),
     ],
-    evidence: together([own.evidence, { ...noEvidence, shown: counts }]),
+    evidence: together([own.evidence, { ...noEvidence, shown }]),
   });
 }
 
@@ -263,13 +269,11 @@ export function denseHuntOf(all: readonly Hunted[]): DenseHunt | null {
   const runs = { valid: total('valid'), unknown: total('unknown'), invalid: total('invalid') };
   const environments = [...new Set(hunts.map(({ environment }) => environment))];
   const tried = hunts.map((hunt) => hunt.tried).reduce(triedTogether, nothingTried);
-  const untriedFaults = first.untried.faults.filter((kind) => hunts.every((one) => one.untried.faults.includes(kind)));
   const where = environments.map((name) => traitsOf(name).where).join(' and ');
   const verdicts = Object.entries(runs).flatMap(([verdict, count]) => (count === 0 ? [] : `${count} ${verdict}`));
   const lines = [
     `The hunt with overlapping faults made ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} ${where}: ${verdicts.join(', ')}.`,
     ...triedLines(tried),
-    ...(untriedFaults.length === 0 ? [] : [`Faults never tried: ${untriedFaults.join(', ')}.`]),
   ];
-  return { environments, runs, tried, untriedFaults, lines };
+  return { environments, runs, tried, lines };
 }

@@ -1,5 +1,5 @@
 import { quorumsArgument } from '#definitions';
-import type { WantedProof } from '#harness/judge';
+import { accountOf, type WantedProof } from '#harness/judge';
 import type { RuleSetting } from '../rules/rule-needs.ts';
 import { type Staging, whyNoRivals, whyTooLittle } from '../rules/staged-rules.ts';
 import { whyWinsAreSuspect } from '../rules/suspect-wins.ts';
@@ -7,7 +7,16 @@ import type { Control, PathResult, Trial } from './certificate.ts';
 import { isLesserFailure } from './failures.ts';
 import type { FaultTest } from './fault-tests.ts';
 import { type Mixing, missingMixedScenes } from './mixed-nodes.ts';
-import { controlSubject, missingProofs, type Proofs, required, testedEvidence, testSubject } from './proofs.ts';
+import {
+  controlWords,
+  lacking,
+  missingProofs,
+  notReached,
+  type Proofs,
+  required,
+  testedEvidence,
+  testWords,
+} from './proofs.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { missingPicks } from './wanted-picks.ts';
@@ -71,75 +80,67 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
   const fragile = contradicted.filter(({ isFragile }) => isFragile === true);
   // Later steps are left out on purpose then, and more time would not bring them.
   const isCutShort = !hasLeaderChange || contradicted.length > 0;
-  const unlessCutShort = (why: string | null): string | null => (isCutShort ? null : why);
+  const unlessCutShort = (why: string | null): string | null => (isCutShort && why !== null ? notReached : why);
   const ofStart = fragile.length > 0 ? 'no further tests ran, because one crash stops the writes' : whyNoStart(runs);
-  const ofScenes = missingScenes(evidence, rules);
-  const ofMixed = rules.mixing === undefined ? null : missingMixedScenes(rules.mixing, runs);
-  const ofPicks = rules.hasClaims ? missingPicks(rules.setting.picks, runs) : null;
-  const ofPath = (path: PathResult): WantedProof => required(`path:${path.path}`, whyNotAgreed(path));
+  const { mixing, whyNoProcedure, hasClaims, setting } = rules;
+  const pathWords = ({ path }: PathResult): string => `the ${path} with nodes down`;
+  const ofPath = (path: PathResult): WantedProof => required(pathWords(path), whyNotAgreed(path));
+  const noLeaderChange =
+    'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader". If any node proposes, remove that key';
+  const noPaths = `there was no time to measure whether the nodes use these quorums; ${moreTime}`;
+  const noControls = 'no unsafe setting is near these quorums, so nothing shows that the tests can find a bug';
+  const areControlsPutOff = isCutShort && controls.some((one) => one.runs.length === 0);
   const later = [
-    required(
-      'a leader change',
-      'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader". If any node proposes, remove that key',
-    ),
+    ...lacking('a new leader', hasLeaderChange ? null : noLeaderChange),
     ...contradicted.filter((path) => !fragile.includes(path)).map(ofPath),
     ...tests
       // A test that has failed is an objection. If its crash is cleared, `testedEvidence` asks for a valid run.
-      .filter(({ test, runs: own }) => (test.isSpare !== true || own.length > 0) && !own.some(isLesserFailure))
+      .filter(({ test, runs: own }) => (test.isSpare !== true || own.length > 0) && !own.some(hasFailed))
       .map((one) =>
         required(
-          testSubject(one.test.what),
-          one.runs.length === 0 && contradicted.length > 0 ? null : whyNotValid(one),
+          testWords(one.test.what),
+          one.runs.length === 0 && contradicted.length > 0 ? notReached : whyNotValid(one),
         ),
       ),
-    required('scenes', unlessCutShort(ofScenes)),
+    ...lacking('enough scenes', unlessCutShort(missingScenes(evidence, rules))),
     // The calculation takes a procedure on trust, so only its test speaks for the change.
-    ...(rules.whyNoProcedure === undefined
-      ? []
-      : [required('the procedure', `the steps of the change were not performed: ${rules.whyNoProcedure}`)]),
-    required('mixed scenes', unlessCutShort(ofMixed)),
-    required('picks', unlessCutShort(ofPicks)),
-    required('paths', unlessCutShort(`there was no time to measure whether the nodes use these quorums; ${moreTime}`)),
+    ...lacking(
+      'the change itself',
+      whyNoProcedure ? `the steps of the change were not performed: ${whyNoProcedure}` : null,
+    ),
+    ...lacking('enough scenes on mixed nodes', unlessCutShort(mixing ? missingMixedScenes(mixing, runs) : null)),
+    ...lacking('contested picks', unlessCutShort(hasClaims ? missingPicks(setting.picks, runs) : null)),
+    ...lacking('writes with nodes down', unlessCutShort(paths.length > 0 ? null : noPaths)),
     ...paths.filter((path) => !contradicted.includes(path) && path.isHidden !== true).map(ofPath),
-    required('controls', 'no unsafe setting is near these quorums, so nothing shows that the tests can find a bug'),
+    ...lacking('a control', controls.length > 0 ? null : noControls),
     ...controls.map((one) =>
       required(
-        controlSubject(nameOf(one.neighbour)),
-        isCutShort && one.runs.length === 0 ? null : whyNotConvicted(one, rules.hasClaims),
+        controlWords(nameOf(one.neighbour)),
+        isCutShort && one.runs.length === 0 ? notReached : whyNotConvicted(one, hasClaims),
       ),
     ),
-    required(
-      'tried controls',
-      isCutShort ? 'the tests are tried on unsafe settings only after that is resolved' : null,
+    ...lacking(
+      'the controls',
+      areControlsPutOff ? 'the tests are tried on unsafe settings only after that is resolved' : null,
     ),
   ];
-  const seen = {
-    'a start': ofStart === null,
-    'a leader change': hasLeaderChange,
-    scenes: ofScenes === null,
-    'mixed scenes': ofMixed === null,
-    picks: ofPicks === null,
-    paths: paths.length > 0,
-    controls: controls.length > 0,
-    'tried controls': controls.every((one) => one.runs.length > 0),
-  };
   return {
     wanted: [
       ...fragile.map(ofPath),
-      required('a start', ofStart),
-      ...later.map((one) => (ofStart === null ? one : required(one.subject, null))),
+      ...lacking('the remaining tests', ofStart),
+      ...later.map((one) => (ofStart === null ? one : { ...one, why: notReached })),
     ],
     shown: [
-      ...Object.entries(seen).flatMap(([subject, isSeen]) => (isSeen ? subject : [])),
-      ...paths.flatMap((path) => (path.outcome === 'agrees' ? ofPath(path).subject : [])),
-      ...controls.map(controlOf).flatMap(({ what, convicted }) => (convicted > 0 ? controlSubject(what) : [])),
+      ...paths.flatMap((path) => (path.outcome === 'agrees' ? pathWords(path) : [])),
+      ...controls.map(controlOf).flatMap(({ what, convicted }) => (convicted > 0 ? controlWords(what) : [])),
     ],
   };
 }
 
 /** The proofs that the tests still lack, each with its remedy; the most basic first. Pure. */
 export function missingEvidence(evidence: Evidence, rules: EvidenceRules): readonly string[] {
-  return missingProofs(testedEvidence(proofsOf(evidence, rules), trialsOf(evidence.tests)));
+  const tested = testedEvidence(proofsOf(evidence, rules), trialsOf(evidence.tests));
+  return missingProofs(accountOf(tested)).map(({ why }) => why);
 }
 
 export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
@@ -182,6 +183,10 @@ export function missingScenes(evidence: Evidence, { setting }: Pick<EvidenceRule
 /** After wrong data, no further test can find anything worse. */
 export function endsTests(run: TrialOutcome): boolean {
   return run.verdict === 'invalid' && !isLesserFailure(run);
+}
+
+function hasFailed({ verdict }: TrialOutcome): boolean {
+  return verdict === 'invalid';
 }
 
 /** Why the tests did not get far enough for any other proof; null: they did. */

@@ -1,6 +1,7 @@
 /** What the scenes on nodes with today's and the new quorums have to show. */
 import { quorumsArgument } from '#definitions';
 import { counted, UsageError } from '#foundation';
+import { limit, type WantedProof } from '#harness/judge';
 import {
   asksEveryNode,
   type HandOver,
@@ -93,11 +94,18 @@ export function missingMixedScenes(mixing: Mixing, runs: readonly TrialOutcome[]
     : `no scene has handed a write from ${directionText(mixing, idle)}; read the reports of their runs, or give a longer --time-limit`;
 }
 
+/** What a certificate can do without, if the scenes have not shown it. Pure. */
+export function limitsOfMixing(mixing: Mixing, runs: readonly TrialOutcome[]): readonly WantedProof[] {
+  const ofPick = (why: string): readonly WantedProof[] =>
+    mixing.pick === 'stated' ? [limit('the stated rule for picking a value across the change', why)] : [];
+  if (mixing.test === null) return [limit('scenes on mixed nodes', mixing.whyNot), ...ofPick(mixing.whyNot)];
+  if (splitSides(mixing).length === 0) return ofPick('no scene can split the votes of these quorums');
+  const thin = thinPicks(mixing, runs);
+  return thin === undefined ? [] : ofPick(`only ${picksText(mixing, thin)}; give a longer --time-limit`);
+}
+
 /** What the scenes have put at stake, as sentences. Pure. */
 export function mixedScenesText(mixing: Mixing, runs: readonly TrialOutcome[]): string {
-  const ofPick =
-    mixing.pick === 'stated' ? ' So the stated rule for picking a value was not tested across the change.' : '';
-  if (mixing.test === null) return `No scenes were played on mixed nodes: ${mixing.whyNot}.${ofPick}`;
   const [first, second] = sides.map((side) => acknowledged(runs, side).length);
   const splits = wantedPicks(mixing, runs).map((picks) => picksText(mixing, picks));
   return [

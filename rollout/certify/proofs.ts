@@ -1,11 +1,14 @@
-/** A certificate gets its verdict from `verdictOf`. Its tests state the proofs that they want, and their trials yield the evidence. */
+/** A certificate gets its verdict and its account from `verdictOf`. Its tests state the proofs that they want, and their trials yield the evidence. */
 
 import type { ReasonId } from '#foundation';
 import {
+  type Account,
   type CommandEvidence,
   type Evidence,
   evidenceOfVerdict,
+  limit,
   noEvidence,
+  partSubject,
   together,
   verdictOf,
   type WantedProof,
@@ -14,22 +17,35 @@ import { doubtText } from '#harness/search';
 import type { Control, Trial } from './certificate.ts';
 import { isCleared } from './failures.ts';
 
-/** `wanted` begins with the most basic proof. `shown`: the subjects that the tests have shown, apart from those of valid trials. */
-export type Proofs = Readonly<{ wanted: readonly WantedProof[]; shown: readonly string[] }>;
+/**
+ * `wanted` begins with the most basic proof, and ends with the limits of the tests. `shown`: the words of the proofs that the tests have
+ * shown, apart from those of valid trials. `ofRuns`: what their runs have put at stake (default: nothing).
+ */
+export type Proofs = Readonly<{ wanted: readonly WantedProof[]; shown: readonly string[]; ofRuns?: Evidence }>;
 
-/** `why`: what to say if it is missing, with the remedy. Null: the lack of a more basic proof explains that. */
-export function required(subject: string, why: string | null, reasonId: ReasonId = 'notTested'): WantedProof {
-  return { subject, isRequired: true, why: why ?? '', reasonId };
+/** The reason of a proof whose lack follows from that of a more basic one. */
+export const notReached = 'the tests did not get that far';
+
+export const longerTests: WantedProof = limit('the load of your clients, and faults that last longer than the tests');
+
+/** `why`: what to say if it is missing, with the remedy. */
+export function required(words: string, why: string, reasonId: ReasonId = 'notTested'): WantedProof {
+  return { subject: partSubject(words), isRequired: true, why, reasonId };
+}
+
+/** A required proof that is known to be missing. `why` null: it is not, or it does not apply. */
+export function lacking(words: string, why: string | null, reasonId?: ReasonId): readonly WantedProof[] {
+  return why === null ? [] : [required(words, why, reasonId)];
 }
 
 /** A trial of this test was valid. */
-export function testSubject(what: string): string {
-  return `test:${what}`;
+export function testWords(what: string): string {
+  return `the test of ${what}`;
 }
 
 /** The tests have convicted this control. */
-export function controlSubject(what: string): string {
-  return `control:${what}`;
+export function controlWords(what: string): string {
+  return `the control with ${what}`;
 }
 
 /** The proofs of tests that only need a valid trial each, and a conviction of each control. Pure. */
@@ -38,26 +54,32 @@ export function plainProofs({
   controls,
 }: Readonly<{ trials: readonly Trial[]; controls: readonly Control[] }>): Proofs {
   const firsts = trials.filter((trial) => trial === trials.find(({ what }) => what === trial.what));
+  const isWhole = trials.length > 0 && controls.length > 0;
   return {
     wanted: [
-      ...firsts.map(({ what, sentence }) => required(testSubject(what), `${what}: ${sentence}`)),
+      ...firsts.flatMap(({ what, verdict, sentence }) =>
+        verdict === 'invalid' ? [] : required(testWords(what), `${what}: ${sentence}`),
+      ),
       ...controls.map(({ what, seeds }) =>
         required(
-          controlSubject(what),
+          controlWords(what),
           `the tests did not detect ${what} in ${seeds} random clusters; a longer --time-limit tries more`,
         ),
       ),
-      required('all tests', 'there was not enough time for all tests; give a longer --time-limit'),
+      ...lacking(
+        'the remaining tests',
+        isWhole ? null : 'there was not enough time for all tests; give a longer --time-limit',
+      ),
     ],
-    shown: [
-      ...controls.flatMap(({ what, convicted }) => (convicted > 0 ? controlSubject(what) : [])),
-      ...(trials.length > 0 && controls.length > 0 ? ['all tests'] : []),
-    ],
+    shown: controls.flatMap(({ what, convicted }) => (convicted > 0 ? controlWords(what) : [])),
   };
 }
 
 /** What the tests on the candidate had to show, and have shown. The runs of controls and measurements are no trials. Pure. */
-export function testedEvidence({ wanted, shown }: Proofs, trials: readonly Trial[]): CommandEvidence {
+export function testedEvidence(
+  { wanted, shown, ofRuns = noEvidence }: Proofs,
+  trials: readonly Trial[],
+): CommandEvidence {
   const ofTrials = [...Map.groupBy(trials, ({ what }) => what).values()].flatMap((own) => {
     // A test is repeated until it is valid, and those attempts only find its pace. But no later run makes up for a complaint.
     const firstValid = own.findIndex(({ verdict }) => verdict === 'valid');
@@ -65,15 +87,15 @@ export function testedEvidence({ wanted, shown }: Proofs, trials: readonly Trial
       ({ verdict, complaint }, place) => place >= firstValid || verdict === 'invalid' || complaint !== undefined,
     );
   });
-  const others = { ...noEvidence, shown: Object.fromEntries(shown.map((subject) => [subject, 1])) };
+  const others = { ...noEvidence, shown: Object.fromEntries(shown.map((words) => [partSubject(words), 1])) };
   const ofCrashed = trials.filter(isCleared).map(passedRunOf);
-  return { wanted: [...wanted, ...ofCrashed], evidence: together([...ofTrials.map(evidenceOfTrial), others]) };
+  return { wanted: [...wanted, ...ofCrashed], evidence: together([...ofTrials.map(evidenceOfTrial), others, ofRuns]) };
 }
 
 /** A crash may have ended its run before the test could show anything. */
 function passedRunOf({ what }: Trial): WantedProof {
   const why = `no run of ${what} has passed, because of a crash that today's quorums have too; fix it, or certify again with another --seed`;
-  return required(testSubject(what), why, 'behindKnownBug');
+  return required(testWords(what), why, 'behindKnownBug');
 }
 
 function evidenceOfTrial(trial: Trial): Evidence {
@@ -84,20 +106,18 @@ function evidenceOfTrial(trial: Trial): Evidence {
       verdict: verdict === 'failed' || isCleared(trial) ? 'unknown' : verdict,
       sentence: `${what}: ${complaint ?? sentence}`,
     },
-    { isComplaint: complaint !== undefined, shown: [testSubject(what)] },
+    { isComplaint: complaint !== undefined, shown: [partSubject(testWords(what))] },
   );
 }
 
 /** The required proofs that are missing, each with its remedy; the most basic first. Pure. */
-export function missingProofs(tested: CommandEvidence): readonly string[] {
-  return verdictOf({ ...tested, findings: [] }).missing.flatMap(({ isRequired, why }) =>
-    isRequired && why !== '' ? why : [],
-  );
+export function missingProofs({ missing }: Account): readonly WantedProof[] {
+  return missing.filter(({ isRequired, why }) => isRequired && why !== notReached);
 }
 
 /** Why the evidence is not enough. A missing proof comes before the general rules, because it has a remedy. Null: it is enough. Pure. */
 export function lackOf(tested: CommandEvidence): string | null {
   const decided = verdictOf({ ...tested, findings: [] });
   if (decided.verdict === 'valid') return null;
-  return missingProofs(tested)[0] ?? doubtText(decided, tested.evidence) ?? 'a run had a violation';
+  return missingProofs(decided)[0]?.why ?? doubtText(decided, tested.evidence) ?? 'a run had a violation';
 }

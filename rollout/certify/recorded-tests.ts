@@ -1,4 +1,5 @@
 import { errorLine } from '#foundation';
+import { limit } from '#harness/judge';
 import type { Trial } from './certificate.ts';
 import type { Tested, TestSource, TestsRequest } from './test-source.ts';
 
@@ -37,14 +38,12 @@ function isSameRun(one: Trial, other: Trial): boolean {
 
 function cutShort(trials: readonly Trial[], doubt: string): Tested {
   return {
-    proofs: { wanted: [], shown: [] },
+    proofs: { wanted: [limit('all other tests, the measurements and the controls', doubt)], shown: [] },
     doubt,
     trials: [...trials],
     controls: [],
     measured: [],
     paths: [],
-    missing: [doubt],
     nodes: 'These tests had ended when the certification stopped.',
-    notCovered: ['All other tests, the measurements and the controls.'],
   };
 }

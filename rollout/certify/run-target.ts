@@ -97,6 +97,14 @@ export function simulatorOf({ tested }: RunTarget): string | undefined {
   return tested.runsIn(simulatorName) && missingSupervision() === null ? simulatorName : undefined;
 }
 
+/** Why nodes that play no scenes themselves get none in the simulator either, with the remedy. */
+export function whyUnsimulated({ tested }: RunTarget): string {
+  if (!tested.runsIn(simulatorName)) return 'they need the simulator, which cannot run this definition';
+  return missingSupervision() === null
+    ? 'that needs --environment sim'
+    : 'this machine cannot simulate, and "ballotproof doctor" says why';
+}
+
 /**
  * Whether the software always counts a majority. Such a change asks nothing of its protocol that its makers have not planned for, so the
  * tests spend less on the protocol itself.

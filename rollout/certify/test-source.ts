@@ -53,21 +53,11 @@ export type TestsRequest = Readonly<{
   record: (trial: Trial) => void;
 }>;
 
-export type Tested = Pick<
-  Certificate,
-  'trials' | 'controls' | 'measured' | 'paths' | 'missing' | 'nodes' | 'notCovered'
-> &
+export type Tested = Pick<Certificate, 'trials' | 'controls' | 'measured' | 'paths' | 'nodes'> &
   Partial<
     Pick<
       Certificate,
-      | 'contestedPicks'
-      | 'denseHunt'
-      | 'rules'
-      | 'performedChange'
-      | 'isChangePerformed'
-      | 'mixedScenes'
-      | 'unplayedScenes'
-      | 'doubt'
+      'contestedPicks' | 'denseHunt' | 'rules' | 'performedChange' | 'isChangePerformed' | 'mixedScenes' | 'doubt'
     >
   > &
   Readonly<{

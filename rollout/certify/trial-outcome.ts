@@ -10,6 +10,7 @@ import type { Repeat } from './blame.ts';
 import type { Trial } from './certificate.ts';
 import { bySeverity } from './failures.ts';
 import type { SceneCost } from './scene-runs.ts';
+import { type RunAccount, runAccountOf } from './summed-runs.ts';
 
 /** What one run on a definition has shown. */
 export type TrialOutcome = Omit<Trial, 'what'> &
@@ -17,6 +18,8 @@ export type TrialOutcome = Omit<Trial, 'what'> &
     /** Whether the nodes served clients. */
     hasServed: boolean;
     hasLeaderChange: boolean;
+    /** Absent: it was no single run. */
+    run?: RunAccount;
     /** Absent: the run has no claims. */
     picks?: ContestedPicks;
     claims?: Pick<ClaimFacts, 'votersMin' | 'misfit'>;
@@ -50,6 +53,7 @@ export function trialOutcome(result: CommandResult, command: string, leaders: re
     ...failureOf(result.results),
     ...crashesOf(result.results),
     directory,
+    run: runAccountOf(result.results),
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
     ...(picks !== undefined && { picks }),
     ...(claims !== undefined && { claims }),

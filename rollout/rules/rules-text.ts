@@ -1,3 +1,4 @@
+import { limit, type WantedProof } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { type RuleCount, scenesOfRule } from './staged-rules.ts';
 
@@ -7,22 +8,21 @@ export function testedRulesSentence(rules: readonly RuleCount[]): string {
   return `Scenes have tested ${applying.filter(({ notTested }) => notTested === null).length} of the ${applying.length} rules of Paxos that apply.`;
 }
 
-/** Names the rules that apply, and were not tested or only thinly. */
-export function weakRulesSentences(rules: readonly RuleCount[]): readonly string[] {
-  const untested = Map.groupBy(
-    rules.filter(({ applies, notTested }) => applies && notTested !== null),
-    ({ notTested }) => notTested,
+/** The rules that apply and had no scene or only a few, as entries of an account. */
+export function limitsOfRules(rules: readonly RuleCount[]): readonly WantedProof[] {
+  const applying = rules.filter(({ applies }) => applies);
+  const named = (own: readonly RuleCount[]): string =>
+    own.length === applying.length
+      ? 'the rules of Paxos'
+      : `the ${own.length === 1 ? 'rule' : 'rules'} ${own.map(({ id }) => id).join(', ')}`;
+  const byReason = Map.groupBy(applying, ({ notTested }) => notTested);
+  const thin = (byReason.get(null) ?? []).filter(
+    ({ scenes }) => Object.values(scenes).reduce((sum, one) => sum + one, 0) < scenesOfRule,
   );
-  const reasons = Array.from(untested, ([why, own]) => `${own.map(({ id }) => id).join(', ')} (${why})`);
-  const thin = rules.flatMap(({ id, scenes }) => {
-    const count = Object.values(scenes).reduce((sum, one) => sum + one, 0);
-    return count > 0 && count < scenesOfRule ? `${id} (${count})` : [];
-  });
-  const sentences = [
-    ...(reasons.length > 0 ? [`Rules not tested: ${reasons.join('; ')}.`] : []),
-    ...(thin.length > 0 ? [`Rules with fewer than ${scenesOfRule} scenes: ${thin.join(', ')}.`] : []),
+  return [
+    ...[...byReason].flatMap(([why, own]) => (why === null ? [] : limit(named(own), why))),
+    ...(thin.length === 0 ? [] : [limit(`${named(thin)} in depth`, `fewer than ${scenesOfRule} scenes`)]),
   ];
-  return sentences.length > 0 ? sentences : [`Each rule that applies had at least ${scenesOfRule} scenes.`];
 }
 
 /** For example `3 as processes, 40 in the simulator`. */

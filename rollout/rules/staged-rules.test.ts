@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { stagedText, testedRulesSentence, weakRulesSentences } from './rules-text.ts';
+import { accountOf, untestedClause, untestedOf } from '#harness/judge';
+import { limitsOfRules, stagedText, testedRulesSentence } from './rules-text.ts';
 import { ruleCounts, type Staging, stagingOf, whyTooLittle } from './staged-rules.ts';
 import { playedScene, ruleSetting } from './testing/played-scene.ts';
 
@@ -25,8 +26,10 @@ test('the first lines count the rules that apply, and name those with little or 
     playsScenes: true,
   });
   expect(testedRulesSentence(rules)).toBe('Scenes have tested 6 of the 23 rules of Paxos that apply.');
-  const sentence = weakRulesSentences(rules).join(' ');
-  expect(sentence).toMatch(/^Rules not tested: keep-promise, .* Rules with fewer than 10 scenes: report-votes \(9\), /);
+  const sentence = untestedClause(untestedOf(accountOf({ wanted: limitsOfRules(rules) }).missing));
+  expect(sentence).toMatch(
+    /the rules keep-promise, .*; the rules report-votes, [^;]* in depth \(fewer than 10 scenes\)$/,
+  );
   expect(sentence).not.toMatch(/fast-pick|deposed-leader|read-quorum/);
 });
 

@@ -1,5 +1,6 @@
 import { mutants } from '#cluster-node';
 import { defaultEnvironment, environmentNamed } from '#harness/cluster';
+import { limit, type WantedProof } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { verdictOfResult } from '#harness/run';
 import { type CardinalitySystem, examineQuorums, type QuorumSystem, systemJson, systemText } from '#quorums';
@@ -8,9 +9,13 @@ import {
   type Control,
   commandText,
   complaintOf,
+  longerTests,
   plainProofs,
+  type RunAccount,
   resultOfTest,
   rowText,
+  runAccountOf,
+  summedRuns,
   type Tested,
   type TestSource,
   type TestsRequest,
@@ -38,21 +43,29 @@ export const builtInTests: TestSource = {
   defaultEnvironment: async () => (await defaultEnvironment()).name,
   perform: async (request) => {
     const environment = await environmentNamed(request.environment, [], paxosSimulation);
-    const tests = await performTests({ ...request, environment });
+    const accounts: RunAccount[] = [];
+    const tests = await performTests({ ...request, environment, accounts });
+    const { wanted, shown } = plainProofs(tests);
+    // The random clusters keep no account.
+    const { promised, others, evidence } = summedRuns(accounts, [], 'the random clusters are not counted; try "run"');
+    const limits = [...mainLimits(request, tests), ...promised, ...others, ...lesserLimits(request, tests)];
     return {
       ...tests,
-      proofs: plainProofs(tests),
+      proofs: { wanted: [...wanted, ...limits], shown, ofRuns: evidence },
       paths: [],
-      missing: [],
       nodes:
-        "The tests used Ballotproof's built-in nodes. They show what the quorums do, not what your implementation does with them. The survived crashes were measured in the simulator.",
-      notCovered: notCovered(request, tests),
+        "The tests used Ballotproof's built-in nodes. They show what the quorums do, not what your implementation does with them. Survived crashes are measured in the simulator.",
     };
   },
 };
 
-type CertifiedTests = Omit<TestsRequest, 'environment'> & Pick<AnswerTimesRequest, 'environment'>;
+/** `accounts` gets that of each run. */
+type CertifiedTests = Omit<TestsRequest, 'environment'> &
+  Pick<AnswerTimesRequest, 'environment'> &
+  Readonly<{ accounts: RunAccount[] }>;
 
+const randomClusters = 'random clusters in the simulator';
+const noTime = 'there was no time; give a longer --time-limit';
 const controlSeeds = 100;
 /** Broken protocols that are hunted with the quorums of the candidate. */
 const brokenProtocols = ['amnesia', 'unsynced-vote', 'forgetful-promise', 'early-answer'] as const;
@@ -95,7 +108,7 @@ async function performTests(request: CertifiedTests): Promise<Performed> {
   }
   const crashRows = await crashesWithin(request, Math.min(simulatedMs * shares.crashes, (leftMs() - realNodesMs) / 2));
   if (leftMs() > realNodesMs) {
-    say('random clusters in the simulator');
+    say(randomClusters);
     trials.push(recorded(await hunted(request, (leftMs() - realNodesMs) / 1000)));
   }
   const run = (forSeconds: number): Promise<Trial> => {
@@ -119,19 +132,26 @@ async function crashesWithin(request: CertifiedTests, timeLimitMs: number): Prom
   return { candidate, today: await simulatedCrashes(request.today, context) };
 }
 
-function notCovered({ environment, delays }: TestsRequest, { measured, crashRows }: Performed): readonly string[] {
-  const open = Object.values(crashRows).flatMap((rows) => rows.filter(({ agrees }) => agrees !== true).map(rowText));
+function mainLimits({ candidate, environment }: TestsRequest, { trials, controls }: Performed): readonly WantedProof[] {
+  const untried = controlsOf(candidate).length - controls.length;
   return [
-    'Your own implementation: declare its quorums in its definition, and give that with --system.',
-    ...(measured.length === 0 ? ['Answer times: there was no time to measure them, or the nodes did not start.'] : []),
-    ...[...new Set(open)].map((text) => `Some numbers of crashes: ${text}.`),
-    ...(traitsOf(environment).isVirtual ? ['Real nodes: all nodes in the tests were simulated.'] : []),
-    ...(delays === null
-      ? []
-      : ['Faults combined with your network delays: the delays were applied only when measuring answer times.']),
-    'The load of your clients, and faults that last longer than the tests.',
-    'The change itself, from the old quorums to the new ones.',
-  ];
+    limit('your own implementation', 'declare its quorums in its definition, and give that with --system'),
+    limit('the change itself, from the old quorums to the new ones'),
+    !trials.some(({ what }) => what === randomClusters) && limit(randomClusters, noTime),
+    untried > 0 && limit(`${untried} of the deliberate bugs`, noTime),
+    traitsOf(environment).isVirtual && limit('real nodes', 'all were simulated; --environment chooses real ones'),
+  ].filter((one) => one !== false);
+}
+
+function lesserLimits({ delays }: TestsRequest, { measured, crashRows }: Performed): readonly WantedProof[] {
+  const open = Object.values(crashRows).flatMap((rows) => rows.filter(({ agrees }) => agrees !== true));
+  return [
+    crashRows.candidate.length === 0 && limit('writes with nodes down', noTime),
+    ...open.map((row) => limit(`some numbers of crashes: ${rowText(row)}`)),
+    measured.length === 0 && limit('answer times', 'there was no time to measure them, or the nodes did not start'),
+    delays !== null && limit('faults with your network delays', 'only the measurement of answer times had those'),
+    longerTests,
+  ].filter((one) => one !== false);
 }
 
 function whereNodesRun({ environment }: CertifiedTests): keyof typeof aroundRunMs {
@@ -194,7 +214,7 @@ async function control(
 async function hunted(request: CertifiedTests, forSeconds: number): Promise<Trial> {
   const args = ['hunt', ...flagsOf(request.candidate), '--time-limit', String(Math.max(1, Math.round(forSeconds)))];
   const result = await resultOfTest(args, request, forSeconds * 1000 + aroundHuntMs);
-  const trial = { what: 'random clusters in the simulator', command: commandText(args), ...verdictOfResult(result) };
+  const trial = { what: randomClusters, command: commandText(args), ...verdictOfResult(result) };
   if (result.kind !== 'hunt') return trial;
   const { command, directory = null } = result.report.failures[0] ?? {};
   if (command !== undefined) return { ...trial, command, ...(directory !== null && { directory }) };
@@ -205,6 +225,7 @@ async function hunted(request: CertifiedTests, forSeconds: number): Promise<Tria
 async function ran(request: CertifiedTests, forSeconds: number, withinMs: number): Promise<Trial> {
   const args = runArgs(request, forSeconds);
   const result = await resultOfTest(args, request, withinMs);
+  if (result.kind === 'run') request.accounts.push(runAccountOf(result.results));
   const failed = result.kind === 'run' && result.results.verdict === 'invalid' ? result.results : null;
   const tight = result.kind === 'run' ? (result.results.facts as Partial<PaxosFacts>).tight : undefined;
   return {

@@ -1,0 +1,90 @@
+/** What the runs of a certification have put at stake together. Only their records count, and not the tests that were planned. */
+
+import {
+  type Evidence,
+  evidenceOfPromises,
+  faultSubject,
+  heldThreads,
+  noEvidence,
+  partSubject,
+  together,
+  type WantedProof,
+} from '#harness/judge';
+import { faultObstacle } from '#harness/plan';
+import type { RunResults } from '#harness/report';
+
+/** The part of a run's results that a certificate adds up. */
+export type RunAccount = Pick<RunResults, 'verdict' | 'account' | 'proved'> &
+  Pick<RunResults['facts'], 'promises'> &
+  Pick<RunResults['plan'], 'offer'>;
+
+/** `promised`: the promises of the definition, and the faults that it lists. `others`: all else that the runs could have had. */
+export type SummedRuns = Readonly<Record<'promised' | 'others', readonly WantedProof[]> & { evidence: Evidence }>;
+
+export function runAccountOf({ verdict, account, proved, facts, plan: { offer } }: RunResults): RunAccount {
+  return { verdict, account, proved, promises: facts.promises, ...(offer !== undefined && { offer }) };
+}
+
+/**
+ * `runs` begins with those in the environment of the certificate, whose obstacles it names. The reasons of a run advise options of `run`,
+ * so `advice` takes their place. Pure.
+ */
+export function summedRuns(runs: readonly RunAccount[], ofHunts: readonly Evidence[], advice: string): SummedRuns {
+  const passed = runs.filter(({ verdict }) => verdict === 'valid');
+  const ofPromises = together(
+    runs.toReversed().map(({ promises, verdict }) => {
+      return evidenceOfPromises(promises, verdict === 'valid', `no passing test put that at stake; ${advice}`);
+    }),
+  );
+  const { can = [], faults: listed = [] } = runs[0]?.offer ?? {};
+  const named = runs.flatMap(({ account, proved }) => [...proved, ...account.missing.map(({ subject }) => subject)]);
+  // The change has a proof of its own.
+  const kinds = [...new Set(named.flatMap((subject) => faultKindOf(subject) ?? []))].filter(
+    (name) => name !== 'quorum-change' && !listed.includes(name),
+  );
+  const untried = `no passing test had that; ${advice}`;
+  const fault = (name: string, why: string): WantedProof => ({
+    subject: faultSubject(name),
+    isRequired: false,
+    why: faultObstacle(name, can, { isOffered: true }) ?? why,
+  });
+  const missedByAll = (passed[0]?.account.missing ?? []).filter(
+    ({ subject }) =>
+      !subject.startsWith(faultSubject('')) &&
+      !ofPromises.wanted.some((one) => one.subject === subject) &&
+      passed.every(({ account }) => account.missing.some((one) => one.subject === subject)),
+  );
+  const shown = [
+    ...passed.map(({ proved }) => Object.fromEntries(proved.map((subject) => [subject, 1]))),
+    // The parts of a hunt are its own, and must not meet a demand of the certificate.
+    ...ofHunts.map((one) => Object.fromEntries(Object.entries(one.shown).filter(([key]) => !isPart(key)))),
+  ];
+  return {
+    promised: [
+      ...ofPromises.wanted,
+      ...listed.map((name) => fault(name, `the definition names that, but no passing test had it; ${advice}`)),
+    ],
+    others: [
+      ...kinds.map((name) => fault(name, untried)),
+      ...missedByAll.map(({ subject, why }) => ({
+        subject,
+        isRequired: false,
+        why: subject === heldThreads ? untried : why,
+      })),
+    ],
+    evidence: together([
+      { ...ofPromises, wanted: [] },
+      ...shown.map((one) => ({ ...noEvidence, shown: one })),
+      ...ofHunts.map(({ stakes = {} }) => ({ ...noEvidence, stakes })),
+    ]),
+  };
+}
+
+/** Null: the subject is no fault, or only a variant or a target of one. */
+export function faultKindOf(subject: string): string | null {
+  return /^fault:(?!any$)([^:@]+)$/.exec(subject)?.[1] ?? null;
+}
+
+function isPart(subject: string): boolean {
+  return subject.startsWith(partSubject(''));
+}
