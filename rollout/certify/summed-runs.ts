@@ -36,7 +36,7 @@ export function summedRuns(runs: readonly RunAccount[], ofHunts: readonly Eviden
       return evidenceOfPromises(promises, verdict === 'valid', `no passing test put that at stake; ${advice}`);
     }),
   );
-  const { can = [], faults: listed = [] } = runs[0]?.offer ?? {};
+  const { can = [], faults: listed = [], refused } = runs[0]?.offer ?? {};
   const named = runs.flatMap(({ account, proved }) => [...proved, ...account.missing.map(({ subject }) => subject)]);
   // The change has a proof of its own.
   const kinds = [...new Set(named.flatMap((subject) => faultKindOf(subject) ?? []))].filter(
@@ -46,7 +46,7 @@ export function summedRuns(runs: readonly RunAccount[], ofHunts: readonly Eviden
   const fault = (name: string, why: string): WantedProof => ({
     subject: faultSubject(name),
     isRequired: false,
-    why: faultObstacle(name, can, { isOffered: true }) ?? why,
+    why: faultObstacle(name, can, { isOffered: true, refused }) ?? why,
   });
   const missedByAll = (passed[0]?.account.missing ?? []).filter(
     ({ subject }) =>
