@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { unwrapped } from '#foundation';
@@ -23,8 +24,9 @@ test('a safe change of the Flexible Paxos example has no objection', { tags: ['s
   const { status, stdout } = await certify(shell, '5/4/2 --today 5/4/3 --seed 1', '--system', system);
   expect([status, stdout]).toEqual([
     0,
-    expect.stringMatching(/^NO OBJECTION FOUND: [^]*^Votes: +The votes show [1-9]/m),
+    expect.stringMatching(/^NO OBJECTION FOUND: [^]*^Not tested: [^]*^Tested: +[1-9]\d* of \d+ promises/m),
   ]);
+  expect(readFileSync(/^Page: (.*)$/m.exec(stdout)?.[1] ?? '', 'utf8')).toMatch(/The votes show [1-9]/);
 });
 
 test('a smaller fast quorum is refused if leaders pick by a threshold, and its scene passes with the most votes', {

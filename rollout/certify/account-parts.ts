@@ -11,7 +11,7 @@ export function accountParts(account: Account, reason: string): Readonly<Record<
   const kept = keptPromises(account);
   const faults = account.tested.flatMap(({ subject }) => faultKindOf(subject) ?? []);
   const items = [
-    ...(kept.length === 0 ? [] : [`${promisesText(account)}: ${kept.join('; ')}.`]),
+    ...(kept.length === 0 ? [] : [`${promisesText(account)}.`, `Promises: ${kept.join('; ')}.`]),
     ...(faults.length === 0 ? [] : [`Faults that took effect in passing runs: ${faults.join(', ')}.`]),
   ];
   const untold = account.missing.filter(({ why }) => why === '' || !reason.includes(why));

@@ -86,14 +86,16 @@ const account = accountOf({
   },
 });
 const green = { verdict: 'valid', words: 'NO OBJECTION FOUND', reason: 'all tests passed. It took long' } as const;
-const kept = '1 of 1 promise was tested and held: right answers (70 operations).';
+const kept = 'Promises: right answers (70 operations).';
 
 test('a full screen gives up the details of the tests for the first limits, and the page has the whole account', () => {
   const tested = { ...certificate, account, mixedScenes: 'Many scenes.' };
   const text = certifiedText({ certificate: tested, answer: green, page: '/a/certificate.html' });
   expectOneScreen(text);
   expect(text).toMatch(/^NO OBJECTION FOUND: all tests passed\.\nIt took long\.\n\nNot tested: limit 0 \(reason 0\)/);
-  expect(text).toMatch(/limit 18 \(reason 18\)\. \(and 11 more\)\n\nPage: /);
+  expect(text).toMatch(
+    /\(reason 17\)\. \(and 12 more\)\nTested: +1 of 1 promise was tested and held\. \(and 1 more\)\n\nPage: /,
+  );
   const page = certificatePage(tested, green);
   expect([page.includes(kept), page.match(/limit \d+ \(reason/g)?.length]).toEqual([true, limits.length]);
 });
@@ -102,7 +104,7 @@ test('the screen has the kept promises, and does not repeat the reason of its an
   const tested = { ...certificate, account: { ...account, missing: account.missing.slice(0, 2) } };
   const answer = { verdict: 'unknown', words: 'NOT ENOUGH EVIDENCE', reason: 'reason 0' } as const;
   expect(certifiedText({ certificate: tested, answer, page: 'page' })).toContain(
-    `Not tested: limit 1 (reason 1).\nTested:     ${kept}`,
+    `Not tested: limit 1 (reason 1).\nTested:     1 of 1 promise was tested and held.\n            ${kept}`,
   );
 });
 

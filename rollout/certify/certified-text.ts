@@ -56,7 +56,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
         ? []
         : [
             { ...untested, itemsMin: isAboutSteps ? 1 : untestedMin },
-            { ...tested, itemsMin: 0 },
+            { ...tested, itemsMin: isAboutSteps ? 0 : 1 },
           ]),
       ...(isFinished && !isAboutSteps ? detailParts(certificate) : []),
       { label: 'Change', items: performedChange !== undefined && tellsChange ? [performedChange] : [] },

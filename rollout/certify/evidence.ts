@@ -83,7 +83,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
   const unlessCutShort = (why: string | null): string | null => (isCutShort && why !== null ? notReached : why);
   const ofStart = fragile.length > 0 ? 'no further tests ran, because one crash stops the writes' : whyNoStart(runs);
   const { mixing, whyNoProcedure, hasClaims, setting } = rules;
-  const pathWords = ({ path }: PathResult): string => `the ${path} with nodes down`;
+  const pathWords = ({ path }: PathResult): string => `the measurement "${path}"`;
   const ofPath = (path: PathResult): WantedProof => required(pathWords(path), whyNotAgreed(path));
   const noLeaderChange =
     'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader". If any node proposes, remove that key';
