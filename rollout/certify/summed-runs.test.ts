@@ -1,6 +1,16 @@
 import { expect, test } from 'vitest';
-import { accountOf, type Evidence, keptPromises, limit, limitPhrases, noEvidence, untestedOf } from '#harness/judge';
-import { type RunAccount, summedRuns } from './summed-runs.ts';
+import {
+  accountOf,
+  type Evidence,
+  keptPromises,
+  limit,
+  limitPhrases,
+  noEvidence,
+  rowOf,
+  untestedOf,
+} from '#harness/judge';
+import type { RunResults } from '#harness/report';
+import { type RunAccount, runAccountOf, summedRuns } from './summed-runs.ts';
 
 const [kill, power] = ['promise:outlasting a kill', 'promise:outlasting a power failure'];
 const offer = {
@@ -67,6 +77,39 @@ test('a hunt shows promises and faults, but meets no other demand and is no furt
   const { kept, untested, evidence } = summed([run(['kill', 'pause'])], [hunt]);
   expect([kept.at(-1), untested]).toEqual(['outlasting a power failure (2 keys)', []]);
   expect([evidence.runs.passed, evidence.shown['part:a new leader']]).toEqual([0, undefined]);
+});
+
+/** The results of a run that was asked for two faults. */
+function asked(shown: readonly string[], otherFindings: readonly object[] = []): RunAccount {
+  const wanted = ['fault:pause@leader', 'fault:partition:bridge'].map((subject) => ({
+    subject,
+    isRequired: true,
+    why: '',
+  }));
+  const account = accountOf({
+    wanted,
+    evidence: { ...noEvidence, shown: Object.fromEntries(shown.map((one) => [one, 1])) },
+  });
+  const unmet = account.missing.map(({ subject }) => ({ row: rowOf('unmetDemand'), verdict: 'unknown', subject }));
+  const findings = [...unmet, ...otherFindings];
+  const results = {
+    verdict: findings.length > 0 ? 'unknown' : 'valid',
+    findings,
+    account,
+    proved: [],
+    facts: { promises: [] },
+    plan: {},
+  };
+  return runAccountOf(results as unknown as RunResults);
+}
+
+test('a run counts although one of its faults has missed, which is named unless another run had it', () => {
+  const partial = asked(['fault:pause@leader']);
+  expect(summed([partial]).untested).toEqual(['partition:bridge (a test had that, but it took no effect)']);
+  expect(summed([partial, asked(['fault:partition:bridge'])]).untested).toEqual([]);
+  const spoiled = { row: rowOf('spoiledRun'), verdict: 'unknown' };
+  const verdicts = [partial, asked([]), asked(['fault:pause@leader'], [spoiled])].map(({ verdict }) => verdict);
+  expect(verdicts).toEqual(['valid', 'unknown', 'unknown']);
 });
 
 test('a limit of the runs stays only if each valid run has it', () => {

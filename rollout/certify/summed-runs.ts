@@ -7,6 +7,7 @@ import {
   heldThreads,
   noEvidence,
   partSubject,
+  ruleOf,
   together,
   type WantedProof,
 } from '#harness/judge';
@@ -21,8 +22,19 @@ export type RunAccount = Pick<RunResults, 'verdict' | 'account' | 'proved'> &
 /** `promised`: the promises of the definition, and the faults that it lists. `others`: all else that the runs could have had. */
 export type SummedRuns = Readonly<Record<'promised' | 'others', readonly WantedProof[]> & { evidence: Evidence }>;
 
-export function runAccountOf({ verdict, account, proved, facts, plan: { offer } }: RunResults): RunAccount {
-  return { verdict, account, proved, promises: facts.promises, ...(offer !== undefined && { offer }) };
+/** The faults of a test are our choice. So if one of several has missed, the run counts for the others, and the account names that one. Pure. */
+export function runAccountOf({ verdict, findings, account, proved, facts, plan: { offer } }: RunResults): RunAccount {
+  const hasOnlyMissed =
+    verdict === 'unknown' &&
+    account.tested.some(isFault) &&
+    findings.every((one) => one.verdict === 'valid' || (ruleOf(one).id === 'unmetDemand' && isFault(one)));
+  return {
+    verdict: hasOnlyMissed ? 'valid' : verdict,
+    account,
+    proved,
+    promises: facts.promises,
+    ...(offer !== undefined && { offer }),
+  };
 }
 
 /**
@@ -48,14 +60,19 @@ export function summedRuns(runs: readonly RunAccount[], ofHunts: readonly Eviden
     isRequired: false,
     why: faultObstacle(name, can, { isOffered: true, refused }) ?? why,
   });
+  const missed = passed.flatMap(({ account }) => account.missing.filter((one) => one.isRequired && isFault(one)));
   const missedByAll = (passed[0]?.account.missing ?? []).filter(
     ({ subject }) =>
-      !subject.startsWith(faultSubject('')) &&
+      !isFault({ subject }) &&
       !ofPromises.wanted.some((one) => one.subject === subject) &&
       passed.every(({ account }) => account.missing.some((one) => one.subject === subject)),
   );
   const shown = [
-    ...passed.map(({ proved }) => Object.fromEntries(proved.map((subject) => [subject, 1]))),
+    ...passed.map(({ proved, account }) =>
+      Object.fromEntries(
+        [...proved, ...account.tested.filter(isFault).map(({ subject }) => subject)].map((subject) => [subject, 1]),
+      ),
+    ),
     // The parts of a hunt are its own, and must not meet a demand of the certificate.
     ...ofHunts.map((one) => Object.fromEntries(Object.entries(one.shown).filter(([key]) => !isPart(key)))),
   ];
@@ -66,6 +83,7 @@ export function summedRuns(runs: readonly RunAccount[], ofHunts: readonly Eviden
     ],
     others: [
       ...kinds.map((name) => fault(name, untried)),
+      ...missed.map(({ subject }) => ({ subject, isRequired: false, why: 'a test had that, but it took no effect' })),
       ...missedByAll.map(({ subject, why }) => ({
         subject,
         isRequired: false,
@@ -83,6 +101,10 @@ export function summedRuns(runs: readonly RunAccount[], ofHunts: readonly Eviden
 /** Null: the subject is no fault, or only a variant or a target of one. */
 export function faultKindOf(subject: string): string | null {
   return /^fault:(?!any$)([^:@]+)$/.exec(subject)?.[1] ?? null;
+}
+
+function isFault({ subject = '' }: Readonly<{ subject?: string | undefined }>): boolean {
+  return subject.startsWith(faultSubject(''));
 }
 
 function isPart(subject: string): boolean {

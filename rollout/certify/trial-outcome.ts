@@ -42,6 +42,7 @@ export function trialOutcome(result: CommandResult, command: string, leaders: re
   const ended = { command, ...verdictOfResult(result), hasLeaderChange: new Set(leaders).size > 1 };
   if (result.kind !== 'run') return { ...ended, hasServed: false, conflict: null, twoChosen: null };
   const { facts, directory } = result.results;
+  const run = runAccountOf(result.results);
   const {
     tight,
     contestedPicks: picks,
@@ -53,7 +54,8 @@ export function trialOutcome(result: CommandResult, command: string, leaders: re
     ...failureOf(result.results),
     ...crashesOf(result.results),
     directory,
-    run: runAccountOf(result.results),
+    run,
+    ...(run.verdict === 'valid' && { verdict: 'valid' }),
     ...(tight !== undefined && { tight: { classic: tight.classic, fast: tight.fast } }),
     ...(picks !== undefined && { picks }),
     ...(claims !== undefined && { claims }),
