@@ -98,7 +98,9 @@ function reliance({ plan, ops }: Sources): readonly PromiseFacts[] {
   const proved = events.flatMap((one) => (one.phase === 'relied' && one.outcome === 'proved' ? one.reliedOn : []));
   const left = events.find((one) => one.phase === 'unrelied');
   const words = 'that nodes count in quorums after their faults';
-  if (left !== undefined) return [promise(words, null, `for ${joined(left.nodes)}, ${left.reason}`)];
+  // More runs do not help against these reasons, so a sum of runs keeps them.
+  if (left !== undefined)
+    return [{ subject: promiseSubject(words), why: `for ${joined(left.nodes)}, ${left.reason}`, isBarred: true }];
   return proved.length === 0 ? [] : [promise(words, { count: new Set(proved).size, unit: 'node' }, '')];
 }
 
