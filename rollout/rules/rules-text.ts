@@ -2,6 +2,9 @@ import { limit, type WantedProof } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { type RuleCount, scenesOfRule } from './staged-rules.ts';
 
+/** A longer list would lose its reason on a screen. The page has a row for each rule. */
+const namedMax = 8;
+
 /** For example `Scenes have tested 27 of the 28 rules of Paxos that apply.`. */
 export function testedRulesSentence(rules: readonly RuleCount[]): string {
   const applying = rules.filter(({ applies }) => applies);
@@ -12,8 +15,8 @@ export function testedRulesSentence(rules: readonly RuleCount[]): string {
 export function limitsOfRules(rules: readonly RuleCount[]): readonly WantedProof[] {
   const applying = rules.filter(({ applies }) => applies);
   const named = (own: readonly RuleCount[]): string =>
-    own.length === applying.length
-      ? 'the rules of Paxos'
+    own.length > namedMax
+      ? `${own.length} rules of Paxos`
       : `the ${own.length === 1 ? 'rule' : 'rules'} ${own.map(({ id }) => id).join(', ')}`;
   const byReason = Map.groupBy(applying, ({ notTested }) => notTested);
   const thin = (byReason.get(null) ?? []).filter(

@@ -28,7 +28,7 @@ test('the first lines count the rules that apply, and name those with little or 
   expect(testedRulesSentence(rules)).toBe('Scenes have tested 6 of the 23 rules of Paxos that apply.');
   const sentence = untestedClause(untestedOf(accountOf({ wanted: limitsOfRules(rules) }).missing));
   expect(sentence).toMatch(
-    /the rules keep-promise, .*; the rules report-votes, [^;]* in depth \(fewer than 10 scenes\)$/,
+    / \d+ rules of Paxos \(no scene was seen to reach it\).*; the rules report-votes, [^;]* in depth \(fewer than 10 scenes\)$/,
   );
   expect(sentence).not.toMatch(/fast-pick|deposed-leader|read-quorum/);
 });
