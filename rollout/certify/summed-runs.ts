@@ -6,7 +6,6 @@ import {
   faultSubject,
   heldThreads,
   noEvidence,
-  partSubject,
   ruleOf,
   together,
   type WantedProof,
@@ -73,8 +72,12 @@ export function summedRuns(runs: readonly RunAccount[], ofHunts: readonly Eviden
         [...proved, ...account.tested.filter(isFault).map(({ subject }) => subject)].map((subject) => [subject, 1]),
       ),
     ),
-    // The parts of a hunt are its own, and must not meet a demand of the certificate.
-    ...ofHunts.map((one) => Object.fromEntries(Object.entries(one.shown).filter(([key]) => !isPart(key)))),
+    // All else that a hunt shows has gone into its own verdict.
+    ...ofHunts.map(({ shown: own, stakes = {} }) =>
+      Object.fromEntries(
+        Object.entries(own).filter(([subject]) => subject in stakes || subject === heldThreads || isFault({ subject })),
+      ),
+    ),
   ];
   return {
     promised: [
@@ -105,8 +108,4 @@ export function faultKindOf(subject: string): string | null {
 
 function isFault({ subject = '' }: Readonly<{ subject?: string | undefined }>): boolean {
   return subject.startsWith(faultSubject(''));
-}
-
-function isPart(subject: string): boolean {
-  return subject.startsWith(partSubject(''));
 }
