@@ -69,7 +69,7 @@ test('a machine without namespaces tests on real nodes, and stays out of a privi
     /^NOT ENOUGH EVIDENCE: .*Not tested: .*drawn scenes \(this machine cannot simulate/s,
   );
   const page = readFileSync(/^Page: (.*)$/m.exec(stdout)?.[1] ?? '', 'utf8');
-  expect(page).toMatch(/<h2>Not tested.*the control with the unsafe 3\/1\/2/);
+  expect(page).toMatch(/<h2>Not tested.*the control with the unsafe 3\/1\/2/s);
 });
 
 test("the answer says that today's quorums are unsafe", async () => {
