@@ -5,6 +5,7 @@ import { drawn } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
 import { retiredPlace } from './generator/retirement.ts';
 import { skewed } from './generator/skewed.ts';
+import type { KeptState } from './kept-state.ts';
 import { txn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 
@@ -17,7 +18,7 @@ export const append: Workload = {
   checksEveryWrite: true,
   hasIndependentOps: true,
   finalReads: readEachInTransaction,
-  kept: { kind: 'growing', isBlank: (list) => !Array.isArray(list) || list.length === 0 },
+  kept: { kind: 'growing', rewrite: rewriteBy('append'), isBlank: (list) => !Array.isArray(list) || list.length === 0 },
   check: { model: 'list-append', consistency: 'strict-serializable' },
   checker: 'transactions',
   plantings: {
@@ -42,6 +43,11 @@ export function appendOps(options: AppendOptions, usesZero: boolean = false): Ge
 /** One transaction for each key, which reads it. */
 export function readEachInTransaction(keys: readonly string[]): readonly Intent[] {
   return keys.map((key) => ({ f: 'txn', value: [['r', key, null]] }));
+}
+
+/** Turns a transaction into one that only writes an older key. */
+export function rewriteBy(write: Objects['write']): NonNullable<KeptState['rewrite']> {
+  return (key, number, { append: { appendsPerKey } }) => ({ value: [[write, key, appendsPerKey + number]] });
 }
 
 /** The lists that a transaction uses. */

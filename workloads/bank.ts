@@ -19,13 +19,14 @@ export const bank: Workload = {
   name: 'bank',
   description: 'transfers between accounts; the total never changes, and no account goes below zero',
   operations: { transfer: { ...updateAndReturn, isValueOptional: true }, read },
-  generator: bankOps,
+  generator: ({ keepsState }) => bankOps(keepsState),
   hasReads: true,
   hasIndependentOps: true,
   finalReads: (keys) => keys.map((key) => ({ f: 'read', key, value: bankAccounts })),
   // A bank that forgets its transfers still has the right total.
   kept: {
     kind: 'retired',
+    rewrite: (key) => ({ key }),
     needsFinalRead: true,
     isBlank: (balances) => isObject(balances) && Object.values(balances).every((each) => each === openingBalance),
     lacks: lostTransfer,
@@ -35,8 +36,8 @@ export const bank: Workload = {
 };
 
 /** Jepsen's bank: transfers between two accounts, and reads of all accounts. The generator never ends. */
-export function bankOps(): Generator {
-  return onObjects({ type: 'bank', inUse: 1, opsEach: 5000 }, (_number, rng) => {
+export function bankOps(hasSpare: boolean = false): Generator {
+  return onObjects({ type: 'bank', inUse: hasSpare ? 2 : 1, hasSpare, opsEach: 5000 }, (_number, rng) => {
     if (rng.fraction() < 0.5) return { f: 'read', value: bankAccounts };
     const place = skewed(bankAccounts.length, rng);
     const other = (place + rng.int(1, bankAccounts.length - 1)) % bankAccounts.length;

@@ -16,7 +16,7 @@ export const counter: Workload = {
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEach,
-  kept: { kind: 'retired', staysVisible: true },
+  kept: { kind: 'retired', rewrite: (key) => ({ key }), staysVisible: true },
   check: { model: 'counter' },
   plantings: { 'lost increment': plantLostAdd, 'repeated increment': plantRepeatedAdd },
 };

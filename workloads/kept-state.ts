@@ -1,14 +1,21 @@
 import type { Operation } from '#checker';
+import type { Intent } from './generator/intent.ts';
+import type { WorkloadOptions } from './workload.ts';
 
 /** How a workload keeps state from before a fault. It is read with the operations of `finalReads`. */
 export type KeptState = Readonly<{
   /**
-   * - `retired`: later writes could hide a loss, so the key that was written last is never written again after a fault has begun. The
-   *   generator is told with a `retirement`.
+   * - `retired`: later writes could hide a loss, so the generator leaves the key that was written last when a fault begins. It is
+   *   told with a `retirement`.
    * - `growing`: a write leaves the earlier ones visible.
    * - `queued`: `dequeue` destroys what it reads, so the last element stays in its queue.
    */
   kind: 'retired' | 'growing' | 'queued';
+  /**
+   * What has to change in a write of the generator, so that it goes to `key`, which is from before a fault. `number` counts these writes
+   * from 1. Where values are unique, the new one has to differ from all that the generator gives a key. Absent: there is only one object.
+   */
+  rewrite?: (key: string, number: number, options: WorkloadOptions) => Partial<Intent>;
   /** Whether a write stays visible after later ones, as an increment does (default: only if the state is `growing`). */
   staysVisible?: boolean;
   /** Whether other reads than the final ones may lack a write (default: false). */

@@ -14,6 +14,7 @@ import { refusedAnswers } from './own-check.ts';
 import type { HistoryLimits, Workload } from './workload.ts';
 
 const rules = { patienceMs: 20_000, asksEachNode: true };
+const opsEach = 200;
 
 const exactlyOnce: Workload = {
   name: 'log',
@@ -21,13 +22,18 @@ const exactlyOnce: Workload = {
   operations: { send: updateAndReturn, poll: read, commit: update, committed: read },
   upkeep: ['commit'],
   contentsOf: (answer) => pollAnswer(answer)?.messages.map(([, value]) => value),
-  generator: ({ hasCommits = true }) => sendAndPoll({ inUse: 3, opsEach: 200, hasCommits }),
+  generator: ({ hasCommits = true }) => sendAndPoll({ inUse: 3, opsEach, hasCommits }),
   hasReads: true,
   checksEveryWrite: true,
   hasIndependentOps: true,
   finalReads: (keys) => keys.map((key) => ({ f: 'poll', key, value: { from: 0 } })),
   // A later commit would hide that one was forgotten.
-  kept: { kind: 'retired', staysVisible: true, needsFinalRead: true },
+  kept: {
+    kind: 'retired',
+    rewrite: (key, number) => ({ key, value: opsEach + number }),
+    staysVisible: true,
+    needsFinalRead: true,
+  },
   ending: finalPolls(rules),
   check: (ops, limits) => checkToTheEnd(ops, { delivery: 'exactly-once', ...limits }),
   earlyCheck: { model: 'log', delivery: 'exactly-once' },

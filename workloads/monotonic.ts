@@ -21,6 +21,7 @@ export const monotonic: Workload = {
   finalReads: readEach,
   kept: {
     kind: 'retired',
+    rewrite: (key) => ({ key }),
     needsFinalRead: true,
     isBlank: (value) => value === 0 || value === null,
     lacks: (value, { certain }) => {

@@ -4,7 +4,7 @@ import { readEach } from './final-reads.ts';
 import { drawn } from './generator/drawn.ts';
 import type { Intent } from './generator/intent.ts';
 import { retiredPlace } from './generator/retirement.ts';
-import { skewed } from './generator/skewed.ts';
+import { skewed, usualOrSpare } from './generator/skewed.ts';
 import { cas, read, write } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 
@@ -17,17 +17,25 @@ export const registers: Workload = {
     cas: { ...cas, takesValueSize: true },
   },
   optional: ['cas'],
-  // One register has to stay in use when a fault retires another, because a node that is cut off may have cached only the old ones.
+  // One register has to stay in use when a fault retires another. A node that is cut off may have cached only the old ones, so in a
+  // cluster it gets a full share.
   generator: ({ register, nodes, clusterSize = nodes.length, keepsState = false, usesZero = false }) =>
     registerOps({
       ...register,
-      ...(keepsState && clusterSize > 1 && { keysInUse: Math.max(2, register.keysInUse) }),
+      ...(keepsState && register.keysInUse === 1 && { keysInUse: 2, hasSpare: clusterSize === 1 }),
       ...(usesZero && { zero: 'written' }),
     }),
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEach,
-  kept: { kind: 'retired' },
+  kept: {
+    kind: 'retired',
+    rewrite: (key, number, { register: { values, opsPerKey } }) => ({
+      f: 'write',
+      key,
+      value: values === 'unique' ? opsPerKey + number : number % (repeatedMax + 1),
+    }),
+  },
   check: { model: 'register' },
   checker: 'linearizability',
   plantings: { 'stale read': plantStaleRead, 'lost write': plantLostWrite },
@@ -43,6 +51,8 @@ export type RegisterOptions = Readonly<{
   values: 'unique' | 'repeated';
   /** `skewed`: the first register gets half of the ops, the next half of the rest, and so on (default: all get the same share). */
   keys?: 'skewed';
+  /** Whether the second of two registers gets only a few of the ops (default: false). */
+  hasSpare?: boolean;
   /** Whether clients use compare-and-set (default: true). If not, writes replace the cas operations. */
   hasCas?: boolean;
   /** Whether a cas may expect that the register was never written (default: true). */
@@ -82,10 +92,15 @@ function newRegister(number: number): Register {
 
 function nextOp(state: State, rng: Rng): readonly [Intent, State] {
   const { options, keys } = state;
-  const index = options.keys === 'skewed' ? skewed(keys.length, rng) : rng.int(0, keys.length - 1);
+  const index = nextPlace(options, rng);
   const { intent, next } = intentFor(keys[index] ?? newRegister(0), options, rng);
   if (next.opsIssued < options.opsPerKey) return [intent, { ...state, keys: keys.with(index, next) }];
   return [intent, replaced(state, index)];
+}
+
+function nextPlace({ keysInUse, keys, hasSpare = false }: RegisterOptions, rng: Rng): number {
+  if (hasSpare) return usualOrSpare(rng);
+  return keys === 'skewed' ? skewed(keysInUse, rng) : rng.int(0, keysInUse - 1);
 }
 
 function replaced({ options, keys, keysBegun }: State, index: number): State {
@@ -104,6 +119,7 @@ function afterEvent(state: State, event: Op): State {
 }
 
 const seenMax = 3;
+const repeatedMax = 4;
 /** The value that 0 replaces. By then no cas expects null, which a client may send as 0. */
 const zeroInsteadOf = 5;
 const readsOfZero = 3;
@@ -116,7 +132,7 @@ function intentFor(register: Register, options: RegisterOptions, rng: Rng): { in
     return { intent: { f: 'read', key, value: null }, next };
   }
   const isZero = options.zero !== undefined && valuesUsed + 1 === zeroInsteadOf;
-  const fresh = options.values === 'unique' ? (isZero ? 0 : valuesUsed + 1) : rng.int(0, 4);
+  const fresh = options.values === 'unique' ? (isZero ? 0 : valuesUsed + 1) : rng.int(0, repeatedMax);
   const isRead = isZero && options.zero === 'read';
   const next = {
     ...register,

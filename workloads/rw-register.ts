@@ -1,5 +1,5 @@
 import { plantStaleRegisterRead } from '#checker';
-import { readEachInTransaction, transactionsOn } from './append.ts';
+import { readEachInTransaction, rewriteBy, transactionsOn } from './append.ts';
 import { txn } from './operation-rules.ts';
 import type { Workload } from './workload.ts';
 
@@ -14,7 +14,7 @@ export const rwRegister: Workload = {
   hasReads: true,
   hasIndependentOps: true,
   finalReads: readEachInTransaction,
-  kept: { kind: 'retired', isBlank: (value) => value === null },
+  kept: { kind: 'retired', rewrite: rewriteBy('w'), isBlank: (value) => value === null },
   check: { model: 'rw-register', consistency: 'strict-serializable', unwrittenReads: 'garbage-read' },
   checker: 'transactions',
   plantings: { 'stale read of a register': plantStaleRegisterRead },

@@ -2,13 +2,15 @@ import type { Generator, Rng } from '#interfaces';
 import { drawn } from './drawn.ts';
 import type { Intent } from './intent.ts';
 import { retiredPlace } from './retirement.ts';
-import { skewed } from './skewed.ts';
+import { skewed, usualOrSpare } from './skewed.ts';
 
 export type ObjectOptions = Readonly<{
   /** The keys are this type and a number. */
   type: string;
   /** Number of objects in use at the same time. The first gets half of the ops, the next half of the rest, and so on. */
   inUse: number;
+  /** Whether the second of two objects gets only a few of the ops (default: false). */
+  hasSpare?: boolean;
   /** Number of ops after which an object is replaced by a new one. Limits its state size and the checker's search space. */
   opsEach: number;
 }>;
@@ -23,7 +25,7 @@ export function onObjects(options: ObjectOptions, draw: (number: number, rng: Rn
     { objects, begun: options.inUse },
     {
       draw: ({ objects: before, begun }, rng) => {
-        const place = skewed(before.length, rng);
+        const place = options.hasSpare === true ? usualOrSpare(rng) : skewed(before.length, rng);
         const { number = 0, opsIssued = 0 } = before[place] ?? {};
         const isOver = opsIssued + 1 >= options.opsEach;
         const object = isOver ? { number: begun, opsIssued: 0 } : { number, opsIssued: opsIssued + 1 };

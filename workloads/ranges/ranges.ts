@@ -13,6 +13,8 @@ const keysEnd = 99_999_999;
 const keysInUse = 8;
 const opsPerKey = 6;
 const wideKeys = 40;
+/** This share of the puts returns to an older key, because none stays in use for as long as a fault lasts. */
+const olderShare = 1 / 4;
 const shares = { read: 8, put: 4, txn: 8, delete: 3, compact: 1 };
 const kinds = Object.entries(shares).flatMap(([f, count]) => Array.from({ length: count }, () => f));
 
@@ -57,7 +59,7 @@ function intentOf(f: string, id: number, rng: Rng, lacked: readonly string[]): I
   );
   const requests: Readonly<Record<string, RangeRequest>> = {
     read: { read: seen, ...(back !== null && { back }) },
-    put: { id, put: [from] },
+    put: { id, put: [rng.fraction() < olderShare ? rng.int(Math.floor(first / 2), first) : from] },
     delete: { delete: narrow },
     txn: {
       id,

@@ -1,7 +1,9 @@
 import type { Op } from '#checker';
-import type { Intent, Workload } from '#workloads';
+import type { PlannedOp } from '#interfaces';
+import type { Intent, Workload, WorkloadOptions } from '#workloads';
 import { isTaking, keysWritten, onlyObject } from '#workloads';
 import { Backlog } from './backlog.ts';
+import { OlderKey } from './older-key.ts';
 
 /** When the kept state is read through each node: once, or again and again with a pause. */
 export type Round = Readonly<{ everyMs: number | null }>;
@@ -15,12 +17,16 @@ const retryMs = { min: 50, max: 400 } as const;
 /** A cache that has missed a write during a fault is stale only until the next write, so this many keys are read right after the heal. */
 const recentKeys = 3;
 
-/** Follows the operations of one workload. Chooses the state that is kept from before each fault, and the reads of it. */
+/**
+ * Follows the operations of one workload. Chooses the state that is kept from before each fault, and the reads of it. A node that has
+ * answered them also gets a write to an older key.
+ */
 export class Keeper {
   readonly #part: Workload;
   readonly #nodes: readonly string[];
   readonly #slowness: number;
   readonly #backlog: Backlog | null;
+  readonly #older: OlderKey;
   readonly #visits = new Map<string, Visit>();
   readonly #recentMax: number;
   #everyMs: number | null = null;
@@ -34,8 +40,9 @@ export class Keeper {
   constructor(
     part: Workload,
     nodes: readonly string[],
-    { slowness, mayCache }: Readonly<{ slowness: number; mayCache: boolean }>,
+    { slowness, mayCache, options }: Readonly<{ slowness: number; mayCache: boolean; options: WorkloadOptions }>,
   ) {
+    this.#older = new OlderKey(part, options);
     this.#recentMax = mayCache && part.kept?.kind === 'retired' ? recentKeys : 0;
     this.#slowness = slowness;
     this.#part = part;
@@ -46,6 +53,11 @@ export class Keeper {
   /** Whether a write was acknowledged that a fault could lose. */
   get hasState(): boolean {
     return this.#newest !== undefined;
+  }
+
+  /** Whether a key was written that could be written again after a fault, if the workload does that. */
+  get hasOlderKey(): boolean {
+    return this.#older.hasChoice;
   }
 
   /** Whether each node has answered or failed since the last `begin`. */
@@ -78,8 +90,14 @@ export class Keeper {
       } else if (this.#everyMs !== null) {
         Object.assign(visit, { keys: visit.keys.toReversed(), dueNs: timeNs + this.#everyMs * 1e6 });
       } else if (visit.keys.length > 1) visit.keys = visit.keys.slice(1);
-      else this.#visits.delete(node);
+      else {
+        this.#visits.delete(node);
+        this.#older.ask(node);
+      }
     }
+    // In the other kinds, the final reads show every write.
+    const isReadNow = this.#older.take(op) && this.#part.kept?.kind === 'retired';
+    if (isReadNow && op.node !== undefined && !this.#visits.has(op.node)) this.askForNewest([op.node]);
   }
 
   /** Keeps the newest state. Returns the key that must not be written again; null: there is none. */
@@ -87,7 +105,9 @@ export class Keeper {
     const newest = this.#newest;
     if (newest === undefined) return null;
     this.#kept = [...new Set([newest, ...this.#kept.slice(-1)])];
-    return this.#part.kept?.kind === 'retired' ? newest : null;
+    const isRetired = this.#part.kept?.kind === 'retired';
+    this.#older.choose(isRetired ? this.#kept : []);
+    return isRetired ? newest : null;
   }
 
   /** Begins to read through each of the nodes, in place of the earlier reads. Null: only ends those. */
@@ -96,7 +116,7 @@ export class Keeper {
     this.#everyMs = round?.everyMs ?? null;
     const isByKept = this.#backlog === null && this.#kept.length > 0;
     const kept = isByKept ? this.#kept : [this.#newest].filter((key) => key !== undefined);
-    const keys = this.#everyMs === null ? [...new Set([...this.#recent, ...kept])] : kept;
+    const keys = this.#everyMs === null ? [...new Set([...this.#recent, ...kept, ...this.#older.toReadFirst])] : kept;
     // The dequeues of the workload read a single queue all the time.
     if (round === null || keys.length === 0 || (this.#backlog !== null && keys[0] === onlyObject)) return;
     for (const node of this.#readable(nodes)) this.#visits.set(node, { keys, dueNs: 0, failures: 0, process: null });
@@ -129,6 +149,11 @@ export class Keeper {
       return { ...read, process, node };
     }
     return null;
+  }
+
+  /** The operation that `node` gets in place of one that the workload has drawn. */
+  redirect(op: PlannedOp, node: string): PlannedOp {
+    return this.#older.redirect(op, node);
   }
 
   /** Whether an operation leaves some state for the next fault. */

@@ -17,7 +17,8 @@ const once: Round = { everyMs: null };
 
 /**
  * Follows a run, keeps state from before each fault, and reads it through each node after the heal. A node that restarts during a fault is
- * asked then too, because it may forget only for a moment. These reads are not limited by the rate.
+ * asked then too, because it may forget only for a moment. These reads are not limited by the rate. After them, one of the workload's
+ * writes through each node goes to a key from before the fault.
  */
 export class ReadBack {
   /** The operations of the workload, without those that would destroy kept state. */
@@ -43,10 +44,14 @@ export class ReadBack {
     this.#rng = rng;
     const keepsState = plan.schedule.steps.length > 0;
     const parts = workload.parts.filter(({ kept }) => keepsState && kept !== undefined);
-    const habits = { slowness: slowness(plan), mayCache: isStack(plan) };
+    const options = { ...plan, keepsState };
+    const habits = { slowness: slowness(plan), mayCache: isStack(plan), options };
     this.#keepers = new Map(parts.map((part) => [part, new Keeper(part, clientNodes(plan), habits)]));
-    const isAllowed = (op: PlannedOp): boolean => this.#keepers.get(this.#partOf(op.process))?.allows(op) ?? true;
-    this.ops = new DrawnOps(workload.generator({ ...plan, keepsState }), isAllowed);
+    this.ops = new DrawnOps(workload.generator(options), (op) => {
+      const keeper = this.#keepers.get(this.#partOf(op.process));
+      if (keeper === undefined) return op;
+      return keeper.allows(op) ? keeper.redirect(op, op.node ?? homeOf(op.process)) : null;
+    });
   }
 
   /** Takes a line of the history. */
@@ -79,8 +84,10 @@ export class ReadBack {
       this.#plan.ratePerSecond === 0 ||
       cluster.unexpectedExits().length > 0 ||
       clock.nowNs() >= endNs;
+    // A dense run has enough later faults.
+    const isDense = this.#plan.schedule.kind === 'dense';
     for (const [{ kept }, keeper] of this.#keepers) {
-      while (!keeper.hasState && !isPointless()) await clock.sleep(lookEveryMs);
+      while (!(keeper.hasState && (isDense || keeper.hasOlderKey)) && !isPointless()) await clock.sleep(lookEveryMs);
       if (kept?.isBlank !== undefined) keeper.begin(once);
     }
     for (const keeper of this.#keepers.values())
@@ -163,12 +170,12 @@ function mayRestart(fault: WindowFault): boolean {
 /** The generator of a workload with its current state, so that a later phase of the run can go on with it. */
 class DrawnOps implements Generator {
   #generator: Generator;
-  readonly #isAllowed: (op: PlannedOp) => boolean;
+  readonly #adjusted: (op: PlannedOp) => PlannedOp | null;
 
-  /** Operations that are not allowed are left out. */
-  constructor(generator: Generator, isAllowed: (op: PlannedOp) => boolean) {
+  /** `adjusted` gives the operation to issue in place of a drawn one; null: it is left out. */
+  constructor(generator: Generator, adjusted: (op: PlannedOp) => PlannedOp | null) {
     this.#generator = generator;
-    this.#isAllowed = isAllowed;
+    this.#adjusted = adjusted;
   }
 
   next(context: GeneratorContext): Next {
@@ -178,7 +185,9 @@ class DrawnOps implements Generator {
       if (next.kind === 'op' && next.op.atNs > context.nowNs)
         return { kind: 'pending', untilNs: next.op.atNs, generator: this };
       this.#generator = next.generator;
-      if (next.kind === 'pending' || this.#isAllowed(next.op)) return { ...next, generator: this };
+      if (next.kind === 'pending') return { ...next, generator: this };
+      const op = this.#adjusted(next.op);
+      if (op !== null) return { kind: 'op', op, generator: this };
     }
   }
 
