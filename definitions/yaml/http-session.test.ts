@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
 import type { Completion, NodeAddress } from '#interfaces';
 import { equalNodes } from '#nemesis';
@@ -270,10 +270,58 @@ describe('a write that sends a version', () => {
     expect(writes).toEqual(expected);
   });
 
-  test('without "cas", a warning says that lost updates stay unnoticed', async () => {
-    using write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-    await cluster(register('PUT /kv/{key}?rev={version} {value}'), store);
-    expect(write.mock.calls).toEqual([[expect.stringContaining('lost updates')]]);
+  const ofWrite = register('PUT /kv/{key}?rev={version:0} {value}');
+  type Habits = Readonly<{ refusal?: Answer; isHashed?: boolean; ignores?: string }>;
+
+  /** `ignores`: the method whose version it does not check. `isHashed`: equal values have the same version. */
+  function versioned({ refusal = [409, ''], isHashed = false, ignores }: Habits = {}): Node {
+    return ({ method, key, query, body }, data) => {
+      const [rev = '0', v] = data.get(key)?.split(' ') ?? [];
+      if (method === 'GET') return v === undefined ? [404, ''] : [200, { v: Number(v), rev }];
+      if (method !== ignores && query.get('rev') !== rev) return refusal;
+      data.set(key, `${isHashed ? `h${body}` : Number(rev) + 1} ${body}`);
+      return [200, { ok: true }];
+    };
+  }
+
+  /** The outcomes of these operations of one client, after the trials. A number is a write, and a pair is a cas. */
+  async function outcomes(yaml: string, node: Node, values: readonly unknown[]): Promise<string> {
+    const { system, addresses, prepare } = await cluster(yaml, node);
+    await prepare();
+    await using client = system.connect(addresses[0] as NodeAddress);
+    const kinds: string[] = [];
+    for (const value of values) {
+      const f = Array.isArray(value) ? 'cas' : 'write';
+      const request = { client: 'c', sequence: 1, acknowledged: 1, f, key: 'r0', value, isReadOnly: false };
+      kinds.push((await client.attempt(request, 5000)).kind);
+    }
+    return kinds.join(' ');
+  }
+
+  test.each<[string, Habits, readonly unknown[], string]>([
+    ['counts versions', {}, [1, [1, 2], [1, 3], [2, 4]], 'ok ok rejected ok'],
+    ['ignores versions', { ignores: 'PUT' }, [1, [1, 2], [1, 3]], 'ok ok ok'],
+    ['hashes values', { isHashed: true }, [1, [1, 2], [1, 3], 1, [1, 4]], 'ok ok rejected ok ok'],
+    ['may take every first write', { ignores: 'PUT' }, [[null, 1], 2, [null, 3]], 'rejected ok rejected'],
+    ['may take a repetition', { ignores: 'PUT' }, [1, 2, [1, 2]], 'ok ok rejected'],
+    ['refuses with an unknown status', { refusal: [400, ''] }, [1, [1, 2], [1, 3]], 'ok ok rejected'],
+    ['drops such a write in silence', { refusal: [200, { ok: true }] }, [1, [1, 2], [1, 3]], 'ok ok ok'],
+  ])('is a compare-and-set, on a server that %s', async (_, habits, values, expected) => {
+    expect((await cluster(ofWrite, store)).definition.without).not.toContain('cas');
+    expect(await outcomes(ofWrite, versioned(habits), values)).toBe(expected);
+  });
+
+  test.each([
+    ['POST', 'ok ok ok rejected'],
+    ['PUT', 'ok ok rejected ok'],
+  ])('takes turns with "cas", on a server that ignores the version of %s', async (ignores, expected) => {
+    const yaml = `${ofWrite}  cas: POST /kv/{key}?rev={version} {to}\n`;
+    expect(await outcomes(yaml, versioned({ ignores }), [1, 2, [1, 3], [1, 4]])).toBe(expected);
+  });
+
+  test('a refusal that would count as a success is found before the run', async () => {
+    const { prepare } = await cluster(ofWrite, versioned({ refusal: [200, { ok: false }] }));
+    await expect(prepare()).rejects.toThrow('its answer "{"ok":false}" counts as a success');
   });
 
   test.each([

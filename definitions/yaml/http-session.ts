@@ -23,6 +23,7 @@ import { type HttpLog, performOnLog } from './http-log.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import { type HttpRules, HttpSender, RedirectedAway, type RequestKind } from './http-sender.ts';
 import { isMissing, missingAdvice, wordingOf } from './missing-answer.ts';
+import { ReadVersions } from './read-versions.ts';
 import { contentType, type RequestLine } from './request-line.ts';
 import { filled, type Placeholders } from './template.ts';
 import type { VersionedWrite } from './versioned-write.ts';
@@ -33,7 +34,7 @@ export type HttpRequests = Readonly<{
   ready: RequestLine | null;
   read: RequestLine;
   write: RequestLine;
-  /** Null: the system has none. */
+  /** Null: the system has no request of its own for it. */
   cas: RequestLine | null;
   /** The location of the version in a read response, if `write` or `cas` sends it. */
   version: AnswerPart | null;
@@ -51,8 +52,19 @@ export type HttpRequests = Readonly<{
 
 type OwnRequest = Readonly<{ line: RequestLine; isRead: boolean; statusBelow?: number | undefined }>;
 
-/** What the sessions of a run share. `usualTraits`: the `readTraits` before any fault; null: not known yet. */
-export type HttpCluster = { readonly routes: HttpRoutes; usualTraits: ReadonlySet<string> | null };
+type Swap = Readonly<{ key: string; requestId: string; from: unknown; to: unknown }>;
+
+/** The value of a key, and its version if it has one. */
+type Versioned = Readonly<{ value: unknown; version: string | null }>;
+
+/** What the sessions of a run share. */
+export type HttpCluster = {
+  readonly routes: HttpRoutes;
+  /** The `readTraits` before any fault; null: not known yet. */
+  usualTraits: ReadonlySet<string> | null;
+  /** Whether the refusal of an old version counts as an unknown outcome, so that clients send none on purpose (default: false). */
+  refusesUnclearly?: boolean;
+};
 
 export type HttpSessionParts = Readonly<{
   register: HttpRules & HttpRequests;
@@ -85,6 +97,8 @@ export class HttpSession implements WitnessedSession {
   readonly readTraits: Set<string> = new Set();
   readonly #parts: HttpSessionParts;
   readonly #sender: HttpSender;
+  readonly #versions = new ReadVersions();
+  #casCount = 0;
   /** What the last answer to a write has meant besides its status, for the receipt. */
   #meaning: 'false' | 'missing' | 'accepted' | 'conflict' | null = null;
   #isOwnRead = false;
@@ -144,7 +158,7 @@ export class HttpSession implements WitnessedSession {
     { id }: Readonly<{ id: number }> = { id: newRequestId() },
   ): Promise<unknown> {
     const requestId = String(id);
-    const { read, cas, log = null, leases = null } = this.#parts.register;
+    const { log = null, leases = null } = this.#parts.register;
     this.#sender.sent = [];
     this.#meaning = null;
     this.#f = f;
@@ -152,15 +166,16 @@ export class HttpSession implements WitnessedSession {
     this.#isOwnRead = own?.isRead === true;
     if (own !== undefined) return this.#performOwn(own, { requestId, ...givenValues([value].flat()) });
     if (leases !== null) return leases.perform(this.#requests({ key, requestId }), f, value);
-    if (f === 'read') return valueOf(await this.#read({ key, requestId }, 'read'), read);
+    if (f === 'read') return (await this.#readKey({ key, requestId })).value;
     if (f === 'write') {
       await this.#write({ key, requestId, value: JSON.stringify(value) });
       return value;
     }
     if (f !== 'cas' && log !== null) return performOnLog(log, this.#requests({ key, requestId }), f, value);
-    if (f !== 'cas' || cas === null || !Array.isArray(value)) throw new DefiniteFailure(`there is no ${f}`);
+    if (f !== 'cas' || !Array.isArray(value)) throw new DefiniteFailure(`there is no ${f}`);
     const [from, to] = value as readonly unknown[];
-    return this.#compareAndSet(cas, { key, requestId, from, to });
+    await this.#compareAndSet({ key, requestId, from, to });
+    return to;
   }
 
   /** Rejects unless the node serves clients. */
@@ -266,12 +281,18 @@ export class HttpSession implements WitnessedSession {
 
   /** A write that sends a version is refused if another one came between it and its read. */
   async #write(values: Settings & Readonly<{ key: string }>): Promise<void> {
-    const { write, versioned = null, notLeader } = this.#parts.register;
+    const { write, versioned = null } = this.#parts.register;
     if (versioned === null) return this.#confirm(await this.#send(write, values, 'write'), write);
-    const { value, version } = await this.#versioned(values.key);
+    const { value, version } = await this.#readFirst(values.key);
     if (version === null && value !== null) throw new DefiniteFailure('the answer to its read has no "version"');
-    const line = version === null ? versioned.first : write;
-    const versions = version === null ? [] : versioned.names.map((name) => [name, version]);
+    return this.#writeAt(version, versioned, values);
+  }
+
+  /** `version` null: the key is new. */
+  async #writeAt(version: string | null, { first, names }: VersionedWrite, values: Settings): Promise<void> {
+    const { write, notLeader } = this.#parts.register;
+    const line = version === null ? first : write;
+    const versions = version === null ? [] : names.map((name) => [name, version]);
     const answer = await this.#send(line, { ...values, ...Object.fromEntries(versions) }, 'write');
     const isFalse = answer.status === 200 && line.part === null && valueOf(answer, line) === false;
     if (!isFalse && (!conflicts.includes(answer.status) || isOfFollower(answer, notLeader)))
@@ -280,13 +301,22 @@ export class HttpSession implements WitnessedSession {
     throw withKind(new DefiniteFailure(`another version (${answer.status})`), 'answer');
   }
 
-  async #compareAndSet(
-    cas: RequestLine,
-    { key, requestId, from, to }: Readonly<{ key: string; requestId: string; from: unknown; to: unknown }>,
-  ): Promise<unknown> {
-    const { version: versionPart, notLeader, write, missing = null } = this.#parts.register;
-    const version = versionPart === null ? {} : { version: await this.#versionOf(key, from) };
-    const values = { key, requestId, from: JSON.stringify(from), to: JSON.stringify(to), ...version };
+  /** A write that sends a version is a compare-and-set. If the system has a `cas` too, the two requests take turns. */
+  async #compareAndSet(swap: Swap): Promise<void> {
+    const { cas, versioned = null, version: part } = this.#parts.register;
+    const { key, requestId, from, to } = swap;
+    const version = part === null ? null : await this.#versionFor(swap);
+    const isOwnTurn = version === null || versioned === null || from === null || this.#casCount++ % 2 === 0;
+    const values = { key, requestId, from: JSON.stringify(from), to: JSON.stringify(to) };
+    if (cas !== null && isOwnTurn) return this.#sendCas(cas, { ...values, ...(version !== null && { version }) });
+    if (versioned === null) throw new DefiniteFailure('there is no cas');
+    // For a server, the version of a missing key may mean that any version will do.
+    if (from === null) throw new DefiniteFailure('another value');
+    return this.#writeAt(version, versioned, { key, requestId, value: values.to });
+  }
+
+  async #sendCas(cas: RequestLine, values: Settings): Promise<void> {
+    const { notLeader, write, missing = null } = this.#parts.register;
     const answer = await this.#send(cas, values, 'write');
     if (refusals.includes(answer.status) && !isOfFollower(answer, notLeader)) {
       throw new DefiniteFailure(`another value (${answer.status})`);
@@ -298,24 +328,36 @@ export class HttpSession implements WitnessedSession {
     this.#meaning = cas.expected === null && valueOf(answer, cas) === false && !mayBeError ? 'false' : null;
     if (this.#meaning === 'false') throw new DefiniteFailure('another value');
     this.#confirm(answer, cas.part === null ? { ...cas, part: write.part, expected: write.expected } : cas);
-    return to;
   }
 
-  async #versionOf(key: string, expected: unknown): Promise<string> {
-    const { value, version } = await this.#versioned(key);
-    if (version === null || value !== expected) throw new DefiniteFailure('another value');
+  /**
+   * The version with which the key had the expected value. If the key has changed since, the server has to refuse it, unless it takes the
+   * write for a repetition.
+   */
+  async #versionFor({ key, from, to }: Swap): Promise<string> {
+    const { value } = await this.#readFirst(key);
+    const mayBeOld = from !== null && value !== to && this.#parts.cluster.refusesUnclearly !== true;
+    const version = value === from || mayBeOld ? this.#versions.of(key, from) : null;
+    if (version === null) throw new DefiniteFailure('another value');
     return version;
   }
 
-  /** The value of a key, and its version if it has one. A failure is definite, because nothing was changed yet. */
-  async #versioned(key: string): Promise<Readonly<{ value: unknown; version: string | null }>> {
-    const answer = await this.#read({ key }, 'read').catch((error: unknown) => {
+  /** The read before a write. A failure is definite, because nothing was changed yet. */
+  #readFirst(key: string): Promise<Versioned> {
+    return this.#readKey({ key }).catch((error: unknown) => {
       throw withKind(new DefiniteFailure(`not read: ${errorMessage(error)}`), errorKindOf(error));
     });
-    const { read, version } = this.#parts.register;
-    const found = version === null ? null : literalIn(answer, version);
-    const text = typeof found === 'string' ? found : JSON.stringify(found);
-    return { value: valueOf(answer, read), version: found === null || found === '' ? null : text };
+  }
+
+  async #readKey(given: Settings & Readonly<{ key: string }>): Promise<Versioned> {
+    const { read, version: part } = this.#parts.register;
+    const answer = await this.#read(given, 'read');
+    const value = valueOf(answer, read);
+    const found = part === null ? null : literalIn(answer, part);
+    if (found === null || found === '') return { value, version: null };
+    const version = typeof found === 'string' ? found : JSON.stringify(found);
+    this.#versions.add(given.key, value, version);
+    return { value, version };
   }
 
   async #send(line: RequestLine, given: Placeholders, kind: RequestKind): Promise<HttpAnswer> {

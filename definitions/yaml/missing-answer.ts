@@ -30,7 +30,7 @@ export function isMissing({ status, body }: HttpAnswer, { statuses, text }: Miss
 }
 
 /** The body without what differs between requests: the key, and words with digits, such as times and ids. */
-export function wordingOf({ body }: HttpAnswer, key: string): string {
+export function wordingOf({ body }: Pick<HttpAnswer, 'body'>, key: string): string {
   return body
     .replaceAll(Buffer.from(key).toString('base64'), '0')
     .replaceAll(key, '0')

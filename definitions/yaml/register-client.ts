@@ -9,6 +9,7 @@ import { missingAdvice } from './missing-answer.ts';
 import type { YamlSource } from './node-fields.ts';
 import type { RequestLine } from './request-line.ts';
 import { tryLog } from './try-log.ts';
+import { tryOldVersion } from './try-old-version.ts';
 import { tryRegister } from './try-register.ts';
 import { versionNames, writeField } from './versioned-write.ts';
 import { leasesField, logField, partAt } from './workload-fields.ts';
@@ -20,6 +21,7 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
   const { keys, file } = source;
   const { leases, ...register } = readRegister(source, parse);
   const { log } = register;
+  const hasCas = register.cas !== null || register.versioned !== null;
   const { grant = null, attach = null, renew = null, revoke = null } = leases?.lines ?? {};
   if (keys.deduplicates === true && [grant, attach, renew, revoke].some(lacksRequestId))
     throw file
@@ -35,6 +37,17 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
   }
   // Polls may lag, so the revisions in their answers may go back.
   const [open, openLog] = [opener(register), opener({ ...register, revision: null })];
+  const learnRefusal = async (session: HttpSession): Promise<void> => {
+    cluster.refusesUnclearly = false;
+    const old = await tryOldVersion(session);
+    cluster.refusesUnclearly = old.kind === 'unclear';
+    if (old.kind !== 'misread') return;
+    throw file
+      .at('register', 'version')
+      .error(
+        `a write with an old version had no effect, but its answer "${old.answer}" counts as a success. Name the part of the answer that confirms a write, with "-> PART" or "-> PART == TEXT".`,
+      );
+  };
   return {
     ready: async (at, s) => {
       await answersInTime(open(at, s), (session) => session.ready());
@@ -55,7 +68,7 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
           .error(`${ofLog.what}. The last answer was "${sessions.at(-1)?.lastAnswer}". ${remedy}`);
       }
       if (keys.register === undefined) return;
-      const failed = await tryRegister({ open: () => kept(open(at, s)), hasCas: register.cas !== null });
+      const failed = await tryRegister({ open: () => kept(open(at, s)), hasCas });
       const last = sessions.at(-1);
       cluster.usualTraits = last?.readTraits ?? null;
       if (failed === null && register.revision !== null && !sessions.some(({ hasSeenRevision }) => hasSeenRevision)) {
@@ -65,7 +78,7 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
             `no answer had a whole number in this part. The last answer was "${last?.lastAnswer}". Correct the part.`,
           );
       }
-      if (failed === null) return;
+      if (failed === null) return register.version === null || !hasCas ? undefined : learnRefusal(open(at, s));
       const remedy = 'the request, or name the part of the answer with "-> PART" or "-> PART == TEXT".';
       const mayBeMissing = failed.isFirst === true && last?.wasAnswered === true;
       const advice = mayBeMissing ? `${missingAdvice} Otherwise correct ${remedy}` : `Correct ${remedy}`;
@@ -73,13 +86,14 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
         failed.f === 'write' && register.versioned !== null
           ? ' The key was new; for that, {version:0} sends 0, and {version} is left out.'
           : '';
+      const place = file.at('register', failed.f === 'cas' && register.cas === null ? 'write' : failed.f);
       // Without an answer, the server is as likely to be wrong as the request.
-      if (last?.wasAnswered !== true) throw file.at('register', failed.f).error(`${failed.what}.`);
+      if (last?.wasAnswered !== true) throw place.error(`${failed.what}.`);
       const answer = failed.what.endsWith(last.lastAnswer) ? '' : ` The last answer was "${last.lastAnswer}".`;
-      throw file.at('register', failed.f).error(`${failed.what}.${answer}${ofNewKey} ${advice}`);
+      throw place.error(`${failed.what}.${answer}${ofNewKey} ${advice}`);
     },
     without: [
-      ...(register.cas === null ? ['cas'] : []),
+      ...(hasCas ? [] : ['cas']),
       ...(mayOmitZero(register.read) ? ['zero'] : []),
       ...(log?.commits === null ? ['commit'] : []),
       ...(['renew', 'revoke'] as const).filter((f) => leases?.lines[f] === null),
@@ -124,12 +138,6 @@ function readRegister(source: YamlSource, request: HttpClient['parse']): Require
       : writeField(source, register.write, request);
   const ofCas = ['key', 'from', 'to', ...versionNames(source, register?.cas ?? '', at('cas'))];
   const cas = register?.cas === undefined ? null : request(register.cas, at('cas'), ofCas);
-  if (versioned !== null && cas === null) {
-    warnOnce(
-      at('write').place,
-      'a "write" cannot show that the server accepts an old version; to find such lost updates, add the same request as "cas", with {to} for {value}.',
-    );
-  }
   if (version !== null && versioned === null && !JSON.stringify(cas).includes('{version')) {
     warnOnce(
       at('version').place,
