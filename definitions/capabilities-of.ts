@@ -25,7 +25,7 @@ export function capabilitiesOf(
   const isInContainers = hasContainers && canRunInContainers(definition);
   const form = nodeForm(definition, environment, image);
   const rolesWithData = (nodes: readonly FoundNode[]): typeof roles =>
-    roles.filter((role) => keepsData(role.definition, form, settings) || (isVirtual && hasVolumes(role, nodes)));
+    roles.filter((role) => keepsData(role.definition, form, settings) || (form === 'image' && hasVolumes(role, nodes)));
   const [withData, withKeptVotes] = [rolesWithData(found), rolesWithData(asVoters(definition, found))];
   const hasData = withData.length > 0;
   const changing = roles.filter((role) => role.definition.members !== undefined);
