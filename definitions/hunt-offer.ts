@@ -15,13 +15,7 @@ export function huntOffer(definition: SystemDefinition): HuntOffer {
   return {
     ...definition.hunt,
     byDefault: definition.pasted?.addsPower === true ? ['power'] : (definition.spoken?.cluster.faults ?? []),
-    untested: [
-      ...(definition.spoken?.cluster.untested ?? []),
-      ...(sparesKills ? ['kills, because of hunt.without, so writes that a restart loses stay unnoticed'] : []),
-      ...(tearsNoWrites(definition)
-        ? ['power failures that tear a write. To try them, add "hunt: { faults: [power] }"']
-        : []),
-    ],
+    tearsNoWrites: tearsNoWrites(definition),
     beginsWithBlackout: (definition.spoken ?? definition.pasted) !== undefined,
     ...(definition.pasted !== undefined && !sparesKills && { needsEnding: true }),
     settings: Object.fromEntries(Object.entries(settings).filter(([key]) => key in defaultSettings(definition))),

@@ -126,7 +126,6 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
     ...(definition.pasted !== undefined && { usualPreset: marksName }),
     hunt: huntOffer(definition),
     ...(spoken !== undefined && { usualPreset: Object.keys(definition.workloads)[0] ?? '' }),
-    sideServices: [...new Set([...(loaded.settled?.aside ?? []), ...(loaded.aside ?? [])])],
     known: (definition.known ?? []).map(knownBugOf),
     runsIn: (environment) => capabilitiesOf(definition, environment).has(traitsOf(environment).needs),
     plan: (given) => planned(given, loaded, certificatesOf),
@@ -217,7 +216,16 @@ export function launchOf(
 
 function planned(
   given: Given,
-  { name, source, definition, settled, isBundled = false, nodes: external = null, found = [] }: DefinitionToRun,
+  {
+    name,
+    source,
+    definition,
+    settled,
+    isBundled = false,
+    nodes: external = null,
+    found = [],
+    aside = [],
+  }: DefinitionToRun,
   certificatesOf: CertificateFinder,
 ): SystemPlan<DefinedFields> {
   const { needs, alarms = [], workloads, promises, load = {}, without = [], zones, failStatuses } = definition;
@@ -281,6 +289,7 @@ function planned(
     ...(failStatuses !== undefined && { failStatuses }),
   };
   const faults = Object.entries(customFaultsOf(definition));
+  const sideServices = [...new Set([...(settled?.aside ?? []), ...aside])];
   return {
     name,
     ...cluster,
@@ -313,7 +322,11 @@ function planned(
       ...(declaredRoles(definition).some((role) => role.definition.members) ? ['remove-member', 'replace-member'] : []),
       ...(definition.upgrade === undefined ? [] : ['upgrade']),
     ],
-    limits: definition.needsFolderSync === true && !isVirtual ? [folderSyncLimit] : [],
+    limits: [
+      ...(definition.spoken?.cluster.untested ?? []),
+      ...(sideServices.length === 0 ? [] : [`faults in the side services: ${sideServices.join(', ')}`]),
+      ...(definition.needsFolderSync === true && !isVirtual ? [folderSyncLimit] : []),
+    ],
     portableFaults: faults.filter(([, fault]) => fault.needsContainers === false).map(([key]) => key),
     rollsBack: upgradeImage(definition, settings) !== null,
     reliance: plannedReliance(definition, cluster, can),

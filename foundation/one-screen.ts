@@ -23,6 +23,8 @@ export type AnswerPart = Readonly<{
   isToCopy?: boolean;
   /** The command exists for this part, so it keeps all its items and words, and the other parts give way. Keep it short. */
   isNeverCut?: boolean;
+  /** So many items at its start keep all their words, and always stay (default: 0). Keep them short. */
+  itemsWhole?: number;
   /** The first item is the heading of a table, and is shown only with a row. An item that ends with a colon is a heading anyway. */
   hasHeading?: boolean;
 }>;
@@ -96,8 +98,10 @@ function* tighterLayouts(parts: readonly AnswerPart[]): Generator<Layout> {
   }
   for (const itemLinesMax of [3, 2, 1]) yield { counts, itemLinesMax, isSpaced: false };
   for (;;) {
-    const [longest] = parts.toSorted((one, other) => countOf(other) - countOf(one));
-    if (longest === undefined || countOf(longest) <= 1) return;
+    const [longest] = parts
+      .filter((part) => countOf(part) > Math.max(1, part.itemsWhole ?? 0))
+      .toSorted((one, other) => countOf(other) - countOf(one));
+    if (longest === undefined) return;
     counts.set(longest, countOf(longest) - 1);
     yield { counts, itemLinesMax: 1, isSpaced: false };
   }
@@ -111,9 +115,8 @@ function linesOf(answer: Answer, layout: Layout): readonly string[] {
 }
 
 function partLines(part: AnswerPart, { counts, itemLinesMax }: Layout): readonly string[] {
-  const { label, items, isToCopy = false, isNeverCut = false } = part;
+  const { label, items, isToCopy = false, isNeverCut = false, itemsWhole = 0 } = part;
   const shown = items.slice(0, withoutLoneHeading(part, counts.get(part) ?? items.length));
-  const linesMax = isNeverCut ? Number.POSITIVE_INFINITY : itemLinesMax;
   const head = label === undefined ? '' : `${label}: `;
   const more = `(and ${items.length - shown.length} more)`;
   const isCut = shown.length > 0 && shown.length < items.length;
@@ -126,6 +129,7 @@ function partLines(part: AnswerPart, { counts, itemLinesMax }: Layout): readonly
   return shown.flatMap((item, at) => {
     const start = label === undefined ? '' : (at === 0 ? head : '').padEnd(labelWidth);
     const end = isCut && at === shown.length - 1 ? ` ${more}` : '';
+    const linesMax = isNeverCut || at < itemsWhole ? Number.POSITIVE_INFINITY : itemLinesMax;
     return wrapped(start, item, { linesMax, columns: screenSize.columns, end });
   });
 }

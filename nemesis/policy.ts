@@ -128,8 +128,11 @@ export const policy = {
     rate: { busyShare: 0.25, quietFactor: 0.25, simulatedMax: 200 },
     /** The run with a window for each untried slow kind. It has enough time for most changes of leader, and reads and writes in each window. */
     eachKind: { lengthMs: 10_000, rate: 12 },
-    /** The run that ends all nodes at once. A server that syncs several times a second still has a write to lose. */
-    blackout: { lengthMs: 4000, rate: 30 },
+    /**
+     * The run that ends all nodes at once. A server that syncs several times a second still has a write to lose. A hunt adds it after
+     * `afterRuns` runs, unless those have had such a fault, or it has fewer seeds than `seedsMin`.
+     */
+    blackout: { lengthMs: 4000, rate: 30, afterRuns: 2, seedsMin: 10 },
     /** The runs that keep the leader away for longer than a failover may take. They mostly wait, so they have few operations. */
     failover: { turns: { first: 2, every: 2 }, rate: 12, afterMs: 1000 },
     /** A run has `count` windows of scenes. Those take their own time, so a window covers only the recovery. */

@@ -80,7 +80,7 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
       async (place) => {
         const baseline = place === 'a baseline' ? ` --baseline ${build(['crashesAtStart'])}` : '';
         const ended = await night(`hunt --system ${build(bugs, place)} ${hunting}${baseline}`, place);
-        expectEnd(ended, `Not tested: kill, because of ${baseline === '' ? 'ABC-12' : 'a bug of the baseline'}`);
+        expectEnd(ended, `Not tested: kill,.* because of ${baseline === '' ? 'ABC-12' : 'a bug of the baseline'}`);
       },
     );
 

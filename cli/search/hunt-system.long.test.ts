@@ -36,7 +36,10 @@ test('a hunt draws the offered setting, and stops at the violation with its run 
 test('a valid run is removed', async () => {
   const { store, hunt } = smallStore('plain');
   const { status, stdout } = await hunt('--nemesis-interval', '1', '--seeds', '1');
-  expect([status, stdout]).toEqual([0, expect.stringMatching(/^VALID: no violation in 1 valid run\./)]);
+  expect([status, stdout]).toEqual([
+    0,
+    expect.stringMatching(/^VALID: no violation in 1 valid run; \d+ of \d+ promises? \w+ tested and held\./),
+  ]);
   expect(runDirectories(store).filter((path) => existsSync(join(path, 'plan.json')))).toEqual([]);
 });
 

@@ -8,6 +8,7 @@ import { memoryFolder, memoryStart, sendResult, sendsResults } from '#harness/ru
 import {
   type BaselineSystem,
   carrySighting,
+  checkHunt,
   type FixedOptions,
   type HuntContext,
   type HuntedSystem,
@@ -15,7 +16,6 @@ import {
   huntScreen,
   huntSystem,
   isWorker,
-  likelyCombinations,
   ownersHunt,
   withExactRuns,
   withTestFiles,
@@ -207,7 +207,7 @@ export async function huntSystemCommand(options: SystemHuntOptions, command: Com
 export async function planSystemHunt(options: SystemHuntOptions): Promise<void> {
   limitsOf(options);
   await baselineOf(options);
-  if (!(await needsLook(options.system))) likelyCombinations(await chosenSystem(options), fixedOf(options));
+  if (!(await needsLook(options.system))) checkHunt(await chosenSystem(options), fixedOf(options));
 }
 
 /** Undefined: the hunt has none. @throws UsageError */

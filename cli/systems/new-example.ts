@@ -70,7 +70,7 @@ ${exampleText('my-jobs.yaml').replaceAll('my-jobs', code)}`;
 const notes = {
   process: 'CHANGE: the command of a node. It listens on the port, and keeps its files in the data folder.',
   recovery: 'A system that does not recover after the faults is invalid. "systems check" proposes times for that.',
-  power: 'If your system promises that acknowledged writes survive a power failure, let hunts test that:',
+  power: 'If your system promises that acknowledged writes survive a power failure, let simulated hunts test that:',
 } as const;
 
 /** The keys for containers name the example's image, because the command and the port of the user's image are unknown. */

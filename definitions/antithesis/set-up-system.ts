@@ -107,7 +107,7 @@ function setUpSystem({ roles, ...setUp }: SetUp & Readonly<{ found?: readonly Fo
   return {
     ...tested,
     usualPreset: 'commands',
-    hunt: { ...tested.hunt, keepsLoad: true },
+    hunt: { ...tested.hunt, keepsLoad: true, isFixed: true },
     runsIn: (environment) => traitsOf(environment).isVirtual,
     open: (plan) => {
       const test = tested.open(plan);

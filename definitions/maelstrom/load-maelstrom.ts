@@ -54,6 +54,7 @@ function adapted({ adapted: _adapted, ...loaded }: LoadedDefinition): TestedDefi
   const plain = testedDefinition(loaded);
   return {
     ...plain,
+    hunt: { ...plain.hunt, isFixed: true },
     presets: Object.keys(protocols).map((workload) => ({ name: workload, description: '', options: { workload } })),
     plan: (given, preset) => {
       const { workload = '' } = given;

@@ -151,6 +151,7 @@ export const dataKeys: is.Shape = {
       faults: optional(
         list(text),
         'Faults that a hunt uses in addition to its usual ones, such as `power`. The system has to survive them.',
+        'A hunt is refused if one of them cannot run in its environment, unless `--nemesis` names the faults.',
       ),
       onlyWith: optional(
         byName(list(text, 1), '{ power: [fsync=always] }'),

@@ -107,7 +107,10 @@ export type DefinitionData = Readonly<{
      * drawn.
      */
     settings?: Readonly<Record<string, readonly string[]>>;
-    /** Faults that a hunt uses in addition to its usual ones, such as `power`. The system has to survive them. */
+    /**
+     * Faults that a hunt uses in addition to its usual ones, such as `power`. The system has to survive them. A hunt is refused if one
+     * of them cannot run in its environment, unless `--nemesis` names the faults.
+     */
     faults?: readonly string[];
     /** For a fault, the values of `hunt.settings` that a run needs for it, such as `{ power: [fsync=always] }`. */
     onlyWith?: Readonly<Record<string, readonly string[]>>;

@@ -31,7 +31,7 @@ export type Promises = Readonly<{
   repairsTornWrites?: boolean;
   /** Whether the copies of all nodes become equal, which `ownSet` then checks (default: false). */
   converges?: boolean;
-  /** What it does not promise. Each text continues `Not tested:`, and has no full stop. */
+  /** What it does not promise, as `limits` of an `Offer`: each with its reason, and without a full stop. */
   untested?: readonly string[];
   /** Facts about the set-up that change how its client works. */
   traits?: readonly string[];

@@ -23,7 +23,7 @@ function redis(options: string, more: object = {}): object {
 
 test.for<readonly [string, object, RegExp]>([
   ['a synced log', redis('--appendfsync always'), /run 1: valid/],
-  ['the default of one sync a second', redis(''), /no power failures.*run 1: valid/s],
+  ['the default of one sync a second', redis(''), /run 1: valid.*power failures, because Redis/s],
   ['no sync', redis('--appendfsync no'), /^INVALID: Lost write/m],
   ['data in memory', redis('', { volumes: [], tmpfs: ['/data'] }), /^INVALID: Lost write/m],
   ['data beside the volume', redis('--dir /opt'), /^INVALID: Lost write/m],

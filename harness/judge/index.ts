@@ -25,6 +25,7 @@ export {
   untestedPhrase,
 } from './account/account-words.ts';
 export { evidenceOfPromises } from './account/evidence-of-promises.ts';
+export type { PromiseFacts } from './account/promises.ts';
 export { type BuildDifference, type BuildEffect, buildDifference, type FirstDifference } from './build-difference.ts';
 export { hasCheckPassed, linesOf, newLineOf } from './check-output.ts';
 export { connectionFailureIn, crashLineOf, sureCrashLineOf } from './command-crash.ts';
@@ -94,10 +95,13 @@ export {
   effectSubject,
   heldThreads,
   isOutageSubject,
+  isPromise,
   isTurnSubject,
+  otherValuesSubject,
   partSubject,
   subjectOfEntry,
   turnSubject,
+  workloadSubject,
 } from './verdict/subjects.ts';
 export {
   type CommandEvidence,

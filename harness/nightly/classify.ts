@@ -1,6 +1,7 @@
 import { counted, type Reason, type ReasonId } from '#foundation';
-import { doubtFields, noEvidence, partSubject, untestedOf, verdictOf } from '#harness/judge';
-import { doubtHeadline, type Headline, headlineText, untestedText } from '#harness/search';
+import { accountOf, doubtFields, limit as limitProof, noEvidence, untestedOf, verdictOf } from '#harness/judge';
+import { doubtHeadline, type Headline, headlineText, heldPromises, untestedText } from '#harness/search';
+import { accountOfNight } from './account-of-night.ts';
 import { type Bug, emptyLedger, isOpen, isSeen, type Ledger, reportedFingerprint } from './ledger/bug.ts';
 import { ledgerAfter, withBugsOfShard } from './ledger/ledger-after.ts';
 import type { Retry } from './ledger/retries.ts';
@@ -73,7 +74,8 @@ export function summarizeNight(results: NightResults): NightSummary {
   });
   const limits = tests.flatMap((test) => limitOf(test) ?? []);
   const warnings = wideEntries(suite.known, records);
-  const lacking = [...tests.flatMap(({ missing }) => missing), ...notResumed(tests, results.records.slice(resumedAt))];
+  const account = accountOfNight(tests);
+  const lacking = [...account.missing, ...notResumed(tests, results.records.slice(resumedAt))];
   const limitParts = open === undefined ? { head: '', untested: untestedOf(lacking) } : testHeadline(open);
   const limit = headlineText(limitParts);
   return {
@@ -85,6 +87,7 @@ export function summarizeNight(results: NightResults): NightSummary {
     ...(doubts.length > 0 && doubtFields(doubts)),
     ...(untried.length > 0 && { untried: untried.map(earlierFinding) }),
     ...(limit !== '' && { limit, limitParts }),
+    ...heldPromises(account),
     reasons,
     notes: [
       ...new Set([...doubtFields(doubts).doubts, ...damaged]),
@@ -145,9 +148,7 @@ function withId(id: ReasonId, sentences: readonly string[]): readonly Reason[] {
 function notResumed(tests: readonly TestOfNight[], later: readonly NightRecord[]): TestOfNight['missing'] {
   const { length } = tests.filter(({ command }) => later.every((record) => record.command !== command));
   const why = `${counted(length, 'test')} ran only before the nightly run was interrupted`;
-  return length === 0
-    ? []
-    : [{ subject: partSubject('the present build'), isRequired: false, why, shown: 0, excuses: [] }];
+  return accountOf({ wanted: length === 0 ? [] : [limitProof('the present build', why)] }).missing;
 }
 
 /** Why a test is `unknown`; null: it is not. */

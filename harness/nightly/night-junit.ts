@@ -9,6 +9,7 @@ import {
   type NightSummary,
 } from './night.ts';
 import { isStillThere } from './night-findings.ts';
+import { accountLines } from './night-screen.ts';
 import { openReason } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
 
@@ -47,12 +48,13 @@ export function junitXml(summary: NightSummary, store = 'store'): string {
     testedSystems(records),
     ([name, versions]) => markup`<property name="system ${name}" value="${versions}"/>`,
   );
+  const account = accountLines(summary).join('\n');
   return markup`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
 <testsuite id="0" package="ballotproof" name="Ballotproof" ${counts} timestamp="${startedAt.slice(0, 19)}" hostname="localhost">
 ${properties.length === 0 ? markup`<properties/>` : markup`<properties>${properties}</properties>`}
 ${cases}
-<system-out/>
+${account === '' ? markup`<system-out/>` : markup`<system-out>${account}</system-out>`}
 <system-err/>
 </testsuite>
 </testsuites>

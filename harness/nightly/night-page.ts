@@ -7,6 +7,7 @@ import { bugFacts, stateWord } from './bug-words.ts';
 import { reproduceCommand, retestCommand, runsOfFinding } from './finding-commands.ts';
 import { type Bug, isOpen } from './ledger/bug.ts';
 import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
+import { accountLines } from './night-screen.ts';
 import { minuteOf, testRows, warningLines } from './night-tables.ts';
 import { countsText, nightSentence, pageOf, spoiledSentence } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
@@ -74,7 +75,7 @@ function nightSection(night: NightSummary, isLatest: boolean, store: string): Ma
   const table = htmlTable(['State', 'Finding', 'Times', 'Page', 'Reproduce'], rows);
   return markup`<section id="${anchorOf(startedAt)}"><h2>${minuteOf(startedAt)}</h2>
 <p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${nightSentence(night)}. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records, findings)}.</p>
-${htmlList([...testedLines(records), ...reasons])}
+${htmlList([...testedLines(records), ...reasons, ...accountLines(night)])}
 ${findings.length > 0 && markup`<div class="scroll">${table}</div>`}
 ${gone.length > 0 && markup`<p>${night.bugs ? 'Fixed' : 'Gone since the previous nightly run'}: ${gone.join(', ')}.</p>`}
 ${htmlList([...new Set([spoiledSentence(records) ?? [], notes].flat())])}

@@ -14,7 +14,17 @@ import {
   toCopy,
   withShortNames,
 } from '#foundation';
-import { anyFault, faultSubject, together } from '#harness/judge';
+import {
+  accountOf,
+  anyFault,
+  faultSubject,
+  limit,
+  notTestedPart,
+  together,
+  type Untested,
+  untestedOf,
+  type WantedProof,
+} from '#harness/judge';
 import {
   briefFailure,
   codePart,
@@ -23,7 +33,15 @@ import {
   isTooLongToPrint,
   readExplained,
 } from '#harness/report';
-import { entryPart, exactFinding, exactParts, listPart, verdictParts } from '#harness/search';
+import {
+  entryPart,
+  exactFinding,
+  exactParts,
+  listPart,
+  promiseLines,
+  untestedPart,
+  verdictParts,
+} from '#harness/search';
 import { bugFacts, bugsToReport, stateWord } from './bug-words.ts';
 import { reproduceCommand, retestCommand, runsOfFinding } from './finding-commands.ts';
 import { type Bug, isOpen, isSeen } from './ledger/bug.ts';
@@ -76,7 +94,7 @@ export function nightScreen(summary: NightSummary, store: string): string {
 export function nightParts(summary: NightSummary, room: 'whole' | 'screen' | 'beside finding'): readonly AnswerPart[] {
   const { verdict, findings, records, doubts = [], damaged = [] } = summary;
   const [isRed, hasFinding] = [verdict === 'red', room === 'beside finding'];
-  const [, untested] = verdictParts(verdict, nightHeadline(summary));
+  const untested = room === 'whole' ? notTestedPart(untestedIn(summary)) : untestedPart(untestedIn(summary));
   const tests = new Set(records.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
   const runs = runCount(records);
   const ofHunts = runs > records.length ? ` They made ${runs} runs.` : '';
@@ -91,9 +109,9 @@ export function nightParts(summary: NightSummary, room: 'whole' | 'screen' | 'be
     {
       label: 'Tested',
       items: [ran, ...(hasFinding ? [] : testedLines(summary, room === 'whole'))],
-      itemsMin: hasFinding ? 1 : 2,
+      itemsMin: hasFinding ? 1 : 2 + promiseLines(summary.promises).length,
     },
-    { label: 'Not tested', items: [...untested.items, ...limitLines(summary)], ...(isRed && { itemsMin: 0 }) },
+    isRed ? { ...untested, itemsMin: 0, itemsWhole: 0 } : untested,
     ...knownParts(summary),
     remedyPart(verdict, summary.reasonId),
   ];
@@ -131,8 +149,8 @@ function findingLine({ state, fingerprint, sentence, first }: NightlyFailure): s
   return `${state} (${fingerprint}): ${briefFailure({ ...first, sentence }, columns.finding)}`;
 }
 
-/** The faults that runs have survived, and the versions. */
-function testedLines({ records }: NightSummary, isWhole: boolean): readonly string[] {
+/** The promises that have held, the faults that runs have survived, and the versions. */
+function testedLines({ records, promises }: NightSummary, isWhole: boolean): readonly string[] {
   const { shown } = together(
     records.flatMap(({ kind, shown: own }) => (kind === 'control' ? [] : (own?.evidence ?? []))),
   );
@@ -143,6 +161,7 @@ function testedLines({ records }: NightSummary, isWhole: boolean): readonly stri
     .filter(({ name }) => !/[:@]/.test(name))
     .toSorted((one, other) => other.runs - one.runs);
   return [
+    ...promiseLines(promises),
     ...(faults.length === 0
       ? []
       : [`Runs that passed with each fault: ${faults.map(({ name, runs }) => `${name} ${runs}`).join(', ')}.`]),
@@ -150,16 +169,27 @@ function testedLines({ records }: NightSummary, isWhole: boolean): readonly stri
   ];
 }
 
-/** One item for each kind of limit, with its first test. */
-function limitLines({ limits = [], limit }: NightSummary): readonly string[] {
+/** The items of `Tested` that follow from the account, and all that it misses, each with its label. */
+export function accountLines(summary: NightSummary): readonly string[] {
+  const { label, items } = notTestedPart(untestedIn(summary));
+  return [...promiseLines(summary.promises), ...items.map((item) => `${label}: ${item}`)];
+}
+
+function untestedIn(summary: NightSummary): readonly Untested[] {
+  const { untested = [] } = nightHeadline(summary);
+  return [...untested, ...untestedOf(accountOf({ wanted: limitedTests(summary) }).missing)];
+}
+
+/** One entry for each kind of limit, with its first test. */
+function limitedTests({ limits = [], limit: told }: NightSummary): readonly WantedProof[] {
   return Object.entries(limitWords).flatMap(([kind, words]) => {
     const own = limits.filter((one) => one.kind === kind);
     const [first] = own;
     if (first === undefined) return [];
     const example = `${own.length === 1 ? ':' : ', such as:'} ${oneLine(first.command, columns.command)}`;
     // The first line of the screen has one reason already.
-    const why = first.why === null || first.why === limit ? '' : ` (${withShortNames(first.why)})`;
-    return `${counted(own.length, 'test')} ${words}${example}${why}`;
+    const why = first.why === null || first.why === told ? '' : ` (${withShortNames(first.why)})`;
+    return limit(`${counted(own.length, 'test')} ${words}${example}${why}`);
   });
 }
 

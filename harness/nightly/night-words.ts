@@ -25,9 +25,10 @@ export const endingWords = {
 /** The first line names this many open bugs. */
 const idsMax = 3;
 
-/** The sentence after the verdict, without its full stop. */
+/** The sentence after the verdict, without its full stop. What a green night has not tested would fill several lines, so it stands apart. */
 export function nightSentence(summary: NightSummary): string {
-  return headlineText(nightHeadline(summary));
+  const headline = nightHeadline(summary);
+  return summary.verdict === 'green' ? headline.head : headlineText(headline);
 }
 
 export function nightHeadline(summary: NightSummary): Headline {
@@ -47,7 +48,7 @@ export function nightHeadline(summary: NightSummary): Headline {
   const stillOpen = `${counted(open.length, 'bug')} ${open.length === 1 ? 'is' : 'are'} still open (${ids})`;
   if (verdict === 'green') {
     const start = open.length === 0 ? sentence : `no bug has shown tonight, but ${stillOpen}`;
-    return { head: head === '' ? start : `${start}; ${head}`, untested };
+    return { head: [start, summary.promises?.count ?? '', head].filter((part) => part !== '').join('; '), untested };
   }
   if (verdict === 'unknown') {
     const unseen = open.length > 0 && !open.some(isSeen) ? `; ${stillOpen}` : '';

@@ -1,6 +1,6 @@
 import type { ReasonId } from '#foundation';
 import type { SentFinding } from '#harness/judge';
-import type { Headline, ProvenTest } from '#harness/search';
+import type { Headline, HeldPromises, ProvenTest } from '#harness/search';
 import type { KnownBug } from '#interfaces';
 import type { Ledger } from './ledger/bug.ts';
 import type { CommandOutcome } from './subcommand/run-command.ts';
@@ -122,6 +122,8 @@ export type NightSummary = Partial<Ledger> &
     limit?: string;
     /** The parts of `limit`, if there is one. */
     limitParts?: Headline;
+    /** The promises that have held in each system that makes them (default: none). */
+    promises?: HeldPromises;
     /** Tests that were flaky, stayed unknown or did not run for lack of time, in sentences (default: none). */
     notes?: readonly string[];
     /** The same tests as data (default: none). */

@@ -47,7 +47,10 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'has no nodes here whose data can be copied and put back',
     'Use a definition (--system) in the simulator, as processes, or in Docker without "compose" and "containers"',
   ],
-  disks: ['has no disks of its own here', 'Use "dockerfile", "image", "packages" or "process" in its definition'],
+  disks: [
+    'has no disks of its own here',
+    'Use "compose" with --environment sim, or "dockerfile", "image", "packages" or "process" in its definition',
+  ],
   calls: [
     'has containers that must outlive the run, and a traced process cannot',
     'Use "compose", "dockerfile", "image", "packages" or "process" in its definition',

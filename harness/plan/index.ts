@@ -19,7 +19,7 @@ export {
   traitsOf,
   usualEnvironment,
 } from './environment-traits.ts';
-export { faultObstacle } from './fault-obstacle.ts';
+export { faultObstacle, noDataFolder, worksOnlySimulated } from './fault-obstacle.ts';
 export { heldFunctions, holdsText, withPortableHolds } from './held-functions.ts';
 export { usualAbsences } from './plan-failover.ts';
 export { checkPort, planFaults } from './plan-faults.ts';

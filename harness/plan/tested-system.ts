@@ -43,8 +43,6 @@ export type TestedSystem<Asked = object, Own extends object = object> = Readonly
   usualPreset?: string;
   /** What it offers to `hunt` (default: nothing). */
   hunt?: HuntOffer;
-  /** The services that have lost their roles in a look (default: none). */
-  sideServices?: readonly string[];
   /** The bugs that its definition lists (default: none). */
   known?: readonly KnownBug[];
   /** Whether it has a way to run in `environment`. */

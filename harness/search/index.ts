@@ -30,11 +30,12 @@ export { shrinkFailure } from './find-again/shrink-failure.ts';
 export { type FixedOptions, likelyCombinations } from './hunt/draws/combinations.ts';
 export { type HuntContext, huntSystem } from './hunt/hunt-system.ts';
 export type { SavedMemory } from './hunt/memory/hunt-memory.ts';
+export { checkHunt } from './hunt/open-hunt.ts';
 export type { HuntedSystem } from './hunt/report/hunt-report.ts';
 export { huntScreen } from './hunt/report/hunt-screen.ts';
 export { workerLines } from './hunt/report/hunt-text.ts';
 export { nothingTried, triedLines, triedTogether } from './hunt/runs/tried.ts';
-export { entryPart, listPart, verdictParts } from './lab/answer-parts.ts';
+export { entryPart, listPart, untestedPart, verdictParts } from './lab/answer-parts.ts';
 export { askOwner, isWorker, type QuestionMessage } from './lab/ask-owner.ts';
 export { exactLines, exactParts } from './lab/exact-parts.ts';
 export { isSameViolation } from './lab/related-violations.ts';
@@ -42,7 +43,16 @@ export { type RepeatableRun, storedFailure } from './lab/repeatable-run.ts';
 export { failedAssertions } from './lab/retest-demands.ts';
 export { type RunDifference, runDifference } from './lab/run-difference.ts';
 export { sideFailureLines } from './lab/side-failures.ts';
-export { doubtHeadline, doubtText, type Headline, headlineText, untestedText } from './lab/verdict-text.ts';
+export {
+  doubtHeadline,
+  doubtText,
+  type Headline,
+  type HeldPromises,
+  headlineText,
+  heldPromises,
+  promiseLines,
+  untestedText,
+} from './lab/verdict-text.ts';
 export { withOwnersFiles } from './lab/with-owners-files.ts';
 export { refuseOtherArchitecture } from './replay/other-architecture.ts';
 export { replayUntil, stoppedReplayText } from './replay/replay-until.ts';

@@ -199,7 +199,7 @@ export class DenseHunts implements AsyncDisposable {
       // A known bug speaks against the quorums like any other, so the hunt must not avoid or excuse it.
       const place = { runner, store, firstSeed, runsMax, timeLimitMs, workers: 1, known: [], onFindings };
       const fixed = { ...requestOf(target, candidate), when: 'any', ...(nemesis !== '' && { nemesis }) };
-      const report = await huntSystem(target.tested, fixed, place);
+      const report = await huntSystem(target.tested, fixed, { ...place, skipsUnmade: true });
       const hunted = { ...report, environment };
       const directory = report.failures[0]?.directory ?? null;
       // Nodes that never pass in the simulator may need something that it lacks, so the real ones decide.

@@ -6,7 +6,7 @@ import { rowOf } from '../rules.ts';
 import type { RunFacts } from '../run-facts.ts';
 import { together, type WantedProof } from '../verdict/evidence.ts';
 import { type EvidenceSources, evidenceOfRun } from '../verdict/evidence-of-run.ts';
-import { heldThreads } from '../verdict/subjects.ts';
+import { heldThreads, otherValuesSubject, workloadSubject } from '../verdict/subjects.ts';
 import type { RuleResult } from '../verdict-table.ts';
 import { type Account, accountOf, limit } from './account.ts';
 import { untestedClause, untestedOf } from './account-words.ts';
@@ -19,8 +19,13 @@ export function accountOfRun(sources: Omit<EvidenceSources, 'violations'>): Acco
   const { judgement } = sources;
   const ofRun = evidenceOfRun({ ...sources, violations: [] });
   const ofPromises = evidenceOfPromises(judgement.facts.promises, ofRun.runs.passed > 0);
-  const wanted = [...ofRun.wanted, ...owedFaults(judgement), ...otherFaults(judgement), ...otherChoices(judgement)];
+  const wanted = [...ofRun.wanted, ...owedFaults(judgement), ...unaskedOf(judgement)];
   return accountOf({ wanted: [], evidence: together([ofPromises, { ...ofRun, wanted }]) });
+}
+
+/** All that the run was not asked to try. Another run of the same system may show it. */
+export function unaskedOf(run: Run): readonly WantedProof[] {
+  return [...otherFaults(run), ...otherChoices(run)];
 }
 
 /** What keeps a run from being `valid` although no rule objects to it. */
@@ -68,14 +73,9 @@ function otherChoices({ plan: { offer }, facts: { simulation, waives, system } }
   const { workloads = [], settings = [], limits = [] } = offer ?? {};
   // Maelstrom has no such flag.
   const races = `one thread ran at a time${waives === undefined ? '; try --races all' : ''}`;
-  const others = [
-    ...(workloads.length === 0
-      ? []
-      : [`the ${workloads.length === 1 ? 'workload' : 'workloads'} ${workloads.join(', ')}`]),
-    ...(settings.length === 0 ? [] : [`other values of ${settings.join(', ')}`]),
-  ];
+  const others = [...workloads.map(workloadSubject), ...settings.map(otherValuesSubject)];
   return [
-    ...others.map((words) => limit(words, 'other runs can have them')),
+    ...others.map((subject) => ({ subject, isRequired: false, why: 'other runs can have them' })),
     ...(simulation === undefined ? [] : [{ subject: heldThreads, isRequired: false, why: races }]),
     ...[...limits, ...system.notJudged].map((words) => limit(words)),
   ];

@@ -1,13 +1,25 @@
 /** The words for an account. They are the same for runs, hunts, nights, test files and certificates, on screens and on pages. */
 
 import { type AnswerPart, counted, untestedLabel, withShortNames } from '#foundation';
-import { subjectText } from '../proofs.ts';
+import { faultSubject, subjectText } from '../proofs.ts';
 import type { Stake } from '../verdict/evidence.ts';
 import { anyFault, heldThreads, isPromise } from '../verdict/subjects.ts';
 import type { Account, MissingProof } from './account.ts';
 
-/** The subjects that were not tested for one reason. `reason` continues their list. `isOfBug`: a known bug stood in the way. */
-export type Untested = Readonly<{ names: readonly string[]; reason: string; isOfBug: boolean }>;
+/**
+ * The subjects that were not tested for one reason. `reason` continues their list. `isOfBug`: a known bug stood in the way.
+ * `isMain`: a fault or a promise is among them (default: false).
+ */
+export type Untested = Readonly<{ names: readonly string[]; reason: string; isOfBug: boolean; isMain?: boolean }>;
+
+/** Names that begin with the first words share the second ones. */
+const sharedStarts: readonly (readonly [start: string, shared: string, separator?: string])[] = [
+  ['the workload ', 'the workloads '],
+  ['the assertion ', 'the assertions '],
+  ['other values of ', 'other values of '],
+  ['right answers in ', 'right answers in '],
+  ['faults just after a node ', 'faults just after a node ', ' or '],
+];
 
 /** `untested` comes from `untestedOf`. Pages take its label as their heading. */
 export function notTestedPart(untested: readonly Untested[]): AnswerPart & Readonly<{ label: string }> {
@@ -16,8 +28,8 @@ export function notTestedPart(untested: readonly Untested[]): AnswerPart & Reado
 
 /** Each promise that was at stake and held, such as `that writes outlast a kill (31 keys)`. */
 export function keptPromises({ tested }: Pick<Account, 'tested'>): readonly string[] {
-  return tested.flatMap(({ subject, stake }) =>
-    stake === undefined ? [] : `${nameOf(subject)} (${stakeText(stake)})`,
+  return withSharedStarts(
+    tested.flatMap(({ subject, stake }) => (stake === undefined ? [] : `${nameOf(subject)} (${stakeText(stake)})`)),
   );
 }
 
@@ -35,11 +47,12 @@ export function untestedOf(missing: readonly MissingProof[]): readonly Untested[
     names: [...new Set(proofs.map(({ subject }) => nameOf(subject)))],
     reason: proofs.map(reasonText)[0] ?? '',
     isOfBug: proofs.some(({ excuses }) => excuses.length > 0),
+    ...(proofs.some(({ subject }) => isPromise(subject) || subject.startsWith(faultSubject(''))) && { isMain: true }),
   }));
 }
 
 export function untestedPhrase({ names, reason }: Untested): string {
-  return `${names.join(', ')}${reason}`;
+  return `${withSharedStarts(names).join(', ')}${reason}`;
 }
 
 /** An item holds only three lines, so each reason gets its own. Known bugs come first, because a full screen loses its last items. */
@@ -51,6 +64,15 @@ export function limitPhrases(untested: readonly Untested[] = []): readonly strin
 /** For a sentence: `not tested: kill, crash, because of ABC-12`. Empty: nothing is missing. */
 export function untestedClause(untested: readonly Untested[]): string {
   return untested.length === 0 ? '' : `not tested: ${untested.map(untestedPhrase).join('; ')}`;
+}
+
+function withSharedStarts(names: readonly string[]): readonly string[] {
+  const groups = Map.groupBy(names, (name) => sharedStarts.find(([start]) => name.startsWith(start)) ?? name);
+  return [...groups].flatMap(([starts, own]) =>
+    typeof starts === 'string' || own.length === 1
+      ? own
+      : `${starts[1]}${own.map((name) => name.slice(starts[0].length)).join(starts[2] ?? ', ')}`,
+  );
 }
 
 function stakeText({ count, unit, longestMs }: Stake): string {

@@ -1,6 +1,6 @@
 /**
- * The account of a command: all that its definition promises and its user asks for, and which of that was at stake. Each verdict, and each
- * `Tested` and `Not tested`, follows from it. A feature that leaves something out adds a `WantedProof` with the reason, and keeps no list.
+ * The account of a command: all that its definition promises and its user asks for, and which of that was at stake. Each verdict follows from
+ * it, and all that an answer says was or was not tested. A feature that leaves something out adds a `WantedProof` with the reason, and keeps no list.
  */
 
 import type { ReasonId } from '#foundation';
@@ -37,8 +37,13 @@ type AccountSources = Readonly<{
 /** The only place that decides what was tested. The findings only give words to a missing proof. Pure. */
 export function accountOf({ wanted, evidence = noEvidence, findings = [] }: AccountSources): Account {
   const hindered = hinderedIn(evidence);
+  // A variant that nobody has named has a reason of its own, whatever has happened to its kind.
   const all = mergedProofs([...wanted, ...evidence.wanted])
-    .map((proof) => (hindered.includes(kindOf(proof.subject)) ? { ...proof, isHindered: true } : proof))
+    .map((proof) =>
+      hindered.includes(proof.isRequired ? kindOf(proof.subject) : proof.subject)
+        ? { ...proof, isHindered: true }
+        : proof,
+    )
     .map((proof) => ({ ...proof, shown: shownBy(evidence, proof) }));
   const isTested = ({ shown, runs = 1 }: (typeof all)[number]): boolean => shown >= runs;
   return {

@@ -12,8 +12,13 @@ import type { Stake } from '../verdict/evidence.ts';
 import { promiseSubject } from '../verdict/subjects.ts';
 import { type Ending, endingsOf } from './endings.ts';
 
-/** Without a `stake`, `why` says what this run lacked. `isBarred`: no run with this definition can have it in this environment. */
-export type PromiseFacts = Readonly<{ subject: string } & ({ stake: Stake } | { why: string; isBarred?: true })>;
+/**
+ * Without a `stake`, `why` says what this run lacked. `isBarred`: no run with this definition can have it in this environment.
+ * `lacks`: the kind of fault that would have put it at stake.
+ */
+export type PromiseFacts = Readonly<
+  { subject: string } & ({ stake: Stake } | { why: string; isBarred?: true; lacks?: string })
+>;
 
 type Sources = Readonly<{
   plan: RunPlan;
@@ -57,7 +62,7 @@ function lastingWrites(sources: Sources): readonly PromiseFacts[] {
     if (obstacle !== null) return [{ subject: promiseSubject(words), why: obstacle, isBarred: true }];
     const entry = `${fault}${target}${all ? `${target === '' ? '@' : ':'}all` : ''}`;
     const why = own.length === 0 ? `try --nemesis ${entry}` : 'nothing that was written before it was read after it';
-    return [promise(words, stake, why)];
+    return [{ ...promise(words, stake, why), ...(own.length === 0 && { lacks: fault }) }];
   };
   return plan.roles
     .filter(({ isDataless }) => isDataless !== true)

@@ -1,7 +1,9 @@
+import { unaskedOf } from '../account/account-of-run.ts';
 import { evidenceOfPromises } from '../account/evidence-of-promises.ts';
 import { proofOfAnyFault } from './asked-faults.ts';
 import { together } from './evidence.ts';
 import { type EvidenceSources, evidenceOfRun } from './evidence-of-run.ts';
+import { workloadSubject } from './subjects.ts';
 import type { CommandEvidence } from './verdict-of.ts';
 
 /** What one `run` of a night has to show, and has shown. Pure. */
@@ -11,9 +13,9 @@ export function evidenceOfCommand(run: EvidenceSources): CommandEvidence {
   const demandsEffects = faultKinds.length > 0 && !waives.includes('effects') && !waives.includes('busy-links');
   const lack = { isRequired: true, why: 'no run that passed had it', reasonId: 'untried' } as const;
   const wanted = [...(plan.owedFaults ?? []).map((subject) => ({ subject, ...lack })), proofOfAnyFault];
-  const ofRun = evidenceOfRun(run);
+  const ofRun = evidenceOfRun({ ...run, alsoShown: plan.workload.split(',').map(workloadSubject) });
   return {
-    wanted: demandsEffects ? wanted : [],
+    wanted: [...unaskedOf(run.judgement), ...(demandsEffects ? wanted : [])],
     evidence: together([ofRun, evidenceOfPromises(promises, ofRun.runs.passed > 0)]),
   };
 }

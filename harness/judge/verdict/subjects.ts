@@ -81,6 +81,15 @@ export function partSubject(words: string): string {
   return `part:${words}`;
 }
 
+export function workloadSubject(name: string): string {
+  return partSubject(`the workload ${name}`);
+}
+
+/** Runs have passed with each value that `hunt.settings` has for this key. */
+export function otherValuesSubject(key: string): string {
+  return partSubject(`other values of ${key}`);
+}
+
 /** Something that the definition promises, such as `recovery within 20 s`. The answer prints `words` as they are. */
 export function promiseSubject(words: string): string {
   return `promise:${words}`;

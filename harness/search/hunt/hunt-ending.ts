@@ -25,6 +25,7 @@ import type { HuntRecord } from './report/hunt-record.ts';
 import type { HuntedSystem } from './report/hunt-report.ts';
 import { HuntFile } from './report/page/hunt-file.ts';
 import { HuntWatch, type WatchedHunt } from './report/page/hunt-watch.ts';
+import { withLateLimits } from './report/with-late-limits.ts';
 import type { MergedRuns } from './runs/merged-runs.ts';
 
 export type EndingParts = HuntContext &
@@ -198,10 +199,8 @@ export class HuntEnding implements Disposable {
     try {
       const { detailed, baseline } = this.#parts;
       const { definitions: both } = baseline ?? {};
-      return withChangeInSentence({
-        ...detailed(report),
-        ...(both && { definitionChange: definitionChange(both.old, both.now) }),
-      });
+      const change = both && { definitionChange: definitionChange(both.old, both.now) };
+      return withLateLimits(withChangeInSentence({ ...detailed(report), ...change }));
     } catch (error) {
       this.#parts.runner.say(visibleText(`the report of the hunt lacks its statistics: ${errorLine(error)}`));
       return report;

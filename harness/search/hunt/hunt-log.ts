@@ -6,6 +6,8 @@ import { failureKey } from '../lab/related-violations.ts';
 import type { Combination } from './runs/combination.ts';
 import type { HuntedPlan } from './runs/hunt-runs.ts';
 
+const addedFor: Readonly<Record<string, string>> = { costs: 'for the costs', blackout: 'for lasting writes' };
+
 type Failure = Told & Readonly<{ kind?: string; fingerprint?: string | null }>;
 
 /** The lines of progress about the runs of a hunt. Each kind of failure is told once, and later lines refer to its first run. */
@@ -24,9 +26,7 @@ export class HuntLog {
     const faults = [...new Set(one.faults.map(({ name }) => name))].join(', ');
     const choices = [
       `seed ${one.seed}`,
-      ...(one.isAdded === true && one.sort !== 'list'
-        ? [one.sort === 'costs' ? 'for the costs' : 'for the change']
-        : []),
+      ...(one.isAdded === true && one.sort !== 'list' ? [addedFor[one.sort ?? ''] ?? 'for the change'] : []),
       ...(one.sort === 'list' ? ['from the list'] : []),
       one.workload,
       ...one.set,

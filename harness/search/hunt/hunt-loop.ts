@@ -2,6 +2,7 @@ import type { RunPlan } from '#harness/plan';
 import { pointLatest } from '#harness/stored';
 import { policy } from '#nemesis';
 import { AimedDraws } from './draws/aimed-draws.ts';
+import { blackoutRun } from './draws/blackout-run.ts';
 import { linkDelayMs } from './draws/dense-draws.ts';
 import { HuntDraws } from './draws/hunt-draws.ts';
 import { isTurn } from './draws/is-turn.ts';
@@ -26,12 +27,12 @@ export class HuntLoop {
   readonly #uncounted = new Map<number, PlanAttempt>();
   /** A hunt sabotages the check of `eventually` only until one run has done so. */
   #sparing: Pick<Combination, 'sparesCheck'> = {};
+  #hasAddedBlackout = false;
 
   constructor(parts: HuntParts) {
     const { system, combinations, record, lab, runner, store, deadline, list, say } = parts;
     const { memory, coverage } = parts.learning;
-    const { nodes, quorums } = combinations.fixed;
-    const sizes = nodes === undefined && quorums === undefined ? (system.hunt?.nodes ?? []) : [];
+    const { sizes } = combinations;
     this.#parts = parts;
     this.#draws = new HuntDraws(combinations, { sizes, memory, list, untriedFaults: () => record.wantedFaults, say });
     this.#aimed = new AimedDraws(combinations, parts.learning.change, parts);
@@ -65,7 +66,7 @@ export class HuntLoop {
         firstSeed,
         earlierRuns: sum.count,
         continues: () => findings.goesOn,
-        added: () => this.#drawCosts() ?? this.#drawAimed(),
+        added: () => this.#drawBlackout() ?? this.#drawCosts() ?? this.#drawAimed(),
         atOnce: isSimulated ? workers : 1,
         ...(runsMax !== null && { runsMax }),
         onStart: ({ number, one }) => {
@@ -75,6 +76,22 @@ export class HuntLoop {
       },
     );
     for (const [number, ended] of this.#uncounted) findings.leaveOut(number, ended);
+  }
+
+  /** Replicas make up for the loss of one node, and few drawn runs end all nodes at once. Null: none is due. */
+  #drawBlackout(): Combination | null {
+    const { combinations, record, findings, sum, whole, firstSeed, runsMax } = this.#parts;
+    const { afterRuns, seedsMin } = policy.windows.blackout;
+    // The owner of a hunt in parts accepts only runs that it can plan itself.
+    if (this.#hasAddedBlackout || whole !== undefined || (runsMax ?? seedsMin) < seedsMin) return null;
+    if (sum.count < afterRuns || !findings.hasTimeFor({}) || this.#isShortOfTime) return null;
+    this.#hasAddedBlackout = true;
+    const one = blackoutRun(combinations, firstSeed);
+    const lacked = record.promises.lackedFaults;
+    const isDue = one?.faults.some(
+      ({ name }) => lacked.includes(name) || (name === 'power' && lacked.includes('kill')),
+    );
+    return one !== null && isDue === true ? this.#completed({ ...one, isAdded: true }) : null;
   }
 
   /** Null: none is due. */
@@ -198,7 +215,8 @@ export class HuntLoop {
   #learn(ended: HuntedPlan): WorkerUpdate['statistics'] {
     const statistics = this.#parts.learning.learnFrom(ended, this.#parts.list.end(ended.one, ended));
     this.#overlong?.learn(ended);
-    if (ended.one.sort !== 'costs') this.#aimed.count(ended.one);
+    if (ended.one.sort !== 'costs' && !(ended.one.isAdded === true && ended.one.sort === 'blackout'))
+      this.#aimed.count(ended.one);
     if (ended.one.isAdded === true) return statistics;
     this.#draws.races.learn(ended);
     if (ended.hasSabotaged === true) this.#sparing = { sparesCheck: true };

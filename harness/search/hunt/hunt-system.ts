@@ -39,6 +39,8 @@ export type HuntContext = Readonly<{
   whole?: WholeHunt;
   /** Absent: it keeps nothing for later hunts, and looks neither at places nor at the coverage. */
   memory?: MemoryFolders;
+  /** Whether it only names the faults of the definition that cannot run, because its command is about something else (default: false). */
+  skipsUnmade?: boolean;
   /** Whether it gets a folder in the store, with its page (default: false). */
   hasPage?: boolean;
   /** Completes the last report, before the page gets it (default: it stays as it is). */

@@ -1,11 +1,13 @@
 import { counted, visibleText } from '#foundation';
 import { environmentNamed, faultsOfPlan, refuseMissingFaults } from '#harness/cluster';
-import { type TestedSystem, traitsOf } from '#harness/plan';
+import { environmentNames, type TestedSystem, traitsOf } from '#harness/plan';
 import { prepareTests } from '#harness/run';
-import { printFault } from '#nemesis';
+import { type FaultChoice, faultSource, kindOfWord, printFault } from '#nemesis';
 import { Combinations, choicesOf, type FixedOptions, likelyCombinations, offeredFault } from './draws/combinations.ts';
 import { isDense } from './draws/dense-draws.ts';
-import { leftOutFaults, otherLeftOutFaults } from './draws/left-out.ts';
+import { offeredBy } from './draws/hunt-reach.ts';
+import { refuseUnmade } from './draws/refuse-unmade.ts';
+import { undrawn } from './draws/undrawn.ts';
 import type { HuntContext } from './hunt-system.ts';
 import type { HuntOffer } from './report/hunt-proofs.ts';
 
@@ -17,65 +19,81 @@ export async function openHunt(system: TestedSystem, fixed: FixedOptions, contex
   const say = (line: string): void => runner.say(visibleText(line));
   const environment = await environmentOf(system, fixed, context);
   const isSimulated = traitsOf(environment).isVirtual;
-  const combinations = await possibleCombinations(system, { ...fixed, environment }, isSimulated ? null : timeLimitMs);
-  const first = combinations.draw(firstSeed);
-  // The settings that some faults need, so that the list has those too.
-  const needed = Object.values(system.hunt?.onlyWith ?? {}).flat();
-  const set = combinations.settings.map(
-    (values, index) => values.find((value) => needed.includes(value)) ?? first.set[index] ?? '',
+  const { combinations, refused } = await possibleCombinations(
+    system,
+    { ...fixed, environment },
+    isSimulated ? null : timeLimitMs,
   );
-  const kinds = combinations.faults({ ...first, set }).filter((kind) => fixed.when === undefined || isDense(kind));
-  const entries = kinds.flatMap(choicesOf).map(printFault);
+  const opened = offeredBy(system, combinations, { seed: firstSeed, refused });
+  const { reach, isBundled } = opened;
+  if (context.skipsUnmade !== true) refuseUnmade(opened);
+  const kinds = reach.kinds.filter((kind) => fixed.when === undefined || isDense(kind));
+  const entries = [...new Set(kinds.flatMap(choicesOf).map(printFault))];
   const title = `${system.name} on ${environment}`;
   say(`hunting ${title} from seed ${firstSeed}${isSimulated ? `, ${counted(workers, 'run')} at a time` : ''}`);
   say(`workloads: ${combinations.workloads.join(', ')}; faults: ${fixed.nemesis ?? (entries.join(', ') || 'none')}`);
-  const { byDefault = [], untested = [] } = (fixed.nemesis === undefined && system.hunt) || {};
-  const impossible = byDefault.filter((name) => !kinds.some((kind) => kind.name === name));
-  const leftOut = [
-    ...untested,
-    ...(system.sideServices?.length ? [`faults in the side services: ${system.sideServices.join(', ')}`] : []),
-    ...impossible
-      .filter((name) => !combinations.excluded.includes(name))
-      .map((name) => `faults of the kind ${name}, which cannot run in this set-up`),
-    ...leftOutFaults(combinations, first),
-  ];
-  for (const faults of leftOut) say(`no ${faults}`);
   if (combinations.settings.length > 0) say(`settings: ${[...new Set(combinations.settings.flat())].join(', ')}`);
   // The simulator sees every look at a clock. A server that never looks at its wall clock survives a wrong one, as the definition says.
   const offered = (system.hunt?.faults ?? [])
-    .map((entry) => offeredFault(entry).name)
-    .filter((name) => !(isSimulated && name === 'clock') && !impossible.includes(name));
+    .map(offeredFault)
+    .filter(({ name }) => !(isSimulated && name === 'clock') && kinds.some((kind) => kind.name === name));
   return {
     combinations,
     kinds: [...new Set(kinds.map(({ name }) => name))],
     slow: kinds.filter((kind) => !isDense(kind)).map(({ name }) => name),
-    listed: combinations.givenFaults === null ? offered : [],
+    listed: offered.map(({ name }) => name),
+    variants: offered.filter(isVariant).map(printFault),
     asked: combinations.givenFaults ?? [],
-    isBundled: system.open(combinations.calmPlan(first)).profile.isBundled === true,
+    isBundled,
     workloads: combinations.workloads,
     settings: combinations.settings.flat(),
     races: fixed.races,
     needsEnding: system.hunt?.needsEnding === true,
-    leftOut: [...(context.baseline ? otherLeftOutFaults(system, combinations, { ...first, set }) : []), ...leftOut],
+    sizes: combinations.sizes.filter((size) => size !== combinations.usualNodes),
+    undrawn: undrawn(opened, kinds),
     isSimulated,
     title,
   };
 }
 
-/** Only with faults that the environment has on this machine. @throws UsageError if it is unavailable, or a given fault is missing */
+/** Checks the options and the definition as far as that needs no engine, so that a night can refuse them before its first test. @throws UsageError */
+export function checkHunt(system: TestedSystem, fixed: FixedOptions): void {
+  const combinations = likelyCombinations(system, fixed);
+  const isLocal = (name: string): boolean => !traitsOf(name).isVirtual && traitsOf(name).isRemote !== true;
+  // Otherwise the environment depends on the engine.
+  if (
+    fixed.environment !== undefined ||
+    environmentNames.filter((name) => isLocal(name) && system.runsIn(name)).length === 1
+  )
+    refuseUnmade(offeredBy(system, combinations));
+}
+
+/** A shorthand for several variants is none, because no fault of a run has its name. */
+function isVariant({ name, variant = '' }: FaultChoice): boolean {
+  const kind = kindOfWord(name);
+  if (kind === null || kind === 'quorum') return false;
+  const { variants, namedVariants = [] } = faultSource(kind);
+  return [...variants, ...namedVariants].includes(variant);
+}
+
+/**
+ * Only with faults that the environment has on this machine. `refused`: the others.
+ * @throws UsageError if it is unavailable, or a given fault is missing
+ */
 async function possibleCombinations(
   system: TestedSystem,
   fixed: FixedOptions & Readonly<{ environment: string }>,
   huntMs: number | null,
-): Promise<Combinations> {
+): Promise<Readonly<{ combinations: Combinations; refused: readonly string[] }>> {
   const { environment } = fixed;
   const any = new Combinations(system, fixed, null);
   const { profile } = system.open(any.plan(any.draw(0)));
   const capabilities = await (await environmentNamed(environment, [], profile)).capabilities(profile);
-  return new Combinations(system, fixed, huntMs, (plan) =>
+  const combinations = new Combinations(system, fixed, huntMs, (plan) =>
     // A delay needs the same links as link faults.
     refuseMissingFaults(environment, capabilities, [...faultsOfPlan(plan), ...(plan.linkDelayMs > 0 ? ['link'] : [])]),
   );
+  return { combinations, refused: Object.keys(capabilities.missing) };
 }
 
 /** Chooses the environment as `run` does, and removes what killed runs have left. @throws UsageError */

@@ -1,7 +1,16 @@
 /** The parts that the answers of several commands share. Pure. */
 
-import { type AnswerPart, commandOn, labelWidth, oneLine, screenSize, toCopy, withShortNames } from '#foundation';
-import { knownEntryLine, notTestedPart, type SentFinding, type Told } from '#harness/judge';
+import {
+  type AnswerPart,
+  commandOn,
+  labelWidth,
+  oneLine,
+  screenSize,
+  toCopy,
+  wholeAnswer,
+  withShortNames,
+} from '#foundation';
+import { knownEntryLine, notTestedPart, type SentFinding, type Told, type Untested } from '#harness/judge';
 import { failureWords } from '#harness/report';
 import type { Headline } from './verdict-text.ts';
 
@@ -10,12 +19,50 @@ const itemColumns = screenSize.columns - labelWidth;
 /** The same for the last item of a list, which may get the number of the items that are left out. */
 export const briefColumns: number = itemColumns - ' (and 999 more)'.length;
 
+/** The faults and promises that were not tested get up to half of the screen. */
+const wholeLinesMax = screenSize.lines / 2;
+
 /** The first line of an answer. What was not tested gets a part of its own, so that a long sentence cannot push it off the screen. */
 export function verdictParts(
   verdict: string,
   { head, untested = [] }: Headline,
 ): readonly [head: AnswerPart, untested: AnswerPart] {
-  return [{ items: [`${verdict.toUpperCase()}: ${withShortNames(head)}.`] }, notTestedPart(untested)];
+  return [{ items: [`${verdict.toUpperCase()}: ${withShortNames(head)}.`] }, untestedPart(untested)];
+}
+
+/**
+ * For the screen of a command with many runs. The faults and promises come first, and are never cut. If their reasons would fill the screen,
+ * only their names stay.
+ */
+export function untestedPart(untested: readonly Untested[]): AnswerPart {
+  const { main = [], rest = [] } = Object.groupBy(untested, ({ isMain, isOfBug }) =>
+    isMain === true || isOfBug ? 'main' : 'rest',
+  );
+  const merged = (some: readonly Untested[]): readonly Untested[] =>
+    some.length === 0
+      ? []
+      : [{ names: some.flatMap(({ names }) => names), reason: ' (the page has the reasons)', isOfBug: false }];
+  const choices = Array.from({ length: main.length + 1 }, (_, count) =>
+    notTestedPart([...main.slice(0, main.length - count), ...merged(main.slice(main.length - count))]),
+  );
+  const whole = choices.find(
+    (part) =>
+      wholeAnswer([[part]])
+        .trimEnd()
+        .split('\n').length <= wholeLinesMax,
+  );
+  const first = whole ?? notTestedPart(main);
+  const others = notTestedPart(rest.map(withFewerNames)).items;
+  return { ...first, items: [...first.items, ...others], itemsWhole: whole?.items.length ?? 0 };
+}
+
+/** The reason comes last, so a long list would push it off the screen. */
+function withFewerNames(untested: Untested): Untested {
+  const { names } = untested;
+  const count = names.findIndex((_, at) => at > 0 && names.slice(0, at + 1).join(', ').length > itemColumns);
+  return count === -1
+    ? untested
+    : { ...untested, names: [...names.slice(0, count), `and ${names.length - count} more`] };
 }
 
 /** A list with one line for each item. The screen shows at least `itemsMin` of them, and says how many more there are. */

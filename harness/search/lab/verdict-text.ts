@@ -2,9 +2,13 @@
 
 import { counted } from '#foundation';
 import {
+  type Account,
   type CommandVerdict,
   type Evidence,
+  isPromise,
+  keptPromises,
   type MissingProof,
+  promisesText,
   type Untested,
   untestedClause,
   untestedOf,
@@ -12,6 +16,20 @@ import {
 
 /** The sentence of a verdict in its parts, which a screen shows apart. */
 export type Headline = Readonly<{ head: string; untested?: readonly Untested[] }>;
+
+/** `count`: such as `3 of 4 promises were tested and held`. `kept`: each of those with its stake. */
+export type HeldPromises = Readonly<{ count: string; kept: readonly string[] }>;
+
+/** The field of a report. It is absent if no promise has held. */
+export function heldPromises(account: Account): Readonly<{ promises?: HeldPromises }> {
+  const kept = keptPromises(account);
+  return kept.length === 0 ? {} : { promises: { count: promisesText(account), kept } };
+}
+
+/** The item of `Tested`. */
+export function promiseLines(promises: HeldPromises | undefined): readonly string[] {
+  return promises === undefined ? [] : [`Promises: ${promises.kept.join('; ')}.`];
+}
 
 export function headlineText({ head, untested = [] }: Headline): string {
   return [head, untestedClause(untested)].filter((part) => part !== '').join('; ');
@@ -30,9 +48,11 @@ export function doubtHeadline(judged: CommandVerdict, evidence: Evidence): Headl
 
 /** The missing proofs that `doubtText` names. */
 export function doubtedProofs({ reason, missing }: CommandVerdict): readonly MissingProof[] {
-  if (reason.kind === 'no-pass') return missing.filter(({ isHindered }) => isHindered === true);
+  // A promise only repeats the faults that it has lacked.
+  const named = missing.filter(({ subject }) => !isPromise(subject));
+  if (reason.kind === 'no-pass') return named.filter(({ isHindered }) => isHindered === true);
   // Without any fault, the known bugs that stood in the way are the reason.
-  return reason.kind === 'missing' ? missing.filter(({ isRequired, excuses }) => isRequired || excuses.length > 0) : [];
+  return reason.kind === 'missing' ? named.filter(({ isRequired, excuses }) => isRequired || excuses.length > 0) : [];
 }
 
 function doubtHead(judged: CommandVerdict, { runs, doubt }: Evidence): string | null {

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { strongestVerdict, type VerdictKind } from '#checker';
-import { type Answer, counted, oneScreen, remedyPart, withShortNames } from '#foundation';
+import { type Answer, counted, oneScreen, remedyPart, untestedLabel, withShortNames } from '#foundation';
 import { limitPhrases } from '#harness/judge';
 import { codePart, failureWords } from '#harness/report';
 import { listPart, runParts, verdictParts } from '../lab/answer-parts.ts';
@@ -77,7 +77,7 @@ function filesAnswer(files: readonly TestedFile[]): Answer {
         passed.length === 0 ? [] : [`in ${counted(runs, 'run')}: ${passed.map(nameOf).join(', ')}`],
         1,
       ),
-      worst === undefined ? { label: 'Not tested', items: limitLines } : listPart('Not tested', limitLines, 3),
+      worst === undefined ? { label: untestedLabel, items: limitLines } : listPart(untestedLabel, limitLines, 3),
       { label: 'Known', items: known.size === 0 ? [] : [`${counted(known.size, 'known bug')} came up.`] },
       remedyPart(verdict, unknown[0]?.reasonId),
     ],

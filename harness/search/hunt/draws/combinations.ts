@@ -68,8 +68,6 @@ export class Combinations {
   readonly hasQuorums: boolean;
   /** Whether the definition gives the nodes a folder for their data. */
   readonly keepsData: boolean;
-  /** Whether a node can get a new container. */
-  readonly hasNewContainers: boolean;
   /** As in `HuntOffer`. */
   readonly keepsLoad: boolean;
   readonly beginsWithBlackout: boolean;
@@ -85,6 +83,8 @@ export class Combinations {
   readonly givenFaults: readonly SingleSpec[] | null;
   /** The number of nodes, unless a run has its own. */
   readonly usualNodes: number;
+  /** The numbers of nodes that dense runs take in turn; none: the definition or the user has fixed it. */
+  readonly sizes: readonly number[];
   /** The entries of `hunt.without`. */
   readonly excluded: readonly string[];
   readonly roles: readonly Role[];
@@ -124,6 +124,7 @@ export class Combinations {
       .map(([key, values]) => values.map((value) => `${key}=${value}`));
     const { workloads, customFaults = {}, actions = {}, defaults, can, roles } = system.plan(fixed, 'register');
     this.excluded = without;
+    this.sizes = fixed.nodes === undefined && fixed.quorums === undefined ? (system.hunt?.nodes ?? []) : [];
     this.roles = roles;
     this.isStack = isStack({ roles });
     this.actions = Object.keys(actions);
@@ -133,7 +134,6 @@ export class Combinations {
     this.canCompare = can.has('supervision');
     this.strikesFirstStart = can.has('supervision') && !without.includes(firstStartName) && !this.isStack;
     this.keepsData = can.has('data') && can.has('persistence');
-    this.hasNewContainers = can.has('new-container');
     this.hasQuorums = can.has('quorums');
     const lowersRate = traitsOf(fixed.environment).isVirtual && fixed.rate === undefined && !this.keepsLoad;
     const rate = lowersRate ? askedRate(defaults?.rate ?? runOptions.rate.default ?? '') : 0;
@@ -236,12 +236,6 @@ export class Combinations {
     return [['partition', 'pause'], ['kill']].flatMap(
       (kinds) => usualAbsences(system, { ...room, among: kinds.filter((kind) => allowed.includes(kind)) })?.kinds ?? [],
     );
-  }
-
-  /** Whether the nodes are killed and restarted, but the definition neither offers nor excludes power failures. */
-  lacksPower(one: Combination): boolean {
-    const { faults = [], without = [] } = this.#system.hunt ?? {};
-    return this.faults(one).some(({ name }) => name === 'kill') && ![...faults, ...without].includes('power');
   }
 
   /** @throws UsageError */

@@ -5,7 +5,6 @@ import { testedDefinition } from '../../../../definitions/tested-definition.ts';
 import { HuntMemory } from '../memory/hunt-memory.ts';
 import { Combinations, type FixedOptions } from './combinations.ts';
 import { HuntDraws } from './hunt-draws.ts';
-import { leftOutFaults } from './left-out.ts';
 
 const server = { process: () => 'exec server', ready: async () => true };
 const definition: SystemDefinition = {
@@ -124,9 +123,8 @@ test.each(['sim', 'docker'])(
   },
 );
 
-test('a hunt names the services that keep their containers, and leaves out the faults with an excluded part', () => {
-  const { combinations, faults } = composeHunt('sim', 1, ['stop', 'kill:move']);
-  expect(leftOutFaults(combinations, combinations.draw(1)).join()).toContain('new containers for api, because');
+test('a hunt leaves out the faults with an excluded part', () => {
+  const { faults } = composeHunt('sim', 1, ['stop', 'kill:move']);
   expect(faults.filter((text) => /recreate|move|vanish/.test(text))).toEqual(['kill vanish db']);
 });
 

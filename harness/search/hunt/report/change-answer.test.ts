@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProgramChange, ReportedLine } from '#harness/coverage';
 import { noEvidence } from '#harness/judge';
+import { unlisted } from '../draws/undrawn.ts';
 import { nothingTried } from '../runs/tried.ts';
 import { changeAnswer, wholeChange, withChangeInSentence } from './change-answer.ts';
 import type { HuntedSystem } from './hunt-report.ts';
@@ -39,6 +40,7 @@ function hunt(facts: Facts): HuntedSystem {
     ...sentenceOfClauses(['fine', 'more']),
     baseline: 'main.yaml',
     tried: nothingTried,
+    shown: { wanted: [{ subject: 'fault:error', isRequired: false, why: unlisted }], evidence: noEvidence },
     runs: { valid: 1, unknown: 0, invalid: 0 },
   };
   return { ...usual, untried: { faults: [], workloads: [] }, ...withLines(), ...facts } as HuntedSystem;
@@ -88,4 +90,9 @@ test('edited code comes before new helpers, with a way to reach it', () => {
     'kv.c:2-4 in put, kv.c:1 in helper.',
     'To reach code after a failed call, add "error" to hunt.faults.',
   ]);
+});
+
+test('the answer advises "error" only if the definition can add it', () => {
+  const shown = { wanted: [], evidence: noEvidence };
+  expect(changeAnswer(hunt({ ...withLines({ mayHandleError: true }), shown })).neverRan.join()).not.toContain('error');
 });

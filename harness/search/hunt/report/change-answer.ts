@@ -3,7 +3,8 @@
 import { basename } from 'node:path';
 import { counted, withShortNames } from '#foundation';
 import { changeLines, lineRanges, type ProgramChange, type ReportedLine } from '#harness/coverage';
-import { faultSubject } from '#harness/judge';
+import { faultSubject, limit, type WantedProof } from '#harness/judge';
+import { unlisted } from '../draws/undrawn.ts';
 import type { HuntedSystem } from './hunt-report.ts';
 import { sentenceOfClauses } from './hunt-sentence.ts';
 import { listed } from './listed.ts';
@@ -11,7 +12,7 @@ import { listed } from './listed.ts';
 /** Something that the runs have not shown. `head` continues "but" in the first line; null: it does not belong there. */
 type Gap = Readonly<{ head: string | null; items: readonly string[] }>;
 
-export type ChangeAnswer = Readonly<Record<'neverRan' | 'notTested' | 'tested', readonly string[]>>;
+export type ChangeAnswer = Readonly<Record<'neverRan' | 'tested', readonly string[]>>;
 
 type Compared = Exclude<ProgramChange, { obstacle: string }>;
 
@@ -29,13 +30,14 @@ export function withChangeInSentence(hunted: HuntedSystem): HuntedSystem {
 }
 
 export function changeAnswer(hunted: HuntedSystem): ChangeAnswer {
-  if (hunted.baseline === undefined) return { neverRan: [], notTested: [], tested: [] };
-  const itemsOf = (gaps: readonly Gap[]): readonly string[] => gaps.flatMap(({ items }) => items);
-  return {
-    neverRan: itemsOf(neverRan(hunted)),
-    notTested: itemsOf([...weakerDefinition(hunted), ...doubts(hunted)]),
-    tested: tested(hunted),
-  };
+  if (hunted.baseline === undefined) return { neverRan: [], tested: [] };
+  return { neverRan: neverRan(hunted).flatMap(({ items }) => items), tested: tested(hunted) };
+}
+
+/** The entries of the account for what has changed, and may not have been tested. */
+export function changeLimits(hunted: HuntedSystem): readonly WantedProof[] {
+  const gaps = hunted.baseline === undefined ? [] : [...weakerDefinition(hunted), ...doubts(hunted)];
+  return gaps.flatMap(({ items }) => items.map((item) => limit(item.replace(/\.$/, ''))));
 }
 
 /** The lines, functions and files of the change that may have run. */
@@ -72,12 +74,15 @@ function neverRan(hunted: HuntedSystem): readonly Gap[] {
   const partly = lines.filter(({ state }) => state === 'partly');
   const uncalled = functions.filter(({ state }) => state === 'untested').map(({ name }) => withShortNames(name));
   const allFunctions = programsOf(hunted).flatMap((one) => one.functions);
-  const advice = (some: readonly ReportedLine[]): string =>
-    some.some(({ mayHandleError }) => mayHandleError) && !('error' in hunted.tried.faults)
-      ? hunted.untried.faults.includes('error')
-        ? 'To reach code after a failed call, hunt until "error" is tried.'
-        : 'To reach code after a failed call, add "error" to hunt.faults.'
+  const advice = (some: readonly ReportedLine[]): string => {
+    const needsError = some.some(({ mayHandleError }) => mayHandleError) && !('error' in hunted.tried.faults);
+    if (needsError && hunted.untried.faults.includes('error'))
+      return 'To reach code after a failed call, hunt until "error" is tried.';
+    return needsError &&
+      hunted.shown.wanted.some(({ subject, why }) => subject === faultSubject('error') && why === unlisted)
+      ? 'To reach code after a failed call, add "error" to hunt.faults.'
       : 'To reach that code, add an action, a setting or a fault that leads there, or hunt longer.';
+  };
   const oldRuns = Math.max(0, ...programsOf(hunted).map(({ baselineRuns }) => baselineRuns));
   const asked =
     oldRuns > 0 && missed.some(({ isRemoved }) => isRemoved)

@@ -1,3 +1,4 @@
+import { counted } from '#foundation';
 import {
   type CommandEvidence,
   type Evidence,
@@ -6,13 +7,16 @@ import {
   faultSubject,
   heldThreads,
   isOutageSubject,
+  limit,
   noEvidence,
+  otherValuesSubject,
   partSubject,
   proofOfAnyFault,
   proofsOfAsked,
   together,
   turnSubject,
   type WantedProof,
+  workloadSubject,
 } from '#harness/judge';
 import { isDeclared, kindOfWord, type SingleSpec } from '#nemesis';
 import type { Triaged } from '../../triage/suspect.ts';
@@ -38,8 +42,12 @@ export type HuntOffer = Readonly<{
   races?: string | undefined;
   /** Whether it has to end a node (default: false). */
   needsEnding?: boolean;
-  /** As `leftOutFaults` (default: none). */
-  leftOut?: readonly string[];
+  /** The variants that the definition lists, such as `disk:slow` (default: none). */
+  variants?: readonly string[];
+  /** The numbers of nodes that the definition offers besides the usual one (default: none). */
+  sizes?: readonly number[];
+  /** All that it never draws, each with the reason (default: nothing). */
+  undrawn?: readonly WantedProof[];
 }>;
 
 type Lack = Pick<WantedProof, 'why' | 'reasonId'>;
@@ -168,7 +176,7 @@ export class HuntProofs {
   /** `hasAllRuns`: the user has given the number of runs, and all have ended. `waitedForLeader`: a fault was to come after a change of it. */
   shown(ending: Readonly<Record<'hasAllRuns' | 'hasBusyThreads' | 'waitedForLeader', boolean>>): CommandEvidence {
     const { hasAllRuns, hasBusyThreads, waitedForLeader } = ending;
-    const { kinds, asked, races, needsEnding = false } = this.#offer;
+    const { kinds, asked, races, needsEnding = false, variants = [], sizes = [], undrawn = [] } = this.#offer;
     const lacksEnding = needsEnding && !endings.some((name) => this.#has(effectSubject(name)));
     const mayEnd = asked.length === 0 && kinds.includes('kill');
     const why = `the hunt ended before it tried that; raise ${hasAllRuns ? '--seeds' : '--time-limit'}`;
@@ -177,8 +185,10 @@ export class HuntProofs {
     const isForRaces = races !== undefined && races !== 'none';
     const wanted = [
       ...proofsOfAsked(asked, why),
-      ...kinds.map((name) => ({ subject: faultSubject(name), isRequired: false, ...untried })),
+      ...[...kinds, ...variants].map((name) => ({ subject: faultSubject(name), isRequired: false, ...untried })),
       ...this.untriedChoices.map((subject) => ({ subject, isRequired: false, ...untried })),
+      ...undrawn,
+      ...[...new Set(sizes)].map((size) => limit(sizeWords(size), 'no run with that many has passed; try --nodes')),
       ...this.#due.map((name) => required(turnSubject(name), untried)),
       ...this.#mustStrike.map((name) => required(effectSubject(name), this.#whyIdle(name))),
       ...(kinds.length + asked.length > 0 || isForRaces ? [proofOfAnyFault] : []),
@@ -190,8 +200,15 @@ export class HuntProofs {
     ];
     // With a given number of runs, the user accepts that the hunt leaves out kinds of its own choice.
     const skipped = hasAllRuns ? kinds.filter((name) => !this.#named.includes(name)).map(turnSubject) : [];
-    const turns = { ...noEvidence, shown: Object.fromEntries(skipped.map((subject) => [subject, 1])) };
+    const shown = [...skipped, ...this.#wholeSettings.map(otherValuesSubject)];
+    const turns = { ...noEvidence, shown: Object.fromEntries(shown.map((subject) => [subject, 1])) };
     return { wanted, evidence: together([this.#evidence, turns]) };
+  }
+
+  /** The keys of the settings that have passed with each of their values. */
+  get #wholeSettings(): readonly string[] {
+    const byKey = Map.groupBy(this.#offer.settings ?? [], (value) => value.replace(/=.*/s, ''));
+    return [...byKey].flatMap(([key, values]) => (values.every((value) => this.#has(partSubject(value))) ? key : []));
   }
 
   /** A definition offers faults to hunts in general, so they only have to work. If an old bug is in their way, the answer says so. */
@@ -216,7 +233,11 @@ export class HuntProofs {
   #ofChoices({ one, tried, hasLeaderChange = false }: HuntedPlan, { runs }: Evidence): Evidence {
     const subjects = this.#subjectsOf([one.workload], one.set);
     const hasChanged = hasLeaderChange || (tried?.events['leader-change'] ?? 0) > 0;
-    const shown = [...(runs.passed > 0 ? subjects : []), ...(hasChanged ? [leaderChange] : [])];
+    const size = one.nodes === undefined ? [] : [partSubject(sizeWords(one.nodes))];
+    const shown = [
+      ...(runs.passed > 0 ? [...subjects, workloadSubject(one.workload), ...size] : []),
+      ...(hasChanged ? [leaderChange] : []),
+    ];
     const why = 'no run with it has passed';
     return {
       ...noEvidence,
@@ -226,8 +247,8 @@ export class HuntProofs {
   }
 
   #subjectsOf(workloads: readonly string[], settings: readonly string[]): readonly string[] {
-    const named = this.#offer.workloads.length > 1 ? workloads.map((name) => `the workload ${name}`) : [];
-    return [...named, ...settings].map(partSubject);
+    const named = this.#offer.workloads.length > 1 ? workloads.map(workloadSubject) : [];
+    return [...named, ...settings.map(partSubject)];
   }
 
   #whyIdle(name: string): Lack {
@@ -242,6 +263,10 @@ export class HuntProofs {
   #has(subject: string): boolean {
     return Object.hasOwn(this.#evidence.shown, subject);
   }
+}
+
+function sizeWords(nodes: number): string {
+  return `a cluster of ${counted(nodes, 'node')}`;
 }
 
 function isSpoiledByBaseline(run: HuntedPlan): boolean {

@@ -10,6 +10,7 @@ import type { HuntedCases } from '../runs/merged-runs.ts';
 import { asOldTrouble, behindOldTrouble } from '../runs/old-trouble.ts';
 import { nothingTried, triedTogether } from '../runs/tried.ts';
 import { type Finding, Findings } from './findings.ts';
+import { HuntPromises } from './hunt-promises.ts';
 import { type HuntOffer, HuntProofs } from './hunt-proofs.ts';
 import { type HuntedSystem, huntedSystem, type Inherited, type Untried } from './hunt-report.ts';
 import { PendingFailures } from './pending-failures.ts';
@@ -36,6 +37,7 @@ const unknownKindsMax = 10;
 export class HuntRecord {
   readonly findings: Findings;
   readonly pending: PendingFailures;
+  readonly promises: HuntPromises = new HuntPromises();
   readonly #name: string;
   readonly #offer: Offer;
   readonly #done = { runs: 0, usualRuns: 0, faults: new Set<string>(), workloads: new Set<string>() };
@@ -130,6 +132,7 @@ export class HuntRecord {
     this.#done.runs += 1;
     this.#hasJudgedRun ||= ended.proved !== undefined;
     if (one.isAdded === true) this.#added.push(evidenceOfAdded(ended), this.#proofs.choicesShownBy(ended));
+    this.promises.add(ended);
     this.#yields.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
     if (ended.hasHolds === true || ended.hasBusyThreads === true)
@@ -182,18 +185,20 @@ export class HuntRecord {
       waitedForLeader: this.#tried.events['leader-change'] !== undefined,
     });
     const added = together(this.#added);
+    const ofRuns = together([shown.evidence, added]);
+    const promises = this.promises.evidence(this.#offer.asked.length === 0 ? shown.wanted : [], ofRuns);
     const differs = `no violation was found, but ${this.#name} does not repeat in the simulator`;
     return huntedSystem(hunted, {
       failures: [...this.findings.all, ...pending],
       inherited: inherited?.failures ?? [],
       shown: {
         ...shown,
-        evidence: together([shown.evidence, added]),
+        evidence: together([ofRuns, promises]),
         ...doubtFields(this.hasDiffered ? [...doubts, { id: 'notRepeatable', sentence: differs }] : doubts),
       },
       name: this.#name,
       kinds: this.#offer.kinds,
-      leftOut: this.#offer.leftOut ?? [],
+      standing: [...(this.#offer.undrawn ?? []), ...promises.wanted].map(({ subject }) => subject),
       workloads: [...this.#done.workloads],
       untriedChoices: this.#proofs.untriedChoices.filter((subject) => !Object.hasOwn(added.shown, subject)),
       hasOnlyShortRuns: this.#hasOnlyShortRuns && counts.valid > 0,

@@ -90,7 +90,7 @@ test('a hunt whose time ends before a slow kind of its own choice is valid, and 
 
 test('a hunt of a given number of seeds is valid, and says what it never tried', () => {
   expect(reportOf([kill])).toMatch(
-    /^VALID: .*; 2 of 3 kinds of fault are untried; [^]*Faults never tried: pause, power\.\nWorkloads never tried: set\./,
+    /^VALID: .*; 2 of 3 kinds of fault are untried; [^]*^Not tested: pause, power, the workload set \(/m,
   );
 });
 
@@ -248,6 +248,35 @@ test('a new finding prints the entry that would list it', () => {
 test('the report says whether races were tested, if the program has busy threads', () => {
   const threaded = { ...kill, more: { hasBusyThreads: true } };
   expect(reportOf([kill])).not.toContain('Races');
-  expect(reportOf([threaded])).toMatch(/^VALID: .* not tested: races [^]*Races were not tested/);
+  expect(reportOf([threaded])).toMatch(/^VALID: .* not tested: races [^]*^Not tested: races /m);
   expect(reportOf([threaded, { ...kill, more: { hasHolds: true } }])).toContain('Races: 1 of 2 runs delayed threads.');
+});
+
+const lasting = 'promise:that writes outlast a kill';
+const atStake = (count: number): Partial<HuntedPlan> => ({
+  promises: [{ subject: lasting, stake: { count, unit: 'key' } }],
+});
+const lacking = (lacks: string): Partial<HuntedPlan> => ({
+  promises: [{ subject: lasting, why: 'try --nemesis', lacks }],
+});
+
+test('a hunt adds up the stakes of the runs that have passed', () => {
+  const runs = [
+    { ...kill, more: atStake(2) },
+    { ...pause, more: lacking('kill') },
+    { ...kill, more: atStake(3) },
+    { ...known, more: atStake(40) },
+  ];
+  expect(unwrapped(huntScreen(huntOf(runs)))).toMatch(
+    /^VALID: .*; 1 of 1 promise was tested and held\.\n[^]*^ +Promises: that writes outlast a kill \(5 keys\)\.$/m,
+  );
+});
+
+test('a promise that was never at stake gets the reason of the fault that it has lacked', () => {
+  const reasonIn = (runs: readonly Run[], circumstances?: Circumstances): string | undefined =>
+    huntOf(runs, circumstances).untested.all.find(({ names }) => names.includes('that writes outlast a kill'))?.reason;
+  const without = { ...pause, more: lacking('kill') };
+  expect(reasonIn([without])).toContain('raise --seeds');
+  expect(reasonIn([without], { nemesis: 'pause' })).toContain('try --nemesis');
+  expect(reasonIn([{ ...known, more: atStake(1) }, without])).toContain('because of ABC-12');
 });

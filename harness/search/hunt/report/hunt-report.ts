@@ -9,6 +9,7 @@ import {
   noEvidence,
   type SentFinding,
   type Standing,
+  together,
   type Untested,
   untestedOf,
   untestedPhrase,
@@ -21,7 +22,7 @@ import { mayFollow } from '../../lab/related-violations.ts';
 import type { RunDifference } from '../../lab/run-difference.ts';
 import type { Attempt } from '../../lab/search.ts';
 import type { SideFailure } from '../../lab/side-failures.ts';
-import { doubtedProofs } from '../../lab/verdict-text.ts';
+import { doubtedProofs, type HeldPromises, heldPromises } from '../../lab/verdict-text.ts';
 import type { ReportedDifference } from '../../replay/show-difference.ts';
 import { exactNeeds } from '../../triage/known-findings.ts';
 import { sentFinding } from '../../triage/sent-finding.ts';
@@ -32,6 +33,7 @@ import type { HuntedPlan } from '../runs/hunt-runs.ts';
 import { huntedProperties } from '../runs/hunted-properties.ts';
 import type { HuntedCases } from '../runs/merged-runs.ts';
 import type { Tried } from '../runs/tried.ts';
+import { evidenceOfGoals } from './evidence-of-goals.ts';
 import type { Finding } from './findings.ts';
 import { huntSentence } from './hunt-sentence.ts';
 import type { RuleYield } from './rule-yields.ts';
@@ -121,9 +123,11 @@ export type HuntedSystem = Readonly<{
   untried: Untried;
   /** The workloads of its runs. */
   workloads: readonly string[];
-  /** All that no passing run has tested, each with the reason. They continue `Not tested:`, and have no full stop. */
+  /** Absent: no run that passed has put one at stake. */
+  promises?: HeldPromises;
+  /** All that its account misses, each with the reason, and without a full stop. */
   notTested: readonly string[];
-  /** The first phrases of `notTested` as data, and what the sentence of an unknown hunt names of them. */
+  /** `notTested` as data, and what the sentence of an unknown hunt names of them. */
   untested: Readonly<Record<'all' | 'inSentence', readonly Untested[]>>;
   /** The results folder, as the user has named it. */
   store: string;
@@ -193,8 +197,7 @@ type Circumstances = Pick<
     /** As for `huntSentence`. */
     kinds: readonly string[];
     untriedChoices: readonly string[];
-    /** As `leftOutFaults`. */
-    leftOut: readonly string[];
+    standing: readonly string[];
     hasOnlyShortRuns: boolean;
     failures: readonly Finding[];
     /** The findings of killed hunts (default: none). */
@@ -209,20 +212,26 @@ type Circumstances = Pick<
 
 export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Circumstances): HuntedSystem {
   const { failures, inherited = [], unknown, repeats, store, name: system, ...ofVerdict } = circumstances;
-  const { known = [], remembered = [], kinds, untriedChoices, leftOut, hasOnlyShortRuns, ...rest } = ofVerdict;
+  const { known = [], remembered = [], kinds, untriedChoices, standing, hasOnlyShortRuns, ...rest } = ofVerdict;
   const findings = [
     ...failures.map((finding) => countedFinding(finding.violation.standing, known, hinderedBy(finding))),
     ...inherited.map((failure) => ({ standing: standingOf(failure) })),
     ...remembered.map((knownAs) => countedFinding({ is: 'known', knownAs }, known)),
   ];
-  const decided = verdictOf({ ...rest.shown, findings });
   const count = (sort: string): number => [...reached].filter((text) => text.startsWith(`${sort}:`)).length;
   const goals = [...reached].flatMap((text) => /^goal: (.*)/s.exec(text)?.[1] ?? []).toSorted();
   const { met = [], neverTrue = [] } = Object.groupBy(goals, (goal) =>
     reached.has(`met: ${goal}`) ? 'met' : 'neverTrue',
   );
-  const untested = { all: untestedOf(decided.missing), inSentence: untestedOf(doubtedProofs(decided)) };
   const properties = huntedProperties(reached);
+  const declared = {
+    ...(goals.length > 0 && { assertions: { met, neverTrue } }),
+    ...(properties.length > 0 && { properties }),
+  };
+  const ofGoals = evidenceOfGoals({ tried: rest.tried, repeats, ...declared });
+  const shown = { ...rest.shown, evidence: together([rest.shown.evidence, ofGoals]) };
+  const decided = verdictOf({ ...shown, findings });
+  const untested = { all: untestedOf(decided.missing), inSentence: untestedOf(doubtedProofs(decided)) };
   const command = (name: string, directory: string | null): string => storeCommand(name, directory ?? '', store);
   const seeded = ({ reproduce, second }: HuntedPlan): Readonly<{ reproduce?: string }> =>
     reproduce !== undefined && repeats !== null && !second?.difference ? { reproduce } : {};
@@ -291,6 +300,7 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       kinds,
       untried: rest.untried.faults,
       untriedChoices,
+      standing: [...standing, ...ofGoals.wanted.map(({ subject }) => subject)],
       hasOnlyShortRuns,
       hasBaseline: rest.baseline !== undefined,
       isInterrupted: rest.isInterrupted,
@@ -299,13 +309,14 @@ export function huntedSystem({ counts, reached }: HuntedCases, circumstances: Ci
       .filter(({ subject, isRequired }) => isRequired && /^(?!turn:|part:)/.test(subject))
       .map(({ subject, why }) => ({ subject: subject.replace(/^effect:/, faultSubject('')), why })),
     ...rest,
-    notTested: [...untested.all.map(untestedPhrase), ...leftOut],
+    shown,
+    ...heldPromises(decided),
+    notTested: untested.all.map(untestedPhrase),
     untested,
     store,
     runs: counts,
     reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },
-    ...(goals.length > 0 && { assertions: { met, neverTrue } }),
-    ...(properties.length > 0 && { properties }),
+    ...declared,
     failures: all,
     unknown: unknown.map(reported),
     ...(repeats !== null && {

@@ -3,6 +3,7 @@ import { screenSize, unwrapped } from '#foundation';
 import { noEvidence, type Standing } from '#harness/judge';
 import type { Explained } from '#harness/report';
 import { orderOf, withExitWords } from '#harness/report/testing';
+import { namedFaults } from '#nemesis';
 import { expectOneScreen } from '../../../../cli/testing/screen-limits.ts';
 import type { ReportedFailure } from './hunt-report.ts';
 import { huntScreen } from './hunt-screen.ts';
@@ -10,6 +11,7 @@ import { sentenceOfClauses } from './hunt-sentence.ts';
 import { huntSummary } from './hunt-text.ts';
 import { huntPage } from './page/hunt-page.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
+import { withLateLimits } from './with-late-limits.ts';
 
 const type = 'example::storage::replicated_state_machine::persistence::WriteAheadJournalWithRecovery';
 const handler = `${type}::handle_incomplete_record_at_the_end`;
@@ -257,18 +259,32 @@ test('a finding that may be new leads an unknown answer', () => {
 });
 
 test('a green answer leads with what was and was not tested', () => {
-  const notTested = ['power failures, so a missing sync stays unnoticed'];
-  expect(screenOf(hunt({ notTested }))).toBe(`VALID: no violation in 14 valid runs.
+  const untested = { all: [{ names: ['power', 'disk'], reason: ' (no disks)', isOfBug: false }], inSentence: [] };
+  const promises = { count: '1 of 2 promises was tested and held', kept: ['recovery (64 faults)'] };
+  const green = hunt({ ...sentenceOfClauses(['no violation in 14 valid runs']), untested, promises });
+  expect(screenOf(green)).toBe(`VALID: no violation in 14 valid runs; 1 of 2 promises was tested and held.
 Tested:     14 runs in 5 min, from seed 1: 14 valid, 0 unknown, 0 invalid.
+            Promises: recovery (64 faults).
             Workload: register. Faults: 41 partition, 23 kill.
-Not tested: power failures, so a missing sync stays unnoticed.
+Not tested: power, disk (no disks).
 
 Page: /store/hunt.html
 `);
 });
 
 const unknownRuns = Array.from({ length: 10 }, (_, at) => ({ ...finding(`${at} ${wordy}`, 'new'), run: at + 1 }));
-const limited = hunt({
+const kinds = namedFaults.map(({ word }) => word);
+const untested = [
+  { names: ['kill'], reason: ', because of ABC-12', isOfBug: true },
+  {
+    names: Array.from({ length: 30 }, (_, at) => `the assertion "cut ${at}"`),
+    reason: ' (never true)',
+    isOfBug: false,
+  },
+  { names: ['power failures'], reason: '', isOfBug: false },
+  { names: kinds, reason: ' (the hunt ended before it tried that)', isOfBug: false, isMain: true },
+];
+const unlimited = hunt({
   ...sentenceOfClauses([
     'no new finding in 14 valid runs',
     '10 more ended unknown',
@@ -276,7 +292,7 @@ const limited = hunt({
   ]),
   isInterrupted: true,
   runs: { valid: 14, unknown: 10, invalid: 12 },
-  notTested: ['kill, because of ABC-12', 'power failures'],
+  untested: { all: untested, inSentence: [] },
   baseline: 'old.yaml',
   coverage: fiftyChanged,
   failures: Array.from({ length: 12 }, () => finding(crashes.cxx, 'known', { ticket: 'ABC-12' })),
@@ -288,6 +304,7 @@ const limited = hunt({
   otherFailures: [{ sentence: crashes.go, fingerprint: null, directory: null, why: 'An experiment had it.' }],
   workers: { wanted: 40, started: 52, lost: Array(12).fill('the pod w-1 was evicted'), obstacle: null },
 });
+const limited = { ...unlimited, ...withLateLimits(unlimited) };
 
 test('all that limits a green answer stays on the screen', () => {
   const screen = screenOf(limited);
@@ -296,13 +313,25 @@ test('all that limits a green answer stays on the screen', () => {
     'Never ran:  WriteAheadJournalWithRecovery::compact_0',
     'kill, because of ABC-12.',
     'power failures.',
-    '30 assertions never came true',
+    `${kinds.join(', ')} (the hunt ended before it tried that).`,
+    'the assertions "cut 0", "cut 1", ',
     '9 of 36 runs left out steps that trigger 1 finding: kill of the leader.',
     'Unknown:    Run 1: ',
     '12 lost',
     '12 known findings (ABC-12); 1 other failed run',
   ])
     expect(screen).toContain(limit);
+});
+
+test('each kind of fault stays on the screen, even if each has a long reason of its own', () => {
+  const all = kinds.map((name) => ({
+    names: [name],
+    reason: ` (${wordy.slice(0, 90)} ${name})`,
+    isOfBug: false,
+    isMain: true,
+  }));
+  const screen = screenOf({ ...limited, untested: { all, inSentence: [] } });
+  for (const name of kinds) expect(screen).toMatch(new RegExp(` ${name}(,| \\()`));
 });
 
 test('the page and the summary have what the screen leaves out', () => {

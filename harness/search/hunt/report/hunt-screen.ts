@@ -9,12 +9,13 @@ import {
   withShortNames,
 } from '#foundation';
 import { failureWords } from '#harness/report';
+import { untestedPart } from '../../lab/answer-parts.ts';
 import { changeAnswer } from './change-answer.ts';
 import { commandParts, failureParts, needsAttention, othersPart, stepsParts } from './finding-parts.ts';
 import { type HuntedSystem, type ReportedFailure, standingOf, storeCommand } from './hunt-report.ts';
 import { killedLines, runsLine } from './hunt-text.ts';
 import type { WatchedHunt } from './page/hunt-watch.ts';
-import { differencePart, notesPart, notTestedPart, testedPart, unknownPart, workersPart } from './tested-parts.ts';
+import { beyondHead, differencePart, notesPart, testedPart, unknownPart, workersPart } from './tested-parts.ts';
 
 type ShownHunt = HuntedSystem & Partial<WatchedHunt>;
 
@@ -57,9 +58,11 @@ function findingAnswer(hunted: ShownHunt, lead: ReportedFailure): Answer {
 
 /** The answer without a finding that needs attention. */
 function testedAnswer(hunted: ShownHunt): Answer {
-  const { verdict, sentence, clauses, outlook, untried } = hunted;
+  const { verdict, sentence, clauses, outlook, untried, promises } = hunted;
   // The limits in the sentence of a valid hunt all have a part of their own.
-  const reason = clauses ? `${clauses[0]}.` : oneLine(withShortNames(sentence), headColumns);
+  const reason = clauses
+    ? `${clauses[0]}${promises === undefined ? '' : `; ${promises.count}`}.`
+    : oneLine(withShortNames(sentence), headColumns);
   const hasOutlook =
     verdict === 'valid' && outlook?.answer !== 'too early' && Object.values(untried).flat().length === 0;
   return [
@@ -69,7 +72,7 @@ function testedAnswer(hunted: ShownHunt): Answer {
       remedyPart(verdict, hunted.reasonId),
       { label: 'Never ran', items: changeAnswer(hunted).neverRan },
       testedPart(hunted),
-      notTestedPart(hunted, reason),
+      untestedPart(beyondHead(hunted, reason)),
       unknownPart(hunted, reason),
       workersPart(hunted),
       restPart(hunted, []),

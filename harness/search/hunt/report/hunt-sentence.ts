@@ -1,6 +1,6 @@
 import { counted } from '#foundation';
 import { type CommandVerdict, type Evidence, faultSubject } from '#harness/judge';
-import { doubtText, untestedText } from '../../lab/verdict-text.ts';
+import { doubtText, heldPromises, untestedText } from '../../lab/verdict-text.ts';
 
 export type SentenceParts = Readonly<{
   evidence: Evidence;
@@ -13,6 +13,8 @@ export type SentenceParts = Readonly<{
   untried: readonly string[];
   /** The subjects of the workloads and settings that no run had. */
   untriedChoices: readonly string[];
+  /** The subjects that most hunts miss, such as the faults that it never draws. They would fill the sentence. */
+  standing: readonly string[];
   /** Whether each valid run was the first dense one or an added one, which are short. */
   hasOnlyShortRuns: boolean;
   hasBaseline: boolean;
@@ -24,7 +26,8 @@ export type HuntSentence = Readonly<{ sentence: string; clauses?: readonly strin
 
 /** The first line of the report of a hunt, after its verdict. */
 export function huntSentence(decided: CommandVerdict, parts: SentenceParts): HuntSentence {
-  const { reason, missing } = decided;
+  const { reason } = decided;
+  const missing = decided.missing.filter(({ subject }) => !parts.standing.includes(subject));
   const { evidence, findings, kinds, untried, untriedChoices, hasOnlyShortRuns, hasBaseline, isInterrupted } = parts;
   const { passed, failed, inconclusive } = evidence.runs;
   if (reason.kind === 'new') {
@@ -53,6 +56,7 @@ export function huntSentence(decided: CommandVerdict, parts: SentenceParts): Hun
   const count = missing.filter(isUntried).length;
   const choices = untriedChoices.length;
   const limits = [
+    heldPromises(decided).promises?.count ?? null,
     inconclusive > 0 ? `${inconclusive} more ended unknown` : null,
     untestedText(missing.filter((proof) => !isUntried(proof) && !untriedChoices.includes(proof.subject))),
     count > 0 ? `${count} of ${counted(kinds.length, 'kind')} of fault ${count === 1 ? 'is' : 'are'} untried` : null,

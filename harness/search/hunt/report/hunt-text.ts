@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { counted, spanText, visibleText } from '#foundation';
+import { counted, spanText, untestedLabel, visibleText } from '#foundation';
 import { changeLines, coverageLines } from '#harness/coverage';
 import { knownEntryLine } from '#harness/judge';
 import { type Explained, explainedLines, labelled } from '#harness/report';
@@ -7,6 +7,7 @@ import { runFiles } from '#harness/stored';
 import { exactLines } from '../../lab/exact-parts.ts';
 import { differenceLines } from '../../lab/run-difference.ts';
 import { sideFailureLines } from '../../lab/side-failures.ts';
+import { promiseLines } from '../../lab/verdict-text.ts';
 import { listSentence } from '../draws/case-list.ts';
 import { memoryLines } from '../memory/memory-report.ts';
 import { propertyLines } from '../runs/hunted-properties.ts';
@@ -32,11 +33,12 @@ export function huntSummary(hunted: HuntedSystem & Partial<WatchedHunt>): string
     ...comparedLines(hunted),
     ...changedLines(hunted, Number.POSITIVE_INFINITY),
     reachedLine(hunted),
+    ...promiseLines(hunted.promises),
     ...triedLines(hunted.tried),
     ...raceLines(hunted),
     ...(hunted.list === undefined ? [] : [listSentence(hunted.list)]),
     ...(hunted.memory === undefined ? [] : memoryLines(hunted.memory)),
-    ...untriedLines(hunted),
+    ...untestedLines(hunted),
     ...assertionLines(hunted),
     ...stopLines(hunted.tried),
     ...(hunted.properties === undefined ? [] : propertyLines(hunted.properties)),
@@ -48,7 +50,6 @@ export function huntSummary(hunted: HuntedSystem & Partial<WatchedHunt>): string
       `Run ${run}${count === 1 ? '' : `, and ${count - 1} more like it,`} ended unknown: ${why}`,
       ...(directory === null ? [] : [`  ${directory}`]),
     ]),
-    ...avoidedLines(hunted),
     ...sideFailureLines(hunted.otherFailures),
     ...(outlook !== undefined && outlook.answer !== 'too early' ? [outlook.sentence] : []),
     ...(page === null ? [] : [`Page: ${page}`]),
@@ -117,11 +118,10 @@ function comparedLines({ compared, verdict }: HuntedSystem): readonly string[] {
 export function changedLines(hunted: HuntedSystem, namesMax: number): readonly string[] {
   const { baseline, coverage, changedFiles = [], definitionChange } = hunted;
   if (baseline === undefined) return [];
-  const { tested, neverRan, notTested } = changeAnswer(hunted);
+  const { tested, neverRan } = changeAnswer(hunted);
   return [
     ...tested.map((text) => `Tested: ${text}`),
     ...(neverRan.length === 0 ? [] : [`Never ran: ${neverRan.join(' ')}`]),
-    ...notTested.map((text) => `Not tested: ${text}`),
     ...(coverage?.changes ?? []).flatMap((change) => ('obstacle' in change ? [] : changeLines(change, namesMax))),
     ...(changedFiles.length === 0 ? [] : [`Changed files: ${changedFiles.join(', ')}.`]),
     ...(definitionChange?.weakened ?? []).map((phrase) => `The change ${phrase}.`),
@@ -139,11 +139,9 @@ function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly
   ];
 }
 
-/** Empty: the program has no busy threads. */
+/** Empty: no run has delayed a thread. */
 export function raceLines({ runsWithHolds, runs }: HuntedSystem): readonly string[] {
-  if (runsWithHolds === undefined) return [];
-  if (runsWithHolds === 0)
-    return ['Races were not tested: the program has busy threads, but no run delayed one; see --races.'];
+  if (runsWithHolds === undefined || runsWithHolds === 0) return [];
   return [`Races: ${runsWithHolds} of ${counted(runs.valid + runs.unknown + runs.invalid, 'run')} delayed threads.`];
 }
 
@@ -192,12 +190,10 @@ export function reachedLine({ reached }: HuntedSystem): string {
   );
 }
 
-/** What limits the verdict, apart from runs that ended `unknown`, and from what the outlook says. */
+/** What limits the verdict, apart from its account and from runs that ended `unknown`. */
 export function doubtLines(hunted: HuntedSystem): readonly string[] {
   return [
-    ...untriedLines({ ...hunted, untried: { faults: [], workloads: [] } }),
     ...killedLines(hunted),
-    ...avoidedLines(hunted),
     ...(hunted.repeats?.first ? repeatLines(hunted) : []),
     ...(hunted.workers === undefined ? [] : workerLines(hunted.workers)),
   ];
@@ -213,13 +209,8 @@ export function workerLines({ wanted, started, lost, obstacle }: WorkerCounts): 
   ];
 }
 
-function untriedLines({ untried: { faults, workloads }, idleFaults, notTested }: HuntedSystem): readonly string[] {
-  return [
-    ...notTested.map((text) => `Not tested: ${text}.`),
-    ...(idleFaults.length === 0 ? [] : [`Faults that never had an effect: ${idleFaults.join(', ')}.`]),
-    ...(faults.length === 0 ? [] : [`Faults never tried: ${faults.join(', ')}.`]),
-    ...(workloads.length === 0 ? [] : [`Workloads never tried: ${workloads.join(', ')}.`]),
-  ];
+export function untestedLines({ notTested }: HuntedSystem): readonly string[] {
+  return notTested.map((text) => `${untestedLabel}: ${text}.`);
 }
 
 function assertionLines({ assertions, properties }: HuntedSystem): readonly string[] {
@@ -232,9 +223,8 @@ function assertionLines({ assertions, properties }: HuntedSystem): readonly stri
 }
 
 function repeatLines({ repeats }: HuntedSystem): readonly string[] {
-  if (repeats === undefined) return [];
+  if (repeats === undefined || repeats.twice === 0) return [];
   const { twice, different, first } = repeats;
-  if (twice === 0) return ['No seed has run twice, so the hunt does not show that the system repeats.'];
   if (first === null) return [`${counted(twice, 'seed')} ran twice, with the same run both times.`];
   return [
     `The system does not repeat: ${counted(twice, 'seed')} ran twice, and ${different} gave different runs, first seed ${first.seed}.`,

@@ -1,15 +1,15 @@
 /** The parts of a hunt's screen that say what its runs have tested, and what limits its verdict. Only `Tested` may lose items. */
 
 import { type AnswerPart, counted, oneLine, percentText, withShortNames } from '#foundation';
-import { eventTexts } from '#harness/judge';
+import type { Untested } from '#harness/judge';
 import { briefFailure } from '#harness/report';
-import type { CueKind } from '#nemesis';
 import { briefColumns } from '../../lab/answer-parts.ts';
+import { promiseLines } from '../../lab/verdict-text.ts';
 import { listSentence } from '../draws/case-list.ts';
 import { noteSentences } from '../runs/tried.ts';
 import { changeAnswer } from './change-answer.ts';
 import type { HuntedSystem } from './hunt-report.ts';
-import { avoidedLines, runsLine } from './hunt-text.ts';
+import { runsLine } from './hunt-text.ts';
 import { listed } from './listed.ts';
 
 const unknownKindsMin = 2;
@@ -26,6 +26,7 @@ export function testedPart(hunted: HuntedSystem): AnswerPart {
   const tested = [
     ...changeAnswer(hunted).tested,
     runsLine(hunted),
+    ...promiseLines(hunted.promises),
     ...(list === undefined ? [] : [listSentence(list)]),
   ];
   const items = [
@@ -37,24 +38,15 @@ export function testedPart(hunted: HuntedSystem): AnswerPart {
   return { label: 'Tested', items, itemsMin: 1 + tested.length };
 }
 
-/** `head`: the first line of the screen, whose limits are not repeated. */
-export function notTestedPart(hunted: HuntedSystem, head: string): AnswerPart {
-  const { notTested, tried, assertions, properties, repeats } = hunted;
-  const cues = Object.entries(tried.events) as readonly [CueKind, number][];
-  const missed = cues.filter(([, count]) => count === 0).map(([on]) => eventTexts(tried.onlyReads)[on]);
-  const unreached = properties?.flatMap(({ name, result }) => (result === 'never reached' ? name : []));
-  const neverTrue = (unreached ?? assertions?.neverTrue ?? []).map((message) => `"${message}"`);
-  const items = [
-    ...changeAnswer(hunted).notTested,
-    ...notTested.flatMap((text, at) => beyondHead(hunted, at, head) ?? `${text}.`),
-    ...(missed.length === 0 ? [] : [`faults just after a node ${missed.join(', or ')}. No such event came in time.`]),
-    ...(neverTrue.length === 0
-      ? []
-      : [`${counted(neverTrue.length, 'assertion')} never came true: ${listed(neverTrue)}.`]),
-    ...avoidedLines(hunted),
-    ...(repeats?.twice === 0 && hunted.verdict === 'valid' ? ['whether the system repeats: no seed ran twice.'] : []),
-  ];
-  return { label: 'Not tested', items };
+/** What was not tested, apart from the subjects that `head` names. That is the first line of an unknown answer, and others may share its reason. */
+export function beyondHead({ untested }: HuntedSystem, head: string): readonly Untested[] {
+  return untested.all.flatMap((one) => {
+    const told = untested.inSentence.find(({ reason }) => reason === one.reason);
+    // A long first line is cut.
+    if (told === undefined || !head.includes(told.reason)) return one;
+    const [first, ...others] = one.names.filter((name) => !told.names.includes(name));
+    return first === undefined ? [] : { ...one, names: [`also ${first}`, ...others], reason: ', for the same reason' };
+  });
 }
 
 /** The runs that ended `unknown`, by reason. The reason that `head` has is not repeated. */
@@ -91,14 +83,4 @@ export function workersPart({ workers }: HuntedSystem): AnswerPart {
 
 export function notesPart({ tried }: HuntedSystem): AnswerPart {
   return { label: 'Note', items: noteSentences(tried), itemsMin: 1 };
-}
-
-/** The first line of an unknown answer names only the subjects that the hunt owes. Others may have the same reason. Null: `head` lacks this reason. */
-function beyondHead({ untested }: HuntedSystem, at: number, head: string): readonly string[] | null {
-  const { names = [], reason } = untested.all[at] ?? {};
-  const told = untested.inSentence.find((one) => one.reason === reason);
-  // A long first line is cut.
-  if (told === undefined || !head.includes(told.reason)) return null;
-  const others = names.filter((name) => !told.names.includes(name));
-  return others.length === 0 ? [] : [`also ${others.join(', ')}, for the same reason.`];
 }

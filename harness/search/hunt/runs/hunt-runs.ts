@@ -8,6 +8,7 @@ import {
   evidenceOfRun,
   evidenceOfVerdict,
   fingerprintOfSentence,
+  type PromiseFacts,
   ruleOf,
   verdictAmongMany,
 } from '#harness/judge';
@@ -51,6 +52,8 @@ export type PlanAttempt = HuntAttempt &
     /** The other runs that were made for this one, and have failed in another way (default: none). */
     aside?: readonly SideFailure[];
     tried?: Tried;
+    /** As in `RunFacts` (default: none, because the run was not judged). */
+    promises?: readonly PromiseFacts[];
     /** As in `SimulationEnd`, and in `RunFacts`. */
     hasBusyThreads?: boolean;
     lacksHolds?: boolean;
@@ -258,6 +261,7 @@ export async function planAttempt(attempt: Attempt, { judgement, results, files 
     }),
     proved,
     missingProofs: owed,
+    promises: facts.promises,
     evidence: evidenceOfRun({ judgement, ops, violations: attempt.violations ?? [] }),
     hasLeaderChange: [...situations].some((situation) => situation.startsWith('leader:')),
     reached: [...situations, ...(facts.properties ?? []).map(propertySituation)],

@@ -44,7 +44,7 @@ test('the page says what was tested, and what was not', () => {
     verdict: 'valid',
     baseline: 'main/kv.yaml',
     compared: { runs: 3, alike: 2 },
-    untried: { faults: ['power'], workloads: ['set'] },
+    promises: { count: '', kept: ['recovery (3 faults)'] },
     notTested: ['the final check never ran'],
     repeats: { twice: 0, different: 0, first: null },
     memory: { earlierRuns: 0, pairs: {}, places: [], exchanges },
@@ -52,10 +52,8 @@ test('the page says what was tested, and what was not', () => {
   const facts = [
     'Baseline: main/kv.yaml',
     'alike in 2 of 3 compared runs',
-    'Faults never tried: power.',
-    'Workloads never tried: set.',
-    'the final check never ran',
-    'No seed has run twice',
+    'Promises: recovery (3 faults).',
+    'Not tested: the final check never ran.',
     'api → db SADD 9 2',
     'name 50 % of 2',
   ];

@@ -12,10 +12,11 @@ import {
   withShortNames,
 } from '#foundation';
 import { pageLink } from '#harness/report';
+import { promiseLines } from '../../../lab/verdict-text.ts';
 import { listSentence } from '../../draws/case-list.ts';
 import { memoryLines } from '../../memory/memory-report.ts';
 import { stopLines, triedLines } from '../../runs/tried.ts';
-import { changedLines, doubtLines, raceLines, reachedLine, runsLine } from '../hunt-text.ts';
+import { changedLines, doubtLines, raceLines, reachedLine, runsLine, untestedLines } from '../hunt-text.ts';
 import { findingSection, type LinkTo, unknownSection } from './finding-section.ts';
 import type { WatchedHunt } from './hunt-watch.ts';
 import { timelineCharts } from './timeline-svg.ts';
@@ -40,7 +41,7 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
     hasBaseline: hunt.baseline !== undefined,
     heading: failures.length === 1 ? heading : '',
   };
-  const limits = limitLines(hunt);
+  const limits = [...untestedLines(hunt), ...doubtLines(hunt), ...stopLines(hunt.tried)];
   return htmlPage({ title: `${word}: hunt of ${title}`, style: styleOf('hunt', 'explained') }, [
     markup`<header class="verdict ${isOpen ? 'running' : verdict}"><h1><strong>${word}</strong> ${withShortNames(heading)}</h1>${wholeSentence(heading)}
 <p class="faint">Hunt of ${title}. ${runsLine(hunt)} <a href="../../index.html">All hunts and runs</a></p></header>`,
@@ -84,24 +85,13 @@ function testedLines(hunt: WatchedHunt): readonly string[] {
   const { tried, memory, repeats } = hunt;
   const isSame = repeats !== undefined && repeats.twice > 0 && repeats.first === null;
   return [
+    ...promiseLines(hunt.promises),
     ...triedLines(tried),
     ...raceLines(hunt),
     ...(hunt.list === undefined ? [] : [listSentence(hunt.list)]),
     ...(memory === undefined ? [] : memoryLines(memory)),
     reachedLine(hunt),
     ...(isSame ? [`${counted(repeats.twice, 'seed')} ran twice, with the same run both times.`] : []),
-  ];
-}
-
-function limitLines(hunt: WatchedHunt): readonly string[] {
-  const { untried, tried, repeats, notTested } = hunt;
-  return [
-    ...(untried.faults.length === 0 ? [] : [`Faults never tried: ${untried.faults.join(', ')}.`]),
-    ...(untried.workloads.length === 0 ? [] : [`Workloads never tried: ${untried.workloads.join(', ')}.`]),
-    ...new Set(notTested.map((phrase) => `Not tested: ${phrase.replace(/\.$/, '')}.`)),
-    ...(repeats?.twice === 0 ? ['No seed has run twice, so the hunt does not show that the system repeats.'] : []),
-    ...doubtLines({ ...hunt, notTested: [] }),
-    ...stopLines(tried),
   ];
 }
 

@@ -1,0 +1,98 @@
+import { expect, test } from 'vitest';
+import { accountOf, untestedOf, untestedPhrase } from '#harness/judge';
+import type { SystemDefinition } from '../../../../definitions/definition.ts';
+import { testedDefinition } from '../../../../definitions/tested-definition.ts';
+import { loadText } from '../../../../definitions/yaml/testing/load-text.ts';
+import { blackoutRun } from './blackout-run.ts';
+import { Combinations, type FixedOptions } from './combinations.ts';
+import { type Offered, offeredBy } from './hunt-reach.ts';
+import { refuseUnmade } from './refuse-unmade.ts';
+import { undrawn } from './undrawn.ts';
+
+const ready = async (): Promise<boolean> => true;
+const client = () => ({ perform: async () => null });
+const workloads = { register: client };
+const forgetful: SystemDefinition = { process: () => 'exec server', ready, workloads };
+const store: SystemDefinition = { ...forgetful, process: ({ data }) => `exec server ${data}` };
+const server = { process: () => 'exec server', ready };
+const stack: SystemDefinition = { ready, roles: { api: { ...server, clients: true }, db: server }, workloads };
+const composed: SystemDefinition = { compose: 'compose.yaml', ready, workloads };
+const docker = { environment: 'docker' };
+
+function offered(definition: SystemDefinition, given: FixedOptions = {}): Offered {
+  const service = { node: 'db', service: 'db', origin: 'db', hasVolumes: true, isContacted: true, isRecreatable: true };
+  const nodes = definition.compose !== undefined && { nodes: ['db'], found: [service] };
+  const system = testedDefinition({ name: 'kv', source: 'kv', definition, ...nodes });
+  const combinations = new Combinations(system, { environment: 'sim', ...given }, null, () => {});
+  return offeredBy(system, combinations);
+}
+
+/** One line for each reason. */
+function textOf(definition: SystemDefinition, given: FixedOptions = {}): string {
+  const hunt = offered(definition, given);
+  const wanted = undrawn(hunt, hunt.reach.kinds);
+  return untestedOf(accountOf({ wanted }).missing).map(untestedPhrase).join('\n');
+}
+
+test('a hunt names each fault that it never draws, with the reason', () => {
+  const text = textOf({ ...forgetful, hunt: { without: ['pause', 'partition:bridge'] } });
+  expect(text).toMatch(/^partition:bridge, pause.*\(the definition excludes that\)$/m);
+  expect(text).toMatch(/^kill, stop, restart, power, disk, .*crash.*no folder with data\)$/m);
+  expect(text).toMatch(/^starve:files, .*clock \(.*add it to hunt\.faults\)$/m);
+  expect(text).not.toMatch(/halves|member|upgrade|recreate/);
+});
+
+test('a fault that the definition offers in part leaves its other variants', () => {
+  const text = textOf({ ...store, hunt: { faults: ['power', 'disk:slow'] } });
+  expect(text).toMatch(/^disk:full, disk:failing, .*add it to hunt\.faults/m);
+  expect(text).not.toMatch(/power|disk:slow|kill/);
+});
+
+test('the options of the user are a reason too', () => {
+  const text = textOf({ ...store, workloads: { ...workloads, set: client } }, { nemesis: 'kill', workload: 'set' });
+  expect(text).toMatch(
+    /^partition, stop, .*clock \(--nemesis does not name that\)\nthe workload register \(--workload/,
+  );
+});
+
+test('a stall at a place is a delay, so delays are left out only together with stalls', () => {
+  expect(textOf(store)).not.toContain('delay');
+  expect(textOf({ ...store, hunt: { without: ['stall'] } })).toContain('delay');
+});
+
+test('a system with roles is spared crashes in its first start, unless the user asks for them', () => {
+  expect(textOf(stack)).toContain('crashes in the very first start');
+  expect(textOf(stack, { when: 'any', episodes: 'first-start' })).not.toContain('first start');
+  expect(textOf(stack, { when: 'log-line=ready' })).not.toContain('first start');
+});
+
+test('a Compose service with a volume is killed in Docker, and its power needs the simulator', () => {
+  const names = offered(composed, docker).reach.kinds.map(({ name }) => name);
+  expect(names).toEqual(expect.arrayContaining(['kill', 'stop', 'restart', 'recreate']));
+  expect(textOf(composed, docker)).toMatch(/^.*power, disk.*\(that needs --environment sim\)$/m);
+});
+
+test('a fault of hunt.faults that cannot run is refused, unless the user names the faults', () => {
+  const definition = { ...composed, hunt: { faults: ['kill', 'power'] } };
+  expect(() => refuseUnmade(offered(definition, docker))).toThrow(/has power, which cannot.*Use --environment sim/);
+  expect(() => refuseUnmade(offered(definition))).not.toThrow();
+  expect(() => refuseUnmade(offered(definition, { ...docker, nemesis: 'kill' }))).not.toThrow();
+  const dataless = offered({ ...forgetful, hunt: { faults: ['power'] } }, { environment: 'process' });
+  expect(() => refuseUnmade(dataless)).toThrow(/data directories\. Leave it out of "hunt\.faults"/);
+});
+
+test('a fault that does not work with one workload is drawn with the others, or refused without them', () => {
+  const definition = { ...store, workloads: { leases: client, ...workloads }, hunt: { faults: ['clock'] } };
+  expect(textOf(definition)).toMatch(/^clock with the workload leases /m);
+  expect(offered(definition).reach.kinds.map(({ name }) => name)).toContain('clock');
+  expect(() => refuseUnmade(offered(definition, { workload: 'leases' }))).toThrow(/has clock, .*workload leases/);
+});
+
+test('marks promise that writes last, so a node without data is killed too, and their power failures are not refused', () => {
+  const hunt = offered(
+    loadText(['process: ./app {port}', 'marks: { write: "curl localhost:8000/notes -d text=hello" }']),
+  );
+  expect(blackoutRun(hunt.combinations, 1)?.faults).toEqual([{ name: 'kill', isAtAll: true }]);
+  expect(hunt.system.hunt?.needsEnding).toBe(true);
+  expect(() => refuseUnmade(hunt)).not.toThrow();
+});
