@@ -28,7 +28,7 @@ const bounds = {
 
 export async function compileStore(folder: string): Promise<string> {
   const program = join(folder, 'store');
-  await execa('cc', ['-O1', '-o', program, join(import.meta.dirname, 'store', 'store.c')], { timeout: buildMsMax });
+  await execa('cc', ['-O1', '-o', program, join(import.meta.dirname, 'program', 'store.c')], { timeout: buildMsMax });
   return program;
 }
 

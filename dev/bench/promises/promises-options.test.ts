@@ -35,7 +35,7 @@ test('a witness comes with the same run of the correct store', () => {
 
 test('the program has the flaws of the stores, and no others', () => {
   const files = ['store.c', 'node.h', 'journal.h', 'peers.h', 'raft.h', 'clients.h'];
-  const source = files.map((file) => readFileSync(join(import.meta.dirname, 'store', file), 'utf8')).join('');
+  const source = files.map((file) => readFileSync(join(import.meta.dirname, 'program', file), 'utf8')).join('');
   const flaws = [...source.matchAll(/\b(?:has|breakIf)\("([^"]+)"\)/g)].map(([, flaw]) => flaw);
   expect(new Set([...flaws, 'none'])).toEqual(new Set(stores.map(({ flaw }) => flaw)));
 });

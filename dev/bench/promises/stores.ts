@@ -1,7 +1,7 @@
 export type Keys = Readonly<Record<string, unknown>>;
 export type Form = 'process' | 'image' | 'compose';
 
-/** A definition of the program in `store/`, and what an answer has to say about it. */
+/** A definition of the program in `program/`, and what an answer has to say about it. */
 export type Store = Readonly<{
   name: string;
   /** The setting `flaw` of the program. */

@@ -2,6 +2,8 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { readJson } from '#foundation';
+import { hasResults, storedResults } from '#harness/report';
+import { runFiles } from '#harness/stored';
 
 /** A line of a node's log about a disturbance. */
 export type Note = Readonly<{ node: string; atMs: number; text: string }>;
@@ -17,21 +19,6 @@ export type RecordedFault = Readonly<{
   endMs: number;
 }>;
 
-const windowSchema = z.object({
-  kind: z.string(),
-  names: z.array(z.string()),
-  text: z.string(),
-  targets: z.string(),
-  injectedMs: z.number(),
-  startMs: z.number(),
-  endMs: z.number(),
-});
-const addedSchema = windowSchema
-  .omit({ names: true, startMs: true })
-  .transform((fault) => ({ ...fault, names: [], startMs: fault.injectedMs }));
-const resultsSchema = z.object({
-  facts: z.object({ windows: z.array(windowSchema), addedFaults: z.array(addedSchema).default([]) }),
-});
 const timesSchema = z.object({ marks: z.array(z.tuple([z.number(), z.number().nullable()])) });
 const eventSchema = z.object({ timeNs: z.number() });
 
@@ -53,14 +40,17 @@ const causes: readonly Readonly<{ note: RegExp; faults: RegExp; lateMs: number }
 
 /** Checks each stored run below `folder`. Returns the number of notes, and a sentence for each that its record or its page lacks. */
 export function checkRecords(folder: string): Readonly<{ noteCount: number; lacks: readonly string[] }> {
-  const runs = globSync('**/results.json', { cwd: folder }).map((file) => join(folder, dirname(file)));
+  const runs = globSync('**/history.jsonl', { cwd: folder })
+    .map((file) => join(folder, dirname(file)))
+    .filter((run) => hasResults(runFiles(run)));
   const checked = runs.map((run) => {
     const notes = notesIn(run);
-    const { windows, addedFaults } = resultsSchema.parse(readJson(join(run, 'results.json'))).facts;
+    const { windows, addedFaults } = storedResults(runFiles(run)).facts;
+    const added = addedFaults.map((fault) => ({ ...fault, names: [fault.name], startMs: fault.injectedMs }));
     const page = existsSync(join(run, 'report.html')) ? readFileSync(join(run, 'report.html'), 'utf8') : '';
     return {
       notes,
-      lacks: unrecorded(notes, [...windows, ...addedFaults], page).map((lack) => `${basename(run)}: ${lack}`),
+      lacks: unrecorded(notes, [...windows, ...added], page).map((lack) => `${basename(run)}: ${lack}`),
     };
   });
   return { noteCount: checked.flatMap(({ notes }) => notes).length, lacks: checked.flatMap(({ lacks }) => lacks) };
