@@ -20,6 +20,11 @@ export function atStakeMs({ ms, isStated }: Pick<PromisedTime, 'ms' | 'isStated'
   return isStated ? ms : unstatedMs;
 }
 
+/** Whether a fault is in force from its injection on. The probe of a pause takes seconds, because it waits for an answer in vain. */
+export function strikesAtOnce({ kind }: Pick<WindowFault, 'kind'>): boolean {
+  return kind === 'pause';
+}
+
 /** How long a write has to stay without an answer to count as failed. `latencyMs`: of a write in a healthy cluster. */
 export function unansweredMs(latencyMs: number): number {
   return Math.max(unanswered.msMin, unanswered.latencies * latencyMs);

@@ -7,6 +7,7 @@ export function upgradeFacts(facts: RunFacts): RunFacts {
     ...facts,
     promises: facts.promises ?? [],
     addedFaults: facts.addedFaults ?? [],
+    failover: facts.failover ?? null,
     declaredFaults: facts.declaredFaults ?? [],
     ...(facts.keptState && { keptState: facts.keptState.map((state) => ({ ...state, carried: state.carried ?? [] })) }),
     windows: facts.windows.map((window) => ({ ...window, injectedMs: window.injectedMs ?? window.startMs })),

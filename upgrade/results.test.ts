@@ -59,6 +59,7 @@ test('no value that the file has is replaced', () => {
       windows: [{ injectedMs: 5, startMs: 7 }],
       addedFaults: [],
       declaredFaults: ['kill'],
+      failover: null,
       promises: [{ subject: 'promise:recovery', why: 'no fault took effect' }],
     },
   };

@@ -18,6 +18,7 @@ export {
   keptPromises,
   limitPhrases,
   notTestedPart,
+  promiseItems,
   promisesText,
   type Untested,
   untestedClause,

@@ -1,7 +1,7 @@
 /** The parts of a run's answer that say what its verdict rests on. */
 
 import type { AnswerPart } from '#foundation';
-import { type Judgement, keptPromises, purposeWords } from '#harness/judge';
+import { type Judgement, keptPromises, promiseItems, purposeWords } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { runTitle } from './summary.ts';
 
@@ -14,7 +14,7 @@ export function testedPart(judgement: Judgement): AnswerPart {
   const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
   const names = [...effectiveFaults(judgement)].map(([name, count]) => `${count} ${name}`).join(', ');
   const faults = `Faults that took effect: ${effective.length} of ${facts.windows.length}${names && ` (${names})`}.${addedText(facts)}`;
-  const promises = verdict === 'valid' ? keptPromises(account) : [];
+  const promises = verdict === 'valid' ? promiseItems(keptPromises(account)) : [];
   const items = [
     runTitle(judgement),
     ...(facts.ops.invoked === 0 ? [] : evidence.slice(0, 1)),
@@ -22,9 +22,9 @@ export function testedPart(judgement: Judgement): AnswerPart {
     // The last sentence names the hosts of the pods.
     ...(traitsOf(plan.environment).isRemote === true ? evidence.slice(-1) : []),
     // On a full screen they make room for what was not tested.
-    ...(promises.length === 0 ? [] : [`Promises: ${promises.join('; ')}.`]),
+    ...promises,
   ];
-  return { label: 'Tested', items, itemsMin: verdict === 'valid' ? items.length - Math.min(1, promises.length) : 1 };
+  return { label: 'Tested', items, itemsMin: verdict === 'valid' ? items.length - promises.length : 1 };
 }
 
 /** Such as ` The run added 3 pause to test recovery.` A scene and a script tell of their own faults. */

@@ -12,6 +12,8 @@ import type { Account, MissingProof } from './account.ts';
  */
 export type Untested = Readonly<{ names: readonly string[]; reason: string; isOfBug: boolean; isMain?: boolean }>;
 
+const promisesInItem = 4;
+
 /** Names that begin with the first words share the second ones. */
 const sharedStarts: readonly (readonly [start: string, shared: string, separator?: string])[] = [
   ['the workload ', 'the workloads '],
@@ -31,6 +33,12 @@ export function keptPromises({ tested }: Pick<Account, 'tested'>): readonly stri
   return withSharedStarts(
     tested.flatMap(({ subject, stake }) => (stake === undefined ? [] : `${nameOf(subject)} (${stakeText(stake)})`)),
   );
+}
+
+/** `keptPromises` as items under `Tested`. An item holds only three lines. */
+export function promiseItems(kept: readonly string[]): readonly string[] {
+  const groups = [...Map.groupBy(kept, (_, at) => Math.floor(at / promisesInItem)).values()];
+  return groups.map((own, at) => `${at === 0 ? 'Promises' : 'Also'}: ${own.join('; ')}.`);
 }
 
 /** Such as `3 of 4 promises were tested and held`. */

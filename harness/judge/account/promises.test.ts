@@ -29,7 +29,14 @@ function promisesUnder(struck: readonly WindowFault[], made: Made = {}): readonl
     keptState: [{ workload: 'register', windows: faults.length, unread: [], carried }],
     ...made.facts,
   });
-  const plan = { nodes, roles, workload: 'register', resendFraction: 0, offer: { can, without } };
+  const plan = {
+    nodes,
+    roles,
+    schedule: { kind: 'dense' },
+    workload: 'register',
+    resendFraction: 0,
+    offer: { can, without },
+  };
   return promisesOfRun({ plan: plan as unknown as RunPlan, facts, faults: faults as FaultWindow[], ops: [] });
 }
 

@@ -3,9 +3,11 @@
 import type { Op } from '#checker';
 import { faultObstacle, type RunPlan } from '#harness/plan';
 import type { PromisedTime, Role } from '#interfaces';
-import { hasSeveralRoles, protectionOf } from '#nemesis';
-import { type FaultWindow, nemesisEvent } from '../fault-windows.ts';
+import { clientNodes, faultName, hasSeveralRoles, protectionOf, timesOf } from '#nemesis';
+import { type FaultWindow, nemesisEvent, partsOfWindow } from '../fault-windows.ts';
 import { finalChecker } from '../judge-final-check.ts';
+import { earlyRecoveries } from '../outages/early-recoveries.ts';
+import type { FailoverFacts } from '../outages/failover-facts.ts';
 import { joined } from '../outages/outage-words.ts';
 import type { RunFacts } from '../run-facts.ts';
 import type { Stake } from '../verdict/evidence.ts';
@@ -28,7 +30,7 @@ type Sources = Readonly<{
 }>;
 
 /** With fewer resends to expect, a run may well have had none. */
-const resendsMin = 10;
+const resendsMin = 5;
 
 /** The list depends only on the definition and the workload, so the runs of a hunt add up. Pure. */
 export function promisesOfRun(sources: Sources): readonly PromiseFacts[] {
@@ -82,20 +84,40 @@ function writesAcross({ keptState = [], verdicts }: Sources['facts'], endings: r
   return { count: carried.reduce((sum, { keys }) => sum + keys, 0), unit: 'key' };
 }
 
-function failover({ facts }: Sources): readonly PromiseFacts[] {
-  if (facts.failover === null) return [];
-  const { atStake, longestGapMs, why } = facts.failover;
-  const stake = longestGapMs === null ? null : { count: atStake, unit: 'absence', longestMs: longestGapMs };
-  return [promise(`a failover${withinText(facts.times?.failover)}`, stake, why ?? '')];
+function failover({ plan, facts }: Sources): readonly PromiseFacts[] {
+  const { silence, kill } = facts.failover ?? {};
+  const promised = (own: FailoverFacts | undefined, faults: string): readonly PromiseFacts[] => {
+    if (own === undefined) return [];
+    const { atStake: count, longestGapMs: longestMs, why } = own;
+    const stake = longestMs === null ? null : { count, unit: 'absence', longestMs };
+    return [promise(`a failover${withinText(facts.times?.failover)} after ${faults}`, stake, why ?? '')];
+  };
+  const sparesKills = plan.offer?.without.includes('kill') === true;
+  return [...promised(silence, 'a partition or pause'), ...(sparesKills ? [] : promised(kill, 'a kill'))];
 }
 
-/** A cluster that does not recover never passes, so each fault before a whole end has put this at stake. */
-function recovery({ facts }: Sources): readonly PromiseFacts[] {
+/** Only the recovery from the last fault can convict. So if an earlier one was too slow, the run has not shown that the promise holds. */
+function recovery({ plan, facts, faults, ops }: Sources): readonly PromiseFacts[] {
   if (!facts.system.promisesRecovery) return [];
-  const words = `recovery${withinText(facts.times?.recovery)}`;
-  const count = facts.windows.filter(({ outcome }) => outcome === 'effective').length;
+  const time = timesOf(facts).recovery;
+  const words = `recovery${withinText(time)}`;
   if (facts.skipsRecovery === true) return [promise(words, null, 'the run was cut short')];
-  return [promise(words, { count, unit: 'fault' }, 'no fault took effect')];
+  const windows = faults.filter(({ outcome }) => outcome !== 'no-target');
+  const { timely, late } = earlyRecoveries({
+    ops,
+    // The faults of a dense run leave no time to recover.
+    windows: plan.schedule.kind === 'windows' ? windows : [],
+    nodes: clientNodes(plan),
+    reads: facts.outages?.reads ?? [],
+    withinMs: time.ms,
+  });
+  if (late !== null) {
+    const kinds = partsOfWindow(late.window).map(faultName).join('+');
+    const why = `${late.node} served nobody in that time after window ${late.window.number}, but only the last fault can convict; try "run --nemesis ${kinds}"`;
+    return [promise(words, null, why)];
+  }
+  const hasFault = facts.windows.some(({ outcome }) => outcome === 'effective');
+  return [promise(words, hasFault ? { count: timely + 1, unit: 'heal' } : null, 'no fault took effect')];
 }
 
 function reliance({ plan, ops }: Sources): readonly PromiseFacts[] {
@@ -109,11 +131,20 @@ function reliance({ plan, ops }: Sources): readonly PromiseFacts[] {
   return proved.length === 0 ? [] : [promise(words, { count: new Set(proved).size, unit: 'node' }, '')];
 }
 
-function deduplication({ plan: { offer, resendFraction }, facts }: Sources): readonly PromiseFacts[] {
+/** A read or a plain write has the same effect if it is repeated at once. */
+function deduplication({ plan: { offer, resendFraction }, facts, ops }: Sources): readonly PromiseFacts[] {
   if (offer?.can.includes('deduplication') !== true) return [];
-  const stake = facts.ops.ok * resendFraction < resendsMin ? null : { count: facts.ops.ok, unit: 'operation' };
+  const harmless = ['write', ...(facts.outages?.reads ?? [])];
+  const count = ops.filter(({ type, f }) => type === 'ok' && !harmless.includes(f)).length;
+  const stake = count * resendFraction < resendsMin ? null : { count, unit: 'update' };
   const why = resendFraction === 0 ? 'try --resend 20' : 'too few were sent twice; raise --resend or --rate';
-  return [promise('deduplication of resent requests', stake, why)];
+  return [
+    promise(
+      'deduplication of resent requests',
+      stake,
+      count === 0 ? 'that needs "cas", or a workload such as counter' : why,
+    ),
+  ];
 }
 
 function withinText(time: PromisedTime | undefined): string {

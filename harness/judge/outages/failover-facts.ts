@@ -1,8 +1,7 @@
 import type { Op } from '#checker';
-import type { ReasonId } from '#foundation';
 import type { RunPlan } from '#harness/plan';
 import type { PromisedTime, QuorumFamily } from '#interfaces';
-import { absenceKinds, atStakeMs, exposedNodes, replaceableNodes } from '#nemesis';
+import { absenceKinds, atStakeMs, exposedNodes, faultTraits, replaceableNodes } from '#nemesis';
 import { nemesisEvent } from '../fault-windows.ts';
 import { joined } from './outage-words.ts';
 import type { WindowWaits } from './window-waits.ts';
@@ -15,7 +14,6 @@ export type FailoverFacts = Readonly<{
   atStake: number;
   longestGapMs: number | null;
   why: string | null;
-  reasonId?: ReasonId;
 }>;
 
 /** `hasWrites`: the clients have tried writes whose failure shows an outage. */
@@ -28,14 +26,24 @@ type Sources = Readonly<{
   hasWrites: boolean;
 }>;
 
-/** A gap may be this much too long and yet convict nobody, because a write after the due time needs a moment to fail. */
-const unprovedMsMax = 2000;
+/** Peers notice at once that a node is killed, but need a timeout for a `silence`. So a system may fail over after only one of them. */
+export type AbsenceSort = 'silence' | 'kill';
 
 /** What a run of a system that promises recovery has shown about its failover. Null: it cannot spare a node. Pure. */
-export function failoverFacts(sources: Sources): FailoverFacts | null {
-  const { plan, quorums, time, ops, windows } = sources;
-  const nodes = replaceableNodes(plan, quorums);
+export function failoverFacts(sources: Sources): Readonly<Record<AbsenceSort, FailoverFacts>> | null {
+  const nodes = replaceableNodes(sources.plan, sources.quorums);
   if (nodes.length === 0) return null;
+  const factsOf = (sort: AbsenceSort): FailoverFacts =>
+    factsOfSort({ ...sources, windows: sources.windows.filter((one) => sortOf(one) === sort) }, nodes, sort);
+  return { silence: factsOf('silence'), kill: factsOf('kill') };
+}
+
+function sortOf({ faults }: WindowWaits): AbsenceSort {
+  return faults.some(({ kind }) => faultTraits(kind).endsNodes === true) ? 'kill' : 'silence';
+}
+
+function factsOfSort(sources: Sources, nodes: readonly string[], sort: AbsenceSort): FailoverFacts {
+  const { plan, time, ops, windows } = sources;
   const leaders = new Map(
     ops.map(nemesisEvent).flatMap((event) => (event?.phase === 'inject' ? [[event.window + 1, event.leader]] : [])),
   );
@@ -43,14 +51,14 @@ export function failoverFacts(sources: Sources): FailoverFacts | null {
     const leader = leaders.get(window.number);
     return leader !== undefined && !quorum.includes(leader);
   };
-  const absences = windows.filter(({ quorum }) => quorum.length < plan.nodes.length);
+  const absences = windows.filter(({ quorum, isBypassed }) => quorum.length < plan.nodes.length && !isBypassed);
   const decided = absences.filter(
-    ({ waits, hasWrite, longestGapMs }) => waits.length > 0 || (hasWrite && longestGapMs <= time.ms + unprovedMsMax),
+    ({ waits, hasWrite, longestGapMs }) => waits.length > 0 || (hasWrite && longestGapMs <= time.ms),
   );
   // Other absences must not make up for one that may have shown a slow failover. Dense faults leave no time to recover.
   const open = plan.schedule.kind === 'dense' ? undefined : absences.find((one) => !decided.includes(one));
   if (open !== undefined && sources.hasWrites && decided.every(({ waits }) => waits.length === 0))
-    return { atStake: 0, longestGapMs: null, why: undecidedText(open, sources) };
+    return { atStake: 0, longestGapMs: null, why: undecidedText(open, isOfLeader(open), sources) };
   const certain = decided.filter((one) => isOfLeader(one) || one.waits.length > 0);
   // If nobody knows the leader, it has been away once each node has.
   const timesAway = (node: string): number =>
@@ -58,28 +66,37 @@ export function failoverFacts(sources: Sources): FailoverFacts | null {
   const atStake = certain.length + Math.min(...nodes.map(timesAway));
   if (atStake > 0) return { atStake, longestGapMs: Math.max(...decided.map((one) => one.longestGapMs)), why: null };
   const stayed = nodes.filter((node) => timesAway(node) === 0);
-  return { atStake, longestGapMs: null, why: reasonOf(sources, { nodes, stayed }) };
+  return { atStake, longestGapMs: null, why: reasonOf(sources, { nodes, stayed }, sort) };
 }
 
-function undecidedText({ window, quorum, longestGapMs }: WindowWaits, { plan, time }: Sources): string {
+/** The first fault of a run has no earlier one to excuse it. */
+function undecidedText(
+  { window, quorum, longestGapMs }: WindowWaits,
+  isOfLeader: boolean,
+  { plan, time }: Sources,
+): string {
   const [away] = plan.nodes.filter((node) => !quorum.includes(node));
-  const kind = window.kind === 'kill' || window.kind === 'pause' ? window.kind : 'partition:isolate';
+  const kind = window.kind === 'pause' || window.kind === 'partition' ? window.kind : 'kill';
   const seconds = 2 * Math.ceil(Math.max(longestGapMs, atStakeMs(time)) / 1000 + 1);
-  const options = `--nemesis ${kind}@${away} --nemesis-interval ${seconds} --time-limit ${seconds}`;
-  return `writes stopped for ${Math.floor(longestGapMs / 1000)} s in window ${window.number}, which an earlier fault or a slow client may explain; "run ${options}" decides it`;
+  const options = isOfLeader
+    ? `--failover ${kind}`
+    : `--nemesis ${kind === 'partition' ? 'partition:isolate' : kind}@${away} --nemesis-interval ${seconds} --time-limit ${seconds}`;
+  return `writes stopped for ${(longestGapMs / 1000).toFixed(1)} s in window ${window.number}, which an earlier fault or a slow client may explain; "run ${options}" has no earlier fault`;
 }
 
 /** `stayed`: those of the `nodes` that were never away for long enough. */
 type Seen = Readonly<Record<'nodes' | 'stayed', readonly string[]>>;
 
-function reasonOf({ plan, time, hasWrites }: Sources, { nodes, stayed }: Seen): string {
+function reasonOf({ plan, time, hasWrites, windows }: Sources, { nodes, stayed }: Seen, sort: AbsenceSort): string {
   if (!hasWrites) return 'the clients sent no write whose failure shows an outage; locks and custom operations do not';
-  const [first, second] = absenceKinds.filter((kind) =>
-    nodes.every((node) => exposedNodes(plan, { kind }).includes(node)),
+  if (windows.some(({ isBypassed }) => isBypassed))
+    return 'the clients still wrote through the node that was cut off; try "run --failover pause"';
+  const kind = absenceKinds.find(
+    (one) =>
+      (one === 'kill') === (sort === 'kill') && nodes.every((node) => exposedNodes(plan, { kind: one }).includes(node)),
   );
-  const kinds = [first, second === 'kill' ? second : undefined].filter((kind) => kind !== undefined).join();
   const who = stayed.length < nodes.length ? `${joined(stayed)}, which may lead,` : 'the leader';
-  const fact = `no fault kept ${who} away for more than ${atStakeMs(time) / 1000} s`;
-  if (kinds === '') return `${fact}, and "faults" of the roles allows no such fault on all of them`;
-  return `${fact}; "run --failover ${kinds}" does${plan.schedule.kind === 'dense' ? ', without --when' : ''}`;
+  const fact = `no such fault kept ${who} away for more than ${atStakeMs(time) / 1000} s`;
+  if (kind === undefined) return `${fact}, and "faults" of the roles allows no such fault on all of them`;
+  return `${fact}; "run --failover ${kind}" does${plan.schedule.kind === 'dense' ? ', without --when' : ''}`;
 }

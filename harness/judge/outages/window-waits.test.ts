@@ -83,6 +83,17 @@ describe('the gaps of a window', () => {
     expect(gaps([...first, writes('fail', [110])])).toEqual([[30, true]]);
   });
 
+  test('a pause counts from its signal, and not from its slow probe', () => {
+    const paused = killed(1, 'n3', 100, 160).map((line, at) => ({
+      ...line,
+      f: 'pause',
+      value: { ...(line.value as object), fault: { kind: 'pause', nodes: ['n3'] } },
+      ...(at === 1 && { timeNs: 102.5e9 }),
+    }));
+    const [window] = judged([paused, writes('fail', [100, 105.5]), writes('ok', [106])]).windows;
+    expect(window?.waits.map(({ forMs }) => forMs)).toEqual([6000]);
+  });
+
   test('the time begins with the first write that waits', () => {
     expect(gaps([writes('fail', [110, 112]), writes('ok', [114])])).toEqual([]);
   });
@@ -124,25 +135,41 @@ describe('a failover at stake', () => {
   };
 
   test('one long absence of the leader is enough, and a short one is not', () => {
-    expect(failoverFacts(judged([away('n1', 'n1')]))).toEqual({ atStake: 1, longestGapMs: 2000, why: null });
-    expect(failoverFacts(judged([away('n1', 'n1')], 6))).toEqual({
+    expect(failoverFacts(judged([away('n1', 'n1')]))?.kill).toEqual({ atStake: 1, longestGapMs: 2000, why: null });
+    expect(failoverFacts(judged([away('n1', 'n1')], 6))?.kill).toEqual({
       atStake: 0,
       longestGapMs: null,
-      why: 'no fault kept the leader away for more than 6 s; "run --failover partition,kill" does',
+      why: 'no such fault kept the leader away for more than 6 s; "run --failover kill" does',
     });
   });
 
   test('without a known leader, each node has to be away', () => {
-    expect(failoverFacts(judged([away('n1'), away('n2')]))?.why).toMatch(/^no fault kept n3, which may lead, away/);
-    expect(failoverFacts(judged([away('n1'), away('n2'), away('n3')]))?.atStake).toBe(1);
+    expect(failoverFacts(judged([away('n1'), away('n2')]))?.kill.why).toMatch(
+      /^no such fault kept n3, which may lead, away/,
+    );
+    expect(failoverFacts(judged([away('n1'), away('n2'), away('n3')]))?.kill.atStake).toBe(1);
   });
 
   test('a good absence does not make up for a slow one that an earlier fault excuses', () => {
     const slow = [killed(1, 'n3', 110, 122, 'n3'), writes('fail', [110, 116]), writes('ok', [120])];
-    expect(failoverFacts(judged([away('n1', 'n1'), ...slow]))).toMatchObject({
+    expect(failoverFacts(judged([away('n1', 'n1'), ...slow]))?.kill).toMatchObject({
       atStake: 0,
-      why: expect.stringMatching(/^writes stopped for 10 s in window 2.*--nemesis kill@n3 --nemesis-interval 22/),
+      why: expect.stringMatching(/^writes stopped for 10.0 s in window 2.*--failover kill/),
     });
+  });
+
+  test('a kill does not show a failover after a silence', () => {
+    expect(failoverFacts(judged([away('n1', 'n1')]))?.silence.why).toMatch(/"run --failover partition" does$/);
+  });
+
+  test('a gap that is a little too long, and not proved, has not kept the promise', () => {
+    const slow = [killed(0, 'n3', 100, 110, 'n3'), writes('ok', [100], { tookS: 5.5 })];
+    expect(failoverFacts(judged(slow))?.kill.why).toMatch(/^writes stopped for 5.5 s/);
+  });
+
+  test('the writes of the absent node show no failover', () => {
+    const own = [killed(0, 'n3', 100, 110, 'n3'), writes('ok', [101, 105, 109], { nodes: ['n3'] })];
+    expect(failoverFacts(judged(own))?.kill.why).toMatch(/^the clients still wrote through the node/);
   });
 
   test('a system that needs all its nodes promises none', () => {

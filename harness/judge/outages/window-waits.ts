@@ -1,16 +1,33 @@
 import type { Op, Operation } from '#checker';
 import type { RunPlan } from '#harness/plan';
 import type { PromisedTimes, QuorumFamily } from '#interfaces';
-import { atStakeMs, catchUpMs, type LeftQuorum, type NemesisEvent, quorumLeftBy, unansweredMs } from '#nemesis';
+import {
+  atStakeMs,
+  catchUpMs,
+  type LeftQuorum,
+  type NemesisEvent,
+  quorumLeftBy,
+  strikesAtOnce,
+  unansweredMs,
+} from '#nemesis';
 import { type FaultWindow, faultWindows, partsOfWindow } from '../fault-windows.ts';
 
 /** A time in which a connected quorum should have taken a write. `isProved`: each of its nodes has failed a write after the due time. */
 export type Wait = Omit<Extract<NemesisEvent, { phase: 'stop' }>, 'phase'> &
   Readonly<{ endNs: number; isProved?: true }>;
 
-/** A window that left a connected quorum for long enough to test its failover. `waits`: the gaps between writes that are proved too long. */
+/**
+ * A window that left a connected quorum for long enough to test its failover. `waits`: the gaps between its writes that are proved too long.
+ * `isBypassed`: only other nodes have taken writes, as a leader does that is cut off and needs nobody.
+ */
 export type WindowWaits = LeftQuorum &
-  Readonly<{ window: FaultWindow; longestGapMs: number; hasWrite: boolean; waits: readonly Wait[] }>;
+  Readonly<{
+    window: FaultWindow;
+    longestGapMs: number;
+    hasWrite: boolean;
+    isBypassed: boolean;
+    waits: readonly Wait[];
+  }>;
 
 export type Writes = Readonly<Record<'served' | 'failed', readonly Operation[]>>;
 
@@ -25,7 +42,7 @@ const timeoutShare = 0.9;
 /** Measures the gaps between writes under each long fault that no other overlaps. Pure. */
 export function windowWaits(sources: Sources): readonly WindowWaits[] {
   const { ops, plan, quorums, times } = sources;
-  const all = faultWindows(ops);
+  const all = faultWindows(ops).map((one) => (strikesAtOnce(one) ? { ...one, startNs: one.injectedNs } : one));
   // A node that has met an error of its disk may refuse writes until it restarts.
   const unwell = all.findIndex((window) => partsOfWindow(window).some(({ kind }) => kind === 'error'));
   return all.slice(0, unwell < 0 ? undefined : unwell).flatMap((window) => {
@@ -45,11 +62,13 @@ function gapsIn(
   { quorum, fronts, faults }: LeftQuorum,
   recoveredNs: number,
   sources: Sources,
-): Pick<WindowWaits, 'longestGapMs' | 'hasWrite' | 'waits'> {
+): Pick<WindowWaits, 'longestGapMs' | 'hasWrite' | 'isBypassed' | 'waits'> {
   const { served, failed, times } = sources;
-  const endsNs = served
-    .flatMap(({ invokeNs, completeNs }) => (invokeNs >= window.startNs && completeNs !== null ? completeNs : []))
-    .filter((timeNs) => timeNs < window.endNs)
+  const inWindow = served.filter(
+    ({ invokeNs, completeNs }) => invokeNs >= window.startNs && (completeNs ?? Infinity) < window.endNs,
+  );
+  const endsNs = inWindow
+    .flatMap(({ node, answeredBy = node, completeNs }) => (quorum.includes(answeredBy ?? '') ? (completeNs ?? []) : []))
     .toSorted((one, other) => one - other);
   const tried = [...served, ...failed]
     .filter(({ node, invokeNs }) => fronts.includes(node ?? '') && invokeNs < window.endNs)
@@ -72,7 +91,9 @@ function gapsIn(
     const forMs = (endNs - startNs) / 1e6;
     waits.push({ quorum, faults, endNs, forMs, isProved: true, ...(gap < endsNs.length && { hasEnded: true }) });
   }
-  return { longestGapMs: longestNs / 1e6, hasWrite: endsNs.length > 0, waits };
+  const isBypassed =
+    endsNs.length === 0 && inWindow.some(({ invokeNs }) => invokeNs > (window.startNs + window.endNs) / 2);
+  return { longestGapMs: longestNs / 1e6, hasWrite: endsNs.length > 0, isBypassed, waits };
 }
 
 /**

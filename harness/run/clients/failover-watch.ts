@@ -2,7 +2,7 @@ import type { Op } from '#checker';
 import { isJudged, nemesisEvent, partsOfWindow, type RunWorkload } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import type { Cluster, QuorumFamily, SystemProfile, WindowFault } from '#interfaces';
-import { atStakeMs, catchUpMs, clientNodes, quorumLeftBy, timesOf, unansweredMs } from '#nemesis';
+import { atStakeMs, catchUpMs, clientNodes, quorumLeftBy, strikesAtOnce, timesOf, unansweredMs } from '#nemesis';
 import { keysWritten } from '#workloads';
 
 type Stage = Readonly<{
@@ -40,6 +40,7 @@ export class FailoverWatch {
   #written = { fromNs: -1, atNs: -1 };
   /** When the first write began that has had no success after it; null: there is none. */
   #waitingNs: number | null = null;
+  #injectedNs = 0;
   #healedNs = Number.NEGATIVE_INFINITY;
   /** A second wait in vain would prove nothing more, and a node that has met an error of its disk may refuse writes. */
   #mayWait = true;
@@ -54,6 +55,7 @@ export class FailoverWatch {
     if (process === 'nemesis') {
       const event = nemesisEvent(op);
       if (event?.phase === 'heal') this.#healedNs = timeNs;
+      if (event?.phase === 'inject') this.#injectedNs = timeNs;
       if (event?.phase === 'inject') this.#mayWait &&= partsOfWindow(event).every(({ kind }) => kind !== 'error');
     } else if (type === 'invoke') {
       this.#open.set(process, op);
@@ -78,14 +80,15 @@ export class FailoverWatch {
     const isDemanding = times !== undefined && lengthMs >= Math.max(demandingMs, time.isStated ? time.ms : 0);
     const left = isLong || isDemanding ? quorumLeftBy(fault, plan.nodes, quorums) : null;
     if (left === null) return;
-    const startNs = clock.nowNs();
+    const provedNs = clock.nowNs();
+    const startNs = strikesAtOnce(fault) ? this.#injectedNs : provedNs;
     const tickMs = Math.min(tick.msMax, Math.max(tick.msMin, tick.share * time.ms));
     // An injection that came late does not shorten an absence.
     const endNs = Math.max(plannedNs, isLong ? startNs + Math.min(lengthMs, atStakeMs(time) + tickMs) * 1e6 : 0);
     const sleep = (ms: number): Promise<void> => clock.sleep(Math.ceil(ms), signal).catch(() => undefined);
     for (let isHeld = false; !signal.aborted && cluster.unexpectedExits().length === 0; ) {
       const nowNs = clock.nowNs();
-      const hasWritten = this.#written.fromNs >= startNs;
+      const hasWritten = this.#written.fromNs >= provedNs;
       const sinceNs = Math.max(startNs, this.#waitingNs ?? nowNs);
       if (nowNs >= endNs) {
         // After a hold, reads get a moment too.

@@ -8,6 +8,7 @@ import {
   isPromise,
   keptPromises,
   type MissingProof,
+  promiseItems,
   promisesText,
   type Untested,
   untestedClause,
@@ -28,7 +29,7 @@ export function heldPromises(account: Account): Readonly<{ promises?: HeldPromis
 
 /** The item of `Tested`. */
 export function promiseLines(promises: HeldPromises | undefined): readonly string[] {
-  return promises === undefined ? [] : [`Promises: ${promises.kept.join('; ')}.`];
+  return promiseItems(promises?.kept ?? []);
 }
 
 export function headlineText({ head, untested = [] }: Headline): string {
