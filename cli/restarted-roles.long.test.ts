@@ -42,7 +42,7 @@ describe('a role that always restarts', { tags: ['python3', 'simulator'] }, () =
 
 describe('a stack that promises recovery', { tags: ['python3', 'simulator'] }, () => {
   test.each([
-    ['failed_restarts=12', 'db', /^VALID[^]*The role worker \(no operation needed it\)/],
+    ['failed_restarts=12', 'db', /^VALID[^]*the role "worker" \(no operation needed it\)/],
     ['path=health', 'db', /^UNKNOWN: the role db was not tested[^]*To do: .*--write/],
     ['path=private', 'db', /^UNKNOWN: every answer had the status 401[^]*To do: .*login/],
     ['path=session', 'db', /^INVALID: web did not serve GET .*status 401/],

@@ -168,7 +168,7 @@ export const policy = {
      */
     calmTests: { timeShare: 0.07 },
     /** The last try of an action lasts long enough to ask each node several times. It ends sooner if it succeeds. */
-    lastTry: { gap: 1, length: 4, extraMs: 2000 },
+    lastTry: { entriesMax: 4, gap: 1, length: 4, extraMs: 2000 },
   },
 
   /** What all steps of episodes have in common. */

@@ -177,9 +177,10 @@ test('an event that the run cannot see is refused by name, and left out of "any"
   expect(parseWhen('any', obstacles).events).not.toContainEqual({ on: 'sync' });
 });
 
-test('the schedule ends with a last try of each fault that a definition declares', () => {
-  const tries = planned('partition,replace-member,replace-member:alive', 'any').filter(
-    ({ isLastTry }) => isLastTry === true,
-  );
-  expect(tries.flatMap(({ plan }) => plannedWords(plan))).toEqual(['replace-member:alive']);
+test('the schedule ends with a last try of each fault that a definition declares, and of each of a few others', () => {
+  const tried = (nemesis: string, when: string): readonly string[] =>
+    planned(nemesis, when).flatMap(({ plan, isLastTry }) => (isLastTry === true ? plannedWords(plan) : []));
+  expect(tried('pause,replace-member,replace-member:alive', 'any')).toEqual(['pause', 'replace-member:alive']);
+  expect(tried('pause,replace-member:alive', 'write')).toEqual(['replace-member:alive']);
+  expect(tried('pause,kill,stop,partition,replace-member:alive', 'any')).toEqual(['replace-member:alive']);
 });
