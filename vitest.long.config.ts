@@ -24,8 +24,8 @@ const computing = [
 const calling = [
   'cli/{changed-members,changed-nodes,disk-bugs,disk-faults,logs,maelstrom,pre-votes,promised-times,restarted-roles,role-members}',
   'cli/{quorum-fault-runs,quorum/simulated-paxos,repeatable-runs,transaction-runs}',
-  'cli/search/{costs,debugging,dense-runs,excuses,explained,failed-scenes,member-runs,new-findings,other-architecture}',
-  'cli/search/{places,round-test-file,stops-and-memory,test-files}',
+  'cli/search/{costs,debugging,dense-runs,excuses,explained,failed-scenes,member-runs,new-findings,old-bugs,other-architecture}',
+  'cli/search/{added-faults,places,round-test-file,stops-and-memory,test-files}',
   'definitions/roles/role-runs',
   'harness/{judge/sabotaged-harness,run/data-bugs,run/watchers/violation-watch}',
 ].map((name) => `${name}.long.test.ts`);

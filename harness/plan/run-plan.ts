@@ -54,7 +54,7 @@ export type RunPlan = Readonly<
     hasRealPower?: boolean;
     /** Absent: it is not known. */
     offer?: Offer;
-    /** The subjects of the entries in a `--nemesis` that the user has typed. Each has to take effect (default: none). */
+    /** The subjects of the entries of `--nemesis` in a run of its own. Each has to take effect. A hunt owes its faults as a whole (default: none). */
     owedFaults?: readonly string[];
     /** Whether `shrink` or `replay` has changed it, so that no options of `run` give this plan (default: false). */
     isEdited?: boolean;

@@ -62,11 +62,11 @@ export async function prepareTests(
   return name === tests[0]?.plan.environment ? tests : askedTests(system, { ...request, environment: name });
 }
 
-/** The runs owe each fault that the user has named, unless `--episodes` chooses among them. @throws UsageError */
+/** The runs owe each entry of their `--nemesis`, unless `--episodes` chooses among them. @throws UsageError */
 function askedTests(system: TestedSystem, request: TestRequest): readonly PlannedTest[] {
   const tests = planTests(system, request);
   const { plan } = tests[0] ?? {};
-  if (plan === undefined || request.nemesis === undefined || request.episodes !== undefined) return tests;
+  if (plan === undefined || request.episodes !== undefined) return tests;
   const names = system.plan({ ...request, environment: plan.environment }, plan.scenario);
   // A fault at a place has a variant of its own.
   const isAtPlace = /(?:function|log-line)=/.test(request.when ?? '');

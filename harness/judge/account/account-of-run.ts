@@ -43,9 +43,9 @@ export function unmetDemands({ missing }: Account, found: readonly RuleResult[])
 }
 
 /** A plan that somebody has edited, or from which `--omit` has taken faults, no longer owes them. */
-function owedFaults({ plan, facts: { waives = [] } }: Run): readonly WantedProof[] {
+export function owedFaults({ plan, facts: { waives = [] } }: Run): readonly WantedProof[] {
   const isWhole = plan.isEdited !== true && !plan.schedule.steps.some(({ isMuted }) => isMuted === true);
-  if (!isWhole || waives.includes('effects') || waives.includes('busy-links')) return [];
+  if (!isWhole || waives.includes('each-kind')) return [];
   const why = '--nemesis asks for it, but it never took effect';
   return (plan.owedFaults ?? []).map((subject) => ({ subject, isRequired: true, why, reasonId: 'ineffectiveKind' }));
 }

@@ -1,4 +1,4 @@
-import { unaskedOf } from '../account/account-of-run.ts';
+import { owedFaults, unaskedOf } from '../account/account-of-run.ts';
 import { evidenceOfPromises } from '../account/evidence-of-promises.ts';
 import { proofOfAnyFault } from './asked-faults.ts';
 import { together } from './evidence.ts';
@@ -11,8 +11,8 @@ export function evidenceOfCommand(run: EvidenceSources): CommandEvidence {
   const { plan, facts } = run.judgement;
   const { faultKinds, waives = [], promises } = facts;
   const demandsEffects = faultKinds.length > 0 && !waives.includes('effects') && !waives.includes('busy-links');
-  const lack = { isRequired: true, why: 'no run that passed had it', reasonId: 'untried' } as const;
-  const wanted = [...(plan.owedFaults ?? []).map((subject) => ({ subject, ...lack })), proofOfAnyFault];
+  const lack = { why: 'no run that passed had it', reasonId: 'untried' } as const;
+  const wanted = [...owedFaults(run.judgement).map((proof) => ({ ...proof, ...lack })), proofOfAnyFault];
   const ofRun = evidenceOfRun({ ...run, alsoShown: plan.workload.split(',').map(workloadSubject) });
   return {
     wanted: [...unaskedOf(run.judgement), ...(demandsEffects ? wanted : [])],
