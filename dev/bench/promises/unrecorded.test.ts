@@ -48,7 +48,7 @@ test('a stored run has the notes of its logs, without those after its last event
   const lines = ['became leader\n', 'noticed SIGCONT\n', 'noticed SIGCONT\n', 'noticed SIGTERM\n'];
   const marks = [100, 6010, 30_000, 40_100].map((atMs, at) => [lines.slice(0, at + 1).join('').length, atMs]);
   const files = {
-    'results.json': JSON.stringify({ facts: { windows: faults } }),
+    'results.json': JSON.stringify({ findings: [], facts: { windows: faults } }),
     'report.html': page,
     'history.jsonl': '{"timeNs":0}\n{"timeNs":40000000000}\n',
     'nodes/n1/node.log': lines.join(''),
