@@ -83,6 +83,10 @@ async function bench(args: readonly string[]): Promise<number> {
     const { benchmarkFirstFinding } = await import('./first-finding/first-finding-benchmark.ts');
     return (await benchmarkFirstFinding(args.slice(1), console.log)) ? 0 : 255;
   }
+  if (args[0] === 'rollouts' && !args.includes('--help')) {
+    const { benchmarkRollouts } = await import('./rollouts/rollouts-benchmark.ts');
+    return (await benchmarkRollouts(args.slice(1), console.log)) ? 0 : 1;
+  }
   if (args[0] === 'yield' && !args.includes('--help')) {
     const { benchmarkYield } = await import('./bugs/yield-table.ts');
     benchmarkYield(args.slice(1), console.log);

@@ -56,6 +56,10 @@ export const benchUsage = `Usage: npm run bench [-- start]
                         certifies example stores that each break a rule of Paxos; exit status 1: under nine in ten get DO NOT;
                         NAME is a broken store, an example, a rule, or a batch such as batch-1 (default: all);
                         --keep-witnesses keeps the scene of each conviction, and --witnesses runs only the kept scenes
+       npm run bench -- rollouts [STORE…] [--half open|held] [--only flaws|twins] [--seed NUMBER] [--checkout FOLDER]
+                                 [--keep FOLDER] [--witnesses | --write-only]
+                        certifies eight stores that go wrong only in a change of the quorums, and their correct twins; needs a C
+                        compiler; exit status 1: under seven in eight get DO NOT, one passes, or a twin does not pass
        npm run bench -- yield FOLDER…
                         what each rule of the hunt has cost and earned, in all hunts that are stored below the folders
        npm run bench -- record [--protocols NAME,…] [--nodes N] [--clients NUMBER] [--clusters NUMBER] [--pairs NUMBER] [--seconds NUMBER]
