@@ -1,36 +1,33 @@
-import { builtInTest, paxosSimulation } from '#cluster-node/simulator';
-import { builtInTools, paxos } from '#cluster-node/system';
+import { builtInTest } from '#cluster-node/simulator';
+import { paxos, paxosQuorums, paxosSubject } from '#cluster-node/system';
 import { changeMethodOf, definitionOptions, type Settled, type StatedQuorums, statedQuorums } from '#definitions';
 import type { OptionHelp, TestedSystem } from '#harness/plan';
-import { type ChangeMethod, definitionTests, planMeasurement, type RolloutTools } from '#rollout';
+import { type ChangeMethod, definedSubject, type QuorumSubject, type SubjectOptions } from '#rollout';
 import { loadDefinition, loadSystem } from '#systems';
 
 /** The options of `run` that some system takes. */
 export const systemOptions: Readonly<Record<string, OptionHelp>> = { ...definitionOptions, ...paxos.options };
 
-/** A system that is not loaded yet, with the tools that come with it. */
-export type NamedSystem = RolloutTools &
-  Readonly<{
-    /** Starts nothing. @throws UsageError */
-    load(settled?: Settled): Promise<TestedSystem>;
-    /** Whether it is a user's definition that says nothing about quorums, so that it may or may not have any. */
-    isSilentOnQuorums: () => Promise<boolean>;
-    /** What its software does with its quorums, and how its nodes get new ones. @throws UsageError if it states no quorums */
-    quorums: () => Promise<StatedQuorums & Readonly<{ changeMethod: ChangeMethod }>>;
-  }>;
+/** A system that is not loaded yet. */
+export type NamedSystem = Readonly<{
+  /** Starts nothing. @throws UsageError */
+  load(settled?: Settled): Promise<TestedSystem>;
+  /** Whether it is a user's definition that says nothing about quorums, so that it may or may not have any. */
+  isSilentOnQuorums: () => Promise<boolean>;
+  /** What its software does with its quorums, and how its nodes get new ones. @throws UsageError if it states no quorums */
+  quorums: () => Promise<StatedQuorums & Readonly<{ changeMethod: ChangeMethod }>>;
+  /** The system as `quorum certify` and `quorum measure` take it. Starts nothing. @throws UsageError */
+  subject: (options: SubjectOptions) => Promise<QuorumSubject>;
+}>;
 
 /** The system that `--system` names. The built-in node gets its simulator here. */
 export function namedSystem(source: string = paxos.name): NamedSystem {
   if (choosesBuiltIn({ system: source }))
     return {
-      ...builtInTools(paxosSimulation),
       load: async () => builtInNode,
       isSilentOnQuorums: async () => false,
-      quorums: async () => ({
-        model: { rounds: 'owned', settable: 'sizes', catchesUp: true },
-        whyNotGiven: () => null,
-        changeMethod: 'log',
-      }),
+      quorums: async () => paxosQuorums,
+      subject: async (options) => paxosSubject(builtInNode, options),
     };
   return {
     load: (settled) => loadSystem(source, settled),
@@ -42,9 +39,7 @@ export function namedSystem(source: string = paxos.name): NamedSystem {
       const loaded = await loadDefinition(source);
       return { ...statedQuorums(loaded), changeMethod: changeMethodOf(loaded.definition) };
     },
-    testSource: async (candidate, options) =>
-      definitionTests(await loadDefinition(source), candidate, { ...options, system: source }),
-    planMeasurement: async (request) => planMeasurement(await loadDefinition(source), request),
+    subject: async (options) => definedSubject(await loadDefinition(source), source, options),
   };
 }
 

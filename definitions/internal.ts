@@ -4,7 +4,7 @@ export { type CheckedClaims, checkRunClaims } from './audit/check-run-claims.ts'
 export { logPattern } from './audit/log-pattern.ts';
 export { capabilitiesOf } from './capabilities-of.ts';
 export { checkClaims } from './claims/check-claims.ts';
-export type { ClaimFacts } from './claims/claim-facts.ts';
+export { type ClaimFacts, type VoteFacts, voteFacts } from './claims/claim-facts.ts';
 export { claimVerdicts } from './claims/claim-verdicts.ts';
 export { type ContestedPicks, contestedText, noContestedPicks, pickKinds } from './claims/contested-picks.ts';
 export { firstViolation, instanceAtFault, instanceVotes } from './claims/instance-votes.ts';

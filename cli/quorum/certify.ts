@@ -1,4 +1,3 @@
-import { impliedModel } from '#definitions';
 import { exitStatus } from '#foundation';
 import { type CertifyOptions, certifiedText, certify } from '#rollout';
 import { Interrupts } from '../interrupts.ts';
@@ -6,7 +5,7 @@ import { namedSystem } from '../named-system.ts';
 import { printResult, say } from '../print.ts';
 import { commandProgress, sayEvent } from '../progress/show-progress.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
-import { withImpliedSystem } from './asked-model.ts';
+import { askedModel, withImpliedSystem } from './asked-model.ts';
 import { askedSystem } from './asked-system.ts';
 
 /** The options of `quorum certify` as parsed by commander. */
@@ -16,18 +15,16 @@ export type CertifyCommandOptions = AskedCircumstances & CertifyOptions & Readon
 export async function certifyCommand(file: string, given: CertifyCommandOptions): Promise<number> {
   const options = withImpliedSystem(file, given);
   const candidate = askedSystem(file, {});
-  const source = await namedSystem(options.system).testSource(candidate, options);
-  const circumstances = askedCircumstances(options, [candidate], {
-    ...impliedModel(file, given.today),
-    ...source.about.model,
-  });
+  // Without --system, the answer may be read as one about any software, so the calculation assumes nothing.
+  const circumstances = askedCircumstances(options, [candidate], await askedModel(options, file));
+  const subject = await namedSystem(options.system).subject(options);
   using interrupts = new Interrupts(say, { stopping: 'stopping: the page shows the results so far', hasDecoys: true });
   const progress = commandProgress();
   const tell = (line: string): void => {
     sayEvent(line);
     progress.show({ doing: `last: ${line}` });
   };
-  const request = { candidate, file, circumstances, options, source, signal: interrupts.stop, say: tell };
+  const request = { candidate, file, circumstances, options, subject, signal: interrupts.stop, say: tell };
   const { answer } = await certify({
     ...request,
     onTimeLimit: (timeLimitMs) => progress.show({ timeLimitMs }),

@@ -5,7 +5,7 @@ import { waitUntil } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { adminPortsOf } from '#harness/cluster';
 import type { RunResults } from '#harness/report';
-import { runningCluster } from '../../cluster-node/system/measure/running-cluster.ts';
+import { runningCluster } from '../../cluster-node/system/change/running-cluster.ts';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
 import { startBallotproof } from '../testing/start-ballotproof.ts';
 

@@ -28,7 +28,7 @@ test('an interrupted measurement leaves no node behind, and reports what is miss
   child.kill('SIGINT');
   const { status, stdout } = await ended;
   expect(status).toBe(2);
-  expect(stdout).toMatch(/classic +1 +- +progress +interrupted +\?/);
+  expect(stdout).toMatch(/writes, leader crashed +1 +- +progress +interrupted +\?/);
   expect(stdout).toContain('Some paths could not be measured.');
   expect(nodes.filter((one) => isAlive(one))).toEqual([]);
   expect(readdirSync(join(store, 'availability'))).toHaveLength(1);

@@ -1,6 +1,6 @@
 import { exitStatus, timeStamp } from '#foundation';
 import { zonesKept } from '#quorums/report';
-import { measuredText } from '#rollout';
+import { measuredText, planMeasurement } from '#rollout';
 import { Interrupts } from '../interrupts.ts';
 import { namedSystem } from '../named-system.ts';
 import { printResult, say } from '../print.ts';
@@ -24,8 +24,10 @@ const statuses = {
 export async function measureCommand(file: string | undefined, options: MeasureOptions): Promise<number> {
   const { environment, seed, set, image, store } = options;
   const given = Object.entries({ environment, seed, set, image }).filter(([, value]) => value !== undefined);
-  const measure = await namedSystem(withImpliedSystem(file, options).system).planMeasurement({
-    options: { ...Object.fromEntries(given), store },
+  const chosen = Object.fromEntries(given);
+  const subject = await namedSystem(withImpliedSystem(file, options).system).subject(chosen);
+  const measure = await planMeasurement(subject, {
+    options: { ...chosen, store },
     namesQuorums: askedAgain(file, options) !== '',
     quorums: () => askedSystem(file, options),
     zonesOf: (quorums, model) => zonesKept(quorums, askedCircumstances(options, [quorums], model)),

@@ -1,5 +1,5 @@
 import { type Ballot, countTightEvents, type PickClaim, type TimedClaim, VoteIndex } from '#checker';
-import type { LoggedRun } from './claimed-run.ts';
+import type { CountedRun } from './claimed-run.ts';
 import { type ContestedPicks, countContestedPicks, type LoggedPick } from './contested-picks.ts';
 import { type PreparationFinder, preparationFinder } from './preparations.ts';
 
@@ -27,10 +27,22 @@ export type ClaimFacts = Readonly<{
 
 type Chosen = Ballot & Readonly<{ instance: number }>;
 
+/** The facts that any system has if it logs its votes. */
+export type VoteFacts = Readonly<{ claims: ClaimFacts; contestedPicks: ContestedPicks }>;
+
 /** Counts the claims of a run, its tight events and its contested picks. Pure. */
-export function claimFacts(
-  run: LoggedRun,
-): Readonly<{ claims: ClaimFacts; tight: ClaimFacts['decided']; contestedPicks: ContestedPicks }> {
+export function claimFacts(run: CountedRun): VoteFacts & Readonly<{ tight: ClaimFacts['decided'] }> {
+  const { claims, contestedPicks, timed } = countClaims(run);
+  return { claims, contestedPicks, tight: countTightEvents({ ...run, familyOf: () => run.family, timed: timed() }) };
+}
+
+/** The same without the tight events, for nodes whose traces have times. Pure. */
+export function voteFacts(run: CountedRun): VoteFacts {
+  const { claims, contestedPicks } = countClaims(run);
+  return { claims, contestedPicks };
+}
+
+function countClaims(run: CountedRun): VoteFacts & Readonly<{ timed(): readonly TimedClaim[] }> {
   const votes = new VoteIndex({ ...run, family: run.permitted });
   const chosen = [...votes.instances].flatMap((instance) =>
     votes.ballots(instance).flatMap((ballot) => (votes.isQuorum(ballot, ballot.voters) ? { ...ballot, instance } : [])),
@@ -63,7 +75,7 @@ export function claimFacts(
   return {
     claims,
     contestedPicks: countContestedPicks(run, votes, picks),
-    tight: countTightEvents({ ...run, familyOf: () => run.family, timed: timedClaims(votes, chosen, picks) }),
+    timed: () => timedClaims(votes, chosen, picks),
   };
 }
 

@@ -40,6 +40,9 @@ export type LoggedRun = ClaimedRun &
     misfit: string | null;
   }>;
 
+/** The part of a run from which its facts are counted. */
+export type CountedRun = ClaimedRun & Pick<LoggedRun, 'family' | 'permitted' | 'elections' | 'ambiguity' | 'misfit'>;
+
 const valueLengthMax = 120;
 
 /** The claims of nodes as the checkers take them. `settings`: all quorums that the nodes were given, in the order of the acceptors. */

@@ -1,7 +1,7 @@
 import type { Ballot, PickClaim, VoteIndex } from '#checker';
 import { counted } from '#foundation';
 import { nodeSetSize } from '#quorums';
-import type { LoggedRun } from './claimed-run.ts';
+import type { CountedRun } from './claimed-run.ts';
 import type { Preparation } from './preparations.ts';
 
 /** The picks in which a wrong rule would have overwritten a chosen value. They are `contestedPicks` among the facts in `results.json`. */
@@ -43,7 +43,7 @@ type Report = Readonly<{ ballot: Ballot; by: number }>;
  * exactly, or if one of them had learned the result, because then the leader may not have looked at the votes. The
  * proposer of a register always looks at them. Pure.
  */
-export function countContestedPicks(run: LoggedRun, votes: VoteIndex, picks: readonly LoggedPick[]): ContestedPicks {
+export function countContestedPicks(run: CountedRun, votes: VoteIndex, picks: readonly LoggedPick[]): ContestedPicks {
   const counts = { ...noContestedPicks };
   if (votes.unread !== 0 || run.ambiguity !== null) return counts;
   const everybody = votes.nodes.setOf(run.nodes);
@@ -91,7 +91,7 @@ export function contestedText({ ofRounds, olderInMajority, splitVotes }: Contest
 }
 
 /** For each round, the only node that counted its votes, or nobody. It is the leader, unless an election names another. */
-function leadersOf({ traces }: LoggedRun): ReadonlyMap<number, readonly string[]> {
+function leadersOf({ traces }: CountedRun): ReadonlyMap<number, readonly string[]> {
   const leaders = new Map<number, readonly string[]>();
   for (const { node, events } of traces) {
     const rounds = new Set(events.flatMap((event) => (event.kind === 'decided' ? event.round : [])));
@@ -126,7 +126,7 @@ function reportsOf(value: string, reports: readonly Report[]): number {
 }
 
 /** Whether the node has logged a choice for the instance before it promised the round. */
-function knowsResult({ journals, traces }: LoggedRun, node: string, { instance, round, from }: LoggedPick): boolean {
+function knowsResult({ journals, traces }: CountedRun, node: string, { instance, round, from }: LoggedPick): boolean {
   const events = traces.find((trace) => trace.node === node)?.events ?? [];
   if (events.some((event) => event.kind === 'decided' && event.instance === instance && event.round < round))
     return true;

@@ -1,4 +1,4 @@
-import type { Election, LoggedRun } from './claimed-run.ts';
+import type { CountedRun, Election } from './claimed-run.ts';
 
 /** The phase 1 that covers a round of an instance. `from`: the first round that it covers. `isCommon`: it holds for all instances. */
 export type Preparation = Readonly<{
@@ -15,7 +15,7 @@ export type PreparationFinder = (place: Readonly<{ round: number; instance: numb
  * Promises and their election cover the rounds up to the next promise, because a leader may use several rounds after one phase 1, such as
  * a fast one and its recovery. The election may name any of these rounds. If the claims do not fit, they cover only their own round. Pure.
  */
-export function preparationFinder({ journals, elections, misfit }: LoggedRun): PreparationFinder {
+export function preparationFinder({ journals, elections, misfit }: CountedRun): PreparationFinder {
   const promises = new ByRound(
     journals.flatMap(({ node, records }) =>
       records.flatMap((record): readonly (Placed & Readonly<{ node: string }>)[] =>

@@ -1,10 +1,11 @@
 import { mkdtempDisposable } from 'node:fs/promises';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { leaderAmong, paxosSystem, preparePaxosRun } from '#cluster-node/system';
+import { paxosSystem, preparePaxosRun } from '#cluster-node/system';
 import { medianInterval, textTable } from '#foundation';
 import { environmentNamed } from '#harness/cluster';
 import type { Cluster, Endpoint } from '#interfaces';
+import { leaderAmong } from './led-cluster.ts';
 
 // `npm run bench -- collisions`: how long colliding writes wait on processes, with quorums 10/8/3/7 and three followers down.
 // They begin right after the kill. Single writes before it are the baseline: each takes one round trip and one sync.

@@ -18,7 +18,7 @@ const environmentQuestion = new RegExp(
   `${comparisonWith("'(docker|process|sim)'")}|\\[[\\w.]*environment(\\.name)?\\]|\\bsim: ['{[\\d]`,
 );
 const builtInQuestion = new RegExp(
-  `${comparisonWith("('paxos'|paxos(\\.name)?\\b)")}|'system' in (?!value)|\\bisBuiltIn\\b(?!: |')|options\\.system [=!]== undefined`,
+  `${comparisonWith("('paxos'|paxos(\\.name)?\\b)")}|'system' in (?!value)|(?<!isBuiltIn: \\w+\\.)\\bisBuiltIn\\b(?!: |')|options\\.system [=!]== undefined`,
 );
 
 function placesOf(question: RegExp): readonly string[] {

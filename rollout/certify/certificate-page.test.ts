@@ -4,7 +4,7 @@ import type { QuorumSystem } from '#quorums';
 import { comparison, usualCircumstances } from '#quorums/report';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
 import { unlabelledBars } from '../../harness/report/page/testing/unlabelled-bars.ts';
-import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
+import { crashFigures } from '../measure/crash-figures.ts';
 import { type AnswerTimeFacts, answerTime } from './answer-time.ts';
 import type { Certificate } from './certificate.ts';
 import { certificatePage } from './certificate-page.ts';
@@ -165,7 +165,7 @@ test.each([
 
 test('pictures of gains and losses come before the table', () => {
   const flexible = comparison(today, { ...today, phase1: 4, classic: 2 }, usualCircumstances);
-  const figuresOf = (setting: string) => crashFigures(sizes(setting), builtInHabits, []);
+  const figuresOf = (setting: string) => crashFigures(sizes(setting), { hasLeader: true, needs: 'phase2' }, []);
   const crashes = comparedCrashes(figuresOf('5/3/3'), figuresOf('5/4/2'), false);
   const page = certificatePage(
     { ...certificate, comparison: flexible, crashes },

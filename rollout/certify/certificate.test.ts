@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Answer, answerOf, type Control, type Trial } from './certificate.ts';
 import { changeOf, changeOverText } from './change-over.ts';
-import { plainProofs } from './proofs.ts';
+import { controlWords, type Proofs, required, testWords } from './proofs.ts';
 import { sizes } from './testing/sizes.ts';
 
 const trial: Trial = { what: 'real nodes', command: '', verdict: 'valid', sentence: '' };
@@ -18,6 +18,19 @@ const good = {
 } as const;
 
 type Tests = Omit<Parameters<typeof answerOf>[0], 'proofs'> & Readonly<{ controls: readonly Control[] }>;
+
+/** Each test needs a valid trial, and each control a conviction. */
+function plainProofs({ trials, controls }: Tests): Proofs {
+  return {
+    wanted: [
+      ...trials.flatMap(({ what, verdict, sentence }) =>
+        verdict === 'invalid' ? [] : required(testWords(what), `${what}: ${sentence}`),
+      ),
+      ...controls.map(({ what }) => required(controlWords(what), `the tests did not detect ${what}`)),
+    ],
+    shown: controls.flatMap(({ what, convicted }) => (convicted > 0 ? controlWords(what) : [])),
+  };
+}
 
 function answerTo(tests: Tests, lost: string | null): Answer {
   const { account: _account, ...answer } = answerOf({ ...tests, proofs: plainProofs(tests) }, lost);
@@ -52,15 +65,11 @@ test.each([
     { trials: [{ ...trial, verdict: 'unknown', sentence: 'no fault took effect' }] },
     'real nodes: no fault took effect',
   ],
-  [
-    { controls: [control, { ...control, what: 'no-k2a', convicted: 0 }] },
-    'the tests did not detect no-k2a in 100 random clusters; a longer --time-limit tries more',
-  ],
+  [{ controls: [control, { ...control, what: 'no-k2a', convicted: 0 }] }, 'the tests did not detect no-k2a'],
   [
     { trials: [trial, { ...trial, what: 'containers', verdict: 'unknown', sentence: 'there was no time to run it' }] },
     'containers: there was no time to run it',
   ],
-  [{ trials: [] }, 'there was not enough time for all tests; give a longer --time-limit'],
 ] as const)('%o is not enough evidence', (changes, reason) => {
   const reasonId = 'safety' in changes ? 'undecidedQuorums' : 'isInterrupted' in changes ? 'cancelled' : 'notTested';
   expect(answerTo({ ...good, ...changes }, null)).toEqual({

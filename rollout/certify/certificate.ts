@@ -40,7 +40,7 @@ export type Trial = Readonly<{
   operations?: number;
   /** The status with which a node has ended by itself, and without a stack trace. Absent: none has. */
   exitStatus?: number;
-  /** Absent: it has not failed, or a worse failure came first, or the system is the built-in node. */
+  /** Absent: it has not failed, or a worse failure came first. */
   blame?: Blame;
 }>;
 
@@ -115,22 +115,21 @@ export type Certificate = Readonly<{
   softwareFindings: readonly Trial[];
   /** Null or absent: no test has failed in a scene. */
   scene?: ConvictingScene | null;
-  /** The rules of Paxos behind the first failed test. Empty: none can be named. Null or absent: no test on a definition has failed. */
+  /** The rules of Paxos behind the first failed test. Empty: none can be named. Null or absent: no test has failed. */
   failedRules?: readonly NamedRule[] | null;
   controls: readonly Control[];
   measured: readonly AnswerTime[];
-  /** Empty for the built-in node. */
   paths: readonly PathResult[];
   /**
    * The picks between different votes that the claims of the nodes show. `counts` is null if the definition has no claims. Null: no tests
-   * ran on a definition.
+   * ran.
    */
   contestedPicks: Readonly<{ counts: ContestedPicks | null; sentence: string }> | null;
-  /** The rules of Paxos, and how often scenes have tested each. Empty for the built-in node, whose controls are its mutants. */
+  /** The rules of Paxos, and how often scenes have tested each. */
   rules: readonly RuleCount[];
-  /** Which quorums an operation needs. `comparison` follows it. Null for the built-in node, which needs only phase 2. */
+  /** Which quorums an operation needs. `comparison` follows it. Null: an earlier release has not stated it. */
   phases: StatedPhases | null;
-  /** Each hunt is also one of the `trials`. Null: no dense run has ended, or the system is the built-in node. */
+  /** Each hunt is also one of the `trials`. Null: no dense run has ended. */
   denseHunt: DenseHunt | null;
   /** All that was promised or asked for, and which of it the tests have shown. The answer follows from it. */
   account: Account;

@@ -5,18 +5,22 @@ import { StoreFull, UsageError } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { limit } from '#harness/judge';
 import { usualCircumstances } from '#quorums/report';
+import { namedSystem } from '../../cli/named-system.ts';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
 import type { Trial } from './certificate.ts';
 import { certifiedText } from './certified-text.ts';
-import { certify } from './certify.ts';
-import type { TestsRequest } from './test-source.ts';
+import { type CertifyRequest, certify } from './certify.ts';
 import { sizes } from './testing/sizes.ts';
+import type { TestsRequest } from './tests-request.ts';
 
 const root = suiteFolder('certify-');
 
 const passed: Trial = { what: 'kills', command: 'run', verdict: 'valid', sentence: 'all held' };
 const failed: Trial = { ...passed, verdict: 'invalid', sentence: 'Lost write', directory: 'run-1' };
-const [red, green] = ['DO NOT: a test failed (kills): Lost write', 'NO OBJECTION FOUND: all held'];
+const [red, green] = [
+  'DO NOT: a test failed (kills): Lost write',
+  'NO OBJECTION FOUND: the built-in nodes behaved like these quorums, and the tests found nothing wrong',
+];
 
 /** The answer of a certification whose tests do `act`, and then return only a pass. */
 async function answered(
@@ -26,39 +30,28 @@ async function answered(
   byLearners?: Readonly<{ isChangePerformed: boolean; show: (text: string) => void }>,
 ): Promise<string> {
   const nothing = { controls: [], measured: [], paths: [], nodes: '' };
-  const { answer } = await certify({
+  const options = { store: join(root, store), environment: 'sim', seed: '1', ...(byLearners && { system: 'etcd' }) };
+  const request: CertifyRequest = {
     candidate: sizes(file),
     file,
     circumstances: { ...usualCircumstances, ...(byLearners && { today: sizes('3/2/2'), model: { catchesUp: true } }) },
-    options: { store: join(root, store), ...(byLearners && { system: 'etcd' }) },
-    source: {
-      about: { model: {}, addedSettings: [], isBuiltIn: true, controlsIntro: '' },
-      passedText: () => 'all held',
-      changeMethod: byLearners === undefined ? 'log' : 'learners',
-      obstacle: null,
-      defaultTimeLimit: '1m',
-      defaultEnvironment: async () => 'sim',
-      perform: async (request) => {
-        act(request);
-        return {
-          ...nothing,
-          ...(byLearners && { isChangePerformed: byLearners.isChangePerformed, performedChange: 'How.' }),
-          trials: [passed],
-          proofs: {
-            wanted:
-              byLearners?.isChangePerformed === false
-                ? [limit('the change itself', 'why')]
-                : [limit('real nodes', 'why')],
-            shown: [],
-          },
-        };
-      },
-    },
+    options,
+    subject: { ...(await namedSystem().subject({})), ...(byLearners && { changeMethod: 'learners' }) },
     signal: new AbortController().signal,
     say: () => {},
     print: (certified) => byLearners?.show(certifiedText(certified)),
+  };
+  const { answer } = await certify(request, async (_target, tests) => {
+    act(tests);
+    const untested = byLearners?.isChangePerformed === false ? 'the change itself' : 'real nodes';
+    return {
+      ...nothing,
+      ...(byLearners && { isChangePerformed: byLearners.isChangePerformed, performedChange: 'How.' }),
+      trials: [passed],
+      proofs: { wanted: [limit(untested, 'why')], shown: [] },
+    };
   });
-  return `${answer.words}: ${answer.reason}`;
+  return `${answer.words}: ${answer.reason.replace(/\. Scenes have .*/, '')}`;
 }
 
 const throwsAfter = (trials: readonly Trial[], error: Error) => (request: TestsRequest) => {
@@ -102,7 +95,7 @@ test.each([
     const show = (text: string): void => void (screen = text);
     const asksForChange = ({ testsChange }: TestsRequest): void => expect(testsChange).toBe(true);
     expect(await answered('learners', asksForChange, '5/3/3', { isChangePerformed, show })).toBe(
-      `NO OBJECTION FOUND: in these steps, which we have ${words}. All held`,
+      `NO OBJECTION FOUND: in these steps, which we have ${words}. The built-in nodes behaved like these quorums, and the tests found nothing wrong`,
     );
     expectOneScreen(screen);
     expect(screen).toContain('etcdctl member promote');

@@ -16,7 +16,8 @@ import {
   witnessText,
 } from '#quorums/report';
 import { upgradeCertificate } from '#upgrade';
-import { builtInHabits, crashFigures } from '../measure/crash-figures.ts';
+import { crashFigures } from '../measure/crash-figures.ts';
+import type { QuorumSubject } from '../quorum-subject.ts';
 import { untestedRules } from '../rules/staged-rules.ts';
 import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { answerWith, type StoredCertificate, storeCertificate } from './certificate-folder.ts';
@@ -25,13 +26,16 @@ import { withChangedHosts } from './changed-hosts.ts';
 import { commandText } from './command-text.ts';
 import { convictingScene } from './convicting-scene.ts';
 import { comparedCrashes } from './crashes-text.ts';
+import { obstacleOf, passedText, performTests } from './definition-tests.ts';
 import { failedRules } from './failed-rules.ts';
 import { failuresIn, softwareFindingsIn } from './failures.ts';
 import { statedPhases } from './phases-text.ts';
 import { lacking, missingProofs } from './proofs.ts';
 import { recordedTests } from './recorded-tests.ts';
 import { refuseImpossibleToday } from './refuse-impossible-today.ts';
-import type { Tested, TestSource } from './test-source.ts';
+import { runTarget } from './run-target.ts';
+import type { Tested } from './tests-request.ts';
+import { usualEnvironment } from './usual-environment.ts';
 
 /** The options of `quorum certify` as the user wrote them. The page repeats them. */
 export type CertifyOptions = Readonly<
@@ -50,7 +54,7 @@ export type CertifyRequest = Readonly<{
   file: string;
   circumstances: Circumstances;
   options: CertifyOptions;
-  source: TestSource;
+  subject: QuorumSubject;
   signal: AbortSignal;
   say: (line: string) => void;
   /** Gives the user the answer. */
@@ -61,18 +65,25 @@ export type CertifyRequest = Readonly<{
 /** `page`: the path of the page for the change request. */
 export type Certified = Readonly<{ certificate: Certificate; answer: Answer; page: string }>;
 
+/** On real nodes, the scenes for proposers and their controls take several minutes. */
+const defaultTimeLimit = '20m';
+
 type Unjudged = Omit<Certificate, 'account' | 'missing' | 'notCovered'>;
 
 /**
  * Examines a change of the quorums, tests it, and writes a page. If the same certification was killed after a
  * failure, this one only gives its answer. @throws UsageError
  */
-export async function certify(request: CertifyRequest): Promise<Certified> {
-  const { candidate, file, circumstances, options, source, signal, say, onTimeLimit } = request;
+export async function certify(
+  request: CertifyRequest,
+  perform: typeof performTests = performTests,
+): Promise<Certified> {
+  const { candidate, file, circumstances, options, subject, signal, say, onTimeLimit } = request;
   const today = todayOf(candidate, circumstances);
   const given =
     options.environment === undefined ? null : oneOf('--environment', options.environment, environmentNames);
-  const timeLimitMs = durationMs('--time-limit', options.timeLimit ?? source.defaultTimeLimit);
+  const target = runTarget(subject, candidate, options);
+  const timeLimitMs = durationMs('--time-limit', options.timeLimit ?? defaultTimeLimit);
   onTimeLimit?.(timeLimitMs);
   const store = resolve(options.store);
   const started = new Date();
@@ -84,8 +95,8 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
   const isSafe = report.safety === 'safe';
   const isTodayAssumed = circumstances.today === null;
   const words = stepWords(options.system, [file, options.today]);
-  const { changeMethod: method, whyNotGiven } = source;
-  const how = { method, isTodayAssumed, model: circumstances.model ?? {}, words, ...(whyNotGiven && { whyNotGiven }) };
+  const { changeMethod: method, whyNotGiven } = target;
+  const how = { method, isTodayAssumed, model: circumstances.model ?? {}, words, whyNotGiven };
   if (!isTodayAssumed) refuseImpossibleToday(today, candidate, how);
   const change = isSafe ? withChangedHosts(changeOf(today, candidate, how), [file, options.today]) : null;
   const changeOver = change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change);
@@ -97,9 +108,10 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
     return answerWith(folder, stored, request);
   }
   const ofChange = change === null ? null : changeObjection(change);
-  const obstacle = source.obstacle ?? (isTodayAssumed ? null : (source.obstacleFrom?.(today) ?? null));
+  const obstacle = obstacleOf(target, { today: isTodayAssumed ? null : today, candidate }, options);
   const untested = whyUntested(change, obstacle);
-  const environment = given ?? (untested === null ? await source.defaultEnvironment({ store, signal, say }) : null);
+  const environment =
+    given ?? (untested === null ? await usualEnvironment(target, candidate, { store, signal, say }) : null);
   const known = lost === null ? ofChange && `NOT ENOUGH EVIDENCE: ${ofChange.reason}` : `DO NOT: ${lost}`;
   if (untested === null && known !== null) say(`${known}. The tests run anyway; Ctrl-C writes the page immediately.`);
   const ofToday = checkReport(today, circumstances);
@@ -107,14 +119,17 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
     { foundPhases = null, crashRows = { today: [], candidate: [] }, proofs, ...tests }: Tested,
     explanation: Pick<Certificate, 'scene' | 'failedRules'> = {},
   ): StoredCertificate => {
-    const phases = source.hasLeader === undefined ? null : statedPhases(foundPhases, source.hasLeader, candidate);
-    const habits = phases ?? builtInHabits;
+    const phases = statedPhases(foundPhases, target.hasLeader, candidate);
     const certificate: Unjudged = {
       version: 1,
       takesQuorums: true,
       startedAt: started.toISOString(),
       tookMs: Math.round(nowMs()),
-      command: commandOf(file, { ...options, ...source.drawn, ...(environment !== null && { environment }) }),
+      command: commandOf(file, {
+        ...options,
+        seed: String(target.firstSeed),
+        ...(environment !== null && { environment }),
+      }),
       candidate: systemText(candidate),
       today: systemText(today),
       isNotForRaft: report.isNotForRaft,
@@ -126,32 +141,36 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
         candidate: requirementLines(candidate, report),
       },
       counterexample: counterexampleIn(report, file, options),
-      comparison: comparison(today, candidate, { ...circumstances, ...(phases !== null && { protocol: phases }) }),
+      comparison: comparison(today, candidate, { ...circumstances, protocol: phases }),
       crashes: comparedCrashes(
-        crashFigures(today, habits, crashRows.today),
-        crashFigures(candidate, habits, crashRows.candidate),
+        crashFigures(today, phases, crashRows.today),
+        crashFigures(candidate, phases, crashRows.candidate),
         isTodayAssumed,
       ),
       phases,
       zones: report.zones,
       contestedPicks: null,
       denseHunt: null,
-      rules:
-        source.hasLeader === undefined
-          ? []
-          : untestedRules(untested === null ? 'the tests ended early' : 'no tests ran'),
+      rules: untestedRules(untested === null ? 'the tests ended early' : 'no tests ran'),
       ...tests,
       softwareFindings: softwareFindingsIn(tests.trials),
       ...explanation,
       delaysFrom: options.latency ?? null,
       environment,
       isInterrupted: signal.aborted,
-      ...source.about,
+      model: circumstances.model ?? {},
+      addedSettings: target.addedSettings,
+      isBuiltIn: target.isBuiltIn,
+      controlsIntro: 'The same checks on the same code, set up so that it can lose a write:',
       change,
       changeOver,
     };
     const wanted = [...proofs.wanted, ...notSpecified(options)];
-    const judged = { ...certificate, proofs: { ...proofs, wanted }, passedText: passedTextOf(certificate, source) };
+    const judged = {
+      ...certificate,
+      proofs: { ...proofs, wanted },
+      passedText: passedTextOf(certificate, target.nodesWords),
+    };
     const { account, ...answer } = answerOf(judged, lost);
     const missing = [tests.doubt ?? [], missingProofs(account).map(({ why }) => why)].flat();
     const notCovered = notTestedPart(untestedOf(account.missing.filter(({ isRequired }) => !isRequired))).items;
@@ -166,22 +185,24 @@ export async function certify(request: CertifyRequest): Promise<Certified> {
   const time = { startedAt, timeLimitMs, hasTimeLimit: options.timeLimit !== undefined, nowMs };
   const tested =
     untested === null && environment !== null
-      ? await recordedTests(source, { ...setting, ...time, environment, store, signal, say }, (soFar) =>
-          storeCertificate(folder, certificateOf(soFar)),
+      ? await recordedTests(
+          (tests) => perform({ ...target, environment }, tests),
+          { ...setting, ...time, environment, store, signal, say },
+          (soFar) => storeCertificate(folder, certificateOf(soFar)),
         )
       : noTests(untested ?? '', obstacle);
   const { directory } = folder;
   const leftMs = timeLimitMs - nowMs();
-  const system = options.explain === false ? undefined : source.system;
+  const system = options.explain === false ? undefined : target.tested;
   const failures = failuresIn(tested.trials);
   const scene = await convictingScene(failures, { system, store, directory, leftMs, signal, say });
-  const rules = source.system === undefined ? null : await failedRules(failures, { candidate, reduced: scene, say });
+  const rules = await failedRules(failures, { candidate, reduced: scene, say });
   return answerWith(folder, certificateOf(tested, { scene, failedRules: rules }), request);
 }
 
 /** A procedure is safe only in its steps, so the first line names them. */
-function passedTextOf(certificate: Unjudged, source: TestSource): string {
-  const found = source.passedText(certificate);
+function passedTextOf(certificate: Unjudged, nodesWords: string): string {
+  const found = passedText(certificate, nodesWords);
   if (!isProcedure(certificate.change?.method ?? '') || certificate.performedChange === undefined) return found;
   const performed = certificate.isChangePerformed === true ? 'performed under faults' : 'not performed';
   return `in these steps, which we have ${performed}. ${found.charAt(0).toUpperCase()}${found.slice(1)}`;

@@ -29,7 +29,7 @@ import {
   simulatorOf,
 } from './run-target.ts';
 import { restartsIn, sceneCost } from './scene-runs.ts';
-import type { TestsRequest } from './test-source.ts';
+import type { TestsRequest } from './tests-request.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 
@@ -43,7 +43,7 @@ const realRates = { usual: null, underLoad: 'max' } as const;
 const lowRates = { usual: '20', underLoad: '100' } as const;
 const lowestRates = { usual: '10', underLoad: '40' } as const;
 
-/** Runs tests and measurements on the nodes of a definition, as long as there is time. */
+/** Runs tests and measurements on the nodes of a system, as long as there is time. */
 export class DefinitionRuns {
   /** Null: no measurement has agreed with the quorums. */
   phases: FoundPhases | null = null;
@@ -139,6 +139,7 @@ export class DefinitionRuns {
       String(seconds),
       ...(rate === null ? [] : ['--rate', rate]),
       ...(test.flags ?? []),
+      ...(neighbour === null ? [] : this.#target.controlFlags),
       '--seed',
       seed,
     ];
@@ -240,10 +241,12 @@ export class DefinitionRuns {
 
   #measurementOf(system: QuorumSystem, seed: string): Omit<Parameters<typeof measureCrashes>[0], 'say'> {
     const { store, startedAt, signal } = this.#request;
+    const { hasLeader, logsVotes } = this.#target;
     return {
       test: planOf(this.#target, system, { nemesis: 'none', seed }),
       system,
       environment: this.#environment,
+      traits: { hasLeader, logsVotes },
       storeDirectory: store,
       startedAt,
       signal: AbortSignal.any([signal, AbortSignal.timeout(Math.round(this.#leftMs() - aroundRunMs / 2))]),

@@ -1,20 +1,5 @@
 import { availableParallelism } from 'node:os';
-import {
-  capabilitiesOf,
-  changeMethodOf,
-  isProcedure,
-  type LoadedDefinition,
-  quorumsArgument,
-  type Settings,
-  type SystemDefinition,
-  statedQuorums,
-  systemOf,
-  unpassable,
-  whyUnchangeable,
-  withImpliedSettings,
-  zooCfgNamed,
-} from '#definitions';
-import { askedSeed } from '#foundation';
+import { isProcedure, quorumsArgument } from '#definitions';
 import { traitsOf } from '#harness/plan';
 import { type QuorumSystem, safetySideBySide, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
@@ -32,8 +17,8 @@ import { changeTest, denseHuntTest, type FaultTest, faultTests } from './fault-t
 import { gatherEvidence } from './gather-evidence.ts';
 import { limitsOfTests } from './limits-of-tests.ts';
 import { mixedScenesText, mixingOf } from './mixed-nodes.ts';
-import { promisedSettings } from './promised-settings.ts';
 import {
+  capabilitiesIn,
   hasSmallBudget,
   namedQuorums,
   planOf,
@@ -43,9 +28,8 @@ import {
   whyUnsimulated,
 } from './run-target.ts';
 import { summedRuns } from './summed-runs.ts';
-import type { Tested, TestSource, TestsRequest } from './test-source.ts';
+import type { Tested, TestsRequest } from './tests-request.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
-import { usualEnvironment } from './usual-environment.ts';
 import { picksOf, picksSentence, wantedPicks } from './wanted-picks.ts';
 
 /** After this share of the time limit, the other tests come before further scenes. */
@@ -53,104 +37,62 @@ const scenesFirstShare = 1 / 4;
 /** After this time, no further run begins to compare a failure with today's quorums. Real nodes mostly wait, so they get more. */
 const blameMs = { simulated: 120_000, real: 360_000 } as const;
 
-/** The tests of `quorum certify` on the nodes of a definition. Starts nothing. @throws UsageError if it states no quorums, or the options do not fit it */
-export async function definitionTests(
-  loaded: LoadedDefinition,
-  candidate: QuorumSystem,
-  options: CertifyOptions & Readonly<{ system: string }>,
-): Promise<TestSource> {
-  const { definition } = loaded;
-  const { model, whyNotGiven } = statedQuorums(loaded);
-  const system = await systemOf(loaded);
-  const workloads = Object.keys(definition.workloads);
-  const workload = ['register', 'append'].find((name) => workloads.includes(name)) ?? workloads[0] ?? 'register';
-  const firstSeed = askedSeed(options.seed);
-  const hasLeader = definition.leader !== undefined;
-  const addedSettings = promisedSettings(definition, options.set ?? []);
-  const set = [...addedSettings, ...withImpliedSettings(definition, options.today, options.set)];
-  const method = changeMethodOf(definition, settingsOf(definition, set));
-  const target: RunTarget = { ...options, set, tested: system, workload, firstSeed, hasLeader, model };
-  planOf(target, candidate, { nemesis: 'none' });
-  return {
-    about: {
-      model,
-      addedSettings,
-      isBuiltIn: false,
-      controlsIntro: 'The same checks on the same code, set up so that it can lose a write:',
-    },
-    passedText,
-    system,
-    whyNotGiven,
-    changeMethod: method,
-    hasLeader,
-    obstacle: obstacleOf(definition, options),
-    obstacleFrom: (today) => {
-      if (isSame(today, candidate)) return null;
-      if (method !== 'reconfig' && zooCfgNamed(options.today)?.allowsReconfig === true)
-        return 'your servers change by "reconfig", and these nodes do not. Leave out --system and --set reconfig, or add "reconfigure" to the definition';
-      return method === 'unknown'
-        ? null
-        : (whyUnchangeable(today, candidate, definition, method)?.replace(/\.$/, '') ?? null);
-    },
-    // On real nodes, the scenes for proposers and their controls take several minutes.
-    defaultTimeLimit: '20m',
-    drawn: { seed: String(firstSeed) },
-    defaultEnvironment: (place) => usualEnvironment(target, candidate, place),
-    perform: (request) => perform({ ...target, environment: request.environment }, definition, request),
-  };
-}
-
-/** What the tests of a definition have shown, if they found nothing wrong. */
-export function passedText({ controls, paths, rules }: Pick<Certificate, 'controls' | 'paths' | 'rules'>): string {
+/** What the tests have shown, if they found nothing wrong. */
+export function passedText(
+  { controls, paths, rules }: Pick<Certificate, 'controls' | 'paths' | 'rules'>,
+  nodesWords = 'your nodes',
+): string {
   const convicted = new Intl.ListFormat('en-GB').format(controls.map(({ what }) => what));
   const hidden = paths.find(({ isHidden }) => isHidden === true);
   const found =
     hidden === undefined
-      ? 'your nodes behaved like these quorums, and the tests found nothing wrong'
+      ? `${nodesWords} behaved like these quorums, and the tests found nothing wrong`
       : `the tests found nothing wrong, but the ${hidden.path} was not measured: ${hidden.sentence}`;
   return `${found}. ${testedRulesSentence(rules)} On the same code the tests convicted ${convicted}`;
 }
 
-function obstacleOf(definition: SystemDefinition, { requireContestedPick }: CertifyOptions): string | null {
-  if (definition.claims !== undefined || requireContestedPick !== true) return null;
-  return '--require-contested-pick needs the votes of the nodes, and without them no contested pick can be seen. Add "claims" to the definition';
+/** Why the nodes cannot be tested, with the remedy; null: they can. `today` null: the user has not named it. */
+export function obstacleOf(
+  target: RunTarget,
+  { today, candidate }: Readonly<{ today: QuorumSystem | null; candidate: QuorumSystem }>,
+  { requireContestedPick }: CertifyOptions,
+): string | null {
+  if (!target.logsVotes && requireContestedPick === true)
+    return '--require-contested-pick needs the votes of the nodes, and without them no contested pick can be seen. Add "claims" to the definition';
+  return today === null || isSame(today, candidate) ? null : target.whyUnchangeable(today, candidate);
 }
 
 /** Why the change cannot be performed on the nodes, with the remedy; null: it can. */
-function whyUnchanged(target: RunTarget, definition: SystemDefinition, request: TestsRequest): string | null {
+function whyUnchanged(target: RunTarget, request: TestsRequest): string | null {
   const { today, candidate, environment } = request;
   if (!request.testsChange || isSame(today, candidate)) return 'it is tested if --today names other quorums';
-  const ofToday = unpassable(today, target.tested.name, definition);
+  if (target.changeMethod === 'log') return 'try "run --nemesis quorum-change"';
+  const ofToday = target.whyNotGiven(today);
   if (ofToday !== null)
     return `the nodes cannot start with the quorums of --today (${ofToday.replace(/;.*/, '')}). Pass the quorums on with {quorums}`;
-  const can = capabilitiesOf(definition, environment, settingsOf(definition, target.set));
+  const can = capabilitiesIn(target, candidate, environment);
   if (!can.has('quorum-change') || !can.has('persistence'))
     return 'it is tested if the definition has "changeQuorums" and keeps data';
   planOf(target, today, { nemesis: 'none' });
   return runsWith(target, today) ? null : "today's quorums are unsafe, so any test that begins with them may fail";
 }
 
-function settingsOf({ settings }: SystemDefinition, set: readonly string[] = []): Settings {
-  return { ...settings, ...Object.fromEntries(set.map((setting) => setting.split(/=(.*)/s, 2))) };
-}
-
 function isSame(one: QuorumSystem, other: QuorumSystem): boolean {
   return quorumsArgument(one) === quorumsArgument(other);
 }
 
-async function perform(target: RunTarget, definition: SystemDefinition, request: TestsRequest): Promise<Tested> {
+/** Performs the tests of `quorum certify`. `target` has the environment of the request. */
+export async function performTests(target: RunTarget, request: TestsRequest): Promise<Tested> {
   const { candidate, today, environment } = request;
-  const can = capabilitiesOf(definition, environment, settingsOf(definition, target.set));
-  const method = changeMethodOf(definition, settingsOf(definition, target.set));
+  const can = capabilitiesIn(target, candidate, environment);
+  const { changeMethod: method, logsVotes: hasClaims, hasLeader } = target;
   const isChange = !request.isTodayAssumed && !isSame(today, candidate);
   const measuresToday = isChange && runsWith(target, today);
-  const whyNoChange = whyUnchanged(target, definition, request);
+  const whyNoChange = whyUnchanged(target, request);
   const runs = await DefinitionRuns.open(target, request);
-  const hasClaims = definition.claims !== undefined;
   const hiddenFast = usesFastRounds(candidate) ? hiddenFastRow(hasClaims, runs.isSimulated) : null;
   if (hiddenFast !== null)
     request.say(`The fast path will not be measured: ${hiddenFast.measured}. Add them, or use --environment sim.`);
-  const { hasLeader } = target;
   const playsScenes = can.has('gate') && (runs.isSimulated || !hasLeader);
   const possible = new Map<FaultTest, readonly string[]>();
   for (const test of faultTests(candidate, can, { hasClaims, playsScenes }))
@@ -164,9 +106,9 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     ...(target.model.rounds !== undefined && { rounds: target.model.rounds }),
     failsPower: can.has('power'),
   };
-  const simulated = await runs.simulated();
+  const simulated = target.hasOwnSimulator ? null : await runs.simulated();
   const whyNoScenes = playsScenes || simulated !== null ? null : whyUnsimulated(target);
-  const isMixed = isChange && request.testsChange && method !== 'members' && !isProcedure(method);
+  const isMixed = isChange && request.testsChange && method !== 'members' && method !== 'log' && !isProcedure(method);
   const mixedTarget = playsScenes ? target : { ...target, environment: simulatorOf(target) ?? environment };
   const mixing = isMixed
     ? mixingOf(mixedTarget, request, whyNoChange === null ? whyNoScenes : 'the change was not performed')
@@ -235,7 +177,7 @@ async function perform(target: RunTarget, definition: SystemDefinition, request:
     controls: evidence.controls.map(controlOf),
     measured: [],
     paths: [...evidence.paths, ...latePaths],
-    proofs: { wanted: [...wanted, ...limits], shown, ofRuns: summed.evidence },
+    proofs: { wanted: [...wanted, ...target.limits, ...limits], shown, ofRuns: summed.evidence },
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,
     ...(isChange && performedChange(evidence, trials, whyNoChange, { ...request, method })),
     ...(mixing?.test && { mixedScenes: mixedScenesText(mixing, outcomes) }),

@@ -1,14 +1,13 @@
 import { addAbortListener } from 'node:events';
 import { availableParallelism } from 'node:os';
-import type { DefinedRunPlan } from '#definitions';
 import { counted, errorLine, OperatingError, UsageError } from '#foundation';
 import { type Evidence, type Finding, isTurnSubject, noEvidence, partSubject, together } from '#harness/judge';
-import { traitsOf } from '#harness/plan';
+import { type RunPlan, traitsOf } from '#harness/plan';
 import { storedResults } from '#harness/report';
 import { runAndReport, type TestRunner } from '#harness/run';
 import { type HuntedSystem, huntSystem, nothingTried, triedLines, triedTogether } from '#harness/search';
 import { readPlan, runFiles } from '#harness/stored';
-import { type QuorumSystem, systemJson, systemText } from '#quorums';
+import { type QuorumSystem, systemText } from '#quorums';
 import type { Repeat } from './blame.ts';
 import type { DenseHunt } from './certificate.ts';
 import { commandText } from './command-text.ts';
@@ -24,7 +23,7 @@ import {
   runArguments,
   simulatorOf,
 } from './run-target.ts';
-import type { TestsRequest } from './test-source.ts';
+import type { TestsRequest } from './tests-request.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
 
 /** The first run is short, and only learns the pace. One worker, because with more the others would begin before that. */
@@ -118,7 +117,7 @@ export class DenseHunts implements AsyncDisposable {
   }
 
   /** Makes a failed run again with these quorums. Its faults name their nodes, so a cluster of other nodes gets a hunt instead. */
-  async #repeat(failed: DefinedRunPlan, quorums: QuorumSystem, attempt: number): Promise<TrialOutcome | null> {
+  async #repeat(failed: RunPlan, quorums: QuorumSystem, attempt: number): Promise<TrialOutcome | null> {
     const { timeLimitMs, nowMs, store, signal, say } = this.#request;
     const leftMs = timeLimitMs - nowMs() - timeMinMs / 2;
     if (leftMs < timeMinMs) return null;
@@ -130,8 +129,7 @@ export class DenseHunts implements AsyncDisposable {
       return (await other.#hunt(runsPerHunt, leftMs, timeMax.share))?.outcome ?? null;
     }
     say(`the failed run of the hunt, with ${systemText(quorums)}`);
-    const system = { ...failed.system, quorums: systemJson(quorums) };
-    const plan: DefinedRunPlan = { ...failed, system, seed: seed + attempt, isEdited: true };
+    const plan: RunPlan = { ...target.withQuorums(failed, quorums), seed: seed + attempt, isEdited: true };
     const stop = AbortSignal.any([signal, AbortSignal.timeout(Math.round(leftMs))]);
     try {
       const { results } = await runAndReport(target.tested.open(plan), {
@@ -209,7 +207,7 @@ export class DenseHunts implements AsyncDisposable {
       if (directory === null)
         return { hunted, outcome: { ...withoutViolation(doubtAbout(report, target.hasLeader)), ...ofRuns } };
       const repeat: Repeat<TrialOutcome> = (quorums, attempt) =>
-        this.#repeat(readPlan(runFiles(directory)) as DefinedRunPlan, this.#request[quorums], attempt);
+        this.#repeat(readPlan(runFiles(directory)), this.#request[quorums], attempt);
       // One outcome stands for the whole hunt, so its crash must not cover up the failure of another run.
       const ofOthers = hasOtherFailedRun(report) && { hasOnlyCrashes: false };
       return { hunted, outcome: { ...storedOutcome(directory), ...ofRuns, ...ofOthers, repeat } };

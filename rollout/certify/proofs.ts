@@ -14,7 +14,7 @@ import {
   type WantedProof,
 } from '#harness/judge';
 import { doubtText } from '#harness/search';
-import type { Control, Trial } from './certificate.ts';
+import type { Trial } from './certificate.ts';
 import { isCleared } from './failures.ts';
 
 /**
@@ -46,33 +46,6 @@ export function testWords(what: string): string {
 /** The tests have convicted this control. */
 export function controlWords(what: string): string {
   return `the control with ${what}`;
-}
-
-/** The proofs of tests that only need a valid trial each, and a conviction of each control. Pure. */
-export function plainProofs({
-  trials,
-  controls,
-}: Readonly<{ trials: readonly Trial[]; controls: readonly Control[] }>): Proofs {
-  const firsts = trials.filter((trial) => trial === trials.find(({ what }) => what === trial.what));
-  const isWhole = trials.length > 0 && controls.length > 0;
-  return {
-    wanted: [
-      ...firsts.flatMap(({ what, verdict, sentence }) =>
-        verdict === 'invalid' ? [] : required(testWords(what), `${what}: ${sentence}`),
-      ),
-      ...controls.map(({ what, seeds }) =>
-        required(
-          controlWords(what),
-          `the tests did not detect ${what} in ${seeds} random clusters; a longer --time-limit tries more`,
-        ),
-      ),
-      ...lacking(
-        'the remaining tests',
-        isWhole ? null : 'there was not enough time for all tests; give a longer --time-limit',
-      ),
-    ],
-    shown: controls.flatMap(({ what, convicted }) => (convicted > 0 ? controlWords(what) : [])),
-  };
 }
 
 /** What the tests on the candidate had to show, and have shown. The runs of controls and measurements are no trials. Pure. */

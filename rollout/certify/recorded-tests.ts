@@ -1,14 +1,14 @@
 import { errorLine } from '#foundation';
 import { limit } from '#harness/judge';
 import type { Trial } from './certificate.ts';
-import type { Tested, TestSource, TestsRequest } from './test-source.ts';
+import type { Tested, TestsRequest } from './tests-request.ts';
 
 /**
  * Performs the tests, and gives `store` the results so far before each failure is announced. If an error ends the tests, those results are
  * returned with a doubt. @throws the error if no test has ended before it
  */
 export async function recordedTests(
-  source: Pick<TestSource, 'perform'>,
+  perform: (request: TestsRequest) => Promise<Tested>,
   request: Omit<TestsRequest, 'record'>,
   store: (soFar: Tested) => void,
 ): Promise<Tested> {
@@ -19,7 +19,7 @@ export async function recordedTests(
     if (trial.verdict === 'invalid') store(cutShort(recorded, 'the certification did not reach its end'));
   };
   try {
-    const tested = await source.perform({ ...request, record });
+    const tested = await perform({ ...request, record });
     const lost = recorded.filter(
       (one) => one.verdict === 'invalid' && !tested.trials.some((other) => isSameRun(one, other)),
     );

@@ -1,7 +1,7 @@
 import { storeFull } from '#foundation';
 import { resultOfCommand } from '#harness/nightly';
 import type { CommandResult } from '#harness/run';
-import type { TestsRequest } from './test-source.ts';
+import type { TestsRequest } from './tests-request.ts';
 
 const attemptsMax = 3;
 

@@ -1,23 +1,41 @@
 import { quorumsArgument } from '#definitions';
-import { invariant, UsageError } from '#foundation';
+import { askedSeed, invariant, UsageError } from '#foundation';
 import { environmentNamed, faultsOfPlan, missingSupervision } from '#harness/cluster';
-import { type PlannedTest, type RunRequest, simulatorName, type TestedSystem } from '#harness/plan';
+import { type PlannedTest, type RunRequest, simulatorName } from '#harness/plan';
 import { planTests } from '#harness/run';
 import type { FixedOptions } from '#harness/search';
+import type { Capability } from '#interfaces';
 import { NamedQuorums } from '#nemesis';
 import { examineQuorums, type QuorumModel, type QuorumSystem } from '#quorums';
+import type { QuorumSubject } from '../quorum-subject.ts';
 import type { CertifyOptions } from './certify.ts';
 
-/** What all runs of one certification have in common. `system`: the definition as the user named it. */
-export type RunTarget = Pick<CertifyOptions, 'set' | 'image' | 'environment'> &
-  Readonly<{
-    system: string;
-    tested: TestedSystem;
-    workload: string;
-    firstSeed: number;
-    hasLeader: boolean;
-    model: QuorumModel;
-  }>;
+/** What all runs of one certification have in common. */
+export type RunTarget = QuorumSubject &
+  Pick<CertifyOptions, 'image' | 'environment'> &
+  Readonly<{ firstSeed: number; hasLeader: boolean }>;
+
+/** Draws the seed if the options have none. Starts nothing. @throws UsageError if the options or the quorums do not fit the system */
+export function runTarget(
+  subject: QuorumSubject,
+  candidate: QuorumSystem,
+  { image, environment, seed }: CertifyOptions,
+): RunTarget {
+  const target = {
+    ...subject,
+    ...(image !== undefined && { image }),
+    ...(environment !== undefined && { environment }),
+    firstSeed: askedSeed(seed),
+    hasLeader: false,
+  };
+  const { plan } = planOf(target, candidate, { nemesis: 'none' });
+  return { ...target, hasLeader: capabilitiesIn(target, candidate, plan.environment).has('leader') };
+}
+
+/** What the nodes offer in this environment. @throws UsageError */
+export function capabilitiesIn(target: RunTarget, quorums: QuorumSystem, environment: string): ReadonlySet<Capability> {
+  return target.tested.plan({ ...requestOf(target, quorums), nemesis: 'none', environment }, target.workload).can;
+}
 
 /** Plans a run with these quorums, safe or not. Starts nothing. @throws UsageError */
 export function planOf(
@@ -45,7 +63,7 @@ export function requestOf(
     workload,
     quorums: quorumsArgument(quorums),
     ...(!isSafe(quorums, model) && { unsafeQuorums: true }),
-    ...(set !== undefined && { set }),
+    ...(set.length > 0 && { set }),
     ...(image !== undefined && { image }),
     ...(environment !== undefined && { environment }),
   };
@@ -53,7 +71,7 @@ export function requestOf(
 
 /** The command line of the same run, without its faults. */
 export function runArguments(
-  { system, workload, set = [], image, environment, model }: RunTarget,
+  { system, workload, set, image, environment, model }: RunTarget,
   quorums: QuorumSystem,
 ): readonly string[] {
   return [
@@ -93,12 +111,13 @@ export async function possibleFaults(
  * The environment that simulates its nodes, if their definition and this machine allow one. It is for simulations that the user has not
  * asked for, which are no reason to move the command into a privileged container.
  */
-export function simulatorOf({ tested }: RunTarget): string | undefined {
-  return tested.runsIn(simulatorName) && missingSupervision() === null ? simulatorName : undefined;
+export function simulatorOf({ tested, hasOwnSimulator }: RunTarget): string | undefined {
+  return tested.runsIn(simulatorName) && (hasOwnSimulator || missingSupervision() === null) ? simulatorName : undefined;
 }
 
 /** Why nodes that play no scenes themselves get none in the simulator either, with the remedy. */
-export function whyUnsimulated({ tested }: RunTarget): string {
+export function whyUnsimulated({ tested, hasOwnSimulator }: RunTarget): string {
+  if (hasOwnSimulator) return 'scripted faults take their place on these nodes';
   if (!tested.runsIn(simulatorName)) return 'they need the simulator, which cannot run this definition';
   return missingSupervision() === null
     ? 'that needs --environment sim'

@@ -3,7 +3,7 @@ import { environmentFor, environmentNamed } from '#harness/cluster';
 import { resultOfCommand } from '#harness/nightly';
 import type { QuorumSystem } from '#quorums';
 import { hasSmallBudget, planOf, type RunTarget, runArguments, simulatorOf } from './run-target.ts';
-import type { TestsRequest } from './test-source.ts';
+import type { TestsRequest } from './tests-request.ts';
 
 const calmRun = ['--nemesis', 'none', '--time-limit', '3', '--rate', '10', '--seed', '1'];
 const calmRunMsMax = 120_000;

@@ -18,14 +18,12 @@ export type CrashFigure = Readonly<{ promised: number; measured: number | null }
 /** A figure is absent if these nodes or quorums do not have it, or if it is too expensive to calculate. */
 export type CrashFigures = Readonly<Partial<Record<FigureName, CrashFigure>>>;
 
-/** `needs` null: it is not known. `isRevised`: the nodes are known to recover from as few reports as settle a collision. */
-export type NodeHabits = Readonly<{ hasLeader: boolean; needs: NeededPhases | null; isRevised?: boolean }>;
-
-export const builtInHabits: NodeHabits = { hasLeader: true, needs: 'phase2', isRevised: true };
+/** `needs` null: it is not known. */
+export type NodeHabits = Readonly<{ hasLeader: boolean; needs: NeededPhases | null }>;
 
 /** The crashes that the quorums promise to survive, and those that `rows` show. Pure. */
 export function crashFigures(system: QuorumSystem, habits: NodeHabits, rows: readonly AvailabilityRow[]): CrashFigures {
-  const { hasLeader, needs, isRevised = false } = habits;
+  const { hasLeader, needs } = habits;
   const repeatsPhase1 = needs === null ? !hasLeader : needs !== 'phase2';
   const writes = writesSurvive(system, { repeatsPhase1 });
   const paths = crashTolerance(system);
@@ -50,7 +48,7 @@ export function crashFigures(system: QuorumSystem, habits: NodeHabits, rows: rea
     ['writes', writes.leaderCrashed, ofAny],
     [
       'leaderAlive',
-      hasAlive ? writes[isRevised ? 'leaderAliveRevised' : 'leaderAlive'] : null,
+      hasAlive ? writes.leaderAlive : null,
       unlessAbove(alive, writes[isBySize ? 'leaderAliveRevised' : 'leaderAlive']),
     ],
     // Their rows keep a smallest quorum. That is the worst case only if all nodes count alike.

@@ -5,7 +5,14 @@ import { openRun } from '#harness/stored';
 import type { Environment } from '#interfaces';
 import { isSettled } from './is-settled.ts';
 import { pathWords, withoutViolations } from './measure-results.ts';
-import { type Observation, type ObservationPlan, observeCluster, rowsFile, unmeasured } from './observe-cluster.ts';
+import {
+  type NodeTraits,
+  type Observation,
+  type ObservationPlan,
+  observeCluster,
+  rowsFile,
+  unmeasured,
+} from './observe-cluster.ts';
 import type { ObservedRow } from './observe-paths.ts';
 
 /** Where a measurement stores its runs and reports its progress. */
@@ -18,7 +25,8 @@ export type MeasurementContext = Readonly<{
 }>;
 
 /** `test`: a planned run. Its faults and its time limit are not used. */
-export type ClustersRequest = MeasurementContext & Readonly<{ test: PlannedTest; environment: Environment }>;
+export type ClustersRequest = MeasurementContext &
+  Readonly<{ test: PlannedTest; environment: Environment; traits: NodeTraits }>;
 
 const attemptsMax = 2;
 /** Clusters that fail before any kill have measured nothing, so they have a limit of their own. */
@@ -71,10 +79,10 @@ export class FreshClusters {
     test: PlannedTest,
     changes: Pick<ObservationPlan, 'observation' | 'seed' | 'quietMs'>,
   ): Promise<readonly ObservedRow[]> {
-    const { environment, storeDirectory, startedAt, signal: stop } = this.#request;
+    const { environment, storeDirectory, startedAt, traits, signal: stop } = this.#request;
     const never = new AbortController().signal;
     await environment.reach?.(test.system, never); // before the run has a directory
-    const plan: ObservationPlan = { ...test.plan, ...changes, scenario: 'availability' };
+    const plan: ObservationPlan = { ...test.plan, ...changes, traits, scenario: 'availability' };
     const run = openRun({ storeDirectory, plan, startedAt });
     const { directory } = run.files;
     this.directories.push(directory);

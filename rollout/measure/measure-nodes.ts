@@ -1,4 +1,3 @@
-import type { DefinedRunPlan } from '#definitions';
 import { UsageError } from '#foundation';
 import { type PlannedTest, traitsOf } from '#harness/plan';
 import {
@@ -30,7 +29,7 @@ type CrashMeasurement = ClustersRequest &
 
 type NodesMeasurement = CrashMeasurement &
   Readonly<{
-    /** What the definition states (default: nothing). */
+    /** What the system states (default: nothing). */
     model?: QuorumModel;
     /** Plans the same run with other quorums, or throws a `UsageError`. */
     testWith: (quorums: QuorumSystem) => PlannedTest;
@@ -38,14 +37,14 @@ type NodesMeasurement = CrashMeasurement &
     hiddenFast?: ObservedRow | undefined;
   }>;
 
-type MeasuredPaths = Pick<MeasureResults, 'rows' | 'phases' | 'notes'>;
+type MeasuredPaths = Pick<MeasureResults, 'rows' | 'phases'> & Partial<Pick<MeasureResults, 'notes'>>;
 
 type Observe = FreshClusters['observe'];
 
-/** Measures from outside whether the nodes of a definition use their quorums, and which of them an operation needs. @throws UsageError */
+/** Measures from outside whether nodes use their quorums, and which of them an operation needs. @throws UsageError */
 export async function measureNodes(request: NodesMeasurement): Promise<MeasureResults> {
   const { test, system, environment, model: { settable = 'sizes' } = {} } = request;
-  const { hasLeader } = (test.plan as DefinedRunPlan).system;
+  const { hasLeader } = request.traits;
   const clusters = new FreshClusters(request);
   // The main figure comes first, in case the time runs out. A new leader needs both phases, whatever other writes need.
   const crashed = await trialsOn(clusters, request, { path: 'leaderCrashed', hasLeader, needs: 'phase2', before: [] });
@@ -117,15 +116,15 @@ async function measureWeights({ system }: NodesMeasurement, observe: Observe): P
 
 /** Measures the quorum of each phase by itself. */
 async function measurePaths(request: NodesMeasurement, observe: Observe): Promise<MeasuredPaths> {
-  const { test, system, environment } = request;
-  const { hasLeader, claims } = (test.plan as DefinedRunPlan).system;
+  const { system, environment } = request;
+  const { hasLeader, logsVotes } = request.traits;
   const quorums = systemJson(system);
   const tolerance = crashTolerance(system);
   const survivesOf = (path: QuorumPath): number => tolerance[path]?.survived ?? 0;
   const rowsOf = (path: QuorumPath, observed: readonly ObservedRow[], survives = survivesOf(path)) =>
     observed.map((row): AvailabilityRow => ({ path, survives, ...row }));
   const rows: AvailabilityRow[] = [];
-  const hiddenFast = request.hiddenFast ?? hiddenFastRow(claims !== undefined, traitsOf(environment.name).isVirtual);
+  const hiddenFast = request.hiddenFast ?? hiddenFastRow(logsVotes, traitsOf(environment.name).isVirtual);
   for (const predicted of usesFastRounds(system) ? (['progress', 'no progress'] as const) : []) {
     if (rows.some(({ isHidden }) => isHidden === true)) break;
     rows.push(...rowsOf('fast', hiddenFast ? [hiddenFast] : await observe({ quorums, path: 'fast', predicted })));

@@ -17,14 +17,14 @@ export type MeasureResults = Readonly<{
   zones: ZonesKept | null;
   /** The directories of the clusters. */
   directories: readonly string[];
-  /** Absent for the built-in node, which needs only phase 2, and for software that has one quorum for both phases. */
+  /** Absent for software that has one quorum for both phases. */
   phases?: FoundPhases;
-  /** The crashes that the quorums promise and that the rows show. Absent for the built-in node. */
-  crashes?: CrashFigures;
-  /** What the rows that differ from their predictions have shown. Absent for the built-in node. */
-  contradictions?: readonly string[];
+  /** The crashes that the quorums promise and that the rows show. */
+  crashes: CrashFigures;
+  /** What the rows that differ from their predictions have shown. */
+  contradictions: readonly string[];
   /** Limits of this measurement, as sentences. */
-  notes?: readonly string[];
+  notes: readonly string[];
 }>;
 
 /** Writes on any path, after nodes of a healthy cluster have crashed. */
@@ -39,7 +39,7 @@ export type AvailabilityRow = Readonly<{
   /** `either`: the quorums promise no progress, but allow it. Only for a `WritePath`. */
   predicted: 'progress' | 'no progress' | 'either';
   measured: string;
-  /** Absent: it is not known, or the system is the built-in node. */
+  /** Absent: it is not known. */
   hasProgress?: boolean;
   /** The time until the first write after the kill. Only for a `WritePath`. */
   resumedAfterMs?: number;
@@ -74,17 +74,9 @@ export function withoutViolations<Row extends Pick<AvailabilityRow, 'isViolation
 }
 
 /** The outcome, and then the results as tables. */
-export function measuredText({
-  rows,
-  outcome,
-  zones,
-  phases,
-  crashes,
-  contradictions = [],
-  notes = [],
-}: MeasureResults): string {
+export function measuredText({ rows, outcome, zones, phases, crashes, contradictions, notes }: MeasureResults): string {
   const found = [...contradictions.map((seen) => `Seen: ${seen}.`), ...(phases === undefined ? [] : [phases.sentence])];
-  const figures = crashes === undefined ? [] : [['Crashes survived', 'promised', 'measured'], ...figureRows(crashes)];
+  const figures = [['Crashes survived', 'promised', 'measured'], ...figureRows(crashes)];
   // Violations and early failures are too long for a cell, so they are sentences above the table.
   const failures = rows.flatMap((row) => (row.hasFailedEarly === true ? `Before any kill: ${row.measured}.` : []));
   const shown = (contradictions.length > 0 ? withoutViolations(rows) : rows).map((row) =>

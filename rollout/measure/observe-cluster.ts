@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { ClaimFacts, DefinedRunPlan } from '#definitions';
+import type { ClaimFacts } from '#definitions';
 import { OperatingError, SystemClock, writeJson } from '#foundation';
 import { nodeFailures, workloadOfRun } from '#harness/judge';
 import type { PlannedTest, RunPlan } from '#harness/plan';
@@ -22,8 +22,11 @@ export type Observation = Readonly<{ quorums: object }> &
     | CrashTrial
   );
 
+/** What the nodes show of themselves. */
+export type NodeTraits = Readonly<Record<'hasLeader' | 'logsVotes', boolean>>;
+
 /** `quietMs`: the time between the start and the first request (default: 0). */
-export type ObservationPlan = RunPlan & Readonly<{ observation: Observation; quietMs?: number }>;
+export type ObservationPlan = RunPlan & Readonly<{ observation: Observation; traits: NodeTraits; quietMs?: number }>;
 
 export type ClusterObservation = PlannedTest & Readonly<{ environment: Environment; stop: AbortSignal }>;
 
@@ -39,10 +42,8 @@ export function rowsFile({ files }: StoredRun): string {
 /** Starts the cluster of a run, makes the observation of its plan, and writes the rows to `rowsFile`. */
 export async function observeCluster(run: StoredRun, execution: ClusterObservation): Promise<void> {
   const { plan, system, profile, environment, stop: signal } = execution;
-  const { observation, quietMs = 0 } = plan as ObservationPlan;
-  // A crash trial needs no definition, so it also suits the built-in node.
-  const { hasLeader, claims } =
-    'crashes' in observation ? { ...observation, claims: undefined } : (plan as DefinedRunPlan).system;
+  const { observation, traits, quietMs = 0 } = plan as ObservationPlan;
+  const { hasLeader, logsVotes } = traits;
   const { directory } = run.files;
   const quorums = parseQuorumSystem(observation.quorums);
   const workload = await workloadOfRun(plan, profile);
@@ -67,7 +68,7 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
       return await observeFast({
         system: quorums,
         predicted: observation.predicted,
-        hasClaims: claims !== undefined,
+        hasClaims: logsVotes,
         profile,
         observed,
         cluster,
@@ -77,9 +78,9 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
     if (observation.path === 'leaderChange') return await observeLeaderChange(quorums, observed);
     // Claims show a window without the long wait for its end, and so does the test of both phases.
     const rows = await (observation.path === 'classic'
-      ? observeClassic(quorums, observed, hasLeader && claims === undefined)
+      ? observeClassic(quorums, observed, hasLeader && !logsVotes)
       : observeBothPhases(quorums, observed));
-    if (claims === undefined) return rows;
+    if (!logsVotes) return rows;
     const { facts } = await profile.audit(await cluster.collect(signal), { ops: [], digests: null, alarms: [] });
     const { ballots = 0, preparations = 0 } = (facts['claims'] as ClaimFacts | undefined) ?? {};
     return rows.map((row, place) => (place === 0 ? { ...row, prepared: { ballots, preparations } } : row));

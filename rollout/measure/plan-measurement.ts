@@ -1,47 +1,50 @@
-import {
-  capabilitiesOf,
-  type DefinedRunPlan,
-  declaredQuorums,
-  type LoadedDefinition,
-  quorumModelOf,
-  quorumsArgument,
-  systemOf,
-} from '#definitions';
+import { quorumsArgument } from '#definitions';
 import { UsageError } from '#foundation';
 import { environmentNamed } from '#harness/cluster';
-import { type PlannedTest, requireCapabilities } from '#harness/plan';
+import { type PlannedTest, requireCapabilities, usualEnvironment } from '#harness/plan';
 import { planTests, prepareTests } from '#harness/run';
-import { votingNodes } from '#nemesis';
-import { type QuorumSystem, systemText } from '#quorums';
-import type { MeasurementRequest, RolloutTools } from '../rollout-tools.ts';
+import { type QuorumModel, type QuorumSystem, systemText } from '#quorums';
+import type { ZonesKept } from '#quorums/report';
+import type { CertifyOptions } from '../certify/certify.ts';
+import type { QuorumSubject } from '../quorum-subject.ts';
+import type { MeasurementContext } from './fresh-clusters.ts';
 import { measureNodes } from './measure-nodes.ts';
+import type { MeasureResults } from './measure-results.ts';
 
-/** Plans the measurement of a definition, by default with its own quorums. Starts nothing. @throws UsageError */
+/** The options of `quorum measure`. The functions parse a part of them, and throw a `UsageError` if it is wrong or missing. */
+type MeasurementRequest = Readonly<{
+  options: Pick<CertifyOptions, 'environment' | 'seed' | 'set' | 'image' | 'store'>;
+  namesQuorums: boolean;
+  quorums: () => QuorumSystem;
+  zonesOf: (quorums: QuorumSystem, model: QuorumModel) => ZonesKept | null;
+  say: (line: string) => void;
+}>;
+
+/** Returns the function that measures a system, by default with its own quorums. Starts nothing. @throws UsageError */
 export async function planMeasurement(
-  loaded: LoadedDefinition,
+  subject: QuorumSubject,
   { options: { store, ...options }, namesQuorums, quorums, zonesOf, say }: MeasurementRequest,
-): ReturnType<RolloutTools['planMeasurement']> {
-  const { name, source, definition } = loaded;
-  const workloads = Object.keys(definition.workloads);
+): Promise<(place: MeasurementContext) => Promise<MeasureResults>> {
+  const { tested, workload, model, logsVotes } = subject;
   const request = {
     ...options,
     ...(namesQuorums && { quorums: quorumsArgument(quorums()) }),
-    workload: workloads.includes('register') ? 'register' : (workloads[0] ?? 'register'),
+    workload,
     nemesis: 'none',
   };
-  const can = capabilitiesOf(definition, options.environment ?? 'process'); // this one is the same everywhere
+  // The capabilities that matter here are the same everywhere.
+  const { name, can } = tested.plan({ workload, environment: usualEnvironment(tested), ...options }, workload);
   requireCapabilities({ name, can }, ['known-quorums'], 'quorum measure');
-  const tested = await systemOf(loaded);
   const [test] = await prepareTests(tested, request, { store, say });
-  if (test === undefined) throw new UsageError(`${source} cannot be planned.`);
+  if (test === undefined) throw new UsageError(`${subject.system} cannot be planned.`);
+  const traits = { hasLeader: can.has('leader'), logsVotes };
   const { plan, profile } = test;
   const environment = await environmentNamed(
     plan.environment,
-    can.has('leader') ? ['kill'] : ['kill', 'pause'],
+    traits.hasLeader ? ['kill'] : ['kill', 'pause'],
     profile,
   );
-  const system = quorumsOf(test);
-  const model = quorumModelOf(definition);
+  const system = subject.quorumsOf(plan);
   const zones = zonesOf(system, model);
   say(`availability of ${systemText(system)} with ${profile.name}, on ${plan.environment}, seed ${plan.seed}`);
   const testWith = (other: QuorumSystem): PlannedTest => {
@@ -54,15 +57,7 @@ export async function planMeasurement(
     return planTests(tested, same)[0] ?? test;
   };
   return async (place) => ({
-    ...(await measureNodes({ test, testWith, system, model, environment, ...place })),
+    ...(await measureNodes({ test, testWith, system, model, environment, traits, ...place })),
     zones,
   });
-}
-
-/** The declared quorums, or else majorities. */
-function quorumsOf({ plan }: PlannedTest): QuorumSystem {
-  const nodes = votingNodes(plan).length;
-  const majority = Math.floor(nodes / 2) + 1;
-  const majorities = { kind: 'cardinality', nodes, phase1: majority, classic: majority, fast: null } as const;
-  return declaredQuorums((plan as DefinedRunPlan).system) ?? majorities;
 }

@@ -1,6 +1,6 @@
-import type { BuiltInSimulation } from '#cluster-node/system';
+import type { SystemProfile } from '#interfaces';
 
 /** The simulator of the built-in node. It is loaded when a run needs it. */
-export const paxosSimulation: BuiltInSimulation = {
+export const paxosSimulation: Required<Pick<SystemProfile, 'simulation'>> = {
   simulation: async () => new (await import('./sim-environment.ts')).SimEnvironment(),
 };

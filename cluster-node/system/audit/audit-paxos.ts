@@ -9,7 +9,7 @@ import {
   sentenceWords,
   valueWords,
 } from '#cluster-node';
-import { claimVerdicts, instanceAtFault, instanceVotes } from '#definitions';
+import { claimVerdicts, instanceAtFault, instanceVotes, voteFacts } from '#definitions';
 import type { CollectedNode, HarnessRecord, NamedVerdict, SystemAudit } from '#interfaces';
 import { plannedWords } from '#nemesis';
 import { quorumFamily, systemText } from '#quorums';
@@ -39,17 +39,19 @@ export async function auditPaxos(
   const settings = new QuorumSettings(plan.quorums, paxos.quorums);
   const agreed = settings.verdict(paxos);
   const areKnown = agreed === null || agreed.verdict.kind === 'valid';
+  const isShortened = plan.schedule.steps.some((step) => plannedWords(step.plan).includes('disk:short'));
+  // without the quorums of a round, its votes cannot be judged
+  const claimed = areKnown && !isShortened ? claimedRun(plan.nodes, settings, paxos) : null;
   const facts: PaxosFacts = {
     setting: plan.quorums,
     journalProblems: paxos.journalProblems,
     protocol: paxos.counts,
     tight: tightFacts(plan, { family: quorums, ...(areKnown && { familyOf: settings.familyOf }) }, paxos),
     quorumChanges: { count: settings.changes, decided: areKnown ? settings.decidedWithOthers(paxos.traces) : 0 },
+    ...(claimed !== null &&
+      voteFacts({ ...claimed, family: quorums, permitted: quorums, elections: [], ambiguity: null, misfit: null })),
   };
   const quorumText = systemText(plan.quorums);
-  const isShortened = plan.schedule.steps.some((step) => plannedWords(step.plan).includes('disk:short'));
-  // without the quorums of a round, its votes cannot be judged
-  const claimed = areKnown && !isShortened ? claimedRun(plan.nodes, settings, paxos) : null;
   const verdicts = [...(claimed === null ? [] : claimVerdicts(claimed)), ...(agreed === null ? [] : [agreed])].map(
     inWords,
   );

@@ -1,3 +1,4 @@
+import type { VoteFacts } from '#definitions';
 import type { QuorumSystem } from '#quorums';
 import type { ProtocolCounts } from '../protocol-counts.ts';
 import type { TightFacts } from './tight-facts.ts';
@@ -11,4 +12,6 @@ export type PaxosFacts = Readonly<{
   tight: TightFacts;
   /** How often the quorums were changed, and the number of instances that were decided with quorums other than `setting`. */
   quorumChanges: Readonly<{ count: number; decided: number }>;
-}>;
+}> &
+  /** Absent: the votes cannot be judged. */
+  Partial<VoteFacts>;

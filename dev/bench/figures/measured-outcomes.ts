@@ -1,6 +1,7 @@
-import { leaderAmong, paxosSystem, preparePaxosRun, putLeaderInPlace } from '#cluster-node/system';
+import { paxosSystem, preparePaxosRun } from '#cluster-node/system';
 import { environmentNamed, waitOnClock } from '#harness/cluster';
 import type { Cluster, Endpoint } from '#interfaces';
+import { leaderAmong, putLeaderInPlace } from '../led-cluster.ts';
 import { temporaryDirectory } from '../temporary-directory.ts';
 import {
   commandsPerTurn,

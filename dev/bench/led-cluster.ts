@@ -40,25 +40,8 @@ function notInPlace(leader: string, kind: RoundKind): OperatingError {
   );
 }
 
-/**
- * Makes `leader` the leader of an open round of this kind. Only the next request ends the round, not a timeout. The cluster has to be
- * steered.
- * @throws OperatingError LEADER_NOT_IN_PLACE
- */
-export async function openRound(
-  cluster: Cluster,
-  leader: string,
-  { kind, signal }: Readonly<{ kind: RoundKind; signal: AbortSignal }>,
-): Promise<void> {
-  const steering = steeringOf(cluster);
-  steering.gate.passAll();
-  await steering.beginRound(leader, kind);
-  const isOpen = (): Promise<boolean> => leadsRound(cluster, leader, kind);
-  if (!(await waitOnClock(cluster.clock, isOpen, { timeoutMs: patienceMs, signal }))) throw notInPlace(leader, kind);
-}
-
 /** Whether `node` reports that it leads a round of this kind. */
-export async function leadsRound(cluster: Cluster, node: string, kind: RoundKind): Promise<boolean> {
+async function leadsRound(cluster: Cluster, node: string, kind: RoundKind): Promise<boolean> {
   const status = await cluster.status(node, statusTimeoutMs);
   return status?.leads === true && status.round?.kind === kind;
 }
@@ -70,7 +53,7 @@ export async function leaderAmong(cluster: Cluster, nodes: readonly string[]): P
 }
 
 /** @throws InvariantViolation when the cluster is not steered */
-export function steeringOf({ steering }: Cluster): Steering {
+function steeringOf({ steering }: Cluster): Steering {
   invariant(steering !== undefined && steering !== null, 'choosing the leader needs a steered cluster');
   return steering;
 }
