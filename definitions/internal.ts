@@ -49,7 +49,7 @@ export { ownImage } from './nodes/node-origins.ts';
 export { holdsCode } from './nodes/program-files.ts';
 export { composeSources, projectSources, secretsOfRun } from './nodes/secrets-of-run.ts';
 export { sharedLaunch } from './nodes/shared-launch.ts';
-export { storedSetting } from './nodes/stored-settings.ts';
+export { effectiveSettings, storedSetting } from './nodes/stored-settings.ts';
 export { changeMethodOf, isProcedure, withImpliedSettings } from './quorums/change-method.ts';
 export { declaredQuorums, quorumsArgument } from './quorums/declared-quorums.ts';
 export { majorities } from './quorums/majority.ts';

@@ -24,6 +24,8 @@ export type QuorumSubject = StatedQuorums &
     /** The values of `--set` in a certification: `addedSettings`, those that `--today` implies, and the user's. */
     set: readonly string[];
     addedSettings: readonly string[];
+    /** The value of each setting under `set`, with stand-ins for secrets. */
+    settings: Readonly<Record<string, string>>;
     /** The options of `run` with which its nodes go on under unsafe quorums, so that a control shows the harm. */
     controlFlags: readonly string[];
     changeMethod: ChangeMethod;

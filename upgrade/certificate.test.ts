@@ -14,6 +14,9 @@ test('a certificate gets the fields that it lacks, and loses its steps', () => {
   };
   expect(upgradeCertificate(stored)).toEqual({
     version: 1,
+    identity: null,
+    gain: null,
+    clusters: [],
     model: {},
     addedSettings: ['sync=write'],
     softwareFindings: [],

@@ -20,7 +20,7 @@ test('an unsafe change is rejected immediately, and a report page is written', a
   const page = readFileSync(join(store, 'certificates', directory, 'certificate.html'), 'utf8');
   for (const text of [stdout, page]) expect(text).toMatch(/No node is in both\.\s+Reproduce: .* break 7\/4\/3\/5/);
   expect(page).toContain('4 + 4 = 8 &gt; 7');
-  expect(page).toContain('<strong>DO NOT:</strong> the quorums are unsafe');
+  expect(page).toMatch(/<strong>DO NOT<\/strong> for the built-in node .*Reason: the quorums are unsafe/s);
 });
 
 test.each(['7/5/3/6', '7/4/3/5'])('%s with a definition that does not exist is refused', async (setting) => {

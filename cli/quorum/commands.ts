@@ -42,7 +42,7 @@ const priceOptions = [
   ...zoneOptions,
   [
     '--latency <file>',
-    'JSON file with one-way delays in ms: {"nodes" or "zones": [names], "ms": [one row for each]}, optionally "leader", "clients"',
+    'JSON file with one-way delays in ms: {"nodes" or "zones": [names], "ms": [one row for each]}, optionally "leader", "clients"; "certify" measures the latency of writes with them',
   ],
 ] as const;
 
@@ -253,7 +253,7 @@ const changeHelp: HelpPage = {
 };
 
 const certifyHelp: HelpPage = {
-  rare: ['--failure', '--zone-failure', '--latency', '--image', '--require-contested-pick', '--no-explain', '--seed'],
+  rare: ['--failure', '--zone-failure', '--image', '--require-contested-pick', '--no-explain', '--seed'],
   notes: [sizesNote],
   statuses: '0 no objection, 1 do not change, 2 not enough evidence, 254 wrong usage',
   moreExamples: [

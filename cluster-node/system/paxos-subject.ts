@@ -28,6 +28,7 @@ export function paxosSubject(tested: TestedSystem, { set, image }: SubjectOption
     hasOwnSimulator: true,
     set: [],
     addedSettings: [],
+    settings: {},
     // By default, a coordinator stops before it chooses a second value.
     controlFlags: ['--on-broken-pick', 'choose'],
     whyUnchangeable: () => null,

@@ -18,6 +18,12 @@ export function storedSetting(setting: string, definition: Choices = {}): string
   return text === value ? setting : `${key}=${text}`;
 }
 
+/** The defaults of a definition under these values of `--set`, with stand-ins for their secrets. */
+export function effectiveSettings(definition: SystemDefinition, set: readonly string[]): Settings {
+  const defaults = Object.entries(definition.settings ?? {}).map(([key, value]) => `${key}=${value}`);
+  return Object.fromEntries([...defaults, ...set].map((one) => storedSetting(one, definition).split(/=(.*)/s, 2)));
+}
+
 /** The settings that may be secrets. One with a list of values only chooses among them. */
 export function plainSettings(settings: Settings, { choices = {}, hunt }: Choices): readonly Variable[] {
   return Object.entries(settings).filter(([key]) => !(key in choices) && !(key in (hunt?.settings ?? {})));

@@ -14,7 +14,7 @@ const pageName = 'certificate.html';
 export function storeCertificate(folder: AnswerFolder, stored: StoredCertificate): boolean {
   const hasFailure = stored.trials.some(({ verdict }) => verdict === 'invalid');
   folder.writeReport(stored, hasFailure);
-  return folder.write(pageName, certificatePage(stored, stored.answer));
+  return folder.write(pageName, certificatePage(stored, stored.answer, folder.directory));
 }
 
 /** Stores a certificate and prints it. Only then does it count as answered. */

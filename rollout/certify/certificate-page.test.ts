@@ -1,14 +1,15 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { suiteFolder } from '#foundation/testing';
 import { accountOf, limit, noEvidence } from '#harness/judge';
 import type { QuorumSystem } from '#quorums';
-import { comparison, usualCircumstances } from '#quorums/report';
+import { checkReport, comparison, usualCircumstances } from '#quorums/report';
 import { expectOneScreen } from '../../cli/testing/screen-limits.ts';
-import { unlabelledBars } from '../../harness/report/page/testing/unlabelled-bars.ts';
-import { crashFigures } from '../measure/crash-figures.ts';
-import { type AnswerTimeFacts, answerTime } from './answer-time.ts';
-import type { Certificate } from './certificate.ts';
-import { certificatePage } from './certificate-page.ts';
+import type { Answer, Certificate } from './certificate.ts';
+import { certificatePage as pageIn } from './certificate-page.ts';
 import { certifiedText } from './certified-text.ts';
+import { changeOf, stepWords } from './change-over.ts';
 import { comparedCrashes } from './crashes-text.ts';
 import { crashedTrial } from './testing/failed-trial.ts';
 import { sizes } from './testing/sizes.ts';
@@ -33,7 +34,10 @@ const certificate: Certificate = {
   zones: null,
   trials: [],
   controls: [],
+  identity: null,
+  gain: null,
   measured: [],
+  clusters: [],
   delaysFrom: null,
   environment: 'process',
   isInterrupted: false,
@@ -58,23 +62,9 @@ const certificate: Certificate = {
   notCovered: [],
 };
 
-const facts: AnswerTimeFacts = {
-  setting: 'N=5 L=3 R=3 F=4',
-  path: 'fast',
-  mediansMs: [42, 44, 41],
-  rates: [200, 210, 190],
-  predictedMs: 40,
-  withoutDelaysMs: 21,
-  tasksPerProcessor: 0,
-};
-
-/** The cells of the rows about answer times, without the heading. */
-function answerTimeRows(measured: Certificate['measured']): readonly (readonly string[])[] {
-  const page = certificatePage({ ...certificate, measured }, { verdict: 'valid', words: '', reason: '' });
-  const [, section = ''] = page.split('<h2>Answer times</h2>');
-  const rows = section.split('<h2>')[0]?.split('<tr>').slice(2) ?? [];
-  return rows.map((row) => Array.from(row.matchAll(/<td>(.*?)<\/td>/g), ([, cell = '']) => cell));
-}
+const store = suiteFolder('certificate-page-');
+const folder = join(store, 'certificates', 'one');
+const certificatePage = (tested: Certificate, answer: Answer): string => pageIn(tested, answer, folder);
 
 const limits = Array.from({ length: 30 }, (_, at) => limit(`limit ${at}`, `reason ${at}`));
 const account = accountOf({
@@ -122,7 +112,9 @@ test('a finding of the software follows the answer with its command, on the scre
   const text = certifiedText({ certificate: tested, answer, page: 'page' });
   expect(text).toMatch(/^NO OBJECTION FOUND: it passed\.\nFinding: .*a panic\n[^]*^Reproduce: run --seed 7$/m);
   expect(text).not.toMatch(/Blame|To do/);
-  expect(certificatePage(tested, answer)).toMatch(/<\/header>\s*<h2>Findings of the.*a panic.*old-run.*run --seed 7/s);
+  expect(certificatePage(tested, answer)).toMatch(
+    /<\/dl>\s*<h2>Findings of the.*a panic.*today's quorums.*run --seed 7/s,
+  );
 });
 
 test('the first lines of the page say that no contested pick could be seen', () => {
@@ -140,42 +132,6 @@ test('the page begins with a loss of crashes, and shows no figure of a path that
   expect(page).not.toContain(': crashes survived');
 });
 
-test('the page shows predicted and measured latencies side by side, and why they differ', () => {
-  const slow = { ...facts, mediansMs: [61] };
-  expect(answerTimeRows([answerTime(facts), answerTime(slow)])).toEqual([
-    [facts.setting, 'fast path', '40.0 ms', '42.0 ms', '41.0 to 44.0 ms', '1.05: agrees', ''],
-    [facts.setting, 'fast path', '40.0 ms', '61.0 ms', '-', '1.52', expect.stringContaining('took 21.0 ms here')],
-  ]);
-});
-
-test('without delays the comparison columns are omitted', () => {
-  const [cells] = answerTimeRows([answerTime({ ...facts, predictedMs: null })]);
-  expect(cells).toEqual([facts.setting, 'fast path', '42.0 ms', '41.0 to 44.0 ms']);
-});
-
-test.each([
-  [[250, 260, 240], '200 writes per second, and 250 today. The new quorums were slower in every run.'],
-  [[250, 260, 205], 'this may be noise'],
-])('throughput is compared with that of the current setting, %j', (rates, sentence) => {
-  const measured = [answerTime(facts), answerTime({ ...facts, setting: certificate.today, path: 'classic', rates })];
-  expect(certificatePage({ ...certificate, measured }, { verdict: 'valid', words: '', reason: '' })).toContain(
-    sentence,
-  );
-});
-
-test('pictures of gains and losses come before the table', () => {
-  const flexible = comparison(today, { ...today, phase1: 4, classic: 2 }, usualCircumstances);
-  const figuresOf = (setting: string) => crashFigures(sizes(setting), { hasLeader: true, needs: 'phase2' }, []);
-  const crashes = comparedCrashes(figuresOf('5/3/3'), figuresOf('5/4/2'), false);
-  const page = certificatePage(
-    { ...certificate, comparison: flexible, crashes },
-    { verdict: 'valid', words: '', reason: '' },
-  );
-  const [picture = ''] = page.slice(page.indexOf('<svg'), page.indexOf('<table')).split('</svg>');
-  expect(picture).toContain('Crashes survived. writes, whichever nodes crash: today 2, calculated, new 1, calculated;');
-  expect(picture).toMatch(/>writes, whichever nodes crash<.*\n.*▼ loss[^]*>writes if the leader lives<.*\n.*▲ gain/);
-});
-
 test('each rule has its count, or the reason why it was not tested', () => {
   const rules = [
     { id: 'a', words: 'One rule.', scenes: { sim: 7 }, notTested: null, applies: true },
@@ -185,7 +141,80 @@ test('each rule has its count, or the reason why it was not tested', () => {
   expect(page).toMatch(/1 of the 2 rules.*One rule.*7 in the simulator.*Another.*none:.*no fast rounds/s);
 });
 
-test('every bar of the comparison has a label', () => {
-  const page = certificatePage(certificate, { verdict: 'valid', words: '', reason: '' });
-  expect(unlabelledBars(page)).toEqual([]);
+const passed = { what: 'kills', command: 'run', verdict: 'valid', sentence: '1 of 4 promises was tested.' } as const;
+const red = { verdict: 'invalid', words: 'DO NOT', reason: 'it failed' } as const;
+
+test('the screen and the head of the page name the system, its build and its settings', () => {
+  const identity = {
+    name: 'my-kv',
+    definition: '<b>.yaml',
+    settings: { sync: '<i>' },
+    builds: [
+      { environment: 'sim', build: 'abc', imageIds: [] },
+      { environment: 'docker', build: 'abc', imageIds: [`sha256:${'3f9a1c'.repeat(10)}`] },
+    ],
+    hasChanged: true,
+    ballotproof: { version: '0.5.0', commit: 'c0ffee' },
+  };
+  const tested = { ...certificate, identity };
+  expect(certifiedText({ certificate: tested, answer: green, page: 'page' })).toMatch(
+    /^System: +my-kv \(image 3f9a1c3f9a1c\), tested in the simulator and in containers\.\nWarning: +The files of your/m,
+  );
+  const [head] = certificatePage(tested, green).split('<h2>');
+  expect(head).toMatch(/FOUND<\/strong> for my-kv \(image 3f9a1c3f9a1c\).*were changed.*&lt;b&gt;\.yaml/s);
+  expect(head).toMatch(/in the simulator: build abc.*sync=&lt;i&gt;.*Ballotproof 0\.5\.0 \(commit c0ffee\)/s);
+});
+
+test('each run is a relative link to its report or its folder, unless it is gone', () => {
+  const run = (name: string, hasReport = true): string => {
+    mkdirSync(join(store, 'runs', name), { recursive: true });
+    if (hasReport) writeFileSync(join(store, 'runs', name, 'report.html'), '');
+    return join(store, 'runs', name);
+  };
+  const blame = { on: 'today', sentence: '', directory: run('old') } as const;
+  const page = certificatePage(
+    {
+      ...certificate,
+      trials: [
+        { ...passed, directory: run('a #1') },
+        { ...passed, directory: join(store, 'gone') },
+        { ...crashedTrial('a panic'), directory: run('failed'), blame },
+      ],
+      controls: [{ what: 'unsafe', command: '', seeds: 1, convicted: 1, directories: [run('control')] }],
+      clusters: [{ setting: 'today', directory: run('crashes', false) }],
+      gain: { outcome: 'unmeasured', why: '', runs: [{ setting: 'today', directory: run('latency', false) }] },
+    },
+    red,
+  );
+  const links = new Set(Array.from(page.matchAll(/href="(.*?)"/g), ([, link = '']) => link));
+  const reports = ['failed', 'old', 'a%20%231', 'control'].map((name) => `${name}/report.html`);
+  expect(links).toEqual(new Set([...reports, 'crashes/', 'latency/'].map((path) => `../../runs/${path}`)));
+  expect([...links].every((link) => existsSync(join(folder, decodeURIComponent(link))))).toBe(true);
+  expect(page).toContain('run 2 (removed)');
+});
+
+test('only the account counts the promises', () => {
+  const page = certificatePage({ ...certificate, account, trials: [passed] }, green);
+  expect(page.match(/\d+ of \d+ promise/g)).toEqual(['1 of 1 promise']);
+});
+
+const zones = [['n1', 'n2'], ['n3', 'n4'], ['n5']].map((nodes, place) => ({ name: `z${place + 1}`, nodes }));
+const lostZone = checkReport(sizes('5/4/3'), { ...usualCircumstances, zones, today }).zones;
+
+test.each([
+  ['no objection', '5/4/3', {}, green, true],
+  ['an unsafe rolling restart', '5/4/2', {}, red, true],
+  ['a failed test', '5/4/3', { trials: [crashedTrial('a panic')] }, red, false],
+  ['a lost zone', '5/4/3', { zones: lostZone }, red, false],
+  ['an unsafe rolling restart and a lost zone', '5/4/2', { zones: lostZone }, red, false],
+] as const)('after %s with %s, there are steps only if they may be taken', (_, setting, more, answer, hasSteps) => {
+  const how = {
+    method: 'rolling-restart',
+    isTodayAssumed: false,
+    model: {},
+    words: stepWords('kv', [setting, undefined]),
+  } as const;
+  const tested = { ...certificate, ...more, change: changeOf(today, sizes(setting), how), changeOver: 'Restart.' };
+  const texts = [certifiedText({ certificate: tested, answer, page: 'page' }), certificatePage(tested, answer)];
+  expect(texts.map((text) => /Go in \w+ step|Restart\./.test(text))).toEqual([hasSteps, hasSteps]);
 });

@@ -4,9 +4,9 @@ import { type Account, type Violation, verdictOf } from '#harness/judge';
 import type { HuntedSystem } from '#harness/search';
 import type { QuorumExamination, QuorumModel } from '#quorums';
 import type { Comparison, ZonesKept } from '#quorums/report';
+import type { Gain } from '../measure/measure-gain.ts';
 import type { NamedRule } from '../rules/named-rules.ts';
 import type { RuleCount } from '../rules/staged-rules.ts';
-import type { AnswerTime } from './answer-time.ts';
 import type { Blame } from './blame.ts';
 import { type Change, changeObjection, stepLines } from './change-over.ts';
 import { pickWarning } from './change-picks.ts';
@@ -16,6 +16,7 @@ import { failedCause, failedRulesSuffix } from './failed-rules.ts';
 import { failuresIn, isCleared, isLesserFailure } from './failures.ts';
 import type { StatedPhases } from './phases-text.ts';
 import { lacking, lackOf, missingProofs, type Proofs, testedEvidence } from './proofs.ts';
+import type { TestedIdentity } from './tested-identity.ts';
 
 /** The result of one test of the candidate. */
 export type Trial = Readonly<{
@@ -51,6 +52,8 @@ export type Control = Readonly<{
   /** The number of clusters that were tried. */
   seeds: number;
   convicted: number;
+  /** The directories of its runs. Absent: not recorded. */
+  directories?: readonly string[];
   /** The violation that convicted it, or else how its last run ended. Absent: not recorded. */
   sentence?: string;
   /** Another run that failed without convicting it, for example by a crash. Absent: there was none. */
@@ -72,6 +75,9 @@ export type PathResult = Readonly<{
   violation?: Pick<Trial, 'sentence' | 'command'>;
 }>;
 
+/** A cluster on which a measurement has taken nodes down. */
+export type MeasuredCluster = Readonly<{ setting: 'today' | 'candidate'; directory: string }>;
+
 /** What the dense hunts have tried together. `lines`: the same in sentences, of which the first two sum it up. */
 export type DenseHunt = Pick<HuntedSystem, 'runs' | 'tried'> &
   Readonly<Record<'environments' | 'lines', readonly string[]>>;
@@ -84,6 +90,8 @@ export type Certificate = Readonly<{
   startedAt: string;
   tookMs: number;
   command: string;
+  /** Null: an earlier release has not recorded it. */
+  identity: TestedIdentity | null;
   candidate: string;
   today: string;
   /** What the definition states about its quorums. */
@@ -118,7 +126,11 @@ export type Certificate = Readonly<{
   /** The rules of Paxos behind the first failed test. Empty: none can be named. Null or absent: no test has failed. */
   failedRules?: readonly NamedRule[] | null;
   controls: readonly Control[];
-  measured: readonly AnswerTime[];
+  /** The latency of writes with both settings. Null: there is no `--latency` or no change, or the tests did not get that far. */
+  gain: Gain | null;
+  /** The medians of `gain`. Only for readers of `certificate.json`. */
+  measured: readonly Readonly<{ setting: string; medianMs: number }>[];
+  clusters: readonly MeasuredCluster[];
   paths: readonly PathResult[];
   /**
    * The picks between different votes that the claims of the nodes show. `counts` is null if the definition has no claims. Null: no tests
@@ -186,7 +198,7 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer &
   const ofSoftware = trials.some(isCleared) ? "your software has a bug, with today's quorums too. Apart from it, " : '';
   const objections = [
     ...(safety === 'unsafe' ? [objection ?? 'the quorums are unsafe'] : []),
-    ...(ofChange?.verdict === 'invalid' ? [ofChange.reason] : []),
+    ...(ofChange?.verdict === 'invalid' ? [withLostZone(ofChange.reason, lostText)] : []),
     ...(failed === undefined || isLesserFailure(failed) ? [] : [failureReason(failed, rules)]),
     ...(lostText === null ? [] : [lostText]),
     ...(failed === undefined ? [] : [failureReason(failed, rules)]),
@@ -215,6 +227,11 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer &
     reason: objections[0] ?? `${conditions}${lackOf(shown) ?? ofSoftware + passedText}`,
     account,
   };
+}
+
+/** The remedy of an unsafe change is in its later sentences. It would lead to quorums that the loss of a zone rules out. */
+function withLostZone(reason: string, lostText: string | null): string {
+  return lostText === null ? reason : `${reason.replace(/\. [A-Z].*/s, '')}. Also, ${lostText}`;
 }
 
 function failureReason({ what, sentence, blame }: Trial, rules: Certificate['failedRules']): string {

@@ -9,6 +9,9 @@ import { crashesLines } from './crashes-text.ts';
 import { failedRulesParts } from './failed-rules.ts';
 import { failureParts, softwareFindingsPart } from './failure-parts.ts';
 import { failuresIn, isLesserFailure } from './failures.ts';
+import { gainPart } from './gain-text.ts';
+import { givesSteps } from './gives-steps.ts';
+import { changedBuildSentence, identityPart } from './identity-text.ts';
 
 /** A full screen keeps so many of the things that were not tested, and gives up its empty lines and the ends of long lines for them. */
 const untestedMin = 3;
@@ -27,15 +30,15 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
     answer.verdict === 'valid' && certificate.isChangePerformed === true && isProcedure(change?.method ?? '');
   const reason = isAboutSteps ? [...sentences.slice(0, 1), sentences.slice(1).join(' ')] : sentences;
   const warnings = [
+    ...(certificate.identity?.hasChanged === true ? [changedBuildSentence] : []),
     ...(crashes.loss === null || isUnsafe ? [] : [crashes.loss]),
     ...warningOf(certificate),
     ...(failed === undefined || doubt === undefined ? [] : [`The results are incomplete, because ${doubt}.`]),
   ];
-  // Steps that a test has just ruled out would only take the room of its failure.
-  const isRuledOut = failed !== undefined && answer.verdict === 'invalid';
   // The note on the keys and the results of the tests leave no room for commands.
   const isCrowded = change?.needsRewrite === true && trials.length > 0;
-  const steps = change === null || isRuledOut ? [] : stepLines(change, isCrowded ? { linesMax: 0 } : {});
+  const steps =
+    change === null || !givesSteps(certificate, answer) ? [] : stepLines(change, isCrowded ? { linesMax: 0 } : {});
   const { tested, untested } = accountParts(certificate.account, answer.reason);
   const isRed = answer.verdict === 'invalid';
   // Otherwise the account says why it was not performed.
@@ -43,9 +46,11 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   const parts: Answer = [
     [
       { items: reason, isNeverCut: isAboutSteps || (isCrowded && answer.verdict === 'valid' && steps.length > 0) },
+      identityPart(certificate),
       softwareFindingsPart(certificate),
       { items: steps, isToCopy: true, isNeverCut: true },
       { label: 'Warning', items: warnings },
+      answer.verdict === 'invalid' && certificate.gain === null ? { items: [] } : gainPart(certificate),
     ],
     failed === undefined
       ? []

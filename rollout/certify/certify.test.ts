@@ -29,7 +29,7 @@ async function answered(
   file = '3/2/2',
   byLearners?: Readonly<{ isChangePerformed: boolean; show: (text: string) => void }>,
 ): Promise<string> {
-  const nothing = { controls: [], measured: [], paths: [], nodes: '' };
+  const nothing = { controls: [], paths: [], nodes: '' };
   const options = { store: join(root, store), environment: 'sim', seed: '1', ...(byLearners && { system: 'etcd' }) };
   const request: CertifyRequest = {
     candidate: sizes(file),

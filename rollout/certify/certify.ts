@@ -29,13 +29,17 @@ import { comparedCrashes } from './crashes-text.ts';
 import { obstacleOf, passedText, performTests } from './definition-tests.ts';
 import { failedRules } from './failed-rules.ts';
 import { failuresIn, softwareFindingsIn } from './failures.ts';
+import { measuredTimes } from './gain-text.ts';
 import { statedPhases } from './phases-text.ts';
 import { lacking, missingProofs } from './proofs.ts';
 import { recordedTests } from './recorded-tests.ts';
 import { refuseImpossibleToday } from './refuse-impossible-today.ts';
+import { runDirectories } from './run-links.ts';
 import { runTarget } from './run-target.ts';
+import { plannedIdentity, testedIdentity } from './tested-identity.ts';
 import type { Tested } from './tests-request.ts';
 import { usualEnvironment } from './usual-environment.ts';
+import { withGain } from './with-gain.ts';
 
 /** The options of `quorum certify` as the user wrote them. The page repeats them. */
 export type CertifyOptions = Readonly<
@@ -115,9 +119,11 @@ export async function certify(
   const known = lost === null ? ofChange && `NOT ENOUGH EVIDENCE: ${ofChange.reason}` : `DO NOT: ${lost}`;
   if (untested === null && known !== null) say(`${known}. The tests run anyway; Ctrl-C writes the page immediately.`);
   const ofToday = checkReport(today, circumstances);
+  const command = commandOf(file, { ...options, seed: String(target.firstSeed), ...(environment && { environment }) });
+  const identity = await plannedIdentity(target, candidate, untested === null ? environment : null);
   const certificateOf = (
     { foundPhases = null, crashRows = { today: [], candidate: [] }, proofs, ...tests }: Tested,
-    explanation: Pick<Certificate, 'scene' | 'failedRules'> = {},
+    afterwards: Partial<Pick<Certificate, 'scene' | 'failedRules' | 'identity'>> = {},
   ): StoredCertificate => {
     const phases = statedPhases(foundPhases, target.hasLeader, candidate);
     const certificate: Unjudged = {
@@ -125,11 +131,8 @@ export async function certify(
       takesQuorums: true,
       startedAt: started.toISOString(),
       tookMs: Math.round(nowMs()),
-      command: commandOf(file, {
-        ...options,
-        seed: String(target.firstSeed),
-        ...(environment !== null && { environment }),
-      }),
+      command,
+      identity,
       candidate: systemText(candidate),
       today: systemText(today),
       isNotForRaft: report.isNotForRaft,
@@ -151,10 +154,13 @@ export async function certify(
       zones: report.zones,
       contestedPicks: null,
       denseHunt: null,
+      gain: null,
+      measured: measuredTimes(tests.gain ?? null, { today: systemText(today), candidate: systemText(candidate) }),
+      clusters: [],
       rules: untestedRules(untested === null ? 'the tests ended early' : 'no tests ran'),
       ...tests,
       softwareFindings: softwareFindingsIn(tests.trials),
-      ...explanation,
+      ...afterwards,
       delaysFrom: options.latency ?? null,
       environment,
       isInterrupted: signal.aborted,
@@ -186,7 +192,7 @@ export async function certify(
   const tested =
     untested === null && environment !== null
       ? await recordedTests(
-          (tests) => perform({ ...target, environment }, tests),
+          (tests) => withGain(perform, { ...target, environment }, { ...tests, command }),
           { ...setting, ...time, environment, store, signal, say },
           (soFar) => storeCertificate(folder, certificateOf(soFar)),
         )
@@ -197,7 +203,8 @@ export async function certify(
   const failures = failuresIn(tested.trials);
   const scene = await convictingScene(failures, { system, store, directory, leftMs, signal, say });
   const rules = await failedRules(failures, { candidate, reduced: scene, say });
-  return answerWith(folder, certificateOf(tested, { scene, failedRules: rules }), request);
+  const ofRuns = await testedIdentity(identity, target, runDirectories(tested));
+  return answerWith(folder, certificateOf(tested, { scene, failedRules: rules, identity: ofRuns }), request);
 }
 
 /** A procedure is safe only in its steps, so the first line names them. */
@@ -259,9 +266,9 @@ function noTests(reason: string, obstacle: string | null): Tested {
   const why = obstacle && `the quorums are safe, but they were not tested on the nodes of your system: ${obstacle}`;
   const wanted = [
     ...lacking('your nodes', why),
-    limit('faults, load, answer times and the change itself', 'no nodes ran'),
+    limit('faults, load, the latency of writes and the change itself', 'no nodes ran'),
   ];
-  const nothing = { trials: [], controls: [], measured: [], paths: [] };
+  const nothing = { trials: [], controls: [], paths: [] };
   return { ...nothing, proofs: { wanted, shown: [] }, nodes: `No tests ran: ${reason}.` };
 }
 

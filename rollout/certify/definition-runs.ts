@@ -13,7 +13,7 @@ import type { FoundPhases } from '../measure/needed-phases.ts';
 import type { ObservedRow } from '../measure/observe-paths.ts';
 import { stagingOf } from '../rules/staged-rules.ts';
 import type { Repeat } from './blame.ts';
-import type { PathResult } from './certificate.ts';
+import type { MeasuredCluster, PathResult } from './certificate.ts';
 import { commandText } from './command-text.ts';
 import { DenseHunts } from './dense-hunts.ts';
 import { nameOf } from './evidence.ts';
@@ -49,6 +49,7 @@ export class DefinitionRuns {
   phases: FoundPhases | null = null;
   /** What the most complete measurement of each setting has seen. */
   readonly rows: Record<'today' | 'candidate', readonly AvailabilityRow[]> = { today: [], candidate: [] };
+  readonly clusters: MeasuredCluster[] = [];
   readonly hunts: DenseHunts;
   readonly #target: RunTarget;
   readonly #request: TestsRequest;
@@ -248,6 +249,8 @@ export class DefinitionRuns {
       environment: this.#environment,
       traits: { hasLeader, logsVotes },
       storeDirectory: store,
+      onCluster: (directory) =>
+        this.clusters.push({ setting: system === this.#request.candidate ? 'candidate' : 'today', directory }),
       startedAt,
       signal: AbortSignal.any([signal, AbortSignal.timeout(Math.round(this.#leftMs() - aroundRunMs / 2))]),
     };

@@ -175,7 +175,7 @@ export async function performTests(target: RunTarget, request: TestsRequest): Pr
     crashRows: isSame(today, candidate) ? { ...runs.rows, today: runs.rows.candidate } : runs.rows,
     trials: [...trials, ...failedMeasurements(latePaths)],
     controls: evidence.controls.map(controlOf),
-    measured: [],
+    clusters: runs.clusters,
     paths: [...evidence.paths, ...latePaths],
     proofs: { wanted: [...wanted, ...target.limits, ...limits], shown, ofRuns: summed.evidence },
     nodes: `The tests ran on the nodes of ${target.tested.name}, ${traitsOf(environment).where}.`,

@@ -55,6 +55,7 @@ export function controlOf({ neighbour, runs }: Evidence['controls'][number]): Co
     command: shown?.command ?? '',
     seeds: runs.length,
     convicted: convicting.length,
+    directories: runs.flatMap(({ directory }) => directory ?? []),
     ...(shown !== undefined && { sentence: convictionOf(neighbour, shown) ?? `${shown.verdict}: ${shown.sentence}` }),
     ...(other !== undefined && { otherFailure: `${other.sentence} (${other.directory ?? other.command})` }),
   };

@@ -2,6 +2,7 @@ import { type AnswerPart, type Content, htmlList, markup, withShortNames } from 
 import type { Certificate, Trial } from './certificate.ts';
 import { failedCause } from './failed-rules.ts';
 import { failuresIn, isLesserFailure } from './failures.ts';
+import type { RunLink } from './run-links.ts';
 
 /** What the screen says about the failed tests, below the worst failure. Empty: no test has failed. */
 export function failureParts(
@@ -22,26 +23,36 @@ export function softwareFindingsPart({ softwareFindings }: Pick<Certificate, 'so
   return { label: 'Finding', items: softwareFindings.map(shortFailure), itemsMin: 1 };
 }
 
-export function softwareFindingsSection({ softwareFindings }: Pick<Certificate, 'softwareFindings'>): Content {
-  const items = softwareFindings.map(
-    (one) => markup`${foundText(one)}<p class="command">Reproduce: <code>${one.command}</code></p>`,
-  );
+export function softwareFindingsSection(
+  { softwareFindings }: Pick<Certificate, 'softwareFindings'>,
+  link: RunLink,
+): Content {
+  const items = softwareFindings.map((one) => foundText(one, link));
   return (
     items.length > 0 &&
     markup`<h2>Findings of the software</h2><p>Today's quorums have these crashes too, so they are no objection to the change. Fix them or use another version.</p>${htmlList(items)}`
   );
 }
 
-/** The failed tests for the page, each in full. */
-export function failuresSection({ trials }: Pick<Certificate, 'trials'>): Content {
-  const items = failuresIn(trials).flatMap((one) =>
-    one.blame === undefined ? [] : markup`<strong>${one.blame.sentence}</strong> ${foundText(one)}`,
+/** The failed tests for the page, each in full, with the remedy for the worst. */
+export function failuresSection(
+  certificate: Pick<Certificate, 'trials' | 'failedRules' | 'isNotForRaft'>,
+  link: RunLink,
+): Content {
+  const failures = failuresIn(certificate.trials);
+  const [worst] = failures;
+  if (worst === undefined) return null;
+  const items = failures.map(
+    (one) =>
+      markup`${one.blame !== undefined && markup`<strong>${one.blame.sentence}</strong> `}${foundText(one, link)}`,
   );
-  return items.length > 0 && markup`<h2>Is the change to blame?</h2>${htmlList(items)}`;
+  return markup`<h2>Failed tests</h2>${htmlList(items)}<p>To do: ${remedyFor(worst, certificate)}</p>`;
 }
 
-function foundText({ what, sentence, blame }: Trial): Content {
-  return markup`The test of ${what} found: ${sentence}${blame?.directory !== undefined && markup`<br>The run with today's quorums is in <code>${blame.directory}</code>.`}`;
+function foundText({ what, sentence, directory, command, blame }: Trial, link: RunLink): Content {
+  return markup`The test of ${what} found: ${sentence}
+<span class="runs">${directory !== undefined && link(directory, 'its run')} ${blame?.directory !== undefined && link(blame.directory, "the run with today's quorums")}</span>
+<p class="command">Reproduce: <code>${command}</code></p>`;
 }
 
 const blameWords = {

@@ -60,7 +60,6 @@ export function limitsOfTests(coverage: Coverage): readonly WantedProof[] {
     isFast &&
       separatesPhases(candidate) &&
       limit('writes with only a classic quorum, in a cluster that has left its fast round before the crashes'),
-    limit('answer times', 'they were computed, not measured'),
     longerTests,
   ].filter((one) => one !== false);
 }

@@ -42,7 +42,6 @@ function cutShort(trials: readonly Trial[], doubt: string): Tested {
     doubt,
     trials: [...trials],
     controls: [],
-    measured: [],
     paths: [],
     nodes: 'These tests had ended when the certification stopped.',
   };

@@ -27,11 +27,19 @@ export type TestsRequest = Readonly<{
   record: (trial: Trial) => void;
 }>;
 
-export type Tested = Pick<Certificate, 'trials' | 'controls' | 'measured' | 'paths' | 'nodes'> &
+export type Tested = Pick<Certificate, 'trials' | 'controls' | 'paths' | 'nodes'> &
   Partial<
     Pick<
       Certificate,
-      'contestedPicks' | 'denseHunt' | 'rules' | 'performedChange' | 'isChangePerformed' | 'mixedScenes' | 'doubt'
+      | 'contestedPicks'
+      | 'denseHunt'
+      | 'rules'
+      | 'performedChange'
+      | 'isChangePerformed'
+      | 'mixedScenes'
+      | 'doubt'
+      | 'clusters'
+      | 'gain'
     >
   > &
   Readonly<{

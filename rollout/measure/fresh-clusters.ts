@@ -22,6 +22,8 @@ export type MeasurementContext = Readonly<{
   startedAt: string;
   signal: AbortSignal;
   say: (line: string) => void;
+  /** Gets the directory of each cluster. */
+  onCluster?: (directory: string) => void;
 }>;
 
 /** `test`: a planned run. Its faults and its time limit are not used. */
@@ -48,7 +50,7 @@ export class FreshClusters {
   /** The rows of the last attempt, after the first violation of any attempt. */
   async observe(observation: Observation, test: PlannedTest = this.#request.test): Promise<readonly ObservedRow[]> {
     const { environment, signal, say } = this.#request;
-    const name = observation.path === 'bothPhases' ? 'both phases' : pathWords[observation.path];
+    const name = { ...pathWords, bothPhases: 'both phases', latency: 'the latency of writes' }[observation.path];
     const isTrial = 'crashes' in observation;
     const down = isTrial ? `, ${observation.crashes} down${observation.turn ? ', other nodes' : ''}` : '';
     const isExact = isTrial && traitsOf(environment.name).isVirtual;
@@ -86,6 +88,7 @@ export class FreshClusters {
     const run = openRun({ storeDirectory, plan, startedAt });
     const { directory } = run.files;
     this.directories.push(directory);
+    this.#request.onCluster?.(directory);
     const execution = { ...test, plan, environment, stop, abandon: never, observe: () => {} };
     await (isSupervised(test) ? superviseRun(run, execution) : observeCluster(run, execution));
     // A simulated controller knows the directory by another path.

@@ -10,6 +10,7 @@ import { type AddFault, FaultActions } from '#nemesis';
 import { parseQuorumSystem } from '#quorums';
 import { type CrashTrial, observeCrashes } from './observe-crashes.ts';
 import { observeFast } from './observe-fast.ts';
+import { type LatencyObservation, observeLatency } from './observe-latency.ts';
 import { type ObservedRow, observeClassic, observeLeaderChange } from './observe-paths.ts';
 import { observeBothPhases } from './observe-phases.ts';
 import { ObservedCluster } from './observed-cluster.ts';
@@ -20,6 +21,7 @@ export type Observation = Readonly<{ quorums: object }> &
     | Readonly<{ path: 'fast'; predicted: ObservedRow['predicted'] }>
     | Readonly<{ path: 'classic' | 'leaderChange' | 'bothPhases' }>
     | CrashTrial
+    | LatencyObservation
   );
 
 /** What the nodes show of themselves. */
@@ -55,7 +57,7 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
       loaded,
       workload,
       cluster,
-      'crashes' in observation ? trialRatePerSecond : undefined,
+      'crashes' in observation || observation.path === 'latency' ? trialRatePerSecond : undefined,
     );
     const { nodes, roles, clock } = cluster;
     // Its history has only the faults, so the lag of the recorder does not matter.
@@ -64,6 +66,8 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
     const seen = { status: cluster.status.bind(cluster), unexpectedExits: () => cluster.unexpectedExits() };
     observed = new ObservedCluster({ nodes, roles, clock, addFault, ...seen }, load, signal, hasLeader);
     if ('crashes' in observation) return await observeCrashes(quorums, observed, observation);
+    if (observation.path === 'latency')
+      return await observeLatency(observation, { observed, cluster, load, addFault, signal });
     if (observation.path === 'fast')
       return await observeFast({
         system: quorums,
@@ -94,7 +98,7 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
   try {
     await using cluster = await environment.start(
       withQuietStart(system, quietMs),
-      { runId: run.id, directory, seed: plan.seed },
+      { runId: run.id, directory, seed: plan.seed, ...(plan.linkDelaysMs && { linkDelaysMs: plan.linkDelaysMs }) },
       signal,
     );
     rows = await observe(cluster).catch(failedRows);

@@ -2,9 +2,10 @@ import { OperatingError } from '#foundation';
 import { nodeNames, nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import type { AvailabilityRow } from './measure-results.ts';
 import type { ObservedCluster, WaitResult } from './observed-cluster.ts';
+import type { WriteTimes } from './write-times.ts';
 
-/** A row without the columns that all rows of a path share. */
-export type ObservedRow = Omit<AvailabilityRow, 'path' | 'survives'>;
+/** A row without the columns that all rows of a path share. `times`: only in a measurement of the latency. */
+export type ObservedRow = Omit<AvailabilityRow, 'path' | 'survives'> & Readonly<{ times?: WriteTimes }>;
 
 /** Limits of a wait. Progress that must not happen is awaited `factor` times as long as the progress before it took. */
 export const patience = { progressMs: 30_000, noProgressMs: 5000, factor: 3 } as const;
