@@ -21,3 +21,9 @@ test('a fault is in force from the first probe until it is healed', () => {
 test('after an interruption a fault counts as in force only while it was observed', () => {
   expect(injectedFaults([...begin, nemesis(40, { phase: 'heal-all' })])).toMatchObject([{ toMs: 12, healedMs: 40 }]);
 });
+
+test('a fault whose stages were planned again counts as its probe saw it', () => {
+  const planned = nemesis(10, { phase: 'inject', window: 0, fault: { kind: 'kill', nodes: ['n2'] } });
+  const ops = [planned, ...begin.slice(1), nemesis(30, { phase: 'healing', window: 0, fault })];
+  expect(injectedFaults(ops)).toMatchObject([{ fault }]);
+});

@@ -36,7 +36,8 @@ export function injectedFaults(ops: readonly Op[]): readonly InjectedFault[] {
       const { window, fault, leader = null } = event;
       begun = { window: window + 1, fault, leader, injectedMs: atMs, fromMs: null, seenMs: atMs };
     } else if (event.phase === 'probe' && begun !== null) {
-      begun = event.effective ? seenAt(begun, atMs) : null;
+      // The later stages of a fault may be planned again while it runs, so the probe knows it best.
+      begun = event.effective ? seenAt(begun, event.fault, atMs) : null;
     } else if (event.phase === 'failed') {
       begun = null;
     } else if ((event.phase === 'healing' || event.phase === 'heal-all') && begun !== null) {
@@ -56,6 +57,6 @@ export function injectedFaults(ops: readonly Op[]): readonly InjectedFault[] {
   return faults.map((fault) => ({ ...fault, isHealed: !notHealed.has(fault.window) }));
 }
 
-function seenAt(begun: Begun, atMs: number): Begun {
-  return { ...begun, fromMs: begun.fromMs ?? atMs, seenMs: atMs };
+function seenAt(begun: Begun, fault: WindowFault, atMs: number): Begun {
+  return { ...begun, fault, fromMs: begun.fromMs ?? atMs, seenMs: atMs };
 }
