@@ -6,6 +6,7 @@ export { capabilitiesOf } from './capabilities-of.ts';
 export { checkClaims } from './claims/check-claims.ts';
 export { type ClaimFacts, type VoteFacts, voteFacts } from './claims/claim-facts.ts';
 export { claimVerdicts } from './claims/claim-verdicts.ts';
+export type { Election } from './claims/claimed-run.ts';
 export { type ContestedPicks, contestedText, noContestedPicks, pickKinds } from './claims/contested-picks.ts';
 export { firstViolation, instanceAtFault, instanceVotes } from './claims/instance-votes.ts';
 export { tightEvidence } from './claims/tight-evidence.ts';

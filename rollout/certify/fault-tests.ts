@@ -126,6 +126,8 @@ export function faultTests(
       windows: 1 + tight.length,
       isOfControls: true,
       ...pace,
+      // Nodes that report their rounds have to show a tight decision, and only a write within a short stage makes one.
+      ...(can.has('rounds') && { windowSeconds: 6, rate: '100' }),
     },
     {
       what: 'faults at the limits of the quorums',

@@ -20,6 +20,7 @@ import type { PaxosFacts } from './paxos-facts.ts';
 import { paxosFindings } from './paxos-findings.ts';
 import { QuorumSettings } from './quorum-settings.ts';
 import { tightFacts } from './tight-facts.ts';
+import { tracedElections } from './traced-elections.ts';
 import { type WitnessedPlan, witnessRun } from './witness/witness-run.ts';
 
 /** The part of a run's plan that the audit needs. */
@@ -49,7 +50,14 @@ export async function auditPaxos(
     tight: tightFacts(plan, { family: quorums, ...(areKnown && { familyOf: settings.familyOf }) }, paxos),
     quorumChanges: { count: settings.changes, decided: areKnown ? settings.decidedWithOthers(paxos.traces) : 0 },
     ...(claimed !== null &&
-      voteFacts({ ...claimed, family: quorums, permitted: quorums, elections: [], ambiguity: null, misfit: null })),
+      voteFacts({
+        ...claimed,
+        family: quorums,
+        permitted: quorums,
+        elections: tracedElections(plan.nodes, paxos),
+        ambiguity: null,
+        misfit: null,
+      })),
   };
   const quorumText = systemText(plan.quorums);
   const verdicts = [...(claimed === null ? [] : claimVerdicts(claimed)), ...(agreed === null ? [] : [agreed])].map(
