@@ -93,7 +93,6 @@ export function capabilitiesOf(
     power: hasData && (isVirtual || (hasDisks && !isRemote && missingDisks() === null)),
     supervision: isVirtual,
     'link-delay': hasMachines,
-    cues: true,
   };
   return new Set((Object.keys(offers) as Capability[]).filter((capability) => offers[capability]));
 }

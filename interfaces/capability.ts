@@ -30,5 +30,4 @@ export type Capability =
   | 'gate'
   | 'power'
   | 'supervision'
-  | 'link-delay'
-  | 'cues';
+  | 'link-delay';

@@ -28,10 +28,12 @@ const common = [
  * @throws UsageError for an option that does not fit that hunt or that system
  */
 export function isSystemHunt(command: Command, file: string | undefined): boolean {
-  const options = command.opts<{ system?: string; antithesis?: string; environment?: string }>();
+  const options = command.opts<{ system?: string; antithesis?: string; environment?: string; when?: string }>();
   const hasScenarios = choosesBuiltIn(options);
-  const { environment } = options;
-  const real = hasScenarios && environment !== undefined && isReal(environment) ? `--environment ${environment}` : null;
+  const { environment, when } = options;
+  const isOnRealNodes = hasScenarios && environment !== undefined && isReal(environment);
+  // The option that gives the built-in node the hunt of any other system.
+  const real = isOnRealNodes ? `--environment ${environment}` : hasScenarios && when !== undefined ? '--when' : null;
   const drawsPlans = !hasScenarios || real !== null;
   if (file !== undefined && drawsPlans)
     throw new UsageError(

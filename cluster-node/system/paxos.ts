@@ -47,7 +47,7 @@ export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
     return {
       name: 'paxos',
       ...cluster,
-      can: isSimulated ? can : new Set([...can, 'cues']),
+      can,
       own: { ...own, ...(preset === 'long' && !isSimulated && { takesSnapshots: true }) },
       quorums: quorumFamily(own.quorums),
       changeableQuorums: own.quorums,

@@ -15,7 +15,7 @@ import { nodeCommand, programOf, requireExecutable, sourceOf } from './node-prog
 import { protocols } from './requests.ts';
 
 /** No fault of links, disks or connections can reach these nodes. */
-const capabilities: readonly Capability[] = ['process', 'simulation', 'clock', 'suspension', 'cues', 'gate'];
+const capabilities: readonly Capability[] = ['process', 'simulation', 'clock', 'suspension', 'gate'];
 /** These wait for the nodes to agree, and then read through each. */
 const eventual: readonly string[] = ['broadcast', 'g-set', 'g-counter', 'pn-counter', 'kafka'];
 const agreeMs = 10_000;

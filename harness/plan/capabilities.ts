@@ -93,7 +93,6 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'has no connections and threads here that can be delayed',
     'Use --environment sim, with a definition that has "process"',
   ],
-  cues: ['has a simulator of its own, whose faults wait for no events', 'Use --environment docker or process'],
   'link-delay': [
     'has networks that are defined elsewhere',
     'Use "dockerfile", "image", "packages", "compose" or "process" in its definition',

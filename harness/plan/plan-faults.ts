@@ -127,6 +127,8 @@ function askedEvents(
     return parseWhen(
       text,
       {
+        // Only the built-in node has rounds, and its own simulator has neither files nor logs.
+        ...(can.has('rounds') && { rename: unsupervised, 'log-line': unsupervised }),
         ...(!traitsOf(environment).isVirtual && { sync: unseen, rename: unseen, 'log-line': unseen }),
         ...(!can.has('supervision') && { function: unsupervised, answer: unsupervised }),
         ...(testsClients === true && { write: 'cannot be seen in test commands' }),

@@ -14,7 +14,7 @@ import { type RunAccount, runAccountOf, summedRuns } from './summed-runs.ts';
 
 const [kill, power] = ['promise:outlasting a kill', 'promise:outlasting a power failure'];
 const offer = {
-  can: ['persistence', 'data', 'simulation', 'cues'],
+  can: ['persistence', 'data', 'simulation'],
   faults: [],
   without: [],
   workloads: [],

@@ -12,12 +12,13 @@ import {
 } from '#cluster-node';
 import { type PaxosStatus, roundText } from '#cluster-node/system';
 import { invariant, makeFolder, seededRng } from '#foundation';
-import { MessageGate, NodeNotReady, SimFaultInjector } from '#harness/cluster';
+import { MessageGate, NodeListeners, NodeNotReady, SimFaultInjector } from '#harness/cluster';
 import type {
   Cluster,
   CollectedNode,
   Endpoint,
   FaultInjector,
+  NodeEvents,
   QuorumNode,
   QuorumSystem,
   RunContext,
@@ -30,6 +31,7 @@ import { SimCluster } from '../cluster/sim-cluster.ts';
 import { type SimEvent, type SimObserver } from '../cluster/sim-event.ts';
 import { type MessageFate } from '../cluster/sim-network.ts';
 import { type SimNode } from '../cluster/sim-node.ts';
+import { cueOf } from './cue-of.ts';
 import { fateOnBadLink } from './fate-on-bad-link.ts';
 import { SimEndpoint, type SimPort } from './sim-endpoint.ts';
 import { SimLinks } from './sim-links.ts';
@@ -54,7 +56,8 @@ type SimContext = Pick<RunContext, 'directory' | 'steered' | 'linkDelayMs' | 'li
 /**
  * Adapts a simulated cluster to the interface of all clusters. When an oracle finds a violation, the cluster stops at that
  * event, and the violation is reported as a node alarm. A steered cluster continues until the end of its schedule, and
- * collects the violations.
+ * collects the violations. Nodes that have unsafe quorums and may choose between two values also continue, because such a run is there to
+ * show the harm.
  */
 export class SimRunCluster implements Cluster {
   readonly nodes: readonly string[];
@@ -62,6 +65,8 @@ export class SimRunCluster implements Cluster {
   readonly clock: VirtualClock;
   readonly faults: FaultInjector;
   readonly steering: Steering | null;
+  readonly listen: NodeEvents;
+  readonly #watchers = new NodeListeners();
   readonly #sim: SimCluster;
   readonly #links: SimLinks;
   readonly #directory: string;
@@ -74,6 +79,7 @@ export class SimRunCluster implements Cluster {
   readonly #alarms = new Map<string, string[]>();
   readonly #alarmsAtMs: Record<string, number> = {};
   readonly #objections = new Set<string>();
+  readonly #alarmedOracles = new Set<string>();
   /** Null after the run, so that node shutdown is not reported as events. */
   #observer: SimObserver | null;
 
@@ -84,6 +90,7 @@ export class SimRunCluster implements Cluster {
   ) {
     this.nodes = options.names;
     this.roles = equalNodes(this.nodes).roles;
+    this.listen = this.#watchers.listen;
     this.#directory = directory;
     this.#traffic = new SimTraffic(
       this.nodes,
@@ -98,7 +105,10 @@ export class SimRunCluster implements Cluster {
     const network = { ...settings.network, ...(steered ? inOrder : {}), ...delays };
     const badLinks = new BadLinks(seededRng(seed).fork('links'));
     const gate = steered ? new MessageGate() : null;
-    const onViolation = steered ? (violation: OracleViolation): void => this.#keepObjection(violation) : undefined;
+    const showsHarm = options.unsafeQuorums && onBrokenPick === 'choose';
+    const goOn = (violation: OracleViolation): void =>
+      steered ? this.#keepObjection(violation) : this.#raiseAlarm(violation);
+    const onViolation = steered || showsHarm ? goOn : undefined;
     const fateOf = (from: number, to: number, message: Message): MessageFate | null => {
       const link = { from: this.nodes[from] ?? '', to: this.nodes[to] ?? '' };
       return fateOnBadLink(badLinks.delaysOf(link, () => JSON.stringify(message).length, this.#sim.time.nowMs));
@@ -225,6 +235,8 @@ export class SimRunCluster implements Cluster {
 
   #take(event: SimEvent): void {
     const { kind } = event;
+    const cue = cueOf(event);
+    if (cue !== null) this.#watchers.emit({ kind: cue.kind, node: this.#name(cue.node) });
     if (kind === 'trace') this.#writeTrace(event);
     else if (kind === 'answered') this.#answer(this.#name(event.node), event.value, event.outcome);
     else if (kind === 'alarm') this.#alarmsOf(this.#name(event.node)).push(event.message);
@@ -252,6 +264,14 @@ export class SimRunCluster implements Cluster {
 
   #onFailure(error: unknown): void {
     if (!(error instanceof OracleViolation)) throw error;
+    this.#raiseAlarm(error);
+    this.#end();
+  }
+
+  /** Only the first violation of each oracle counts, because the later ones follow from it. */
+  #raiseAlarm(error: OracleViolation): void {
+    if (this.#alarmedOracles.has(error.oracle)) return;
+    this.#alarmedOracles.add(error.oracle);
     this.#tellViolation(error);
     const { message } = error;
     const [first = ''] = this.nodes;
@@ -260,7 +280,6 @@ export class SimRunCluster implements Cluster {
     const alarm = `the ${error.oracle} oracle objects: ${sentenceWords(message)} (at ${seconds} s)`;
     this.#alarmsOf(named ?? first).push(alarm);
     this.#alarmsAtMs[alarm] = Number(seconds) * 1000;
-    this.#end();
   }
 
   /** A steered cluster may report the same violation at many events. */

@@ -6,7 +6,7 @@ import { untestedOf } from './account-words.ts';
 
 type Offer = NonNullable<RunPlan['offer']>;
 
-const offer: Offer = { can: ['cues', 'simulation'], faults: [], without: [], workloads: [], settings: [], limits: [] };
+const offer: Offer = { can: ['simulation'], faults: [], without: [], workloads: [], settings: [], limits: [] };
 
 function accountWith(made: MadeRun, plan: Partial<RunPlan>): ReturnType<typeof accountOfRun> {
   const { judgement, ops } = madeRun(made);
@@ -36,7 +36,7 @@ test.for<[string, Partial<Offer>, string | undefined]>([
   ['stop', {}, ' (name them in --nemesis)'],
   ['stop', { refused: ['stop'] }, ' (that needs --environment sim)'],
   ['link', {}, ' (that needs --environment sim)'],
-  ['link', { can: ['cues'] }, ' (that cannot run in this set-up)'],
+  ['link', { can: [] }, ' (that cannot run in this set-up)'],
   ['power', {}, ' (the definition names no folder with data)'],
   ['compact', { faults: ['compact'] }, ' (name them in --nemesis)'],
   ['remove-member', { faults: [] }, undefined],

@@ -12,7 +12,7 @@ import { evidenceOfPromises } from './evidence-of-promises.ts';
 import { type PromiseFacts, promisesOfRun } from './promises.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
-const simulated: readonly Capability[] = ['cues', 'simulation', 'supervision', 'persistence', 'data', 'disks', 'power'];
+const simulated: readonly Capability[] = ['simulation', 'supervision', 'persistence', 'data', 'disks', 'power'];
 const kill = (...hit: string[]): WindowFault => ({ kind: 'kill', nodes: hit });
 
 type Made = Partial<
@@ -79,14 +79,14 @@ test('a power failure is a kill too, but a kill is no power failure', () => {
 
 test('the advice for a power failure works in the environment of the run', () => {
   const missing = (can: Capability[]): unknown => told(promisesUnder([kill(...nodes)], { can })).missing;
-  const real: Capability[] = ['cues', 'persistence', 'data'];
+  const real: Capability[] = ['persistence', 'data'];
   expect(missing([...real, 'simulation'])).toEqual([expect.stringContaining('(that needs --environment sim)')]);
   expect(missing(real)).toEqual([expect.stringContaining('(that cannot run in this set-up)')]);
 });
 
 test('a definition promises nothing about faults that it excludes, or about data that it does not keep', () => {
   expect(told(promisesUnder([kill(...nodes)], { without: ['power'] })).missing).toEqual([]);
-  expect(told(promisesUnder([], { can: ['cues'] }))).toEqual({ kept: [], missing: [] });
+  expect(told(promisesUnder([], { can: [] }))).toEqual({ kept: [], missing: [] });
 });
 
 test('each role with data has its own promise', () => {
