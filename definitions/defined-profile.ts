@@ -16,7 +16,8 @@ export function definedProfile(
 ): SystemProfile {
   const { system } = plan;
   const { name, source, set, image, isForeign = false, failStatuses = [], promisesRecovery = false } = system;
-  const [quorums = null, changeTo = null] = quorumsOfRun(system);
+  const [quorums = null, ...later] = quorumsOfRun(system);
+  const changeTo = later.at(-1) ?? null;
   const profile: SystemProfile = {
     name,
     title: definedTitle(plan),

@@ -59,6 +59,7 @@ export { whyUnchangeable } from './quorums/plan-rolling-change.ts';
 export { quorumModelOf } from './quorums/quorum-model.ts';
 export { quorumRunOptions, refuseUnsafeQuorums } from './quorums/quorum-options.ts';
 export { impliedModel, readQuorumSystem, readQuorums, zooCfgNamed } from './quorums/quorums-file.ts';
+export { settingsOnWay } from './quorums/settings-on-way.ts';
 export { type StatedQuorums, statedQuorums } from './quorums/stated-quorums.ts';
 export { declaresMembers } from './roles/declared-roles.ts';
 export { checkedDefinition } from './schema/checked-definition.ts';

@@ -29,6 +29,8 @@ export type PlannedDefinition = Readonly<{
   quorums?: Readonly<Record<string, unknown>>;
   /** The quorums to which rolling restarts change the nodes, as in a quorum file; absent: they never change. */
   changeTo?: Readonly<Record<string, unknown>>;
+  /** The quorums between the first ones and those; absent: there are none. */
+  changeThrough?: readonly Readonly<Record<string, unknown>>[];
   /** Whether `--unsafe-quorums` was given; absent: no. */
   unsafeQuorums?: boolean;
   /** The file from which claims are collected; null: the log. Absent: the nodes report none. */

@@ -98,12 +98,6 @@ export const definitionOptions: Readonly<Record<keyof DefinitionOptions, OptionH
   },
   nodes: { group: 'Cluster', flag: '--nodes <n>', help: 'number of nodes, 1 to 31' },
   ...quorumRunOptions,
-  changeTo: {
-    group: 'Faults',
-    flag: '--change-to <N/L/R/F or file>',
-    help: 'quorums to which the nodes of a definition change, even in number; makes quorum-change the default fault, and quorum:scenes plays on nodes with both',
-    defaultText: 'random sizes that can run beside the first',
-  },
 };
 
 const folderSyncLimit = '"needsFolderSync" (that needs --environment sim)';
@@ -174,7 +168,7 @@ export function testedDefinition(loaded: DefinitionToRun): TestedDefinition {
           acceptsFollowers: loaded.isBundled !== true && (definition.failStatuses ?? definition.speaks) === undefined,
           quorums: declaredQuorums(system),
           everyNode: given.everyNode,
-          changeTo: quorumsOfRun(system)[1],
+          laterQuorums: quorumsOfRun(system).slice(1),
           upgrade:
             hasUpgrade && firstBuild === undefined
               ? definedUpgrade(definition, settings, { form, isVirtual, found: loaded.found })
@@ -253,7 +247,8 @@ function planned(
   const context = { asked, external, found, form, isVirtual, settings };
   const cluster = planRoles(definition, { ...context, quorums });
   const method = changeMethodOf(definition, settings);
-  const changeTo = planRollingChange(given, quorums, { name, can }, definition, method);
+  const later = planRollingChange(given, quorums, { name, can }, definition, method);
+  const changeTo = later && (later.at(-1) ?? quorums);
   checkCustomWorkloads(name, definition, given.workload);
   refuseOldData(given.workload, { name, definition });
   if (definition.deduplicates === true && Number.parseFloat(given.resend ?? '0') > 0) {
@@ -273,6 +268,7 @@ function planned(
     needs: needs ?? null,
     ...(quorums !== null && { quorums: systemJson(quorums) }),
     ...(changeTo !== null && { changeTo: systemJson(changeTo) }),
+    ...(later !== null && later.length > 1 && { changeThrough: later.slice(0, -1).map(systemJson) }),
     ...(given.unsafeQuorums === true && { unsafeQuorums: true }),
     ...plannedClaims(name, definition, form),
     alarms: alarms.map(logPatternText),
@@ -300,13 +296,16 @@ function planned(
     can: quorums === null ? new Set([...can].filter((one) => one !== 'quorums' && one !== 'quorum-change')) : can,
     quorums: clusterQuorums(cluster, quorums, needs),
     ...(quorums !== null &&
-      changeTo !== null && {
+      later !== null && {
         changeableQuorums: quorums,
-        ...planChangedNodes(definition, changeTo, {
-          method,
-          before: cluster,
-          after: planRoles(definition, { ...context, quorums: changeTo }),
-        }),
+        ...planChangedNodes(
+          definition,
+          [
+            { ...cluster, quorums },
+            ...later.map((next) => ({ ...planRoles(definition, { ...context, quorums: next }), quorums: next })),
+          ],
+          { method, isNamed: given.changeTo !== undefined },
+        ),
       }),
     own: { system },
     defaults: {

@@ -214,14 +214,12 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
 /** What the nodes had done at a time of the history. `isWhole`: the run has waited for the roles in doubt. */
 export type SeenActivity = Readonly<{ atMs: number; isWhole: boolean; nodes: readonly NodeActivity[] }>;
 
-/** What a change of the quorums and the clients tell each other. */
+/** What a change of the quorums tells the clients. */
 export interface Membership {
   /** The nodes with which the run begins and ends. */
   readonly first: readonly string[];
   /** The nodes that belong to the cluster now. The change keeps it up to date. */
   readonly present: Set<string>;
-  /** The start of the latest write that has succeeded. The clients keep it up to date. */
-  writtenNs: number;
 }
 
 /** The log had this size at this time. Sizes rise from one mark to the next. A null time is not known. */

@@ -73,11 +73,28 @@ export type QuorumsFault = Readonly<{
   procedure?: ChangeProcedure;
   /** The one node that restarts with the quorums, and all nodes of these. Absent: the whole cluster changes. */
   only?: Readonly<{ node: string; members: readonly string[] }>;
+  /** Present: the nemesis makes the change in these steps, and measures each. No injector gets such a fault. */
+  way?: ChangeWay;
+  /** Whether it is one of those steps. Once it is made, nothing is left to heal (default: false). */
+  isOneWay?: boolean;
+}>;
+
+/** One setting of a change, and the nodes that run with it. */
+export type ChangeStation = Readonly<{ quorums: QuorumSystem; nodes: readonly string[] }>;
+
+/** `stations` begins with the first setting. `rewritesKeys`: each step ends by writing every key again. `log`: the nodes make the steps themselves. */
+export type ChangeWay = Readonly<{
+  stations: readonly ChangeStation[];
+  method: 'log' | 'rolling-restart' | 'members' | Procedure;
+  hasLeader: boolean;
+  rewritesKeys: boolean;
 }>;
 
 /** How the nodes of a definition get other quorums. `nodes`: all that run afterwards. */
 export type ChangeProcedure = Readonly<{
   nodes: readonly string[];
+  /** All that run before it (default: those with which the run begins). */
+  before?: readonly string[];
   /** The node that the cluster is asked to add or remove. Absent like `stated`: the change is a rolling restart. */
   member?: string;
   /** The procedure that the definition states, and the nodes that join or leave in it. */

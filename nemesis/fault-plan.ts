@@ -121,6 +121,11 @@ export function givesOldData({ steps }: Schedule): boolean {
   return steps.some(({ plan }) => plan.on === 'quorums' && plan.choice.variant === 'old-data');
 }
 
+/** Whether a step is a change of the quorums that sends its own requests. */
+export function measuresChange({ steps }: Schedule): boolean {
+  return steps.some(({ plan }) => plan.on === 'nodes' && plan.fault.kind === 'quorums' && plan.fault.way !== undefined);
+}
+
 /** Whether a fault of the schedule waits for a read of a file. */
 export function hitsReads({ steps }: Schedule): boolean {
   const hits = (plan: FaultPlan): boolean => {

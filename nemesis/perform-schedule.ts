@@ -1,6 +1,18 @@
 import { InvariantViolation, invariant } from '#foundation';
-import type { Cluster, Fault, FaultStage, OverlapFault, QuorumFault, Recorder, WindowFault } from '#interfaces';
+import type {
+  ChangeWay,
+  Cluster,
+  Fault,
+  FaultStage,
+  OverlapFault,
+  QuorumFault,
+  QuorumsFault,
+  Recorder,
+  WindowFault,
+} from '#interfaces';
 import type { QuorumFamily } from '#quorums';
+import type { ChangeClients } from './change/change-stage.ts';
+import { WholeChange } from './change/whole-change.ts';
 import { type AddFault, FaultActions, type FaultActionsParts, type WindowActive } from './fault-actions.ts';
 import {
   type FaultPlan,
@@ -43,8 +55,8 @@ export type SchedulePerformance = Readonly<{
   recorder: Recorder;
   /** Is told `clientsAt` of each stage; null: the clients work as usual. Absent: they always do. */
   directClients?: (nodes: readonly string[] | null) => void;
-  /** Absent: the schedule has no scenes and no old data. */
-  sceneClients?: SceneClients | undefined;
+  /** Absent: the schedule has no scenes, no old data and no measured change. */
+  sceneClients?: (SceneClients & ChangeClients) | undefined;
   /** Whether the nodes are real, which slows scenes down (default: false). */
   isRealTime?: boolean;
   signal: AbortSignal;
@@ -75,7 +87,7 @@ class Performer {
   readonly #quorums: QuorumFamily | null;
   readonly #actions: FaultActions;
   readonly #directClients: NonNullable<SchedulePerformance['directClients']>;
-  readonly #sceneClients: SceneClients | undefined;
+  readonly #sceneClients: SchedulePerformance['sceneClients'];
   readonly #isRealTime: boolean;
   #series: SceneSeries | null = null;
   readonly #signal: AbortSignal;
@@ -270,6 +282,8 @@ class Performer {
         ? faultOnQuorums(plan, this.#namedQuorums(), { leader, successor })
         : null;
     const active = await this.#actions.attempt(window, 'inject', fault, async () => {
+      if (fault.kind === 'quorums' && fault.way !== undefined && !isMuted)
+        return this.#change(window, fault, fault.way);
       if (fault.kind !== 'quorum' && fault.kind !== 'overlap') return this.#actions.inject(window, fault);
       if (isMuted) return absentFault(fault);
       if (fault.kind === 'quorum' && fault.variant === 'old-data') return this.#giveOldData(window, fault);
@@ -293,6 +307,25 @@ class Performer {
     await active.begin();
     if (active.hasLostWrite) this.#onLostWrite?.();
     return active;
+  }
+
+  async #change(window: number, fault: QuorumsFault, way: ChangeWay): Promise<WindowActive> {
+    const [actions, clients] = [this.#actions, this.#sceneClients];
+    invariant(clients !== undefined, 'a schedule with a measured change is given clients');
+    const change = new WholeChange({
+      fault,
+      way,
+      cluster: this.#cluster,
+      clients,
+      isRealTime: this.#isRealTime,
+      signal: this.#signal,
+      addFault: (part) => actions.add('measure', part),
+      addStep: (step) => actions.add('change', step),
+      undoAll: () => actions.undoAll(),
+      onStep: (step) => void actions.record(fault.kind, { phase: 'step', window, fault, step }),
+    });
+    await change.begin();
+    return change;
   }
 
   async #overlap(window: number, fault: OverlapFault, gapMs: number): Promise<WindowActive> {

@@ -47,7 +47,7 @@ export async function definedSubject(
       if (changeMethod !== 'reconfig' && zooCfgNamed(options.today)?.allowsReconfig === true)
         return 'your servers change by "reconfig", and these nodes do not. Leave out --system and --set reconfig, or add "reconfigure" to the definition';
       if (changeMethod === 'unknown') return null;
-      return whyUnchangeable(today, candidate, definition, changeMethod)?.replace(/\.$/, '') ?? null;
+      return whyUnchangeable([today, candidate], definition, changeMethod)?.replace(/\.$/, '') ?? null;
     },
     quorumsOf: (plan) =>
       declaredQuorums((plan as DefinedRunPlan).system) ?? {

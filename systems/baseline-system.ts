@@ -51,13 +51,21 @@ export async function baselineSystem(
     return system;
   };
   const planOf = (system: TestedSystem, plan: DefinedRunPlan): DefinedRunPlan => {
-    const { set, quorums, changeTo } = plan.system;
+    const { set, quorums, changeThrough, changeTo } = plan.system;
     const shared = Object.entries(set)
       .map(([key, value]) => `${key}=${value}`)
       .filter(isShared);
     const asked = { environment: plan.environment, workload: plan.workload, set: shared };
     const own = (system.plan(asked, plan.scenario).own as DefinedRunPlan).system;
-    return { ...plan, system: { ...own, ...(quorums && { quorums }), ...(changeTo && { changeTo }) } };
+    return {
+      ...plan,
+      system: {
+        ...own,
+        ...(quorums && { quorums }),
+        ...(changeThrough && { changeThrough }),
+        ...(changeTo && { changeTo }),
+      },
+    };
   };
   const openAlone = (plan: RunPlan): ReturnType<TestedSystem['open']> =>
     alone.open(planOf(alone, plan as DefinedRunPlan));

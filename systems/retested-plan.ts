@@ -45,7 +45,14 @@ export function withOldChecks(plan: DefinedRunPlan, stored: DefinedRunPlan, fail
 
 function retestedSystem(old: Planned, now: Planned, { alarms, assertions }: StoredFailure): Planned {
   const { hasDigest: _digest, hasLocalRead: _local, failStatuses: _statuses, claims: _claims, ...kept } = old;
-  const { source: _source, quorums: _quorums, changeTo: _changeTo, hasOwnWorkload: _own, ...declared } = now;
+  const {
+    source: _source,
+    quorums: _quorums,
+    changeThrough: _through,
+    changeTo: _changeTo,
+    hasOwnWorkload: _own,
+    ...declared
+  } = now;
   const dropped = old.alarms.filter((entry) => !now.alarms.includes(entry));
   // An alarm that only the old definition has keeps its exceptions.
   const allowed = [...now.allowedAlarms, ...(dropped.length > 0 ? old.allowedAlarms : [])];

@@ -9,6 +9,7 @@ import { paxosSystem } from './paxos-system.ts';
 import type { PaxosPlan } from './plan/paxos-plan.ts';
 import { type PaxosRequest, paxosRunOptions } from './plan/paxos-request.ts';
 import type { PaxosRunPlan } from './plan/paxos-run-plan.ts';
+import { planChange } from './plan/plan-change.ts';
 import { planPaxos } from './plan/plan-paxos.ts';
 
 const can: ReadonlySet<Capability> = new Set([
@@ -38,17 +39,23 @@ export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
   // These hold little, or can block for ever.
   hunt: { without: ['single-set', 'single-queue', 'single-lock'] },
   runsIn: () => true,
-  plan: ({ quorums, ...given }, preset) => {
+  plan: ({ quorums, changeTo, ...given }, preset) => {
     const { own, ...cluster } = planPaxos({
       ...given,
       quorums: typeof quorums === 'string' ? readQuorumSystem(quorums) : quorums,
     });
     const isSimulated = traitsOf(given.environment).isVirtual;
+    const change = changeTo === undefined ? null : planChange(changeTo, { ...given, ...cluster, quorums: own.quorums });
     return {
       name: 'paxos',
       ...cluster,
       can,
-      own: { ...own, ...(preset === 'long' && !isSimulated && { takesSnapshots: true }) },
+      ...(change !== null && { changeTarget: change }),
+      own: {
+        ...own,
+        ...(change !== null && { changeTo: change.to }),
+        ...(preset === 'long' && !isSimulated && { takesSnapshots: true }),
+      },
       quorums: quorumFamily(own.quorums),
       changeableQuorums: own.quorums,
       ...(isSimulated && { nodesMax: simNodesMax }),
@@ -57,7 +64,7 @@ export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
       noClientAdvice: () => 'Choose another system with --system; "ballotproof systems" lists their workloads.',
       workloadAliases,
       hasOneClockMode: true,
-      defaults: defaultsFor(given.workload),
+      defaults: { ...defaultsFor(given.workload), ...(change !== null && { nemesis: 'quorum-change' }) },
     };
   },
   open: paxosTest,

@@ -51,7 +51,7 @@ export type DefinedSystemParts = NodesInRoles &
     quorums?: QuorumSystem | null;
     /** As in the plan, with the quorums to which the nodes change. */
     everyNode?: NodesInRoles | undefined;
-    changeTo?: QuorumSystem | undefined;
+    laterQuorums?: readonly QuorumSystem[];
     portOf?: NonNullable<System['portOf']>;
     /** Whether other nodes stand in for one that refuses a client as a follower (default: it has to answer itself). */
     acceptsFollowers?: boolean;

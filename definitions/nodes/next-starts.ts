@@ -1,6 +1,6 @@
 import type { ContainerSetup, System } from '#interfaces';
 import { peersOf } from '#nemesis';
-import type { QuorumSystem } from '#quorums';
+import { nodeNames, type QuorumSystem } from '#quorums';
 import type { Settings } from '../definition.ts';
 import { changeMethodOf } from '../quorums/change-method.ts';
 import { quorumSettings } from '../quorums/declared-quorums.ts';
@@ -21,7 +21,7 @@ export type NextStarts = Readonly<{
 
 /** `given` has only the first members. `parts` has every node, and the settings of the first quorums. */
 export function nextStarts(given: DefinedSystemParts, parts: DefinedSystemParts): NextStarts {
-  const { definition, nodes, everyNode, changeTo, upgrade } = parts;
+  const { definition, nodes, everyNode, laterQuorums = [], upgrade } = parts;
   // A rolling restart gives nodes other quorums.
   const assigned = new Map<string, Settings>();
   const members = new Map<string, readonly string[]>();
@@ -36,7 +36,10 @@ export function nextStarts(given: DefinedSystemParts, parts: DefinedSystemParts)
     members.set(node, among);
   };
   // The container and the first data of a node are prepared before it joins.
-  for (const node of nodes) if (changeTo !== undefined && !given.nodes.includes(node)) assignQuorums(node, changeTo);
+  for (const node of nodes.filter((one) => !given.nodes.includes(one))) {
+    const joinedWith = laterQuorums.find((one) => nodeNames(one).includes(node)) ?? laterQuorums.at(-1);
+    if (joinedWith !== undefined) assignQuorums(node, joinedWith);
+  }
   const joined = new Set<string>();
   const upgraded = new Set<string>();
   const joinOf = (node: string): Settings | undefined => declaredRoleOf(parts, node).definition.members?.join;
@@ -55,7 +58,7 @@ export function nextStarts(given: DefinedSystemParts, parts: DefinedSystemParts)
     possible: (node) =>
       [joinOf(node), upgrade?.settings].reduce<readonly Settings[]>(
         (all, changed) => (changed === undefined ? all : [...all, ...all.map((one) => ({ ...one, ...changed }))]),
-        changeTo === undefined ? [first] : [first, quorumSettings(changeTo)],
+        [first, ...laterQuorums.map(quorumSettings)],
       ),
   };
   const assignJoin = (node: string): void => {

@@ -13,8 +13,9 @@ export function declaredQuorums({ quorums }: PlannedDefinition): QuorumSystem | 
 }
 
 /** All quorums that the nodes of a run were given: the first ones, and those of its rolling restarts. */
-export function quorumsOfRun({ quorums, changeTo }: PlannedDefinition): readonly QuorumSystem[] {
-  return [quorums, changeTo].filter((json) => json !== undefined).map((json) => parseQuorumSystem(json));
+export function quorumsOfRun({ quorums, changeThrough = [], changeTo }: PlannedDefinition): readonly QuorumSystem[] {
+  const all = [quorums, ...changeThrough, changeTo];
+  return all.filter((json) => json !== undefined).map((json) => parseQuorumSystem(json));
 }
 
 /** The placeholders, and the settings of a module, through which nodes and clients get the quorums. */

@@ -1,48 +1,62 @@
 import { UsageError } from '#foundation';
 import type { SystemPlan } from '#harness/plan';
 import type { NodesInRoles } from '#interfaces';
-import type { Procedure, QuorumSystem } from '#quorums';
+import type { QuorumSystem } from '#quorums';
 import type { SystemDefinition } from '../definition.ts';
 import { type ChangeMethod, isProcedure } from './change-method.ts';
+import { quorumModelOf } from './quorum-model.ts';
 
-/** The part of a plan that changes the cluster `before` into `after`, whose quorums are `to`. @throws UsageError */
+/** One setting of a change, with the cluster that has it. */
+export type PlannedSetting = NodesInRoles & Readonly<{ quorums: QuorumSystem }>;
+
+/**
+ * The part of a plan that takes the cluster `first` through the `later` settings. `isNamed`: the user has asked for this change, so its steps
+ * are measured. @throws UsageError
+ */
 export function planChangedNodes(
   definition: SystemDefinition,
-  to: QuorumSystem,
-  { method, before, after }: Readonly<Record<'before' | 'after', NodesInRoles> & { method: ChangeMethod }>,
+  [first, ...later]: readonly [PlannedSetting, ...PlannedSetting[]],
+  { method, isNamed }: Readonly<{ method: ChangeMethod; isNamed: boolean }>,
 ): Pick<SystemPlan<unknown>, 'changeTarget' | 'everyNode'> {
-  if (isProcedure(method)) return planProcedure(method, to, { before, after });
-  const [smaller, larger] = after.nodes.length < before.nodes.length ? [after, before] : [before, after];
-  const member = method === 'members' ? larger.nodes.find((node) => !smaller.nodes.includes(node)) : undefined;
-  const changeTarget = { to, procedure: { nodes: after.nodes, ...(member !== undefined && { member }) } };
-  // Nodes without a model need not follow their quorums in a run, so their writes are no proof.
-  if (before.nodes.join() === after.nodes.join() && definition.quorumModel === undefined) return { changeTarget };
-  if (smaller.nodes.some((node) => !larger.nodes.includes(node)))
-    throw new UsageError(
-      `--change-to: the nodes would be called ${after.nodes.join(', ')} instead of ${before.nodes.join(', ')}; name them in two quorum files.`,
-    );
-  // The nodes that stay come first, so each has the same index in both lists.
-  const roles = larger.roles.map((role, place) => ({
-    ...role,
-    nodes: [...new Set([...(smaller.roles[place]?.nodes ?? []), ...role.nodes])],
-  }));
-  return { changeTarget, everyNode: { nodes: roles.flatMap(({ nodes }) => nodes), roles } };
+  const all = [first, ...later];
+  const last = later.at(-1) ?? first;
+  const everyNode = isProcedure(method) ? inOrderOfJoining(all) : stayingFirst(all);
+  const moved = everyNode.nodes.filter((node) => all.some(({ nodes }) => !nodes.includes(node)));
+  const [member] = method === 'members' ? moved : [];
+  const procedure = {
+    nodes: last.nodes,
+    ...(member !== undefined && { member }),
+    ...(isProcedure(method) && { stated: { name: method, moved } }),
+  };
+  const way = {
+    stations: all.map(({ quorums, nodes }) => ({ quorums, nodes })),
+    method: method === 'unknown' ? 'rolling-restart' : method,
+    rewritesKeys: later.length > 0 && quorumModelOf(definition).catchesUp !== true,
+  } as const;
+  const changeTarget = { to: last.quorums, procedure, ...(isNamed && { way }) };
+  const areSameNodes = all.every(({ nodes }) => nodes.join() === first.nodes.join());
+  const isPlain = areSameNodes && definition.quorumModel === undefined && !isProcedure(method);
+  return isPlain ? { changeTarget } : { changeTarget, everyNode };
 }
 
-/** Nodes may join and leave in one change. Today's come first, so each keeps its index among all of them. */
-function planProcedure(
-  name: Procedure,
-  to: QuorumSystem,
-  { before, after }: Readonly<Record<'before' | 'after', NodesInRoles>>,
-): Pick<SystemPlan<unknown>, 'changeTarget' | 'everyNode'> {
-  const roles = before.roles.map((role, place) => ({
+/** The nodes that stay come first, so each has the same index in all lists. @throws UsageError */
+function stayingFirst(all: readonly NodesInRoles[]): NodesInRoles {
+  for (const [place, after] of all.entries()) {
+    const before = all[place - 1] ?? after;
+    const [smaller, larger] = after.nodes.length < before.nodes.length ? [after, before] : [before, after];
+    if (smaller.nodes.some((node) => !larger.nodes.includes(node)))
+      throw new UsageError(
+        `--change-to: the nodes would be called ${after.nodes.join(', ')} instead of ${before.nodes.join(', ')}; name them in two quorum files.`,
+      );
+  }
+  return inOrderOfJoining(all.toSorted((one, other) => one.nodes.length - other.nodes.length));
+}
+
+/** In a procedure, nodes may join and leave in one step. Today's come first, so each keeps its index among all of them. */
+function inOrderOfJoining(all: readonly NodesInRoles[]): NodesInRoles {
+  const roles = (all[0]?.roles ?? []).map((role, place) => ({
     ...role,
-    nodes: [...new Set([...role.nodes, ...(after.roles[place]?.nodes ?? [])])],
+    nodes: [...new Set(all.flatMap((one) => one.roles[place]?.nodes ?? []))],
   }));
-  const nodes = roles.flatMap((role) => role.nodes);
-  const moved = nodes.filter((node) => before.nodes.includes(node) !== after.nodes.includes(node));
-  return {
-    changeTarget: { to, procedure: { nodes: after.nodes, stated: { name, moved } } },
-    everyNode: { nodes, roles },
-  };
+  return { nodes: roles.flatMap(({ nodes }) => nodes), roles };
 }

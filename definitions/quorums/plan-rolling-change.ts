@@ -19,12 +19,19 @@ import { unpassable } from './plan-declared-quorums.ts';
 import { quorumModelOf } from './quorum-model.ts';
 import { refuseUnsafeQuorums } from './quorum-options.ts';
 import { readQuorumSystem } from './quorums-file.ts';
+import { settingsOnWay } from './settings-on-way.ts';
 
-type Asked = Readonly<{ changeTo?: string; unsafeQuorums?: boolean; nemesis?: string; seed?: string }>;
+type Asked = Readonly<{
+  changeTo?: string;
+  unsafeQuorums?: boolean;
+  nemesis?: string;
+  seed?: string;
+  workload?: string;
+}>;
 
 /**
- * The quorums to which the nodes of a run change: those of `--change-to`, or else random sizes that can run beside `from`. All windows
- * have the same ones, because two such settings need not be safe with each other. Null: the run has no rolling change.
+ * The settings that the nodes of a run get in turn. They lead to those of `--change-to`, or else to random sizes that can run beside `from`.
+ * All windows have the same ones, because two such settings need not be safe with each other. Null: the run has no rolling change.
  * @throws UsageError
  */
 export function planRollingChange(
@@ -33,7 +40,7 @@ export function planRollingChange(
   system: CapableSystem,
   definition: SystemDefinition,
   method: ChangeMethod,
-): QuorumSystem | null {
+): readonly QuorumSystem[] | null {
   const { changeTo, nemesis = changeTo === undefined ? '' : 'quorum-change' } = asked;
   const word = /(?:^|,)\s*(quorum-change|quorums)\s*(?:,|$)/.exec(nemesis)?.[1];
   const isMixed = word === undefined && changeTo !== undefined && asksForScenes(nemesis);
@@ -59,32 +66,43 @@ export function planRollingChange(
       pickNeededBy([from, to], model) === null;
     const found = from.kind === 'cardinality' ? otherQuorums(from, fits) : [];
     const seed = wholeNumber('--seed', asked.seed ?? '0', 0, Number.MAX_SAFE_INTEGER);
-    if (found.length > 0) return seededRng(seed).fork('change-to').pick(found);
+    if (found.length > 0) return [seededRng(seed).fork('change-to').pick(found)];
     throw new UsageError(`${what}: no other sizes can run beside ${systemText(from)}; name quorums with --change-to.`);
   }
   const to = readQuorumSystem(changeTo, what);
-  const objection =
-    unpassable(to, system.name, definition) ??
-    whyUnchangeable(from, to, definition, method) ??
-    (isMixed ? whyUnmixable(from, to, method) : null);
+  const unfit = unpassable(to, system.name, definition) ?? (isMixed ? whyUnmixable(from, to, method) : null);
+  if (unfit !== null) throw new UsageError(`${what}: ${unfit}`);
+  if (asked.unsafeQuorums !== true) refuseUnsafeQuorums(to, model);
+  const isDirect = isMixed || (asked.unsafeQuorums === true && !isProcedure(method));
+  const found = isDirect ? null : settingsOnWay(from, to, { method, model });
+  const later = found?.every((one) => unpassable(one, system.name, definition) === null) === true ? found : [to];
+  const objection = whyUnchangeable([from, ...later], definition, method);
   if (objection !== null) throw new UsageError(`${what}: ${objection}`);
-  if (asked.unsafeQuorums === true) return to;
-  refuseUnsafeQuorums(to, model);
-  if (!isProcedure(method)) refuseUnsafeChange(from, to, model);
-  return to;
+  if (later !== found && asked.unsafeQuorums !== true && !isProcedure(method)) refuseUnsafeChange(from, to, model);
+  if (later.length > 1 && model.catchesUp !== true && (asked.workload ?? 'register') !== 'register')
+    throw new UsageError(
+      `${what}: between the steps every key has to be written again, which needs the workload "register"; add that, or state "catchesUp" in "quorumModel".`,
+    );
+  return later;
 }
 
-/** Why one run cannot change the nodes of a definition in this way, whether it is safe or not; null: it can. */
+/** Why one run cannot take the nodes of a definition through these settings, whether that is safe or not; null: it can. */
 export function whyUnchangeable(
+  settings: readonly QuorumSystem[],
+  definition: SystemDefinition,
+  method: ChangeMethod,
+): string | null {
+  if (isProcedure(method)) return null;
+  const whys = settings.slice(1).map((to, place) => whyNoStep(settings[place] ?? to, to, definition, method));
+  return whys.find((why) => why !== null) ?? null;
+}
+
+function whyNoStep(
   from: QuorumSystem,
   to: QuorumSystem,
   definition: SystemDefinition,
   method: ChangeMethod,
 ): string | null {
-  if (quorumsArgument(from) === quorumsArgument(to)) {
-    return `the nodes already start with ${systemText(to)}; name other quorums here or in --quorums.`;
-  }
-  if (isProcedure(method)) return null;
   const [before, after] = [nodeNames(from), nodeNames(to)];
   const joining = after.filter((node) => !before.includes(node));
   const leaving = before.filter((node) => !after.includes(node));
@@ -106,6 +124,8 @@ export function asksForScenes(nemesis: string): boolean {
 
 /** Why scenes cannot give some nodes the quorums `to`; null: they can. */
 function whyUnmixable(from: QuorumSystem, to: QuorumSystem, method: ChangeMethod): string | null {
+  if (quorumsArgument(from) === quorumsArgument(to))
+    return `the nodes already start with ${systemText(to)}; name other quorums here or in --quorums.`;
   if (method !== 'rolling-restart')
     return 'scenes restart nodes with these quorums, so they need "changeQuorums: rolling-restart"; use --nemesis quorum-change.';
   return nodeNames(to).length > nodeNames(from).length

@@ -3,7 +3,7 @@ import type { OptionHelp } from '#harness/plan';
 import { type QuorumModel, type QuorumSystem, quorumObjection } from '#quorums';
 
 /** The options of `run` for every system that declares its quorums. */
-export const quorumRunOptions: Readonly<Record<'quorums' | 'unsafeQuorums', OptionHelp>> = {
+export const quorumRunOptions: Readonly<Record<'quorums' | 'unsafeQuorums' | 'changeTo', OptionHelp>> = {
   quorums: {
     group: 'Cluster',
     flag: '--quorums <N/L/R/F or file>',
@@ -13,6 +13,12 @@ export const quorumRunOptions: Readonly<Record<'quorums' | 'unsafeQuorums', Opti
     group: 'Cluster',
     flag: '--unsafe-quorums',
     help: 'allow unsafe quorums; does not change how the run is judged',
+  },
+  changeTo: {
+    group: 'Faults',
+    flag: '--change-to <N/L/R/F or file>',
+    help: 'quorums to which the nodes change, in all steps of the runbook and back; makes quorum-change the default fault, and quorum:scenes plays on nodes with both',
+    defaultText: 'random sizes that can run beside the first',
   },
 };
 

@@ -141,7 +141,7 @@ class NodeCluster implements Cluster {
     const { nodes, roles } = system.firstMembers ?? system;
     this.nodes = nodes;
     this.roles = roles;
-    this.membership = system.firstMembers && { first: nodes, present: new Set(nodes), writtenNs: 0 };
+    this.membership = system.firstMembers && { first: nodes, present: new Set(nodes) };
     this.hosts = resources.hosts;
     this.traps = resources.traps;
     this.calls = resources.calls;

@@ -25,6 +25,7 @@ export const purposeWords: Readonly<Record<AddedPurpose, string>> = {
   'second-start': 'to start again after a crash in the first start',
   'empty-start': 'to start again with empty disks',
   measure: 'for the measurement',
+  change: 'as a step of the change',
   check: 'to check the restart',
 };
 

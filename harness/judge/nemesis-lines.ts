@@ -40,6 +40,7 @@ export function nemesisLines(
     case 'relied':
     case 'unrelied':
     case 'scene':
+    case 'step':
     case 'muted':
     case 'no-target':
     case 'probe':

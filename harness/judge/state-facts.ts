@@ -20,13 +20,19 @@ export function stateFacts(
   return parts.filter(hasState).map((part) => {
     const own = operations.filter(({ process, type }) => type !== 'fail' && partOf(process) === part);
     const spans = stateSpans(own, part);
-    const counts = effective.map(({ number, injectedNs, startNs, healedNs, endNs }) => {
+    const counts = effective.map(({ number, fault, injectedNs, startNs, healedNs, endNs }) => {
       const overNs = healedNs ?? endNs;
       const read = spans.filter(
         ({ writtenNs, readNs, goneNs }) => writtenNs <= injectedNs && goneNs > injectedNs && readNs >= overNs,
       );
       const whole = read.filter(({ settledNs, goneNs }) => settledNs <= startNs && goneNs >= overNs);
-      return { window: number, isRead: read.length > 0, keys: new Set(whole.map(({ key }) => key)).size };
+      // Such a change reads every register before it writes it again, and takes effect only if all its old keys were read.
+      const readsItself = fault?.kind === 'quorums' && fault.way?.rewritesKeys === true && part.name === 'register';
+      return {
+        window: number,
+        isRead: readsItself || read.length > 0,
+        keys: new Set(whole.map(({ key }) => key)).size,
+      };
     });
     return {
       workload: part.name,

@@ -24,6 +24,7 @@ export { NodeFiles } from './node-files.ts';
 export { opHider, valueSecrets } from './op-hider.ts';
 export { readCosts } from './read-costs.ts';
 export { readScenes } from './read-scenes.ts';
+export { readSteps } from './read-steps.ts';
 export type { RunEvent, RunPhase } from './run-event.ts';
 export {
   assertionRecords,

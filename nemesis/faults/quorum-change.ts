@@ -24,14 +24,21 @@ export const quorumChange: FaultType<QuorumsFault> = {
         ? null
         : quorumChangeDeck(changeable, kinds, rng, changeTarget === null ? undefined : [changeTarget.to]);
     if (changes === null) return null;
-    const { procedure } = changeTarget ?? {};
-    const how = procedure && { isRolling: true, procedure, ...(!hasLeader && { isLeaderless: true }) };
+    const { procedure, way } = changeTarget ?? {};
+    const restarts = procedure !== undefined && way?.method !== 'log';
+    const how = {
+      ...(restarts && { isRolling: true, procedure, ...(!hasLeader && { isLeaderless: true }) }),
+      ...(way !== undefined && { way: { ...way, hasLeader } }),
+    };
+    // The short fault may be part of any step, so it hits only nodes that are in all settings.
+    const staying = nodes.filter((node) => way?.stations.every((one) => one.nodes.includes(node)) !== false);
+    const later = way === undefined ? procedure?.nodes : staying;
     return {
       deal: () => ({
         draw: (random) => ({
           on: 'nodes',
           target: null,
-          fault: { ...drawQuorumsFault(changes.deal(), nodes, random, procedure?.nodes), ...how },
+          fault: { ...drawQuorumsFault(changes.deal(), nodes, random, later), ...how },
         }),
       }),
     };

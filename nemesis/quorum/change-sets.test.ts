@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { nodeNames, type QuorumSystem } from '#quorums';
-import { quorumsOn, rivalSide, tellingSets } from './change-sets.ts';
+import { quorumsOn, rivalSide } from './change-sets.ts';
 import type { NamedQuorums } from './named-quorums.ts';
 
 function named(text: string): NamedQuorums {
@@ -17,13 +17,4 @@ test.each([
   ['13/7/7', '15/8/8', 'n8,n9,n10,n11,n12,n13,n14,n15'],
 ])('from %s to %s, the rivals of the old nodes are %s', (old, next, side) => {
   expect(rivalSide({ old: named(old), next: named(next) })?.join()).toBe(side);
-});
-
-test.each([
-  ['3/2/2', '4/3/3', 'n1,n3,n4', 'n1,n3'],
-  ['4/3/3', '5/3/3', 'n1,n3,n5', undefined],
-  ['4/3/3', '3/2/2', 'n1,n3', undefined],
-])('after a change from %s to %s, %s have to write and %s must not', (old, next, ...sets) => {
-  const { enough, tooFew } = tellingSets({ old: named(old), next: named(next) }, 'n3');
-  expect([enough.join(), tooFew?.join()]).toEqual(sets);
 });

@@ -27,43 +27,9 @@ export function rivalSide({ old, next }: Settings): Nodes | null {
   return splitsFor(toWrite) ?? splitsFor(['leader-change']) ?? null;
 }
 
-/**
- * The sets that show which setting a cluster has. `enough` is a minimal set that writes with the next one. `tooFew` writes only with the
- * old one; null: `enough` already tells them apart, or no set of the remaining nodes does.
- */
-export function tellingSets(
-  { old, next }: Settings,
-  leader: string | null,
-): Readonly<{ enough: Nodes; tooFew: Nodes | null }> {
-  const sets = setsOf(next.nodes);
-  const hasLeader = (set: Nodes): boolean => set.some((node) => node === leader);
-  const minimal = sets.filter(
-    (set) => hold(next, toWrite, set) && !set.some((node) => hold(next, toWrite, without(set, [node]))),
-  );
-  const enough =
-    best(minimal, [(set) => !mayChoose(old, set), (set) => without(set, old.nodes).length > 0, hasLeader]) ??
-    next.nodes;
-  const outvoted = sets.filter(
-    (set) =>
-      hold(old, toWrite, set) &&
-      !mayChoose(next, set) &&
-      !without(next.nodes, set).some((node) => mayChoose(next, [node])),
-  );
-  return { enough, tooFew: mayChoose(old, enough) ? best(outvoted, [hasLeader]) : null };
-}
-
 function hold(quorums: NamedQuorums, paths: readonly QuorumPath[], set: Nodes): boolean {
   const members = set.filter((node) => quorums.nodes.includes(node));
   return paths.every((path) => quorums.hold(path, members));
-}
-
-function mayChoose(quorums: NamedQuorums, set: Nodes): boolean {
-  return hold(quorums, ['classic'], set) || hold(quorums, ['fast'], set);
-}
-
-/** An earlier wish outranks all later ones. */
-function best(sets: readonly Nodes[], wishes: readonly ((set: Nodes) => boolean)[]): Nodes | null {
-  return wishes.reduce((left, wish) => (left.some(wish) ? left.filter(wish) : left), sets)[0] ?? null;
 }
 
 function setsOf(nodes: Nodes): readonly Nodes[] {

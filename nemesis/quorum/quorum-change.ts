@@ -1,5 +1,5 @@
 import { invariant } from '#foundation';
-import type { BasicFault, ChangeProcedure, QuorumsFault, Rng } from '#interfaces';
+import type { BasicFault, ChangeProcedure, ChangeWay, QuorumsFault, Rng } from '#interfaces';
 import {
   type CardinalitySystem,
   nodeNames,
@@ -20,8 +20,12 @@ export type QuorumsChoice = Readonly<{
   during: Disturbance | null;
 }>;
 
-/** The one change that a run makes to the nodes of a definition. */
-export type ChangeTarget = Readonly<{ to: QuorumSystem; procedure: ChangeProcedure }>;
+/** The one change that a run makes. `way` absent: nobody has named it, so it is only a fault, and is not measured. */
+export type ChangeTarget = Readonly<{
+  to: QuorumSystem;
+  procedure: ChangeProcedure;
+  way?: Omit<ChangeWay, 'hasLeader'>;
+}>;
 
 type Disturbance = Readonly<{ kind: BasicFault['kind']; target: 'one' | 'minority' }>;
 

@@ -1,8 +1,8 @@
 import type { ClaimFacts } from '#definitions';
 import type { SteadyLoad } from '#harness/run';
 import type { Cluster, SystemProfile } from '#interfaces';
+import { type SeenWrite, seeFastWrite } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
-import { type SeenWrite, seeFastWrite } from './fast-writes.ts';
 import { namesInWords } from './measure-results.ts';
 import { holds, livingForFast, type ObservedRow, patience, rowOf } from './observe-paths.ts';
 import type { ObservedCluster } from './observed-cluster.ts';

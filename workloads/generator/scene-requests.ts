@@ -1,5 +1,6 @@
 import { checkHistory, type Op } from '#checker';
 import type { Generator, GeneratorContext, Next } from '#interfaces';
+import { accessOf } from '../operation-rules.ts';
 
 type Request = {
   readonly node: string;
@@ -7,6 +8,18 @@ type Request = {
   outcome: 'open' | 'ok' | 'failed';
   sentNs: number;
   tookMs: number;
+  /** Absent: it is a request of the scene, for its key. */
+  readonly asked?: Asked;
+};
+
+type Answer = Readonly<{ isOk: boolean; isWrite: boolean; node: string; value: unknown }>;
+
+/** A request that names its key. `isWrite` follows the operation that the workload has chosen in its place. */
+type Asked = {
+  readonly key: string;
+  readonly value: unknown;
+  isWrite: boolean;
+  readonly answer: (one: Answer) => void;
 };
 
 export type SceneRequestsOptions = Readonly<{
@@ -15,12 +28,16 @@ export type SceneRequestsOptions = Readonly<{
   homeOf: (process: number) => string;
   /** Makes the interpreter ask the generator again. */
   wake: () => void;
+  /** Ends the open operation of a process (default: it stays open). */
+  abandon?: (process: number) => void;
 }>;
 
 /** The keys of the workload are counted from 0, and never get this far. */
 export const firstSceneKey = 1_000_000;
+/** The values of the workload stay below this one. */
+const valuesOfWorkload = 30_000;
 
-/** Sends the requests of scenes to registers that the workload does not use, and follows their answers. */
+/** Sends the requests of scenes and of measured changes to registers that the workload does not use, and follows their answers. */
 export class SceneRequests {
   readonly #options: SceneRequestsOptions;
   #isPlaying = false;
@@ -30,6 +47,9 @@ export class SceneRequests {
   #keyNumber = firstSceneKey - 1;
   /** The lines of the history for the current key. */
   #lines: Op[] = [];
+  readonly #keys = new Set<string>();
+  /** The last value that `ask` has written to each key. */
+  readonly #writes = new Map<string, number>();
 
   constructor(options: SceneRequestsOptions) {
     this.#options = options;
@@ -47,6 +67,43 @@ export class SceneRequests {
     for (const missed of this.#due.splice(0, Infinity, request)) missed.outcome = 'failed';
     this.#options.wake();
     return request;
+  }
+
+  get hasRegisters(): boolean {
+    return this.#options.register !== null;
+  }
+
+  freshKey(): string {
+    this.#keyNumber += 1;
+    this.#lines = [];
+    return this.#key;
+  }
+
+  /** The keys that have had a value, also those of the workload. */
+  keys(): readonly string[] {
+    return this.hasRegisters ? [...this.#keys] : [];
+  }
+
+  /** Each write gets a value that its key has never had. */
+  ask(
+    node: string,
+    { f, key }: Readonly<{ f: 'read' | 'write'; key: string }>,
+  ): Readonly<{ answer: Promise<Answer>; giveUp(): void }> {
+    const { promise, resolve } = Promise.withResolvers<Answer>();
+    const writes = this.#writes.get(key) ?? (isSceneKey(key) ? 0 : valuesOfWorkload);
+    const value = f === 'write' ? writes + 1 : null;
+    if (value !== null) this.#writes.set(key, value);
+    const asked = { key, value, isWrite: f === 'write', answer: resolve };
+    const request: Request = { node, f, outcome: 'open', sentNs: 0, tookMs: 0, asked };
+    // Operations of the workload may wait for nodes that are cut off.
+    for (const [process, open] of this.#open) if (open === null) this.#options.abandon?.(process);
+    this.#due.push(request);
+    this.#options.wake();
+    const giveUp = (): void => {
+      this.#due = this.#due.filter((one) => one !== request);
+      for (const [process, open] of this.#open) if (open === request) this.#options.abandon?.(process);
+    };
+    return { answer: promise, giveUp };
   }
 
   openCount(): number {
@@ -90,7 +147,16 @@ export class SceneRequests {
     const near = context.free.filter((process) => homeOf(process) === request?.node);
     const process = near[0] ?? context.free[0];
     if (request === undefined || process === undefined) return { kind: 'pending', untilNs: null, generator: source };
-    if (register === null) return source.next({ ...context, free: near, isBurst: true });
+    const { node, asked } = request;
+    if (register === null) {
+      const next = source.next({ ...context, free: near, isBurst: true });
+      if (asked !== undefined && next.kind === 'op') asked.isWrite = accessOf(next.op).writes;
+      return next;
+    }
+    if (asked !== undefined) {
+      const op = { process, node, key: asked.key, atNs: context.nowNs, f: request.f, value: asked.value };
+      return { kind: 'op', op, generator: source };
+    }
     const seen = this.#lines.findLast(({ type }) => type === 'ok');
     const expected = (seen?.f === 'cas' && Array.isArray(seen.value) ? seen.value[1] : seen?.value) ?? null;
     const hasCas = register.hasCas !== false && (expected !== null || register.expectsNull !== false);
@@ -99,7 +165,7 @@ export class SceneRequests {
     const value = { read: null, write: fresh, cas: [expected, fresh] }[f];
     return {
       kind: 'op',
-      op: { process, node: request.node, key: this.#key, atNs: context.nowNs, f, value },
+      op: { process, node, key: this.#key, atNs: context.nowNs, f, value },
       generator: source,
     };
   }
@@ -115,6 +181,9 @@ export class SceneRequests {
     }
     const request = this.#open.get(process);
     this.#open.delete(process);
+    if (type === 'ok' && typeof key === 'string' && line.value !== null) this.#keys.add(key);
+    const node = line.answeredBy ?? line.node ?? '';
+    request?.asked?.answer({ isOk: type === 'ok', isWrite: request.asked.isWrite, node, value: line.value });
     if (request) [request.outcome, request.tookMs] = [type === 'ok' ? 'ok' : 'failed', (timeNs - request.sentNs) / 1e6];
   }
 }

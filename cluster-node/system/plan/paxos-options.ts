@@ -1,4 +1,5 @@
 import { defaultProtocolOptions, type ProtocolOptions } from '#cluster-node';
+import { quorumsArgument } from '#definitions';
 import type { GivenOption } from '#interfaces';
 import { type CardinalitySystem, type QuorumSystem, systemJson } from '#quorums';
 import type { PaxosPlan } from './paxos-plan.ts';
@@ -7,6 +8,7 @@ import type { PaxosPlan } from './paxos-plan.ts';
 export function paxosOptions({
   protocol,
   quorums,
+  changeTo,
   onBrokenPick,
   reads,
   variants,
@@ -16,6 +18,7 @@ export function paxosOptions({
   return [
     ['protocol', protocol],
     ...quorumOptions(quorums),
+    ['change-to', changeTo === undefined ? null : quorumsArgument(changeTo)],
     ['on-broken-pick', onBrokenPick],
     ['reads', reads],
     ...variantOptions(variants),

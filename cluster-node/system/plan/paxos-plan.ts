@@ -7,6 +7,8 @@ export type ProtocolName = 'classic' | 'flexible' | 'fast' | 'fast-flexible';
 export type PaxosPlan = Readonly<{
   protocol: ProtocolName;
   quorums: QuorumSystem;
+  /** The quorums of `--change-to`; absent: none are named. */
+  changeTo?: QuorumSystem;
   /** Whether unsafe quorums are allowed, for a negative control. */
   unsafeQuorums: boolean;
   onBrokenPick: 'stop' | 'choose';

@@ -16,6 +16,7 @@ export type PaxosRequest = Readonly<{
   /** Replaces `nodes` and the three sizes. */
   quorums: QuorumSystem | string | undefined;
   unsafeQuorums: boolean;
+  changeTo: string | undefined;
   onBrokenPick: string;
   reads: string;
   votes: string;
@@ -33,6 +34,7 @@ export const paxosDefaults: PaxosRequest & Readonly<{ quorums: undefined }> = {
   fast: undefined,
   quorums: undefined,
   unsafeQuorums: false,
+  changeTo: undefined,
   onBrokenPick: 'stop',
   reads: 'log',
   ...defaultProtocolOptions,

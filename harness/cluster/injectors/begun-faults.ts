@@ -32,6 +32,7 @@ export class BegunFaults implements FaultInjector {
     const prepared = this.#prepare(fault, how?.mayOverlap === true ? this.#overlapping : this.#injectors);
     this.#begun.add(prepared); // added first, so that a partly injected fault is healed too
     await prepared.begin(signal);
+    if (fault.kind === 'quorums' && fault.isOneWay === true) this.#begun.delete(prepared);
     return {
       fault,
       repairs: () => prepared.repairs?.() ?? [],

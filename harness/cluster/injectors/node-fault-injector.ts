@@ -123,7 +123,7 @@ function injectors(
   const changer = new QuorumChanger(parts.quorumNodes ?? [], clock);
   const on = <F extends Readonly<{ nodes: readonly string[] }>>(fault: F): NodeFaultParts<F> => ({
     fault,
-    nodes: fault.nodes.map((name) => nodeNamed(name, nodes)),
+    nodes: fault.nodes.map((name) => nodeNamed(name, parts.nodes)),
     clock,
     readyTimeoutMs,
   });
@@ -189,7 +189,9 @@ function injectors(
       if (assign === undefined) return new QuorumChangeFault({ fault, changer, clock, prepare });
       if (fault.only !== undefined)
         return new OneNodeChangeFault({ fault, ...fault.only, node: nodeNamed(fault.only.node, nodes), assign, clock });
-      const change = { fault, nodes: parts.nodes, assign, prepare, clock, readyTimeoutMs, membership };
+      const { before, nodes: after = [] } = fault.procedure ?? {};
+      const involved = parts.nodes.filter(({ node }) => before === undefined || [...before, ...after].includes(node));
+      const change = { fault, nodes: involved, assign, prepare, clock, readyTimeoutMs, membership };
       const { name: procedure } = fault.procedure?.stated ?? {};
       if (procedure !== undefined && membership !== undefined)
         return new ProcedureFault({ ...change, procedure, members, membership, patienceMs: shared.patienceMs });

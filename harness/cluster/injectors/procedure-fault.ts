@@ -7,7 +7,6 @@ import { ChangeCuts, cutMs } from './change-cuts.ts';
 import { doNotWait } from './faulty-node.ts';
 import { leaderAmong } from './leader-among.ts';
 import { nodeNamed } from './node-fault.ts';
-import { proveQuorums } from './prove-quorums.ts';
 import type { ResizeParts } from './resize-fault.ts';
 import type { RollingNode } from './rolling-change-fault.ts';
 import { waitOnClock } from './wait-on-clock.ts';
@@ -26,12 +25,14 @@ const requestCutMs = 10_000;
 /**
  * Changes the members in the steps of their procedure, which are those that a certificate prints. Healing takes the steps of the opposite
  * change. A member that is replaced is killed first. The leader is cut off while a node starts, and misses each request for other voters.
- * A member that only leaves misses its own removal. `proveQuorums` gives the proof.
+ * A member that only leaves misses its own removal.
  */
 export class ProcedureFault implements PreparedFault {
   readonly fault: QuorumsFault;
   readonly #parts: ProcedureParts;
   readonly #cuts: ChangeCuts;
+  /** The members before the change. */
+  readonly #first: readonly string[];
   /** The nodes that were started and not ended, with or without a vote. */
   readonly #running: Set<string>;
   readonly #evidence: string[] = [];
@@ -49,25 +50,23 @@ export class ProcedureFault implements PreparedFault {
     this.fault = parts.fault;
     this.#parts = parts;
     this.#cuts = new ChangeCuts(parts);
-    this.#running = new Set(parts.membership.first);
-    this.#setting = { quorums: parts.fault.from, nodes: parts.membership.first };
+    this.#first = parts.fault.procedure?.before ?? parts.membership.first;
+    this.#running = new Set(this.#first);
+    this.#setting = { quorums: parts.fault.from, nodes: this.#first };
   }
 
   async begin(signal: AbortSignal): Promise<void> {
-    const { clock, membership } = this.#parts;
-    await this.#goTo(this.fault.to, this.fault.procedure?.nodes ?? membership.first, signal);
-    const leader = (await leaderAmong(this.#present, clock, signal))?.node ?? null;
-    this.#evidence.push(await proveQuorums({ ...this.#parts, leader }, signal));
+    await this.#goTo(this.fault.to, this.fault.procedure?.nodes ?? this.#first, signal);
     await this.#settle('changed', signal);
   }
 
   async heal(signal: AbortSignal): Promise<void> {
-    await this.#goTo(this.fault.from, this.#parts.membership.first, signal);
+    await this.#goTo(this.fault.from, this.#first, signal);
     await this.#settle('first', signal);
   }
 
   async healForGood(signal: AbortSignal): Promise<void> {
-    const { first } = this.#parts.membership;
+    const first = this.#first;
     this.#hasFaults = false;
     if (this.#inDoubt !== null) await this.#remove(this.#inDoubt, false, signal);
     await this.#goTo(this.fault.from, first, signal);

@@ -6,7 +6,6 @@ import { ChangeCuts, cutMs } from './change-cuts.ts';
 import { leaderAmong } from './leader-among.ts';
 import { MemberChange, type MemberChangeParts } from './member-change.ts';
 import { finalPatienceMs } from './member-fault.ts';
-import { proveQuorums } from './prove-quorums.ts';
 import type { RollingChangeParts, RollingNode } from './rolling-change-fault.ts';
 
 /** `patienceMs`: the time for each stage of the member. */
@@ -19,7 +18,7 @@ const removalCutMs = 10_000;
 
 /**
  * Changes the quorums by adding or removing one member; healing does the opposite. The leader is cut off while a new member starts. A member
- * that leaves is cut off during its removal, and then comes back without knowing of it. `proveQuorums` gives the proof.
+ * that leaves is cut off during its removal, and then comes back without knowing of it.
  */
 export class ResizeFault implements PreparedFault {
   readonly fault: QuorumsFault;
@@ -40,17 +39,14 @@ export class ResizeFault implements PreparedFault {
     this.#parts = parts;
     this.#cuts = new ChangeCuts(parts);
     this.#others = nodes.filter((one) => one !== node);
-    this.#grows = !membership.first.includes(node.node);
+    this.#grows = !(fault.procedure?.before ?? membership.first).includes(node.node);
     const removal = { kind: 'remove-member', variant: 'alive', nodes: [node.node] } as const;
     this.#change = new MemberChange({ ...parts, fault: removal, node, all: nodes, isNew: this.#grows });
   }
 
   async begin(signal: AbortSignal): Promise<void> {
-    const { clock } = this.#parts;
     this.#assign('to');
     await (this.#grows ? this.#addUnderFaults(signal) : this.#removeUnderFaults(signal));
-    const leader = (await leaderAmong(this.#present, clock, signal))?.node ?? null;
-    this.#evidence.push(await proveQuorums({ ...this.#parts, leader }, signal));
     await this.#settle('changed', signal);
   }
 
@@ -138,7 +134,8 @@ export class ResizeFault implements PreparedFault {
   /** The nodes that stay get the new list at their next start, as an operator would edit their files. */
   #assign(setting: 'from' | 'to'): void {
     const { nodes, membership } = this.#parts;
-    const members = setting === 'from' ? membership.first : this.fault.procedure?.nodes;
+    const { procedure } = this.fault;
+    const members = setting === 'from' ? (procedure?.before ?? membership.first) : procedure?.nodes;
     this.#state = 'changing';
     for (const { node } of nodes) this.#parts.assign(node, this.fault[setting], members);
   }

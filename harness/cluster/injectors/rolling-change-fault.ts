@@ -6,7 +6,6 @@ import type { PreparedFault } from './begun-faults.ts';
 import { ChangeCuts, type ChangeCutsParts, cutMs } from './change-cuts.ts';
 import { doNotWait, type FaultyNode } from './faulty-node.ts';
 import { leaderAmong } from './leader-among.ts';
-import { proveQuorums } from './prove-quorums.ts';
 import { waitOnClock } from './wait-on-clock.ts';
 
 export type RollingNode = FaultyNode & Readonly<{ status(): Promise<StatusReport | null> }>;
@@ -32,7 +31,7 @@ const rivalsMs = 4 * cutMs;
  * end last. While nodes with both settings run, the leader, or else any coordinator, is cut off once with exactly a classic quorum. If old
  * and new quorums need not intersect, both sides then decide. The proof is a new process of each node.
  *
- * With a membership, the changed nodes are also cut off from the others once, and `proveQuorums` adds to the proof.
+ * With a membership, the changed nodes are also cut off from the others once.
  */
 export class RollingChangeFault implements PreparedFault {
   readonly fault: QuorumsFault;
@@ -49,13 +48,8 @@ export class RollingChangeFault implements PreparedFault {
     this.#settings = new Map(parts.nodes.map((node) => [node, parts.fault.from]));
   }
 
-  async begin(signal: AbortSignal): Promise<void> {
-    const { membership, clock } = this.#parts;
-    await this.#roll(this.fault.from, this.fault.to, signal);
-    if (membership === undefined) return;
-    const leader = (await leaderAmong(this.#present, clock, signal))?.node ?? null;
-    this.#evidence.push(await proveQuorums({ ...this.#parts, membership, leader }, signal));
-    await this.#settle(signal);
+  begin(signal: AbortSignal): Promise<void> {
+    return this.#roll(this.fault.from, this.fault.to, signal);
   }
 
   heal(signal: AbortSignal): Promise<void> {
@@ -199,7 +193,8 @@ export class RollingChangeFault implements PreparedFault {
 
   #named(quorums: QuorumSystem): NamedQuorums {
     const { nodes, membership } = this.#parts;
-    const members = quorums === this.fault.to ? this.fault.procedure?.nodes : membership?.first;
+    const { to, procedure } = this.fault;
+    const members = quorums === to ? procedure?.nodes : (procedure?.before ?? membership?.first);
     return quorumsOn(members ?? nodes.map(({ node }) => node), quorums);
   }
 

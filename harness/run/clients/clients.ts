@@ -54,15 +54,8 @@ export class Clients implements AsyncDisposable {
 
   /** Performs one operation of an idle process. An operation that names a node is sent once, to that node. */
   perform(op: PlannedOp): Promise<Completion> {
-    const { membership, clock } = this.#options.cluster;
-    if (membership === undefined) return this.#sendPadded(op);
-    const startNs = clock.nowNs();
-    this.#sentTo.set(op, this.home(op));
-    return this.#sendPadded(op).then((completion) => {
-      if (completion.kind === 'ok' && accessOf(op).writes)
-        membership.writtenNs = Math.max(membership.writtenNs, startNs);
-      return completion;
-    });
+    if (this.#options.cluster.membership !== undefined) this.#sentTo.set(op, this.home(op));
+    return this.#sendPadded(op);
   }
 
   get #homes(): readonly string[] {

@@ -1,7 +1,7 @@
 import { SystemClock, together } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import type { Generator, Interferences, PromisedTimes, Recorder } from '#interfaces';
-import { clientNodes, givesOldData, performFaults } from '#nemesis';
+import { clientNodes, givesOldData, measuresChange, performFaults } from '#nemesis';
 import {
   BackToBack,
   Bursts,
@@ -217,7 +217,8 @@ function clientLoad(stage: RunStage, isSparing: () => boolean): ClientLoad {
     if (backToBack !== null) wake();
     return op;
   };
-  const sceneClients = sceneClientsOf(stage, () => wake());
+  let abandon: Probes['abandon'] = () => undefined;
+  const sceneClients = sceneClientsOf(stage, { wake: () => wake(), abandon: (process) => abandon(process) });
   const directClients = (nodes: readonly string[] | null): void => void (turn = nodes && { nodes });
   const burst: ClientLoad['controls']['burst'] = (nodes, count, how) => {
     if (spells.isQuiet) return;
@@ -226,7 +227,6 @@ function clientLoad(stage: RunStage, isSparing: () => boolean): ClientLoad {
     wake();
   };
   const generator = sceneClients === undefined ? usual : workload.adopt(sceneClients.around(usual));
-  let abandon: Probes['abandon'] = () => undefined;
   const write = (nodes: readonly string[]): void => {
     bursts.urge(nodes);
     wake();
@@ -241,13 +241,17 @@ function clientLoad(stage: RunStage, isSparing: () => boolean): ClientLoad {
   };
 }
 
-function sceneClientsOf({ plan, workload, clients }: RunStage, wake: () => void): SceneRequests | undefined {
-  if (plan.schedule.kind !== 'scenes' && !givesOldData(plan.schedule)) return undefined;
+function sceneClientsOf(
+  { plan, workload, clients }: RunStage,
+  controls: Readonly<{ wake: () => void; abandon: Probes['abandon'] }>,
+): SceneRequests | undefined {
+  const { schedule } = plan;
+  if (schedule.kind !== 'scenes' && !givesOldData(schedule) && !measuresChange(schedule)) return undefined;
   const hasRegisters = ['register', 'lin-kv'].includes(plan.workload) && workload.parts[0]?.isCustom !== true;
   const register = hasRegisters
     ? { ...plan.register, ...(plan.workload === 'lin-kv' && { expectsNull: false }) }
     : null;
-  return new SceneRequests({ register, homeOf: (process) => clients.home({ process }), wake });
+  return new SceneRequests({ register, homeOf: (process) => clients.home({ process }), ...controls });
 }
 
 function generatorOf(

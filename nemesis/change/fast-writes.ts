@@ -1,7 +1,5 @@
-import type { SteadyLoad } from '#harness/run';
 import type { Clock, MessageGate } from '#interfaces';
-import { nodeNames, type QuorumSystem } from '#quorums';
-import { holds } from './observe-paths.ts';
+import { nodeNames, nodeSetOf, pathTest, type QuorumPath, type QuorumSystem } from '#quorums';
 
 /** `proposer`: the node that gets the writes. It does not lead. `leader` null: the definition has none. */
 export type WriteTrial = Readonly<{
@@ -10,7 +8,8 @@ export type WriteTrial = Readonly<{
   leader: string | null;
   gate: MessageGate;
   clock: Pick<Clock, 'sleep'>;
-  load: Pick<SteadyLoad, 'isHeld' | 'repeatWrite'>;
+  /** `isHeld`: the usual operations wait. `repeatWrite` says whether a write through that node has succeeded. */
+  load: { isHeld: boolean; repeatWrite(node: string): Promise<boolean> };
   signal: AbortSignal;
 }>;
 
@@ -107,4 +106,8 @@ async function tryWrite(
 
 function without(nodes: readonly string[], left: string): readonly string[] {
   return nodes.filter((node) => node !== left);
+}
+
+function holds(system: QuorumSystem, path: QuorumPath, nodes: readonly string[]): boolean {
+  return pathTest(system, path)(nodeSetOf(nodes, nodeNames(system)));
 }
