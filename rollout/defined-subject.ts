@@ -43,11 +43,11 @@ export async function definedSubject(
     model: quorumModelOf(definition),
     whyNotGiven: (quorums) => unpassable(quorums, name, definition),
     changeMethod,
-    whyUnchangeable: (today, candidate) => {
+    whyUnchangeable: (settings) => {
       if (changeMethod !== 'reconfig' && zooCfgNamed(options.today)?.allowsReconfig === true)
         return 'your servers change by "reconfig", and these nodes do not. Leave out --system and --set reconfig, or add "reconfigure" to the definition';
       if (changeMethod === 'unknown') return null;
-      return whyUnchangeable([today, candidate], definition, changeMethod)?.replace(/\.$/, '') ?? null;
+      return whyUnchangeable(settings, definition, changeMethod)?.replace(/\.$/, '') ?? null;
     },
     quorumsOf: (plan) =>
       declaredQuorums((plan as DefinedRunPlan).system) ?? {

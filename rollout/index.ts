@@ -20,6 +20,7 @@ export {
   stepWords,
 } from './certify/change-over.ts';
 export { withChangedHosts } from './certify/changed-hosts.ts';
+export { progressText } from './certify/checklist.ts';
 export { commandText } from './certify/command-text.ts';
 export { refuseImpossibleToday } from './certify/refuse-impossible-today.ts';
 export { definedSubject } from './defined-subject.ts';

@@ -29,8 +29,8 @@ export type QuorumSubject = StatedQuorums &
     /** The options of `run` with which its nodes go on under unsafe quorums, so that a control shows the harm. */
     controlFlags: readonly string[];
     changeMethod: ChangeMethod;
-    /** Why its nodes cannot make this change in one step, with the remedy; null: they can. */
-    whyUnchangeable(today: QuorumSystem, candidate: QuorumSystem): string | null;
+    /** Why its nodes cannot be taken through these settings, with the remedy; null: they can. */
+    whyUnchangeable(settings: readonly QuorumSystem[]): string | null;
     /** The quorums with which the nodes of one of its plans start. */
     quorumsOf(plan: RunPlan): QuorumSystem;
     /** The same plan, with other quorums for the same nodes. */

@@ -1,5 +1,5 @@
 import { exitStatus } from '#foundation';
-import { type CertifyOptions, certifiedText, certify } from '#rollout';
+import { type CertifyOptions, certifiedText, certify, progressText } from '#rollout';
 import { Interrupts } from '../interrupts.ts';
 import { namedSystem } from '../named-system.ts';
 import { printResult, say } from '../print.ts';
@@ -28,6 +28,10 @@ export async function certifyCommand(file: string, given: CertifyCommandOptions)
   const { answer } = await certify({
     ...request,
     onTimeLimit: (timeLimitMs) => progress.show({ timeLimitMs }),
+    onProgress: (parts) => {
+      sayEvent(progressText(parts));
+      progress.show({ results: [`${parts.done.length} of ${parts.done.length + parts.remaining.length} parts done`] });
+    },
     print: (certified) => {
       const text = certifiedText(certified);
       printResult(options, { ...certified.certificate, page: certified.page }, () => text);

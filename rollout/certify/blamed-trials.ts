@@ -11,6 +11,8 @@ export type Blaming = Readonly<{
   isTodayAssumed: boolean;
   /** The runs with today's quorums that were made for other purposes. */
   runsOfToday: readonly RunOfToday[];
+  /** Whether the change itself has passed its test. Only then can it be told from a stall or a loss that today's quorums have too (default: false). */
+  hasChangePassed?: boolean;
   /** Null: this test cannot be repeated. */
   repeatOf(failed: Trial): Repeat<Trial> | null;
 }>;
@@ -26,7 +28,7 @@ export function nothingCompared(): Compared {
 }
 
 /**
- * Says for each kind of failure whether the change is to blame. After wrong data, the other failures get no runs. The comparison runs the
+ * Says for each kind of failure whether the change is to blame. After wrong data that counts, the other failures get no runs. The comparison runs the
  * new quorums too, and each such run with a failure or a complaint is added to the trials.
  */
 export async function blamedTrials(
@@ -47,31 +49,42 @@ export async function blamedTrials(
   };
   // The runs for a later failure may have shown an earlier one.
   const knownBlame = (trial: Trial): Blame | undefined =>
+    (trial.isMeasured === true ? trial.blame : undefined) ??
     [...blaming.runsOfToday, ...runs.today].filter((run) => failsAlike(run, trial)).map(sharedBlame)[0] ??
     blames.find(({ failed }) => failed === trial || (failsAlike(failed, trial) && failsAlike(trial, failed)))?.blame;
   // The test with the most violations may settle the others too.
   const richestFirst = failures.toSorted(
     (one, other) => (other.violations?.length ?? 0) - (one.violations?.length ?? 0),
   );
-  for (const failed of failures.every(isLesserFailure) ? richestFirst : failures.slice(0, 1))
+  for (const failed of failures.every(isLesserFailure) ? richestFirst : failures) {
     if (knownBlame(failed) === undefined)
       blames.push({ failed, blame: blaming.withoutRuns ?? (await blameByRuns(failed)) });
+    const isOld = blaming.hasChangePassed === true && knownBlame(failed)?.on === 'today';
+    if (!isLesserFailure(failed) && !isOld) break;
+  }
   const added = runs.candidate.filter(({ verdict, complaint }) => verdict === 'invalid' || complaint !== undefined);
-  return [...trials, ...added].map((trial) => {
+  // Wrong data must be reported, also if only today's quorums have shown it.
+  const onlyToday = runs.today.filter(
+    (run) => run.verdict === 'invalid' && !isLesserFailure(run) && !trials.some((trial) => failsAlike(trial, run)),
+  );
+  return [...trials, ...added, ...(blaming.hasChangePassed === true ? onlyToday : [])].map((trial) => {
     const blame = knownBlame(trial);
     if (blame === undefined) return trial;
-    return { ...trial, blame: blaming.isTodayAssumed ? withoutToday(blame) : withClearance(blame, trial, runs.today) };
+    if (blaming.isTodayAssumed) return { ...trial, blame: withoutToday(blame) };
+    return { ...trial, blame: withClearance(blame, trial, runs.today, blaming.hasChangePassed === true) };
   });
 }
 
-/** Only a run with today's quorums can clear a crash. If those are the new ones, there is no such run, and no change to clear. */
-function withClearance(blame: Blame, trial: Trial, runsOfToday: readonly Trial[]): Blame {
-  if (!isLesserFailure(trial) || !runsOfToday.some((run) => failsAlike(run, trial))) return blame;
+/** Only a run with today's quorums can clear a failure. If those are the new ones, there is no such run, and no change to clear. */
+function withClearance(blame: Blame, trial: Trial, runsOfToday: readonly Trial[], hasChangePassed: boolean): Blame {
+  if (!runsOfToday.some((run) => failsAlike(run, trial))) return blame;
+  if (!isLesserFailure(trial)) return hasChangePassed ? { ...blame, isCleared: true } : blame;
   const stillCounts = (why: string): Blame => ({ ...blame, sentence: `${blame.sentence} It still counts, ${why}.` });
   const worse = runsOfToday.find((run) => run.verdict === 'invalid' && !isLesserFailure(run));
-  if (worse !== undefined)
+  if (worse !== undefined && !hasChangePassed)
     return stillCounts(`because a run with them had a worse failure: ${worse.sentence.replace(/\.$/, '')}`);
-  if (trial.hasOnlyCrashes !== true) return stillCounts('because only a crash is no objection to a change');
+  if (trial.hasOnlyCrashes !== true)
+    return hasChangePassed ? { ...blame, isCleared: true } : stillCounts('because no run of the change has passed');
   if (trial.violations?.some(({ place }) => place === null) === true)
     return stillCounts('because crashes without a stack or a message cannot be told apart');
   // One function may have two bugs, and all runs have the same build.

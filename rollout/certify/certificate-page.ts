@@ -1,5 +1,6 @@
 import { type Content, htmlList, htmlPage, type Markup, markup, styleOf, withShortNames } from '#foundation';
 import type { Answer, Certificate } from './certificate.ts';
+import { measuredStepsSection } from './certified-steps.ts';
 import { convictingSceneSection } from './convicting-scene.ts';
 import { evidenceSections } from './evidence-sections.ts';
 import { failedRulesSection } from './failed-rules.ts';
@@ -24,6 +25,7 @@ ${failuresSection(certificate, link)}
 ${failedRulesSection(failedRules)}
 ${convictingSceneSection(scene)}
 ${softwareFindingsSection(certificate, link)}
+${measuredStepsSection(certificate.measuredSteps ?? [])}
 ${givesSteps(certificate, answer) && stepsSection(certificate)}
 ${certificate.safety === 'safe' && gainSection(certificate, link)}
 ${evidenceSections(certificate, answer, link)}

@@ -8,6 +8,7 @@ import type { Gain } from '../measure/measure-gain.ts';
 import type { NamedRule } from '../rules/named-rules.ts';
 import type { RuleCount } from '../rules/staged-rules.ts';
 import type { Blame } from './blame.ts';
+import type { CertifiedStep } from './certified-steps.ts';
 import { type Change, changeObjection, stepLines } from './change-over.ts';
 import { pickWarning } from './change-picks.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
@@ -17,6 +18,7 @@ import { failuresIn, isCleared, isLesserFailure } from './failures.ts';
 import type { StatedPhases } from './phases-text.ts';
 import { lacking, lackOf, missingProofs, type Proofs, testedEvidence } from './proofs.ts';
 import type { TestedIdentity } from './tested-identity.ts';
+import { needsItsSteps } from './way-of-change.ts';
 
 /** The result of one test of the candidate. */
 export type Trial = Readonly<{
@@ -41,6 +43,8 @@ export type Trial = Readonly<{
   operations?: number;
   /** The status with which a node has ended by itself, and without a stack trace. Absent: none has. */
   exitStatus?: number;
+  /** Whether it has failed by the measurement after a step of the change, and `sentence` says so (default: false). */
+  isMeasured?: boolean;
   /** Absent: it has not failed, or a worse failure came first. */
   blame?: Blame;
 }>;
@@ -105,6 +109,8 @@ export type Certificate = Readonly<{
   performedChange?: string;
   /** Whether a valid run has performed it, and no such run has failed. */
   isChangePerformed?: boolean;
+  /** What the cluster has shown after each step, also of the way back. Absent: no step was made. */
+  measuredSteps?: readonly CertifiedStep[];
   /** What the scenes on nodes with today's and the new quorums have put at stake, as sentences. Absent: no such scenes were played. */
   mixedScenes?: string;
   safety: QuorumExamination['safety'];
@@ -180,19 +186,29 @@ export type Answer = Readonly<{
 /** `passedText`: the reason if nothing speaks against the change. */
 type Judged = Pick<
   Certificate,
-  'safety' | 'objection' | 'trials' | 'failedRules' | 'change' | 'isInterrupted' | 'doubt' | 'isNotForRaft'
+  | 'safety'
+  | 'objection'
+  | 'trials'
+  | 'failedRules'
+  | 'change'
+  | 'isInterrupted'
+  | 'doubt'
+  | 'isNotForRaft'
+  | 'isChangePerformed'
 > &
   Readonly<{ proofs: Proofs; passedText: string }>;
 
 const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: 'NOT ENOUGH EVIDENCE' } as const;
 
 /**
- * The answer to the change request, with the strongest reason. Only a crash that today's quorums have shown too is no objection. A bug
+ * The answer to the change request, with the strongest reason. Only a failure that today's quorums have shown too is no objection. A bug
  * that the definition lists as known is one. Pure. `lostText` names the paths that the loss of a zone stops.
  */
 export function answerOf(certificate: Judged, lostText: string | null): Answer & Pick<Certificate, 'account'> {
   const { safety, objection, trials, proofs, change, isInterrupted, passedText } = certificate;
-  const ofChange = change === null ? null : changeObjection(change);
+  const hasSteps = change !== null && needsItsSteps(change);
+  const ofDirect = change === null ? null : changeObjection(change);
+  const ofChange = hasSteps ? null : ofDirect;
   const { failedRules: rules, doubt } = certificate;
   const [failed] = failuresIn(trials);
   const ofSoftware = trials.some(isCleared) ? "your software has a bug, with today's quorums too. Apart from it, " : '';
@@ -212,12 +228,20 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer &
       'cancelled',
     ),
     ...proofs.wanted,
+    ...lacking('the steps', hasSteps && certificate.isChangePerformed !== true ? 'they were not performed' : null),
     ...lacking('a safe change', ofChange && ofChange.verdict !== 'invalid' ? ofChange.reason : null, 'unsafeChange'),
   ];
   const shown = { ...testedEvidence({ ...proofs, wanted }, trials), doubts: doubt === undefined ? [] : [doubt] };
   const findings = objections.map(() => ({ standing: 'new' }) as const);
   const { verdict, reasonId, tested, missing } = verdictOf({ ...shown, findings });
   const account = { tested, missing };
+  // What the calculation says of one rolling restart stands until the tests have shown a better way.
+  if (hasSteps && ofDirect !== null && verdict === 'unknown') {
+    const untested = trials.length === 0 ? '' : `. These steps are not certified, because ${lackOf(shown)}`;
+    const { verdict: direct, reason } = ofDirect;
+    const ofUnknown = direct === 'unknown' && { reasonId: 'unsafeChange' as const };
+    return { verdict: direct, words: answerWords[direct], ...ofUnknown, reason: `${reason}${untested}`, account };
+  }
   // An answer that permits nothing has the condition in its steps.
   const conditions = conditionsOf(certificate, verdict === 'valid');
   return {
@@ -234,7 +258,8 @@ function withLostZone(reason: string, lostText: string | null): string {
   return lostText === null ? reason : `${reason.replace(/\. [A-Z].*/s, '')}. Also, ${lostText}`;
 }
 
-function failureReason({ what, sentence, blame }: Trial, rules: Certificate['failedRules']): string {
+function failureReason({ what, sentence, blame, isMeasured }: Trial, rules: Certificate['failedRules']): string {
+  if (isMeasured === true) return sentence;
   const found = `${sentence.replace(/\.$/, '')}${failedRulesSuffix(rules)}`;
   if (blame?.on === 'today') return `a test failed (${what}), with today's quorums too: ${found}`;
   const cause = failedCause(rules);

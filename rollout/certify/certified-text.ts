@@ -2,12 +2,13 @@ import { isProcedure } from '#definitions';
 import { type Answer, type AnswerPart, oneScreen, toCopy, withShortNames } from '#foundation';
 import { accountParts } from './account-parts.ts';
 import type { Certificate } from './certificate.ts';
+import { stepParts } from './certified-steps.ts';
 import type { Certified } from './certify.ts';
 import { stepLines } from './change-over.ts';
 import { convictingSceneParts, retestPart } from './convicting-scene.ts';
 import { crashesLines } from './crashes-text.ts';
 import { failedRulesParts } from './failed-rules.ts';
-import { failureParts, softwareFindingsPart } from './failure-parts.ts';
+import { failureParts, softwareFindingsParts } from './failure-parts.ts';
 import { failuresIn, isLesserFailure } from './failures.ts';
 import { gainPart } from './gain-text.ts';
 import { givesSteps } from './gives-steps.ts';
@@ -47,7 +48,8 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
     [
       { items: reason, isNeverCut: isAboutSteps || (isCrowded && answer.verdict === 'valid' && steps.length > 0) },
       identityPart(certificate),
-      softwareFindingsPart(certificate),
+      ...stepParts(certificate.measuredSteps ?? []),
+      ...softwareFindingsParts(certificate),
       { items: steps, isToCopy: true, isNeverCut: true },
       { label: 'Warning', items: warnings },
       answer.verdict === 'invalid' && certificate.gain === null ? { items: [] } : gainPart(certificate),

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { isProcedure, storedSetting } from '#definitions';
+import { storedSetting } from '#definitions';
 import { durationMs, oneOf, shellQuoted, timeStamp } from '#foundation';
 import { limit, notTestedPart, untestedOf, type WantedProof } from '#harness/judge';
 import { environmentNames } from '#harness/plan';
@@ -23,22 +23,25 @@ import { type Answer, answerOf, type Certificate } from './certificate.ts';
 import { answerWith, type StoredCertificate, storeCertificate } from './certificate-folder.ts';
 import { type Change, changeObjection, changeOf, changeOverText, stepWords } from './change-over.ts';
 import { withChangedHosts } from './changed-hosts.ts';
+import type { Progress } from './checklist.ts';
 import { commandText } from './command-text.ts';
 import { convictingScene } from './convicting-scene.ts';
 import { comparedCrashes } from './crashes-text.ts';
-import { obstacleOf, passedText, performTests } from './definition-tests.ts';
 import { failedRules } from './failed-rules.ts';
 import { failuresIn, softwareFindingsIn } from './failures.ts';
 import { measuredTimes } from './gain-text.ts';
+import { passedTextOf } from './passed-text.ts';
+import { performTests } from './perform-tests.ts';
 import { statedPhases } from './phases-text.ts';
 import { lacking, missingProofs } from './proofs.ts';
 import { recordedTests } from './recorded-tests.ts';
 import { refuseImpossibleToday } from './refuse-impossible-today.ts';
 import { runDirectories } from './run-links.ts';
-import { runTarget } from './run-target.ts';
+import { type RunTarget, runTarget } from './run-target.ts';
 import { plannedIdentity, testedIdentity } from './tested-identity.ts';
 import type { Tested } from './tests-request.ts';
 import { usualEnvironment } from './usual-environment.ts';
+import { needsItsSteps, type Settings, settingsOf, whyUnchanged } from './way-of-change.ts';
 import { withGain } from './with-gain.ts';
 
 /** The options of `quorum certify` as the user wrote them. The page repeats them. */
@@ -64,6 +67,7 @@ export type CertifyRequest = Readonly<{
   /** Gives the user the answer. */
   print: (certified: Certified) => void;
   onTimeLimit?: (timeLimitMs: number) => void;
+  onProgress?: (progress: Progress) => void;
 }>;
 
 /** `page`: the path of the page for the change request. */
@@ -82,7 +86,7 @@ export async function certify(
   request: CertifyRequest,
   perform: typeof performTests = performTests,
 ): Promise<Certified> {
-  const { candidate, file, circumstances, options, subject, signal, say, onTimeLimit } = request;
+  const { candidate, file, circumstances, options, subject, signal, say, onTimeLimit, onProgress = () => {} } = request;
   const today = todayOf(candidate, circumstances);
   const given =
     options.environment === undefined ? null : oneOf('--environment', options.environment, environmentNames);
@@ -111,11 +115,13 @@ export async function certify(
     const stored = { ...upgradeCertificate(killed.report), change, changeOver, isInterrupted: true, doubt };
     return answerWith(folder, stored, request);
   }
-  const ofChange = change === null ? null : changeObjection(change);
-  const obstacle = obstacleOf(target, { today: isTodayAssumed ? null : today, candidate }, options);
-  const untested = whyUntested(change, obstacle);
-  const environment =
-    given ?? (untested === null ? await usualEnvironment(target, candidate, { store, signal, say }) : null);
+  const ofChange = change === null || needsItsSteps(change) ? null : changeObjection(change);
+  const settings: Settings = change === null ? [today] : settingsOf(change, today, candidate, target);
+  const obstacle = obstacleOf(target, settings, options);
+  const isRuledOut = whyUntested(change, obstacle, null) !== null;
+  const environment = given ?? (isRuledOut ? null : await usualEnvironment(target, candidate, { store, signal, say }));
+  const whyNoSteps = isRuledOut || environment === null ? null : whyUnchanged(target, settings, environment);
+  const untested = whyUntested(change, obstacle, whyNoSteps);
   const known = lost === null ? ofChange && `NOT ENOUGH EVIDENCE: ${ofChange.reason}` : `DO NOT: ${lost}`;
   if (untested === null && known !== null) say(`${known}. The tests run anyway; Ctrl-C writes the page immediately.`);
   const ofToday = checkReport(today, circumstances);
@@ -185,15 +191,13 @@ export async function certify(
 
   const startedAt = timeStamp(started);
   using folder = AnswerFolder.create(place, startedAt);
-  const testsChange =
-    !isTodayAssumed && change !== null && (change.sideBySide === 'safe' || isProcedure(change.method));
-  const setting = { candidate, today, isTodayAssumed, testsChange, delays: circumstances.delays };
+  const setting = { candidate, today, isTodayAssumed, settings, delays: circumstances.delays };
   const time = { startedAt, timeLimitMs, hasTimeLimit: options.timeLimit !== undefined, nowMs };
   const tested =
     untested === null && environment !== null
       ? await recordedTests(
           (tests) => withGain(perform, { ...target, environment }, { ...tests, command }),
-          { ...setting, ...time, environment, store, signal, say },
+          { ...setting, ...time, environment, store, signal, say, onProgress },
           (soFar) => storeCertificate(folder, certificateOf(soFar)),
         )
       : noTests(untested ?? '', obstacle);
@@ -205,14 +209,6 @@ export async function certify(
   const rules = await failedRules(failures, { candidate, reduced: scene, say });
   const ofRuns = await testedIdentity(identity, target, runDirectories(tested));
   return answerWith(folder, certificateOf(tested, { scene, failedRules: rules, identity: ofRuns }), request);
-}
-
-/** A procedure is safe only in its steps, so the first line names them. */
-function passedTextOf(certificate: Unjudged, nodesWords: string): string {
-  const found = passedText(certificate, nodesWords);
-  if (!isProcedure(certificate.change?.method ?? '') || certificate.performedChange === undefined) return found;
-  const performed = certificate.isChangePerformed === true ? 'performed under faults' : 'not performed';
-  return `in these steps, which we have ${performed}. ${found.charAt(0).toUpperCase()}${found.slice(1)}`;
 }
 
 /** Certifications that differ only in their seeds and time limits ask the same question. */
@@ -255,10 +251,20 @@ function counterexampleIn(
   return [...witnessText(witness), `Reproduce: ${commandText(command)}`];
 }
 
-/** Why no nodes run; null: they do. */
-function whyUntested(change: Change | null, obstacle: string | null): string | null {
+/** Why the nodes cannot be tested, with the remedy; null: they can. */
+function obstacleOf(target: RunTarget, settings: Settings, { requireContestedPick }: CertifyOptions): string | null {
+  if (!target.logsVotes && requireContestedPick === true)
+    return '--require-contested-pick needs the votes of the nodes, and without them no contested pick can be seen. Add "claims" to the definition';
+  return settings.length === 1 ? null : target.whyUnchangeable(settings);
+}
+
+/** Why no nodes run; null: they do. `whyNoSteps`: why they cannot make the change. */
+function whyUntested(change: Change | null, obstacle: string | null, whyNoSteps: string | null): string | null {
   if (change === null) return 'only safe quorums are tested';
-  if (changeObjection(change)?.verdict === 'invalid') return 'the change itself is unsafe';
+  if (changeObjection(change)?.verdict === 'invalid') {
+    if (!needsItsSteps(change) || change.method === 'unknown') return 'the change itself is unsafe';
+    if (whyNoSteps !== null) return `the change is safe only in steps, and ${whyNoSteps}`;
+  }
   return obstacle === null ? null : 'the nodes of your system cannot be tested with these quorums';
 }
 

@@ -38,8 +38,8 @@ export async function convictingScene(
   request: SceneRequest,
 ): Promise<ConvictingScene | null> {
   const { system, store, leftMs, signal: stop, say } = request;
-  const { directory, violations } = trials.find(({ verdict }) => verdict === 'invalid') ?? {};
-  if (system === undefined || directory === undefined || !existsSync(directory)) return null;
+  const { directory, violations, isMeasured = false } = trials.find(({ verdict }) => verdict === 'invalid') ?? {};
+  if (system === undefined || isMeasured || directory === undefined || !existsSync(directory)) return null;
   const runner: TestRunner = {
     stop,
     say: (line) => say(`reducing the failed scene: ${line}`),

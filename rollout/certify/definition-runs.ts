@@ -1,8 +1,14 @@
-import { availableParallelism } from 'node:os';
-import { counted, OperatingError, UsageError } from '#foundation';
+import { counted } from '#foundation';
 import { environmentNamed, removeAllLeftOvers } from '#harness/cluster';
 import { traitsOf } from '#harness/plan';
-import { type RunFiles, readObservations, readScenes, readSimulationRecord, runFiles } from '#harness/stored';
+import {
+  type RunFiles,
+  readObservations,
+  readScenes,
+  readSimulationRecord,
+  readSteps,
+  runFiles,
+} from '#harness/stored';
 import type { Environment } from '#interfaces';
 import { seenHandOver } from '#nemesis';
 import type { QuorumSystem } from '#quorums';
@@ -19,15 +25,7 @@ import { DenseHunts } from './dense-hunts.ts';
 import { nameOf } from './evidence.ts';
 import { type FaultTest, withQuorumsOfToday } from './fault-tests.ts';
 import { resultOfTest } from './result-of-test.ts';
-import {
-  hasSmallBudget,
-  namedQuorums,
-  planOf,
-  possibleFaults,
-  type RunTarget,
-  runArguments,
-  simulatorOf,
-} from './run-target.ts';
+import { hasSmallBudget, namedQuorums, planOf, possibleFaults, type RunTarget, runArguments } from './run-target.ts';
 import { restartsIn, sceneCost } from './scene-runs.ts';
 import type { TestsRequest } from './tests-request.ts';
 import { type TrialOutcome, trialOutcome } from './trial-outcome.ts';
@@ -51,15 +49,16 @@ export class DefinitionRuns {
   readonly rows: Record<'today' | 'candidate', readonly AvailabilityRow[]> = { today: [], candidate: [] };
   readonly clusters: MeasuredCluster[] = [];
   readonly hunts: DenseHunts;
-  readonly #target: RunTarget;
+  readonly target: RunTarget & Readonly<{ environment: string }>;
   readonly #request: TestsRequest;
   readonly #environment: Environment;
   /** Scenes count their own seeds, so that they are the same whenever their turn comes. */
   readonly #seedsUsed = { scenes: 0, mixed: 0, others: 0 };
   #hiddenFast: ObservedRow | undefined;
 
-  /** @throws UsageError if the environment cannot be used */
-  static async open(target: RunTarget, request: TestsRequest): Promise<DefinitionRuns> {
+  /** The environment of `target` comes before that of the request. @throws UsageError if it cannot be used */
+  static async open(target: RunTarget, given: TestsRequest): Promise<DefinitionRuns> {
+    const request = { ...given, environment: target.environment ?? given.environment };
     const { environment, store, say } = request;
     await removeAllLeftOvers({ store, environment, say });
     const { system, profile } = planOf(target, request.candidate, { nemesis: 'none' });
@@ -70,7 +69,7 @@ export class DefinitionRuns {
 
   private constructor(target: RunTarget, request: TestsRequest, environment: Environment) {
     this.hunts = new DenseHunts(target, request);
-    this.#target = target;
+    this.target = { ...target, environment: environment.name };
     this.#request = request;
     this.#environment = environment;
   }
@@ -79,22 +78,9 @@ export class DefinitionRuns {
     return traitsOf(this.#environment.name).isVirtual;
   }
 
-  /** The same nodes in the simulator. Null: these are simulated, or no core is free, or the definition or this machine does not allow it. */
-  async simulated(): Promise<DefinitionRuns | null> {
-    const environment = simulatorOf(this.#target);
-    if (this.isSimulated || environment === undefined || availableParallelism() < 2) return null;
-    const target = { ...this.#target, environment };
-    try {
-      const { profile } = planOf(target, this.#request.candidate, { nemesis: 'none' });
-      return new DefinitionRuns(
-        target,
-        { ...this.#request, environment },
-        await environmentNamed(environment, [], profile),
-      );
-    } catch (error) {
-      if (error instanceof UsageError || error instanceof OperatingError) return null;
-      throw error;
-    }
+  /** For example `in the simulator`. */
+  get where(): string {
+    return traitsOf(this.#environment.name).where;
   }
 
   /** Lets the first dense hunt begin before its turn. */
@@ -127,11 +113,11 @@ export class DefinitionRuns {
     const stagesSeconds = this.isSimulated ? 0 : test.windows * (test.stagesSeconds ?? 0);
     if (this.#leftMs() < (seconds + stagesSeconds) * 1000 + aroundRunMs) return null;
     const quorums = neighbour?.system ?? test.startsWith ?? candidate;
-    const possible = await this.possible(test, quorums);
+    const possible = test.faults.includes('quorum-change') ? [] : await this.possible(test, quorums);
     const faults = possible.length > 0 ? possible : test.faults; // so that the run says why
     const rate = test.rate ?? this.#rates[test.isUnderLoad === true ? 'underLoad' : 'usual'];
     const args = [
-      ...runArguments(this.#target, quorums),
+      ...runArguments(this.target, quorums),
       '--nemesis',
       faults.join(),
       '--nemesis-interval',
@@ -140,14 +126,15 @@ export class DefinitionRuns {
       String(seconds),
       ...(rate === null ? [] : ['--rate', rate]),
       ...(test.flags ?? []),
-      ...(neighbour === null ? [] : this.#target.controlFlags),
+      ...(neighbour === null ? [] : this.target.controlFlags),
       '--seed',
       seed,
     ];
     const { mixedQuorums } = test;
-    const length =
-      test.isScenes === true || mixedQuorums !== undefined ? counted(test.windows, 'window') : `${seconds} s`;
-    say(`${neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`}, ${length}`);
+    const isScenes = test.isScenes === true || mixedQuorums !== undefined;
+    const length = isScenes ? counted(test.windows, 'window') : `${seconds} s`;
+    const name = neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`;
+    say(faults.includes('quorum-change') ? name : `${name}, ${length}`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfTest(args, { store, signal, say }, timeLimitMs);
     if (result.kind !== 'run') return signal.aborted ? null : trialOutcome(result, commandText(args), []);
@@ -156,6 +143,7 @@ export class DefinitionRuns {
       text.replace(/ in .*/, ''),
     );
     const outcome = trialOutcome(result, commandText(args), leaders);
+    if (test.faults.includes('quorum-change')) return { ...outcome, steps: await readSteps(runFiles(directory)) };
     if (mixedQuorums !== undefined && outcome.verdict === 'valid') {
       const scenes = await readScenes(runFiles(directory));
       return { ...outcome, handOvers: scenes.flatMap((played) => seenHandOver(played, mixedQuorums) ?? []) };
@@ -168,7 +156,7 @@ export class DefinitionRuns {
   async #scenesIn(files: RunFiles, operations: number): Promise<Pick<TrialOutcome, 'staging' | 'cost'>> {
     const scenes = await readScenes(files);
     if (scenes.length === 0) return {};
-    const quorums = namedQuorums(this.#target, this.#request.candidate);
+    const quorums = namedQuorums(this.target, this.#request.candidate);
     const staging = stagingOf(scenes, quorums, this.#environment.name);
     const record = readSimulationRecord(files);
     if (record === null) return { staging };
@@ -188,7 +176,7 @@ export class DefinitionRuns {
     const leftBeforeMs = this.#leftMs();
     if (leftBeforeMs < measurementMinMs) return null;
     const seed = this.#nextSeed('others');
-    const [, , ...options] = runArguments(this.#target, candidate);
+    const [, , ...options] = runArguments(this.target, candidate);
     // `quorum measure` takes the quorums as its argument.
     const command = commandText([
       'quorum',
@@ -199,10 +187,10 @@ export class DefinitionRuns {
     ]);
     const results = await measureNodes({
       ...this.#measurementOf(candidate, seed),
-      model: this.#target.model,
+      model: this.target.model,
       hiddenFast: this.#hiddenFast,
       earlierRows: this.rows.candidate,
-      testWith: (quorums) => planOf(this.#target, quorums, { nemesis: 'none', seed }),
+      testWith: (quorums) => planOf(this.target, quorums, { nemesis: 'none', seed }),
       say: (line) => say(`measuring with nodes down: ${line}`),
     });
     const { rows, phases } = results;
@@ -217,7 +205,7 @@ export class DefinitionRuns {
       const sayToday = (line: string): void => say(`measuring today's quorums: ${line}`);
       const measurement = { ...this.#measurementOf(today, seed), say: sayToday };
       this.rows.today = await measureCrashes(measurement, {
-        hasLeader: this.#target.hasLeader,
+        hasLeader: this.target.hasLeader,
         needs: this.phases?.needs ?? null,
       });
     }
@@ -242,9 +230,9 @@ export class DefinitionRuns {
 
   #measurementOf(system: QuorumSystem, seed: string): Omit<Parameters<typeof measureCrashes>[0], 'say'> {
     const { store, startedAt, signal } = this.#request;
-    const { hasLeader, logsVotes } = this.#target;
+    const { hasLeader, logsVotes } = this.target;
     return {
-      test: planOf(this.#target, system, { nemesis: 'none', seed }),
+      test: planOf(this.target, system, { nemesis: 'none', seed }),
       system,
       environment: this.#environment,
       traits: { hasLeader, logsVotes },
@@ -258,11 +246,11 @@ export class DefinitionRuns {
 
   /** The faults of a test that these quorums and this machine allow. */
   possible({ faults }: FaultTest, quorums: QuorumSystem): Promise<readonly string[]> {
-    return possibleFaults({ ...this.#target, environment: this.#environment.name }, quorums, faults);
+    return possibleFaults(this.target, quorums, faults);
   }
 
   get #rates(): Readonly<Record<'usual' | 'underLoad', string | null>> {
-    if (hasSmallBudget(this.#target)) return this.isSimulated ? lowestRates : lowRates;
+    if (hasSmallBudget(this.target)) return this.isSimulated ? lowestRates : lowRates;
     return this.isSimulated ? lowRates : realRates;
   }
 
@@ -272,7 +260,7 @@ export class DefinitionRuns {
   }
 
   #nextSeed(of: 'scenes' | 'mixed' | 'others'): string {
-    return String(this.#target.firstSeed + this.#seedsUsed[of]++);
+    return String(this.target.firstSeed + this.#seedsUsed[of]++);
   }
 }
 

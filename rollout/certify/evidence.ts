@@ -6,7 +6,7 @@ import { whyWinsAreSuspect } from '../rules/suspect-wins.ts';
 import type { Control, PathResult, Trial } from './certificate.ts';
 import { isLesserFailure } from './failures.ts';
 import type { FaultTest } from './fault-tests.ts';
-import { type Mixing, missingMixedScenes } from './mixed-nodes.ts';
+import { type Mixing, missingMixedScenes, runsOf } from './mixed-nodes.ts';
 import {
   controlWords,
   lacking,
@@ -29,11 +29,11 @@ export type Evidence = Readonly<{
   paths: readonly PathResult[];
 }>;
 
-/** Claims have to show the contested picks of the setting. `mixing` absent: no nodes with two settings run side by side. */
+/** Claims have to show the contested picks of the setting. `mixings`: one for each step in which nodes with two settings run side by side. */
 export type EvidenceRules = Readonly<{
   hasClaims: boolean;
   setting: RuleSetting;
-  mixing?: Mixing | undefined;
+  mixings: readonly Mixing[];
   /** Why the steps of a procedure cannot be performed, with the remedy. Absent: they can, or the change has no procedure. */
   whyNoProcedure?: string | undefined;
 }>;
@@ -83,7 +83,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
   const isCutShort = !hasLeaderChange || contradicted.length > 0;
   const unlessCutShort = (why: string | null): string | null => (isCutShort && why !== null ? notReached : why);
   const ofStart = fragile.length > 0 ? 'no further tests ran, because one crash stops the writes' : whyNoStart(runs);
-  const { mixing, whyNoProcedure, hasClaims, setting } = rules;
+  const { mixings, whyNoProcedure, hasClaims, setting } = rules;
   const pathWords = ({ path }: PathResult): string => `the measurement "${path}"`;
   const ofPath = (path: PathResult): WantedProof => required(pathWords(path), whyNotAgreed(path));
   const noLeaderChange =
@@ -109,7 +109,12 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
       'the change itself',
       whyNoProcedure ? `the steps of the change were not performed: ${whyNoProcedure}` : null,
     ),
-    ...lacking('enough scenes on mixed nodes', unlessCutShort(mixing ? missingMixedScenes(mixing, runs) : null)),
+    ...mixings.flatMap((mixing) =>
+      lacking(
+        `enough scenes on mixed nodes${mixing.ofStep}`,
+        unlessCutShort(missingMixedScenes(mixing, runsOf(mixing, tests))),
+      ),
+    ),
     ...lacking('contested picks', unlessCutShort(hasClaims ? missingPicks(setting.picks, runs) : null)),
     ...lacking('writes with nodes down', unlessCutShort(paths.length > 0 ? null : noPaths)),
     ...paths.filter((path) => !contradicted.includes(path) && path.isHidden !== true).map(ofPath),
@@ -156,6 +161,7 @@ export function trialsOf(tests: Evidence['tests']): readonly Trial[] {
       ...(directory !== undefined && { directory }),
       ...(violations !== undefined && { violations }),
       ...(operations !== undefined && { operations }),
+      ...(run.isMeasured === true && run.blame !== undefined && { isMeasured: true, blame: run.blame }),
       ...(run.exitStatus !== undefined && { exitStatus: run.exitStatus }),
       ...(run.hasOnlyCrashes === true && { hasOnlyCrashes: true }),
       ...(run.crashLines !== undefined && { crashLines: run.crashLines }),
@@ -181,9 +187,22 @@ export function missingScenes(evidence: Evidence, { setting }: Pick<EvidenceRule
   return why && `${why}; read the reports of their runs, or ${moreTime}`;
 }
 
-/** After wrong data, no further test can find anything worse. */
+/** After wrong data that counts, no further test can find anything worse. */
 export function endsTests(run: TrialOutcome): boolean {
-  return run.verdict === 'invalid' && !isLesserFailure(run);
+  return run.verdict === 'invalid' && !isLesserFailure(run) && run.isOld !== true;
+}
+
+/** Whether each part of the tests has a result. Pure. */
+export function partsDone({ tests, controls, paths }: Evidence): Readonly<Record<string, boolean>> {
+  const partOf = ({ isScenes, mixedQuorums, isHunt }: FaultTest): string =>
+    isScenes === true || mixedQuorums !== undefined ? 'scenes' : isHunt === true ? 'the hunt' : 'faults';
+  const needed = tests.filter(({ test }) => test.isSpare !== true);
+  const ofTests = [...Map.groupBy(needed, ({ test }) => partOf(test))].map(([name, own]) => [
+    name,
+    own.every(({ runs }) => runs.some(({ verdict }) => verdict === 'valid' || verdict === 'invalid')),
+  ]);
+  const areConvicted = controls.length > 0 && controls.every((one) => controlOf(one).convicted > 0);
+  return { ...Object.fromEntries(ofTests), 'nodes down': paths.length > 0, controls: areConvicted };
 }
 
 function hasFailed({ verdict }: TrialOutcome): boolean {

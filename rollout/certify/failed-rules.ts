@@ -22,7 +22,7 @@ export async function failedRules(
   { candidate, reduced, say }: RulesRequest,
 ): Promise<readonly NamedRule[] | null> {
   const failed = trials.find(({ verdict }) => verdict === 'invalid');
-  if (failed === undefined) return null;
+  if (failed === undefined || failed.isMeasured === true) return null;
   const [violation] = failed.violations ?? [];
   // No rule of Paxos is about an exit or a hang.
   if (violation?.family === 'report' || violation?.family === 'stuck') return null;

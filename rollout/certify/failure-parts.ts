@@ -18,9 +18,18 @@ export function failureParts(
   ];
 }
 
-/** The crashes that are no objection to the change. They stand below the answer, so that nobody overlooks them. */
-export function softwareFindingsPart({ softwareFindings }: Pick<Certificate, 'softwareFindings'>): AnswerPart {
-  return { label: 'Finding', items: softwareFindings.map(shortFailure), itemsMin: 1 };
+const oldBugAdvice =
+  'Keeping your quorums does not avoid it. Certify a newer release, and send the files of the run to its makers.';
+
+/** The bugs that are no objection to the change. They stand below the answer, so that nobody overlooks them. */
+export function softwareFindingsParts({
+  softwareFindings,
+}: Pick<Certificate, 'softwareFindings'>): readonly AnswerPart[] {
+  const items = softwareFindings.map(shortFailure);
+  return [
+    { label: 'Finding', items, itemsMin: 1 },
+    { label: 'Advice', items: items.length === 0 ? [] : [oldBugAdvice] },
+  ];
 }
 
 export function softwareFindingsSection(
@@ -30,7 +39,7 @@ export function softwareFindingsSection(
   const items = softwareFindings.map((one) => foundText(one, link));
   return (
     items.length > 0 &&
-    markup`<h2>Findings of the software</h2><p>Today's quorums have these crashes too, so they are no objection to the change. Fix them or use another version.</p>${htmlList(items)}`
+    markup`<h2>Findings of the software</h2><p>Today's quorums have these bugs too, so they are no objection to the change. ${oldBugAdvice}</p>${htmlList(items)}`
   );
 }
 
@@ -77,11 +86,14 @@ function remedyFor(
   { failedRules: rules, isNotForRaft }: Pick<Certificate, 'failedRules' | 'isNotForRaft'>,
 ): string {
   const { blame, exitStatus } = failed;
+  if (failed.isMeasured === true)
+    return "Keep today's quorums. Find out where the nodes get theirs after a restart, and certify again after a fix.";
   if (exitStatus !== undefined && isLesserFailure(failed))
     return `If your nodes end on purpose, add "allowedExits: [${exitStatus}]" to the definition. Otherwise fix the crash.`;
-  if (blame?.on === 'today') return 'Fix this bug or use another version. Keeping your quorums does not avoid it.';
+  if (blame?.on === 'today') return oldBugAdvice;
   if (failedCause(rules) !== null && isNotForRaft === true)
     return 'Elections need 2L > N. With "quorumModel: { rounds: elected }", all quorum commands check that.';
-  if (blame?.on !== 'change') return 'Find the cause in the files of the run, and certify again after a fix.';
+  if (blame?.on !== 'change')
+    return 'Find the cause in the files of the run, or send them to the makers of the software. Certify the fixed release.';
   return "Keep today's quorums. Choose other new ones or fix the nodes, and certify again.";
 }

@@ -2,6 +2,8 @@ import { quorumsArgument } from '#definitions';
 import type { Capability } from '#interfaces';
 import type { MixedSide, NamedQuorums } from '#nemesis';
 import { disjointPhase1Quorums, examineQuorums, type QuorumSystem, usesFastRounds, withoutFast } from '#quorums';
+import { withToday } from './proofs.ts';
+import { shortText } from './runbook/runbook.ts';
 import type { Neighbour } from './unsafe-neighbours.ts';
 import { type PickKind, wantedPicks } from './wanted-picks.ts';
 
@@ -168,23 +170,29 @@ export function controlTest({ system }: Neighbour, windowSeconds: number): Fault
 
 /** The same test for a cluster that keeps today's quorums. Instead of the change, its nodes are only restarted one by one. */
 export function withQuorumsOfToday(test: FaultTest, today: QuorumSystem): FaultTest {
-  const what = `${test.what}, with today's quorums`;
+  const what = `${test.what}${withToday}`;
   if (test.startsWith === undefined) return { ...test, what, startsWith: today };
   if (test.mixedQuorums !== undefined) return { ...scenesTest, what, windows: test.windows, startsWith: today };
   const faults = ['restart:rolling', 'partition', 'kill'];
   return { what, faults, windows: faults.length, windowSeconds: 10, startsWith: today };
 }
 
-/** The change itself. Its fault brings its own partitions. */
-export function changeTest(today: QuorumSystem, candidate: QuorumSystem): FaultTest {
+/** The whole change, through `settings` and back. Its fault brings its own partitions, and takes the time that it needs. */
+export function changeTest(settings: readonly [QuorumSystem, ...QuorumSystem[]], where: string): FaultTest {
+  const [today] = settings;
   return {
-    what: 'the change from the old quorums',
+    what: `the change ${where}`,
     faults: ['quorum-change'],
     windows: 1,
-    windowSeconds: 30,
-    stagesSeconds: 60,
+    windowSeconds: 4,
+    stagesSeconds: 60 * settings.length,
     rate: '10',
-    flags: ['--change-to', quorumsArgument(candidate)],
+    flags: ['--change-to', quorumsArgument(settings.at(-1) ?? today)],
     startsWith: today,
   };
+}
+
+/** The measurement that follows a step, on a cluster that has never had other quorums. */
+export function freshClusterTest(quorums: QuorumSystem): FaultTest {
+  return { ...changeTest([quorums], ''), what: `the same measurement on a fresh cluster with ${shortText(quorums)}` };
 }

@@ -1,3 +1,4 @@
+import { addAbortListener } from 'node:events';
 import type { PathResult, Trial } from './certificate.ts';
 import {
   controlOf,
@@ -9,7 +10,7 @@ import {
   nameOf,
   trialsOf,
 } from './evidence.ts';
-import { controlTest, type FaultTest, oldDataControl, scenesControl, scenesTest } from './fault-tests.ts';
+import { controlTest, type FaultTest, oldDataControl, scenesControl } from './fault-tests.ts';
 import { wantsMixedScenes } from './mixed-nodes.ts';
 import { firstSceneRuns, laterSceneRuns, repeatedSceneWindows, smallShare } from './scene-runs.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
@@ -30,8 +31,8 @@ export type Gathering = EvidenceRules &
     /** The number of runs at a time. */
     lanes: number;
     run: Run;
-    /** Plays scenes in the simulator, beside the tests on real nodes. Absent: none are played there. */
-    runBeside?: Run;
+    /** Ends the tests, because another one has given the answer. */
+    stop: AbortSignal;
     /** Whether the other tests need the rest of the time. The remaining scenes then come last. */
     isLate(): boolean;
     /** Is called when the simulated scenes have found nothing, and leave their cores to others. */
@@ -40,6 +41,9 @@ export type Gathering = EvidenceRules &
     measure(): Promise<readonly PathResult[] | null>;
     /** Whether today's quorums have all failures so far too, and none of them is an objection. Absent: no change is tested. */
     areCleared?(evidence: Evidence): Promise<boolean>;
+    /** Whether that may also hold for wrong data and stalls (default: false). */
+    mayClearData?: boolean;
+    onEvidence(soFar: Evidence): void;
     say(line: string): void;
     /** Gets each test of the candidate before its verdict is announced. */
     record(trial: Trial): void;
@@ -50,18 +54,18 @@ type Tested = { test: FaultTest; readonly runs: TrialOutcome[]; readonly begun: 
 
 /** Without a time limit from the user, missing evidence is sought in this many rounds. */
 const roundsDefault = 4;
-/** A run with a cleared crash is repeated with new seeds, at most this often. */
+/** A run with a cleared failure is repeated with new seeds, at most this often. */
 const repeatsAfterCrash = 3;
 /** A slow election may need longer fault windows. They grow by this factor after a run that proved too little, up to the limit. */
 const growth = { factor: 1.5, windowSecondsMax: 30 } as const;
 /** The windows of the runs on mixed nodes. The runs of a batch go side by side, and a further batch follows only if evidence is missing. */
 const mixedBatches = [[1], [1, 1], [2, 2], [3, 3]] as const;
-/** The shares of the budget that scenes get beside real nodes, and with a leader, where the other tests and the controls cost more. */
-const budgetShare = { beside: 1 / 5, withLeader: 3 / 5 } as const;
+/** The share of the budget that scenes get with a leader, where the other tests and the controls cost more. */
+const shareWithLeader = 3 / 5;
 
 /**
  * Plays the scenes. Then tests the candidate, measures its paths and tries the negative controls, in rounds. A later round repeats only
- * what is missing. The candidate gets the test of the controls in every round in which they do. Wrong data ends the tests. They go on after
+ * what is missing. The candidate gets the test of the controls in every round in which they do. Wrong data ends the tests, unless it is cleared. They go on after
  * a crash or a stall, because that must not hide wrong data.
  */
 export function gatherEvidence(gathering: Gathering): Promise<Evidence> {
@@ -72,13 +76,6 @@ class Gatherer {
   readonly #gathering: Gathering;
   readonly #tests: readonly Tested[];
   readonly #scenes: Tested | undefined;
-  readonly #beside: Tested = {
-    test: { ...scenesTest, what: 'drawn scenes in the simulator', isSpare: true },
-    runs: [],
-    begun: [],
-  };
-  /** The scenes on mixed nodes, if they are played beside the real ones. */
-  readonly #mixedBeside: Tested | undefined;
   readonly #controls: readonly Readonly<{ neighbour: Neighbour; runs: TrialOutcome[] }>[];
   /** Ends all runs, once the answer is known. */
   readonly #over = new AbortController();
@@ -90,14 +87,14 @@ class Gatherer {
     this.#gathering = gathering;
     this.#tests = gathering.tests.map((test) => ({ test, runs: [], begun: [] }));
     this.#scenes = this.#tests.find(({ test }) => test.isScenes === true);
-    const mixed = gathering.mixing?.test ?? undefined;
-    const isBeside = mixed !== undefined && !gathering.tests.includes(mixed);
-    this.#mixedBeside = isBeside ? { test: { ...mixed, isSpare: true }, runs: [], begun: [] } : undefined;
     this.#controls = gathering.neighbours.map((neighbour) => ({ neighbour, runs: [] }));
   }
 
   async gather(): Promise<Evidence> {
-    await this.#together([this.#playBeside(), this.#testAll()]);
+    const { stop } = this.#gathering;
+    if (stop.aborted) return this.#evidence;
+    using _stopping = addAbortListener(stop, () => this.#over.abort());
+    await this.#testAll();
     await this.#repeatSpoiled();
     // Nodes with other quorums overwrite a value that only the declared ones have chosen.
     if (!this.#evidence.tests.some(({ runs }) => runs.some(isOnlyByVotes))) return this.#evidence;
@@ -108,8 +105,7 @@ class Gatherer {
   }
 
   get #evidence(): Evidence {
-    const beside = [this.#beside, this.#mixedBeside].flatMap((one) => (one?.runs.length ? one : []));
-    return { tests: [...this.#tests, ...beside], controls: this.#controls, paths: this.#paths };
+    return { tests: this.#tests, controls: this.#controls, paths: this.#paths };
   }
 
   #isOver(): boolean {
@@ -120,18 +116,17 @@ class Gatherer {
     const gathering = this.#gathering;
     const scenes = this.#scenes;
     const play = async (windows: number): Promise<void> => scenes && this.#run(scenes, windows);
-    const share = gathering.setting.hasLeader ? budgetShare.withLeader : 1;
+    const share = gathering.setting.hasLeader ? shareWithLeader : 1;
     const postponed: number[] = [];
     await this.#inLanes(firstSceneRuns, play);
     if (scenes !== undefined && missingScenes(this.#evidence, gathering) !== null) await this.#measureEarly();
-    const mixed = this.#tests.find(({ test }) => test.mixedQuorums !== undefined);
-    if (mixed !== undefined) await this.#playMixed(mixed, (windows) => this.#run(mixed, windows));
+    for (const mixed of this.#tests) if (mixed.test.mixedQuorums !== undefined) await this.#playMixed(mixed);
     await this.#inLanes(this.#runsAfter(scenes?.runs ?? [], share), async (windows) =>
       gathering.isLate() ? void postponed.push(windows) : play(windows),
     );
     // The nodes may have a leader that the definition does not name, and that nobody replaces.
     if (!gathering.setting.hasLeader) await this.#measureEarly();
-    if (gathering.runBeside === undefined && !this.#isOver()) gathering.afterScenes();
+    if (!this.#isOver()) gathering.afterScenes();
     for (let round = 1; gathering.usesAllTime || round <= roundsDefault; round += 1) {
       if (!(await this.#round(round)) || (this.#hasComplaint() && !gathering.usesAllTime)) break;
       // The rounds may use all the time, so this cannot wait for their end.
@@ -141,7 +136,7 @@ class Gatherer {
     const hasWrongData = this.#evidence.tests.some(({ runs }) =>
       runs.some((run) => endsTests(run) || isOnlyByVotes(run)),
     );
-    if (this.#paths.length === 0 && !hasWrongData) await this.#measure();
+    if (this.#paths.length === 0 && !hasWrongData && !gathering.stop.aborted) await this.#measure();
     if (!this.#hasPath('contradicted')) await this.#inLanes(postponed, play);
   }
 
@@ -152,41 +147,16 @@ class Gatherer {
     if (this.#paths.some(({ isFragile }) => isFragile === true)) this.#over.abort();
   }
 
-  /** The real nodes have to give the evidence, so these runs can only speak against them and stage rules. */
-  async #playBeside(): Promise<void> {
-    const { runBeside } = this.#gathering;
-    if (runBeside === undefined) return;
-    let canSimulate = true;
-    const playAs = async (one: Tested, windows: number): Promise<void> => {
-      if (!canSimulate) return;
-      const outcome = await runBeside({ ...one.test, windows }, null, this.#over.signal);
-      if (outcome === null) return;
-      canSimulate = outcome.verdict !== 'failed';
-      // Nodes that serve nobody here may need something that the simulator lacks.
-      const hasComplained = outcome.complaint !== undefined && outcome.hasServed;
-      if (outcome.verdict !== 'valid' && outcome.verdict !== 'invalid' && !hasComplained) return;
-      const { picks: _picks, ...rest } = outcome;
-      this.#take(one, { ...rest, hasServed: false, hasLeaderChange: false }, () => playAs(one, windows));
-    };
-    const play = (windows: number): Promise<void> => playAs(this.#beside, windows);
-    const mixed = this.#mixedBeside;
-    await this.#inLanes(firstSceneRuns, play);
-    if (mixed !== undefined) await this.#playMixed(mixed, (windows) => playAs(mixed, windows));
-    await this.#inLanes(this.#runsAfter(this.#beside.runs, budgetShare.beside), play);
-    if (!this.#isOver()) this.#gathering.afterScenes();
-  }
-
   /** If the first runs got no verdict, more of the same would not help. */
-  async #playMixed({ runs }: Tested, play: (windows: number) => Promise<void>): Promise<void> {
+  async #playMixed(mixed: Tested): Promise<void> {
     for (const batch of mixedBatches) {
-      await this.#inLanes(batch, play);
-      if (!isDecided(runs) || !this.#wantsMixed(runs)) return;
+      await this.#inLanes(batch, (windows) => this.#run(mixed, windows));
+      if (!isDecided(mixed.runs) || !this.#wantsMixed(mixed)) return;
     }
   }
 
-  #wantsMixed(runs: readonly TrialOutcome[]): boolean {
-    const { mixing } = this.#gathering;
-    return mixing !== undefined && wantsMixedScenes(mixing, runs);
+  #wantsMixed({ test, runs }: Tested): boolean {
+    return this.#gathering.mixings.some((mixing) => mixing.test?.what === test.what && wantsMixedScenes(mixing, runs));
   }
 
   /** Returns whether another round could add something. */
@@ -199,15 +169,17 @@ class Gatherer {
     const isComplete = missingEvidence(this.#evidence, gathering).length === 0 && !lacksOrder(gathering.setting.picks);
     if (isComplete && !gathering.usesAllTime) return false;
     const open = this.#controls.filter((control) => controlOf(control).convicted === 0);
-    const due = this.#tests.filter(
-      ({ test: { picks = [], isOfControls, isSpare, isScenes, mixedQuorums }, runs }) =>
-        ((isComplete || !isDecided(runs)) && (isSpare !== true || runs.length > 0)) ||
+    const due = this.#tests.filter((one) => {
+      const { picks = [], isOfControls, isSpare, isScenes } = one.test;
+      return (
+        ((isComplete || !isDecided(one.runs)) && (isSpare !== true || one.runs.length > 0)) ||
         (gathering.hasClaims && picks.some((kind) => seen[kind] === 0)) ||
         lacksOrder(picks) ||
-        (round > 1 && mixedQuorums !== undefined && this.#wantsMixed(runs)) ||
+        (round > 1 && this.#wantsMixed(one)) ||
         (round > 1 && isOfControls === true && open.length > 0) ||
-        (round > 1 && isScenes === true && missingScenes(this.#evidence, gathering) !== null),
-    );
+        (round > 1 && isScenes === true && missingScenes(this.#evidence, gathering) !== null)
+      );
+    });
     for (const one of due) if (one.runs.length > 0 && !isDecided(one.runs)) one.test = withLongerWindows(one.test);
     const sceneWindows =
       gathering.hasSmallBudget === true
@@ -226,6 +198,7 @@ class Gatherer {
       hasTime &&= outcome !== null;
       if (outcome === null || this.#isOver()) return;
       control.runs.push(outcome);
+      gathering.onEvidence(this.#evidence);
       gathering.say(
         `${nameOf(control.neighbour)}: ${controlOf(control).convicted > 0 ? 'convicted' : 'not convicted'}`,
       );
@@ -241,7 +214,7 @@ class Gatherer {
       const outcome = await this.#gathering.run({ ...one.test, windows }, null, this.#over.signal);
       // If two seeds fail side by side, the answer must not depend on which of them is faster.
       if (outcome?.verdict === 'invalid') await Promise.all(earlier);
-      if (outcome !== null) this.#take(one, outcome, () => this.#run(one, windows));
+      if (outcome !== null) await this.#take(one, outcome, () => this.#run(one, windows));
     } finally {
       resolve();
     }
@@ -261,14 +234,23 @@ class Gatherer {
   }
 
   /** A run that was ended early counts only if it has found a violation. */
-  #take(one: Tested, outcome: TrialOutcome, again: () => Promise<void>): void {
+  async #take(one: Tested, outcome: TrialOutcome, again: () => Promise<void>): Promise<void> {
     const { test, runs } = one;
+    const gathering = this.#gathering;
     if (this.#isOver() && outcome.verdict !== 'invalid') return;
-    for (const trial of trialsOf([{ test, runs: [outcome] }])) this.#gathering.record(trial);
-    this.#gathering.say(`${test.what}: ${outcome.verdict}`);
-    runs.push(outcome);
-    if (outcome.verdict !== 'valid' && runs.some((run) => run.hasOnlyCrashes)) this.#spoiled.push({ one, again });
-    if (endsTests(outcome) || isOnlyByVotes(outcome)) this.#over.abort();
+    for (const trial of trialsOf([{ test, runs: [outcome] }])) gathering.record(trial);
+    gathering.say(`${test.what}: ${outcome.verdict}`);
+    const place = runs.push(outcome) - 1;
+    const mayClear = gathering.mayClearData === true;
+    const isSpoiling = (run: TrialOutcome): boolean =>
+      run.hasOnlyCrashes === true || (mayClear && run.verdict === 'invalid');
+    if (outcome.verdict !== 'valid' && runs.some(isSpoiling)) this.#spoiled.push({ one, again });
+    gathering.onEvidence(this.#evidence);
+    if (isOnlyByVotes(outcome)) return this.#over.abort();
+    if (!endsTests(outcome)) return;
+    if (mayClear && !this.#isOver() && (await gathering.areCleared?.(this.#evidence)) === true)
+      runs[place] = { ...outcome, isOld: true };
+    else this.#over.abort();
   }
 
   /** Returns whether the tests should go on. */
@@ -283,6 +265,7 @@ class Gatherer {
       return { ...best, ...(violation !== undefined && { violation }) };
     });
     for (const { path, outcome } of this.#paths) this.#gathering.say(`${path}: ${outcome}`);
+    this.#gathering.onEvidence(this.#evidence);
     return !this.#hasPath('contradicted');
   }
 

@@ -7,44 +7,47 @@ import { separatesPhases } from '../measure/observe-phases.ts';
 import { limitsOfRules } from '../rules/rules-text.ts';
 import type { RuleCount } from '../rules/staged-rules.ts';
 import type { DefinitionRuns } from './definition-runs.ts';
-import type { Evidence, EvidenceRules } from './evidence.ts';
+import type { Evidence } from './evidence.ts';
 import type { FaultTest } from './fault-tests.ts';
-import { limitsOfMixing } from './mixed-nodes.ts';
+import { limitsOfMixing, runsOf } from './mixed-nodes.ts';
+import type { PlannedTests } from './plan-tests.ts';
 import { longerTests } from './proofs.ts';
 import type { SummedRuns } from './summed-runs.ts';
 import { missingOrders, picksOf } from './wanted-picks.ts';
 
-type Coverage = EvidenceRules &
+type Coverage = Omit<PlannedTests, 'tests'> &
   Readonly<{
     candidate: QuorumSystem;
-    can: ReadonlySet<Capability>;
     runs: Pick<DefinitionRuns, 'isSimulated' | 'rows'>;
+    /** Whether real nodes were tested beside those of `runs`. */
+    hasRealNodes: boolean;
     evidence: Pick<Evidence, 'tests' | 'paths'>;
     summed: SummedRuns;
     ruleCounts: readonly RuleCount[];
-    /** Each test with those of its faults that can run here. */
-    possible: ReadonlyMap<FaultTest, readonly string[]>;
-    /** Why the change was not performed, or no scenes were begun; null: that was one of the tests. */
-    whyNot: Readonly<Record<'change' | 'scenes', string | null>>;
+    /** Null: the change was one of the tests. */
+    whyNoChange: string | null;
   }>;
 
 /** The entries of a certificate's account that it can do without. A full screen loses the last ones, so the most important come first. Pure. */
 export function limitsOfTests(coverage: Coverage): readonly WantedProof[] {
-  const { candidate, can, runs, evidence, summed, setting, hasClaims, mixing, whyNoProcedure, whyNot } = coverage;
+  const { candidate, can, runs, evidence, summed, setting, hasClaims, mixings, whyNoProcedure, whyNoChange } = coverage;
   const { hasLeader } = setting;
   const outcomes = evidence.tests.flatMap((one) => one.runs);
-  const hasScenes = evidence.tests.some(({ test, runs: own }) => test.isScenes && (!test.isSpare || own.length > 0));
+  const hasScenes = evidence.tests.some(({ test }) => test.isScenes === true);
   const isFast = usesFastRounds(candidate);
   return [
-    whyNot.change !== null && whyNoProcedure === undefined && limit('the change itself', whyNot.change),
+    whyNoChange !== null && whyNoProcedure === undefined && limit('the change itself', whyNoChange),
     ...summed.promised,
     !can.has('persistence') && limit('that nodes keep their votes', 'the definition names no folder with data'),
-    !hasScenes && limit('drawn scenes', whyNot.scenes ?? 'no run of them got a verdict in the simulator'),
-    ...(mixing === undefined ? [] : limitsOfMixing(mixing, outcomes)),
+    !hasScenes && limit('drawn scenes', coverage.whyNoScenes ?? 'these quorums or this machine do not allow them'),
+    ...mixings.flatMap((mixing) => limitsOfMixing(mixing, runsOf(mixing, evidence.tests))),
     ...evidence.paths.map(({ path, sentence, isHidden = false }) => isHidden && limit(`the ${path}`, sentence)),
     !hasClaims && limit('votes and contested picks', 'only the answers to clients were checked; add "claims"'),
     ...limitsOfRules(coverage.ruleCounts),
-    runs.isSimulated && limit('real nodes', 'all were simulated; --environment chooses real ones'),
+    runs.isSimulated &&
+      (coverage.hasRealNodes
+        ? limit('the other tests on real nodes', 'they ran in the simulator')
+        : limit('real nodes', 'all were simulated; --environment chooses real ones')),
     ...summed.others,
     ...[...coverage.possible].flatMap(([test, possible]) => impossibleParts(test, possible, [...can])),
     ...missingOrders(setting.picks, picksOf(outcomes)).map((vote) =>

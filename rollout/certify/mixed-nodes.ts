@@ -13,6 +13,7 @@ import {
   type SplitPick,
 } from '#nemesis';
 import { nodeNames, type QuorumSystem, safetySideBySide } from '#quorums';
+import type { Evidence } from './evidence.ts';
 import { type FaultTest, scenesTest } from './fault-tests.ts';
 import { planOf, type RunTarget } from './run-target.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
@@ -20,6 +21,8 @@ import type { TrialOutcome } from './trial-outcome.ts';
 export type Mixing = Readonly<{
   /** The words for the setting with which the nodes start, and for the other one. */
   names: Readonly<Record<MixedSide, string>>;
+  /** Such as ` in step 2`. Empty: the change has one step. */
+  ofStep: string;
   /** Whether the change is safe with only one of the rules by which a leader may pick a value, and whether the model states the rule. */
   pick: 'irrelevant' | 'stated' | 'unstated';
 }> &
@@ -36,10 +39,14 @@ type CountedPicks = Readonly<{ side: MixedSide; pick: SplitPick; count: number }
 
 const sides = ['from', 'to'] as const;
 
-/** `whyNot`: why no scenes can be played on the change, with the remedy; null: they can. */
+/** `number` null: the step is the only one. `whyNot`: why no scenes can be played on it, with the remedy; null: they can. */
 export function mixingOf(
   target: RunTarget,
-  { today, candidate }: Readonly<Record<'today' | 'candidate', QuorumSystem>>,
+  {
+    before: today,
+    after: candidate,
+    number,
+  }: Readonly<Record<'before' | 'after', QuorumSystem> & { number: number | null }>,
   whyNot: string | null,
 ): Mixing {
   const { model } = target;
@@ -51,23 +58,31 @@ export function mixingOf(
   const grows = nodeNames(candidate).length > nodeNames(today).length;
   const [from, to] = grows ? [candidate, today] : [today, candidate];
   const names = grows ? { from: 'new', to: 'old' } : { from: 'old', to: 'new' };
-  if (whyNot !== null) return { names, pick, test: null, whyNot };
-  if (target.workload !== 'register') return { names, pick, test: null, whyNot: 'they need the workload "register"' };
+  const ofStep = number === null ? '' : ` in step ${number}`;
+  if (whyNot !== null) return { names, ofStep, pick, test: null, whyNot };
+  if (target.workload !== 'register')
+    return { names, ofStep, pick, test: null, whyNot: 'they need the workload "register"' };
   try {
     const changeTo = quorumsArgument(to);
     const { plan } = planOf(target, from, { nemesis: 'quorum:scenes', changeTo });
     const settings = mixedSettingsOf(plan.schedule);
     const quorums = settings && mixedQuorums(plan.nodes, settings);
     if (quorums === undefined || quorums.from.frontNodes.length < 2)
-      return { names, pick, test: null, whyNot: 'they need two nodes that propose' };
+      return { names, ofStep, pick, test: null, whyNot: 'they need two nodes that propose' };
     const { faults, windows, windowSeconds, stagesSeconds = 0, rate = '' } = scenesTest;
-    const what = 'scenes on nodes with old and new quorums';
+    const what = `scenes on nodes with old and new quorums${ofStep}`;
     const test = { what, faults, windows, windowSeconds, stagesSeconds, rate, startsWith: from };
-    return { names, pick, quorums, test: { ...test, flags: ['--change-to', changeTo], mixedQuorums: quorums } };
+    return { names, ofStep, pick, quorums, test: { ...test, flags: ['--change-to', changeTo], mixedQuorums: quorums } };
   } catch (error) {
-    if (error instanceof UsageError) return { names, pick, test: null, whyNot: error.message.replace(/\.$/, '') };
+    if (error instanceof UsageError)
+      return { names, ofStep, pick, test: null, whyNot: error.message.replace(/\.$/, '') };
     throw error;
   }
+}
+
+/** The runs of its scenes. Pure. */
+export function runsOf({ test }: Mixing, tests: Evidence['tests']): readonly TrialOutcome[] {
+  return tests.find((one) => one.test.what === test?.what)?.runs ?? [];
 }
 
 /** Whether further scenes are wanted, also if the certificate could do without them. Pure. */
@@ -91,25 +106,32 @@ export function missingMixedScenes(mixing: Mixing, runs: readonly TrialOutcome[]
   const idle = idleSide(runs);
   return idle === undefined
     ? null
-    : `no scene has handed a write from ${directionText(mixing, idle)}; read the reports of their runs, or give a longer --time-limit`;
+    : `no scene${mixing.ofStep} has handed a write from ${directionText(mixing, idle)}; read the reports of their runs, or give a longer --time-limit`;
 }
 
 /** What a certificate can do without, if the scenes have not shown it. Pure. */
 export function limitsOfMixing(mixing: Mixing, runs: readonly TrialOutcome[]): readonly WantedProof[] {
   const ofPick = (why: string): readonly WantedProof[] =>
-    mixing.pick === 'stated' ? [limit('the stated rule for picking a value across the change', why)] : [];
-  if (mixing.test === null) return [limit('scenes on mixed nodes', mixing.whyNot), ...ofPick(mixing.whyNot)];
+    mixing.pick === 'stated'
+      ? [limit(`the stated rule for picking a value across the change${mixing.ofStep}`, why)]
+      : [];
+  if (mixing.test === null)
+    return [limit(`scenes on mixed nodes${mixing.ofStep}`, mixing.whyNot), ...ofPick(mixing.whyNot)];
   if (splitSides(mixing).length === 0) return ofPick('no scene can split the votes of these quorums');
   const thin = thinPicks(mixing, runs);
   return thin === undefined ? [] : ofPick(`only ${picksText(mixing, thin)}; give a longer --time-limit`);
 }
 
 /** What the scenes have put at stake, as sentences. Pure. */
-export function mixedScenesText(mixing: Mixing, runs: readonly TrialOutcome[]): string {
+export function mixedScenesText(mixings: readonly Mixing[], tests: Evidence['tests']): string {
+  return mixings.flatMap((mixing) => (mixing.test === null ? [] : stepText(mixing, runsOf(mixing, tests)))).join(' ');
+}
+
+function stepText(mixing: Mixing, runs: readonly TrialOutcome[]): string {
   const [first, second] = sides.map((side) => acknowledged(runs, side).length);
   const splits = wantedPicks(mixing, runs).map((picks) => picksText(mixing, picks));
   return [
-    `${counted(first ?? 0, 'scene')} handed a write from ${directionText(mixing, 'from')}, and ${second} the other way.`,
+    `${counted(first ?? 0, 'scene')}${mixing.ofStep} handed a write from ${directionText(mixing, 'from')}, and ${second} the other way.`,
     ...(splits.length === 0 ? [] : [`${splits.join(', and ')}.`]),
   ].join(' ');
 }

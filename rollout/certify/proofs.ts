@@ -26,6 +26,9 @@ export type Proofs = Readonly<{ wanted: readonly WantedProof[]; shown: readonly 
 /** The reason of a proof whose lack follows from that of a more basic one. */
 export const notReached = 'the tests did not get that far';
 
+/** The end of the name of a test that only compares a failure. */
+export const withToday = ", with today's quorums";
+
 export const longerTests: WantedProof = limit('the load of your clients, and faults that last longer than the tests');
 
 /** `why`: what to say if it is missing, with the remedy. */
@@ -61,13 +64,13 @@ export function testedEvidence(
     );
   });
   const others = { ...noEvidence, shown: Object.fromEntries(shown.map((words) => [partSubject(words), 1])) };
-  const ofCrashed = trials.filter(isCleared).map(passedRunOf);
+  const ofCrashed = trials.filter((trial) => isCleared(trial) && !trial.what.endsWith(withToday)).map(passedRunOf);
   return { wanted: [...wanted, ...ofCrashed], evidence: together([...ofTrials.map(evidenceOfTrial), others, ofRuns]) };
 }
 
-/** A crash may have ended its run before the test could show anything. */
+/** A failure may have ended its run before the test could show anything. */
 function passedRunOf({ what }: Trial): WantedProof {
-  const why = `no run of ${what} has passed, because of a crash that today's quorums have too; fix it, or certify again with another --seed`;
+  const why = `no run of ${what} has passed, because of a bug that today's quorums have too; fix it, or certify again with another --seed`;
   return required(testWords(what), why, 'behindKnownBug');
 }
 

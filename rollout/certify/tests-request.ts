@@ -3,15 +3,17 @@ import type { Circumstances } from '#quorums/report';
 import type { AvailabilityRow } from '../measure/measure-results.ts';
 import type { FoundPhases } from '../measure/needed-phases.ts';
 import type { Certificate, Trial } from './certificate.ts';
+import type { Progress } from './checklist.ts';
 import type { Proofs } from './proofs.ts';
+import type { Settings } from './way-of-change.ts';
 
 export type TestsRequest = Readonly<{
   candidate: QuorumSystem;
   today: QuorumSystem;
   /** Whether the user did not name today's quorums. */
   isTodayAssumed: boolean;
-  /** Whether the user named today's quorums, and they may run beside the new ones. */
-  testsChange: boolean;
+  /** Those that one cluster is taken through. */
+  settings: Settings;
   environment: string;
   delays: Circumstances['delays'];
   store: string;
@@ -23,6 +25,7 @@ export type TestsRequest = Readonly<{
   nowMs: () => number;
   signal: AbortSignal;
   say: (line: string) => void;
+  onProgress: (progress: Progress) => void;
   /** Gets each test of the candidate before its result is announced. The runs of controls are no such tests. */
   record: (trial: Trial) => void;
 }>;
@@ -36,6 +39,7 @@ export type Tested = Pick<Certificate, 'trials' | 'controls' | 'paths' | 'nodes'
       | 'rules'
       | 'performedChange'
       | 'isChangePerformed'
+      | 'measuredSteps'
       | 'mixedScenes'
       | 'doubt'
       | 'clusters'

@@ -4,7 +4,7 @@ import { planOfStored } from '#harness/plan';
 import type { RunResults } from '#harness/report';
 import { type CommandResult, verdictOfResult } from '#harness/run';
 import type { NamedVerdict } from '#interfaces';
-import type { HandOver } from '#nemesis';
+import type { HandOver, MeasuredStep } from '#nemesis';
 import type { Staging } from '../rules/staged-rules.ts';
 import type { Repeat } from './blame.ts';
 import type { Trial } from './certificate.ts';
@@ -27,6 +27,10 @@ export type TrialOutcome = Omit<Trial, 'what'> &
     staging?: Staging;
     /** Absent: it played no scenes on mixed nodes, or its history got no verdict. */
     handOvers?: readonly HandOver[];
+    /** The steps of a change that it has made. Absent: it made none. */
+    steps?: readonly MeasuredStep[];
+    /** Whether today's quorums have its failure too, so that the tests go on (default: false). */
+    isOld?: boolean;
     /** Absent: it played no simulated scenes. */
     cost?: SceneCost;
     /** A violation of safety that does not depend on the declared quorums: in the history, or between the nodes' decisions. */

@@ -1,32 +1,45 @@
 import { OperatingError, UsageError } from '#foundation';
 import { environmentFor, environmentNamed } from '#harness/cluster';
 import { resultOfCommand } from '#harness/nightly';
+import { traitsOf } from '#harness/plan';
 import type { QuorumSystem } from '#quorums';
 import { hasSmallBudget, planOf, type RunTarget, runArguments, simulatorOf } from './run-target.ts';
 import type { TestsRequest } from './tests-request.ts';
+
+type Place = Pick<TestsRequest, 'store' | 'signal' | 'say'>;
 
 const calmRun = ['--nemesis', 'none', '--time-limit', '3', '--rate', '10', '--seed', '1'];
 const calmRunMsMax = 120_000;
 
 /**
- * Where the nodes run without `--environment`. Real nodes wait so long for their elections that little time is left to compare a failure
- * with today's quorums. So a small budget goes to the simulator, if a calm run shows that the nodes work there. @throws UsageError
+ * Where the nodes run without `--environment`. Software that counts majorities waits so long for its elections that little time is left to
+ * compare a failure with today's quorums. So it goes to the simulator, if it works there. @throws UsageError
  */
-export async function usualEnvironment(
+export async function usualEnvironment(target: RunTarget, candidate: QuorumSystem, place: Place): Promise<string> {
+  const simulated = hasSmallBudget(target) ? await inSimulator(target, candidate, place) : null;
+  if (simulated === null) return (await environmentFor(target.tested)).name;
+  place.say('The nodes run in the simulator; --environment chooses real ones.');
+  return simulated.environment;
+}
+
+/** The same nodes in the simulator, if a calm run shows that they work there. In place of containers, it runs their image if it can. */
+export async function inSimulator(
   target: RunTarget,
-  candidate: QuorumSystem,
-  { store, signal, say }: Pick<TestsRequest, 'store' | 'signal' | 'say'>,
-): Promise<string> {
-  const environment = hasSmallBudget(target) ? simulatorOf(target) : undefined;
-  if (environment !== undefined && (await canSimulate({ ...target, environment }, candidate))) {
-    const args = [...runArguments({ ...target, environment }, candidate), ...calmRun, '--store', store];
+  quorums: QuorumSystem,
+  { store, signal }: Place,
+): Promise<(RunTarget & Readonly<{ environment: string }>) | null> {
+  const environment = simulatorOf(target);
+  if (environment === undefined) return null;
+  const plain = { ...target, environment };
+  if (target.hasOwnSimulator) return plain;
+  const hasOwnImage = target.image === undefined && traitsOf(target.environment ?? environment).hasContainers;
+  for (const simulated of hasOwnImage ? [{ ...plain, image: '.' }, plain] : [plain]) {
+    if (!(await canSimulate(simulated, quorums))) continue;
+    const args = [...runArguments(simulated, quorums), ...calmRun, '--store', store];
     const result = await resultOfCommand(args, { timeLimitMs: calmRunMsMax, signal });
-    if (result.kind === 'run' && result.results.facts.ops.ok > 0) {
-      say('The nodes run in the simulator; --environment chooses real ones.');
-      return environment;
-    }
+    if (result.kind === 'run' && result.results.facts.ops.ok > 0) return simulated;
   }
-  return (await environmentFor(target.tested)).name;
+  return null;
 }
 
 async function canSimulate(

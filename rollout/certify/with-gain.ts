@@ -1,6 +1,7 @@
 import { quorumsArgument } from '#definitions';
 import { type Gain, measureGain } from '../measure/measure-gain.ts';
 import type { Trial } from './certificate.ts';
+import type { Progress } from './checklist.ts';
 import { failuresIn, measuredFailure } from './failures.ts';
 import { planOf, type RunTarget, runsWith } from './run-target.ts';
 import type { Tested, TestsRequest } from './tests-request.ts';
@@ -24,7 +25,9 @@ export async function withGain(
     return { ...(await perform(target, request)), gain: { outcome: 'unmeasured', why, runs: [] } };
   }
   const reservedMs = Math.min(reserved.ms, reserved.share * timeLimitMs);
-  const tested = await perform(target, { ...request, timeLimitMs: timeLimitMs - reservedMs });
+  const onProgress = ({ done, remaining }: Progress): void =>
+    request.onProgress({ done, remaining: [...remaining, 'the latency of writes'] });
+  const tested = await perform(target, { ...request, timeLimitMs: timeLimitMs - reservedMs, onProgress });
   // A bug that today's quorums have too does not rule the change out for good, so its gain still matters.
   if (request.signal.aborted || failuresIn(tested.trials).some(({ blame }) => blame?.on !== 'today')) return tested;
   const seed = String(target.firstSeed);
