@@ -7,8 +7,8 @@ import { lossText, missedPickText, pickCondition } from './rolling-change.ts';
 /** What `quorum check --today` says about the change, which comes before the new quorums themselves. */
 export type ChangeAnswer = ForRaft &
   Readonly<{
-    /** `invalid`: the change can lose writes. `unknown`: that is undecided. Null: it is safe. */
-    objection: Readonly<{ verdict: 'invalid' | 'unknown'; reason: string }> | null;
+    /** `invalid`: the change can lose writes, or with `isOfZones`, the loss of a zone would stop more than today. `unknown`: undecided. */
+    objection: Readonly<{ verdict: 'invalid' | 'unknown'; reason: string; isOfZones?: boolean }> | null;
     needsPick: Picks | null;
     /** Whether every key has to be read or written again, because the nodes may not catch up by themselves. */
     needsRewrite: boolean;
@@ -24,9 +24,10 @@ export type ChangeAnswer = ForRaft &
 export function changeParts(change: ChangeAnswer, report: CheckReport): readonly AnswerPart[] {
   const { objection, needsPick, steps } = change;
   const stepsPart = { items: steps, isToCopy: true, isNeverCut: true };
-  if (objection === null) return [{ items: safeLines(change, report) }, stepsPart];
+  if (objection === null) return [{ items: safeLines(change, report), isNeverCut: true }, stepsPart];
   const condition = needsPick === null ? '' : `the steps are safe ${pickCondition(needsPick)}; `;
-  const start = objection.verdict === 'invalid' ? 'UNSAFE: ' : `UNDECIDED: ${condition}`;
+  const refusal = objection.isOfZones === true ? 'DO NOT: ' : 'UNSAFE: ';
+  const start = objection.verdict === 'invalid' ? refusal : `UNDECIDED: ${condition}`;
   // Each sentence begins a line, so that a long one does not lose its advice.
   return [{ items: `${start}${objection.reason}.`.split(/(?<=\.) (?=[A-Z])/), isNeverCut: true }, stepsPart];
 }

@@ -78,7 +78,7 @@ function headLines(report: CheckReport, change: ChangeAnswer | null): readonly s
       ? firstLine(report)
       : `By themselves, the new quorums are safe: ${namedText(report)}${raftNote(report)}`,
     ...(price === null ? [] : [writesChange?.sentence ?? writesSentence(price)]),
-    ...[lostHeadline(zones) ?? []].flat(),
+    ...(change?.objection?.isOfZones === true ? [] : [lostHeadline(zones) ?? []].flat()),
     ...(change === null ? rollingWarning(rollingChange) : []),
   ];
 }

@@ -20,5 +20,6 @@ export { disjointText, lossText, missedPickText, pickCondition, rollingChange, w
 export { roundsAnswer, roundsReport } from './rounds-report.ts';
 export { type Preference, type SettingsList, settingsList } from './settings-list.ts';
 export { witnessText } from './witness-text.ts';
+export { stoppingZones } from './zone-placement.ts';
 export { todayOf, type ZonesKept, zonesKept } from './zones-kept.ts';
 export { lostText, zonesPart, zonesText } from './zones-text.ts';

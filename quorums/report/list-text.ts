@@ -4,10 +4,11 @@ import { countOf, duration, percent } from './numbers-in-words.ts';
 import type { PathPrice } from './price.ts';
 import { type ListedSetting, lossesOf, type SettingsList } from './settings-list.ts';
 import { fastRoundNotes, shownCases } from './writes-in-words.ts';
+import { placementLines } from './zone-placement.ts';
 import { lossesText } from './zones-text.ts';
 
 /** The text that `quorum list` prints: the recommendation with its reason, and all settings as a table. */
-export function listText({ nodes, settings, why }: SettingsList): string {
+export function listText({ nodes, settings, why, placement }: SettingsList): string {
   const [best] = settings;
   if (best === undefined) return '';
   const hasFast = best.sizes.fast !== null;
@@ -40,6 +41,7 @@ export function listText({ nodes, settings, why }: SettingsList): string {
   const lines = [
     `${countOf(settings.length, 'safe setting')} for ${countOf(nodes, 'node')}${settings.every(({ isOnFront }) => isOnFront) ? ', on the Pareto front: no quorum can shrink unless another one grows' : ''}.${warned === 0 ? '' : ` ${warned} ${warned === 1 ? 'is' : 'are'} not for Raft.`}`,
     `Recommended: ${best.text}${raftNote(best)}: ${why}.`,
+    ...(placement === null ? [] : placementLines(placement, { nodes, recommended: best.text })),
     '',
     ...textTable([header, ...settings.map(row)]),
     '',

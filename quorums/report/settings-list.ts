@@ -1,10 +1,19 @@
-import { majority, paretoSettings, type QuorumSystem, safeSettings, systemJson, systemText } from '#quorums';
+import {
+  majority,
+  paretoSettings,
+  parseQuorumSystem,
+  type QuorumSystem,
+  safeSettings,
+  systemJson,
+  systemText,
+} from '#quorums';
 import type { Circumstances } from './circumstances.ts';
 import { isAdvisable, isNotForRaft } from './for-raft.ts';
 import { duration } from './numbers-in-words.ts';
 import { type Price, priceOf, quorumPaths } from './price.ts';
 import { settingNames } from './setting-names.ts';
 import { crashesText } from './writes-in-words.ts';
+import { stoppingZones, type ZonePlacement, zonePlacement } from './zone-placement.ts';
 import { lossCount, type StoppedPath, type StoppedWrites, todayOf, type ZoneLosses, zoneLosses } from './zones-kept.ts';
 import { lossesText } from './zones-text.ts';
 
@@ -26,6 +35,8 @@ export type ListedSetting = Readonly<{
   lost: readonly StoppedPath[] | null;
   /** The same for writes. */
   lostWrites: readonly StoppedWrites[] | null;
+  /** The zones whose loss stops writes, whether or not it does today. */
+  stoppingZones: readonly string[] | null;
 }>;
 
 /** The result of `quorum list`. `--json` prints it. */
@@ -36,6 +47,8 @@ export type SettingsList = Readonly<{
   /** The settings, best first. `why` explains why the first one is recommended. */
   settings: readonly ListedSetting[];
   why: string;
+  /** Null: no zones are known. */
+  placement: ZonePlacement | null;
 }>;
 
 /** The settings to list. */
@@ -72,13 +85,16 @@ export function settingsList(
       isOnFront: front.has(text),
       isNotForRaft: isNotForRaft(system, model),
       price: priceOf(system, circumstances),
+      stoppingZones: zones && stoppingZones(system, zones),
       ...(zones === null
         ? { lost: null, lostWrites: null }
         : zoneLosses(system, todayOf(system, circumstances), zones)),
     };
   });
   const settings = listed.toSorted((one, other) => compare(merits(other, prefer), merits(one, prefer)));
-  return { version: 1, nodes, prefer, settings, why: why(settings[0], prefer) };
+  const [first, ...others] = zones === null ? [] : settings.map(({ system }) => parseQuorumSystem(system));
+  const placement = zones === null || first === undefined ? null : zonePlacement([first, ...others], zones);
+  return { version: 1, nodes, prefer, settings, why: why(settings[0], prefer), placement };
 }
 
 /** What the setting loses with a zone; nothing if no zones are known. */
@@ -98,7 +114,7 @@ function sizesOf(settings: ReturnType<typeof safeSettings>, hasFastRounds: boole
 
 /** The sort keys, most important first. Higher is better. */
 function merits(listed: ListedSetting, prefer: Preference): readonly number[] {
-  return [-lossCount(lossesOf(listed)), ...ownMerits(listed, prefer)];
+  return [-lossCount(lossesOf(listed)), -(listed.stoppingZones?.length ?? 0), ...ownMerits(listed, prefer)];
 }
 
 function ownMerits(listed: ListedSetting, prefer: Preference): readonly number[] {
@@ -139,7 +155,7 @@ function why(best: ListedSetting | undefined, prefer: Preference): string {
   const reason = ownReason(best, prefer);
   if (best.lost === null) return reason;
   return lossCount(lossesOf(best)) === 0
-    ? `it survives the same zone losses as today; of the settings that do, ${reason}`
+    ? `the loss of a zone stops no more than today; of the settings that survive the most zone losses, ${reason}`
     : `every setting loses something that works today: here ${lossesText(lossesOf(best))}`;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { unwrapped } from '#foundation';
-import { type CardinalitySystem, nodeNames, parseZoneList } from '#quorums';
+import { type CardinalitySystem, majority, nodeNames, parseZoneList, type QuorumSystem } from '#quorums';
 import { checkReport } from './check-report.ts';
 import { checkText } from './check-text.ts';
 import { usualCircumstances } from './circumstances.ts';
@@ -55,6 +55,21 @@ describe('the loss of a zone', () => {
     const best = (zoned: typeof usualCircumstances) => settingsList(asked, zoned).settings[0]?.text;
     expect(best(usualCircumstances)).toBe('N=7 L=5 R=3 F=5');
     expect(best({ ...usualCircumstances, zones })).toBe('N=7 L=4 R=4 F=6');
+  });
+
+  test.each([
+    ['a=n1,n2;b=n3,n4;c=n5', 3, ['n2', 'n4']],
+    ['a=n4,n5,n6,n7;b=n1,n2,n3', 4, ['n2', 'n3', 'n7']],
+    ['a=n1,n2;b=n3,n4;c=n5', 4, undefined],
+  ])('in the zones %s, may be kept by %i other members', (text, nodes, removed) => {
+    const members = (count: number): QuorumSystem => ({ kind: 'cardinality', ...majority(count), fast: null });
+    const old = members(text.split(/[,;]/).length);
+    const kept = zonesKept(members(nodes), {
+      ...usualCircumstances,
+      zones: parseZoneList(text, nodeNames(old)),
+      today: old,
+    });
+    expect([lostText(kept) === null, kept?.otherRemoval?.removed]).toEqual([false, removed]);
   });
 
   test('is analyzed only if the system has zones or they are specified', () => {

@@ -13,11 +13,13 @@ import {
   usesFastRounds,
   type WriteCase,
   type WriteNeeds,
+  whyUnsettable,
   writesStoppedWithout,
   type Zone,
 } from '#quorums';
 import { type Circumstances, writeNeeds } from './circumstances.ts';
 import { isAdvisable, isNotForRaft } from './for-raft.ts';
+import { otherMembers } from './other-members.ts';
 
 /** A path that stops while a zone is down. */
 export type StoppedPath = Readonly<{ path: QuorumPath; zone: string }>;
@@ -42,6 +44,8 @@ export type ZonesKept = ZoneLosses &
     today: Readonly<{ text: string; isAssumed: boolean }>;
     /** The nearest safe sizes that lose nothing, and the paths that stop with them; null: nothing is lost, or there are none. */
     keeping: Readonly<{ system: object; text: string; isNotForRaft: boolean; stops: readonly StoppedPath[] }> | null;
+    /** The members to remove instead, and the majority of the rest, which loses nothing. Absent: nothing is lost, or there are none. */
+    otherRemoval?: Readonly<{ removed: readonly string[]; system: object }>;
   }>;
 
 /** Null if no zones are known. @throws QuorumSettingError for an invalid system */
@@ -73,6 +77,7 @@ export function zonesKept(system: QuorumSystem, circumstances: Circumstances): Z
       lossCount(losses) === 0 || system.kind !== 'cardinality'
         ? null
         : nearestThatKeeps(system, today, zones, circumstances),
+    ...(lossCount(losses) > 0 && otherRemoval(system, today, zones)),
   };
 }
 
@@ -125,6 +130,19 @@ function lostPaths(system: QuorumSystem, today: QuorumSystem, zones: readonly Zo
 
 function isPathOf(path: QuorumPath, system: QuorumSystem): boolean {
   return path === 'classic' || path === 'leaderChange' || usesFastRounds(system);
+}
+
+function otherRemoval(
+  system: QuorumSystem,
+  today: QuorumSystem,
+  zones: readonly Zone[],
+): Pick<ZonesKept, 'otherRemoval'> {
+  if (whyUnsettable(system, { settable: 'members' }) !== null) return {};
+  const members = otherMembers(system, today, zones);
+  const other = majorityOf(members);
+  const removed = nodeNames(today).filter((node) => !members.includes(node));
+  if (removed.length === 0 || lossCount(zoneLosses(other, today, zones)) > 0) return {};
+  return { otherRemoval: { removed, system: systemJson(other) } };
 }
 
 function nearestThatKeeps(

@@ -1,7 +1,8 @@
-import { type AnswerPart, textTable } from '#foundation';
+import { type AnswerPart, shellQuoted, textTable } from '#foundation';
 import type { WriteCase } from '#quorums';
 import { namesText } from './numbers-in-words.ts';
 import { pathNames } from './price.ts';
+import { withAnd } from './rolling-change.ts';
 import { section } from './section.ts';
 import { shownCases, writeNames } from './writes-in-words.ts';
 import { lossCount, type ZoneLosses, type ZonesKept } from './zones-kept.ts';
@@ -19,7 +20,12 @@ export function lostText(kept: ZonesKept | null): string | null {
   const name = largest?.nodes.length === second?.nodes.length ? null : largest?.name;
   const lost = lossesText(kept, (zone) => (zone === name ? `the largest zone (${zone})` : zone));
   const reason = `${lost}, which keeps working with ${todayText(kept)}`;
+  if (kept.otherRemoval !== undefined) return `${reason}. ${removalText(kept.otherRemoval)}`;
   return kept.keeping === null ? reason : `${reason}. The nearest alternative: ${keepingText(kept.keeping)}`;
+}
+
+function removalText({ removed, system }: NonNullable<ZonesKept['otherRemoval']>): string {
+  return `To keep that, remove ${withAnd(removed)} instead. Those quorums are ${shellQuoted(JSON.stringify(system))}`;
 }
 
 function keepingText({ text, isNotForRaft, stops }: NonNullable<ZonesKept['keeping']>): string {
@@ -37,7 +43,7 @@ export function zonesPart(kept: ZonesKept | null): AnswerPart {
 }
 
 function zoneLines(kept: ZonesKept, cases: readonly WriteCase[]): readonly string[] {
-  const { zones, hasFastRounds, keeping } = kept;
+  const { zones, hasFastRounds, keeping, otherRemoval } = kept;
   const row = (name: string, isStopped: (zone: ZonesKept['zones'][number]) => boolean): readonly string[] => [
     name,
     ...zones.map((zone) => (isStopped(zone) ? 'stops' : 'works')),
@@ -50,6 +56,9 @@ function zoneLines(kept: ZonesKept, cases: readonly WriteCase[]): readonly strin
     ]),
     ...(lossCount(kept) === 0 ? [`Everything that works with ${todayText(kept)} still works.`] : []),
     ...(keeping === null ? [] : [`${keepingText(keeping)}.`]),
+    ...(otherRemoval === undefined
+      ? []
+      : [`Removing ${withAnd(otherRemoval.removed)} instead keeps everything that works today.`]),
   ];
 }
 
