@@ -72,11 +72,11 @@ test('a system without fast rounds is advised none', async () => {
 });
 
 test.each([
-  ['settable: members }', '"$ADD" n4 && "$REWRITE"'],
+  ['settable: members }', '"$ADD" n4 &&'],
   ['settable: members }\nchangeQuorums: rolling-restart', '"$RESTART" "$node" n1,n2,n3,n4 '],
   ['settable: weights }', 'set equal weights for n1, n2, n3 and n4'],
 ])('the steps for "%s" set no sizes', async (keys, words) => {
-  const { stdout } = await quorum('check 4 --today 3', definition(`needs: majority\nquorumModel: { ${keys}`));
+  const { stdout } = await quorum('check 4 --today 3 --details', definition(`needs: majority\nquorumModel: { ${keys}`));
   expect([stdout.includes(words), /(?:set|out) \d\/\d/.test(stdout)], stdout).toEqual([true, false]);
 });
 
@@ -85,6 +85,6 @@ test.each([
   ['quorumModel: { rounds: elected }', 'SAFE: the change keeps all writes only if every key is read or written again.'],
   ['quorumModel: { catchesUp: true }', 'SAFE: the change keeps all writes.'],
 ])('a safe change with "%s" begins with "%s"', async (keys, first) => {
-  const { stdout } = await quorum('check 4 --today 3', withSizes(keys));
+  const { stdout } = await quorum('check 4 --today 3 --details', withSizes(keys));
   expect([stdout.split('\n')[0], stdout.includes('"$REWRITE"')]).toEqual([first, first.includes('every key')]);
 });

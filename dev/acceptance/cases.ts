@@ -49,7 +49,7 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['races', 'computing', 60, 'hunts for races between threads'],
   ['roles', 'waiting', 130, 'roles as processes, in Docker and from a Compose file'],
   ['rollout', 'computing', 610, 'whole certificates of safe quorums'],
-  ['runbooks', 'waiting', 130, 'the printed runbooks, pasted into a shell beside real servers under load'],
+  ['runbooks', 'waiting', 300, 'the printed runbooks, pasted into a shell beside real servers under load'],
   ['same-verdicts', 'alone', 1250, 'correct and broken services get the same verdicts in Docker and in the simulator'],
   ['simulated-images', 'computing', 70, 'images and Compose files in the simulator'],
   ['simulated-programs', 'computing', 100, 'programs of many kinds in the simulator'],

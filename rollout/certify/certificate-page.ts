@@ -9,7 +9,7 @@ import { gainSection } from './gain-section.ts';
 import { givesSteps } from './gives-steps.ts';
 import { changedBuildSentence, identityList, systemWords } from './identity-text.ts';
 import { runLinks } from './run-links.ts';
-import { runbookSection } from './runbook/runbook-text.ts';
+import { runbookSection } from './runbook/runbook-section.ts';
 
 /** The page to attach to a change request: the answer, the system, the steps, the gain, and the evidence. Its links start at `folder`. */
 export function certificatePage(certificate: Certificate, answer: Answer, folder: string): string {

@@ -106,7 +106,9 @@ export async function certify(
   const { changeMethod: method, whyNotGiven } = target;
   const how = { method, isTodayAssumed, model: circumstances.model ?? {}, words, whyNotGiven };
   if (!isTodayAssumed) refuseImpossibleToday(today, candidate, how);
-  const change = isSafe ? withChangedHosts(changeOf(today, candidate, how), [file, options.today]) : null;
+  const change = isSafe
+    ? withChangedHosts(changeOf(today, candidate, { ...how, zones: circumstances.zones }), [file, options.today])
+    : null;
   const changeOver = change === null ? 'Only safe quorums may be rolled out.' : changeOverText(change);
   const killed = AnswerFolder.takeOver(place);
   if (killed !== null) {

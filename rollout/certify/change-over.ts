@@ -15,10 +15,12 @@ import {
   systemText,
   whyUnsettable,
   writesSurvive,
+  type Zone,
 } from '#quorums';
-import { disjointText, rollingChange } from '#quorums/report';
+import { disjointText, rollingChange, stoppingZones } from '#quorums/report';
 import { pickSentences, remedyWithoutSteps, unsafeReason } from './change-picks.ts';
 import { withHostsObjection } from './changed-hosts.ts';
+import { counterOf, guardedSteps } from './runbook/guarded-steps.ts';
 import { procedureRunbook } from './runbook/procedure-runbook.ts';
 import { rollingRunbook } from './runbook/rolling-runbook.ts';
 import {
@@ -28,10 +30,12 @@ import {
   type StepWords,
   settingName,
   shortText,
+  variablesIn,
   type WordedStep,
 } from './runbook/runbook.ts';
 import { withRewrites } from './runbook/with-rewrites.ts';
 
+export { changeFiles } from './runbook/change-files.ts';
 export { stepWords } from './runbook/runbook.ts';
 export { stepLines } from './runbook/runbook-text.ts';
 
@@ -68,6 +72,8 @@ export type Change = Readonly<{
   steps: readonly ChangeStep[];
   /** The shell variables in the commands of the steps. */
   variables: readonly Readonly<{ names: readonly string[]; meaning: string; isForWayBack: boolean }>[];
+  /** The shell variable in which the commands count the steps that are done. */
+  counter: string;
   /** What the operator has to know before the first step, as sentences. */
   notes: readonly string[];
   /** Today's setting, for the way back. Absent: the steps are those of a procedure. */
@@ -85,6 +91,8 @@ export type ChangeStep = NamedSetting &
     /** The same while it is under way. A node that restarts has been subtracted, so -1 means that a restart can stop writes. */
     crashesMeanwhile: number | null;
     isRestart: boolean;
+    /** The zones whose loss stops writes after it, but not today. */
+    lostZones: readonly string[];
   }>;
 
 /** The file beside the page that holds a setting to pass through, unless it has only sizes. */
@@ -95,16 +103,23 @@ export function changeOf(
   today: QuorumSystem,
   candidate: QuorumSystem,
   how: Pick<Change, 'method' | 'isTodayAssumed'> &
-    Readonly<{ model?: QuorumModel; words?: StepWords; whyNotGiven?: (quorums: QuorumSystem) => string | null }>,
+    Readonly<{
+      model?: QuorumModel;
+      words?: StepWords;
+      zones?: readonly Zone[] | null;
+      whyNotGiven?: (quorums: QuorumSystem) => string | null;
+    }>,
 ): Change {
   const { isTodayAssumed, words = { kind: 'quorums' }, whyNotGiven = (): null => null } = how;
+  const zones = how.zones ?? (candidate.kind === 'zones' ? candidate.zones : []);
   const method = methodOf(how.method, words, [today, candidate]);
   const model: QuorumModel = { ...(method === 'members' && { settable: 'members' }), ...how.model };
   const { safety: sideBySide, ...why } = rollingChange(today, candidate, model);
   const needsRewrite = model.catchesUp !== true && quorumsArgument(today) !== quorumsArgument(candidate);
+  const counter = counterOf(today, candidate);
   const completed = (runbook: Runbook): Runbook =>
-    needsRewrite && runbook.steps.length > 0 ? withRewrites(runbook, today) : runbook;
-  const calculated = { method, isTodayAssumed, sideBySide, needsRewrite, ...why };
+    guardedSteps(needsRewrite && runbook.steps.length > 0 ? withRewrites(runbook, today) : runbook, counter);
+  const calculated = { counter, method, isTodayAssumed, sideBySide, needsRewrite, ...why };
   if (isProcedure(method))
     return {
       ...calculated,
@@ -113,7 +128,7 @@ export function changeOf(
       needsPick: null,
       missedPick: null,
       passThrough: null,
-      ...stored(completed(procedureRunbook(method, { today, candidate }, words)), today, false),
+      ...stored(completed(procedureRunbook(method, { today, candidate }, words)), { today, zones, isRestart: false }),
     };
   const canBeSet = (system: QuorumSystem): boolean => whyNotGiven(system) === null;
   const found = changeSteps(today, candidate, model) ?? [];
@@ -131,7 +146,7 @@ export function changeOf(
     ...calculated,
     needsPick: why.needsPick ?? pickNeededBy([today, ...way], model),
     passThrough: between && named(between, { name: settingName(between, passThroughFile) }),
-    ...stored(completed(runbook), today, !changesMembers),
+    ...stored(completed(runbook), { today, zones, isRestart: !changesMembers }),
   };
 }
 
@@ -145,12 +160,12 @@ function methodOf(stated: ChangeMethod, words: StepWords, ends: readonly QuorumS
 /** The runbook as `certificate.json` has it. */
 function stored(
   runbook: Runbook,
-  today: QuorumSystem,
-  isRestart: boolean,
+  { today, zones, isRestart }: Readonly<{ today: QuorumSystem; zones: readonly Zone[]; isRestart: boolean }>,
 ): Pick<Change, 'steps' | 'variables' | 'notes' | 'start'> {
   const survived = [today, ...runbook.steps.map(({ system }) => system)].map(
     (system) => writesSurvive(system).leaderCrashed?.survived ?? null,
   );
+  const stoppingToday = stoppingZones(today, zones);
   const steps = runbook.steps.map(({ system, file, ...worded }, place): ChangeStep => {
     const [before = null, after = null] = survived.slice(place);
     const crashesMeanwhile = before === null || after === null ? null : Math.min(before, after) - Number(isRestart);
@@ -160,13 +175,11 @@ function stored(
       crashesSurvived: after,
       crashesMeanwhile,
       isRestart,
+      lostZones: stoppingZones(system, zones).filter((zone) => !stoppingToday.includes(zone)),
     };
   });
-  const namesIn = (instructions: readonly Instruction[], pattern: RegExp | string): readonly string[] => {
-    if (typeof pattern === 'string') return [pattern];
-    const used = new RegExp(String.raw`(?<=\$\{?)${pattern.source}\b`, 'g');
-    return [...new Set(instructions.flatMap(({ commands }) => commands.join('\n').match(used) ?? []))];
-  };
+  const namesIn = (instructions: readonly Instruction[], pattern: RegExp | string): readonly string[] =>
+    typeof pattern === 'string' ? [pattern] : variablesIn(instructions, pattern);
   const variables = runbook.variables.flatMap(([pattern, meaning]) => {
     const names = namesIn([...runbook.steps, ...runbook.steps.map(({ back }) => back)], pattern);
     return names.length === 0 ? [] : { names, meaning, isForWayBack: namesIn(runbook.steps, pattern).length === 0 };
@@ -189,19 +202,6 @@ function quorumsObjection(change: Change): ReturnType<typeof changeObjection> {
     verdict: 'invalid',
     reason: `${unsafeReason(change)}. ${remedy(change)}${byLog}`,
   };
-}
-
-/** The files to write beside the page, with which each step can be certified, made and undone. */
-export function changeFiles({
-  steps,
-  start,
-  passThrough: between,
-}: Change): readonly Readonly<{ name: string; content: string }>[] {
-  const settings = [between ?? [], steps, steps.length === 0 ? [] : (start ?? [])].flat();
-  const files = new Map(
-    settings.filter(isFile).map(({ name, system, zooCfg }) => [name, zooCfg ?? `${JSON.stringify(system, null, 2)}\n`]),
-  );
-  return [...files].map(([name, content]) => ({ name, content }));
 }
 
 const procedureTexts: Readonly<Record<Procedure, string>> = {
@@ -249,8 +249,4 @@ function remedy(change: Change): string {
 
 function named(system: QuorumSystem, file: SettingFile): NamedSetting {
   return { ...file, text: systemText(system), system: systemJson(system) };
-}
-
-function isFile({ name }: NamedSetting): boolean {
-  return name.includes('.');
 }

@@ -1,7 +1,15 @@
 import { quorumsArgument } from '#definitions';
 import { shellQuoted } from '#foundation';
-import { type Procedure, type ProcedureStep, procedureSteps, type QuorumSystem, zooKeeperSetting } from '#quorums';
+import {
+  nodeNames,
+  type Procedure,
+  type ProcedureStep,
+  procedureSteps,
+  type QuorumSystem,
+  zooKeeperSetting,
+} from '#quorums';
 import { etcdCommands } from './etcd-commands.ts';
+import { checkVariable, ownCheck, ownStopCheck } from './own-checks.ts';
 import { reconfigCommands } from './reconfig-commands.ts';
 import { type Instruction, type Runbook, type StepWords, shortText } from './runbook.ts';
 
@@ -21,13 +29,11 @@ export function procedureRunbook(
     procedure === 'reconfig' &&
     words.kind === 'zoo.cfg' &&
     [today, candidate].every((end) => zooKeeperSetting(end) !== null);
-  const own = words.kind === 'etcdctl' ? etcdCommands(steps) : ownScripts;
+  const own = words.kind === 'etcdctl' ? etcdCommands(steps) : ownScripts(procedure, candidate);
   const { of, notes, variables } = isZooKeeper ? reconfigCommands(words, today, candidate) : own;
   const instruction = (parts: readonly ProcedureStep[], before: QuorumSystem): Instruction => ({
     action: parts.map(actionOf).join(', and then '),
-    commands: parts
-      .flatMap((part) => of(part, before))
-      .map((command, place, all) => (place < all.length - 1 ? `${command} &&` : command)),
+    commands: parts.flatMap((part) => of(part, before)),
   });
   const removesObservers = steps.filter(({ kind }) => kind === 'reconfigure').length > 1;
   return {
@@ -42,6 +48,7 @@ export function procedureRunbook(
         system: step.after,
         waitFor: waits[step.kind],
         back: { ...back, action },
+        ...(step.kind === 'promote' && { sharesWayBack: true }),
       };
     }),
   };
@@ -63,13 +70,14 @@ function actionOf(step: ProcedureStep): string {
 }
 
 const waits: Readonly<Record<ProcedureStep['kind'], string>> = {
-  learn: 'The learner has to catch up with the leader. Give it no clients yet.',
+  learn:
+    'The learner has to catch up with the leader. Give it no clients yet. If the step fails after the learner was added, go back before you repeat it.',
   promote:
-    'The cluster has to confirm it. If it refuses because the learner is still behind, wait and repeat the command.',
+    'The cluster has to confirm it. If it refuses because the learner is still behind, wait and repeat the step.',
   remove: 'The cluster has to confirm it. Never start the member again with its old data.',
   start: 'The node has to serve clients. If it ends before it is a member, repeat this step.',
   reconfigure:
-    'The cluster has to confirm it. If it finds no quorum of the new members, wait and repeat the command. If the connection is lost, read the members before you repeat it.',
+    'The cluster has to confirm it. If it finds no quorum of the new members, or the connection is lost, wait and repeat the step.',
   stop: 'A write has to succeed before the node stops, because only that shows that the new quorums have taken over.',
 };
 
@@ -80,7 +88,7 @@ function undoing(step: ProcedureStep, before: QuorumSystem): readonly ProcedureS
   const same = { node: step.node, after: before };
   if (step.kind === 'remove')
     return [
-      { kind: 'learn', ...same },
+      { kind: 'learn', ...same, after: step.after },
       { kind: 'promote', ...same },
     ];
   if (step.kind === 'start' || step.kind === 'stop')
@@ -91,19 +99,33 @@ function undoing(step: ProcedureStep, before: QuorumSystem): readonly ProcedureS
 const scripts = { learn: 'LEARN', promote: 'PROMOTE', remove: 'REMOVE', start: 'START', stop: 'STOP' } as const;
 
 /** A definition says how its test nodes are asked, but not how the operator reaches the real ones. */
-const ownScripts: ProcedureCommands = {
-  of: (step) => [
-    step.kind === 'reconfigure'
-      ? `"$RECONFIGURE" ${shellQuoted(quorumsArgument(step.after))}`
-      : `"$${scripts[step.kind]}" ${step.node}`,
-  ],
-  notes: [],
-  variables: [
-    [/LEARN/, 'your script that adds $1 as a learner, starts it without data, and ends when it has caught up'],
-    [/PROMOTE/, 'your script that gives the learner $1 its vote'],
-    [/REMOVE/, 'your script that removes the member $1 from the cluster, and stops it'],
-    [/START/, 'your script that starts the node $1 without data and without a vote, and ends when it serves'],
-    [/RECONFIGURE/, 'your script that asks the cluster for the quorums $1'],
-    [/STOP/, 'your script that stops the node $1 for good, after a write has succeeded'],
-  ],
-};
+function ownScripts(procedure: Procedure, candidate: QuorumSystem): ProcedureCommands {
+  const takesMembers = procedure === 'learners';
+  return {
+    of: (step) => {
+      const nodes = nodeNames(step.after);
+      const setting = shellQuoted(takesMembers ? nodes.join() : quorumsArgument(step.after));
+      // A member that is about to leave may be dead.
+      const kept = nodes.filter((node) => nodeNames(candidate).includes(node));
+      const check = ownCheck(kept.length === 0 ? nodes : kept, setting);
+      if (step.kind === 'reconfigure') return [`"$RECONFIGURE" ${setting}`, check];
+      const { kind, node } = step;
+      const act = `"$${scripts[kind]}" ${node}`;
+      if (kind === 'learn' || kind === 'start') return [`${act} && ${ownCheck([node], setting)}`];
+      if (kind === 'promote') return [act, check];
+      // A node that still votes must not stop.
+      if (kind === 'stop') return [check, `${act} && ${ownStopCheck(node)}`];
+      return [`${act} && ${ownStopCheck(node)}`, check];
+    },
+    notes: [],
+    variables: [
+      [/LEARN/, 'your script that adds $1 as a learner, starts it without data, and ends when it has caught up'],
+      [/PROMOTE/, 'your script that gives the learner $1 its vote'],
+      [/REMOVE/, 'your script that removes the member $1 from the cluster, and stops it'],
+      [/START/, 'your script that starts the node $1 without data and without a vote, and ends when it serves'],
+      [/RECONFIGURE/, 'your script that asks the cluster for the quorums $1'],
+      [/STOP/, 'your script that stops the node $1 for good, after a write has succeeded'],
+      checkVariable(takesMembers ? 'voters' : 'quorums', true),
+    ],
+  };
+}

@@ -1,4 +1,3 @@
-import { shellQuoted } from '#foundation';
 import {
   nodeNames,
   nodesOfBoth,
@@ -11,11 +10,19 @@ import {
 import { withAnd } from '#quorums/report';
 import type { ProcedureCommands } from './procedure-runbook.ts';
 import type { StepWords } from './runbook.ts';
-import { hostOf, wildcardHost, withRole, ZooLines } from './zoo-lines.ts';
+import {
+  addressVariables,
+  askFunction,
+  checkFunction,
+  clientWord,
+  loginCheck,
+  servesCheck,
+  shellWord,
+  stopCheck,
+} from './zoo-commands.ts';
+import { withRole, ZooLines } from './zoo-lines.ts';
 
 type ZooWords = Extract<StepWords, { kind: 'zoo.cfg' }>;
-
-const client = 'zkCli.sh -server "$ZK_SERVERS"';
 
 /** As in https://zookeeper.apache.org/doc/r3.8.0/zookeeperReconfig.html. */
 export function reconfigCommands(words: ZooWords, today: QuorumSystem, candidate: QuorumSystem): ProcedureCommands {
@@ -34,28 +41,38 @@ export function reconfigCommands(words: ZooWords, today: QuorumSystem, candidate
   const addresses = new Map([...entriesOf(today), ...entriesOf(candidate)]);
   return {
     of: (step, before) => {
+      const check = checkFunction(entriesOf(step.after), addresses);
       if (step.kind === 'reconfigure') {
         const request = Object.entries(reconfigRequest(entriesOf(before), entriesOf(step.after)));
         const options = request.flatMap(([option, list]) => (list === '' ? [] : ` -${option} ${list}`));
-        return [withLogin(`reconfig${options.join('')}`)];
+        const ask = `zk_ask ${shellWord(`reconfig${options.join('')}`)} 'Committed new configuration'`;
+        return [askFunction, check, ask, 'zk_check "$ZK_SERVERS"'];
       }
       const { node, kind } = step;
-      if (kind === 'stop') return [`${withLogin('create -e -s /reconfig-')} && "$STOP" ${node}`];
       const key = `server.${serverId(node, nodesOfBoth(today, candidate))}`;
       const address = addresses.get(key) ?? '';
+      if (kind === 'stop')
+        return [
+          askFunction,
+          check,
+          // A server that still votes must not stop.
+          `zk_check "$ZK_SERVERS" && zk_ask 'create -e -s /reconfig-' 'Created /reconfig-' && "$STOP" ${node}`,
+          stopCheck(address),
+        ];
       return [
-        `${client} config | grep -E '^(server|group|weight)' >${node}.cfg`,
+        askFunction,
+        loginCheck,
+        `zkCli.sh -server "$ZK_SERVERS" config | grep -E '^(server|group|weight)' >${node}.cfg`,
         // As an observer it cannot form a quorum with other new servers. It still gets the role that the request gives it.
         `echo ${shellWord(`${key}=${withRole(address, true)}`)} >>${node}.cfg && "$START" ${node} ${node}.cfg`,
-        `timeout 600 sh -c 'until zkCli.sh -server "$0" config; do sleep 1; done' ${shellWord(clientAddress(address))}`,
+        servesCheck(clientWord(address)),
       ];
     },
     notes: notesOf(words, candidate),
     variables: [
       [/ZK_SERVERS/, 'HOST:PORT for clients of the servers that stay, with commas'],
-      [/ZK_LOGIN/, 'USER:PASSWORD with the right to write /zookeeper/config'],
-      [/HOST_\d+/, 'the hosts of these servers, as the others dial them'],
-      [/CLIENT_PORT/, 'the clientPort of the servers'],
+      [/ZK_LOGIN/, 'USER:PASSWORD with the right to write /zookeeper/config, or any text if no login is needed'],
+      ...addressVariables,
       [
         /START/,
         'your script that starts the server $1 without data, with reconfigEnabled=true and the lines of the file $2',
@@ -81,21 +98,4 @@ function notesOf({ today, candidate }: ZooWords, quorums: QuorumSystem): readonl
       today?.mayStandAlone === true &&
       'ZooKeeper refuses a single voter until all servers were restarted with standaloneEnabled=false.',
   ].filter((note) => note !== false);
-}
-
-/** The login has to be in the same session, and stays out of the list of processes. */
-function withLogin(command: string): string {
-  return String.raw`printf '%s\n' "addauth digest $ZK_LOGIN" ${shellWord(command)} | ${client}`;
-}
-
-function clientAddress(address: string): string {
-  const [, own = ''] = address.split(';');
-  const hasHost = own.includes(':') && own.search(wildcardHost) < 0;
-  return hasHost ? own : `${hostOf(address)}:${own.split(':').at(-1)}`;
-}
-
-/** One word, in which the shell fills in only the variables for what no file says. */
-function shellWord(text: string): string {
-  const parts = text.split(/\$(HOST_\d+|CLIENT_PORT)/);
-  return parts.map((part, place) => (place % 2 === 1 ? `"\${${part}:?}"` : part && shellQuoted(part))).join('');
 }

@@ -1,6 +1,17 @@
-import { nodeNames, type QuorumSystem, type Settable, type ZooCfg, zooKeeperSetting } from '#quorums';
+import {
+  nodeNames,
+  nodesOfBoth,
+  type QuorumSystem,
+  type Settable,
+  serverId,
+  stoppedWithout,
+  type ZooCfg,
+  zooKeeperSetting,
+} from '#quorums';
 import { withAnd } from '#quorums/report';
+import { checkVariable, ownCheck, ownStopCheck } from './own-checks.ts';
 import { type Runbook, type SettingFile, type StepWords, settingName, shortText } from './runbook.ts';
+import { addressVariables, checkFunction, clientWord, deposeFunction, stopCheck } from './zoo-commands.ts';
 import { ZooLines } from './zoo-lines.ts';
 
 type Entries = ZooCfg['entries'];
@@ -32,8 +43,12 @@ export function rollingRunbook(way: Way, words: StepWords): Runbook {
   const [start = first, ...stations] = isZooKeeper ? zooStations(way, words) : [first, ...plain];
   const takesMembers = settable === 'members' && !isZooKeeper;
   const argumentOf = ({ system, file }: Station): string => (takesMembers ? nodeNames(system).join() : file.name);
-  const commandsOf = (before: Station, after: Station): readonly string[] =>
-    changesMembers ? memberCommands(before, after) : restartCommands(before, after, argumentOf(after));
+  const commandsOf = (before: Station, after: Station): readonly string[] => {
+    if (changesMembers) return memberCommands(before, after);
+    if (!isZooKeeper) return restartCommands(before, after, argumentOf(after));
+    return zooRestartCommands(before, after, nodesOfBoth(today, settings.at(-1) ?? today));
+  };
+  const movesNodes = stations.some(({ system }) => nodeNames(system).join() !== nodeNames(today).join());
   const steps = stations.map((after, place) => {
     const before = stations[place - 1] ?? start;
     const undo =
@@ -56,10 +71,15 @@ export function rollingRunbook(way: Way, words: StepWords): Runbook {
     notes: isZooKeeper ? zooNotes([start, ...stations], words) : [],
     variables: [
       [/START/, `your script that starts the new node $1 with ${given}`],
-      [/RESTART/, `your script that restarts the node $1 with ${given}, and ends when that node serves again`],
+      [
+        /RESTART/,
+        `your script that restarts the node $1 with ${given}${isZooKeeper ? '' : ', and ends when that node serves again'}`,
+      ],
       [/STOP/, 'your script that stops the node $1 for good'],
       [/ADD/, 'your script that adds the member $1 to the cluster, and starts it without data'],
       [/REMOVE/, 'your script that removes the member $1 from the cluster, and stops it'],
+      checkVariable(takesMembers || changesMembers ? 'members' : 'quorums', movesNodes),
+      ...addressVariables,
     ],
   };
 }
@@ -123,17 +143,53 @@ function settingText(system: QuorumSystem, settable: Settable): string {
 function restartCommands(before: Station, after: Station, setting: string): readonly string[] {
   const { joining, leaving } = movedNodes(before, after);
   const staying = nodeNames(after.system).filter((node) => !joining.includes(node));
-  const parts = [
+  return [
     ...joining.map((node) => `"$START" ${node} ${setting}`),
-    `(for node in ${staying.join(' ')}; do "$RESTART" "$node" ${setting} || exit; done)`,
-    ...leaving.map((node) => `"$STOP" ${node}`),
+    `(for node in ${staying.join(' ')}; do "$RESTART" "$node" ${setting} && "$CHECK" "$node" ${setting} || exit; done)`,
+    // The first nodes have to know what was decided while the last ones still had the earlier setting.
+    ownCheck(nodeNames(after.system), setting),
+    ...leaving.map((node) => `"$STOP" ${node} && ${ownStopCheck(node)}`),
   ];
-  return [parts.join(' && ')];
+}
+
+/**
+ * A server joins a running ensemble only if a quorum of its own lines already has a leader. So a new server has to serve before the first
+ * restart, which may need it for that quorum. If the old servers are no such quorum, it serves only after their restarts.
+ */
+function zooRestartCommands(before: Station, after: Station, cluster: readonly string[]): readonly string[] {
+  const { joining, leaving } = movedNodes(before, after);
+  const [old = new Map<string, string>(), next = old] = [before.entries, after.entries];
+  const addressOf = (node: string): string => {
+    const key = `server.${serverId(node, cluster)}`;
+    return next.get(key) ?? old.get(key) ?? '';
+  };
+  const canJoinFirst = stoppedWithout(after.system, { name: '', nodes: joining }).length === 0;
+  const check = (node: string): string => `zk_check ${clientWord(addressOf(node))}`;
+  return [
+    ...(leaving.length === 0 ? [] : [deposeFunction(before.file.name)]),
+    checkFunction(
+      next,
+      old,
+      leaving.map((node) => `zk_depose "$1" ${clientWord(addressOf(node))} ${node}`),
+    ),
+    ...joining.map((node) => `"$START" ${node} ${after.file.name}`),
+    ...(canJoinFirst ? joining.map(check) : []),
+    ...nodeNames(after.system)
+      .filter((node) => !joining.includes(node))
+      .map((node) => `"$RESTART" ${node} ${after.file.name} && ${check(node)}`),
+    ...(canJoinFirst ? [] : joining.map(check)),
+    ...leaving.flatMap((node) => [`"$STOP" ${node}`, stopCheck(addressOf(node))]),
+  ];
 }
 
 function memberCommands(before: Station, after: Station): readonly string[] {
   const { joining, leaving } = movedNodes(before, after);
-  return [...joining.map((node) => `"$ADD" ${node}`), ...leaving.map((node) => `"$REMOVE" ${node}`)];
+  const members = nodeNames(after.system);
+  return [
+    ...joining.map((node) => `"$ADD" ${node}`),
+    ...leaving.map((node) => `"$REMOVE" ${node} && ${ownStopCheck(node)}`),
+    ownCheck(members, members.join()),
+  ];
 }
 
 function movedNodes(before: Station, after: Station): Readonly<Record<'joining' | 'leaving', readonly string[]>> {

@@ -1,4 +1,4 @@
-import { type Content, hangingLines, htmlList, htmlRow, htmlTable, markup } from '#foundation';
+import { hangingLines } from '#foundation';
 import { parseQuorumSystem } from '#quorums';
 import type { Change, ChangeStep } from '../change-over.ts';
 
@@ -6,6 +6,7 @@ import type { Change, ChangeStep } from '../change-over.ts';
 const usualLinesMax = 17;
 
 const indent = '   ';
+const comment = '# ';
 
 /** `linesMax`: a longer runbook loses its commands. `rest`: the sentence that then says where they are. */
 export type RunbookRoom = Readonly<{ linesMax?: number; rest?: string }>;
@@ -17,18 +18,22 @@ export function stepLines(change: Change, room: RunbookRoom = {}): readonly stri
   const { steps, variables, notes, needsRewrite } = change;
   const numbered = (text: string, place: number): readonly string[] => hangingLines(`${place + 1}. `, text);
   const whole = [
-    ...hangingLines('', `${heading(change)} First export:`),
+    ...hangingLines('', `${heading(change)} Paste into bash; a failure stops the rest. First export:`),
     ...variables
       .filter(({ isForWayBack }) => !isForWayBack)
       .flatMap(({ names, meaning }) => hangingLines(indent, `${names.join(', ')}: ${meaning}`)),
     ...steps.flatMap((step, place) => [
-      ...numbered(`${actionText(step)} ${crashesText(change, place)} To go back, ${step.back.action}.`, place),
+      // As comments, the sentences can be pasted with the commands.
+      ...hangingLines(
+        `${comment}${place + 1}. `,
+        `${actionText(step)} ${survivalText(change, place)} To go back, ${step.back.action}.`,
+      ).map((line) => `${comment}${line.slice(comment.length)}`),
       ...step.commands.map((command) => `${indent}${command}`),
     ]),
   ];
   const short = [
     ...hangingLines('', `${heading(change)} ${rest}`),
-    ...steps.flatMap((step, place) => numbered(`${actionText(step)} ${crashesText(change, place)}`, place)),
+    ...steps.flatMap((step, place) => numbered(`${actionText(step)} ${survivalText(change, place)}`, place)),
   ];
   const noted = notes.flatMap((note) => hangingLines('', note));
   // That note may ask for something before the first step.
@@ -36,48 +41,29 @@ export function stepLines(change: Change, room: RunbookRoom = {}): readonly stri
   return [...(whole.length <= linesMax ? whole : short), ...noted];
 }
 
-/** The whole runbook, for the page. */
-export function runbookSection(change: Change | null): Content {
-  if (change === null || !hasRunbook(change)) return null;
-  const { steps, variables, notes, start } = change;
-  const rows = variables.map(({ names, meaning }) => htmlRow([markup`<code>${names.join(', ')}</code>`, meaning]));
-  const shell = (commands: readonly string[]): Content =>
-    commands.length > 0 && markup`<pre class="steps">${commands.join('\n')}</pre>`;
-  const file = ({ name, zooCfg }: NonNullable<Change['start']>): Content =>
-    zooCfg !== undefined && markup`<details><summary>${name}</summary>${shell([zooCfg])}</details>`;
-  const items = steps.map(
-    (
-      step,
-      place,
-    ) => markup`<li><p><strong>${actionText(step)}</strong> ${crashesText(change, place)}</p>${shell(step.commands)}${file(step)}
-<p>Before you go on: ${step.waitFor}</p>
-<details><summary>To go back, ${step.back.action}.</summary>${shell(step.back.commands)}</details></li>`,
-  );
-  return markup`<h2>Runbook</h2>
-<p>${heading(change)} Use one shell, in the folder of this page. To go back over several steps, undo the last one first, and skip what is already undone.</p>
-${htmlList(notes)}
-<div class="scroll">${htmlTable(['Export first', 'Value'], rows)}</div>
-<ol>${items}</ol>
-${start !== undefined && file(start)}`;
-}
-
 /** The built-in node has its own command. */
-function hasRunbook({ method, steps, start }: Change): boolean {
+export function hasRunbook({ method, steps, start }: Change): boolean {
   const [first] = steps;
   const isSame = steps.length === 1 && JSON.stringify(first?.system) === JSON.stringify(start?.system);
   return method !== 'log' && first !== undefined && !isSame;
 }
 
-function heading({ steps, start, needsRewrite }: Change): string {
+/** The first sentence of a runbook. */
+export function heading({ steps }: Change): string {
   const restarts = steps.some(({ isRestart }) => isRestart) ? ', and restart one node at a time' : '';
-  if (steps.length === 1) return `Go in one step${restarts}.`;
-  const ofRolling = `Certify each, and ${needsRewrite ? 'go on only when it has succeeded' : 'let all nodes catch up after it'}`;
-  const each = start === undefined ? 'Go on only when a step has succeeded' : ofRolling;
-  return `Go in ${steps.length} steps${restarts}. ${each}.`;
+  return `Go in ${steps.length === 1 ? 'one step' : `${steps.length} steps`}${restarts}.`;
 }
 
-function actionText({ action }: ChangeStep): string {
+/** What a step does, as a sentence. */
+export function actionText({ action }: ChangeStep): string {
   return `${action.charAt(0).toUpperCase()}${action.slice(1)}.`;
+}
+
+/** The crashes and the zone losses that writes survive during and after a step. */
+export function survivalText(change: Change, place: number): string {
+  const { lostZones = [] } = change.steps[place] ?? {};
+  const ofZones = lostZones.length === 0 ? '' : ` After this step, the loss of ${lostZones.join(' or ')} stops writes.`;
+  return `${crashesText(change, place)}${ofZones}`;
 }
 
 function crashesText({ steps }: Change, place: number): string {

@@ -1,10 +1,18 @@
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { markup, screenSize } from '#foundation';
-import { majorityOf, parseQuorumSystem, parseZooCfg, type QuorumSystem, type ZooCfg } from '#quorums';
+import {
+  majorityOf,
+  nodeNames,
+  parseQuorumSystem,
+  parseZoneList,
+  parseZooCfg,
+  type QuorumSystem,
+  type ZooCfg,
+} from '#quorums';
 import { type Change, changeFiles, changeObjection, changeOf, changeOverText, stepLines } from '../change-over.ts';
 import { sizes } from '../testing/sizes.ts';
-import { runbookSection } from './runbook-text.ts';
+import { runbookSection } from './runbook-section.ts';
 
 const rolling = { method: 'rolling-restart', isTodayAssumed: false, model: { catchesUp: true } } as const;
 const servers = (...ids: readonly number[]): string =>
@@ -22,19 +30,25 @@ function zooKeeperChange(...texts: readonly [today: string, candidate: string]):
   });
 }
 
-/** What a shell passes on to the programs of the commands, which are all replaced by one that prints it. */
-function pasted(commands: readonly string[] = []): readonly string[] {
-  const script = `zkCli.sh() { [ $# = 2 ] && tail -n 1; }; rewrite() { echo keys; }; ${commands.join('\n')}`;
+/** What a shell passes on to the scripts, which only print it, and the requests to change ZooKeeper. `reported`: its `config`. */
+function pasted(commands: readonly string[] = [], reported = ''): readonly string[] {
+  const script = [
+    'exec 3>&1; say() { echo "$*" >&3; }; rewrite() { say keys; }',
+    `zkCli.sh() { [ $# = 3 ] && echo "$REPORTED" && return; tail -n 1 >&3; echo "\${ANSWER:-Committed new configuration}"; }`,
+    '{',
+    ...commands,
+    '} >/dev/null || say stopped',
+  ].join('\n');
   const env = {
     PATH: '/usr/bin:/bin',
-    START: 'echo',
-    RESTART: 'echo',
-    STOP: 'echo',
+    ...Object.fromEntries(['START', 'RESTART', 'STOP', 'LEARN', 'PROMOTE'].map((name) => [name, 'say'])),
+    ...Object.fromEntries(['CHECK', 'CHECK_KEYS', 'ZK_SERVERS', 'ZK_LOGIN'].map((name) => [name, 'true'])),
     REWRITE: 'rewrite',
+    REPORTED: reported,
     HOST_4: 'a $b',
     CLIENT_PORT: '2999',
   };
-  return execFileSync('bash', ['--norc', '-c', script], { env, encoding: 'utf8' }).trimEnd().split('\n');
+  return spawnSync('bash', ['--norc', '-c', script], { env, encoding: 'utf8' }).stdout.trimEnd().split('\n');
 }
 
 describe('a rolling restart', () => {
@@ -45,7 +59,7 @@ describe('a rolling restart', () => {
       ['n4 4/3/3', 'n1 4/3/3', 'n2 4/3/3', 'n3 4/3/3'],
       ['n1 3/2/2', 'n2 3/2/2', 'n3 3/2/2', 'n4'],
     ]);
-    expect(stepLines(change).join(' ').replaceAll(/ +/g, ' ')).toContain(
+    expect(stepLines(change).join(' ').replaceAll(/[ #]+/g, ' ')).toContain(
       'Writes survive no crash during a restart, and 1 crash afterwards. Four members survive no more crashes than three.',
     );
   });
@@ -121,7 +135,7 @@ describe('nodes that may not catch up by themselves', () => {
 
   test('rewrite after the steps of a procedure that change the quorums', () => {
     const { steps } = changeOf(sizes('3/2/2'), sizes('4/3/3'), { ...unstated, method: 'learners' });
-    expect(steps.map(({ commands }) => commands)).toEqual([['"$LEARN" n4'], ['"$PROMOTE" n4 && "$REWRITE"']]);
+    expect(steps.map(({ commands }) => pasted(commands))).toEqual([['n4'], ['n4', 'keys']]);
   });
 
   test('copy every key if all of them have to stop', () => {
@@ -136,6 +150,25 @@ test('no step has quorums that the nodes cannot be given', () => {
   expect(changeOf(sizes('6/4/4'), grid, { ...rolling, whyNotGiven })).toMatchObject({ steps: [], passThrough: null });
 });
 
+test('the page folds nothing, so a print has the way back and the files', () => {
+  const change = zooKeeperChange(servers(1, 2, 3), servers(1, 2, 3, 4, 5));
+  const page = markup`${runbookSection(change)}`.text;
+  const wanted = [
+    ...change.steps.flatMap((step) => [step, step.back]).map(({ commands }) => commands.join('\n')),
+    ...changeFiles(change).map(({ content }) => content),
+  ];
+  expect(wanted.filter((text) => !page.includes(markup`${text}`.text))).toEqual([]);
+  expect(page).not.toContain('<details');
+  expect(page).toMatch(/go back from step 2.*go back from step 1/s);
+});
+
+test('a step names the zones whose loss stops writes after it, but not today', () => {
+  const zones = parseZoneList('a=n1,n2;b=n3,n4;c=n5', nodeNames(sizes('5/3/3')));
+  const change = changeOf(sizes('5/3/3'), majorityOf(['n1', 'n3', 'n5']), { ...rolling, method: 'learners', zones });
+  expect(change.steps.map(({ lostZones }) => lostZones)).toEqual([['a'], []]);
+  expect(stepLines(change).join(' ')).toContain('After this step, the loss of a stops writes.');
+});
+
 describe('reconfig', () => {
   const three = live + servers(1, 2, 3);
   const observer = 'server.4=zk4:2888:3888:observer;2181';
@@ -146,7 +179,7 @@ describe('reconfig', () => {
   const requests = (change: Change): readonly (readonly string[])[] =>
     change.steps
       .filter(({ action }) => action.startsWith('change'))
-      .map(({ commands, back }) => [commands, back.commands].flatMap(pasted));
+      .map(({ commands, back }) => [commands, back.commands].flatMap((block) => pasted(block).slice(0, 1)));
 
   test.each([
     [three, servers(1, 2, 3, 4, 5), `-add ${listed(4, 5)}`, '-remove 4,5'],
@@ -190,6 +223,26 @@ describe('reconfig', () => {
     },
   );
 
+  const reported = (...ids: readonly number[]): string => servers(...ids).replaceAll(';', ':participant;');
+
+  test.each([
+    [`${reported(1, 2, 3)}group.1=3:1:2\nweight.1=2\nweight.2=1\nweight.3=1\nversion=1a`, false],
+    [`${reported(1, 2, 3)}group.1=1:2:3\nweight.1=1`, true],
+    [`${reported(1, 2, 3, 4)}group.1=1:2:3\nweight.1=2`, true],
+    [`${reported(1, 2)}server.3=zk3:2888:3888:observer;2181\ngroup.1=1:2:3\nweight.1=2`, true],
+    ['', true],
+  ])('stops unless the servers report the new setting afterwards, %#', (config, isStopped) => {
+    const [step] = zooKeeperChange(three, `${three}group.1=1:2:3\nweight.1=2`).steps;
+    expect(pasted(step?.commands, config).includes('stopped')).toBe(isStopped);
+  });
+
+  test('stops no server that still votes, and none after a refusal', () => {
+    const { steps } = zooKeeperChange(live + servers(1, 2, 3, 4, 5), three);
+    const refused = ["ANSWER='Insufficient permission'", ...steps.flatMap(({ commands }) => commands)];
+    expect(pasted(refused, reported(1, 2, 3))).toEqual(['reconfig -remove 4,5', 'stopped']);
+    expect(pasted(steps.at(-1)?.commands, reported(1, 2, 3, 4, 5))).toEqual(['stopped']);
+  });
+
   test('shows a host as text on the page', () => {
     const page = markup`${runbookSection(zooKeeperChange(three, `${three}server.4=<b>:1:2;3`))}`.text;
     expect([page.includes('<b>'), page.includes('&lt;b&gt;')]).toEqual([false, true]);
@@ -201,12 +254,12 @@ describe('learners', () => {
 
   test('replace a member of etcd after its removal, and nothing speaks of a restart', () => {
     const change = changeOf(sizes('3/2/2'), majorityOf(['n1', 'n2', 'n-4']), etcd);
-    const text = stepLines(change).join('\n');
+    const text = stepLines(change, { linesMax: 100 }).join('\n');
     expect([changeObjection(change), text.match(/member (?:add|remove|promote)\b/g)]).toEqual([
       null,
       ['member remove', 'member add', 'member promote'],
     ]);
-    expect(text).toContain('etcdctl member add n-4 --learner --peer-urls="${PEER_URL_n_4:?}"');
+    expect(text).toContain('etcdctl member add n-4 --learner --peer-urls="$PEER_URL_n_4"');
     expect(text).not.toMatch(/restart/i);
     expect(change.steps.map((step) => [step.crashesMeanwhile, step.crashesSurvived])).toEqual([
       [0, 0],
@@ -215,15 +268,23 @@ describe('learners', () => {
     ]);
   });
 
+  test('come back without a vote first, when a removal is undone', () => {
+    const [step] = changeOf(sizes('4/3/3'), sizes('3/2/2'), etcd).steps;
+    expect(step?.back.commands.join().match(/(?<=exit voters != )\d/g)).toEqual(['3', '4']);
+  });
+
   test('of another system are added by the scripts of its operator', () => {
     const { steps, variables } = changeOf(sizes('3/2/2'), sizes('4/3/3'), { ...rolling, method: 'learners' });
-    expect(steps.map(({ commands }) => commands)).toEqual([['"$LEARN" n4'], ['"$PROMOTE" n4']]);
-    expect(variables.flatMap(({ names }) => names)).toEqual(['LEARN', 'PROMOTE', 'REMOVE']);
+    expect(steps.map(({ commands }) => commands.join('\n'))).toEqual([
+      expect.stringContaining('"$LEARN" n4 && "$CHECK" n4 n1,n2,n3\n'),
+      expect.stringMatching(/"\$PROMOTE" n4 &&\s.* in n1 n2 n3 n4; do "\$CHECK" "\$node" n1,n2,n3,n4 /),
+    ]);
+    expect(variables.flatMap(({ names }) => names)).toEqual(['LEARN', 'PROMOTE', 'REMOVE', 'CHECK']);
   });
 
   test('lose their commands on a screen that is too small for them', () => {
     const change = changeOf(sizes('3/2/2'), sizes('7/4/4'), etcd);
-    const [short, whole] = [stepLines(change), stepLines(change, { linesMax: 100 })].map((lines) => lines.join('\n'));
+    const [short, whole] = [stepLines(change), stepLines(change, { linesMax: 200 })].map((lines) => lines.join('\n'));
     expect([short?.includes('8. Promote n7'), short?.includes('etcdctl'), whole?.includes('add n7 --learner')]).toEqual(
       [true, false, true],
     );

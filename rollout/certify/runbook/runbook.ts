@@ -6,17 +6,19 @@ export type StepWords =
   | Readonly<{ kind: 'quorums' | 'etcdctl' }>
   | Readonly<{ kind: 'zoo.cfg'; today: ZooCfg | null; candidate: ZooCfg | null }>;
 
-/** `action` continues a sentence. Each command is one line for a shell. */
+/** `action` continues a sentence. The last commands fail unless the first ones have taken effect. `guardedSteps` joins them into a block. */
 export type Instruction = Readonly<{ action: string; commands: readonly string[] }>;
 
 /** One step of a runbook. `system`: the quorums that count after it. */
 export type WordedStep = Instruction &
   Readonly<{
     system: QuorumSystem;
-    /** What has to hold before the next step, as a sentence. */
+    /** What its commands wait for, and what to do if they fail, as sentences. */
     waitFor: string;
     /** How to undo it. */
     back: Instruction;
+    /** Whether its way back is also that of the step before it, and undoes both (default: no). */
+    sharesWayBack?: boolean;
   }>;
 
 /** `name`: the sizes, or a file beside the page. `zooCfg`: the content of that file, if it is no JSON. */
@@ -42,6 +44,12 @@ export function stepWords(
   if (system === 'etcd') return { kind: 'etcdctl' };
   const [candidate = null, today = null] = named.map(zooCfgNamed);
   return system === 'zookeeper' || candidate || today ? { kind: 'zoo.cfg', today, candidate } : { kind: 'quorums' };
+}
+
+/** The shell variables of this form that the commands use. */
+export function variablesIn(instructions: readonly Instruction[], pattern: RegExp): readonly string[] {
+  const used = new RegExp(String.raw`(?<=\$\{?)${pattern.source}\b`, 'g');
+  return [...new Set(instructions.flatMap(({ commands }) => commands.join('\n').match(used) ?? []))];
 }
 
 /** Sizes as they are typed, and other quorums as they are printed. */

@@ -19,16 +19,12 @@ const rewriteWait =
 
 /** The runbook for nodes that may not catch up by themselves: after each change of the quorums, every key has to reach the new ones. */
 export function withRewrites(runbook: Runbook, today: QuorumSystem): Runbook {
-  const steps = runbook.steps.map((step, place) =>
-    quorumsArgument(step.system) === quorumsArgument(runbook.steps[place - 1]?.system ?? today)
-      ? step
-      : {
-          ...step,
-          ...withRewrite(step),
-          waitFor: `${step.waitFor} ${rewriteWait}`,
-          back: withRewrite(step.back),
-        },
-  );
+  const steps = runbook.steps.map((step, place) => {
+    const next = runbook.steps[place + 1];
+    if (quorumsArgument(step.system) === quorumsArgument(runbook.steps[place - 1]?.system ?? today))
+      return next?.sharesWayBack === true ? { ...step, back: withRewrite(step.back) } : step;
+    return { ...step, ...withRewrite(step), waitFor: `${step.waitFor} ${rewriteWait}`, back: withRewrite(step.back) };
+  });
   return {
     ...runbook,
     steps,
@@ -39,6 +35,10 @@ export function withRewrites(runbook: Runbook, today: QuorumSystem): Runbook {
         /REWRITE/,
         'your script that waits until no proposer has the earlier quorums, and then reads or writes every key again',
       ],
+      [
+        /CHECK_KEYS/,
+        "your script that fails unless a write quorum of the nodes' setting stores each key's newest value",
+      ],
     ],
   };
 }
@@ -46,6 +46,6 @@ export function withRewrites(runbook: Runbook, today: QuorumSystem): Runbook {
 function withRewrite({ action, commands }: Instruction): Instruction {
   return {
     action: `${action}, and then read or write every key again`,
-    commands: [...commands.slice(0, -1), [...commands.slice(-1), '"$REWRITE"'].join(' && ')],
+    commands: [...commands, '"$REWRITE" && "$CHECK_KEYS"'],
   };
 }
