@@ -274,6 +274,26 @@ describe('quorum check --today', () => {
   });
 });
 
+describe('quorum check --today with zones', () => {
+  const shrinking = ['--today', '5', '--system', 'etcd', '--zones', 'a=n1,n2;b=n3,n4;c=n5'];
+
+  test('refuses a change that loses a zone, gives no steps, and names members that keep it', async () => {
+    const { status, stdout } = await quorum('check', '3', ...shrinking);
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/^DO NOT: the loss of .*\(a\) stops writes/)]);
+    expect(stdout).toContain('remove n2 and n4 instead');
+    expect(stdout).not.toContain('Remove n5');
+    expectOneScreen(stdout);
+    const advised = await quorum('check', /'(\{.*\})'/.exec(stdout)?.[1] ?? '', ...shrinking);
+    expect([advised.status, advised.stdout]).toEqual([0, expect.stringContaining('the loss of a stops writes')]);
+  });
+
+  test('has the steps in --details, and the objection in --json', async () => {
+    expect((await quorum('check', '3', ...shrinking, '--details')).stdout).toMatch(/^DO NOT: .*Remove n5/s);
+    const { status, stdout } = await quorum('check', '3', ...shrinking, '--json');
+    expect([status, JSON.parse(stdout)]).toMatchObject([1, { change: { objection: { isOfZones: true } } }]);
+  });
+});
+
 describe('quorum list', () => {
   test('begins with the recommended setting', async () => {
     const { status, stdout } = await quorum('list', '10');
@@ -329,13 +349,13 @@ describe('a usage error exits with 254 and prints only one line:', () => {
 });
 
 test.each([
-  [['5', '--today', '3', '--system', 'etcd'], /^ +etcdctl member promote .*\)"$/m],
+  [['5', '--today', '3', '--system', 'etcd'], /^ +added=\$\(etcdctl member add n4 .* &&$/m],
   [
     [join(examples, 'zookeeper/reconfig-5.cfg'), '--today', join(examples, 'zookeeper/reconfig-3.cfg')],
-    /^ +printf .* 'reconfig -add server\.4=[^ ]*,server\.5=.*"\$ZK_SERVERS"$/m,
+    /^ +zk_ask 'reconfig -add server\.4=[^ ]*,server\.5=.* &&$/m,
   ],
 ])('"quorum check %j" prints the procedure, and wraps no command', async (words, command) => {
-  const { status, stdout } = await quorum('check', ...words);
+  const { status, stdout } = await quorum('check', ...words, '--details');
   expect([status, stdout.split('\n')[0]]).toEqual([0, 'SAFE: the change keeps all writes, in these steps.']);
   expect(stdout).toMatch(command);
   expect(stdout).not.toContain('rolling restart');

@@ -8,6 +8,7 @@ import {
   checkReport,
   checkText,
   intersectionSvg,
+  lostText,
   type NextCommands,
   roundsAnswer,
   roundsReport,
@@ -54,12 +55,12 @@ async function checkSystem(
 ): Promise<number> {
   await refuseUnsettable(system, model, options);
   const circumstances = askedCircumstances(options, [system], model);
-  const { today } = circumstances;
+  const { today, zones } = circumstances;
   const report = { ...checkReport(system, circumstances, limitsOf(options)), unjudged: options.unjudged };
   const { change, answer } =
     today === null || report.safety !== 'safe'
       ? { change: null, answer: null }
-      : await askedChange({ today, candidate: system, file }, model, options);
+      : await askedChange({ today, candidate: system, file, zones, lost: lostText(report.zones) }, model, options);
   if (options.svg !== undefined) writeSvg(options.svg, intersectionSvg(system, report));
   const text = options.details === true ? checkDetailsText : checkText;
   const objection = answer?.objection ?? null;

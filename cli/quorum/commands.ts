@@ -215,7 +215,7 @@ const allSizes = [...rareSizes, '--nodes', '--phase1', '--classic', '--fast'];
 
 const checkHelp: HelpPage = {
   rare: [...rareSizes, '--steps', '--zone-failure', '--today', '--system'],
-  statuses: '0 safe, 1 unsafe, 2 undecided (with --today: the change), 254 wrong usage',
+  statuses: '0 safe, 1 unsafe, 2 undecided (with --today: the change, and 1 for a lost zone), 254 wrong usage',
   moreExamples: [
     'quorum check N=5 L=3 R=3 F=4',
     'quorum check 5/4/3 --today 5/3/3',
@@ -225,7 +225,10 @@ const checkHelp: HelpPage = {
   example: ['quorum check --nodes 10 --phase1 8 --classic 3 --fast 7'],
 };
 
-const listHelp: HelpPage = { moreExamples: ['quorum list 10 --prefer fast-latency'], example: ['quorum list 10'] };
+const listHelp: HelpPage = {
+  moreExamples: ['quorum list 10 --prefer fast-latency', 'quorum list 5 --zones 3,2 --system etcd'],
+  example: ['quorum list 10'],
+};
 
 const compareHelp: HelpPage = {
   notes: [sizesNote],
