@@ -49,7 +49,7 @@ export async function askedChange(
   const needsSteps = change.start === undefined && steps.length > 0;
   const shown =
     isOfZones && given.details !== true
-      ? { steps: steps.length === 0 ? [] : ['If you accept that, --details prints the steps.'] }
+      ? { steps: steps.length === 0 ? [] : ['If you accept this loss, --details prints the steps.'] }
       : { steps: [...steps, ...note], shortSteps: [...stepLines(change, { ...room, linesMax: 0 }), ...note] };
   return { change, answer: { objection, needsPick, isNotForRaft, needsRewrite, needsSteps, ...shown } };
 }
