@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Answer, answerOf, type Control, type Trial } from './certificate.ts';
-import { changeOf, changeOverText } from './change-over.ts';
+import { changeOf, changeOverText, stepWords } from './change-over.ts';
 import { controlWords, type Proofs, required, testWords } from './proofs.ts';
 import { sizes } from './testing/sizes.ts';
 
@@ -36,6 +36,14 @@ function answerTo(tests: Tests, lost: string | null): Answer {
   const { account: _account, ...answer } = answerOf({ ...tests, proofs: plainProofs(tests) }, lost);
   return answer;
 }
+
+test('a lost zone takes the remedy of an unsafe change away', () => {
+  const words = stepWords('kv', ['5/3/3/4', '5/3/3/5']);
+  const how = { method: 'rolling-restart', isTodayAssumed: false, model: { picks: 'threshold' }, words } as const;
+  const tests = { ...good, change: changeOf(sizes('5/3/3/5'), sizes('5/3/3/4'), how) };
+  expect(answerTo(tests, null).reason).toMatch(/stop all nodes/i);
+  expect(answerTo(tests, 'z1 is lost').reason).toMatch(/^a rolling restart [^.]*\. Also, z1 is lost$/);
+});
 
 test('there is no objection if the tests found no violation and caught every broken control', () => {
   expect(answerTo(good, null)).toMatchObject({ verdict: 'valid', words: 'NO OBJECTION FOUND' });

@@ -15,7 +15,7 @@ export function gainSection(certificate: Certificate, link: RunLink): Content {
   const [head = [], ...rows] = crashesTable(crashes);
   const [, zonesHeading = '', ...zoneLines] = zonesText(zones);
   return markup`<h2>What you gain and lose</h2>
-${sentences.length > 0 && markup`<p><strong>${sentences.join(' ')}</strong></p>`}
+${sentences.length > 0 && markup`<p><strong>Gain: ${sentences.join(' ')}</strong></p>`}
 ${latencyTable(certificate)}
 ${latencyRuns(certificate, link)}
 ${pageTable(head, rows)}
@@ -34,7 +34,7 @@ function latencyTable({ gain, delaysFrom, environment }: Certificate): Content {
     leader ?? '',
     ...nodes.map((wanted) => clients.flatMap(({ node, medianMs: ms }) => (node === wanted ? msText(ms) : []))),
   ];
-  const head = ['Write in ms', 'median', '95 % range', 'leader', ...nodes.map((node) => `at ${node}`)];
+  const head = ['Write in ms', 'median', 'middle half', 'leader', ...nodes.map((node) => `at ${node}`)];
   return markup`${pageTable(head, [row('today', today), row('new', candidate)])}
 <p class="faint">Measured ${environment === null ? '' : `${traitsOf(environment).where}, `}with all nodes up and one write at a time. The median is that of the nodes with clients. Messages between the nodes had the delays of <code>${delaysFrom}</code>. Requests of the clients had none, also after a redirect.</p>`;
 }

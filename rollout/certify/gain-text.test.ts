@@ -37,6 +37,14 @@ test.each([
   expect(gainSentences({ ...about, gain: compared && { ...compared, runs: [] } }).join(' ')).toEqual(text);
 });
 
+test('a single slow write at each node hides no gain', () => {
+  const [today, candidate] = [30, 20].map((ms) => ({
+    ...timed([]),
+    clients: nodes.map((node) => ({ node, writesMs: [ms, ms, 500, ms, ms, ms] })),
+  }));
+  expect(today && candidate && comparedLatency({ today, candidate }, nodes, () => true)?.outcome).toBe('faster');
+});
+
 test('a tested change without delays names the option that it lacks', () => {
   const trials = [{ what: '', command: '', verdict: 'valid', sentence: '' } as const];
   const lacking = { ...about, trials, delaysFrom: null, gain: null };

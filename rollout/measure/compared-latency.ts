@@ -3,7 +3,7 @@ import { typicalTime, type WriteTimes } from './write-times.ts';
 
 /** The measured time of a write with one setting, in ms. */
 export type SettingLatency = Readonly<{
-  /** The median over the nodes with clients, and its 95 % interval. */
+  /** The median over the nodes with clients, and the range of the middle half of the writes. */
   medianMs: number;
   lowMs: number;
   highMs: number;
@@ -11,7 +11,7 @@ export type SettingLatency = Readonly<{
   clients: readonly Readonly<{ node: string; medianMs: number; writes: number }>[];
   /** The node that led. Null: the system has no leader. */
   leader: string | null;
-  /** Whether that is the leader of `--latency`, or a node with the same delays and votes. True without a leader. */
+  /** Whether that is the leader of `--latency`, or a node with the same delays, votes and clients. True without a leader. */
   isLeaderInPlace: boolean;
 }>;
 

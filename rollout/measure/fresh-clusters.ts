@@ -2,7 +2,7 @@ import { readJson } from '#foundation';
 import { isSupervised, superviseRun } from '#harness/cluster';
 import { type PlannedTest, traitsOf } from '#harness/plan';
 import { openRun } from '#harness/stored';
-import type { Environment } from '#interfaces';
+import type { BuiltImages, Environment } from '#interfaces';
 import { isSettled } from './is-settled.ts';
 import { pathWords, withoutViolations } from './measure-results.ts';
 import {
@@ -26,9 +26,9 @@ export type MeasurementContext = Readonly<{
   onCluster?: (directory: string) => void;
 }>;
 
-/** `test`: a planned run. Its faults and its time limit are not used. */
+/** `test`: a planned run. Its faults and its time limit are not used. `built` absent: each cluster builds its images. */
 export type ClustersRequest = MeasurementContext &
-  Readonly<{ test: PlannedTest; environment: Environment; traits: NodeTraits }>;
+  Readonly<{ test: PlannedTest; environment: Environment; traits: NodeTraits; built?: BuiltImages }>;
 
 const attemptsMax = 2;
 /** Clusters that fail before any kill have measured nothing, so they have a limit of their own. */
@@ -81,7 +81,7 @@ export class FreshClusters {
     test: PlannedTest,
     changes: Pick<ObservationPlan, 'observation' | 'seed' | 'quietMs'>,
   ): Promise<readonly ObservedRow[]> {
-    const { environment, storeDirectory, startedAt, traits, signal: stop } = this.#request;
+    const { environment, storeDirectory, startedAt, traits, built, signal: stop } = this.#request;
     const never = new AbortController().signal;
     await environment.reach?.(test.system, never); // before the run has a directory
     const plan: ObservationPlan = { ...test.plan, ...changes, traits, scenario: 'availability' };
@@ -89,7 +89,7 @@ export class FreshClusters {
     const { directory } = run.files;
     this.directories.push(directory);
     this.#request.onCluster?.(directory);
-    const execution = { ...test, plan, environment, stop, abandon: never, observe: () => {} };
+    const execution = { ...test, plan, environment, built, stop, abandon: never, observe: () => {} };
     await (isSupervised(test) ? superviseRun(run, execution) : observeCluster(run, execution));
     // A simulated controller knows the directory by another path.
     return (readJson(rowsFile(run)) as readonly ObservedRow[]).map((row) =>

@@ -32,8 +32,11 @@ export function latencyPlaces(cluster: NodesInRoles, quorums: QuorumSystem, tabl
   /** The time of a write at the leader itself. */
   const ownTimes = voters.map((_, at) => expectedLatencies(quorums, { delaysMs: ofVoters, leader: at, homes: [at] }));
   const ownMs = (node: string): number | undefined => ownTimes[voters.indexOf(node)]?.classic?.medianMs;
+  const weightOf = (node: string): number => clients.filter((client) => client === node).length;
   const areAlike = (one: string, other: string): boolean =>
-    ownMs(one) === ownMs(other) && haveSameDelays(delaysMs, nodes.indexOf(one), nodes.indexOf(other));
+    ownMs(one) === ownMs(other) &&
+    weightOf(one) === weightOf(other) &&
+    haveSameDelays(delaysMs, nodes.indexOf(one), nodes.indexOf(other));
   const named = nodes[leader] ?? '';
   const first = table.leader === null && !takers.includes(named) ? (takers[0] ?? named) : named;
   const quorumsMs = ownTimes.flatMap(({ classic, fast }) => [classic, fast].flatMap((path) => path?.medianMs ?? []));

@@ -5,7 +5,7 @@ import { type PlannedTest, type RunRequest, traitsOf } from '#harness/plan';
 import { type QuorumSystem, systemJson, systemText } from '#quorums';
 import type { DelayTable } from '#quorums/report';
 import { type ComparedLatency, comparedLatency, type TimedSetting } from './compared-latency.ts';
-import { FreshClusters, type MeasurementContext } from './fresh-clusters.ts';
+import { type ClustersRequest, FreshClusters, type MeasurementContext } from './fresh-clusters.ts';
 import { type LatencyPlaces, latencyPlaces } from './latency-places.ts';
 import type { NodeTraits } from './observe-cluster.ts';
 import { typicalTime } from './write-times.ts';
@@ -40,10 +40,11 @@ const busyTasksPerProcessor = 2;
 /** Measures the latency of writes with both settings, each on a fresh cluster with the delays. Nothing else should run meanwhile. */
 export async function measureGain(request: GainRequest): Promise<Gain> {
   const runs: Gain['runs'][number][] = [];
+  const withImages = { ...request, built: new Map() };
   try {
-    const candidate = await timedSetting(request, 'candidate', runs);
+    const candidate = await timedSetting(withImages, 'candidate', runs);
     // If the leader could not be moved, the other cluster needs the same one.
-    const today = await timedSetting(request, 'today', runs, candidate.leader);
+    const today = await timedSetting(withImages, 'today', runs, candidate.leader);
     const areAlike = (one: string, other: string): boolean =>
       today.areAlike(one, other) && candidate.areAlike(one, other);
     const compared = comparedLatency({ today, candidate }, candidate.homes, areAlike);
@@ -59,7 +60,7 @@ export async function measureGain(request: GainRequest): Promise<Gain> {
 
 /** Adds its clusters to `runs`. `otherLeader`: that of the other setting. @throws UsageError, OperatingError */
 async function timedSetting(
-  request: GainRequest,
+  request: GainRequest & Pick<ClustersRequest, 'built'>,
   setting: Setting,
   runs: Gain['runs'][number][],
   otherLeader: string | null = null,

@@ -5,7 +5,7 @@ import { nodeFailures, workloadOfRun } from '#harness/judge';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import { FileRecorder, SteadyLoad } from '#harness/run';
 import type { StoredRun } from '#harness/stored';
-import type { Cluster, Environment, System } from '#interfaces';
+import type { BuiltImages, Cluster, Environment, System } from '#interfaces';
 import { type AddFault, FaultActions } from '#nemesis';
 import { parseQuorumSystem } from '#quorums';
 import { type CrashTrial, observeCrashes } from './observe-crashes.ts';
@@ -30,7 +30,8 @@ export type NodeTraits = Readonly<Record<'hasLeader' | 'logsVotes', boolean>>;
 /** `quietMs`: the time between the start and the first request (default: 0). */
 export type ObservationPlan = RunPlan & Readonly<{ observation: Observation; traits: NodeTraits; quietMs?: number }>;
 
-export type ClusterObservation = PlannedTest & Readonly<{ environment: Environment; stop: AbortSignal }>;
+export type ClusterObservation = PlannedTest &
+  Readonly<{ environment: Environment; built?: BuiltImages | undefined; stop: AbortSignal }>;
 
 const opsPerKey = 40;
 /** In a crash trial, each living node gets this many operations a second. */
@@ -43,7 +44,7 @@ export function rowsFile({ files }: StoredRun): string {
 
 /** Starts the cluster of a run, makes the observation of its plan, and writes the rows to `rowsFile`. */
 export async function observeCluster(run: StoredRun, execution: ClusterObservation): Promise<void> {
-  const { plan, system, profile, environment, stop: signal } = execution;
+  const { plan, system, profile, environment, built, stop: signal } = execution;
   const { observation, traits, quietMs = 0 } = plan as ObservationPlan;
   const { hasLeader, logsVotes } = traits;
   const { directory } = run.files;
@@ -98,7 +99,13 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
   try {
     await using cluster = await environment.start(
       withQuietStart(system, quietMs),
-      { runId: run.id, directory, seed: plan.seed, ...(plan.linkDelaysMs && { linkDelaysMs: plan.linkDelaysMs }) },
+      {
+        runId: run.id,
+        directory,
+        seed: plan.seed,
+        built,
+        ...(plan.linkDelaysMs && { linkDelaysMs: plan.linkDelaysMs }),
+      },
       signal,
     );
     rows = await observe(cluster).catch(failedRows);
