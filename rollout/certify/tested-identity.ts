@@ -19,7 +19,7 @@ export type TestedBuild = Omit<SystemVersion, 'name'> & Readonly<{ environment: 
 /** What a certificate is about, and what has made it. */
 export type TestedIdentity = Readonly<{
   name: string;
-  /** The value of `--system`. Null: it is the built-in node. */
+  /** The value of `--system`. Null: the system is part of Ballotproof, and has no version of its own. */
   definition: string | null;
   /** The value of each setting in the tests, without secrets. */
   settings: Readonly<Record<string, string>>;
@@ -42,7 +42,7 @@ export async function plannedIdentity(
     withoutStandIns(hiddenSecrets(value, system.secrets ?? {}), () => '(secret)');
   return {
     name: target.tested.name,
-    definition: target.isBuiltIn ? null : target.system,
+    definition: profile.version === undefined ? null : target.system,
     settings: Object.fromEntries(Object.entries(target.settings).map(([key, value]) => [key, masked(value)])),
     builds: environment === null ? [] : [{ ...(await versionOf(profile)), environment, imageIds: [] }],
     hasChanged: false,
