@@ -134,6 +134,14 @@ test('if phase 1 needs every node, the next leader knows every decision', () => 
   expect(quorumStages({ variant: 'tight-fast' }, quorums, moment)).toBeNull();
 });
 
+test('if unsafe quorums share no voter, the voters decide alone, and the reporters go on without them', () => {
+  const quorums = namedQuorums([5, 3, 2, null]);
+  expect(quorumStages({ variant: 'tight-classic' }, quorums, { leader, order: quorums.nodes })).toMatchObject([
+    { name: 'an exact classic quorum', clientsAt: [leader] },
+    { name: 'an exact phase-1 quorum' },
+  ]);
+});
+
 test('without fast rounds there are no fast-quorum faults, and no stage that ends fast rounds', () => {
   const quorums = namedQuorums([5, 3, 3, null]);
   const moment = { leader, order: quorums.nodes };
@@ -188,11 +196,6 @@ describe('with weights 2, 1, 1, where every phase-1 quorum needs n1', () => {
     const [slow] = quorumStages({ variant: 'tight-classic' }, quorums, { leader: 'n2', order }) ?? [];
     expect(slow?.faults.at(-1)).toMatchObject({ grudge: { n1: ['clients'], n2: ['clients'] } });
   });
-});
-
-test('there are no tight faults for quorums that do not intersect', () => {
-  const quorums = namedQuorums([4, 2, 2, null]);
-  expect(quorumStages({ variant: 'tight-classic' }, quorums, { leader, order: quorums.nodes })).toBeNull();
 });
 
 test.each(['n1', 'n2', 'n3', 'n4', 'n5', 'n6'])(

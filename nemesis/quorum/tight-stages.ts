@@ -47,17 +47,20 @@ const muteMs = 220;
  * One voter, which is also in the next phase-1 quorum, is paused. The others vote, and nothing is decided. It resumes
  * when no node receives the leader's messages any more, and votes for all waiting requests. So the leader alone learns the
  * decisions. With few voters the leader could not end a fast round. So fast decisions are prevented first, until the
- * leader gives up fast rounds.
+ * leader gives up fast rounds. Unsafe quorums may share no voter. Then the next leader decides the same instances again.
  */
-function tightClassic(quorums: NamedQuorums, leader: string, sets: TightSets): readonly FaultStage[] | null {
+function tightClassic(quorums: NamedQuorums, leader: string, sets: TightSets): readonly FaultStage[] {
   const { nodes } = quorums;
   const sleeper = sets.shared.at(-1);
-  if (sleeper === undefined) return null; // only with unsafe quorums
   const exact = quorumPartition('tight-classic', cutOff(nodes, sets.voters));
+  const voting: FaultStage = { name: 'an exact classic quorum', faults: [exact], forMs: exactQuorumMs };
+  const deciding: readonly FaultStage[] =
+    sleeper === undefined
+      ? [{ ...voting, clientsAt: [leader] }]
+      : [voting, { name: 'one voter sleeps', faults: [exact, { kind: 'pause', nodes: [sleeper] }], forMs: asleepMs }];
   return [
     ...(quorums.has('fast') && nodes.length > 2 ? [noFastDecisionStage(quorums, leader)] : []),
-    { name: 'an exact classic quorum', faults: [exact], forMs: exactQuorumMs },
-    { name: 'one voter sleeps', faults: [exact, { kind: 'pause', nodes: [sleeper] }], forMs: asleepMs },
+    ...deciding,
     unannouncedStage('tight-classic', nodes, sets),
   ];
 }
