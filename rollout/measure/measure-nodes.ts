@@ -8,6 +8,7 @@ import {
   type QuorumSystem,
   systemJson,
   usesFastRounds,
+  withoutFast,
 } from '#quorums';
 import { contradictionText } from './contradiction-text.ts';
 import { crashesOf, crashFigures, type NodeHabits } from './crash-figures.ts';
@@ -116,7 +117,7 @@ async function measureWeights({ system }: NodesMeasurement, observe: Observe): P
 
 /** Measures the quorum of each phase by itself. */
 async function measurePaths(request: NodesMeasurement, observe: Observe): Promise<MeasuredPaths> {
-  const { system, environment } = request;
+  const { test, testWith, system, environment } = request;
   const { hasLeader, logsVotes } = request.traits;
   const quorums = systemJson(system);
   const tolerance = crashTolerance(system);
@@ -129,8 +130,13 @@ async function measurePaths(request: NodesMeasurement, observe: Observe): Promis
     if (rows.some(({ isHidden }) => isHidden === true)) break;
     rows.push(...rowsOf('fast', hiddenFast ? [hiddenFast] : await observe({ quorums, path: 'fast', predicted })));
   }
-  const { writes, needsBoth, seen } = await observeWrites(system, hasLeader, observe);
-  const keepsPhase1 = needsBoth || usesFastRounds(system);
+  // A leader cannot leave a fast round with only a classic quorum. Nodes that report their rounds also run without fast ones.
+  const classic =
+    usesFastRounds(system) && test.plan.offer?.can.includes('rounds') === true ? withoutFast(system) : null;
+  const { writes, needsBoth, seen } = await observeWrites(classic ?? system, hasLeader, (observation) =>
+    observe(observation, classic === null ? test : testWith(classic)),
+  );
+  const keepsPhase1 = needsBoth || usesFastRounds(classic ?? system);
   rows.push(
     ...rowsOf('classic', writes, Math.min(survivesOf('classic'), keepsPhase1 ? survivesOf('leaderChange') : Infinity)),
   );
@@ -151,7 +157,7 @@ async function measurePaths(request: NodesMeasurement, observe: Observe): Promis
     ...(outcome !== 'contradicted' && { phases: neededPhases([...probed, ...seen]) }),
     notes: [
       ...(showsPhase1 ? [] : [needsBoth ? hiddenNotes.classic : hiddenNotes.phase1]),
-      ...(usesFastRounds(system) ? fastNotes : []),
+      ...(usesFastRounds(system) ? [classicNotes[classic === null ? 'withFast' : 'withoutFast'], collisionNote] : []),
     ],
   };
 }
@@ -159,10 +165,12 @@ async function measurePaths(request: NodesMeasurement, observe: Observe): Promis
 const quietNote = (quietMs: number): string =>
   `A cluster failed before any kill, so later ones got no request in their first ${quietMs / 1000} s.`;
 const fragileNote = 'One crash stops the writes, so the quorums of the single phases were not measured.';
-const fastNotes = [
-  'The classic path kept a phase-1 quorum too, because a leader needs one to leave a fast round.',
-  'Writes came to all living nodes at the same moments. The worst collision was not staged: that needs control over single messages.',
-];
+const classicNotes = {
+  withFast: 'The classic path kept a phase-1 quorum too, because a leader needs one to leave a fast round.',
+  withoutFast: 'The classic path was measured without fast rounds, so writes may survive fewer crashes than it does.',
+} as const;
+const collisionNote =
+  'Writes came to all living nodes at the same moments. The worst collision was not staged: that needs control over single messages.';
 const leaderlessNote =
   'The definition has no "leader", so one living node stood in for it, and the nodes crashed in turns.';
 const hiddenNotes = {
