@@ -19,7 +19,7 @@ export type QuorumSubject = StatedQuorums &
     workload: string;
     /** Whether the audit of its runs has the facts `claims` and `contestedPicks`. */
     logsVotes: boolean;
-    /** Whether it brings its own simulator, which works on any machine. */
+    /** Whether it brings its own simulator, which works on any machine and plays no scenes. */
     hasOwnSimulator: boolean;
     /** The values of `--set` in a certification: `addedSettings`, those that `--today` implies, and the user's. */
     set: readonly string[];

@@ -94,7 +94,6 @@ test('a gate that requires a contested pick does not pass once the claims are de
 test.each([
   [['5/4/2', '--set', 'a=b'], '--set needs --system'],
   [['5/4/2', '--set', 'a=b', '--system', example], '--set a: flexible-paxos has no'],
-  [['5/4/2', '--require-contested-pick'], '--require-contested-pick needs --system'],
   [['5/4/2/4', '--system', example], 'have a fast quorum, but flexible-paxos declares none'],
 ])('%j is refused', async (options, message) => {
   const refused = await callBallotproof('quorum', 'certify', ...options, '--store', join(store, 'absent'));

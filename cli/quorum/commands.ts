@@ -179,7 +179,7 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
     .description('test a change of the quorums, and write a page for its reviewers')
     .option(
       '--time-limit <time>',
-      'total time limit, such as 20m or 1h30m (default: 20m; with --system until the evidence is complete, at most 20m)',
+      'total time limit, such as 20m or 1h30m (default: until the evidence is complete, at most 20m)',
     )
     .option('--environment <name>', `${environmentHelp}; sim comes first if only weights or members can be set`)
     .option('--system <name or file>', 'your system (default: the built-in node, or zookeeper for a zoo.cfg)')
@@ -271,7 +271,7 @@ const measureHelp: HelpPage = {
   notes: [sizesNote],
   details: [
     'For each path, it kills as many nodes as the path survives, and then one more.',
-    'With --system, it also tries writes after each number of crashes, with and without the leader.',
+    'It also tries writes after each number of crashes, with and without the leader.',
   ],
   statuses: '0 as predicted, 1 not as predicted, 2 a path could not be measured, 254 wrong usage or unsafe quorums',
   moreExamples: ['quorum measure --nodes 5 --phase1 3 --classic 3 --fast 4 --environment process'],

@@ -19,6 +19,10 @@ test('two of three nodes on processes behave as predicted', { timeout: 120_000 }
     ['classic', 2, true],
     ['leaderChange', 1, true],
     ['leaderChange', 2, true],
+    ['leaderCrashed', 1, true],
+    ['leaderCrashed', 2, true],
+    ['leaderAlive', 1, true],
+    ['leaderAlive', 2, true],
   ]);
   expect([measured.status, outcome]).toEqual([0, 'agrees']);
 });

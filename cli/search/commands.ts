@@ -180,7 +180,7 @@ const huntHelp: HelpPage = {
   ],
   details: [
     'A hunt injects only faults that the system promises to survive. Real clusters run side by side while the load allows it. The simulator uses all cores, and runs some seeds twice to see that they repeat. It stores a failing run in STORE/tries.',
-    'Without --system it tests the built-in node. With --environment docker or process, that is a system like any other, and its options hold in every run. Otherwise the hunt simulates scenarios, and stores a failing one in STORE/hunts/TIME/seed-N/.',
+    'Without --system it tests the built-in node. With --environment docker or process, or with --when, that is a system like any other, and its options hold in every run. Otherwise the hunt simulates scenarios, and stores a failing one in STORE/hunts/TIME/seed-N/.',
     'A hunt is inconclusive if no run passed with a fault, a fault that you named was not tested, an unknown run had a sign of a bug, most runs ended unknown, or a seed did not repeat or exceeded its time limit.',
     unitsHelp,
   ],

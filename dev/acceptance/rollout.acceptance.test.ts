@@ -10,7 +10,7 @@ import { type ProgramResult, projectDirectory, type Shell } from './testing/shel
 
 // rollout/certify/gather-evidence.test.ts has the other answers, and the case `manual` has a whole certificate that says DO NOT.
 
-type Tried = readonly Readonly<{ verdict: string; convicted: number }>[];
+type Tried = readonly Readonly<{ convicted: number }>[];
 
 function certify(shell: Shell, words: string, ...more: readonly string[]): Promise<ProgramResult> {
   const command = `quorum certify ${words} --environment sim`.split(' ');
@@ -45,13 +45,14 @@ test('a smaller fast quorum is refused if leaders pick by a threshold, and its s
   expect(await retest()).toBe(0);
 });
 
-test('safe quorums of the built-in node are tested, along with deliberately broken nodes', async ({ shell }) => {
-  const ended = await certify(shell, '5/3/3/4 --time-limit 75s --json');
-  const { trials, controls, safety } = expectJson<{ trials: Tried; controls: Tried; safety: string }>(ended);
-  expect(safety).toBe('safe');
-  expect(trials.filter(({ verdict }) => verdict === 'invalid')).toEqual([]);
-  expect(trials.map(({ verdict }) => verdict)).toContain('valid');
-  expect(controls.filter(({ convicted }) => convicted > 0).length).toBeGreaterThan(3);
+test('the built-in node has no objection to safe quorums, and its unsafe neighbours are convicted', async ({
+  shell,
+}) => {
+  const ended = await certify(shell, '5/4/2/4 --today 5/4/3/4 --seed 1 --json');
+  const { controls, paths } = expectJson<{ controls: Tried; paths: readonly { outcome: string }[] }>(ended);
+  expect([ended.status, ended.stderr]).toEqual([0, expect.stringMatching(/^NO OBJECTION FOUND/m)]);
+  expect(controls.map(({ convicted }) => convicted)).toEqual([1, 1, 1]);
+  expect(new Set(paths.map(({ outcome }) => outcome))).toEqual(new Set(['agrees']));
 });
 
 test('etcd gets five members in one certification without a definition, and with no objection of the change', {

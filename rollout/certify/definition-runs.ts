@@ -11,7 +11,7 @@ import {
 } from '#harness/stored';
 import type { Environment } from '#interfaces';
 import { seenHandOver } from '#nemesis';
-import type { QuorumSystem } from '#quorums';
+import { type QuorumSystem, withoutFast } from '#quorums';
 import { contradictionText } from '../measure/contradiction-text.ts';
 import { measureCrashes, measureNodes, stopsAtOneCrash } from '../measure/measure-nodes.ts';
 import { type AvailabilityRow, outcomeOf, pathWords, rowText, withoutViolations } from '../measure/measure-results.ts';
@@ -112,7 +112,8 @@ export class DefinitionRuns {
     const seconds = test.windows * test.windowSeconds;
     const stagesSeconds = this.isSimulated ? 0 : test.windows * (test.stagesSeconds ?? 0);
     if (this.#leftMs() < (seconds + stagesSeconds) * 1000 + aroundRunMs) return null;
-    const quorums = neighbour?.system ?? test.startsWith ?? candidate;
+    const given = neighbour?.system ?? test.startsWith ?? candidate;
+    const quorums = test.isClassicOnly === true ? withoutFast(given) : given;
     const possible = test.faults.includes('quorum-change') ? [] : await this.possible(test, quorums);
     const faults = possible.length > 0 ? possible : test.faults; // so that the run says why
     const rate = test.rate ?? this.#rates[test.isUnderLoad === true ? 'underLoad' : 'usual'];

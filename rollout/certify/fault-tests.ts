@@ -35,6 +35,8 @@ export type FaultTest = Readonly<{
   isHunt?: boolean;
   /** The quorums at the start (default: those under test). */
   startsWith?: QuorumSystem;
+  /** Whether the nodes get those quorums without the fast ones (default: false). */
+  isClassicOnly?: boolean;
 }>;
 
 /** Stands for a short hunt, which draws its own faults and times. */
@@ -98,16 +100,20 @@ export function faultTests(
     ? { windows: hasClaims ? 2 : 8, windowSeconds: 8, flags: manyClients }
     : { ...ofScenes, windows: 2 };
   const pace = hasLeader ? { windowSeconds: 10 } : { windowSeconds: 6, rate: '10' };
+  const ofRounds: FaultTest = {
+    what: `${pickers} that get votes of different rounds`,
+    faults: ['quorum:contested-classic'],
+    picks: wanted.filter((kind) => kind !== 'splitVotes'),
+    isSpare: !isScripted,
+    ...staged,
+  };
+  // Nodes that report their rounds open a fast one as soon as they lead, and then a classic quorum alone chooses nothing.
+  const needsClassic = isFast && can.has('rounds');
   const tests: readonly (FaultTest | false)[] = [
     playsScenes && scenesTest,
     isScripted && disjointPhase1Quorums(candidate) !== null && rivalsTest,
-    {
-      what: `${pickers} that get votes of different rounds`,
-      faults: ['quorum:contested-classic'],
-      picks: wanted.filter((kind) => kind !== 'splitVotes'),
-      isSpare: !isScripted,
-      ...staged,
-    },
+    needsClassic ? { ...ofRounds, picks: [] } : ofRounds,
+    needsClassic && { ...ofRounds, what: `${ofRounds.what}, without fast rounds`, isClassicOnly: true },
     isFast && {
       what: `${pickers} that get the split votes of a fast round`,
       faults: ['quorum:contested-fast'],

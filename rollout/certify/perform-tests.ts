@@ -4,7 +4,7 @@ import { accountOf } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { safetySideBySide, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
-import { ruleCounts } from '../rules/staged-rules.ts';
+import { ruleCounts, untestedRules } from '../rules/staged-rules.ts';
 import type { Trial } from './certificate.ts';
 import { certifiedStep, proofsOfSteps, stepsTogether } from './certified-steps.ts';
 import { Checklist } from './checklist.ts';
@@ -196,7 +196,9 @@ class Certification {
     const tests = [...evidence.tests, { test: denseHuntTest, runs: ofStoppedHunt === null ? [] : [ofStoppedHunt] }];
     const outcomes = tests.flatMap((one) => one.runs);
     const counts = planned.hasClaims ? picksOf(outcomes) : null;
-    const ofRules = ruleCounts(stagingsOf(evidence), planned.setting, { playsScenes: planned.whyNoScenes === null });
+    const ofRules = target.hasOwnSimulator
+      ? untestedRules('these nodes play no scenes')
+      : ruleCounts(stagingsOf(evidence), planned.setting, { playsScenes: planned.whyNoScenes === null });
     const accounts = outcomes.flatMap(({ run }) => run ?? []);
     const summed = summedRuns(accounts, hunts.evidence, 'try "run" or "hunt"');
     const steps = stepsTogether(changes.map((one) => one.steps));

@@ -57,6 +57,7 @@ export async function planTests(
       keepsData: can.has('persistence'),
       ...(model.rounds !== undefined && { rounds: model.rounds }),
       failsPower: can.has('power'),
+      showsOwners: can.has('rounds'),
     },
     whyNoProcedure: later.length > 0 && isProcedure(method) ? (whyNoChange ?? undefined) : undefined,
   };

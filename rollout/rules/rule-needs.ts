@@ -11,6 +11,8 @@ export type RuleSetting = Readonly<{
   failsPower: boolean;
   /** Absent: the definition does not state it, so it is told from the elections in the scenes. */
   rounds?: Rounds | undefined;
+  /** Whether the nodes report rounds whose numbers contain their owners, so that no two can lead the same one (default: false). */
+  showsOwners?: boolean;
 }>;
 
 /** `isSimulated`: some scenes ran in the simulator. `repeats`: whether answers could arrive twice; null: it was not tried. */

@@ -131,9 +131,12 @@ export function whyTooLittle(stagings: readonly Staging[], setting: RuleSetting)
 }
 
 /** Why the scenes do not show that each round has one owner; null: they do, or the quorums are safe without that. Pure. */
-export function whyNoRivals(stagings: readonly Staging[], { quorums }: RuleSetting): string | null {
+export function whyNoRivals(
+  stagings: readonly Staging[],
+  { quorums, showsOwners = false }: RuleSetting,
+): string | null {
   const count = stagings.reduce((sum, { rivals = 0 }) => sum + rivals, 0);
-  if (count >= rivalScenesMin || rivalQuorums(quorums) === null) return null;
+  if (showsOwners || count >= rivalScenesMin || rivalQuorums(quorums) === null) return null;
   return `only ${counted(count, 'scene')} tested whether two nodes can lead the same term, but ${rivalScenesMin} are needed`;
 }
 
