@@ -9,7 +9,7 @@ const certify = 'npx ballotproof quorum certify --system ./flexible-paxos.yaml -
 
 test('a user tests a quorum setting in Docker', { tags: ['root', 'docker'] }, async ({ shell }) => {
   const { project, run } = await openLaptop(shell);
-  expect((await run(`${certify} 5/4/2 --today 5/3/3`, 1)).stdout).toMatch(/^DO NOT: a rolling restart can lose writes/);
+  expect((await run(`${certify} 5/3/2 --today 5/3/3`, 1)).stdout).toMatch(/^DO NOT: the quorums are unsafe/);
 
   // A whole certificate takes many minutes, so this one ends without all its evidence.
   const { stdout } = await run(`${certify} 3/2/2 --time-limit 60s`, 2);

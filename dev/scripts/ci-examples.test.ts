@@ -170,7 +170,7 @@ test('the workflow for tickets keeps one issue for each id', { tags: ['jq'] }, a
 });
 
 describe('the job for changes of the quorums', () => {
-  const [, compare, certify] = stepsOf('examples/ci/quorum-change.yml');
+  const [, compare, check, certify] = stepsOf('examples/ci/quorum-change.yml');
 
   /** Runs its script as GitHub does, and returns the outputs. */
   async function outputs(): Promise<string> {
@@ -190,6 +190,7 @@ describe('the job for changes of the quorums', () => {
     await pullRequest({ 'quorums.json': 'new' });
     expect(await outputs()).toBe('changed=yes\ntoday=--today quorums-today.json\n');
     expect(readFileSync(join(repository, 'quorums-today.json'), 'utf8')).toBe('old');
+    expect(check?.with?.['command']).toMatch(/^quorum check quorums.json \$\{\{ steps.quorums.outputs.today \}\} /);
     expect(certify?.with?.['command']).toMatch(/^quorum certify quorums.json \$\{\{ steps.quorums.outputs.today \}\} /);
   });
 

@@ -15,6 +15,12 @@ jobs:
           if git diff --quiet HEAD^1 HEAD -- quorums.json; then exit 0; fi
           echo changed=yes >> "$GITHUB_OUTPUT"
           if git show HEAD^1:quorums.json > quorums-today.json; then echo 'today=--today quorums-today.json' >> "$GITHUB_OUTPUT"; fi
+      # A merge is one rolling restart. This refuses a change that is safe only in several steps: make one pull request for each.
+      - if: steps.quorums.outputs.today
+        uses: OWNER/ballotproof@main
+        with:
+          name: one-restart
+          command: quorum check quorums.json ${{ steps.quorums.outputs.today }} --system my-paxos.yaml
       # my-paxos.yaml defines your nodes (docs/rollouts.md in Ballotproof). --require-contested-pick fails the job if it loses its "claims".
       # Status 1 is an objection. Status 2, not enough evidence, stops the merge too: nobody has shown that the change is harmless. Raise the
       # time limit, or let a person decide who has read the page.

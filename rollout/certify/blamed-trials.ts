@@ -1,6 +1,8 @@
+import { accountOf } from '#harness/judge';
 import { type Blame, blameOf, type Repeat, sharedBlame, unknownBlame } from './blame.ts';
 import type { Trial } from './certificate.ts';
-import { failsAlike, failuresIn, isLesserFailure } from './failures.ts';
+import { failsAlike, failuresIn, isCleared, isLesserFailure } from './failures.ts';
+import { missingProofs, type Proofs, testedEvidence } from './proofs.ts';
 
 type RunOfToday = Pick<Trial, 'verdict' | 'violations' | 'directory'>;
 
@@ -96,4 +98,14 @@ function withClearance(blame: Blame, trial: Trial, runsOfToday: readonly Trial[]
 function withoutToday(blame: Blame): Blame {
   if (blame.on !== 'today') return unknownBlame("name today's quorums with --today to find out");
   return { ...blame, on: 'unknown', sentence: 'Majorities have this bug too, so it does not need these quorums.' };
+}
+
+/** Wrong data that today's quorums have too stands beside the answer only if it has kept no test from passing. Pure. */
+export function withCountedLosses(trials: readonly Trial[], proofs: Proofs): readonly Trial[] {
+  if (missingProofs(accountOf(testedEvidence(proofs, trials))).length === 0) return trials;
+  return trials.map((trial) => {
+    if (trial.blame === undefined || !isCleared(trial) || isLesserFailure(trial)) return trial;
+    const sentence = `${trial.blame.sentence} It still counts, because it may hide a loss that the change causes.`;
+    return { ...trial, blame: { ...trial.blame, sentence, isCleared: false } };
+  });
 }

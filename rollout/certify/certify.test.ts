@@ -93,7 +93,7 @@ test.each([
   async (isChangePerformed, words) => {
     let screen = '';
     const show = (text: string): void => void (screen = text);
-    const asksForChange = ({ testsChange }: TestsRequest): void => expect(testsChange).toBe(true);
+    const asksForChange = ({ settings }: TestsRequest): void => expect(settings.length).toBeGreaterThan(1);
     expect(await answered('learners', asksForChange, '5/3/3', { isChangePerformed, show })).toBe(
       `NO OBJECTION FOUND: in these steps, which we have ${words}. The built-in nodes behaved like these quorums, and the tests found nothing wrong`,
     );

@@ -6,11 +6,11 @@ import type { QuorumModel } from '#quorums';
 import { noContestedPicks } from '../../definitions/claims/contested-picks.ts';
 import { ruleSetting } from '../rules/testing/played-scene.ts';
 import { answerOf, type PathResult } from './certificate.ts';
-import { passedText } from './definition-tests.ts';
 import { controlOf, missingEvidence, proofsOf } from './evidence.ts';
 import { denseHuntTest, type FaultTest, faultTests } from './fault-tests.ts';
 import { gatherEvidence } from './gather-evidence.ts';
 import { type Mixing, splitsWanted } from './mixed-nodes.ts';
+import { passedTextOf } from './passed-text.ts';
 import { failedTrial } from './testing/failed-trial.ts';
 import { sizes } from './testing/sizes.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
@@ -48,7 +48,7 @@ type Nodes = Readonly<{
   playsScenes?: boolean;
   isLate?: boolean;
   model?: QuorumModel;
-  beside?: Partial<TrialOutcome>;
+  stop?: AbortSignal;
   mixing?: Mixing;
   whyNoProcedure?: string;
 }>;
@@ -67,7 +67,7 @@ async function certified({
   hunt,
   playsScenes = false,
   isLate = false,
-  beside,
+  stop = new AbortController().signal,
   model,
   mixing,
   whyNoProcedure,
@@ -77,7 +77,7 @@ async function certified({
     ...faultTests(sizes(setting), new Set(['persistence', 'leader']), { hasClaims, playsScenes }),
     ...(playsScenes && mixing?.test ? [mixing.test] : []),
   ];
-  const rules = { hasClaims, setting: ruleSetting(setting, true), mixing, whyNoProcedure };
+  const rules = { hasClaims, setting: ruleSetting(setting, true), mixings: mixing ? [mixing] : [], whyNoProcedure };
   const begun: string[] = [];
   const told: string[] = [];
   const evidence = await gatherEvidence({
@@ -88,7 +88,8 @@ async function certified({
     usesAllTime,
     isLate: () => isLate,
     afterScenes: () => {},
-    ...(beside !== undefined && { runBeside: async () => ({ ...valid, ...ofScenes, ...beside }) }),
+    stop,
+    onEvidence: () => {},
     run: async (one, neighbour, unwanted) => {
       if (runs === runsMax) return null;
       runs += 1;
@@ -117,7 +118,10 @@ async function certified({
     isNotForRaft: false,
     change: null,
     isInterrupted: false,
-    passedText: passedText({ controls: evidence.controls.map(controlOf), paths: evidence.paths, rules: [] }),
+    passedText: passedTextOf(
+      { controls: evidence.controls.map(controlOf), paths: evidence.paths, rules: [] },
+      'your nodes',
+    ),
     trials: evidence.tests.flatMap(({ test: { what }, runs: own }) => own.map((run) => ({ what, ...run }))),
     proofs: proofsOf(evidence, rules),
     missing: missingEvidence(evidence, rules),
@@ -300,9 +304,8 @@ test('a complaint on the new quorums is not made up for, and one on unsafe quoru
   expect((await certified({ control: (_, run) => (run < 8 ? complained : convicted) })).verdict).toBe('valid');
 });
 
-test('a complaint in the simulator beside real nodes counts if the nodes work there at all', async () => {
-  expect((await certified({ beside: complained })).verdict).toBe('unknown');
-  expect((await certified({ beside: { ...complained, hasServed: false } })).verdict).toBe('valid');
+test('no test begins after another one has given the answer', async () => {
+  expect(await certified({ stop: AbortSignal.abort() })).toMatchObject({ verdict: 'unknown', runs: 0 });
 });
 
 test('nodes without data are not killed', () => {
@@ -398,8 +401,8 @@ test.each([
 test('real nodes whose elections need not meet get rivals, and need scenes with them too', async () => {
   const { begun, reason } = await certified({ setting: '5/2/4' });
   expect([begun[0], reason]).toEqual(['quorum:rivals 4', expect.stringMatching(/same term.*--environment sim/)]);
-  const beside = { staging: { ...ofScenes.staging, rivals: 3 } };
-  expect((await certified({ setting: '5/2/4', beside })).verdict).toBe('valid');
+  const candidate = () => ({ staging: { ...ofScenes.staging, rivals: 3 } });
+  expect((await certified({ setting: '5/2/4', playsScenes: true, candidate })).verdict).toBe('valid');
 });
 
 test('only a contested pick that the claims of the scenes lack gets its own test', async () => {
@@ -408,12 +411,6 @@ test('only a contested pick that the claims of the scenes lack gets its own test
   });
   const { verdict, begun } = await certified({ playsScenes: true, hasClaims: true, setting: '5/3/3/4', candidate });
   expect([verdict, begun.filter((one) => one.includes('contested'))]).toEqual(['valid', ['quorum:contested-fast 2']]);
-});
-
-test('simulated scenes beside real nodes can convict them, but are not needed and give no other evidence', async () => {
-  expect((await certified({ beside: convicted })).reason).toContain('a test failed (drawn scenes in the simulator)');
-  expect((await certified({ beside: { verdict: 'failed' } })).verdict).toBe('valid');
-  expect((await certified({ beside: {}, candidate: () => ({ hasLeaderChange: false }) })).verdict).toBe('unknown');
 });
 
 test('without a leader and without scenes, no test is named after a moment that it cannot stage', () => {
@@ -434,7 +431,7 @@ describe('a change of the fast quorum', () => {
   const quorums = mixedQuorums(nodes, { from: sizes('5/3/3/5'), to: sizes('5/3/3/4'), members: nodes });
   const names = { from: 'old', to: 'new' };
   const mixed = { what: 'mixed', faults: ['mixed'], windows: 1, windowSeconds: 2, mixedQuorums: quorums };
-  const mixing = (pick: Mixing['pick']): Mixing => ({ names, pick, quorums, test: mixed });
+  const mixing = (pick: Mixing['pick']): Mixing => ({ names, ofStep: '', pick, quorums, test: mixed });
   const handOvers = (splits: number, back = 1) => ({
     handOvers: [
       ...Array.from({ length: back }, () => ({ learner: 'from', isByFollower: false, pick: null }) as const),
@@ -476,7 +473,7 @@ describe('a change of the fast quorum', () => {
 
   test('gets no certificate for an unstated rule if no scene can split the votes', async () => {
     const whole = mixedQuorums(nodes, { from: sizes('5/3/3/5'), to: sizes('5/3/3'), members: nodes });
-    const unsplit: Mixing = { names, pick: 'unstated', quorums: whole, test: mixed };
+    const unsplit: Mixing = { names, ofStep: '', pick: 'unstated', quorums: whole, test: mixed };
     const { reason } = await certified({ playsScenes: true, mixing: unsplit, candidate: () => handOvers(0) });
     expect(reason).toContain('no scene can split the votes');
   });
@@ -492,16 +489,12 @@ describe('a change of the fast quorum', () => {
     expect((await played('stated', convicted)).verdict).toBe('invalid');
   });
 
-  test('can get its scenes from the simulator beside real nodes', async () => {
-    const verdictWith = async (splits: number) =>
-      (await certified({ mixing: mixing('unstated'), beside: handOvers(splits) })).verdict;
-    expect([await verdictWith(splitsWanted), await verdictWith(0)]).toEqual(['valid', 'unknown']);
-  });
-
   test.each([
     ['unstated', 'unknown'],
     ['stated', 'valid'],
   ] as const)('where no scenes can be played, a rule that is %s makes it %s', async (pick, verdict) => {
-    expect((await certified({ mixing: { names, pick, test: null, whyNot: 'no simulator' } })).verdict).toBe(verdict);
+    expect((await certified({ mixing: { names, ofStep: '', pick, test: null, whyNot: 'no simulator' } })).verdict).toBe(
+      verdict,
+    );
   });
 });

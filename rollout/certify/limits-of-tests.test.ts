@@ -17,14 +17,17 @@ const whole: Coverage = {
   summed: { promised: [], others: [], evidence: noEvidence },
   ruleCounts: [],
   possible: new Map(),
-  whyNot: { change: null, scenes: null },
+  mixings: [],
+  whyNoChange: null,
+  whyNoScenes: null,
+  hasRealNodes: false,
 };
 const edges = { what: 'edges', faults: ['quorum:crash', 'quorum:bridge', 'power@all'], windows: 3, windowSeconds: 1 };
 const impossible = '(these quorums or this machine do not allow that)';
 
 test.each<readonly [string, Partial<Coverage>, string]>([
   ['whole tests', {}, 'answer times (they were computed, not measured)'],
-  ['no change', { whyNot: { change: 'no data', scenes: null }, hasClaims: false }, 'the change itself (no data)'],
+  ['no change', { whyNoChange: 'no data', hasClaims: false }, 'the change itself (no data)'],
   [
     'a part of a test that cannot run',
     { possible: new Map([[edges, ['quorum:crash']]]) },
@@ -32,13 +35,20 @@ test.each<readonly [string, Partial<Coverage>, string]>([
   ],
   ['a test that cannot run', { possible: new Map([[edges, []]]) }, `edges ${impossible}`],
   [
-    'scenes that were begun beside real nodes in vain',
-    { evidence: { tests: [], paths: [] } },
-    'drawn scenes (no run of them got a verdict in the simulator)',
+    'nodes that play no scenes',
+    { evidence: { tests: [], paths: [] }, whyNoScenes: 'no simulator' },
+    'drawn scenes (no simulator)',
+  ],
+  [
+    'a change on real nodes',
+    { runs: { ...whole.runs, isSimulated: true }, hasRealNodes: true },
+    'the other tests on real nodes (they ran in the simulator)',
   ],
   [
     'a stated rule for picks without mixed scenes',
-    { mixing: { names: { from: 'old', to: 'new' }, pick: 'stated', test: null, whyNot: 'no simulator' } },
+    {
+      mixings: [{ names: { from: 'old', to: 'new' }, ofStep: '', pick: 'stated', test: null, whyNot: 'no simulator' }],
+    },
     'scenes on mixed nodes, the stated rule for picking a value across the change (no simulator)',
   ],
 ])('the first limit after %s', (_what, own, first) => {

@@ -5,6 +5,7 @@ import { traitsOf } from '#harness/plan';
 import { safetySideBySide, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
 import { ruleCounts, untestedRules } from '../rules/staged-rules.ts';
+import { withCountedLosses } from './blamed-trials.ts';
 import type { Trial } from './certificate.ts';
 import { certifiedStep, proofsOfSteps, stepsTogether } from './certified-steps.ts';
 import { Checklist } from './checklist.ts';
@@ -254,14 +255,4 @@ class Certification {
     const warning = isRolling && needsOwners ? ' It is not for Raft, and that test can miss two leaders.' : '';
     return `The change was performed on the nodes, under faults, and undone, ${traitsOf(environment).where}.${warning}`;
   }
-}
-
-/** Wrong data that today's quorums have too stands beside the answer only if it has kept no test from passing. Pure. */
-function withCountedLosses(trials: readonly Trial[], proofs: Proofs): readonly Trial[] {
-  if (missingProofs(accountOf(testedEvidence(proofs, trials))).length === 0) return trials;
-  return trials.map((trial) => {
-    if (trial.blame === undefined || !isCleared(trial) || isLesserFailure(trial)) return trial;
-    const sentence = `${trial.blame.sentence} It still counts, because it may hide a loss that the change causes.`;
-    return { ...trial, blame: { ...trial.blame, sentence, isCleared: false } };
-  });
 }

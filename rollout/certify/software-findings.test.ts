@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { ruleSetting } from '../rules/testing/played-scene.ts';
 import { sharedBlame } from './blame.ts';
-import { type Blaming, blamedTrials, nothingCompared } from './blamed-trials.ts';
+import { type Blaming, blamedTrials, nothingCompared, withCountedLosses } from './blamed-trials.ts';
 import { answerOf, type Trial } from './certificate.ts';
 import { type Evidence, proofsOf, trialsOf } from './evidence.ts';
 import { failuresIn, softwareFindingsIn } from './failures.ts';
@@ -21,11 +21,11 @@ const kills: FaultTest = { what: 'kills', faults: ['kill'], windows: 3, windowSe
 const ofOutcome = { hasServed: true, hasLeaderChange: true, conflict: null, twoChosen: null };
 
 /** Each list has the runs of one kind in their order. All further runs pass. `again`: the new quorums in the comparison. */
-type Nodes = Partial<Record<'kills' | 'hunt' | 'beside' | 'today' | 'again', readonly Trial[]>> &
+type Nodes = Partial<Record<'kills' | 'hunt' | 'today' | 'again', readonly Trial[]>> &
   Readonly<{ blaming?: Partial<Blaming>; isControlMissed?: boolean; runsMax?: number }>;
 
 async function certified(nodes: Nodes) {
-  const counts = { kills: 0, hunt: 0, beside: 0, today: 0, again: 0 };
+  const counts = { kills: 0, hunt: 0, today: 0, again: 0 };
   const hasTime = (): boolean => counts.kills + counts.hunt < (nodes.runsMax ?? 100);
   const next = (kind: keyof typeof counts): Trial => {
     counts[kind] += 1;
@@ -41,7 +41,7 @@ async function certified(nodes: Nodes) {
   const compared = nothingCompared();
   const blamed = ({ tests }: Evidence) => blamedTrials(trialsOf(tests), blaming, compared);
   const control: TrialOutcome = { ...passed, ...ofOutcome, conflict: nodes.isControlMissed ? null : 'a lost write' };
-  const rules = { hasClaims: false, setting: ruleSetting('5/4/2', true) };
+  const rules = { hasClaims: false, setting: ruleSetting('5/4/2', true), mixings: [] };
   const evidence = await gatherEvidence({
     ...rules,
     tests: [kills, denseHuntTest],
@@ -52,7 +52,9 @@ async function certified(nodes: Nodes) {
       if (!hasTime()) return null;
       return neighbour === null ? { ...ofOutcome, ...next(isHunt ? 'hunt' : 'kills') } : control;
     },
-    ...(nodes.beside && { runBeside: async () => ({ ...ofOutcome, ...next('beside') }) }),
+    stop: new AbortController().signal,
+    mayClearData: blaming.hasChangePassed === true,
+    onEvidence: () => {},
     isLate: () => false,
     afterScenes: () => {},
     measure: async () => [{ path: 'classic path', outcome: 'agrees', sentence: '' }],
@@ -60,7 +62,7 @@ async function certified(nodes: Nodes) {
     say: () => {},
     record: () => {},
   });
-  const trials = await blamed(evidence);
+  const trials = withCountedLosses(await blamed(evidence), proofsOf(evidence, rules));
   const judged = {
     safety: 'safe',
     objection: null,
@@ -91,7 +93,6 @@ test.each(['kills', 'hunt'] as const)(
 test.each<[string, Nodes]>([
   ['a repeat that proves too little', { kills: [panic, { ...passed, verdict: 'unknown' }] }],
   ['rounds that use all the time', { kills: [panic], runsMax: 12 }],
-  ['crashes in the simulator beside real nodes', { beside: [panic, panic] }],
   ['two crashes that are both shown', { kills: [panic], hunt: [segfault], today: [panic, segfault] }],
 ])('the change also passes with %s', async (_, nodes) => {
   expect((await certified({ today: [panic], ...nodes })).answer).toBe(green);
@@ -146,7 +147,7 @@ test.each<[string, Nodes, string]>([
 });
 
 test.each<[string, Trial, Trial?]>([
-  ['only a crash is no objection', { ...panic, hasOnlyCrashes: false }],
+  ['no run of the change has passed', { ...panic, hasOnlyCrashes: false }],
   ['cannot be told apart', { ...failedTrial(['report', 'an exit']), hasOnlyCrashes: true }],
   ['a worse failure: a lost write', panic, both],
 ])('a shared failure may still count, and its test is not repeated then: %s', async (why, failed, today = failed) => {
@@ -160,4 +161,25 @@ test.each<[string, Trial, Trial?]>([
 
 test("a crash is compared with today's quorums only once", async () => {
   expect((await certified({ kills: [panic] })).counts.today).toBe(8);
+});
+
+describe('after a change that has passed', () => {
+  const blaming = { hasChangePassed: true };
+
+  test("wrong data that today's quorums have too stands beside the answer", async () => {
+    expect(await certified({ kills: [lostWrite], today: [lostWrite], blaming })).toMatchObject({
+      answer: green,
+      findings: ['a lost write'],
+    });
+  });
+
+  test.each<[string, Nodes]>([
+    ["today's quorums do not show it", { today: [] }],
+    ["today's quorums only crash", { today: always(panic) }],
+    ['no run of its test passes', { kills: always(lostWrite) }],
+    ['other evidence is missing', { isControlMissed: true }],
+  ])('wrong data is an objection if %s', async (_, nodes) => {
+    const { answer } = await certified({ kills: [lostWrite], today: always(lostWrite), blaming, ...nodes });
+    expect(answer).toMatch(/^DO NOT: .*a lost write$/);
+  });
 });

@@ -8,31 +8,29 @@ import type { RollingNode } from './rolling-change-fault.ts';
 const { signal } = new AbortController();
 const named = (ids: string): readonly string[] => Array.from(ids, (id) => `n${id}`);
 
-/** `ignored`: a request that the cluster confirms without making it. `refused`: one that it refuses. */
-type Sabotage = Readonly<{ ignored?: string; refused?: string }>;
+/** `refused`: a request that the cluster refuses. */
+type Sabotage = Readonly<{ refused?: string }>;
 
-/** n1 leads, and writes whenever it reaches a majority of the voters. Like etcd, it takes no learner while a voter is down. */
-function cluster(procedure: Procedure, before: string, after: string, { ignored, refused }: Sabotage = {}) {
+/** n1 leads. Like etcd, it takes no learner while a voter is down. */
+function cluster(procedure: Procedure, before: string, after: string, { refused }: Sabotage = {}) {
   const [first, later] = [named(before), named(after)];
   const [running, learners] = [new Set(first), new Set<string>()];
   let voters = new Set(first);
   const events: string[] = [];
   const clock = standaloneClock();
-  let grudge: Grudge = {};
   const nodes = [...new Set([...first, ...later])].map(
     (node): RollingNode => ({
       node,
       life: async () => (running.has(node) ? { key: node, process: node, state: null } : null),
       signal: () => undefined,
       kill: async () => void (running.delete(node), events.push(`kill ${node}`)),
-      erase: async () => expect(voters.has(node) && ignored === undefined).toBe(false),
+      erase: async () => expect(voters.has(node)).toBe(false),
       start: async () => void (running.has(node) || events.push(`start ${node}`), running.add(node)),
       act: async (name, _, { member = '', quorums }) => {
         const event = `${name} ${quorums === undefined ? member : nodeNames(quorums).join()}`;
         const isUnhealthy = name === 'add-learner' && [...voters].some((one) => !running.has(one));
         if (event === refused || isUnhealthy) throw new Error('unhealthy cluster');
         events.push(event);
-        if (event === ignored) return;
         if (name === 'add-learner') learners.add(member);
         if (name === 'promote' && learners.delete(member)) voters.add(member);
         if (name === 'remove') for (const set of [voters, learners]) set.delete(member);
@@ -47,10 +45,6 @@ function cluster(procedure: Procedure, before: string, after: string, { ignored,
   const membership = {
     first,
     present: new Set(first),
-    get writtenNs() {
-      const reached = [...voters].filter((node) => running.has(node) && !grudge['n1']?.includes(node));
-      return 2 * reached.length > voters.size ? clock.nowNs() : 0;
-    },
   };
   const ends = { from: majorityOf(first), to: majorityOf(later) };
   const fault = new ProcedureFault({
@@ -61,9 +55,9 @@ function cluster(procedure: Procedure, before: string, after: string, { ignored,
     assign: () => undefined,
     prepare: (cut) => ({
       fault: cut,
-      begin: async () => void ('grudge' in cut && (grudge = cut.grudge)),
+      begin: async () => undefined,
       probe: async () => ({ effective: true, healed: false, evidence: '' }),
-      heal: async () => void (grudge = {}),
+      heal: async () => undefined,
     }),
     clock,
     readyTimeoutMs: 1,
@@ -86,8 +80,7 @@ test.each([
   const probed = await fault.probe();
   expect([events.join('; '), state()]).toEqual([expected, [after, after, after, '']]);
   expect(probed).toMatchObject({ effective: true, healed: false, evidence: expect.stringContaining('was cut off') });
-  // The proof comes last.
-  expect(probed.evidence.split('; ')).toHaveLength(steps.length + 1);
+  expect(probed.evidence.split('; ')).toHaveLength(steps.length);
   await fault.heal(signal);
   expect([state(), await fault.probe()]).toMatchObject([
     [before, before, before, ''],
@@ -96,11 +89,8 @@ test.each([
 });
 
 test.each([
-  ['learners', '12345', { ignored: 'promote n5' }, 'n1, n4, n5 took no write alone'],
-  ['learners', '12345', { ignored: 'add-learner n4' }, 'took no write alone'],
   ['learners', '12345', { refused: 'promote n5' }, '"promote" failed at n'],
   ['learners', '124', { refused: 'add-learner n4' }, 'unhealthy cluster'],
-  ['reconfig', '12345', { ignored: 'reconfigure n1,n2,n3,n4,n5' }, 'n1, n4, n5 took no write alone'],
   ['reconfig', '124', { refused: 'reconfigure n1,n2,n4' }, 'unhealthy cluster'],
 ] as const)('a change by %s to %s with %o has no effect, and is undone', async (procedure, after, sabotage, why) => {
   const { fault, state } = cluster(procedure, '123', after, sabotage);

@@ -8,8 +8,8 @@ import type { RollingNode } from './rolling-change-fault.ts';
 const { signal } = new AbortController();
 const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-/** n1 leads, and writes whenever it reaches a majority of the members. `answer`: what the cluster does with a change. */
-function cluster(before: number, after: number, answer: 'obeys' | 'ignores' | 'refuses' = 'obeys') {
+/** n1 leads. `answer`: what the cluster does with a change. */
+function cluster(before: number, after: number, answer: 'obeys' | 'refuses' = 'obeys') {
   const [first, later] = [names.slice(0, before), names.slice(0, after)];
   const [running, members] = [new Set(first), new Set(first)];
   const events: string[] = [];
@@ -24,7 +24,7 @@ function cluster(before: number, after: number, answer: 'obeys' | 'ignores' | 'r
       start: async () => void running.add(node),
       act: async (name, _, { member = '' }) => {
         if (answer === 'refuses' && name === 'add') throw new Error('no room');
-        if (answer === 'obeys') members[name === 'add' ? 'add' : 'delete'](member);
+        members[name === 'add' ? 'add' : 'delete'](member);
         events.push(`${name} ${member}`);
       },
       recover: async () => undefined,
@@ -36,10 +36,6 @@ function cluster(before: number, after: number, answer: 'obeys' | 'ignores' | 'r
   const membership = {
     first,
     present: new Set(first),
-    get writtenNs() {
-      const voters = [...members].filter((node) => running.has(node) && !grudge['n1']?.includes(node));
-      return 2 * voters.length > members.size ? clock.nowNs() : 0;
-    },
   };
   const procedure = { nodes: later, member: `n${nodes.length}` };
   const fault = new ResizeFault({
@@ -76,14 +72,10 @@ test.each([
   expect([sizes(), await fault.probe()]).toMatchObject([[before, before, before], { effective: false, healed: true }]);
 });
 
-test.each([
-  [3, 4, 'ignores', 'n1, n2 took a write alone'],
-  [4, 5, 'ignores', 'n1, n2, n5 took no write alone'],
-  [4, 3, 'ignores', 'n1, n2 took no write alone'],
-  [3, 4, 'refuses', 'no room'],
-] as const)('a change from %i to %i that the cluster %s fails, and is undone', async (before, after, answer, why) => {
-  const { fault, sizes } = cluster(before, after, answer);
-  await expect(fault.begin(signal)).rejects.toThrow(why);
+test('a change that the cluster refuses fails, and is undone', async () => {
+  const before = 3;
+  const { fault, sizes } = cluster(before, 4, 'refuses');
+  await expect(fault.begin(signal)).rejects.toThrow('no room');
   expect(await fault.probe()).toMatchObject({ effective: false });
   await fault.healForGood(signal);
   expect([sizes(), await fault.probe()]).toMatchObject([[before, before, before], { healed: true }]);
