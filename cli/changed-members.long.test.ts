@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runTest } from '#api/run';
+import { bundledSystem, runTest } from '#api/run';
 import { suiteFolder } from '#foundation/testing';
 import { runFiles } from '#harness/stored';
 
@@ -21,6 +21,25 @@ test('etcd replaces a dead member through a learner', { tags: ['simulator', 'etc
   });
   expect(verdict).toBe('valid');
   expect(readFileSync(runFiles(directory).history, 'utf8')).toMatch(
-    /n3 was killed and removed; n4 started as a learner .*; n4 was promoted .*n4 took a write alone/,
+    /n3 was killed and removed; n4 started as a learner .*; n4 was promoted .*it measured [1-9]/,
   );
+});
+
+test('a promotion that the cluster only confirms has no effect', { tags: ['simulator', 'etcd'] }, async () => {
+  const etcd = await bundledSystem('etcd');
+  const { learner, ...members } = etcd.members ?? expect.fail('etcd has members');
+  const ignoring = { ...(learner ?? expect.fail('etcd has learners')), promote: async () => true };
+  const { verdict, directory } = await runTest({
+    system: { ...etcd, members: { ...members, learner: ignoring } },
+    quorums: '3',
+    changeTo: '4',
+    environment: 'sim',
+    store: join(folder, 'store'),
+    timeLimit: 5,
+    nemesisInterval: 5,
+    rate: 4,
+    seed: 1,
+  });
+  expect(verdict).toBe('unknown');
+  expect(readFileSync(runFiles(directory).history, 'utf8')).toMatch(/were (?:not )?enough for a /);
 });

@@ -28,7 +28,7 @@ describe('a rolling restart that adds nodes to an electing store', { tags: ['sim
     const { verdict, history } = await run('4/3/3');
     expect(verdict).toBe('valid');
     expect(history).toMatch(/"type":"ok".*"node":"n4"/);
-    expect(history).toMatch(/n4 took a write alone, and n\d, n\d took none/);
+    expect(history).toMatch(/with N=4 L=3 R=3, it measured L=3, R=3/);
   });
 
   test('is invalid from three nodes to five', async () => {

@@ -31,8 +31,22 @@ test.each(['7/5/3/6', '7/4/3/5'])('%s with a definition that does not exist is r
 
 const example = join(import.meta.dirname, '../../examples/systems/flexible-paxos.yaml');
 
-test('an unsafe rolling restart is ruled out before anything runs', async () => {
-  const options = ['--today', '5/3/3', '--system', example, '--store', join(store, 'rolling')];
+test('an unsafe rolling restart is ruled out before anything runs if the nodes cannot make its steps', async () => {
+  const fixed = join(store, 'fixed.yaml');
+  writeFileSync(
+    fixed,
+    'process: store {phase1} {classic} {data}\nquorums: 5/3/3\nregister: { read: GET /, write: PUT / }\n',
+  );
+  const options = [
+    '--today',
+    '5/3/3',
+    '--system',
+    fixed,
+    '--environment',
+    'process',
+    '--store',
+    join(store, 'rolling'),
+  ];
   const { status, stdout } = await callBallotproof('quorum', 'certify', '5/4/2', ...options);
   expect([status, unwrapped(stdout)]).toEqual([
     1,
@@ -44,7 +58,8 @@ test('an unsafe rolling restart is ruled out before anything runs', async () => 
 test('a zoo.cfg chooses ZooKeeper and its words, also from a pipe', async () => {
   const root = join(import.meta.dirname, '../..');
   const files = '<(cat examples/zookeeper/weighted.cfg) --today <(cat examples/zookeeper/five.cfg)';
-  const script = `"$0" bin/ballotproof.mjs quorum certify ${files} --store "$1"`;
+  // ZooKeeper logs no votes, so with this option no server runs.
+  const script = `"$0" bin/ballotproof.mjs quorum certify ${files} --require-contested-pick --store "$1"`;
   const ended = await execa('bash', ['-c', script, process.execPath, join(store, 'piped')], {
     cwd: root,
     reject: false,

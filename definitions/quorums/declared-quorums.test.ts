@@ -101,6 +101,16 @@ test('a change that depends on how leaders pick has to be asked for, and a state
   );
 });
 
+test.each([
+  [{ changeTo: '5/4/2' }, '5/3/3 5/4/3 5/4/2'],
+  [{ quorums: '5/4/2', changeTo: '5/3/3' }, '5/4/2 5/4/3 5/3/3'],
+  [{ changeTo: '3/2/2' }, '5/3/3 4/3/3 3/2/2'],
+  [{ changeTo: '5/4/2', unsafeQuorums: true }, '5/3/3 5/4/2'],
+])('a run with %j has the settings %s in turn', async (asked, settings) => {
+  const { plan } = await open(rolling, asked);
+  expect(quorumsOfRun(plan.system).map(quorumsArgument).join(' ')).toBe(settings);
+});
+
 test('quorum faults are planned for declared quorums and for majorities, without kills if the nodes keep no data', async () => {
   const planOf = async (yaml: string) => (await open(yaml, { nemesis: 'quorum' })).plan.schedule.steps[0]?.plan;
   expect(await planOf(sized)).toMatchObject({ on: 'quorums', hidesRounds: true, losesData: true });
@@ -108,11 +118,13 @@ test('quorum faults are planned for declared quorums and for majorities, without
 });
 
 test.each([
-  [rolling, { changeTo: '5/4/2' }, 'a rolling restart can lose writes. Change to 5/4/3 first'],
-  [rolling, { quorums: '5/4/2', changeTo: '5/3/3' }, 'a rolling restart can lose writes'],
+  [
+    rolling,
+    { changeTo: '5/4/2', nemesis: 'quorum:scenes' },
+    'a rolling restart can lose writes. Change to 5/4/3 first',
+  ],
+  [rolling, { changeTo: '5/3/3', nemesis: 'quorum:scenes' }, 'the nodes already start with'],
   [rolling, { changeTo: '5/2/2' }, 'are unsafe'],
-  [rolling, { changeTo: '5/3/3' }, 'the nodes already start with'],
-  [rolling, { changeTo: '3/2/2' }, 'a rolling restart can lose writes'],
   [rolling, { changeTo: '5/4/3', nemesis: 'kill' }, 'add quorum-change or quorum:scenes to --nemesis'],
   [rolling.replace('{data}', ''), { changeTo: '5/4/3' }, 'store keeps nothing on disk'],
   [sized, { nemesis: 'quorum-change' }, 'Add "quorums" and "changeQuorums: rolling-restart"'],

@@ -59,16 +59,24 @@ test('scenes get both settings, unless the change has a fault of its own', () =>
 });
 
 test.each([
-  ['Change to 4/3/3 first', sizes, { changeTo: '5/3/3' }],
-  ['need not share a node', sizes, { quorums: '3/2/3', changeTo: '5/3/4' }],
   ['keep their order', { ...sizes, quorums: of('a', 'b', 'c') }, { changeTo: of('a', 'c') }],
-  ['n4 would join and n3 would leave at once', weights, { quorums: '3/2/2', changeTo: of('n1', 'n2', 'n4') }],
-  ['adds or removes one node, not 2', members, { quorums: '3/2/2', changeTo: '5/3/3' }],
+  [
+    'n4 would join and n3 would leave at once',
+    weights,
+    { quorums: '3/2/2', changeTo: of('n1', 'n2', 'n4'), unsafeQuorums: true },
+  ],
+  ['adds or removes one node, not 2', members, { quorums: '3/2/2', changeTo: '5/3/3', unsafeQuorums: true }],
   ['scenes need all nodes from the start', sizes, { changeTo: '4/3/3', ...scenes }],
   ['they need "changeQuorums: rolling-restart"', members, { quorums: '4/3/3', changeTo: '3/2/2', ...scenes }],
   ['name the quorums before and after the change', members, { changeTo: '4/3/3' }],
 ])('a change is refused: %s', (message, keys, asked) => {
   expect(() => open(keys, asked)).toThrow(message);
+});
+
+test.each([sizes, members])('two new nodes join one after the other, %#', (keys) => {
+  const [step] = open(keys, { quorums: '3/2/2', changeTo: '5/3/3' }).plan.schedule.steps;
+  const stations = [3, 4, 5].map((count) => ({ nodes: Array.from({ length: count }, (_, place) => `n${place + 1}`) }));
+  expect(step?.plan).toMatchObject({ fault: { way: { stations } } });
 });
 
 const learners = {

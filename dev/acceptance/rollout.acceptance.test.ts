@@ -17,11 +17,14 @@ function certify(shell: Shell, words: string, ...more: readonly string[]): Promi
   return ballotproof(shell, [...command, ...more, '--store', shell.storeDirectory]);
 }
 
-test('a safe change of the Flexible Paxos example has no objection', { tags: ['simulator', 'python3'] }, async ({
+test('both steps of the Flexible Paxos example have no objection', { tags: ['simulator', 'python3'] }, async ({
   shell,
 }) => {
   const system = join(projectDirectory, 'examples/systems/flexible-paxos.yaml');
-  const { status, stdout } = await certify(shell, '5/4/2 --today 5/4/3 --seed 1', '--system', system);
+  const { status, stdout } = await certify(shell, '5/4/2 --today 5/3/3 --seed 1', '--system', system);
+  expect(stdout).toMatch(
+    /^Step 1: +5\/4\/3. Measured afterwards: L=4, R=3.*^Step 2: +5\/4\/2. Measured afterwards: L=4, R=2/ms,
+  );
   expect([status, stdout]).toEqual([
     0,
     expect.stringMatching(/^NO OBJECTION FOUND: [^]*^Not tested: [^]*^Tested: +[1-9]\d* of \d+ promises/m),

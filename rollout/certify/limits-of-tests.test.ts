@@ -26,7 +26,6 @@ const edges = { what: 'edges', faults: ['quorum:crash', 'quorum:bridge', 'power@
 const impossible = '(these quorums or this machine do not allow that)';
 
 test.each<readonly [string, Partial<Coverage>, string]>([
-  ['whole tests', {}, 'answer times (they were computed, not measured)'],
   ['no change', { whyNoChange: 'no data', hasClaims: false }, 'the change itself (no data)'],
   [
     'a part of a test that cannot run',

@@ -108,7 +108,7 @@ test.each([
 });
 
 test.each<[string, Nodes, RegExp]>([
-  ['every run of its test crashes', { kills: always(panic) }, /no run of kills has passed, because of a crash/],
+  ['every run of its test crashes', { kills: always(panic) }, /no run of kills has passed, because of a bug/],
   ['its run has a complaint too', { kills: [{ ...panic, complaint: 'a check threw' }] }, /a check threw/],
   ['other evidence is missing', { isControlMissed: true }, /did not convict/],
   [

@@ -1,0 +1,50 @@
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { runTest } from '#api/run';
+import { suiteFolder } from '#foundation/testing';
+import { readSteps, runFiles } from '#harness/stored';
+import { contradictionsIn, sizesText } from '#nemesis';
+import { buildStores } from './build-stores.ts';
+
+describe('a run through a whole change', { tags: ['simulator', 'cc'] }, () => {
+  const folder = suiteFolder('ballotproof-whole-change-');
+  beforeAll(() => buildStores(folder));
+
+  async function changed(definition: string, bug: string, quorums: string, changeTo: string) {
+    const { verdict, directory } = await runTest({
+      system: join(folder, `${definition}.yaml`),
+      set: { bug },
+      environment: 'sim',
+      store: join(folder, 'store'),
+      quorums,
+      changeTo,
+      timeLimit: 4,
+      nemesisInterval: 4,
+      rate: 10,
+      seed: 1,
+    });
+    return { verdict, steps: await readSteps(runFiles(directory)) };
+  }
+
+  test.each(['registers', 'log'])('measures the sizes of %s, and reads the old keys', async (definition) => {
+    const { verdict, steps } = await changed(definition, 'none', '5/3/3', '5/4/3');
+    expect([verdict, steps.map(sizesText)]).toEqual(['valid', ['L=4, R=3', 'L=3, R=3']]);
+    for (const { oldKeys } of steps) expect([oldKeys.due > 0, oldKeys.read]).toEqual([true, oldKeys.due]);
+  });
+
+  test('sees that nodes keep their first phase-1 quorum', async () => {
+    const { steps } = await changed('registers', 'sizes-on-disk', '5/3/3', '5/4/3');
+    expect(steps.flatMap(contradictionsIn)).toContainEqual(expect.objectContaining({ hasWorked: true }));
+  });
+
+  test('loses old keys if nodes only claim to catch up', async () => {
+    const { verdict, steps } = await changed('no-log', 'none', '3/2/2', '5/3/3');
+    expect([verdict, steps.some(({ oldKeys }) => oldKeys.lost > 0)]).toEqual(['invalid', true]);
+  });
+
+  test('does not pass if the nodes cannot go back', async () => {
+    const { verdict, steps } = await changed('log', 'no-way-back', '5/3/3', '5/4/3');
+    expect(verdict).not.toBe('valid');
+    expect(steps.at(-1)).toMatchObject({ isBack: true, failure: { isOutage: true } });
+  });
+});
