@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bundledSystem, runTest } from '#api/run';
+import { runTest } from '#api/run';
 import { suiteFolder } from '#foundation/testing';
 import { runFiles } from '#harness/stored';
 
@@ -26,11 +26,15 @@ test('etcd replaces a dead member through a learner', { tags: ['simulator', 'etc
 });
 
 test('a promotion that the cluster only confirms has no effect', { tags: ['simulator', 'etcd'] }, async () => {
-  const etcd = await bundledSystem('etcd');
-  const { learner, ...members } = etcd.members ?? expect.fail('etcd has members');
-  const ignoring = { ...(learner ?? expect.fail('etcd has learners')), promote: async () => true };
+  const system = join(folder, 'ignoring.ts');
+  writeFileSync(
+    system,
+    `import { etcd } from ${JSON.stringify(join(import.meta.dirname, '../systems/etcd/etcd.ts'))};
+const learner = { ...etcd.members.learner, promote: async () => true };
+export default { ...etcd, members: { ...etcd.members, learner } };`,
+  );
   const { verdict, directory } = await runTest({
-    system: { ...etcd, members: { ...members, learner: ignoring } },
+    system,
     quorums: '3',
     changeTo: '4',
     environment: 'sim',

@@ -42,7 +42,7 @@ export function planRollingChange(
   method: ChangeMethod,
 ): readonly QuorumSystem[] | null {
   const { changeTo, nemesis = changeTo === undefined ? '' : 'quorum-change' } = asked;
-  const word = /(?:^|,)\s*(quorum-change|quorums)\s*(?:,|$)/.exec(nemesis)?.[1];
+  const word = /(?:^|,)\s*(quorum-change|quorums)(?::calm)?\s*(?:,|$)/.exec(nemesis)?.[1];
   const isMixed = word === undefined && changeTo !== undefined && asksForScenes(nemesis);
   const isAsked = word !== undefined || isMixed;
   if (!isAsked && changeTo === undefined) return null;

@@ -64,7 +64,9 @@ test('etcd gets five members in one certification without a definition, and with
   const { stdout } = await certify(shell, '5 --today 3 --system etcd --seed 1');
   expect(unwrapped(stdout)).toMatch(/^NO OBJECTION FOUND: [^]*in these steps, which we have performed under faults/);
   expect(unwrapped(stdout)).toContain('convicted a cluster whose nodes got old data');
-  expect(stdout).toMatch(/^4\. Promote n5[^]*^writes, whichever nodes crash +1 +1 +2 +2$/m);
+  expect(stdout).toMatch(
+    /^Step 2: +5\/3\/3\. Measured afterwards: L=3, R=3[^]*^writes, whichever nodes crash +1 +1 +2 +2$/m,
+  );
 });
 
 test('a Raft whose vote counts a majority after a correct pre-vote is refused, and its twin is not', {

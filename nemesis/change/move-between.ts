@@ -1,12 +1,13 @@
-import type { BasicFault, ChangeStation, ChangeWay, QuorumsFault } from '#interfaces';
+import type { ChangeStation, ChangeWay, QuorumsFault } from '#interfaces';
 import { systemText } from '#quorums';
 import { isolate, without } from '../grudge.ts';
 
-/** The fault that makes one step of a way, and is not undone. `during`: the short fault of the whole change. Pure. */
+/** The fault that makes one step of a way, and is not undone. It is disturbed like the whole change. Pure. */
 export function moveBetween(
   before: ChangeStation,
   after: ChangeStation,
-  { way: { method, hasLeader }, during }: Readonly<{ way: ChangeWay; during: BasicFault | null }>,
+  { method, hasLeader }: ChangeWay,
+  { during, isCalm }: Pick<QuorumsFault, 'during' | 'isCalm'>,
 ): QuorumsFault {
   const move = {
     kind: 'quorums',
@@ -15,6 +16,7 @@ export function moveBetween(
     to: after.quorums,
     isOneWay: true,
     during,
+    ...(isCalm === true && { isCalm }),
   } as const;
   // The other methods bring their own partitions.
   if (method === 'log') {

@@ -147,7 +147,7 @@ export class WholeChange {
     await this.#settle(present);
     stage.clients.end();
     await stage.sleep(catchUpMs);
-    const move = await addStep(moveBetween(present.setting, next.setting, { way, during: fault.during }));
+    const move = await addStep(moveBetween(present.setting, next.setting, way, fault));
     this.#place = place;
     const { effective, evidence } = await move.probe(signal);
     await move.heal(signal);

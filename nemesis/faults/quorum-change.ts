@@ -7,15 +7,19 @@ import type { FaultType } from './fault-type.ts';
 /** Switches the running cluster to other quorums. Stored files call its kind `quorums`. */
 export const quorumChange: FaultType<QuorumsFault> = {
   word: 'quorum-change',
-  meaning: 'The running cluster gets other quorums.',
+  meaning: {
+    '': 'The running cluster gets other quorums.',
+    calm: 'The same by a rolling restart without partitions, which begins with the leader.',
+  },
   variants: [],
+  namedVariants: ['calm'],
   needs: ['quorum-change'],
   hits: 'cluster',
   traits: { skipsReadBack: true },
   risk: () => 'memory', // the nodes of a definition restart
   objection: ({ text, target }) =>
     target === null ? null : `the quorums change on all nodes; leave out "@${text.split('@')[1]}"`,
-  deck: ({ text }, { changeable, changeTarget, kinds, nodes, hasLeader }, rng) => {
+  deck: ({ text, variants }, { changeable, changeTarget, kinds, nodes, hasLeader }, rng) => {
     if (changeTarget === null && changeable !== null && quorumObjection(changeable) !== null) {
       throw new FaultPlanError(`"${text}": the quorums of the run are unsafe, so they cannot be changed back.`);
     }
@@ -26,7 +30,11 @@ export const quorumChange: FaultType<QuorumsFault> = {
     if (changes === null) return null;
     const { procedure, way } = changeTarget ?? {};
     const restarts = procedure !== undefined && way?.method !== 'log';
+    const isCalm = variants?.includes('calm') === true;
+    if (isCalm && (!restarts || (procedure.member ?? procedure.stated) !== undefined))
+      throw new FaultPlanError(`"${text}": only a rolling restart can be calm; leave out ":calm".`);
     const how = {
+      ...(isCalm && { isCalm, during: null }),
       ...(restarts && { isRolling: true, procedure, ...(!hasLeader && { isLeaderless: true }) }),
       ...(way !== undefined && { way: { ...way, hasLeader } }),
     };

@@ -1,4 +1,3 @@
-import { isProcedure } from '#definitions';
 import { type Answer, type AnswerPart, oneScreen, toCopy, withShortNames } from '#foundation';
 import { accountParts } from './account-parts.ts';
 import type { Certificate } from './certificate.ts';
@@ -26,31 +25,23 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   const isUnsafe = counterexample.length > 0;
   // Each sentence of a reason begins a line, so that a long one does not lose its advice.
   const sentences = withShortNames(`${answer.words}: ${answer.reason}.`).split(/(?<=\.) (?=[A-Z])/);
-  // A procedure keeps to what the makers of the software have planned for, so its steps matter more than the rules of Paxos.
-  const isAboutSteps =
-    answer.verdict === 'valid' && certificate.isChangePerformed === true && isProcedure(change?.method ?? '');
-  const reason = isAboutSteps ? [...sentences.slice(0, 1), sentences.slice(1).join(' ')] : sentences;
   const warnings = [
     ...(certificate.identity?.hasChanged === true ? [changedBuildSentence] : []),
     ...(crashes.loss === null || isUnsafe ? [] : [crashes.loss]),
     ...warningOf(certificate),
     ...(failed === undefined || doubt === undefined ? [] : [`The results are incomplete, because ${doubt}.`]),
   ];
-  // The note on the keys and the results of the tests leave no room for commands.
-  const isCrowded = change?.needsRewrite === true && trials.length > 0;
-  const steps =
-    change === null || !givesSteps(certificate, answer) ? [] : stepLines(change, isCrowded ? { linesMax: 0 } : {});
   const { tested, untested } = accountParts(certificate.account, answer.reason);
   const isRed = answer.verdict === 'invalid';
   // Otherwise the account says why it was not performed.
-  const tellsChange = isFinished && !isAboutSteps && (isRed || certificate.isChangePerformed === true);
+  const tellsChange = isFinished && (isRed || certificate.isChangePerformed === true);
   const parts: Answer = [
     [
-      { items: reason, isNeverCut: isAboutSteps || (isCrowded && answer.verdict === 'valid' && steps.length > 0) },
+      { items: sentences },
       identityPart(certificate),
       ...stepParts(certificate.measuredSteps ?? []),
       ...softwareFindingsParts(certificate),
-      { items: steps, isToCopy: true, isNeverCut: true },
+      runbookPart(certificate, answer),
       { label: 'Warning', items: warnings },
       answer.verdict === 'invalid' && certificate.gain === null ? { items: [] } : gainPart(certificate),
     ],
@@ -62,10 +53,10 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
       ...(isRed
         ? []
         : [
-            { ...untested, itemsMin: isAboutSteps ? 1 : untestedMin },
-            { ...tested, itemsMin: isAboutSteps ? 0 : 1 },
+            { ...untested, itemsMin: untestedMin },
+            { ...tested, itemsMin: 1 },
           ]),
-      ...(isFinished && !isAboutSteps ? detailParts(certificate) : []),
+      ...(isFinished ? detailParts(certificate) : []),
       { label: 'Change', items: performedChange !== undefined && tellsChange ? [performedChange] : [] },
       {
         label: 'Settings',
@@ -85,8 +76,17 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
       retestPart(scene),
     ],
   ];
-  // A long runbook and a finding do not fit one screen together, and neither may be cut.
-  return oneScreen(parts, isAboutSteps && shown !== undefined ? -steps.length : 0);
+  return oneScreen(parts);
+}
+
+/** The results of tests leave no room for commands, and measured steps have lines of their own. */
+function runbookPart(certificate: Certificate, answer: Certified['answer']): AnswerPart {
+  const { change, trials, isChangePerformed } = certificate;
+  if (change === null || !givesSteps(certificate, answer)) return { items: [] };
+  const lines = stepLines(change, trials.length > 0 ? { linesMax: 0 } : {});
+  if (isChangePerformed !== true || lines.length === 0) return { items: lines, isToCopy: true, isNeverCut: true };
+  const ofKeys = change.needsRewrite ? ' Each has to end by reading or writing every key again.' : '';
+  return { label: 'Runbook', items: [`The page has the commands of each step and of its way back.${ofKeys}`] };
 }
 
 function detailParts(certificate: Certificate): readonly AnswerPart[] {

@@ -98,7 +98,7 @@ test.each([
       `NO OBJECTION FOUND: in these steps, which we have ${words}. The built-in nodes behaved like these quorums, and the tests found nothing wrong`,
     );
     expectOneScreen(screen);
-    expect(screen).toMatch(/^\d\. Promote n/m);
+    expect(screen).toMatch(isChangePerformed ? /^Runbook: +The page has the commands/m : /^\d\. Promote n/m);
     expect(screen).toContain(`Not tested: ${isChangePerformed ? 'real nodes' : 'the change itself'} (why).`);
   },
 );

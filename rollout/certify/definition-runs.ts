@@ -114,7 +114,7 @@ export class DefinitionRuns {
     if (this.#leftMs() < (seconds + stagesSeconds) * 1000 + aroundRunMs) return null;
     const given = neighbour?.system ?? test.startsWith ?? candidate;
     const quorums = test.isClassicOnly === true ? withoutFast(given) : given;
-    const possible = test.faults.includes('quorum-change') ? [] : await this.possible(test, quorums);
+    const possible = test.isChange === true ? [] : await this.possible(test, quorums);
     const faults = possible.length > 0 ? possible : test.faults; // so that the run says why
     const rate = test.rate ?? this.#rates[test.isUnderLoad === true ? 'underLoad' : 'usual'];
     const args = [
@@ -135,7 +135,7 @@ export class DefinitionRuns {
     const isScenes = test.isScenes === true || mixedQuorums !== undefined;
     const length = isScenes ? counted(test.windows, 'window') : `${seconds} s`;
     const name = neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`;
-    say(faults.includes('quorum-change') ? name : `${name}, ${length}`);
+    say(test.isChange === true ? name : `${name}, ${length}`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfTest(args, { store, signal, say }, timeLimitMs);
     if (result.kind !== 'run') return signal.aborted ? null : trialOutcome(result, commandText(args), []);
@@ -144,7 +144,7 @@ export class DefinitionRuns {
       text.replace(/ in .*/, ''),
     );
     const outcome = trialOutcome(result, commandText(args), leaders);
-    if (test.faults.includes('quorum-change')) return { ...outcome, steps: await readSteps(runFiles(directory)) };
+    if (test.isChange === true) return { ...outcome, steps: await readSteps(runFiles(directory)) };
     if (mixedQuorums !== undefined && outcome.verdict === 'valid') {
       const scenes = await readScenes(runFiles(directory));
       return { ...outcome, handOvers: scenes.flatMap((played) => seenHandOver(played, mixedQuorums) ?? []) };

@@ -31,6 +31,8 @@ export type FaultTest = Readonly<{
   isScenes?: boolean;
   /** The two settings of its scenes. Absent: it plays none on mixed nodes. */
   mixedQuorums?: Readonly<Record<MixedSide, NamedQuorums>>;
+  /** Whether it goes through a whole change, and measures its steps (default: false). */
+  isChange?: boolean;
   /** Whether it is the dense hunt (default: false). */
   isHunt?: boolean;
   /** The quorums at the start (default: those under test). */
@@ -184,11 +186,16 @@ export function withQuorumsOfToday(test: FaultTest, today: QuorumSystem): FaultT
 }
 
 /** The whole change, through `settings` and back. Its fault brings its own partitions, and takes the time that it needs. */
-export function changeTest(settings: readonly [QuorumSystem, ...QuorumSystem[]], where: string): FaultTest {
+export function changeTest(
+  settings: readonly [QuorumSystem, ...QuorumSystem[]],
+  where: string,
+  isCalm = false,
+): FaultTest {
   const [today] = settings;
   return {
-    what: `the change ${where}`,
-    faults: ['quorum-change'],
+    what: `the change ${isCalm ? 'without faults ' : ''}${where}`,
+    faults: [isCalm ? 'quorum-change:calm' : 'quorum-change'],
+    isChange: true,
     windows: 1,
     windowSeconds: 4,
     stagesSeconds: 60 * settings.length,

@@ -80,10 +80,10 @@ class Certification {
       ...partsDone({ tests: planned.tests.map((test) => ({ test, runs: [] })), controls: [], paths: [] }),
     });
     const testReal = async (): Promise<TestedChange | null> =>
-      real && (await (whyNoChange === null ? this.#testChange(real) : this.#testFaults(real)));
-    const testMain = async (): Promise<readonly [TestedChange | null, Evidence]> => {
-      const change = whyNoChange === null ? await this.#testChange(main) : null;
-      return [change, await this.#gather(change?.hasPassed === true)];
+      real && (await this.#ticked(real, whyNoChange === null ? this.#testChange(real) : this.#testFaults(real)));
+    const testMain = async (): Promise<readonly [readonly TestedChange[], Evidence]> => {
+      const changes = whyNoChange === null ? await this.#ticked(main, this.#testChanges(main)) : [];
+      return [changes, await this.#gather(changes.length > 0 && changes.every(({ hasPassed }) => hasPassed))];
     };
     const work = [testReal(), testMain()] as const;
     // After an error, the other runs may still report a failure.
@@ -92,15 +92,30 @@ class Certification {
       await Promise.allSettled(work);
       throw error;
     });
-    return this.#conclude([ofMain ?? [], ofReal ?? []].flat(), evidence);
+    return this.#conclude([...ofMain, ...(ofReal === null ? [] : [ofReal])], evidence);
   }
 
   #nameOf({ where }: DefinitionRuns): string {
     return `${this.#parts.whyNoChange === null ? 'the change' : 'faults'} ${where}`;
   }
 
-  async #testChange(runs: DefinitionRuns): Promise<TestedChange> {
+  async #ticked<Result>(runs: DefinitionRuns, work: Promise<Result>): Promise<Result> {
+    const result = await work;
+    this.#checklist.update({ [this.#nameOf(runs)]: true });
+    return result;
+  }
+
+  /** Faults cause elections, and those may give a node the quorums that its restart has not. So the restarts are also made without any. */
+  async #testChanges(runs: DefinitionRuns): Promise<readonly TestedChange[]> {
+    const { hasLeader, changeMethod } = runs.target;
+    if (!hasLeader || changeMethod !== 'rolling-restart') return [await this.#testChange(runs)];
+    const underFaults = await this.#testChange(runs);
+    return [underFaults, await this.#testChange(runs, true)];
+  }
+
+  async #testChange(runs: DefinitionRuns, isCalm = false): Promise<TestedChange> {
     const tested = await testChange({
+      isCalm,
       settings: this.#request.settings,
       where: runs.where,
       run: async (test) => (this.#over.signal.aborted ? null : this.#unlessCutShort(runs, test)),
@@ -111,7 +126,6 @@ class Certification {
       },
     });
     if (!tested.hasPassed && tested.runs.some(endsTests)) this.#over.abort();
-    this.#checklist.update({ [this.#nameOf(runs)]: true });
     return tested;
   }
 
@@ -128,7 +142,6 @@ class Certification {
       runs.push(outcome);
       if (endsTests(outcome)) this.#over.abort();
     }
-    this.#checklist.update({ [this.#nameOf(real)]: true });
     return { test, runs, steps: [], hasPassed: false };
   }
 
@@ -202,7 +215,9 @@ class Certification {
       : ruleCounts(stagingsOf(evidence), planned.setting, { playsScenes: planned.whyNoScenes === null });
     const accounts = outcomes.flatMap(({ run }) => run ?? []);
     const summed = summedRuns(accounts, hunts.evidence, 'try "run" or "hunt"');
-    const steps = stepsTogether(changes.map((one) => one.steps));
+    // What a failed change has measured must not be mixed with what the others have.
+    const failed = changes.find(({ hasPassed, runs }) => !hasPassed && runs.some(endsTests));
+    const steps = stepsTogether((failed === undefined ? changes : [failed]).map((one) => one.steps));
     const { wanted, shown } = proofsOf(evidence, planned);
     const about = { isSimulated: main.isSimulated, hasRegisters: target.workload === 'register' };
     const coverage = { candidate, evidence, summed, ruleCounts: ofRules, whyNoChange, hasRealNodes: real !== null };

@@ -10,6 +10,8 @@ export type ChangeTesting = Readonly<{
   settings: readonly [QuorumSystem, ...QuorumSystem[]];
   /** Where the nodes run, such as `in the simulator`. */
   where: string;
+  /** Whether the steps are made without faults (default: false). */
+  isCalm?: boolean;
   /** Null: there is no time for it. */
   run(test: FaultTest): Promise<TrialOutcome | null>;
   /** Gets each run of the change before its result is announced. */
@@ -39,7 +41,7 @@ const idleRunsMax = 2;
  */
 export async function testChange(testing: ChangeTesting): Promise<TestedChange> {
   const { settings, where, run, take, isOld } = testing;
-  const test = changeTest(settings, where);
+  const test = changeTest(settings, where, testing.isCalm);
   const fresh = new FreshClusters(run);
   const runs: TrialOutcome[] = [];
   const earlier: Doubt[] = [];

@@ -10,7 +10,13 @@ describe('a run through a whole change', { tags: ['simulator', 'cc'] }, () => {
   const folder = suiteFolder('ballotproof-whole-change-');
   beforeAll(() => buildStores(folder));
 
-  async function changed(definition: string, bug: string, quorums: string, changeTo: string) {
+  async function changed(
+    definition: string,
+    bug: string,
+    quorums: string,
+    changeTo: string,
+    nemesis = 'quorum-change',
+  ) {
     const { verdict, directory } = await runTest({
       system: join(folder, `${definition}.yaml`),
       set: { bug },
@@ -18,6 +24,7 @@ describe('a run through a whole change', { tags: ['simulator', 'cc'] }, () => {
       store: join(folder, 'store'),
       quorums,
       changeTo,
+      nemesis,
       timeLimit: 4,
       nemesisInterval: 4,
       rate: 10,
@@ -35,6 +42,11 @@ describe('a run through a whole change', { tags: ['simulator', 'cc'] }, () => {
   test('sees that nodes keep their first phase-1 quorum', async () => {
     const { steps } = await changed('registers', 'sizes-on-disk', '5/3/3', '5/4/3');
     expect(steps.flatMap(contradictionsIn)).toContainEqual(expect.objectContaining({ hasWorked: true }));
+  });
+
+  test('without faults, sees that a leader keeps its classic quorum until the next election', async () => {
+    const { steps } = await changed('log', 'sizes-at-next-election', '5/4/2', '5/4/3', 'quorum-change:calm');
+    expect(steps.flatMap(contradictionsIn)[0]).toMatchObject({ phase: 'classic', hasWorked: true });
   });
 
   test('loses old keys if nodes only claim to catch up', async () => {

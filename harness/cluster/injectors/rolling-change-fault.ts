@@ -82,7 +82,21 @@ export class RollingChangeFault implements PreparedFault {
     };
   }
 
+  /** An election may give a node the quorums that its restart has not. So the leader goes first, and nothing else causes an election. */
+  async #rollCalmly(old: QuorumSystem, next: QuorumSystem, signal: AbortSignal): Promise<void> {
+    const [before, after] = [this.#named(old).nodes, this.#named(next).nodes];
+    for (let waiting = this.#without(next); waiting.length > 0; waiting = this.#without(next)) {
+      const leader = await leaderAmong(this.#present, this.#parts.clock, signal);
+      const staying = waiting.filter(({ node }) => after.includes(node));
+      const joining = staying.find(({ node }) => !before.includes(node));
+      const node = joining ?? staying.find((one) => one === leader) ?? staying[0] ?? waiting[0];
+      if (node !== undefined) await this.#restart(node, next, signal);
+    }
+    await this.#settle(signal);
+  }
+
   async #roll(old: QuorumSystem, next: QuorumSystem, signal: AbortSignal): Promise<void> {
+    if (this.fault.isCalm === true) return this.#rollCalmly(old, next, signal);
     const { nodes, membership, clock } = this.#parts;
     const { during, procedure, isLeaderless = false } = this.fault;
     const [before, after] = [this.#named(old), this.#named(next)];
