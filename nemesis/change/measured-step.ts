@@ -79,6 +79,7 @@ export function sizesText(step: MeasuredStep): string {
       const { least, most } = measuredSize(step, phase);
       if (least === most) return `${letters[phase]}=${least}`;
       if (least === null) return `${letters[phase]} at most ${most}`;
+      if (most !== null && most < least) return `${letters[phase]} varied between ${most} and ${least}`;
       return most === null ? `${letters[phase]} at least ${least}` : `${letters[phase]} from ${least} to ${most}`;
     })
     .join(', ');
