@@ -4,8 +4,8 @@ import type { AddFault } from '../fault-actions.ts';
 import { completeGrudge, without } from '../grudge.ts';
 import { StagedFault } from '../staged-fault.ts';
 
-/** A request for one register. A write gets a new value. Without registers, the workload chooses the next operation in its place. */
-export type DirectedRequest = Readonly<{ f: 'read' | 'write'; key: string }>;
+/** A request for one register. A write gets a new value, unless it writes one `again`. Without registers, the workload chooses the next operation in its place. */
+export type DirectedRequest = Readonly<{ f: 'read' | 'write'; key: string; again?: unknown }>;
 
 /** `node`: the one that answered. `value`: that of a read. */
 export type DirectedAnswer = Readonly<{ isOk: boolean; isWrite: boolean; node: string; value: unknown }>;

@@ -77,14 +77,14 @@ export class OldKeys {
 
 /**
  * Performs the step of a runbook in which every key is read or written again. Nothing says whether a read writes its value back, so each
- * key is also written. Returns the key that got no answer; null: all did.
+ * key is also written, with the value that it has. Returns the key that got no answer; null: all did.
  */
 export async function rewriteKeys(stage: ChangeStage, station: Station): Promise<string | null> {
   const fronts = new Fronts(stage, station.fronts());
   for (const key of stage.clients.keys()) {
     const read = await fronts.insist({ f: 'read', key });
     if (read === null) return key;
-    if (read.value !== null && (await fronts.insist({ f: 'write', key })) === null) return key;
+    if (read.value !== null && (await fronts.insist({ f: 'write', key, again: read.value })) === null) return key;
   }
   return null;
 }

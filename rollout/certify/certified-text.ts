@@ -26,7 +26,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
   // Each sentence of a reason begins a line, so that a long one does not lose its advice.
   const sentences = withShortNames(`${answer.words}: ${answer.reason}.`).split(/(?<=\.) (?=[A-Z])/);
   const warnings = [
-    ...(certificate.identity?.hasChanged === true ? [changedBuildSentence] : []),
+    ...(certificate.identity?.hasChanged === true && answer.verdict === 'invalid' ? [changedBuildSentence] : []),
     ...(crashes.loss === null || isUnsafe ? [] : [crashes.loss]),
     ...warningOf(certificate),
     ...(failed === undefined || doubt === undefined ? [] : [`The results are incomplete, because ${doubt}.`]),

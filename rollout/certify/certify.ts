@@ -179,7 +179,12 @@ export async function certify(
       change,
       changeOver,
     };
-    const wanted = [...proofs.wanted, ...notSpecified(options)];
+    const hasChanged = certificate.identity?.hasChanged === true;
+    const ofBuild = lacking(
+      'one build',
+      hasChanged ? 'the build was changed during the tests; certify it again' : null,
+    );
+    const wanted = [...ofBuild, ...proofs.wanted, ...notSpecified(options)];
     const judged = {
       ...certificate,
       proofs: { ...proofs, wanted },

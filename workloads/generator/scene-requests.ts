@@ -84,15 +84,15 @@ export class SceneRequests {
     return this.hasRegisters ? [...this.#keys] : [];
   }
 
-  /** Each write gets a value that its key has never had. */
+  /** A write without `again` gets a value that its key has never had. */
   ask(
     node: string,
-    { f, key }: Readonly<{ f: 'read' | 'write'; key: string }>,
+    { f, key, again }: Readonly<{ f: 'read' | 'write'; key: string; again?: unknown }>,
   ): Readonly<{ answer: Promise<Answer>; giveUp(): void }> {
     const { promise, resolve } = Promise.withResolvers<Answer>();
     const writes = this.#writes.get(key) ?? (isSceneKey(key) ? 0 : valuesOfWorkload);
-    const value = f === 'write' ? writes + 1 : null;
-    if (value !== null) this.#writes.set(key, value);
+    const value = f === 'write' ? (again ?? writes + 1) : null;
+    if (f === 'write' && again === undefined) this.#writes.set(key, writes + 1);
     const asked = { key, value, isWrite: f === 'write', answer: resolve };
     const request: Request = { node, f, outcome: 'open', sentNs: 0, tookMs: 0, asked };
     // Operations of the workload may wait for nodes that are cut off.

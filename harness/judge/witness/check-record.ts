@@ -45,7 +45,7 @@ export function checkRecord({ plan: given, profile, ops, observations }: Harness
     ...checkReceipts(observations?.receipts ?? [], { ...plan, failStatuses: receipts?.failStatuses ?? [] }),
     // The drivers that definitions use have timeouts of their own.
     ...(isPlayed || receipts !== undefined ? [] : checkTimeouts(ops, plan)),
-    ...(isPlayed ? [] : checkValues(ops, plan)),
+    ...(isPlayed ? [] : checkValues(ops, plan, measuresChange(plan.schedule))),
     ...(areUnique(plan) ? checkFailures(ops, receipts === undefined ? null : name) : []),
     ...(isPlayed ? [] : ofSchedule()),
     ...(isWhole ? checkFinalReads(ops) : []),

@@ -7,9 +7,12 @@ const operationsPerKey = 20;
 
 type ValuePlan = Pick<RunPlan, 'workload' | 'register' | 'append' | 'operations'>;
 
-/** Checks that clients used the planned number of keys, and did not repeat values that must be unique. */
-export function checkValues(ops: readonly Op[], plan: ValuePlan): readonly string[] {
-  const invoked = ops.filter(
+/**
+ * Checks that clients used the planned number of keys, and did not repeat values that must be unique. `mayRewrite`: the run writes keys
+ * again with the values that it has just read.
+ */
+export function checkValues(ops: readonly Op[], plan: ValuePlan, mayRewrite = false): readonly string[] {
+  const invoked = (mayRewrite ? withoutRewrites(ops) : ops).filter(
     ({ process, type, final }) => process !== 'nemesis' && type === 'invoke' && final !== true,
   );
   return [...(areUnique(plan) ? repeatedValues(invoked) : []), ...missingKeys(invoked, plan)];
@@ -20,6 +23,14 @@ export function areUnique({ workload, register }: Pick<RunPlan, 'workload' | 're
   return workload === 'register'
     ? register.values === 'unique'
     : ['append', 'single-set', 'keyed-set', 'single-queue', 'keyed-queue'].includes(workload);
+}
+
+function withoutRewrites(ops: readonly Op[]): readonly Op[] {
+  const lastReads = new Map<Op['key'], unknown>();
+  return ops.filter(({ type, f, key, value }) => {
+    if (type === 'ok' && f === 'read') lastReads.set(key, value);
+    return f !== 'write' || lastReads.get(key) !== value;
+  });
 }
 
 function repeatedValues(invoked: readonly Op[]): readonly string[] {
