@@ -45,6 +45,8 @@ export class OldKeys {
     const keys = Array.from({ length: keysPerStep * later.length }, () => stage.clients.freshKey());
     const fronts = new Fronts(stage, station.fronts(holders));
     for (const key of keys) if ((await fronts.insist({ f: 'write', key })) === null) return holders;
+    // A step may have left the nodes with files that they do not find again.
+    if (this.#batches.length > 0) await stage.keepOnly([], station.nodes, 'kill');
     this.#batches.push({ holders, keys });
     await stage.release();
     return null;

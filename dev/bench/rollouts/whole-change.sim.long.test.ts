@@ -54,6 +54,14 @@ describe('a run through a whole change', { tags: ['simulator', 'cc'] }, () => {
     expect([verdict, steps.some(({ oldKeys }) => oldKeys.lost > 0)]).toEqual(['invalid', true]);
   });
 
+  test.each([
+    ['registers', 'skips-unchanged-values', '3/2/2', '5/3/3'],
+    ['registers', 'counts-removed-members', '4/3/3', '3/2/2'],
+    ['log', 'writes-to-replaced-file', '5/3/3', '5/4/3'],
+  ])('loses a write on %s with the flaw %s', async (definition, bug, quorums, changeTo) => {
+    expect((await changed(definition, bug, quorums, changeTo)).verdict).toBe('invalid');
+  });
+
   test('does not pass if the nodes cannot go back', async () => {
     const { verdict, steps } = await changed('log', 'no-way-back', '5/3/3', '5/4/3');
     expect(verdict).not.toBe('valid');

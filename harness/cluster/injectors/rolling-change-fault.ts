@@ -105,7 +105,7 @@ export class RollingChangeFault implements PreparedFault {
     const splitAt = rivals?.length ?? Math.min(after.nodes.length, Math.ceil(nodes.length / 2));
     // The leader with the smaller classic quorum makes the decisions that are the easiest to miss.
     const risky = this.#voters(next, null).length < this.#voters(old, null).length ? next : old;
-    let [hasAimed, isCut] = [false, false];
+    let [hasAimed, isCut, hasCutLeaving] = [false, false, false];
     for (let waiting = this.#without(next); waiting.length > 0; waiting = this.#without(next)) {
       const changed = nodes.length - waiting.length;
       const isLast = changed > 0 && waiting.length === 1;
@@ -120,6 +120,11 @@ export class RollingChangeFault implements PreparedFault {
         if (await this.#cutOff(leader, signal)) isCut = true;
       }
       if (isLast && !isCut && procedure !== undefined) await this.#split(next, false, signal);
+      const onlyLeave = waiting.every(({ node }) => !after.nodes.includes(node));
+      if (onlyLeave && !hasCutLeaving && waiting.some((node) => this.#present.includes(node))) {
+        hasCutLeaving = true;
+        await this.#cutWithLeaving(after, leader, signal);
+      }
       if (during !== null && changed === Math.floor(nodes.length / 2)) await this.#cuts.disturb(during, signal);
       const due =
         [rivals ?? [], joining, after.nodes]
@@ -169,6 +174,16 @@ export class RollingChangeFault implements PreparedFault {
     const role = this.fault.isLeaderless === true ? 'proposed' : 'led';
     this.#evidence.push(`${leader.node} ${role} with ${systemText(quorums)} when ${sides[0].join(', ')} were cut off`);
     return true;
+  }
+
+  /** A node that has not been stopped yet must no longer count. So it gets all members that the next leader can do without. */
+  async #cutWithLeaving(members: NamedQuorums, leader: RollingNode | null, signal: AbortSignal): Promise<void> {
+    const spared = [...new Set([leader?.node ?? [], members.nodes].flat())];
+    const electors = members.smallest('leader-change', members.nodes, spared);
+    const sides = this.#sides(({ node }) => !electors.includes(node));
+    if (sides === null) return;
+    await this.#cuts.split(sides, signal, () => this.#parts.clock.sleep(rivalsMs, signal));
+    this.#evidence.push(`${sides[0].join(', ')} were cut off while the nodes that leave still ran`);
   }
 
   /** Cuts the changed nodes off from the others. False: all have the same setting. `areRivals`: each side can elect a leader. */
