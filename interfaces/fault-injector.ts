@@ -69,8 +69,8 @@ export type QuorumsFault = Readonly<{
   isRolling?: boolean;
   /** Whether any node coordinates, so that a rolling restart cuts off one of them in place of the leader (default: false). */
   isLeaderless?: boolean;
-  /** Whether the restarts follow each other without any other fault, and so cause as few elections as possible (default: false). */
-  isCalm?: boolean;
+  /** Present: the restarts follow each other without any other fault, and so cause as few elections as possible. */
+  variant?: 'calm';
   /** Absent: the change has no steps of its own: the nodes make it themselves, or each restarts once. */
   procedure?: ChangeProcedure;
   /** The one node that restarts with the quorums, and all nodes of these. Absent: the whole cluster changes. */

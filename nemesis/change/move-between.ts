@@ -7,7 +7,7 @@ export function moveBetween(
   before: ChangeStation,
   after: ChangeStation,
   { method, hasLeader }: ChangeWay,
-  { during, isCalm }: Pick<QuorumsFault, 'during' | 'isCalm'>,
+  { during, variant }: Pick<QuorumsFault, 'during' | 'variant'>,
 ): QuorumsFault {
   const move = {
     kind: 'quorums',
@@ -16,7 +16,7 @@ export function moveBetween(
     to: after.quorums,
     isOneWay: true,
     during,
-    ...(isCalm === true && { isCalm }),
+    ...(variant !== undefined && { variant }),
   } as const;
   // The other methods bring their own partitions.
   if (method === 'log') {

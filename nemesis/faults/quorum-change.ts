@@ -34,7 +34,7 @@ export const quorumChange: FaultType<QuorumsFault> = {
     if (isCalm && (!restarts || (procedure.member ?? procedure.stated) !== undefined))
       throw new FaultPlanError(`"${text}": only a rolling restart can be calm; leave out ":calm".`);
     const how = {
-      ...(isCalm && { isCalm, during: null }),
+      ...(isCalm && { variant: 'calm' as const, during: null }),
       ...(restarts && { isRolling: true, procedure, ...(!hasLeader && { isLeaderless: true }) }),
       ...(way !== undefined && { way: { ...way, hasLeader } }),
     };

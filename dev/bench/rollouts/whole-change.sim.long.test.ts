@@ -33,8 +33,12 @@ describe('a run through a whole change', { tags: ['simulator', 'cc'] }, () => {
     return { verdict, steps: await readSteps(runFiles(directory)) };
   }
 
-  test.each(['registers', 'log'])('measures the sizes of %s, and reads the old keys', async (definition) => {
-    const { verdict, steps } = await changed(definition, 'none', '5/3/3', '5/4/3');
+  test.each([
+    ['registers', 'quorum-change'],
+    ['log', 'quorum-change'],
+    ['log', 'quorum-change:calm'],
+  ])('measures the sizes of %s after %s, and reads the old keys', async (definition, nemesis) => {
+    const { verdict, steps } = await changed(definition, 'none', '5/3/3', '5/4/3', nemesis);
     expect([verdict, steps.map(sizesText)]).toEqual(['valid', ['L=4, R=3', 'L=3, R=3']]);
     for (const { oldKeys } of steps) expect([oldKeys.due > 0, oldKeys.read]).toEqual([true, oldKeys.due]);
   });

@@ -96,7 +96,7 @@ export class RollingChangeFault implements PreparedFault {
   }
 
   async #roll(old: QuorumSystem, next: QuorumSystem, signal: AbortSignal): Promise<void> {
-    if (this.fault.isCalm === true) return this.#rollCalmly(old, next, signal);
+    if (this.fault.variant === 'calm') return this.#rollCalmly(old, next, signal);
     const { nodes, membership, clock } = this.#parts;
     const { during, procedure, isLeaderless = false } = this.fault;
     const [before, after] = [this.#named(old), this.#named(next)];
