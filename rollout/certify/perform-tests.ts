@@ -101,7 +101,8 @@ class Certification {
 
   async #ticked<Result>(runs: DefinitionRuns, work: Promise<Result>): Promise<Result> {
     const result = await work;
-    this.#checklist.update({ [this.#nameOf(runs)]: true });
+    if (!this.#over.signal.aborted && !this.#request.signal.aborted)
+      this.#checklist.update({ [this.#nameOf(runs)]: true });
     return result;
   }
 
