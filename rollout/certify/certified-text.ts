@@ -18,7 +18,7 @@ const untestedMin = 3;
 
 /** The answer with its reason, on one screen. The page has the whole account, the scenes of each rule, and all tests. */
 export function certifiedText({ certificate, answer, page }: Certified): string {
-  const { counterexample, trials, crashes, scene, change, performedChange, doubt, addedSettings } = certificate;
+  const { counterexample, trials, crashes, scene, performedChange, doubt, addedSettings } = certificate;
   const [failed] = failuresIn(trials);
   const shown = failed ?? certificate.softwareFindings[0];
   const isFinished = failed === undefined || isLesserFailure(failed);

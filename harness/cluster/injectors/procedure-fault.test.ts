@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { Grudge } from '#interfaces';
 import { majorityOf, nodeNames, type Procedure, procedureSteps } from '#quorums';
 import { standaloneClock } from '../../../cluster-node/simulator/environment/virtual-clock.ts';
 import { ProcedureFault } from './procedure-fault.ts';
