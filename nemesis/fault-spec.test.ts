@@ -37,7 +37,7 @@ describe('the list of faults on the command line', () => {
     ['partion', 'unknown kind of fault "partion"; did you mean "partition"?'],
     ['kill,', 'unknown kind of fault ""'],
     ['quorum-change@n1', '"quorum-change@n1": the quorums change on all nodes; leave out "@n1"'],
-    ['quorum-change:fast', '"quorum-change:fast": quorum-change has no variants'],
+    ['pause:fast', '"pause:fast": pause has no variants'],
     ['kill,none', 'unknown kind of fault "none"'],
     ['partition:brigde', 'unknown partition fault "brigde"; did you mean "bridge"?'],
     ['partition:constructor', 'unknown partition fault "constructor"'],

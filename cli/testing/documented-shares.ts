@@ -8,6 +8,7 @@ const listedPages: Readonly<Record<string, Share>> = {
   'docs/tutorial.md': 'tutorial',
   'README.md': 'first',
   'docs/paxos/hunting.md': 'cheap',
+  'docs/paxos/quorums.md': 'cheap',
   'docs/paxos/replay.md': 'cheap',
 };
 

@@ -157,7 +157,7 @@ test('the screen and the head of the page name the system, its build and its set
     ballotproof: { version: '0.5.0', commit: 'c0ffee' },
   };
   const tested = { ...certificate, identity };
-  expect(certifiedText({ certificate: tested, answer: green, page: 'page' })).toMatch(
+  expect(certifiedText({ certificate: tested, answer: { ...green, verdict: 'invalid' }, page: 'page' })).toMatch(
     /^System: +my-kv \(image 3f9a1c3f9a1c\), tested in the simulator and in containers\.\nWarning: +The files of your/m,
   );
   const [head] = certificatePage(tested, green).split('<h2>');

@@ -1,10 +1,12 @@
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { runTest } from '#api/run';
 import { suiteFolder } from '#foundation/testing';
 import { readSteps, runFiles } from '#harness/stored';
 import { contradictionsIn, sizesText } from '#nemesis';
 import { buildStores } from './build-stores.ts';
+
+const program = join(import.meta.dirname, '../../../bin/ballotproof.mjs');
 
 describe('a run through a whole change', { tags: ['simulator', 'cc'] }, () => {
   const folder = suiteFolder('ballotproof-whole-change-');
@@ -17,20 +19,12 @@ describe('a run through a whole change', { tags: ['simulator', 'cc'] }, () => {
     changeTo: string,
     nemesis = 'quorum-change',
   ) {
-    const { verdict, directory } = await runTest({
-      system: join(folder, `${definition}.yaml`),
-      set: { bug },
-      environment: 'sim',
-      store: join(folder, 'store'),
-      quorums,
-      changeTo,
-      nemesis,
-      timeLimit: 4,
-      nemesisInterval: 4,
-      rate: 10,
-      seed: 1,
-    });
-    return { verdict, steps: await readSteps(runFiles(directory)) };
+    const system = `--system ./${definition}.yaml --set bug=${bug} --quorums ${quorums} --change-to ${changeTo}`;
+    const run = `run register --environment sim --nemesis ${nemesis} --nemesis-interval 4 --time-limit 4 --rate 10 --seed 1`;
+    const words = `${run} ${system} --json`.split(' ');
+    const { stdout } = await execa(process.execPath, [program, ...words], { cwd: folder, reject: false });
+    const { verdict, directory } = JSON.parse(stdout) as Readonly<{ verdict: string; directory: string }>;
+    return { verdict, steps: await readSteps(runFiles(resolve(folder, directory))) };
   }
 
   test.each([
