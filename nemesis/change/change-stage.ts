@@ -85,6 +85,12 @@ export class ChangeStage {
     await this.sleep(drainMs);
   }
 
+  /** An ordinary restart, after which a node may have lost what it has got with a step. */
+  async restartAll(nodes: readonly string[]): Promise<void> {
+    await this.keepOnly([], nodes, 'kill');
+    await this.release();
+  }
+
   release(): Promise<void> {
     return this.#faults.heal(this.signal);
   }

@@ -24,7 +24,7 @@ const classicPatienceMs = 5000;
 
 /**
  * Measures the quorums of nodes with a leader. Each round tests the writes of one leader, and then lets other nodes try to elect the next.
- * If possible, the cluster is not whole between these stages, because a node may get its new quorums only with its next election.
+ * Before the last one, all nodes restart. If possible, the cluster is not whole between these stages, because a node may get its new quorums only with its next election.
  */
 export async function probeLeaders(probing: Probing, rounds: number): Promise<void> {
   const { stage, station, holders } = probing;
@@ -34,6 +34,7 @@ export async function probeLeaders(probing: Probing, rounds: number): Promise<vo
     // First come the nodes without old data, and in later rounds those that have not stood yet.
     const spared = round === 0 ? holders : [...candidates];
     const order = [...without(station.nodes, spared), ...spared.toReversed()];
+    if (round > 0 && round === rounds - 1) await stage.restartAll(station.nodes);
     let leader = await probing.settle();
     if (leader === null) return;
     const helpers = await probeWrites(probing, { leader, order, mayOverlap: round > 0 });
@@ -50,14 +51,30 @@ export async function probeLeaders(probing: Probing, rounds: number): Promise<vo
     const startMs = stage.nowMs;
     const hasWorked = await stage.writes(station.fronts(enough), enough, patienceMs);
     const tookMs = hasWorked && !enough.includes(leader) ? stage.nowMs - startMs : 0;
-    electionMs = Math.max(electionMs, tookMs);
     probing.note(...station.probesOfBoth(enough, hasWorked));
-    // A wait that was shorter than an election has shown nothing.
-    if (refusal !== null && (refusal.hasWorked || tookMs <= waitMs)) probing.note(refusal);
     for (const node of refusal?.nodes ?? enough) candidates.add(node);
     if (round === 0 && hasWorked) await probing.readOld(station.fronts(enough));
     await stage.release();
+    electionMs = Math.max(electionMs, tookMs, round === 0 ? await wholeElectionMs(probing) : 0);
+    // A wait that was shorter than an election has shown nothing.
+    if (refusal !== null && (refusal.hasWorked || electionMs <= waitMs)) probing.note(refusal);
   }
+}
+
+/** The time from the loss of a steady leader to the next one. The timers of other elections have begun while too few nodes were left. */
+async function wholeElectionMs({ stage, station, settle }: Probing): Promise<number> {
+  const others = without(station.nodes, [(await settle()) ?? '']);
+  if (!station.holdsBoth(others)) return noElection.msMin + 1; // it cannot be timed, so the later waits are long ones
+  await stage.keepOnly(others, station.nodes, 'partition');
+  const startMs = stage.nowMs;
+  // Some nodes stand for election only when they get a request.
+  while ((await stage.leadersAmong(station.fronts(others))).length === 0 && stage.nowMs - startMs < patienceMs) {
+    await stage.writes(station.fronts(others), others, lookEveryMs);
+    await stage.sleep(lookEveryMs);
+  }
+  const tookMs = stage.nowMs - startMs;
+  await stage.release();
+  return tookMs;
 }
 
 /** Tests the leader with the last nodes of `order`, and returns those. `mayOverlap`: they may be needed for the next election too. */
@@ -80,10 +97,26 @@ async function probeWrites(
     station.holds('classic', nodes) || station.holds('fast', nodes);
   const tooFew = station.grown([leader, ...others.toReversed()], canChoose);
   if (tooFew?.includes(leader) !== true) return enough ?? [];
+  const helpers = station.hasFast ? await leaveFastRound({ stage, station }, leader, tooFew) : [];
   await stage.keepOnly(tooFew, station.nodes, 'partition');
   const hasWorked = await stage.writes([leader], tooFew, stage.answerMs);
-  note(station.probe('classic', tooFew, { hasWorked, isCertain: true }));
-  return [...tooFew, ...(enough ?? [])];
+  // The leader may be in a fast round again, and then no classic quorum would do without a phase-1 quorum.
+  if (hasWorked || !station.hasFast || station.holds('phase1', tooFew))
+    note(station.probe('classic', tooFew, { hasWorked, isCertain: true }));
+  return [...tooFew, ...helpers, ...(enough ?? [])];
+}
+
+/** Lets the leader take a write with `kept` and as few others as a classic round needs, unless those are a fast quorum. Returns them. */
+async function leaveFastRound(
+  { stage, station }: Pick<Probing, 'stage' | 'station'>,
+  leader: string,
+  kept: readonly string[],
+): Promise<readonly string[]> {
+  const both = station.shrunk(without(station.nodes, kept), (nodes) => station.holdsBoth(nodes));
+  if (both === null || station.holds('fast', both)) return [];
+  await stage.keepOnly(both, station.nodes, 'partition');
+  await stage.writes([leader], both, classicPatienceMs + stage.answerMs);
+  return both;
 }
 
 function tooFewVoters(station: Station, wanted: readonly string[]): readonly string[] | null {

@@ -3,22 +3,16 @@ import { without } from '../grudge.ts';
 import { patienceMs } from './change-stage.ts';
 import type { Probing } from './probe-leaders.ts';
 
-/** The time for the answers to a message. All hops of a write together stay below usual timeouts. */
-const hopMs = 10;
+/** The times for the answers to a message. The shortest one that will do keeps a write below the timeouts of its proposer. */
+const hopsMs = [10, 30, 90] as const;
 /** For the messages that were held, and for the answer that they bring. */
 const drainMs = 100;
 const triesMax = 3;
 
-/** Measures the quorums of nodes without a leader. Each of them counts for itself, so each gets too few nodes once, and just enough once. */
+/** Measures the quorums of nodes without a leader. Each of them counts for itself, so each gets too few nodes, just enough, and after a restart too few again. */
 export async function probeProposers(probing: Probing): Promise<void> {
   const { stage, station, holders, note } = probing;
-  const canChoose = (nodes: readonly string[]): boolean => station.holdsBoth(nodes) || station.holds('fast', nodes);
-  for (let open = station.fronts(); open.length > 0; ) {
-    const tooFew = station.grown([...open, ...station.nodes], canChoose) ?? [];
-    const fronts = open.filter((node) => tooFew.includes(node));
-    open = fronts.length === 0 ? open.slice(1) : without(open, fronts);
-    if (fronts.length > 0) await probeTooFew(probing, tooFew, fronts);
-  }
+  await probeEachWithTooFew(probing);
   await probing.settle();
   for (let open = station.fronts(), isFirst = true; open.length > 0; isFirst = false) {
     const spared = isFirst ? [...holders, ...station.nodes] : [...without(station.nodes, open), ...open.slice(1)];
@@ -35,7 +29,19 @@ export async function probeProposers(probing: Probing): Promise<void> {
       if (!hasWorked) note(...station.probesOfBoth(enough, false).map((probe) => ({ ...probe, isCertain: false })));
     }
   }
-  await stage.release();
+  await stage.restartAll(station.nodes);
+  await probeEachWithTooFew(probing);
+}
+
+async function probeEachWithTooFew(probing: Probing): Promise<void> {
+  const { station } = probing;
+  const canChoose = (nodes: readonly string[]): boolean => station.holdsBoth(nodes) || station.holds('fast', nodes);
+  for (let open = station.fronts(); open.length > 0; ) {
+    const tooFew = station.grown([...open, ...station.nodes], canChoose) ?? [];
+    const fronts = open.filter((node) => tooFew.includes(node));
+    open = fronts.length === 0 ? open.slice(1) : without(open, fronts);
+    if (fronts.length > 0) await probeTooFew(probing, tooFew, fronts);
+  }
 }
 
 async function probeTooFew(probing: Probing, tooFew: readonly string[], fronts: readonly string[]): Promise<void> {
@@ -67,9 +73,16 @@ export async function probeRoundTrips(probing: Probing, gate: MessageGate): Prom
   const { station, note } = probing;
   const all = station.nodes;
   for (const front of station.fronts()) {
+    let hopMs: number = hopsMs[0];
     const works = async (tries: number, ...trips: readonly (readonly string[])[]): Promise<boolean> =>
-      tries > 0 && ((await writesIn(probing, gate, front, trips)) || (await works(tries - 1, ...trips)));
-    if ((await works(1, all)) || !(await works(triesMax, all, all))) continue;
+      tries > 0 && ((await writesIn(probing, gate, { front, hopMs }, trips)) || (await works(tries - 1, ...trips)));
+    let hasTwoTrips = false;
+    for (hopMs of hopsMs) {
+      if (await works(1, all)) break;
+      hasTwoTrips = await works(triesMax, all, all);
+      if (hasTwoTrips) break;
+    }
+    if (!hasTwoTrips) continue;
     for (const phase of ['phase1', 'classic'] as const) {
       const others = without(all, [front]);
       const holds = (nodes: readonly string[]): boolean => station.holds(phase, nodes);
@@ -87,7 +100,7 @@ export async function probeRoundTrips(probing: Probing, gate: MessageGate): Prom
 async function writesIn(
   { stage, station }: Probing,
   gate: MessageGate,
-  front: string,
+  { front, hopMs }: Readonly<{ front: string; hopMs: number }>,
   trips: readonly (readonly string[])[],
 ): Promise<boolean> {
   let hasWritten = false;

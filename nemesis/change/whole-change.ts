@@ -143,7 +143,8 @@ export class WholeChange {
     stage.clients.begin();
     await this.#settle(present);
     const idle = await this.#oldKeys.write(present, later, way.hasLeader);
-    if (idle !== null) throw new Error(`${idle.join(', ')} took no write before the step, although they are a quorum`);
+    if (idle !== null)
+      throw new Error(`it was not made, because ${idle.join(', ')} took no write although they are a quorum`);
     await this.#settle(present);
     stage.clients.end();
     await stage.sleep(catchUpMs);

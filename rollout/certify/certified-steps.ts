@@ -37,6 +37,7 @@ export function proofsOfSteps(
     return (['phase1', 'classic'] as const).flatMap((phase) => {
       if (after[phase] <= before[phase] || measuredSize(step, phase).least === after[phase]) return [];
       const words = `the larger ${phase === 'phase1' ? 'phase-1' : phase} quorum after the step to ${shortText(after)}`;
+      if (phase === 'classic' && usesFastRounds(after)) return limit(words, 'a leader in a fast round hides it');
       const why = `${words} could not be measured; if the nodes have a leader, name it with "leader" in the definition`;
       return isSimulated ? lacking(words, why) : limit(words, 'only the simulator can measure it on these nodes');
     });

@@ -71,6 +71,7 @@ test('no later run makes up for too few nodes that were enough', async () => {
   expect(await tested([ran([keepsItsSize]), ran([right])])).toMatchObject({
     hasPassed: false,
     sentence: expect.stringMatching(/^it was seen once that/),
+    steps: [keepsItsSize],
   });
 });
 

@@ -62,7 +62,8 @@ export async function testChange(testing: ChangeTesting): Promise<TestedChange> 
       break;
     }
     const { doubts, habits, unexplained } = await fresh.sort(doubtsIn(own, settings.length - 1));
-    if (own.length >= steps.length) steps = own.map((step) => withoutHabits(step, habits));
+    const hidesEarlier = doubts.length === 0 && earlier.some(({ probe }) => probe?.hasWorked === true);
+    if (own.length >= steps.length && !hidesEarlier) steps = own.map((step) => withoutHabits(step, habits));
     const repeated = doubts.find(({ key }) => earlier.some((one) => one.key === key));
     if (repeated !== undefined) {
       keep(objection(outcome, repeated));

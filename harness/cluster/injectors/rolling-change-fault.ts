@@ -110,6 +110,7 @@ export class RollingChangeFault implements PreparedFault {
       const changed = nodes.length - waiting.length;
       const isLast = changed > 0 && waiting.length === 1;
       if (membership !== undefined && changed === splitAt) isCut = await this.#split(next, rivals !== null, signal);
+      if (during !== null && changed === Math.floor(nodes.length / 2)) await this.#cuts.disturb(during, signal);
       const leader = isLeaderless ? this.#coordinator(risky) : await leaderAmong(this.#present, clock, signal);
       if (
         !hasAimed &&
@@ -117,7 +118,8 @@ export class RollingChangeFault implements PreparedFault {
         (isLast || (changed > joining.length && this.#settings.get(leader) === risky))
       ) {
         hasAimed = true;
-        if (await this.#cutOff(leader, signal)) isCut = true;
+        if (await this.#cutOff(leader, next, signal)) isCut = true;
+        if (this.#without(next).length < waiting.length) continue;
       }
       if (isLast && !isCut && procedure !== undefined) await this.#split(next, false, signal);
       const onlyLeave = waiting.every(({ node }) => !after.nodes.includes(node));
@@ -125,7 +127,6 @@ export class RollingChangeFault implements PreparedFault {
         hasCutLeaving = true;
         await this.#cutWithLeaving(after, leader, signal);
       }
-      if (during !== null && changed === Math.floor(nodes.length / 2)) await this.#cuts.disturb(during, signal);
       const due =
         [rivals ?? [], joining, after.nodes]
           .map((names) => waiting.filter(({ node }) => names.includes(node)))
@@ -139,21 +140,39 @@ export class RollingChangeFault implements PreparedFault {
   }
 
   async #restart(node: RollingNode, quorums: QuorumSystem, signal: AbortSignal): Promise<void> {
-    const { membership, clock, readyTimeoutMs } = this.#parts;
-    const members = this.#named(quorums).nodes;
+    await this.#end(node, signal);
+    await this.#start(node, quorums, signal);
+  }
+
+  async #end(node: RollingNode, signal: AbortSignal): Promise<void> {
     signal.throwIfAborted();
     this.#settings.set(node, null);
     await node.kill();
     if ((await node.life()) !== null) throw new Error(`${node.node} did not end, so it cannot get other quorums`);
+  }
+
+  /** `around` gets the start itself, and the wait for the node begins when it returns. */
+  async #start(
+    node: RollingNode,
+    quorums: QuorumSystem,
+    signal: AbortSignal,
+    around?: (start: () => Promise<void>) => Promise<void>,
+  ): Promise<void> {
+    const { membership, clock, readyTimeoutMs } = this.#parts;
+    const members = this.#named(quorums).nodes;
     this.#parts.assign(node.node, quorums, members);
     if (members.includes(node.node)) {
-      await node.reconfigure?.();
-      await node.start(membership === undefined ? readyTimeoutMs : doNotWait, signal);
+      const start = async (waitMs: number): Promise<void> => {
+        await node.reconfigure?.();
+        await node.start(waitMs, signal);
+      };
+      if (around === undefined) await start(membership === undefined ? readyTimeoutMs : doNotWait);
+      else await around(() => start(doNotWait));
       if (membership !== undefined) {
         await waitOnClock(clock, () => node.isHealthy(), { timeoutMs: mixedReadyMs, everyMs: 200, signal });
         if ((await node.life()) === null) await node.ready(readyTimeoutMs, signal); // it says why the node has ended
         membership.present.add(node.node);
-      }
+      } else if (around !== undefined) await node.ready(readyTimeoutMs, signal);
     } else membership?.present.delete(node.node);
     this.#settings.set(node, quorums);
   }
@@ -164,13 +183,27 @@ export class RollingChangeFault implements PreparedFault {
     if (membership !== undefined) await Promise.all(this.#present.map((node) => node.ready(readyTimeoutMs, signal)));
   }
 
-  /** False: its quorum needs all nodes. */
-  async #cutOff(leader: RollingNode, signal: AbortSignal): Promise<boolean> {
+  /**
+   * One of its voters then gets the `next` quorums, and is the only node that can tell the others what was chosen meanwhile. False: its
+   * quorum needs all nodes.
+   */
+  async #cutOff(leader: RollingNode, next: QuorumSystem, signal: AbortSignal): Promise<boolean> {
     const quorums = this.#settings.get(leader) ?? this.fault.from;
     const voters = this.#voters(quorums, leader);
     const sides = this.#sides(({ node }) => voters.includes(node));
     if (sides === null) return false;
-    await this.#cuts.split(sides, signal);
+    const { clock } = this.#parts;
+    const staying = this.#named(next).nodes.filter((node) => node !== leader.node && voters.includes(node));
+    const witness = this.#without(next).find((node) => staying.includes(node.node) && this.#present.includes(node));
+    const later = this.#sides((node) => node !== witness && voters.includes(node.node));
+    await this.#cuts.split(sides, signal, async () => {
+      await clock.sleep(cutMs, signal);
+      if (witness !== undefined && later !== null) await this.#end(witness, signal);
+    });
+    if (witness !== undefined && later !== null)
+      await this.#start(witness, next, signal, (start) =>
+        this.#cuts.split(later, signal, () => start().then(() => clock.sleep(2 * cutMs, signal))),
+      );
     const role = this.fault.isLeaderless === true ? 'proposed' : 'led';
     this.#evidence.push(`${leader.node} ${role} with ${systemText(quorums)} when ${sides[0].join(', ')} were cut off`);
     return true;
