@@ -42,6 +42,14 @@ export async function blamedTrials(
   const blameByRuns = async (failed: Trial): Promise<Blame> => {
     const repeat = blaming.repeatOf(failed);
     if (repeat === null) return unknownBlame("this test was not repeated with today's quorums");
+    // Today's quorums may show a crash more easily under another of the tests that have shown it. The hunt is the last of those.
+    const alike =
+      blaming.isTodayAssumed || !isLesserFailure(failed) ? [] : failures.filter((one) => failsAlike(one, failed));
+    for (const [what, [other = failed]] of [...Map.groupBy(alike, (one) => one.what)].toReversed()) {
+      const run = what === failed.what ? null : ((await blaming.repeatOf(other)?.('today', 0)) ?? null);
+      if (run !== null) runs.today.push(run);
+      if (run !== null && failsAlike(run, failed)) return sharedBlame(run);
+    }
     return blameOf(failed, async (quorums, attempt) => {
       if (blaming.isTodayAssumed && attempt > 0) return null;
       const run = await repeat(quorums, attempt);

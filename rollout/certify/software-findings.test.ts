@@ -159,6 +159,14 @@ test.each<[string, Trial, Trial?]>([
   });
 });
 
+test("a crash is also sought with today's quorums under the other tests that have shown it", async () => {
+  const repeatOf: Blaming['repeatOf'] =
+    ({ what }) =>
+    async () =>
+      what === denseHuntTest.what ? panic : passed;
+  expect((await certified({ kills: [panic], hunt: [panic], blaming: { repeatOf } })).answer).toBe(green);
+});
+
 test("a crash is compared with today's quorums only once", async () => {
   expect((await certified({ kills: [panic] })).counts.today).toBe(8);
 });
