@@ -44,7 +44,7 @@ export async function blamedTrials(
     if (repeat === null) return unknownBlame("this test was not repeated with today's quorums");
     // Today's quorums may show a crash more easily under another of the tests that have shown it. The hunt is the last of those.
     const alike =
-      blaming.isTodayAssumed || !isLesserFailure(failed) ? [] : failures.filter((one) => failsAlike(one, failed));
+      blaming.isTodayAssumed || !isLesserFailure(failed) ? [] : trials.filter((one) => failsAlike(one, failed));
     for (const [what, [other = failed]] of [...Map.groupBy(alike, (one) => one.what)].toReversed()) {
       const run = what === failed.what ? null : ((await blaming.repeatOf(other)?.('today', 0)) ?? null);
       if (run !== null) runs.today.push(run);
