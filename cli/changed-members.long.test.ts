@@ -45,5 +45,5 @@ export default { ...etcd, members: { ...etcd.members, learner } };`,
     seed: 1,
   });
   expect(verdict).toBe('unknown');
-  expect(readFileSync(runFiles(directory).history, 'utf8')).toMatch(/were (?:not )?enough for a /);
+  expect(readFileSync(runFiles(directory).history, 'utf8')).toContain('the start of n4 was not completed');
 });
