@@ -3,10 +3,18 @@ export type Definition = 'registers' | 'no-log' | 'log';
 /** A store and the change to make on it. `path` has today's quorums, and then those of each step that `quorum check` advises. */
 export type Rollout = Readonly<{ definition: Definition; bug: string; path: readonly [string, ...string[]] }>;
 
-/** The `held` half is for scoring only: whoever works on certificates should not read what its stores do. */
+/** The `held` half was written without a look at how a change is tested. */
 export type RolloutStore = Rollout & Readonly<{ name: StoreName; half: 'open' | 'held'; harm: 'lost' | 'stalled' }>;
 
-export type StoreName = keyof typeof flaws;
+export type StoreName =
+  | 'sizes-on-disk'
+  | 'sizes-at-next-election'
+  | 'no-log'
+  | 'no-way-back'
+  | 'skips-unchanged-values'
+  | 'counts-removed-members'
+  | 'writes-to-replaced-file'
+  | 'newer-setting-wins';
 
 const smallerWrites = ['5/3/3', '5/4/3', '5/4/2'] as const;
 const largerWrites = ['5/4/2', '5/4/3', '5/3/3'] as const;
@@ -14,7 +22,9 @@ const largerElections = ['5/3/3', '5/4/3'] as const;
 const growth = ['3/2/2', '4/3/3', '5/3/3'] as const;
 const shrinkage = ['5/3/3', '4/3/3', '3/2/2'] as const;
 
-const flaws = {
+type Flaw = Pick<RolloutStore, 'half' | 'definition' | 'path'> & Partial<Pick<RolloutStore, 'bug' | 'harm'>>;
+
+const flaws: Readonly<Record<StoreName, Flaw>> = {
   // A node keeps the phase-1 quorum of its first start.
   'sizes-on-disk': { half: 'open', definition: 'registers', path: smallerWrites },
   // A restarted leader resumes its term, with the sizes that it was elected with. Any election cures that.
@@ -32,7 +42,7 @@ const flaws = {
   'writes-to-replaced-file': { half: 'held', definition: 'log', path: largerElections },
   // A voter compares settings before logs, so a candidate with the newer setting wins without the committed entries.
   'newer-setting-wins': { half: 'held', definition: 'log', path: largerElections },
-} as const;
+};
 
 /** Stores that go wrong only in a change of the quorums. A fresh cluster of each is correct with any safe sizes. */
 export const rolloutStores: readonly RolloutStore[] = (Object.keys(flaws) as StoreName[]).map((name) => ({
