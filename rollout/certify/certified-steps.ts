@@ -37,15 +37,18 @@ export function proofsOfSteps(
     return (['phase1', 'classic'] as const).flatMap((phase) => {
       if (after[phase] <= before[phase] || measuredSize(step, phase).least === after[phase]) return [];
       const words = `the larger ${phase === 'phase1' ? 'phase-1' : phase} quorum after the step to ${shortText(after)}`;
-      if (phase === 'classic' && usesFastRounds(after)) return limit(words, 'a leader in a fast round hides it');
+      if (phase === 'classic' && usesFastRounds(after)) return [];
       const why = `${words} could not be measured; if the nodes have a leader, name it with "leader" in the definition`;
       return isSimulated ? lacking(words, why) : limit(words, 'only the simulator can measure it on these nodes');
     });
   });
   const isFastUnseen = ({ isBack, quorums, probes }: MeasuredStep): boolean =>
     !isBack && usesFastRounds(quorums) && !probes.some(({ phase }) => phase === 'fast');
+  const isClassicUnseen = (step: MeasuredStep): boolean =>
+    !step.isBack && usesFastRounds(step.quorums) && measuredSize(step, 'classic').least === null;
   return [
     ...ofSizes,
+    ...(steps.some(isClassicUnseen) ? [limit('the classic quorum after a step', 'fast rounds hide it')] : []),
     ...(steps.some(isFastUnseen) ? [limit('the fast quorum after a step', 'the messages did not show it')] : []),
     ...(steps.length > 0 && !hasRegisters ? [limit('old data after a step', 'it needs the workload "register"')] : []),
   ];

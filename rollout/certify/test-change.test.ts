@@ -110,3 +110,9 @@ test('the lines of the steps add up what each environment has measured', () => {
     'Way back: 5/3/3 (measured: L at most 3). 4 of 4 old keys were read through a smallest quorum.',
   ]);
 });
+
+test('the quorums that fast rounds hide are named as not tested', () => {
+  const fast = step([probe(3, false), probe(4, true)], { quorums: sizes('5/4/2/4') });
+  const wanted = proofsOfSteps([fast], [sizes('5/4/3/4'), fast.quorums], { isSimulated: true, hasRegisters: true });
+  expect(JSON.stringify(wanted)).toMatch(/the classic quorum after a step.*the fast quorum after a step/);
+});
