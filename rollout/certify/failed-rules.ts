@@ -3,8 +3,8 @@ import { type AnswerPart, type Content, errorLine, htmlList, markup, withShortNa
 import { readResults } from '#harness/report';
 import { storedScene } from '#harness/search';
 import { readObservations, readPlan, readScenes, runFiles } from '#harness/stored';
-import { electedApart, mixedQuorums, mixedSettingsOf, NamedQuorums, seenHandOver } from '#nemesis';
-import { type QuorumSystem, quorumFamily } from '#quorums';
+import { electedApart, measuresChange, mixedQuorums, mixedSettingsOf, NamedQuorums, seenHandOver } from '#nemesis';
+import { nodeNames, type QuorumSystem, quorumFamily } from '#quorums';
 import { type NamedRule, namedRules } from '../rules/named-rules.ts';
 import type { Trial } from './certificate.ts';
 import type { ConvictingScene } from './convicting-scene.ts';
@@ -34,6 +34,8 @@ export async function failedRules(
     const scenes = await readScenes(files);
     const original = await storedScene({ files, plan }, violation);
     const shown = reduced?.explanation.scene?.shown ?? original;
+    // Such a run has begun with other nodes than those of the new quorums.
+    if (measuresChange(plan.schedule) && plan.nodes.length !== nodeNames(candidate).length) return [];
     const settings = mixedSettingsOf(plan.schedule);
     const both = settings && mixedQuorums(plan.nodes, settings);
     return namedRules({
