@@ -6,18 +6,15 @@ import { suiteFolder } from '#foundation/testing';
 import { runFiles } from '#harness/stored';
 
 const folder = suiteFolder('ballotproof-changed-members-');
+const usual = { environment: 'sim', timeLimit: 5, nemesisInterval: 5, rate: 4, seed: 1 } as const;
 
 test('etcd replaces a dead member through a learner', { tags: ['simulator', 'etcd'] }, async () => {
   const { verdict, directory } = await runTest({
     system: 'etcd',
     quorums: '3',
     changeTo: JSON.stringify({ system: 'weighted', weights: { n1: 1, n2: 1, n4: 1 }, phase1: 2, classic: 2 }),
-    environment: 'sim',
+    ...usual,
     store: join(folder, 'store'),
-    timeLimit: 5,
-    nemesisInterval: 5,
-    rate: 4,
-    seed: 1,
   });
   expect(verdict).toBe('valid');
   expect(readFileSync(runFiles(directory).history, 'utf8')).toMatch(
@@ -37,12 +34,8 @@ export default { ...etcd, members: { ...etcd.members, learner } };`,
     system,
     quorums: '3',
     changeTo: '4',
-    environment: 'sim',
+    ...usual,
     store: join(folder, 'store'),
-    timeLimit: 5,
-    nemesisInterval: 5,
-    rate: 4,
-    seed: 1,
   });
   expect(verdict).toBe('unknown');
   expect(readFileSync(runFiles(directory).history, 'utf8')).toContain('the start of n4 was not completed');

@@ -24,7 +24,8 @@ const classicPatienceMs = 5000;
 
 /**
  * Measures the quorums of nodes with a leader. Each round tests the writes of one leader, and then lets other nodes try to elect the next.
- * Before the last one, all nodes restart. If possible, the cluster is not whole between these stages, because a node may get its new quorums only with its next election.
+ * Before the last one, all nodes restart. If possible, the cluster is not whole between these stages, because a node may get its new
+ * quorums only with its next election.
  */
 export async function probeLeaders(probing: Probing, rounds: number): Promise<void> {
   const { stage, station, holders } = probing;
