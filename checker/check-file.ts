@@ -19,7 +19,7 @@ export type FileCheck = Readonly<{
 
 /**
  * Reads and checks a history in a separate thread with hard limits. If the time or the memory runs out, or `signal`
- * aborts, the verdict is `unknown`. Half of the memory is for the thread's heap. The other half is for the deciders'
+ * aborts, the verdict is `unknown`, unless a violation is known by then. Half of the memory is for the thread's heap. The other half is for the deciders'
  * typed arrays, which thread limits do not count. `model` may be the path of a module that exports a model by default.
  *
  * ```ts

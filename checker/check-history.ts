@@ -5,11 +5,11 @@ import {
   culpritOf,
   explainedEvidence,
   explainJudgement,
-  explainResult,
+  explainViolations,
   explanationLimits,
 } from './explain/explain-verdict.ts';
 import type { Explanation } from './explain/explanation.ts';
-import { withFirstViolation } from './explain/first-violation.ts';
+import { faultyParts } from './explain/faulty-parts.ts';
 import { transactionsHeadline } from './explain/transactions-headline.ts';
 import { failedWriteHint } from './failed-write-hint.ts';
 import type { Doubt } from './history/doubt.ts';
@@ -37,7 +37,7 @@ import { plainCheckerNamed } from './plain/named-plain-checkers.ts';
 import type { PlainChecker } from './plain/plain-checker.ts';
 import { plainVerdict } from './plain/plain-verdict.ts';
 import { relevantDoubts } from './relevant-doubts.ts';
-import { refuseRivalModel } from './rival-model.ts';
+import { hasRival, refuseRivalModel } from './rival-model.ts';
 import { settleDoubts } from './settle-doubts.ts';
 import { deferredWritesHint, deferredWritesNote, withWritesLast } from './transactions/deferred-writes.ts';
 import { judgeTransactions } from './transactions/judge-transactions.ts';
@@ -132,7 +132,10 @@ export function checkHistory(
     ...table
   } = tableOfRecords(history, { fields, outcomes, ignoreFields, order }, isOwn);
   const leftMs = countdown(options);
-  const verdict = checkDespiteDoubts(table, doubts, options);
+  const onInvalid = (found: HistoryVerdict): void => {
+    if (options.model !== undefined || !hasRival(table, found)) options.onInvalid?.(found);
+  };
+  const verdict = checkDespiteDoubts(table, doubts, { ...options, onInvalid });
   if (options.model === undefined)
     refuseRivalModel(
       table,
@@ -171,14 +174,17 @@ function checkDespiteDoubts(
   if (doubts.length === 0) return checkReading(table, options);
   const model = modelOf(table, options);
   const leftMs = countdown(options);
+  const relevant = relevantDoubts(table, doubts, model);
+  const isViolationCertain = relevant.every(({ ifInvalid }) => ifInvalid.length === 0);
   const verdict = settleDoubts(
     table,
-    relevantDoubts(table, doubts, model),
+    relevant,
     (reading, isFinal) =>
       checkReading(reading, {
         ...options,
         ...(!isFinal && { model }),
         explain: isFinal && options.explain,
+        onInvalid: isViolationCertain ? options.onInvalid : undefined,
         timeLimitMs: leftMs(),
       }),
     () => leftMs() === 1,
@@ -232,7 +238,12 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
     writesFollowReads,
     ...asLimits
   } = rest;
-  const limits = { ...asLimits, memoryLimitBytes: asLimits.memoryLimitBytes ?? defaultMemoryBytes() };
+  const limits = {
+    ...asLimits,
+    memoryLimitBytes: asLimits.memoryLimitBytes ?? defaultMemoryBytes(),
+    // A check without an explanation may only try another reading.
+    onInvalid: explain ? asLimits.onInvalid : undefined,
+  };
   const assumptions = { linearizableKeys, sequentialKeys, writesFollowReads };
   const model = modelOf(given, options);
   const isNamed = typeof model === 'string';
@@ -321,6 +332,7 @@ function checkAsTransactions(
 ): HistoryVerdict {
   const verdict = { ...judgeTransactions(table, question, limits), model: question.workload };
   if (!explain || verdict.kind !== 'invalid') return verdict;
+  limits.onInvalid?.(verdict);
   const explanations = explainJudgement(table, verdict, question, explanationLimits(limits, startMs));
   const headlines = explanations.flatMap((each) => (each.kind === 'transactions' ? [transactionsHeadline(each)] : []));
   return { ...verdict, evidence: [...headlines, ...verdict.evidence], ...explained(explanations) };
@@ -340,6 +352,7 @@ function checkPlainly(
 ): HistoryVerdict {
   const plainly = plainVerdict(table, plainChecker, initial);
   if (plainly.kind !== 'invalid') return { ...plainly, model };
+  limits.onInvalid?.({ ...plainly, model });
   const hint = hasElements(model) ? failedWriteHint(table, undefined) : null;
   const verdict = hint === null ? plainly : { ...plainly, evidence: [...plainly.evidence, hint] };
   if (!explain) return { ...verdict, model };
@@ -372,20 +385,19 @@ function checkAsObject(
 ): HistoryVerdict {
   const checked = checkLinearizability(table, model, limits);
   if (checked.kind !== 'invalid') return checked;
-  const verdict = explain
-    ? {
-        ...checked,
-        violations: withFirstViolation(table, model, checked.violations, explanationLimits(limits, startMs)),
-      }
-    : checked;
-  const explanations = explain ? explainResult(table, model, verdict, explanationLimits(limits, startMs)) : [];
+  const faulty = faultyParts(table, typeof model === 'string' ? modelNamed(model) : model, checked.violations);
+  const budget = explanationLimits(limits, startMs);
+  const { violations, explanations } = explain
+    ? explainViolations(faulty.table, model, faulty.violations, budget)
+    : { violations: faulty.violations, explanations: [] };
+  const verdict = { ...checked, violations: violations.map(faulty.inWhole) };
   const evidence = explainedEvidence(verdict, explanations);
   const culprit = culpritOf(explanations) ?? verdict.violations[0]?.operations[0];
   const hints = [
-    hasElements(model) ? failedWriteHint(table, culprit) : null,
+    hasElements(model) ? failedWriteHint(faulty.table, culprit) : null,
     model === 'multi-register' ? initialStateHint(table) : null,
     !isInitialKnown && (model === 'register' || model === 'etcd-cas')
-      ? initialValueHint(table, verdict.violations)
+      ? initialValueHint(faulty.table, violations)
       : null,
     isNilKnown ? null : nilReadHint(culprit),
   ];

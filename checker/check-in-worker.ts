@@ -7,7 +7,7 @@ export type WorkerCheckOptions = HistoryQuestion & Mapping & ThreadOptions;
 
 /**
  * Runs `checkHistory` in a worker thread with hard limits: if the time or the memory runs out, or `signal` aborts, the
- * thread is stopped and the verdict is `unknown`. `model` is a name, or the path of a module that exports a model by default.
+ * thread is stopped and the verdict is `unknown`, unless a violation is known by then. `model` is a name, or the path of a module that exports a model by default.
  *
  * ```ts
  * import { checkInWorker, readTable } from 'ballotproof/checker';

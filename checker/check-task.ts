@@ -1,5 +1,5 @@
 import type { FileCheck } from './check-file.ts';
-import { checkHistory, type HistoryQuestion } from './check-history.ts';
+import { checkHistory, type HistoryQuestion, type HistoryVerdict } from './check-history.ts';
 import { type FieldsRead, withCommitAdvice } from './history/fields/describe-fields.ts';
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { type ReadOptions, readTable } from './history/read-table.ts';
@@ -17,8 +17,19 @@ export type CheckTask = Readonly<{
   memoryLimitBytes: number;
 }>;
 
-/** A history that has been read: its model, and the synchronous rest of the work. */
-export type ReadyCheck = Readonly<{ model: string; run: (onProgress: (progress: Progress) => void) => FileCheck }>;
+/** What a check tells before its result. `onInvalid` gets a verdict without an explanation, which stands if the check is stopped. */
+export type CheckListeners = Readonly<{
+  onProgress: (progress: Progress) => void;
+  onInvalid: (check: FileCheck) => void;
+}>;
+
+/** A history that has been read: its model, and the synchronous rest of the work. `rest` is that work as a task for another thread. */
+export type ReadyCheck = Readonly<{
+  model: string;
+  file: FileCheck['file'];
+  rest: Pick<CheckTask, 'history' | 'question'>;
+  run: (listeners: CheckListeners) => FileCheck;
+}>;
 
 /**
  * Reads the history of a task, and then its model if that is a file. `onImport` is called before any code of that file runs.
@@ -39,18 +50,22 @@ export async function readyCheck(
     own === null && (name === 'list-append' || name === 'rw-register') && table.commit === undefined;
   const advised = (fields: FieldsRead | null): FieldsRead | null =>
     fields && mayStateCommits ? withCommitAdvice(fields) : fields;
+  const file = 'format' in read ? { ...read, fields: advised(read.fields), operations: countsOf(table) } : null;
+  const asked = file === null ? question : { ...question, hasRealTime: file.hasRealTime };
   return {
     model: name,
-    run: (onProgress) => ({
+    file,
+    rest: { history: table, question: asked },
+    run: ({ onProgress, onInvalid }) => ({
       verdict: checkHistory(table, {
-        ...question,
+        ...asked,
         model: own ?? model,
-        ...('hasRealTime' in read ? { hasRealTime: read.hasRealTime } : {}),
         timeLimitMs,
         memoryLimitBytes,
         onProgress,
+        onInvalid: (verdict: HistoryVerdict) => onInvalid({ verdict, file }),
       }),
-      file: 'format' in read ? { ...read, fields: advised(read.fields), operations: countsOf(table) } : null,
+      file,
     }),
   };
 }

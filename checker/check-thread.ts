@@ -26,12 +26,13 @@ export type ThreadOptions = Readonly<{
 
 /**
  * Checks a history in a thread with hard limits. If the time or the memory runs out, or `signal` aborts, the verdict is `unknown`
- * and repeats the last progress. A file that cannot fit into the memory is not read.
+ * and repeats the last progress, unless a violation is known by then. `known`: one that is known beforehand. A file that cannot fit into the memory is not read.
  * @throws HistoryError if there is no history, ModelError if the model does not fit it
  */
 export async function checkInThread(
   { history, question }: Pick<CheckTask, 'history' | 'question'>,
   { timeLimitMs = 60_000, memoryLimitBytes = defaultMemoryBytes(), signal, onProgress }: ThreadOptions,
+  known: FileCheck | null = null,
 ): Promise<FileCheck> {
   const neededBytes = 'path' in history ? 2 * (await leastHalf(history.path)) : 0;
   if (neededBytes > memoryLimitBytes && signal?.aborted !== true) {
@@ -48,7 +49,14 @@ export async function checkInThread(
   const outcome = await runInWorker<CheckAnswer, Progress>(url, task, limits, onProgress);
   if (outcome.kind === 'answer' && !isTooLarge(outcome.answer)) return checkOf(outcome.answer);
   const stopped =
-    outcome.kind === 'stopped' ? outcome : ({ kind: 'stopped', by: 'memory', progress: null, subject: null } as const);
+    outcome.kind === 'stopped'
+      ? outcome
+      : ({ kind: 'stopped', by: 'memory', progress: null, subject: null, known: null } as const);
+  const found = stopped.known === null ? known : checkOf(stopped.known);
+  if (found?.verdict.kind === 'invalid') {
+    const evidence = [...found.verdict.evidence, `${endings[stopped.by]} before the violation was explained.`];
+    return { ...found, verdict: { ...found.verdict, evidence } };
+  }
   const reasons = [reasonOf(stopped, { timeLimitMs, memoryLimitBytes }), ...reached(stopped.progress)];
   const reasonId = signal?.aborted === true ? 'cancelled' : 'checkLimit';
   return {
@@ -56,6 +64,8 @@ export async function checkInThread(
     file: null,
   };
 }
+
+const endings = { time: 'The time ran out', memory: 'The memory ran out', signal: 'The check was stopped' } as const;
 
 /** The heap and the typed arrays each get half of the limit, so the larger of the two determines the limit needed. */
 async function leastHalf(path: string): Promise<number> {

@@ -25,7 +25,11 @@ async function answerTo(task: CheckTask): Promise<CheckAnswer> {
   try {
     const { model, run } = await readyCheck(task, () => tell({ kind: 'started' }));
     tell({ kind: 'started', subject: model });
-    return { kind: 'checked', check: run((progress) => tell({ kind: 'progress', progress })) };
+    const check = run({
+      onProgress: (progress) => tell({ kind: 'progress', progress }),
+      onInvalid: (known) => tell({ kind: 'known', answer: { kind: 'checked', check: known } }),
+    });
+    return { kind: 'checked', check };
   } catch (error) {
     if (error instanceof HistoryError) {
       const { code, message, line } = error;

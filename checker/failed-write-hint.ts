@@ -2,6 +2,7 @@ import { functionKind } from './history/fields/function-kinds.ts';
 import type { Operation } from './history/operation.ts';
 import { endings, type OperationTable } from './history/operation-table.ts';
 import { operationOfRow } from './history/table-rows.ts';
+import { ValueInterner } from './history/value-interner.ts';
 import { operationText } from './linearizability/operation-text.ts';
 
 const ok = endings.indexOf('ok');
@@ -15,9 +16,12 @@ export function failedWriteHint(table: OperationTable, culprit: Operation | unde
   const { size, type, key, f, input, output, call, ret, values, functions } = table;
   if (!type.includes(fail)) return null;
   const kinds = functions.map(functionKind);
-  const nameOf = (row: number, value: unknown): string => `${key[row]} ${JSON.stringify(value)}`;
-  const failed = new Map<string, number[]>();
-  const firstCalls = new Map<string, number>(); // of the writes that may have taken effect
+  // A number for each key and value. Texts would make this the slowest part of a long check.
+  const interner = new ValueInterner();
+  const nameOf = (row: number, value: unknown): number =>
+    interner.place(value ?? null) * (table.keys.length + 1) + (key[row] ?? -1) + 1;
+  const failed = new Map<number, number[]>();
+  const firstCalls = new Map<number, number>(); // of the writes that may have taken effect
   for (let row = 0; row < size; row += 1) {
     const kind = kinds[f[row] ?? 0];
     const given = values[input[row] ?? -1];

@@ -48,15 +48,19 @@ function valueBeforeWrites(table: OperationTable, rows: Int32Array): string | nu
   const writtenAt = new Map<string, number>();
   const seenAt = new Map<string, number>();
   let overwrittenAt = Infinity;
+  let lastSeenAt = 0;
   for (const row of rows) {
+    if ((table.call[row] ?? 0) > Math.max(overwrittenAt, lastSeenAt)) break;
     const { f, type, input, output, invokeIndex } = attemptOf(table, row);
     if (type === 'fail') continue;
     const [seen = '', written = ''] = (f === 'cas' ? itemsOf(input) : [output, input]).map((value) =>
       canonicalJson(value ?? null),
     );
     const end = type === 'ok' ? (table.ret[row] ?? 0) : Infinity;
-    if (f !== 'write' && type === 'ok' && invokeIndex < overwrittenAt)
+    if (f !== 'write' && type === 'ok' && invokeIndex < overwrittenAt) {
       seenAt.set(seen, Math.min(end, seenAt.get(seen) ?? end));
+      lastSeenAt = Math.max(lastSeenAt, end);
+    }
     if (f === 'read' || (f === 'cas' && seen === written)) continue;
     if (!writtenAt.has(written)) writtenAt.set(written, invokeIndex);
     overwrittenAt = Math.min(overwrittenAt, end);

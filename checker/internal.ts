@@ -1,8 +1,8 @@
 // The parts of the checker that the other folders of this project use. Programs import `index.ts`.
 export { checkFile, type FileCheck, type FileCheckOptions } from './check-file.ts';
+export { checkFileSoon } from './check-file-soon.ts';
 export { checkHistory, type HistoryQuestion, type HistoryVerdict } from './check-history.ts';
 export { checkInWorker } from './check-in-worker.ts';
-export { checkSmallFile } from './check-small-file.ts';
 export { checkAcceptorRules } from './claims/acceptor-rules.ts';
 export { checkAgreement } from './claims/agreement.ts';
 export { checkAppliedValues } from './claims/applied-values.ts';

@@ -11,19 +11,26 @@ export type WorkerLimits = Readonly<{
 }>;
 
 /**
- * Messages of a worker: its modules are loaded; for each task, the timed work has started (`subject` names it), its progress, its answer.
- * `heldBytes`: the memory that it then holds.
+ * Messages of a worker: its modules are loaded; for each task, the timed work has started (`subject` names it), its progress, what
+ * is `known` even if the thread is stopped now, its answer. `heldBytes`: the memory that it then holds.
  */
 export type WorkerMessage<Answer, Progress> =
   | Readonly<{ kind: 'loaded' }>
   | Readonly<{ kind: 'started'; subject?: string }>
   | Readonly<{ kind: 'progress'; progress: Progress }>
+  | Readonly<{ kind: 'known'; answer: Answer }>
   | Readonly<{ kind: 'answer'; answer: Answer; heldBytes: number }>;
 
-/** The outcome of a worker: its answer, or the limit that stopped it, with its last progress and subject. */
+/** The outcome of a worker: its answer, or the limit that stopped it, with its last progress and subject, and what it knew. */
 export type WorkerOutcome<Answer, Progress> =
   | Readonly<{ kind: 'answer'; answer: Answer }>
-  | Readonly<{ kind: 'stopped'; by: 'time' | 'memory' | 'signal'; progress: Progress | null; subject: string | null }>;
+  | Readonly<{
+      kind: 'stopped';
+      by: 'time' | 'memory' | 'signal';
+      progress: Progress | null;
+      subject: string | null;
+      known: Answer | null;
+    }>;
 
 /** A worker enforces its own time limit. If it fails to, it is terminated this much later. */
 const graceMs = 2_000;
@@ -44,7 +51,7 @@ export async function runInWorker<Answer, Progress>(
   onProgress?: (progress: Progress) => void,
 ): Promise<WorkerOutcome<Answer, Progress>> {
   const { timeLimitMs, heapLimitBytes, signal } = limits;
-  if (signal?.aborted) return { kind: 'stopped', by: 'signal', progress: null, subject: null };
+  if (signal?.aborted) return { kind: 'stopped', by: 'signal', progress: null, subject: null, known: null };
   const kind = `${heapLimitBytes} ${url.href}`;
   const used = takeSpare(kind);
   const worker = used ?? new Worker(url, { execArgv: [], resourceLimits: heapLimits(heapLimitBytes) });
@@ -55,7 +62,9 @@ export async function runInWorker<Answer, Progress>(
   let timer: NodeJS.Timeout | undefined;
   let last: Progress | null = null;
   let subject: string | null = null;
-  const stop = (by: 'time' | 'memory' | 'signal'): void => resolve({ kind: 'stopped', by, progress: last, subject });
+  let known: Answer | null = null;
+  const stop = (by: 'time' | 'memory' | 'signal'): void =>
+    resolve({ kind: 'stopped', by, progress: last, subject, known });
   const onAbort = (): void => stop('signal');
   signal?.addEventListener('abort', onAbort);
   const onMessage = (message: WorkerMessage<Answer, Progress>): void => {
@@ -67,6 +76,8 @@ export async function runInWorker<Answer, Progress>(
       subject = message.subject ?? null;
       clearTimeout(timer);
       timer = setTimeout(() => stop('time'), timeLimitMs + graceMs);
+    } else if (message.kind === 'known') {
+      known = message.answer;
     } else if (message.kind === 'progress') {
       last = message.progress;
       onProgress?.(message.progress);

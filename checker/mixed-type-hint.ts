@@ -8,6 +8,7 @@ const ok = endings.indexOf('ok');
  * value. Linear.
  */
 export function mixedTypeHint({ size, type, input, output, values }: OperationTable): string | null {
+  if (!values.some(hasNumberAsText)) return null;
   const asked = new Set<unknown>();
   for (let row = 0; row < size; row += 1) addScalars(values[input[row] ?? -1], asked);
   for (let row = 0; row < size; row += 1) {
@@ -23,6 +24,11 @@ export function mixedTypeHint({ size, type, input, output, values }: OperationTa
     }
   }
   return null;
+}
+
+function hasNumberAsText(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return typeof value === 'string' && otherType(value) !== null;
+  return (Array.isArray(value) ? value : Object.values(value)).some(hasNumberAsText);
 }
 
 function addScalars(value: unknown, scalars: Set<unknown>): void {

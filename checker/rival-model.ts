@@ -39,6 +39,15 @@ const rivals: ReadonlyMap<string, Rival> = new Map<string, Rival>([
   ],
 ]);
 
+/** Whether another model could overturn the verdict of an inferred one. */
+export function hasRival(
+  table: OperationTable,
+  { model, kind }: Readonly<{ model: string; kind: VerdictKind }>,
+): boolean {
+  const rival = rivals.get(model);
+  return rival !== undefined && rival.doubts.includes(kind) && rival.fits?.(table) !== false;
+}
+
 /** @throws ModelError if another model fits the history as well as the inferred one, and gives the opposite verdict */
 export function refuseRivalModel(
   table: OperationTable,
@@ -46,7 +55,7 @@ export function refuseRivalModel(
   checkAs: (model: string) => VerdictKind,
 ): void {
   const rival = rivals.get(model);
-  if (!rival?.doubts.includes(kind) || rival.fits?.(table) === false) return;
+  if (rival === undefined || !hasRival(table, { model, kind })) return;
   let other: VerdictKind;
   try {
     other = checkAs(rival.model);

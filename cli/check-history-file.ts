@@ -1,5 +1,4 @@
 import {
-  checkFile,
   deliveries,
   type FileCheck,
   type FileCheckOptions,
@@ -88,9 +87,8 @@ export async function checkHistoryFile(
 /** The explained verdict on a history file or on standard input. */
 export async function historyCheck(path: string, options: FileCheckOptions, signal: AbortSignal): Promise<FileCheck> {
   const asked = { ...options, explain: true, signal, onProgress: showProgress };
-  const { checkSmallFile } = await import('./check-parts.ts');
-  const checked = async (file: string): Promise<FileCheck> =>
-    (await checkSmallFile(file, asked)) ?? checkFile(file, asked);
+  const { checkFileSoon } = await import('./check-parts.ts');
+  const checked = (file: string): Promise<FileCheck> => checkFileSoon(file, asked);
   const check = await (isStandardInput(path) ? withStandardInput(path, signal, checked) : checked(path));
   const { kind, reasonId = 'undecidedChecker' } = check.verdict;
   return kind === 'unknown' ? { ...check, verdict: { ...check.verdict, reasonId } } : check;

@@ -1,2 +1,2 @@
 // A separate module, so that deciders, pages and pictures are only loaded for a history file.
-export { checkSmallFile, explanationForms } from '#checker';
+export { checkFileSoon, explanationForms } from '#checker';

@@ -125,7 +125,7 @@ function guardOf(
     hasRealLimit: limitedCommands.test(name),
     ...(sendsResults() && { mark: endingMarks.hang }),
     store: isSlow ? (store ?? '.') : null,
-    delayMs: name === 'check' ? 500 : 0,
+    delayMs: name === 'check' ? 3_000 : 0,
   });
 }
 

@@ -1,13 +1,19 @@
 import { monotonicMs } from '../adapters/monotonic-ms.ts';
 import type { Operation } from '../history/operation.ts';
 import type { OperationTable } from '../history/operation-table.ts';
-import { type LinearizabilityResult, notLinearizableEither } from '../linearizability/linearizability-result.ts';
+import {
+  type LinearizabilityResult,
+  leftUndecided,
+  notLinearizableEither,
+  type PartViolation,
+} from '../linearizability/linearizability-result.ts';
 import type { AnyModel } from '../models/model.ts';
 import type { TransactionQuestion } from '../transactions/transaction-question.ts';
 import type { Verdict } from '../verdict.ts';
 import { type ExplainOptions, explainLinearizability } from './explain-linearizability.ts';
 import { explainTransactions } from './explain-transactions.ts';
 import type { Explanation } from './explanation.ts';
+import { withFirstViolation } from './first-violation.ts';
 import { headline } from './headline.ts';
 
 /** The maximum number of parts to explain. The verdict only names the rest. */
@@ -25,28 +31,30 @@ export function explanationLimits(
   return { now, timeLimitMs: Math.min(limitMaxMs, Math.max(limitMinMs, leftMs)) };
 }
 
-/** Explains a verdict of `checkLinearizability`; empty unless it is `invalid`. @throws ModelError */
-export function explainResult(
+/** Puts the violations of `checkLinearizability` in the order of time, and explains the first ones, all within one budget. @throws ModelError */
+export function explainViolations(
   table: OperationTable,
   model: AnyModel | string,
-  { violations }: LinearizabilityResult,
+  found: readonly PartViolation[],
   { now = monotonicMs, timeLimitMs = limitMaxMs }: ExplainOptions = {},
-): readonly Explanation[] {
+): Readonly<{ violations: readonly PartViolation[]; explanations: readonly Explanation[] }> {
   const deadlineMs = now() + timeLimitMs;
-  return violations
+  const violations = withFirstViolation(table, model, found, { now, timeLimitMs });
+  const explanations = violations
     .slice(0, explainedMax)
     .map((violation) => explainLinearizability(table, model, violation, { now, timeLimitMs: deadlineMs - now() }));
+  return { violations, explanations };
 }
 
 /** The evidence for an `invalid` verdict, with the explanations' headlines replacing the deciders' first findings. */
 export function explainedEvidence(
-  { evidence, violations }: LinearizabilityResult & Readonly<{ kind: 'invalid' }>,
+  { evidence, violations, undecided }: LinearizabilityResult & Readonly<{ kind: 'invalid' }>,
   explanations: readonly Explanation[],
 ): readonly string[] {
   const reported = explanations.flatMap((each) => (each.kind === 'linearizability' ? [headline(each)] : []));
   if (reported.length === 0) return evidence;
   const others = violations.slice(reported.length).map(({ key }) => JSON.stringify(key));
-  return others.length === 0 ? reported : [...reported, notLinearizableEither(others)];
+  return [...reported, ...(others.length === 0 ? [] : [notLinearizableEither(others)]), ...leftUndecided(undecided)];
 }
 
 /** The operation that the first explanation blames. */

@@ -2,6 +2,7 @@ import { neverReturned, type OperationTable } from '../history/operation-table.t
 import { Budget } from '../linearizability/budget.ts';
 import type { Calls } from '../linearizability/decider.ts';
 import { modelCalls } from '../linearizability/general/model-calls.ts';
+import { narrowedModel } from '../linearizability/general/narrowed-model.ts';
 import { StateSpace } from '../linearizability/general/state-space.ts';
 import type { AnyModel } from '../models/model.ts';
 import { mutexModel } from '../models/mutex.ts';
@@ -48,7 +49,7 @@ function modelObject(table: OperationTable, rows: Int32Array, model: AnyModel): 
   const { calls, actions } = modelCalls(table, rows, model);
   const budget = new Budget({ now: () => 0, timeLimitMs: 1, memoryLimitBytes });
   const hasFewStates = model === mutexModel;
-  const states = new StateSpace(model, actions, budget);
+  const states = new StateSpace(narrowedModel(model, actions), actions, budget);
   const observes = (call: number): boolean => actions[calls.a[call] ?? -1]?.observes === true;
   return {
     calls,

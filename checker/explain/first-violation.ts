@@ -25,7 +25,7 @@ export function withFirstViolation(
   const deadlineMs = now() + timeLimitMs * shares.ofSearch;
   const limits = { now, timeLimitMs: timeLimitMs * shares.ofSearch * shares.ofCheck };
   let legalUpTo = -1;
-  let illegalAt = endOf(first, table);
+  let illegalAt = Math.min(endOf(first, table), table.ret[first.conflict[0] ?? 0] ?? neverReturned);
   // Most often the known conflict is the first, which one check shows.
   for (let end = illegalAt - 1; end > legalUpTo && now() < deadlineMs; end = Math.floor((legalUpTo + illegalAt) / 2)) {
     const beginning = upTo(table, end);

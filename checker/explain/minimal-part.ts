@@ -3,6 +3,7 @@ import { attemptOf } from '../linearizability/attempt-of.ts';
 import { ddmin } from './ddmin.ts';
 import { type ExplainedObject, explainedObject } from './explained-object.ts';
 import { fewestValues } from './fewest-values.ts';
+import type { IsOver } from './order-despite-gaps.ts';
 import { type ExplainLimits, isIllegal, type PartAtFault } from './part-at-fault.ts';
 import { type Core, coreAmong, helpersOf, refutingCore } from './refuting-core.ts';
 import { withOrigins } from './with-origins.ts';
@@ -28,6 +29,8 @@ export type MinimalPart = Readonly<{
 const shownMax = 16;
 /** The share of the remaining time that the core search may use before falling back to a simpler method. */
 const shareOfCore = 0.5;
+/** The steps of that search. Nearly every core is found in a tenth of them, and a search that needs more seldom ends at all. */
+const work = { steps: 120_000, stepsPerRow: 100 } as const;
 
 /**
  * Minimizes a part that has no legal order. Usually takes milliseconds, because it builds the result bottom-up instead
@@ -49,7 +52,7 @@ class CoreInPart {
   readonly #fault: PartAtFault;
   readonly #limits: ExplainLimits;
   readonly #object: ExplainedObject;
-  readonly #isOver: () => boolean;
+  readonly #isOver: IsOver;
 
   constructor(fault: PartAtFault, limits: ExplainLimits) {
     this.#fault = fault;
@@ -57,7 +60,8 @@ class CoreInPart {
     this.#object = explainedObject(fault.table, fault.part, fault.model);
     const { now, deadlineMs } = limits;
     const ownDeadlineMs = now() + (deadlineMs - now()) * shareOfCore;
-    this.#isOver = () => now() > ownDeadlineMs;
+    let stepsLeft = work.steps + work.stepsPerRow * fault.part.length;
+    this.#isOver = (steps = 0) => (stepsLeft -= steps) < 0 || now() > ownDeadlineMs;
   }
 
   find(): MinimalPart | null {

@@ -14,8 +14,11 @@ export type GapAnswer =
   | Readonly<{ kind: 'order'; start: number; taken: readonly Taken[] }>
   | Readonly<{ kind: 'none' | 'unknown' }>;
 
-/** Limits per query: search steps, open calls summed over all returns, and time. */
-export type GapLimits = Readonly<{ stepsMax: number; opensMax: number; isOver: () => boolean }>;
+/** Whether the time or the work for an explanation is used up, after `steps` more steps of work. */
+export type IsOver = (steps?: number) => boolean;
+
+/** Limits per query: search steps, and open calls summed over all returns. */
+export type GapLimits = Readonly<{ stepsMax: number; opensMax: number; isOver: IsOver }>;
 
 /**
  * Whether the `required` calls have a legal order, given that every other call may have taken effect within its
@@ -32,7 +35,9 @@ export function orderDespiteGaps(
 ): GapAnswer {
   const { helpers, starts } = object.surroundings(required, mayRepeat);
   const line = gapLine(object.calls, { required, helpers, mayRepeat, opensMax: limits.opensMax });
-  return line === null ? { kind: 'unknown' } : new GapSearch(object, line, limits).run(starts);
+  return line === null || limits.isOver(line.open.length)
+    ? { kind: 'unknown' }
+    : new GapSearch(object, line, limits).run(starts);
 }
 
 /** A configuration on the search path: next event, state, a bit per open call that took effect, and how it was reached. */
@@ -104,7 +109,7 @@ class GapSearch {
 
   #look(): void {
     const { stepsMax, isOver } = this.#limits;
-    this.#isSpent ||= this.#steps >= stepsMax || this.#object.isSpent() || isOver();
+    this.#isSpent ||= this.#steps >= stepsMax || this.#object.isSpent() || isOver(stepsBetweenLooks);
   }
 
   /** Skips events that offer no choice, then pushes the configuration unless it is a known dead end. True at the end. */

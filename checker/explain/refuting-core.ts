@@ -1,7 +1,7 @@
 import { neverReturned } from '../history/operation-table.ts';
 import { ddmin } from './ddmin.ts';
 import type { ExplainedObject } from './explained-object.ts';
-import { type GapAnswer, orderDespiteGaps } from './order-despite-gaps.ts';
+import { type GapAnswer, type IsOver, orderDespiteGaps } from './order-despite-gaps.ts';
 
 /** Calls in ascending order. `isMinimal`: there was time to try removing each of them. */
 export type Core = Readonly<{ calls: readonly number[]; isMinimal: boolean }>;
@@ -27,7 +27,7 @@ const wholeMax = 400;
  * contradicts the order. Delta debugging then removes unneeded calls. Returns null if no core is found within the
  * limits.
  */
-export function refutingCore(object: ExplainedObject, conflict: readonly number[], isOver: () => boolean): Core | null {
+export function refutingCore(object: ExplainedObject, conflict: readonly number[], isOver: IsOver): Core | null {
   const calls = new CoreSearch(object, isOver).run(conflict);
   return calls && { calls, isMinimal: !isOver() };
 }
@@ -36,21 +36,21 @@ export function refutingCore(object: ExplainedObject, conflict: readonly number[
  * Like `refutingCore`, but picks only from `calls`; every other call may still have taken effect. Returns null unless
  * `calls` are shown to have no legal order.
  */
-export function coreAmong(object: ExplainedObject, calls: readonly number[], isOver: () => boolean): Core | null {
+export function coreAmong(object: ExplainedObject, calls: readonly number[], isOver: IsOver): Core | null {
   const found = new CoreSearch(object, isOver).among(calls);
   return found && { calls: found, isMinimal: !isOver() };
 }
 
 /** The other calls needed by one legal order of `calls`. Empty if it needs none, or if no order is known. */
-export function helpersOf(object: ExplainedObject, calls: readonly number[], isOver: () => boolean): readonly number[] {
+export function helpersOf(object: ExplainedObject, calls: readonly number[], isOver: IsOver): readonly number[] {
   return new CoreSearch(object, isOver).helpersOf(calls);
 }
 
 class CoreSearch {
   readonly #object: ExplainedObject;
-  readonly #isOver: () => boolean;
+  readonly #isOver: IsOver;
 
-  constructor(object: ExplainedObject, isOver: () => boolean) {
+  constructor(object: ExplainedObject, isOver: IsOver) {
     this.#object = object;
     this.#isOver = isOver;
   }

@@ -1,6 +1,6 @@
 import { ColumnMemory } from './column-memory.ts';
 import { printed } from './formats/printed.ts';
-import { Float64Column, Int32Column } from './growing-columns.ts';
+import { grown, moreRoom } from './growing-columns.ts';
 import { HistoryError } from './history-error.ts';
 import { endings, neverReturned, type OperationTable } from './operation-table.ts';
 import { type ProcessName, ProcessNumbers } from './process-numbers.ts';
@@ -34,6 +34,8 @@ export type Completion = Readonly<{
   answeredBy?: string | undefined;
 }>;
 
+const ok = endings.indexOf('ok');
+const fail = endings.indexOf('fail');
 const info = endings.indexOf('info');
 /** The placeholder in the `type` column until the completion arrives. */
 const running = endings.length;
@@ -49,20 +51,22 @@ const telling: ReadonlySet<string> = new Set(['write', 'add', 'enqueue', 'push']
  * events.
  */
 export class TableBuilder {
-  readonly #process: Int32Column;
-  readonly #f: Int32Column;
-  readonly #key: Int32Column;
-  readonly #input: Int32Column;
-  readonly #output: Int32Column;
-  readonly #type: Int32Column;
-  readonly #call: Int32Column;
-  readonly #ret: Int32Column;
-  readonly #callNs: Float64Column;
-  readonly #retNs: Float64Column;
-  /** Empty until an event names a node. */
-  readonly #node: Int32Column;
+  readonly #memory: ColumnMemory;
+  #size = 0;
+  #process: Int32Array = new Int32Array(0);
+  #f: Uint8Array = new Uint8Array(0);
+  #key: Int32Array = new Int32Array(0);
+  #input: Int32Array = new Int32Array(0);
+  #output: Int32Array = new Int32Array(0);
+  #type: Uint8Array = new Uint8Array(0);
+  #call: Int32Array = new Int32Array(0);
+  #ret: Int32Array = new Int32Array(0);
+  /** Null until an event has a time, or names a node. */
+  #times: { callNs: Float64Array; retNs: Float64Array } | null = null;
+  #node: Int32Array | null = null;
   readonly #nodes = new Map<string, number>();
-  readonly #functions = new Map<string, number>();
+  /** Most histories have so few that a list finds them faster than a map. */
+  readonly #functionNames: string[] = [];
   /** Per function, whether it is in `telling`. */
   readonly #isTelling: boolean[] = [];
   readonly #keys: ValueInterner<string | number>;
@@ -76,7 +80,6 @@ export class TableBuilder {
   readonly #unnamed = new Map<string, number[]>();
   #unnamedCount = 0;
   #position = 0;
-  #hasTimes = false;
   /** Whether transactions were completed without an invocation. */
   #hasCompletionsAlone = false;
   readonly #refusesForeignAnswers: boolean;
@@ -91,25 +94,14 @@ export class TableBuilder {
     refusesForeignAnswers = true,
   }: Readonly<{ memoryLimitBytes?: number | undefined; refusesForeignAnswers?: boolean }> = {}) {
     this.#refusesForeignAnswers = refusesForeignAnswers;
-    const memory = new ColumnMemory(memoryLimitBytes);
-    this.#process = new Int32Column(memory);
-    this.#f = new Int32Column(memory);
-    this.#key = new Int32Column(memory);
-    this.#input = new Int32Column(memory);
-    this.#output = new Int32Column(memory);
-    this.#type = new Int32Column(memory);
-    this.#call = new Int32Column(memory);
-    this.#ret = new Int32Column(memory);
-    this.#callNs = new Float64Column(memory);
-    this.#retNs = new Float64Column(memory);
-    this.#node = new Int32Column(memory);
-    this.#keys = new ValueInterner(memory);
-    this.#values = new ValueInterner(memory);
+    this.#memory = new ColumnMemory(memoryLimitBytes);
+    this.#keys = new ValueInterner(this.#memory);
+    this.#values = new ValueInterner(this.#memory);
   }
 
   /** Operations begun so far. */
   get size(): number {
-    return this.#call.length;
+    return this.#size;
   }
 
   /** The number of events so far, including skipped ones. */
@@ -153,17 +145,22 @@ export class TableBuilder {
     const place = this.#placeOfFunction(f);
     const input = this.#values.place(this.#holder.hold(value));
     if (process !== null) this.#lastRow.set(process, row);
-    this.#process.push(process ?? -this.#unnamedCount);
-    this.#f.push(place);
-    this.#key.push(key === null ? -1 : this.#keys.place(key));
-    this.#input.push(input);
-    this.#output.push(-1);
-    this.#type.push(running);
-    this.#call.push(this.#position++);
-    this.#ret.push(neverReturned);
-    this.#callNs.push(timeNs ?? Number.NaN);
-    this.#retNs.push(Number.NaN);
-    if (timeNs !== null) this.#hasTimes = true;
+    if (row === this.#call.length) this.#grow();
+    this.#process[row] = process ?? -this.#unnamedCount;
+    this.#f[row] = place;
+    this.#key[row] = key === null ? -1 : this.#keys.place(key);
+    this.#input[row] = input;
+    this.#output[row] = -1;
+    this.#type[row] = running;
+    this.#call[row] = this.#position++;
+    this.#ret[row] = neverReturned;
+    this.#size += 1;
+    if (timeNs !== null || this.#times !== null) {
+      const { callNs, retNs } = this.#timeColumns();
+      callNs[row] = timeNs ?? Number.NaN;
+      retNs[row] = Number.NaN;
+    }
+    if (this.#node !== null) this.#node[row] = -1;
     if (node !== null) this.#setHome(row, node);
   }
 
@@ -185,19 +182,17 @@ export class TableBuilder {
   #end({ process, type, f, key = null, value, timeNs = null, answeredBy }: Completion): number {
     const row = process === null ? this.#takeUnnamed(f) : this.#runningRow(this.#processes.numberOf(process));
     this.#assertSame(row, f, key);
-    this.#type.set(row, endings.indexOf(type));
+    this.#type[row] = type === 'ok' ? ok : type === 'fail' ? fail : info;
     if (type === 'ok' || hasPolledMessages(value)) {
       const held = this.#holder.hold(value);
       const output = this.#values.place(held);
-      if (type === 'ok' && output !== this.#input.at(row)) this.#assertAnswer(row, held);
-      this.#output.set(row, output);
+      if (type === 'ok' && output !== this.#input[row]) this.#assertAnswer(row, held);
+      this.#output[row] = output;
     }
-    this.#ret.set(row, this.#position++);
+    if (type !== 'info') this.#ret[row] = this.#position;
+    this.#position += 1;
     if (answeredBy !== undefined) this.#setHome(row, answeredBy);
-    if (timeNs !== null) {
-      this.#retNs.set(row, timeNs);
-      this.#hasTimes = true;
-    }
+    if (timeNs !== null) this.#timeColumns().retNs[row] = timeNs;
     return row;
   }
 
@@ -206,8 +201,8 @@ export class TableBuilder {
     const unnamed = (): number | undefined =>
       (f === undefined ? [...this.#unnamed.values()].flat() : this.#unnamed.get(f))?.[0];
     const row = process === null ? unnamed() : this.#lastRow.get(this.#processes.numberOf(process));
-    if (row === undefined || this.#type.at(row) !== running) return null;
-    return { f: [...this.#functions.keys()][this.#f.at(row)] ?? '', input: this.#values.values[this.#input.at(row)] };
+    if (row === undefined || this.#type[row] !== running) return null;
+    return { f: this.#functionOf(row), input: this.#inputOf(row) };
   }
 
   /** Skips an event that is not a client operation, such as a fault. It only uses up a position. */
@@ -223,29 +218,23 @@ export class TableBuilder {
     });
   }
 
-  /** The table of all events so far. */
+  /** The table of all events. It shares most columns with the builder, so no event may follow. */
   build(): OperationTable {
     const { size } = this;
-    const type = new Uint8Array(size);
-    const ret = this.#ret.toArray();
-    for (let row = 0; row < size; row += 1) {
-      const ending = this.#type.at(row);
-      type[row] = ending === running ? info : ending;
-      if (type[row] === info) ret[row] = neverReturned;
-    }
+    const times = this.#times;
     return {
       size,
-      process: this.#process.toArray(),
-      f: new Uint8Array(this.#f.toArray()),
-      key: this.#key.toArray(),
-      input: this.#input.toArray(),
-      output: this.#output.toArray(),
-      type,
-      call: this.#call.toArray(),
-      ret,
-      times: this.#hasTimes ? { callNs: this.#callNs.toArray(), retNs: this.#retNs.toArray() } : null,
-      homes: this.#homes(),
-      functions: [...this.#functions.keys()],
+      process: this.#process.subarray(0, size),
+      f: this.#f.subarray(0, size),
+      key: this.#key.subarray(0, size),
+      input: this.#input.subarray(0, size),
+      output: this.#output.subarray(0, size),
+      type: withRunningAsInfo(this.#type.slice(0, size)),
+      call: this.#call.subarray(0, size),
+      ret: this.#ret.subarray(0, size),
+      times: times && { callNs: times.callNs.subarray(0, size), retNs: times.retNs.subarray(0, size) },
+      homes: this.#node && { node: this.#node.subarray(0, size), nodes: [...this.#nodes.keys()] },
+      functions: this.#functionNames,
       keys: this.#keys.values,
       values: this.#values.values,
     };
@@ -259,12 +248,12 @@ export class TableBuilder {
 
   #assertAnswer(row: number, answer: unknown): void {
     if (this.#mustRepeat(row, answer)) throw this.#contradicted(row, answer);
-    if (!this.#refusesForeignAnswers || this.#f.at(row) !== this.#functions.get('txn')) return;
-    const asked = this.#values.values[this.#input.at(row)];
+    if (!this.#refusesForeignAnswers || this.#functionOf(row) !== 'txn') return;
+    const asked = this.#inputOf(row);
     if (isAnswerTo(asked, answer)) return;
     throw new HistoryError(
       'HISTORY_MALFORMED',
-      `expected process ${this.#process.at(row)} to answer its ${this.#nameOf(row)} with the same micro-operations, ${printed(asked)}, found ${printed(answer)}`,
+      `expected process ${this.#process[row]} to answer its ${this.#nameOf(row)} with the same micro-operations, ${printed(asked)}, found ${printed(answer)}`,
     );
   }
 
@@ -274,34 +263,60 @@ export class TableBuilder {
    */
   #mustRepeat(row: number, answer: unknown): boolean {
     if (answer === null) return false;
-    if (typeof answer === 'boolean' && typeof this.#values.values[this.#input.at(row)] !== 'boolean') return false;
-    return this.#isTelling[this.#f.at(row)] === true;
+    if (typeof answer === 'boolean' && typeof this.#inputOf(row) !== 'boolean') return false;
+    return this.#isTelling[this.#f[row] ?? 0] === true;
   }
 
   #contradicted(row: number, found: unknown): HistoryError {
-    const process = this.#process.at(row);
-    const begun = printed(this.#values.values[this.#input.at(row)]);
+    const process = this.#process[row];
+    const begun = printed(this.#inputOf(row));
     return new HistoryError(
       'HISTORY_MALFORMED',
       `expected process ${process} to complete its ${this.#nameOf(row)} with ${begun}, as invoked, found ${printed(found)}`,
     );
   }
 
-  #setHome(row: number, node: string): void {
-    while (this.#node.length <= row) this.#node.push(-1);
-    this.#node.set(row, placeIn(this.#nodes, node));
+  #grow(): void {
+    const room = moreRoom(this.#size);
+    const memory = this.#memory;
+    const ints = (column: Int32Array): Int32Array => grown(column, Int32Array, room, memory);
+    const bytes = (column: Uint8Array): Uint8Array => grown(column, Uint8Array, room, memory);
+    const floats = (column: Float64Array): Float64Array => grown(column, Float64Array, room, memory);
+    this.#process = ints(this.#process);
+    this.#f = bytes(this.#f);
+    this.#key = ints(this.#key);
+    this.#input = ints(this.#input);
+    this.#output = ints(this.#output);
+    this.#type = bytes(this.#type);
+    this.#call = ints(this.#call);
+    this.#ret = ints(this.#ret);
+    this.#times &&= { callNs: floats(this.#times.callNs), retNs: floats(this.#times.retNs) };
+    this.#node &&= ints(this.#node);
   }
 
-  #homes(): OperationTable['homes'] {
-    if (this.#nodes.size === 0) return null;
-    while (this.#node.length < this.size) this.#node.push(-1);
-    return { node: this.#node.toArray(), nodes: [...this.#nodes.keys()] };
+  #timeColumns(): Readonly<{ callNs: Float64Array; retNs: Float64Array }> {
+    if (this.#times !== null) return this.#times;
+    const [callNs, retNs] = [this.#lateColumn(Float64Array, Number.NaN), this.#lateColumn(Float64Array, Number.NaN)];
+    return (this.#times = { callNs, retNs });
+  }
+
+  #setHome(row: number, node: string): void {
+    this.#node ??= this.#lateColumn(Int32Array, -1);
+    this.#node[row] = placeIn(this.#nodes, node);
+  }
+
+  /** A new column, in which the operations so far have `none`. */
+  #lateColumn<Kind extends Int32Array | Float64Array>(kind: new (room: number) => Kind, none: number): Kind {
+    const column = grown(new kind(0), kind, this.#call.length, this.#memory);
+    column.fill(none, 0, this.#size);
+    return column;
   }
 
   #placeOfFunction(f: string): number {
-    const place = placeIn(this.#functions, f);
-    if (place === this.#isTelling.length) this.#isTelling.push(telling.has(f));
-    if (place < functionsMax) return place;
+    const names = this.#functionNames;
+    for (let place = 0; place < names.length; place += 1) if (names[place] === f) return place;
+    this.#isTelling.push(telling.has(f));
+    if (names.length < functionsMax) return names.push(f) - 1;
     throw new HistoryError('HISTORY_MALFORMED', `expected at most ${functionsMax} different functions, found one more`);
   }
 
@@ -310,7 +325,7 @@ export class TableBuilder {
     const process = this.#processes.numberOf(name);
     const last = this.#lastRow.get(process);
     if (last === undefined) return process;
-    const ending = this.#type.at(last);
+    const ending = this.#type[last];
     if (ending === running) {
       throw unpaired(
         `process ${process} begins an operation while its ${this.#nameOf(last)} is still running. If its answer was lost, record "info"; if the client runs several operations at once, give each its own process`,
@@ -326,7 +341,7 @@ export class TableBuilder {
         '. Only transactions can be checked without invocations; record when each operation begins, or name the times of whole operations with --fields start=NAME,end=NAME';
       throw unpaired(`process ${process} completes an operation that it never began${this.size === 0 ? remedy : ''}`);
     }
-    if (this.#type.at(last) === running) return last;
+    if (this.#type[last] === running) return last;
     throw unpaired(`process ${process} completes its ${this.#nameOf(last)} a second time`);
   }
 
@@ -346,18 +361,27 @@ export class TableBuilder {
   }
 
   #assertSame(row: number, f: string | undefined, key: string | number | null): void {
-    const sameFunction = f === undefined || this.#functions.get(f) === this.#f.at(row);
-    const sameKey = key === null || this.#keys.place(key) === this.#key.at(row);
+    const sameFunction = f === undefined || f === this.#functionOf(row);
+    const sameKey = key === null || key === this.#keys.values[this.#key[row] ?? -1];
     if (sameFunction && sameKey) return;
     const completed = `${f ?? 'an operation'}${key === null ? '' : ` of key ${JSON.stringify(key)}`}`;
-    throw unpaired(`process ${this.#process.at(row)} began a ${this.#nameOf(row)}, and completes ${completed}`);
+    throw unpaired(`process ${this.#process[row]} began a ${this.#nameOf(row)}, and completes ${completed}`);
+  }
+
+  #inputOf(row: number): unknown {
+    return this.#values.values[this.#input[row] ?? -1];
+  }
+
+  #functionOf(row: number): string {
+    return this.#functionNames[this.#f[row] ?? 0] ?? '';
   }
 
   /** For messages only. */
   #nameOf(row: number): string {
-    const name = [...this.#functions.keys()][this.#f.at(row)] ?? '';
-    const key = this.#key.at(row) < 0 ? '' : ` of key ${JSON.stringify(this.#keys.values[this.#key.at(row)])}`;
-    return `${name}${key} (event ${this.#call.at(row)}, counted from 0)`;
+    const name = this.#functionOf(row);
+    const known = this.#keys.values[this.#key[row] ?? -1];
+    const key = known === undefined ? '' : ` of key ${JSON.stringify(known)}`;
+    return `${name}${key} (event ${this.#call[row]}, counted from 0)`;
   }
 }
 
@@ -375,4 +399,9 @@ function placeIn<Word>(places: Map<Word, number>, word: Word): number {
 
 function unpaired(fact: string): HistoryError {
   return new HistoryError('HISTORY_UNPAIRED', `expected alternating invocations and completions, found that ${fact}`);
+}
+
+function withRunningAsInfo(type: Uint8Array): Uint8Array {
+  for (let row = type.indexOf(running); row >= 0; row = type.indexOf(running, row + 1)) type[row] = info;
+  return type;
 }

@@ -120,7 +120,7 @@ function hashOf(value: unknown, depth: number): number {
   }
   if (Array.isArray(value)) {
     let hash = 5;
-    for (const element of value) hash = mixed(hash, hashOf(element, depth + 1));
+    for (let index = 0; index < value.length; index += 1) hash = mixed(hash, hashOf(value[index], depth + 1));
     return hash;
   }
   if (typeof value === 'object' && value !== null) {

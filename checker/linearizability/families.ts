@@ -16,7 +16,13 @@ import { mutexTurns, mutexWord } from './counting/mutex-turns.ts';
 import { distinctIds, idWord } from './counting/unique-ids.ts';
 import { type Family, wordFamily } from './family.ts';
 import { justInTime } from './register/jit.ts';
-import { type RegisterRules, registerBytesPerRow, registerCalls, registerColumns } from './register/register-calls.ts';
+import {
+  isLegalAsInvoked,
+  type RegisterRules,
+  registerBytesPerRow,
+  registerCalls,
+  registerColumns,
+} from './register/register-calls.ts';
 import { registerRules } from './register/register-rules.ts';
 import { zones } from './register/zones.ts';
 import { setWord } from './sets/set-calls.ts';
@@ -45,7 +51,10 @@ function registerFamily(rules: RegisterRules): Family {
     bytesPerRow: registerBytesPerRow,
     reader: (table) => {
       const columns = registerColumns(table, rules);
-      return (rows) => registerCalls(columns, rows);
+      return {
+        callsOf: (rows) => registerCalls(columns, rows),
+        isLegalAsInvoked: (rows) => isLegalAsInvoked(columns, rows),
+      };
     },
   };
 }

@@ -9,8 +9,15 @@ export type Family = Readonly<{
   deciders: readonly Decider[];
   /** Memory needed to read a row: the columns of its call, plus temporary objects. */
   bytesPerRow: number;
-  /** Reads the whole table once, and returns a function that encodes given rows as the family's calls. */
-  reader(table: OperationTable, model: AnyModel): (rows: Int32Array) => Calls;
+  /** Reads the whole table once. */
+  reader(table: OperationTable, model: AnyModel): FamilyReader;
+}>;
+
+export type FamilyReader = Readonly<{
+  /** Encodes given rows as the family's calls. */
+  callsOf: (rows: Int32Array) => Calls;
+  /** Whether the rows are legal in the order of their invocations, which always respects real time. It allocates nothing. */
+  isLegalAsInvoked?: (rows: Int32Array) => boolean;
 }>;
 
 /** An action in a family's encoding: the `kind` and `a` of `Calls`. `about` is a value, or null for none. */
@@ -31,10 +38,12 @@ export function wordFamily(
   return {
     deciders,
     bytesPerRow: modelCallsBytesPerRow,
-    reader: (table, model) => (rows) => {
-      const { calls, actions } = modelCalls(table, rows, model);
-      return callsInWords(calls, actions.map(wordOf), order);
-    },
+    reader: (table, model) => ({
+      callsOf: (rows) => {
+        const { calls, actions } = modelCalls(table, rows, model);
+        return callsInWords(calls, actions.map(wordOf), order);
+      },
+    }),
   };
 }
 

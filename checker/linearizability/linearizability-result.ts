@@ -69,8 +69,9 @@ const neighboursShownMax = 4;
 /** Combines the decisions for all parts. An empty list means there was nothing to check. */
 export function judgement(decisions: readonly PartDecision[], context: Context): LinearizabilityResult {
   const { table, model, parts, budget } = context;
-  const violations = decisions.flatMap((decision) => violationOf(decision, table));
-  const undecided = decisions.flatMap((decision) => undecidedOf(decision, table));
+  const notable = decisions.filter(({ decision }) => decision.kind !== 'linearizable');
+  const violations = notable.flatMap((decision) => violationOf(decision, table));
+  const undecided = notable.flatMap((decision) => undecidedOf(decision, table));
   return {
     ...verdictOf(decisions, { violations, undecided }, context),
     model: model.name,
@@ -88,7 +89,8 @@ function verdictOf(
   { violations, undecided }: Pick<LinearizabilityResult, 'violations' | 'undecided'>,
   context: Context,
 ): Verdict {
-  if (violations.length > 0) return { kind: 'invalid', evidence: evidenceOf(violations, context.model) };
+  if (violations.length > 0)
+    return { kind: 'invalid', evidence: [...evidenceOf(violations, context.model), ...leftUndecided(undecided)] };
   if (undecided.length > 0)
     return { kind: 'unknown', reasonId: 'checkLimit', reasons: undecided.map((part) => reasonOf(part, context)) };
   if (decisions.length === 0)
@@ -122,13 +124,9 @@ function undecidedOf({ part, use, decision }: PartDecision, table: OperationTabl
 }
 
 function usesOf(decisions: readonly PartDecision[]): LinearizabilityResult['deciders'] {
-  const groups = Map.groupBy(decisions, ({ use }) => JSON.stringify([use.name, use.declined]));
-  return [...groups.values()].flatMap((group) => {
-    const [first] = group;
-    if (first === undefined) return [];
-    const { name, complexity, source, declined } = first.use;
-    return [{ name, complexity, source, declined, parts: group.length }];
-  });
+  const counts = new Map<DeciderUse, number>();
+  for (const { use } of decisions) counts.set(use, (counts.get(use) ?? 0) + 1);
+  return Array.from(counts, ([use, parts]) => ({ ...use, parts }));
 }
 
 function evidenceOf(violations: readonly PartViolation[], model: AnyModel): readonly string[] {
@@ -140,6 +138,14 @@ function evidenceOf(violations: readonly PartViolation[], model: AnyModel): read
 /** The sentence that lists the invalid parts that are not explained. `keys` are JSON texts. */
 export function notLinearizableEither(keys: readonly string[]): string {
   return `Also not linearizable: the ${keys.length === 1 ? 'key' : 'keys'} ${keys.join(', ')}.`;
+}
+
+/** The sentence about the parts of an invalid history that were not decided; empty if all were. */
+export function leftUndecided({ length }: readonly UndecidedPart[]): readonly string[] {
+  if (length === 0) return [];
+  return [
+    `The check ended at this violation, before ${length === 1 ? 'one other key was' : `${length} other keys were`} decided.`,
+  ];
 }
 
 function sentencesOf({ key, operations, why }: PartViolation, model: AnyModel): readonly string[] {

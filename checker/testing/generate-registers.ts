@@ -12,8 +12,10 @@ export type GeneratedRegisters = Readonly<{
   values: 'unique' | number;
   /** Percent of the operations that crash; half of these take effect, up to 50 mean latencies late. */
   crashPercent: number;
-  /** Whether one read in the last 1% of the history returns a value that had certainly been overwritten. */
+  /** Whether one read returns a value that had certainly been overwritten. */
   hasStaleRead: boolean;
+  /** The percentage of the operations that come before that read, at least. Default: 99. */
+  stalePercent?: number;
 }>;
 
 /** Percentages of operations: half are reads, and the rest is split evenly between write and cas. */
@@ -24,8 +26,6 @@ const casHitPercent = 70;
 /** In mean latencies. */
 const thinkTime = 0.1;
 const crashDelayMax = 50;
-/** The position of the stale read, as a fraction of all operations. */
-const staleFrom = 0.99;
 const rememberedMax = 64;
 
 type Running = {
@@ -109,7 +109,7 @@ class Generator {
 
   #draw(client: number, key: number): Running {
     const register = this.#register(key);
-    const isLate = this.#begun > this.#wanted.operations * staleFrom;
+    const isLate = 100 * this.#begun > this.#wanted.operations * (this.#wanted.stalePercent ?? 99);
     const base = { client, process: this.#processes[client] ?? client, key, calledAt: this.#now };
     const rest = {
       ...base,

@@ -12,6 +12,7 @@ export type RegisterCell = Readonly<{
   operations: number;
   crashPercent: number;
   hasStaleRead: boolean;
+  stalePercent?: number;
 }>;
 
 /** A history of transactions: 20 processes, 1 to 4 micro-operations, 10 live keys, 250 writes a key. */
@@ -42,7 +43,7 @@ export type RecordedCell = Readonly<{
 export function cellName(cell: CheckerCell): string {
   switch (cell.kind) {
     case 'registers': {
-      const { keys, values, clients, operations, crashPercent, hasStaleRead } = cell;
+      const { keys, values, clients, operations, crashPercent, hasStaleRead, stalePercent } = cell;
       const words = [
         `${keys} ${keys === 1 ? 'key' : 'keys'}`,
         values === 'unique' ? 'unique' : `${values} values`,
@@ -50,7 +51,8 @@ export function cellName(cell: CheckerCell): string {
         thousands(operations),
         `${crashPercent}%`,
       ];
-      return words.concat(hasStaleRead ? ['stale'] : []).join(' ');
+      const stale = stalePercent === undefined ? 'stale' : `stale at ${stalePercent}%`;
+      return words.concat(hasStaleRead ? [stale] : []).join(' ');
     }
     case 'transactions': {
       const { workload, operations, isPlanted, consistency } = cell;

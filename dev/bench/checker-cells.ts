@@ -32,14 +32,6 @@ export const recordedCells: readonly RecordedCell[] = [
   ...['c10-ok', 'c10-bad', 'c50-ok', 'c50-bad'].map((name) => `porcupine/kv/${name}.txt`),
 ].map((file) => ({ kind: 'recorded', file, model: file.includes('/kv/') ? 'key-value' : 'etcd-cas' }));
 
-/** The histories for a comparison with other checkers. The first one is invalid, to notice a peer that accepts everything. */
-export const peerCells: readonly [RegisterCell, ...RegisterCell[]] = [
-  { ...unique, clients: 10, operations: 1_000, crashPercent: 0, hasStaleRead: true },
-  { ...unique, clients: 20, operations: 1_000, crashPercent: 0 },
-  { ...fiveValues, clients: 10, operations: 10_000, crashPercent: 0 },
-  { ...unique, clients: 10, operations: 1_000_000, crashPercent: 0, keys: 100 },
-];
-
 function grid(
   clients: readonly number[],
   operations: readonly number[],

@@ -177,10 +177,14 @@ async function measureRun(args: readonly string[]): Promise<void> {
 
 async function measureChecker(args: readonly string[]): Promise<number> {
   const options = parseCheckerBenchOptions(args);
-  if (options.peers.length > 0) return (await compareWithPeers(options, console.log)) ? 0 : 255;
+  const folder = process.env['BALLOTPROOF_CORPORA'] ?? '';
+  if (options.peers.length > 0) {
+    const { agree, isFast } = await compareWithPeers(options, folder, console.log);
+    return agree ? Number(!isFast) : 255;
+  }
   const measurements: CheckerMeasurement[] = [];
   console.log(checkerHeading.join('\n'));
-  benchmarkChecker(options, process.env['BALLOTPROOF_CORPORA'] ?? '', (measurement) => {
+  benchmarkChecker(options, folder, (measurement) => {
     measurements.push(measurement);
     console.log(checkerLine(measurement));
   });

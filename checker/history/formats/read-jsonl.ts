@@ -38,12 +38,11 @@ export async function readJsonl(file: string, records: RecordReader, options?: T
     load: (chunk) => repeated.load(chunk),
     match: (from) => repeated.match(from),
     take: (line) => {
-      const place = { file, line, column: 1 };
-      if (isRecorded) assertIndex(repeated.index, index, place);
+      if (isRecorded) assertIndex(repeated.index, index, { file, line, column: 1 });
       try {
         repeated.add();
       } catch (error) {
-        throw atPosition(place, error);
+        throw atPosition({ file, line, column: 1 }, error);
       }
       index += 1;
     },

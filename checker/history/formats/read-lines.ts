@@ -38,11 +38,10 @@ export async function readLines(
     // Avoid split, because a chunk may hold a quarter million empty lines.
     while (from < chunk.length) {
       const next = shortcut === undefined || restLength > 0 ? -1 : shortcut.match(from);
-      if (next >= 0) {
+      if (shortcut !== undefined && next >= 0) {
         if (held !== null) each(held);
         held = null;
-        shortcut?.take(++number);
-        from = next;
+        ({ from, number } = takeMatches(shortcut, next, number));
         continue;
       }
       const end = chunk.indexOf('\n', from);
@@ -75,4 +74,21 @@ export async function readLines(
     held = { text: rest.join(''), number: number + 1, isLast: false, isEnded: false };
   }
   if (held !== null) each({ ...held, isLast: true });
+}
+
+/**
+ * Takes the line that has matched, and all that follow it and match. Most of the time is spent here, and V8 compiles a small function much
+ * sooner than an asynchronous one.
+ */
+function takeMatches(
+  shortcut: LineShortcut,
+  afterFirst: number,
+  linesBefore: number,
+): Readonly<{ from: number; number: number }> {
+  const reached = { from: afterFirst, number: linesBefore };
+  for (let next = afterFirst; next >= 0; next = shortcut.match(next)) {
+    shortcut.take(++reached.number);
+    reached.from = next;
+  }
+  return reached;
 }

@@ -56,12 +56,23 @@ async function bytesOf(file: string): Promise<AsyncIterable<Uint8Array>> {
       `${file} is not a regular file. Write the history to a file and pass that file.`,
     );
   }
+  if (!(await isGzip(file))) return plainBytes(file);
   // Before the stream opens, because an error here would leave it open. Loading zlib would delay every other check.
-  const zlib = (await isGzip(file)) ? await import('node:zlib') : null;
-  const bytes = createReadStream(file, { highWaterMark: chunkBytes });
-  if (zlib === null) return bytes;
+  const zlib = await import('node:zlib');
   // The reader of the last stream gets all errors, so the callback ignores them.
-  return pipeline(bytes, zlib.createGunzip({ chunkSize: chunkBytes }), () => undefined);
+  return pipeline(createReadStream(file), zlib.createGunzip({ chunkSize: chunkBytes }), () => undefined);
+}
+
+/** Each chunk overwrites the one before. A stream would leave as much garbage as the file is long. */
+async function* plainBytes(file: string): AsyncGenerator<Uint8Array> {
+  const buffer = Buffer.allocUnsafe(chunkBytes);
+  const handle = await open(file);
+  try {
+    for (let read = await handle.read(buffer); read.bytesRead > 0; read = await handle.read(buffer))
+      yield buffer.subarray(0, read.bytesRead);
+  } finally {
+    await handle.close();
+  }
 }
 
 export async function isGzip(file: string): Promise<boolean> {

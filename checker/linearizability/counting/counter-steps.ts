@@ -27,15 +27,17 @@ export const counterSteps: Decider = {
 export const counterFamily: Family = {
   deciders: [counterSteps],
   bytesPerRow: modelCallsBytesPerRow,
-  reader: (table, model) => (rows) => {
-    const { calls, actions } = modelCalls(table, rows, model);
-    const words = actions.map(wordOf);
-    return {
-      ...calls,
-      kind: Uint8Array.from(calls.a, (action) => words[action]?.kind ?? beyond),
-      a: calls.a.map((action) => words[action]?.number ?? 0),
-    };
-  },
+  reader: (table, model) => ({
+    callsOf: (rows) => {
+      const { calls, actions } = modelCalls(table, rows, model);
+      const words = actions.map(wordOf);
+      return {
+        ...calls,
+        kind: Uint8Array.from(calls.a, (action) => words[action]?.kind ?? beyond),
+        a: calls.a.map((action) => words[action]?.number ?? 0),
+      };
+    },
+  }),
 };
 
 function wordOf({ input, output }: Action): Readonly<{ kind: number; number: number }> {

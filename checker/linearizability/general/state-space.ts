@@ -110,7 +110,7 @@ export class StateSpace {
       if (old[from + 2] === 0) continue;
       let slot = mixed(old[from] ?? 0, old[from + 1] ?? 0) & mask;
       while (grown[3 * slot + 2] !== 0) slot = (slot + 1) & mask;
-      grown.set(old.subarray(from, from + 3), 3 * slot);
+      for (let word = 0; word < 3; word++) grown[3 * slot + word] = old[from + word] ?? 0;
     }
     this.#steps = grown;
     this.#budget.release(old.byteLength);

@@ -1,7 +1,5 @@
 import type { Budget } from '../budget.ts';
-
-/** How many words of each kind a configuration has. */
-export type ConfigurationLayout = Readonly<{ slotWords: number; classCount: number }>;
+import type { Comparison, UsedCrashes } from './used-crashes.ts';
 
 /** The header of each configuration in the arena: its event, the next record in its list, and its state. */
 const eventAt = 0;
@@ -20,19 +18,21 @@ export class Configurations {
   readonly #slotWords: number;
   readonly #words: number;
   readonly #budget: Budget;
+  readonly #crashes: UsedCrashes;
   #arena: Int32Array = new Int32Array(0);
   #used = 0;
   #free = noRecord;
   #heads: Int32Array = new Int32Array(0);
   #headCount = 0;
 
-  constructor({ slotWords, classCount }: ConfigurationLayout, budget: Budget) {
+  constructor(slotWords: number, used: UsedCrashes, budget: Budget) {
+    this.#crashes = used;
     this.#slotWords = slotWords;
-    this.#words = 2 * slotWords + classCount;
+    this.#words = 2 * slotWords + 1;
     this.#budget = budget;
   }
 
-  /** The number of words in a configuration: owed slots, available slots, and the used count of each class. */
+  /** The number of words in a configuration: owed slots, available slots, and the set of crashed calls that it has used. */
   get words(): number {
     return this.#words;
   }
@@ -64,7 +64,7 @@ export class Configurations {
     arena[record + eventAt] = event;
     arena[record + stateAt] = state;
     arena[record + nextAt] = this.#heads[head] ?? noRecord;
-    arena.set(words, record + headerWords);
+    for (let word = 0; word < this.#words; word++) arena[record + headerWords + word] = words[word] ?? 0;
     this.#heads[head] = record;
     if (isFirst) this.#headCount++;
     return 'new';
@@ -81,7 +81,7 @@ export class Configurations {
   }
 
   /** How the configuration at `at` compares with `words`. */
-  #compare(at: number, words: Int32Array): 'at least as good' | 'worse' | 'neither' {
+  #compare(at: number, words: Int32Array): Comparison {
     const arena = this.#arena;
     const slotWords = this.#slotWords;
     let isAtLeastAsGood = true;
@@ -95,14 +95,11 @@ export class Configurations {
       if ((otherOwed & ~owed) !== 0 || (available & ~otherAvailable) !== 0) isAtMostAsGood = false;
       if (!isAtLeastAsGood && !isAtMostAsGood) return 'neither';
     }
-    for (let word = 2 * slotWords; word < this.#words; word++) {
-      const used = arena[at + word] ?? 0;
-      const otherUsed = words[word] ?? 0;
-      if (used > otherUsed) isAtLeastAsGood = false;
-      if (used < otherUsed) isAtMostAsGood = false;
-      if (!isAtLeastAsGood && !isAtMostAsGood) return 'neither';
-    }
-    return isAtLeastAsGood ? 'at least as good' : 'worse';
+    const used = arena[at + 2 * slotWords] ?? 0;
+    const otherUsed = words[2 * slotWords] ?? 0;
+    if (!isAtLeastAsGood) return this.#crashes.compare(otherUsed, used) === 'at least as good' ? 'worse' : 'neither';
+    const order = this.#crashes.compare(used, otherUsed);
+    return order === 'worse' && !isAtMostAsGood ? 'neither' : order;
   }
 
   /** Where the list of (event, state) begins: the slot of its first record, or a free one. */

@@ -7,7 +7,7 @@ import { type Timeline, timeline, timelineBytes } from './timeline.ts';
 import { WindowedSearch, type WindowOptions } from './windowed-search.ts';
 
 /**
- * Decides any register history. A depth-first search follows the events and linearizes calls only when a call that is
+ * Decides any register history. The search follows the events and linearizes calls only when a call that is
  * still owed returns (Lowe's just-in-time linearization), with these register-specific optimizations:
  *
  * - A pending read or failed cas that is legal in the current state is linearized immediately.
@@ -15,6 +15,7 @@ import { WindowedSearch, type WindowOptions } from './windowed-search.ts';
  *   owed; they remain available, to be seen later, until they return.
  * - A write whose value no pending call needs is not linearized until it returns, because later is just as good.
  * - Among equal pending calls, the one that returns first is chosen; crashed calls are counted by class.
+ * - Orders that need few crashed calls are tried first.
  * - A configuration is dropped when a better one is known (see `Configurations`).
  * - When the search is stuck, a few events alone may prove that there is no order (see `WindowedSearch`).
  */

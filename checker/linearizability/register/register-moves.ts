@@ -8,10 +8,13 @@ import { TimelineCursor, timelineCursorBytes } from './timeline-cursor.ts';
  */
 export type Move = { isCas: boolean; isPass: boolean; place: number; value: number; score: number };
 
-/** Bytes that `RegisterMoves` needs for a timeline: a cursor, and seven columns over values. */
+/** Bytes that `RegisterMoves` needs for a timeline: a cursor, and ten columns over values. */
 export function registerMovesBytes(line: Timeline): number {
-  return timelineCursorBytes(line) + 28 * line.calls.valueCount;
+  return timelineCursorBytes(line) + 40 * line.calls.valueCount;
 }
+
+/** Values that only calls other than the returning one need count as this many crashed calls away. */
+const distanceOfOtherCalls = 4;
 
 /**
  * Generates the moves that are possible before a return that requires a choice, and applies them to a configuration.
@@ -22,6 +25,10 @@ export class RegisterMoves {
   readonly #cursor: TimelineCursor;
   /** Per value: marks for the current step, instead of sets that would have to be cleared. */
   readonly #wantedAt: Int32Array;
+  /** The wanted values in the order of their discovery, and for each value how many crashed calls lead from it to a pending call. */
+  readonly #wanted: Int32Array;
+  readonly #distance: Int32Array;
+  #wantedCount = 0;
   readonly #writeAt: Int32Array;
   readonly #bestWrite: Int32Array;
   /** Per value: first for cas calls that no longer have to take effect, then for those that are owed. */
@@ -33,18 +40,21 @@ export class RegisterMoves {
   /** The current configuration and its state. */
   #now: Int32Array;
   #state = 0;
-  #isCrashReusable = false;
+  /** Per class: how many crashed calls the configuration has used. Null: this step leaves crashed calls out. */
+  #used: Int32Array | null = null;
 
   constructor(line: Timeline) {
-    const { calls, slotWords, classNeeds } = line;
+    const { calls, slotWords } = line;
     this.#timeline = line;
     this.#cursor = new TimelineCursor(line);
     this.#wantedAt = new Int32Array(calls.valueCount);
+    this.#wanted = new Int32Array(calls.valueCount);
+    this.#distance = new Int32Array(calls.valueCount);
     this.#writeAt = new Int32Array(calls.valueCount);
     this.#bestWrite = new Int32Array(calls.valueCount);
     this.#casAt = new Int32Array(2 * calls.valueCount);
     this.#bestCas = new Int32Array(2 * calls.valueCount);
-    this.#next = new Int32Array(2 * slotWords + classNeeds.length);
+    this.#next = new Int32Array(2 * slotWords + 1);
     this.#now = this.#next;
   }
 
@@ -55,19 +65,20 @@ export class RegisterMoves {
 
   /**
    * The moves from configuration `now` before the return at `event`, the most promising last. `after` gives the
-   * resulting configuration as long as `now` is unchanged. The next step overwrites the returned array.
+   * resulting configuration as long as `now` is unchanged. The next step overwrites the returned array. With `used` (see
+   * `UsedCrashes.counts`) these are all moves, and without it only those that need no crashed call.
    */
-  before(event: number, state: number, now: Int32Array, isCrashReusable: boolean): readonly Move[] {
+  before(event: number, state: number, now: Int32Array, used: Int32Array | null): readonly Move[] {
     const { events, place, calls } = this.#timeline;
     this.#step++;
     this.#now = now;
     this.#state = state;
-    this.#isCrashReusable = isCrashReusable;
+    this.#used = used;
     this.#moves.length = 0;
     this.#cursor.seek(event);
     const returning = (events[event] ?? 0) >> 1;
     const slot = place[returning] ?? 0;
-    this.#findWanted();
+    this.#findWanted(returning);
     this.#findCas();
     this.#findWrites(calls.kind[returning] === registerKind.write ? slot : -1);
     if (((now[slot >>> 5] ?? 0) & (1 << (slot & 31))) === 0) {
@@ -77,18 +88,19 @@ export class RegisterMoves {
     if (this.#moves.length === 1) return this.#moves;
     for (const move of this.#moves) {
       const isLeft = ((this.after(move)[slot >>> 5] ?? 0) >>> (slot & 31)) & 1;
-      move.score = this.#owedAfter() + (move.place < 0 ? 64 : 0) + 8 * isLeft;
+      const distance = used !== null && this.#isWanted(move.value) ? (this.#distance[move.value] ?? 0) : 0;
+      move.score = this.#owedAfter() + (move.place < 0 ? 64 : 0) + 8 * isLeft + 64 * distance;
     }
     sortByScore(this.#moves);
     return this.#moves;
   }
 
-  /** The configuration that results from a move; valid until the next call. */
+  /** The configuration that results from a move, without the crashed call that it may use; valid until the next call. */
   after({ isCas, isPass, place, value }: Move): Int32Array {
     const { slotWords } = this.#timeline;
     const { writes, failedCas, readsOf, failedCasOf } = this.#cursor;
     const next = this.#next;
-    next.set(this.#now);
+    for (let word = 0; word < next.length; word++) next[word] = this.#now[word] ?? 0;
     if (!isPass) {
       for (let word = 0; word < slotWords; word++) {
         const holds =
@@ -97,11 +109,7 @@ export class RegisterMoves {
         next[word] = (next[word] ?? 0) & ~(isCas ? holds : holds | (writes[word] ?? 0));
       }
     }
-    if (place < 0) {
-      const used = 2 * slotWords - 1 - place;
-      if (!this.#isCrashReusable) next[used] = (next[used] ?? 0) + 1;
-      return next;
-    }
+    if (place < 0) return next;
     const word = place >>> 5;
     const others = ~(1 << (place & 31));
     next[word] = (next[word] ?? 0) & others;
@@ -110,28 +118,45 @@ export class RegisterMoves {
   }
 
   /** Marks the values that a pending call needs, directly or through crashed cas calls. */
-  #findWanted(): void {
-    const { calls, slotWords, classNeeds, classLeaves } = this.#timeline;
+  #findWanted(returning: number): void {
+    const { calls, slotWords } = this.#timeline;
     const { callIn } = this.#cursor;
     const now = this.#now;
+    this.#wantedCount = 0;
+    // The ways to the returning call are the most promising, so they get their distances first.
+    const kind = calls.kind[returning];
+    if (this.#used !== null && (kind === registerKind.read || kind === registerKind.cas))
+      this.#want(calls.a[returning] ?? 0, 0);
     for (let word = 0; word < slotWords; word++) {
       // A pending write is also owed or available, but needs no value.
       let bits = ((now[word] ?? 0) | (now[slotWords + word] ?? 0)) & ~(this.#cursor.writes[word] ?? 0);
       for (; bits !== 0; bits &= bits - 1) {
         const i = callIn[32 * word + 31 - Math.clz32(bits & -bits)] ?? 0;
-        if (calls.kind[i] !== registerKind.failedCas) this.#wantedAt[calls.a[i] ?? 0] = this.#step;
+        if (calls.kind[i] !== registerKind.failedCas) this.#want(calls.a[i] ?? 0, distanceOfOtherCalls);
       }
     }
-    for (let isChanged = true; isChanged; ) {
-      isChanged = false;
-      for (let one = 0; one < classNeeds.length; one++) {
+  }
+
+  /** Marks a value, and breadth first those from which unused crashed cas calls lead to it. */
+  #want(value: number, distance: number): void {
+    const { classNeeds, firstClassLeaving, nextClassLeaving } = this.#timeline;
+    let visited = this.#wantedCount;
+    this.#mark(value, distance);
+    if (this.#used === null) return;
+    while (visited < this.#wantedCount) {
+      const left = this.#wanted[visited++] ?? 0;
+      for (let one = firstClassLeaving[left] ?? -1; one !== -1; one = nextClassLeaving[one] ?? -1) {
         const needs = classNeeds[one] ?? -1;
-        if (needs === -1 || this.#isWanted(needs) || !this.#isWanted(classLeaves[one] ?? 0)) continue;
-        if (!this.#isLeft(one)) continue;
-        this.#wantedAt[needs] = this.#step;
-        isChanged = true;
+        if (needs !== -1 && this.#isLeft(one)) this.#mark(needs, (this.#distance[left] ?? 0) + 1);
       }
     }
+  }
+
+  #mark(value: number, distance: number): void {
+    if (this.#isWanted(value)) return;
+    this.#wantedAt[value] = this.#step;
+    this.#distance[value] = distance;
+    this.#wanted[this.#wantedCount++] = value;
   }
 
   #findCas(): void {
@@ -156,6 +181,7 @@ export class RegisterMoves {
           this.#moves.push({ isCas: true, isPass: false, place: slot, value, score: 0 });
       }
     }
+    if (this.#used === null) return;
     // A failed cas that has so far seen only its expected value needs any other value.
     const isAnyWanted = this.#isAnyOwed(this.#cursor.failedCas);
     for (let one = 0; one < classNeeds.length; one++) {
@@ -192,6 +218,7 @@ export class RegisterMoves {
           this.#moves.push({ isCas: false, isPass: false, place: slot, value, score: 0 });
       }
     }
+    if (this.#used === null) return;
     for (let one = 0; one < classNeeds.length; one++) {
       const value = classLeaves[one] ?? 0;
       if (classNeeds[one] !== -1 || this.#writeAt[value] === this.#step || !this.#isLeft(one)) continue;
@@ -219,7 +246,7 @@ export class RegisterMoves {
 
   /** Whether the class still has an unused crashed call. */
   #isLeft(one: number): boolean {
-    return (this.#cursor.crashed[one] ?? 0) > (this.#now[2 * this.#timeline.slotWords + one] ?? 0);
+    return (this.#cursor.crashed[one] ?? 0) > (this.#used?.[one] ?? 0);
   }
 
   #isAnyOwed(slots: Int32Array): boolean {

@@ -2,8 +2,10 @@ import type { Budget, Limit } from '../budget.ts';
 import { Configurations } from './configurations.ts';
 import { registerKind } from './register-calls.ts';
 import type { RegisterMoves } from './register-moves.ts';
+import { SearchQueue } from './search-queue.ts';
 import type { SearchStart } from './search-start.ts';
 import type { Timeline } from './timeline.ts';
+import { UsedCrashes } from './used-crashes.ts';
 
 /** The parameters of a search. */
 export type SearchTask = Readonly<{
@@ -26,9 +28,14 @@ export type SearchOutcome = 'order found' | 'no order' | 'stuck' | Limit;
 
 const stepsBetweenLooks = 4_096;
 
+/** What is left to do for an entry of the queue, unless it uses a crashed call; then this is the class, from 0. */
+const nothingMore = -1;
+const tryCrashedCalls = -2;
+
 /**
- * A depth-first search along the events that linearizes calls only when a call that is still owed returns. Legal
- * pending reads and failed cas calls are linearized immediately; `RegisterMoves` generates the other moves.
+ * A search along the events, furthest first, that linearizes calls only when a call that is still owed returns. Legal
+ * pending reads and failed cas calls are linearized immediately; `RegisterMoves` generates the other moves. Crashed calls are
+ * seldom needed, and there may be thousands, so their moves are only generated when all others have failed.
  */
 export class RegisterSearch {
   readonly #timeline: Timeline;
@@ -36,8 +43,9 @@ export class RegisterSearch {
   readonly #budget: Budget;
   readonly #task: SearchTask;
   readonly #configurations: Configurations;
-  readonly #stack: SearchStack;
-  /** The current configuration: owed slots, available slots, and the used count of each class. */
+  readonly #queue: SearchQueue;
+  readonly #used: UsedCrashes;
+  /** The current configuration: owed slots, available slots, and the set of crashed calls that it has used. */
   readonly #now: Int32Array;
   #state = 0;
   #isBegun = false;
@@ -50,11 +58,9 @@ export class RegisterSearch {
     this.#moves = moves;
     this.#budget = budget;
     this.#task = task;
-    this.#configurations = new Configurations(
-      { slotWords: line.slotWords, classCount: line.classNeeds.length },
-      budget,
-    );
-    this.#stack = new SearchStack(this.#configurations.words, budget);
+    this.#used = new UsedCrashes(line.classNeeds.length, budget);
+    this.#configurations = new Configurations(line.slotWords, this.#used, budget);
+    this.#queue = new SearchQueue(this.#configurations.words, budget);
     this.#now = task.start.words.slice();
   }
 
@@ -64,16 +70,12 @@ export class RegisterSearch {
     if (!this.#isBegun && !this.#begin()) return 'memory';
     this.#furthestAtStep = moves.steps;
     for (;;) {
-      const from = this.#stack.pop(this.#now);
-      if (from === null) return 'no order';
-      this.#state = this.#stack.state;
-      const event = this.#advance(from);
-      if (event > this.#furthest) this.#goFurther(event);
-      if (event >= this.#task.end) return 'order found';
-      const memory = this.#configurations.add(event, this.#state, this.#now);
-      if (memory === 'full') return 'memory';
-      if (memory === 'known') continue;
-      if (!this.#branch(event)) return 'memory';
+      if (!this.#queue.pop(this.#now)) return 'no order';
+      const { event: from, state, rest } = this.#queue;
+      this.#state = state;
+      const outcome = rest === tryCrashedCalls ? this.#branch(from, true) : this.#visit(from, rest);
+      if (outcome === 'known') continue;
+      if (outcome !== 'branched') return outcome;
       if (moves.steps % stepsBetweenLooks === 0) {
         const limit = this.#budget.limitReached(this.#returned);
         if (limit !== null) return limit;
@@ -101,13 +103,41 @@ export class RegisterSearch {
   /** Releases its memory. The search cannot be resumed afterwards. */
   release(): void {
     this.#configurations.release();
-    this.#stack.release();
+    this.#queue.release();
+    this.#used.release();
   }
 
   #begin(): boolean {
     this.#isBegun = true;
     const { event, states, words } = this.#task.start;
-    return states.every((state) => this.#stack.push(event, state, words));
+    return states.every((state) => this.#queue.push(this.#priority(event, 0), event, state, nothingMore, words));
+  }
+
+  /** Goes on from the configuration that was popped, which also uses a crashed call if `rest` is a class. */
+  #visit(from: number, rest: number): 'order found' | 'memory' | 'known' | 'branched' {
+    const usedAt = 2 * this.#timeline.slotWords;
+    if (rest >= 0) {
+      this.#now[usedAt] = this.#used.with(this.#now[usedAt] ?? 0, rest);
+      if (this.#now[usedAt] === -1) return 'memory';
+    }
+    const event = this.#advance(from);
+    if (event > this.#furthest) this.#goFurther(event);
+    if (event >= this.#task.end) return 'order found';
+    const memory = this.#configurations.add(event, this.#state, this.#now);
+    if (memory === 'new') return this.#branch(event, false);
+    if (memory === 'full') return 'memory';
+    if (rest >= 0) this.#used.dropLast();
+    return 'known';
+  }
+
+  /**
+   * Crashed calls can make up for nearly any wrong choice, and are then missing where they are needed. So using one counts as going back by
+   * at least as many events as calls overlap, and the search first tries the other choices since then.
+   */
+  #priority(event: number, usedCount: number): number {
+    const { start, isCrashReusable } = this.#task;
+    const { slotWords, crashedCount } = this.#timeline;
+    return event - start.event + (isCrashReusable ? 0 : 32 * slotWords * (crashedCount + 1 - usedCount));
   }
 
   #goFurther(event: number): void {
@@ -142,62 +172,24 @@ export class RegisterSearch {
     return event;
   }
 
-  /** Pushes all possible moves before the return at `event`, the most promising last. Returns false if there is no room. */
-  #branch(event: number): boolean {
-    for (const move of this.#moves.before(event, this.#state, this.#now, this.#task.isCrashReusable)) {
-      if (!this.#stack.push(event, move.value, this.#moves.after(move))) return false;
+  /** Pushes the moves before the return at `event`, the most promising last. */
+  #branch(event: number, withCrashed: boolean): 'branched' | 'memory' {
+    const { classNeeds, slotWords } = this.#timeline;
+    const queue = this.#queue;
+    const used = this.#now[2 * slotWords] ?? 0;
+    const priority = this.#priority(event, this.#used.sizeOf(used));
+    const later = this.#priority(event, this.#used.sizeOf(used) + 1);
+    if (withCrashed) this.#used.seek(used);
+    else if (classNeeds.length > 0 && !queue.push(later, event, this.#state, tryCrashedCalls, this.#now))
+      return 'memory';
+    const moves = this.#moves.before(event, this.#state, this.#now, withCrashed ? this.#used.counts : null);
+    for (let place = 0; place < moves.length; place++) {
+      const move = moves[place];
+      if (move === undefined) continue;
+      const rest = move.place < 0 && !this.#task.isCrashReusable ? -1 - move.place : nothingMore;
+      if (!queue.push(withCrashed ? later : priority, event, move.value, rest, this.#moves.after(move)))
+        return 'memory';
     }
-    return true;
-  }
-}
-
-const wordsAtFirst = 512;
-
-/** The configurations still to try, each with its event and state, in one array charged to the budget. */
-class SearchStack {
-  readonly #words: number;
-  readonly #budget: Budget;
-  #entries: Int32Array = new Int32Array(0);
-  #length = 0;
-  /** The state of the configuration that was popped last. */
-  state = 0;
-
-  constructor(words: number, budget: Budget) {
-    this.#words = words;
-    this.#budget = budget;
-  }
-
-  /** Returns false if there is no room. */
-  push(event: number, state: number, words: Int32Array): boolean {
-    const length = this.#length + 2 + this.#words;
-    if (length > this.#entries.length && !this.#grow(length)) return false;
-    this.#entries[this.#length] = event;
-    this.#entries[this.#length + 1] = state;
-    this.#entries.set(words, this.#length + 2);
-    this.#length = length;
-    return true;
-  }
-
-  /** Pops a configuration, copies its words and returns its event; null if the stack is empty. */
-  pop(into: Int32Array): number | null {
-    if (this.#length === 0) return null;
-    this.#length -= 2 + this.#words;
-    for (let word = 0; word < this.#words; word++) into[word] = this.#entries[this.#length + 2 + word] ?? 0;
-    this.state = this.#entries[this.#length + 1] ?? 0;
-    return this.#entries[this.#length] ?? 0;
-  }
-
-  release(): void {
-    this.#budget.release(this.#entries.byteLength);
-  }
-
-  #grow(length: number): boolean {
-    const grownLength = Math.max(wordsAtFirst, 2 * length);
-    if (!this.#budget.reserve(4 * grownLength)) return false;
-    const grown = new Int32Array(grownLength);
-    grown.set(this.#entries);
-    this.#budget.release(this.#entries.byteLength);
-    this.#entries = grown;
-    return true;
+    return 'branched';
   }
 }

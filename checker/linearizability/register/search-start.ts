@@ -6,7 +6,7 @@ import type { Timeline } from './timeline.ts';
 export type SearchStart = Readonly<{
   event: number;
   states: readonly number[];
-  /** Owed slots, available slots and the used count of each class, in the layout of `Configurations`. */
+  /** Owed slots, available slots and the crashed calls that were used, in the layout of `Configurations`. */
   words: Int32Array;
 }>;
 
@@ -94,6 +94,6 @@ function isChange({ kind }: Calls, i: number): boolean {
   return kind[i] === registerKind.write || kind[i] === registerKind.cas;
 }
 
-function emptyWords({ slotWords, classNeeds }: Timeline): Int32Array {
-  return new Int32Array(2 * slotWords + classNeeds.length);
+function emptyWords({ slotWords }: Timeline): Int32Array {
+  return new Int32Array(2 * slotWords + 1);
 }

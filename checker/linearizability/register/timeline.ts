@@ -16,9 +16,13 @@ export type Timeline = Readonly<{
   place: Int32Array;
   /** The number of 32-bit words needed for all slots, that is, for the largest number of overlapping calls. */
   slotWords: number;
+  crashedCount: number;
   /** Per class: the value it requires (-1: any), and the value it writes. */
   classNeeds: Int32Array;
   classLeaves: Int32Array;
+  /** The classes that write a value, as linked lists: per value the first class, and per class the next one; -1: none. */
+  firstClassLeaving: Int32Array;
+  nextClassLeaving: Int32Array;
 }>;
 
 /** Bytes that `timeline` needs for `size` calls: its columns, and at worst a heap of all calls. */
@@ -68,12 +72,21 @@ export function timeline(calls: Calls): Timeline {
     }
   }
   passReturnsUntil(neverReturned);
+  const firstClassLeaving = new Int32Array(classLeaves.length === 0 ? 0 : valueCount).fill(-1);
+  const nextClassLeaving = Int32Array.from(classLeaves, (value, one) => {
+    const next = firstClassLeaving[value] ?? -1;
+    firstClassLeaving[value] = one;
+    return next;
+  });
   return {
     calls,
     events,
     place,
     slotWords: Math.max(1, Math.ceil(slotCount / 32)),
+    crashedCount: size - returnCount,
     classNeeds: Int32Array.from(classNeeds),
     classLeaves: Int32Array.from(classLeaves),
+    firstClassLeaving,
+    nextClassLeaving,
   };
 }
