@@ -25,7 +25,7 @@ test.each([
   ['EDN', (n: number): string => `{:process ${1e6 + n}, :type :ok, :f :write, :value ${1e6 + n}}`],
 ])('registers in %s need memory for their columns', async (_format, line) => {
   const found = await least(events(line));
-  expect((found?.columnBytes ?? 0) / (39 * operations)).toBeCloseTo(1, 1);
+  expect((found?.columnBytes ?? 0) / (35 * operations)).toBeCloseTo(1, 1);
   expect(found?.heapBytes).toBe(0);
 });
 

@@ -5,7 +5,7 @@ export type LeastMemory = Readonly<{ columnBytes: number; heapBytes: number }>;
 
 const sampleBytes = 2 ** 18;
 /** Column bytes per operation while the table is built (`TableBuilder`), excluding times. */
-const columnBytesPerOperation = 39;
+const columnBytesPerOperation = 35;
 /** V8 on 64 bits: an array with its storage, one element, a string without its characters. */
 const arrayBytes = 48;
 const elementBytes = 8;

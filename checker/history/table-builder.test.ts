@@ -59,7 +59,7 @@ test('a built table is not affected by later changes to the builder', () => {
   const table = builder.build();
   builder.complete({ process: 1, type: 'ok', value: 3 });
   builder.invoke({ process: 1, f: 'write', value: 4 });
-  expect(table).toMatchObject({ size: 1, type: Uint8Array.of(2), functions: ['read'] });
+  expect(table).toMatchObject({ size: 1, type: Uint8Array.of(2), output: Int32Array.of(-1), functions: ['read'] });
 });
 
 const read = { process: 1, f: 'read', key: 'x', value: null };
@@ -163,9 +163,9 @@ test('columns that would exceed the memory limit are not allocated', () => {
     return builder.build().size;
   };
   expect(fill(2 ** 20)).toBe(2000);
-  // The arrays for 2048 rows of 48 bytes are allocated while those for 1024 are still held. A copy of 2000 rows comes last.
-  expect(() => fill(100_000)).toThrow('expected a history that fits into 0 MB, found a longer one');
-  expect(() => fill(150_000)).toThrow(expect.objectContaining({ code: 'HISTORY_TOO_LARGE' }));
+  // The arrays for 2048 rows of 26 bytes are allocated one by one while those for 1024 are still held. Copies of 9 bytes a row come last.
+  expect(() => fill(50_000)).toThrow('expected a history that fits into 0 MB, found a longer one');
+  expect(() => fill(65_000)).toThrow(expect.objectContaining({ code: 'HISTORY_TOO_LARGE' }));
 });
 
 describe('a completion must match its invocation', () => {

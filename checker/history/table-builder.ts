@@ -218,23 +218,25 @@ export class TableBuilder {
     });
   }
 
-  /** The table of all events. It shares most columns with the builder, so no event may follow. */
+  /** The table of all events so far. It shares the columns that a completion does not change. */
   build(): OperationTable {
     const { size } = this;
     const times = this.#times;
+    // The copies have 9 bytes for each operation, and more with times and nodes.
+    this.#memory.take(size * (9 + (times === null ? 0 : 8) + (this.#node === null ? 0 : 4)));
     return {
       size,
       process: this.#process.subarray(0, size),
       f: this.#f.subarray(0, size),
       key: this.#key.subarray(0, size),
       input: this.#input.subarray(0, size),
-      output: this.#output.subarray(0, size),
+      output: this.#output.slice(0, size),
       type: withRunningAsInfo(this.#type.slice(0, size)),
       call: this.#call.subarray(0, size),
-      ret: this.#ret.subarray(0, size),
-      times: times && { callNs: times.callNs.subarray(0, size), retNs: times.retNs.subarray(0, size) },
-      homes: this.#node && { node: this.#node.subarray(0, size), nodes: [...this.#nodes.keys()] },
-      functions: this.#functionNames,
+      ret: this.#ret.slice(0, size),
+      times: times && { callNs: times.callNs.subarray(0, size), retNs: times.retNs.slice(0, size) },
+      homes: this.#node && { node: this.#node.slice(0, size), nodes: [...this.#nodes.keys()] },
+      functions: [...this.#functionNames],
       keys: this.#keys.values,
       values: this.#values.values,
     };

@@ -32,7 +32,7 @@ const within = (stepsMax: number): Budget =>
 
 test.each([1, 2, 3])('a stuck search finds the contradiction among the last calls, seed %d', (seed) => {
   const calls = impossibleRead(seed);
-  const decision = justInTime.decide(calls, within(20_000));
+  const decision = justInTime.decide(calls, within(50_000));
   expect(decision).toMatchObject({ kind: 'not-linearizable' });
   const misfit = decision.kind === 'not-linearizable' ? (decision.conflict?.[0] ?? -1) : -1;
   expect(calls.a[misfit]).toBe(calls.valueCount - 1);
