@@ -81,7 +81,6 @@ export { asValue, noOp, type Value, type Vote } from './protocol/value.ts';
 export { defaultProtocolOptions, type ProtocolOptions, protocolChoices, rulesWith } from './protocol-options.ts';
 export { type PastLife, type ReplayedBatch, replayLife } from './replay-life.ts';
 export { exitAfterFailedSync, Runtime } from './runtime.ts';
-export { simNodesMax } from './sim-nodes-max.ts';
 export { decodeCommand, encodeCommand } from './state-machine/command.ts';
 export { dataBugs } from './state-machine/data-bugs.ts';
 export { KeyValueStore } from './state-machine/key-value-store.ts';

@@ -75,7 +75,7 @@ const helps: Readonly<Record<string, string>> = {
   when: 'inject many overlapping faults at these events in every run, as for "run" (default: most simulated runs do)',
   races:
     'delay threads in every run, in "all" functions or in these; "none" makes no runs for races (default: some simulated runs do, if the program has busy threads)',
-  nodes: 'number of nodes (built-in node: 1 to 15, by default random)',
+  nodes: 'number of nodes (built-in node: 1 to 31, by default random)',
   environment:
     'sim, process, docker or kubernetes (default: both the simulator and real nodes, in docker if it is running, else as processes)',
 };

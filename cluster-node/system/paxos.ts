@@ -1,4 +1,3 @@
-import { simNodesMax } from '#cluster-node';
 import { readQuorumSystem } from '#definitions';
 import { type PlannedTest, type TestedSystem, traitsOf } from '#harness/plan';
 import type { Capability } from '#interfaces';
@@ -58,7 +57,6 @@ export const paxos: TestedSystem<PaxosRequest, PaxosPlan> = {
       },
       quorums: quorumFamily(own.quorums),
       changeableQuorums: own.quorums,
-      ...(isSimulated && { nodesMax: simNodesMax }),
       ...(own.quorums.kind === 'zones' && { zones: own.quorums.zones }),
       workloads: offeredWorkloads(),
       noClientAdvice: () => 'Choose another system with --system; "ballotproof systems" lists their workloads.',

@@ -119,8 +119,6 @@ export type SystemPlan<Own> = Readonly<{
   consistency?: string;
   /** What its logs promise (default: `exactly-once`). */
   delivery?: Delivery;
-  /** The most nodes that the environment can run; absent: no limit of its own. */
-  nodesMax?: number;
   /** Its zones, or their names and sizes as in `--zones`. */
   zones?: FaultNames['zones'] | string;
   /** As in `System`. */

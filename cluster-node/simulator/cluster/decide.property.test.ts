@@ -17,7 +17,7 @@ import {
   type Value,
 } from '#cluster-node';
 import { type CardinalitySetting, cardinalityFamily, checkSetting } from '#quorums';
-import { listedQuorums } from './oracles/listed-quorums.ts';
+import { QuorumMasks } from './oracles/quorum-masks.ts';
 
 type Vote = Readonly<{ round: Round; value: Value }>;
 
@@ -112,9 +112,9 @@ function pickIn({ setting, votes }: Case, rules: Rules = paxosRules): Exclude<Re
 }
 
 function possibleIn({ setting, rounds, votes }: Case): PossiblyChosen {
-  const quorums = listedQuorums({ kind: 'cardinality', ...setting });
+  const quorums = new QuorumMasks({ kind: 'cardinality', ...setting });
   return possiblyChosen(
-    rounds.map((round) => ({ round, quorums: quorums[roundKind(round)] })),
+    rounds.map((round) => ({ round, holdsQuorum: (set) => quorums.isHeldBy(roundKind(round), set) })),
     votes,
   );
 }

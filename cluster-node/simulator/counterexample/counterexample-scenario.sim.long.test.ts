@@ -40,6 +40,21 @@ const weighted: QuorumSystem = {
   fast: 3,
 };
 
+const many = Array.from({ length: 31 }, (_, node) => `n${node + 1}`);
+const zones = [0, 10, 20].map((first) => ({ name: `z${first}`, nodes: many.slice(first, first + 10) }));
+const inTwo = (members: number) => ({ zones: 2, members: [members, members, members] });
+const weights = many.map((_, node) => 1_000_000 + node ** 4);
+const large: readonly QuorumSystem[] = [
+  { kind: 'cardinality', nodes: 16, phase1: 8, classic: 8, fast: null },
+  { kind: 'cardinality', nodes: 31, phase1: 15, classic: 15, fast: null },
+  { kind: 'cardinality', nodes: 31, phase1: 16, classic: 16, fast: 23 },
+  { kind: 'weighted', nodes: many, weights, phase1: 15_000_000, classic: 15_000_000, fast: null },
+  { kind: 'weighted', nodes: many, weights, phase1: 19_000_000, classic: 19_000_000, fast: 24_000_000 },
+  { kind: 'zones', zones, phase1: inTwo(5), classic: inTwo(5), fast: null },
+  { kind: 'zones', zones, phase1: inTwo(6), classic: inTwo(6), fast: inTwo(9) },
+  { kind: 'grid', rows: 5, columns: 6, fastColumns: 3 },
+];
+
 function made(system: QuorumSystem, onBrokenPick: 'stop' | 'choose'): Counterexample {
   const counterexample = counterexampleOf(system, onBrokenPick);
   if (counterexample === null) throw new Error('there is a counterexample');
@@ -65,6 +80,11 @@ describe.each(['choose', 'stop'] as const)('the scenario of a counterexample, wi
         chosen: counterexample.chosen.map(({ contender }) => ({ contender })),
       });
     }
+  });
+
+  test.each(large)('shows it for a cluster whose quorums are too many to list: %#', (system) => {
+    const counterexample = made(system, kind);
+    expect(isShown(counterexample, counterexampleScenario(counterexample))).toBe(true);
   });
 
   test('shows no violation on the nearest safe quorums', () => {

@@ -1,6 +1,6 @@
 import { recoveryReporters } from '#cluster-node';
 import { fullNodeSet, nodeNames, type QuorumSystem, quorumFamily } from '#quorums';
-import { type ListedQuorums, listedQuorums } from '../cluster/oracles/listed-quorums.ts';
+import { maskOf, QuorumMasks } from '../cluster/oracles/quorum-masks.ts';
 import { recoveredBy } from '../cluster/oracles/recovered-by.ts';
 import { type ExploreScope, isNarrow } from './explore-scope.ts';
 import type { Arrival, LocalEvent } from './local-event.ts';
@@ -48,16 +48,10 @@ function permutedInput<Event extends LocalEvent>(event: Event, permutation: Node
 }
 
 function keepsQuorums(system: QuorumSystem, permutation: NodePermutation): boolean {
-  const before = listedQuorums(system);
-  return (['phase1', 'classic', 'fast'] as const).every((kind) => {
-    const after = before[kind].map((quorum) => quorum.map((node) => permutation[node] ?? node));
-    return canonicalText(after) === canonicalText(before[kind]);
-  });
-}
-
-function canonicalText(quorums: ListedQuorums['phase1']): string {
-  return quorums
-    .map((quorum) => quorum.toSorted((a, b) => a - b).join())
-    .sort()
-    .join(' ');
+  const masks = new QuorumMasks(system);
+  const moved = (set: number): number => maskOf(permutation.filter((_, node) => (set & (1 << node)) !== 0));
+  const sets = Array.from({ length: 2 ** permutation.length }, (_, set) => set);
+  return (['phase1', 'classic', 'fast'] as const).every((kind) =>
+    sets.every((set) => masks.isHeldBy(kind, set) === masks.isHeldBy(kind, moved(set))),
+  );
 }

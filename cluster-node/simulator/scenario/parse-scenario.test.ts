@@ -74,11 +74,6 @@ describe('validation names the place and the problem in one line', () => {
       'the scenario: faults[0].instance must be a whole number from 1',
     ],
     [
-      'more nodes than have quorums that can be listed',
-      { system: { system: 'majority', nodes: 16 } },
-      'the scenario: system may have at most 15 nodes, not 16',
-    ],
-    [
       'a value that is appended to one list twice',
       {
         operations: ['a', 'b']

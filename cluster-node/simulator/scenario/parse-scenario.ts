@@ -1,4 +1,4 @@
-import { mutants, type ProtocolOptions, protocolChoices, type ReadMode, simNodesMax } from '#cluster-node';
+import { mutants, type ProtocolOptions, protocolChoices, type ReadMode } from '#cluster-node';
 import { JsonReader } from '#foundation';
 import { nodeNames, parseQuorumSystem, QuorumSettingError, type QuorumSystem } from '#quorums';
 import { parseFault } from './parse-fault.ts';
@@ -97,10 +97,7 @@ function parseProtocol(reader: JsonReader): Partial<ProtocolOptions> {
 
 function parseSystem(value: unknown): QuorumSystem {
   try {
-    const system = parseQuorumSystem(value);
-    const { length } = nodeNames(system);
-    if (length <= simNodesMax) return system;
-    throw new ScenarioError(`the scenario: system may have at most ${simNodesMax} nodes, not ${length}`);
+    return parseQuorumSystem(value);
   } catch (error) {
     if (error instanceof QuorumSettingError) throw new ScenarioError(`the scenario: ${error.message}`);
     throw error;

@@ -11,7 +11,6 @@ import {
 } from '#cluster-node';
 import { InvariantViolation, invariant } from '#foundation';
 import { nodeNames, parseQuorumSystem, type QuorumSystem } from '#quorums';
-import { listedQuorums } from '../cluster/oracles/listed-quorums.ts';
 import { QuorumMasks } from '../cluster/oracles/quorum-masks.ts';
 import { OracleViolation } from '../cluster/oracles/violation.ts';
 import { SimCluster } from '../cluster/sim-cluster.ts';
@@ -90,7 +89,7 @@ class ScenarioRun {
     this.#scenario = scenario;
     this.#options = options;
     this.#names = nodeNames(scenario.system);
-    this.#quorums = systemsIn(scenario).map((system) => new QuorumMasks(listedQuorums(system)));
+    this.#quorums = systemsIn(scenario).map((system) => new QuorumMasks(system));
     this.#coverage = new Coverage(scenario.reads);
     this.#held = scenario.messages.some(({ action }) => action.kind === 'hold-back')
       ? new HeldMessages(this.#names.length, (until) => this.#coverage.onHeldBack(until))

@@ -9,6 +9,9 @@ export type EventLine = Readonly<{
   words: string;
 }>;
 
+/** A longer list of nodes does not widen the column of the other lines. */
+const alignedLengthMax = 50;
+
 /** Merges events that several nodes have in common, at the same time or one right after the other. */
 export function mergeEventLines(all: readonly EventLine[]): readonly EventLine[] {
   const merged: EventLine[] = [];
@@ -30,7 +33,7 @@ export function formatEventLines(all: readonly EventLine[], names: readonly stri
   const who = all.map(({ from, arrow, to }) =>
     arrow === null ? listed(from) : `${listed(from)} ${arrow} ${listed(to)}`,
   );
-  const width = Math.max(0, ...who.map(({ length }) => length));
+  const width = Math.max(0, ...who.map(({ length }) => length).filter((length) => length <= alignedLengthMax));
   return all.map(({ words }, place) => `${(who[place] ?? '').padEnd(width)}  ${words}`);
 }
 

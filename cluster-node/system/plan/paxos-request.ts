@@ -51,7 +51,7 @@ export const paxosRunOptions: Readonly<Record<keyof PaxosRequest, OptionHelp>> =
   nodes: {
     group: 'Cluster',
     flag: '--nodes <n>',
-    help: "number of nodes, 1 to 31; at most 15 for the simulated built-in node (default: the system's own; 5 for the built-in node)",
+    help: "number of nodes, 1 to 31 (default: the system's own; 5 for the built-in node)",
   },
   protocol: option('protocol', '--protocol <name>', 'classic, flexible, fast or fast-flexible'),
   reads: option('reads', '--reads <how>', 'how reads are served: log, index, lease, or local (unsafe)'),

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { AgreementOracle } from './agreement-oracle.ts';
-import { listedQuorums } from './listed-quorums.ts';
-import { ListedSettings } from './listed-settings.ts';
+import { QuorumMasks } from './quorum-masks.ts';
+import { RoundSettings } from './round-settings.ts';
 import { OracleViolation } from './violation.ts';
 
-const quorums = listedQuorums({ kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: 3 });
+const quorums = new QuorumMasks({ kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: 3 });
 const names = ['n1', 'n2', 'n3'];
 const classic = 128;
 const fast = 129;
@@ -18,7 +18,7 @@ function vote(
 }
 
 test('two values with a quorum in different rounds are a violation', () => {
-  const oracle = new AgreementOracle(new ListedSettings(quorums), names);
+  const oracle = new AgreementOracle(new RoundSettings(quorums), names);
   oracle.onDurable(0, vote(classic, 'x'));
   oracle.onDurable(1, vote(classic, 'x'));
   oracle.onDurable(1, vote(256, 'y'));
@@ -28,14 +28,14 @@ test('two values with a quorum in different rounds are a violation', () => {
 });
 
 test('votes of different rounds do not add up', () => {
-  const oracle = new AgreementOracle(new ListedSettings(quorums), names);
+  const oracle = new AgreementOracle(new RoundSettings(quorums), names);
   oracle.onDurable(0, vote(classic, 'x'));
   oracle.onDurable(1, vote(256, 'x'));
   expect(oracle.chosenIn(1)).toBeUndefined();
 });
 
 test('a fast round needs a fast quorum', () => {
-  const oracle = new AgreementOracle(new ListedSettings(quorums), names);
+  const oracle = new AgreementOracle(new RoundSettings(quorums), names);
   oracle.onDurable(0, vote(fast, 'x'));
   oracle.onDurable(1, vote(fast, 'x'));
   expect(oracle.chosenIn(1)).toBeUndefined();
@@ -44,24 +44,24 @@ test('a fast round needs a fast quorum', () => {
 });
 
 test('a recovery by the acceptors needs a fast quorum, and one by the coordinator a classic one', () => {
-  const chosen = (settings: ListedSettings): string | undefined => {
+  const chosen = (settings: RoundSettings): string | undefined => {
     const oracle = new AgreementOracle(settings, names);
     for (const node of [0, 1]) oracle.onDurable(node, vote(fast + 1, 'x'));
     return oracle.chosenIn(1);
   };
-  expect(chosen(new ListedSettings(quorums))).toBe('x');
-  expect(chosen(new ListedSettings(quorums, 'acceptors'))).toBeUndefined();
+  expect(chosen(new RoundSettings(quorums))).toBe('x');
+  expect(chosen(new RoundSettings(quorums, 'acceptors'))).toBeUndefined();
 });
 
 test('a repeated vote counts once', () => {
-  const oracle = new AgreementOracle(new ListedSettings(quorums), names);
+  const oracle = new AgreementOracle(new RoundSettings(quorums), names);
   oracle.onDurable(0, vote(classic, 'x'));
   oracle.onDurable(0, vote(classic, 'x'));
   expect(oracle.chosenIn(1)).toBeUndefined();
 });
 
 test('deciding a value without a quorum of synced votes is a violation', () => {
-  const oracle = new AgreementOracle(new ListedSettings(quorums), names);
+  const oracle = new AgreementOracle(new RoundSettings(quorums), names);
   oracle.onDurable(0, vote(classic, 'x'));
   expect(() => oracle.onLearned(2, 1, 'x')).toThrow('n3 considers x chosen in instance 1, but nothing is chosen there');
   oracle.onDurable(1, vote(classic, 'x'));

@@ -1,6 +1,6 @@
 import { decodeCommand, isRound, type JournalRecord, roundWords, type Value } from '#cluster-node';
 import { InstanceWindow } from './instance-window.ts';
-import type { ListedSettings } from './listed-settings.ts';
+import type { RoundSettings } from './round-settings.ts';
 import { valueText } from './value-text.ts';
 import { OracleViolation } from './violation.ts';
 
@@ -13,13 +13,13 @@ type Instance = { chosen: string | null; readonly tallies: Tally[] };
  * and nodes believe only this value chosen. Uses only records on disk, never messages.
  */
 export class AgreementOracle {
-  readonly #quorums: ListedSettings;
+  readonly #quorums: RoundSettings;
   readonly #names: readonly string[];
   readonly #instances = new InstanceWindow<Instance>();
   readonly #chosenValues = new Set<string>();
 
   /** `names`: the node names, by index. */
-  constructor(quorums: ListedSettings, names: readonly string[]) {
+  constructor(quorums: RoundSettings, names: readonly string[]) {
     this.#quorums = quorums;
     this.#names = names;
   }

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { encodeCommand } from '#cluster-node';
 import { AgreementOracle } from './agreement-oracle.ts';
 import { judgeAnswer } from './early-answer-oracle.ts';
-import { listedQuorums } from './listed-quorums.ts';
-import { ListedSettings } from './listed-settings.ts';
+import { QuorumMasks } from './quorum-masks.ts';
+import { RoundSettings } from './round-settings.ts';
 
 const write = encodeCommand({
   client: 'c',
@@ -16,7 +16,7 @@ const ok = { kind: 'ok', value: 1 } as const;
 
 function agreementWith(voters: readonly number[]): AgreementOracle {
   const agreement = new AgreementOracle(
-    new ListedSettings(listedQuorums({ kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: null })),
+    new RoundSettings(new QuorumMasks({ kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: null })),
     ['n1', 'n2', 'n3'],
   );
   for (const node of voters) agreement.onDurable(node, { kind: 'vote', instance: 1, round: 128, value: write });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Effect, type Message, type Round, roundOf } from '#cluster-node';
 import { IrreplaceableOracle } from './irreplaceable-oracle.ts';
-import { listedQuorums } from './listed-quorums.ts';
+import { QuorumMasks } from './quorum-masks.ts';
 
 const round = roundOf(1, 0, 0);
 const next = roundOf(2, 1, 0);
@@ -17,7 +17,7 @@ const traces = (what: 'began' | 'led' | 'deposed', of: Round): Effect => ({
 /** Quorums 4/3/2. n1 has led for a second, and only n2 answers. n2 knows that n1 is irreplaceable. */
 function cluster() {
   let nowMs = 0;
-  const quorums = listedQuorums({ kind: 'cardinality', nodes: 4, phase1: 3, classic: 2, fast: null });
+  const quorums = new QuorumMasks({ kind: 'cardinality', nodes: 4, phase1: 3, classic: 2, fast: null });
   const oracle = new IrreplaceableOracle(quorums, ['n1', 'n2', 'n3', 'n4'], () => nowMs);
   const ticks = (node: number, ...effects: Effect[]): void => {
     nowMs += 50;

@@ -1,6 +1,5 @@
 import { type Effect, type Message, type ReplicaEvent, roundOwner, roundWords, type TraceEvent } from '#cluster-node';
-import type { ListedQuorums } from './listed-quorums.ts';
-import { maskOf, QuorumMasks } from './quorum-masks.ts';
+import type { QuorumMasks } from './quorum-masks.ts';
 import { OracleViolation } from './violation.ts';
 
 /** A round, from the step that begins it until its owner gives it up. Times are those of the owner's clock. */
@@ -44,18 +43,16 @@ const futileBeatsMax = 12;
 export class IrreplaceableOracle {
   readonly #names: readonly string[];
   readonly #masks: QuorumMasks;
-  readonly #fast: readonly number[];
   readonly #clockMs: (node: number) => number;
   readonly #hasLeases: boolean;
   readonly #nodes: NodeState[];
   #isOver = false;
 
   /** `clockMs`: the monotonic clock of a node. `hasLeases`: a lease may make a node ignore a 1a. */
-  constructor(quorums: ListedQuorums, names: readonly string[], clockMs: (node: number) => number, hasLeases = false) {
+  constructor(quorums: QuorumMasks, names: readonly string[], clockMs: (node: number) => number, hasLeases = false) {
     this.#hasLeases = hasLeases;
     this.#names = names;
-    this.#masks = new QuorumMasks(quorums);
-    this.#fast = quorums.fast.map(maskOf);
+    this.#masks = quorums;
     this.#clockMs = clockMs;
     this.#nodes = names.map(() => newState(0));
   }
@@ -65,7 +62,7 @@ export class IrreplaceableOracle {
     const living = this.#nodes.filter((_, node) => (survivors & (1 << node)) !== 0);
     const office = living.find((state) => state.office?.isIrreplaceable === true)?.office ?? null;
     if (this.#isOver || office === null || living.some(({ highest }) => isAbove(highest, office.round))) return false;
-    return this.#masks.isHeldBy('classic', survivors) && (!office.isFast || this.#settlesCollisions(survivors));
+    return this.#masks.isHeldBy('classic', survivors) && (!office.isFast || this.#masks.doFastQuorumsMeetIn(survivors));
   }
 
   /** Records that the process of `node` has ended. */
@@ -191,13 +188,7 @@ export class IrreplaceableOracle {
 
   #mayDecide({ isFast }: Office, members: number): boolean {
     if (!this.#masks.isHeldBy('classic', members)) return false;
-    return !isFast || this.#masks.isHeldBy('fast', members) || this.#settlesCollisions(members);
-  }
-
-  /** Any two fast quorums have a common node among `members`. protocol.md 3.2. */
-  #settlesCollisions(members: number): boolean {
-    const all = 2 ** this.#names.length - 1;
-    return this.#fast.every((quorum) => !this.#masks.isHeldBy('fast', all & ~(quorum & members)));
+    return !isFast || this.#masks.isHeldBy('fast', members) || this.#masks.doFastQuorumsMeetIn(members);
   }
 
   #named(round: number): string {

@@ -7,14 +7,14 @@ import { judgeDurability } from './durability-oracle.ts';
 import { DurableMemory } from './durable-memory.ts';
 import { judgeAnswer } from './early-answer-oracle.ts';
 import { IrreplaceableOracle } from './irreplaceable-oracle.ts';
-import { listedQuorums } from './listed-quorums.ts';
-import { ListedSettings } from './listed-settings.ts';
 import { PickingOracle } from './picking-oracle.ts';
+import { QuorumMasks } from './quorum-masks.ts';
 import { ReadOracle, type ReadWitness } from './read-oracle.ts';
 import type { RecoveredBy } from './recovered-by.ts';
 import { judgeRegression } from './regression-oracle.ts';
 import { RepetitionOracle } from './repetition-oracle.ts';
 import { ReportOracle } from './report-oracle.ts';
+import { RoundSettings } from './round-settings.ts';
 import { SharedVoteOracle } from './shared-vote-oracle.ts';
 import { type Executed, SnapshotOracle } from './snapshot-oracle.ts';
 import { OracleViolation } from './violation.ts';
@@ -55,7 +55,7 @@ export class Oracles {
   readonly #readOracle: ReadOracle | null;
   /** Null while all reads are in the log. */
   readonly #vouching: VouchingOracle | null;
-  readonly #quorums: ListedSettings;
+  readonly #quorums: RoundSettings;
   readonly #names: readonly string[];
   readonly #memories: readonly DurableMemory[];
   readonly #reads: ReadMode;
@@ -73,7 +73,7 @@ export class Oracles {
     nodes: Pick<ReadWitness, 'clockMs' | 'isRunning' | 'readBasis'>,
     onViolation: ((violation: OracleViolation) => void) | null = null,
   ) {
-    this.#quorums = new ListedSettings(listedQuorums(system), recoveredBy);
+    this.#quorums = new RoundSettings(new QuorumMasks(system), recoveredBy);
     this.#names = nodeNames(system);
     this.#reads = reads;
     this.#onViolation = onViolation;
@@ -86,7 +86,7 @@ export class Oracles {
     this.#reports = new ReportOracle(this.#names, this.#memories);
     this.#snapshots = executed === undefined ? null : new SnapshotOracle(this.#names, this.#memories, executed);
     this.irreplaceable = checksLeaders
-      ? new IrreplaceableOracle(this.#quorums.of(0), this.#names, nodes.clockMs, reads === 'lease')
+      ? new IrreplaceableOracle(this.#quorums.masksOf(0), this.#names, nodes.clockMs, reads === 'lease')
       : null;
     const witness = { names: this.#names, memories: this.#memories, quorums: this.#quorums, ...nodes };
     this.#readOracle = reads === 'index' || reads === 'lease' ? new ReadOracle(witness) : null;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { listedQuorums } from './listed-quorums.ts';
-import { ListedSettings } from './listed-settings.ts';
 import { PickingOracle } from './picking-oracle.ts';
+import { QuorumMasks } from './quorum-masks.ts';
+import { RoundSettings } from './round-settings.ts';
 
-const quorums = listedQuorums({ kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: 3 });
+const quorums = new QuorumMasks({ kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: 3 });
 const names = ['n1', 'n2', 'n3'];
 /** Rounds of node 0 with n = 1, 2: step 0 classic, step 1 fast, steps 2 and 3 recovery. */
 const first = 128;
@@ -18,7 +18,7 @@ function reported(oracle: PickingOracle, round: number, from: number, votes: Vot
   oracle.onReceived(0, from, { kind: 'phase1b', round, from: 1, part: 0, parts: 1, votes });
 }
 
-function oracleAfterPhase1(settings = new ListedSettings(quorums)): PickingOracle {
+function oracleAfterPhase1(settings = new RoundSettings(quorums)): PickingOracle {
   const oracle = new PickingOracle(settings, names);
   oracle.onSent({ kind: 'phase1a', round: first, from: 1 });
   reported(oracle, first, 0);
@@ -34,7 +34,7 @@ describe('the picking oracle', () => {
   });
 
   test('checks again when other acceptors report no votes, or when another round becomes known', () => {
-    const oracle = new PickingOracle(new ListedSettings(quorums), names);
+    const oracle = new PickingOracle(new RoundSettings(quorums), names);
     for (const round of [first, second]) oracle.onSent({ kind: 'phase1a', round, from: 1 });
     for (const from of [0, 1]) reported(oracle, second, from);
     oracle.onSent({ kind: 'phase2a', round: second, instance: 1, value: 'x' });
@@ -42,7 +42,7 @@ describe('the picking oracle', () => {
     reported(oracle, second, 2);
     expect(() => oracle.onSent({ kind: 'phase2a', round: second, instance: 2, value: 'x' })).toThrow('anything may');
 
-    const other = new PickingOracle(new ListedSettings(quorums), names);
+    const other = new PickingOracle(new RoundSettings(quorums), names);
     reported(other, second, 0);
     other.onSent({ kind: 'phase2a', round: second, instance: 1, value: 'x' });
     other.onSent({ kind: 'phase1a', round: first, from: 1 });
@@ -77,7 +77,7 @@ describe('the picking oracle', () => {
   });
 
   test('counts a multi-part report only after all parts have arrived', () => {
-    const oracle = new PickingOracle(new ListedSettings(quorums), names);
+    const oracle = new PickingOracle(new RoundSettings(quorums), names);
     oracle.onSent({ kind: 'phase1a', round: first, from: 1 });
     oracle.onSent({ kind: 'phase1a', round: second, from: 1 });
     for (const from of [0, 1]) {
@@ -126,7 +126,7 @@ describe('the picking oracle', () => {
   });
 
   test('counts only step-2 votes as reports if the acceptors recover collisions first', () => {
-    const oracle = oracleAfterPhase1(new ListedSettings(quorums, 'acceptors'));
+    const oracle = oracleAfterPhase1(new RoundSettings(quorums, 'acceptors'));
     oracle.onSent({ kind: 'any', round: firstFast, from: 1, next: 1 });
     for (const [index, round] of [firstFast, firstRecovery].entries())
       for (const from of [0, 1])
@@ -138,7 +138,7 @@ describe('the picking oracle', () => {
   });
 
   test('detects a leader without reports from a phase-1 quorum, unless there is no lower round', () => {
-    const oracle = new PickingOracle(new ListedSettings(quorums), names);
+    const oracle = new PickingOracle(new RoundSettings(quorums), names);
     oracle.onSent({ kind: 'phase1a', round: first, from: 1 });
     expect(() => oracle.onLed(first, 0)).not.toThrow();
     oracle.onSent({ kind: 'phase1a', round: second, from: 1 });

@@ -1,7 +1,7 @@
 import { type PossiblyChosen, possiblyChosen, type RoundBelow, type UniversalReport } from '#checker';
 import { isRound, noOp, type Round, roundOwner, roundStep, roundWords } from '#cluster-node';
 import { InstanceWindow } from './instance-window.ts';
-import type { ListedSettings } from './listed-settings.ts';
+import type { RoundSettings } from './round-settings.ts';
 import { valueText } from './value-text.ts';
 import { OracleViolation } from './violation.ts';
 
@@ -18,11 +18,11 @@ type LocalReport = { readonly acceptor: number; report: UniversalReport };
 
 /**
  * Watches each coordinator's incoming and outgoing messages, and checks every 2a and ANY against the universal picking
- * rule, by enumeration over the reports that this coordinator has received. It also checks that there is one content per
+ * rule, using the reports that this coordinator has received. It also checks that there is one content per
  * round and instance, nothing in a lower step after ANY, and nothing in an instance that phase 1 did not cover.
  */
 export class PickingOracle {
-  readonly #quorums: ListedSettings;
+  readonly #quorums: RoundSettings;
   readonly #names: readonly string[];
   readonly #rounds = new Set<number>();
   /** Phase-1 reports by round, then by acceptor. */
@@ -44,7 +44,7 @@ export class PickingOracle {
   };
 
   /** `names`: the node names, by index. */
-  constructor(quorums: ListedSettings, names: readonly string[]) {
+  constructor(quorums: RoundSettings, names: readonly string[]) {
     this.#quorums = quorums;
     this.#names = names;
   }
@@ -205,11 +205,7 @@ export class PickingOracle {
     const begun = round - roundStep(checked(round));
     const phase1 = this.#globalReports(begun, instance);
     const below = possiblyChosen(this.#roundsToAsk(begun, instance, phase1), phase1);
-    const { fast } = this.#quorums.of(begun);
-    const sharedSteps = Array.from({ length: round - begun - 1 }, (_, step) => ({
-      round: begun + 1 + step,
-      quorums: fast,
-    }));
+    const sharedSteps = Array.from({ length: round - begun - 1 }, (_, step) => this.#quorums.below(begun + 1 + step));
     const shared = possiblyChosen(sharedSteps, reports);
     return below === 'anything' || shared === 'anything' ? 'anything' : new Set([...below, ...shared]);
   }
@@ -229,7 +225,7 @@ export class PickingOracle {
       const kind = this.#quorums.kindOf(one);
       let below = 0;
       for (const other of voted) if (other < one) below += 1;
-      asked.set(`${setting} ${kind} ${below} ${voted.has(one)}`, { round: one, quorums: this.#quorums.of(one)[kind] });
+      asked.set(`${setting} ${kind} ${below} ${voted.has(one)}`, this.#quorums.below(one));
     }
     return [...asked.values()];
   }

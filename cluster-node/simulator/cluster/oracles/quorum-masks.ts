@@ -1,41 +1,84 @@
-import type { ListedQuorum, ListedQuorums } from './listed-quorums.ts';
+import { firstWhere } from '#foundation';
+import { nodeNames, type QuorumSystem } from '#quorums';
+import { type QuorumKind, type QuorumThresholds, quorumThresholds, type Threshold } from './quorum-thresholds.ts';
 
-type Kind = keyof ListedQuorums;
-
-/** With more nodes there are too many sets to precompute an answer for each. */
+/** With more nodes there are too many sets to keep an answer for each. */
 const answeredNodesMax = 12;
 
-/**
- * Tests whether a set of nodes contains one of the listed quorums. Sets are bit masks; bit i is node i. Each answer takes
- * one pass over the list and is cached.
- */
+/** Answers the oracles' questions about the quorums of a system without listing them. Sets are bit masks; bit i is node i. */
 export class QuorumMasks {
-  readonly #lists: Readonly<Record<Kind, readonly number[]>>;
-  readonly #answers: Readonly<Record<Kind, Int8Array>>;
+  readonly #all: number;
+  readonly #quorums: Readonly<Record<QuorumKind, QuorumThresholds>>;
+  readonly #answers: Readonly<Record<QuorumKind, Int8Array>>;
+  readonly #meetings = new Map<number, boolean>();
 
-  constructor(quorums: ListedQuorums) {
-    const nodes = 1 + Math.max(...[quorums.phase1, quorums.classic, quorums.fast].flat(2));
+  constructor(system: QuorumSystem) {
+    const nodes = nodeNames(system).length;
     const size = nodes <= answeredNodesMax ? 2 ** nodes : 0;
-    this.#lists = {
-      phase1: quorums.phase1.map(maskOf),
-      classic: quorums.classic.map(maskOf),
-      fast: quorums.fast.map(maskOf),
-    };
+    this.#all = 2 ** nodes - 1;
+    this.#quorums = quorumThresholds(system);
     this.#answers = { phase1: new Int8Array(size), classic: new Int8Array(size), fast: new Int8Array(size) };
   }
 
-  /** True when all members of some quorum are in `members`. */
-  isHeldBy(kind: Kind, members: number): boolean {
+  /** True when all members of some quorum are in `members`. Bits beyond the last node are ignored. */
+  isHeldBy(kind: QuorumKind, members: number): boolean {
+    const set = members & this.#all;
     const answers = this.#answers[kind];
-    const known = answers[members];
+    const known = answers[set];
     if (known === 1 || known === -1) return known === 1;
-    const isHeld = this.#lists[kind].some((quorum) => (quorum & members) === quorum);
-    if (known !== undefined) answers[members] = isHeld ? 1 : -1;
+    const { needed, thresholds } = this.#quorums[kind];
+    const isHeld = thresholds.filter((threshold) => weightOf(threshold, set) >= threshold.least).length >= needed;
+    if (known !== undefined) answers[set] = isHeld ? 1 : -1;
     return isHeld;
+  }
+
+  /** True when any two fast quorums have a common node among `members`. protocol.md 3.2. */
+  doFastQuorumsMeetIn(members: number): boolean {
+    const doMeet = this.#meetings.get(members) ?? !this.#canAvoid(members);
+    this.#meetings.set(members, doMeet);
+    return doMeet;
+  }
+
+  /** Whether `members` can be divided between two fast quorums, both of which may use all other nodes. */
+  #canAvoid(members: number): boolean {
+    const { needed, thresholds } = this.#quorums.fast;
+    const reachable = thresholds.filter((threshold) => weightOf(threshold, this.#all) >= threshold.least);
+    const shared = reachable.filter((threshold) => isReachedTwice(threshold, members)).length;
+    // Each of the other thresholds serves only one of the two quorums.
+    if (needed > 1) return reachable.length + shared >= 2 * needed;
+    // Two different thresholds have no node in common, or the first one needs all its nodes.
+    const usedBy = ({ weights }: Threshold): number =>
+      maskOf(weights.flatMap((weight, node) => (weight > 0 ? node : [])));
+    return shared > 0 || reachable.some((first) => this.isHeldBy('fast', ~(usedBy(first) & members)));
   }
 }
 
-/** The members of `quorum` as a bit mask. */
-export function maskOf(quorum: ListedQuorum): number {
-  return quorum.reduce((mask, node) => mask | (1 << node), 0);
+/** The nodes with these indices as a bit mask. */
+export function maskOf(nodes: readonly number[]): number {
+  return nodes.reduce((mask, node) => mask | (1 << node), 0);
+}
+
+function weightOf({ weights }: Threshold, members: number): number {
+  return weights.reduce((sum, weight, node) => ((members & (1 << node)) === 0 ? sum : sum + weight), 0);
+}
+
+/** Whether two sets without a common node among `members` both reach the threshold. Joins the sums of two halves of the members. */
+function isReachedTwice(threshold: Threshold, members: number): boolean {
+  const least = threshold.least - weightOf(threshold, ~members);
+  const most = weightOf(threshold, members) - least;
+  if (least > most) return false;
+  const weights = threshold.weights.filter((_, node) => (members & (1 << node)) !== 0);
+  const half = weights.length >> 1;
+  const others = sumsOf(weights.slice(half)).sort((a, b) => a - b);
+  return sumsOf(weights.slice(0, half)).some((sum) => {
+    const other = others[firstWhere(0, others.length, (at) => sum + (others[at] ?? 0) >= least)];
+    return other !== undefined && sum + other <= most;
+  });
+}
+
+/** The different sums of all selections of `weights`. */
+function sumsOf(weights: readonly number[]): number[] {
+  const sums = new Set([0]);
+  for (const weight of weights) for (const sum of Array.from(sums)) sums.add(sum + weight);
+  return [...sums];
 }

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { type Effect, type Message, type ReplicaEvent, roundOf } from '#cluster-node';
 import { DurableMemory } from './durable-memory.ts';
-import { listedQuorums } from './listed-quorums.ts';
-import { ListedSettings } from './listed-settings.ts';
+import { QuorumMasks } from './quorum-masks.ts';
 import { ReadOracle } from './read-oracle.ts';
+import { RoundSettings } from './round-settings.ts';
 
 const names = ['n1', 'n2', 'n3'];
 const ofN1 = roundOf(1, 0, 0);
 const ofN2 = roundOf(2, 1, 0);
-const quorums = listedQuorums({ kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: null });
+const quorums = new QuorumMasks({ kind: 'cardinality', nodes: 3, phase1: 2, classic: 2, fast: null });
 
 /** Three nodes whose clocks the test moves. */
 class Cluster {
@@ -19,7 +19,7 @@ class Cluster {
   readonly #oracle = new ReadOracle({
     names,
     memories: this.memories,
-    quorums: new ListedSettings(quorums),
+    quorums: new RoundSettings(quorums),
     clockMs: (node) => this.clocksMs[node] ?? 0,
     isRunning: () => true,
     readBasis: (node) => (node > 0 || this.readsThrough === null ? null : { round: ofN1, instance: this.readsThrough }),

@@ -1,7 +1,7 @@
 import { type Effect, type ReplicaEvent, roundWords } from '#cluster-node';
 import type { DurableMemory } from './durable-memory.ts';
-import type { ListedSettings } from './listed-settings.ts';
 import { maskOf } from './quorum-masks.ts';
+import type { RoundSettings } from './round-settings.ts';
 import { OracleViolation } from './violation.ts';
 
 /** A lease granted by an acceptor: until `untilMs` on its own clock, it promises rounds only to `holder`. */
@@ -14,7 +14,7 @@ type Arrival = Readonly<{ step: number; promised: readonly number[] }>;
 export type ReadWitness = Readonly<{
   names: readonly string[];
   memories: readonly DurableMemory[];
-  quorums: ListedSettings;
+  quorums: RoundSettings;
   /** The monotonic clock of a node. */
   clockMs(node: number): number;
   isRunning(node: number): boolean;

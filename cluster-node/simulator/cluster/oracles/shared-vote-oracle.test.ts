@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { listedQuorums } from './listed-quorums.ts';
-import { ListedSettings } from './listed-settings.ts';
+import { QuorumMasks } from './quorum-masks.ts';
+import { RoundSettings } from './round-settings.ts';
 import { SharedVoteOracle } from './shared-vote-oracle.ts';
 
-const quorums = listedQuorums({ kind: 'cardinality', nodes: 4, phase1: 3, classic: 2, fast: 3 });
+const quorums = new QuorumMasks({ kind: 'cardinality', nodes: 4, phase1: 3, classic: 2, fast: 3 });
 const names = ['n1', 'n2', 'n3', 'n4'];
 /** Steps 1 and 2 of the first round of n1. */
 const fast = 129;
@@ -11,7 +11,7 @@ const recovery = 130;
 
 /** An oracle according to which n2 has heard these votes in step 1, each by its voter. */
 function oracleAfter(votes: Readonly<Record<number, string>>): SharedVoteOracle {
-  const oracle = new SharedVoteOracle(new ListedSettings(quorums, 'acceptors'), names);
+  const oracle = new SharedVoteOracle(new RoundSettings(quorums, 'acceptors'), names);
   for (const [from, value] of Object.entries(votes))
     oracle.onReceived(1, Number(from), { kind: 'phase2b', round: fast, instance: 1, value });
   return oracle;

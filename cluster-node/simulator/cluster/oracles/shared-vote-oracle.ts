@@ -1,8 +1,8 @@
 import { possiblyChosen, type UniversalReport } from '#checker';
 import { roundWords } from '#cluster-node';
 import { InstanceWindow } from './instance-window.ts';
-import type { ListedSettings } from './listed-settings.ts';
 import type { ObservedMessage } from './picking-oracle.ts';
+import type { RoundSettings } from './round-settings.ts';
 import { valueText } from './value-text.ts';
 import { OracleViolation } from './violation.ts';
 
@@ -20,12 +20,12 @@ type Acceptor = Readonly<{
  * was sent.
  */
 export class SharedVoteOracle {
-  readonly #quorums: ListedSettings;
+  readonly #quorums: RoundSettings;
   readonly #names: readonly string[];
   readonly #acceptors: readonly Acceptor[];
 
   /** `names`: the node names, by index. */
-  constructor(quorums: ListedSettings, names: readonly string[]) {
+  constructor(quorums: RoundSettings, names: readonly string[]) {
     this.#quorums = quorums;
     this.#names = names;
     this.#acceptors = names.map(() => ({ heard: new Map(), voted: new Map() }));
@@ -61,7 +61,7 @@ export class SharedVoteOracle {
     if (acceptor === undefined || windowOf(acceptor.voted, round).get(instance) !== undefined) return;
     windowOf(acceptor.voted, round).set(instance, 1);
     const reports = acceptor.heard.get(round)?.get(instance) ?? new Map<number, UniversalReport>();
-    const possible = possiblyChosen([{ round: round - 1, quorums: this.#quorums.of(round).fast }], reports);
+    const possible = possiblyChosen([this.#quorums.below(round - 1)], reports);
     const value = String(message['value']);
     const others = possible === 'anything' ? ['anything'] : [...possible].filter((one) => one !== value).map(valueText);
     const [other] = others;

@@ -1,8 +1,8 @@
-import { type Mutant, mutantNamed, mutants, type ReadMode, simNodesMax } from '#cluster-node';
+import { type Mutant, mutantNamed, mutants, type ReadMode } from '#cluster-node';
 import { askedVariants, paxosRunOptions, planQuorums, type VariantOptions, variantNames } from '#cluster-node/system';
 import { readQuorumSystem } from '#definitions';
-import { oneOf, shellQuoted, UsageError, wholeNumber } from '#foundation';
-import { nodeNames, type QuorumSystem } from '#quorums';
+import { oneOf, shellQuoted, wholeNumber } from '#foundation';
+import { nodeSetNodesMax, type QuorumSystem } from '#quorums';
 import { type DrawOptions, protocols } from '../../scenario/index.ts';
 
 /** Options that fix properties which the seed would otherwise choose. */
@@ -24,7 +24,7 @@ export type ScenarioOptions = Readonly<{
 
 /** The flags and help texts of these options, in the order of the help. */
 export const scenarioFlags: readonly (readonly [name: keyof ScenarioOptions, flags: string, help: string])[] = [
-  ['nodes', '--nodes <n>', `number of nodes, 1 to ${simNodesMax} (default: random, mostly 3 to 5)`],
+  ['nodes', '--nodes <n>', `number of nodes, 1 to ${nodeSetNodesMax} (default: random, mostly 3 to 5)`],
   ['protocol', '--protocol <name>', `${protocols.join(', ')} (default: random)`],
   ['phase1', '--phase1 <n>', 'size of a phase-1 quorum, L (default: random safe quorum sizes)'],
   ['classic', '--classic <n>', 'size of a phase-2 quorum in a classic round, R'],
@@ -96,7 +96,7 @@ function requestedSystem(
   if (mutant !== null && options.nodes === undefined && options.protocol === undefined)
     return { system: mutant.system };
   return {
-    ...(options.nodes === undefined ? {} : { nodes: wholeNumber('--nodes', options.nodes, 1, simNodesMax) }),
+    ...(options.nodes === undefined ? {} : { nodes: wholeNumber('--nodes', options.nodes, 1, nodeSetNodesMax) }),
     ...(options.protocol === undefined ? {} : { protocol: oneOf('--protocol', options.protocol, protocols) }),
   };
 }
@@ -110,7 +110,7 @@ function plannedSystem({
   quorums,
   unsafeQuorums,
 }: ScenarioOptions): QuorumSystem {
-  const system = planQuorums({
+  return planQuorums({
     ...(nodes === undefined ? {} : { nodes }),
     ...(protocol === undefined ? {} : { protocol }),
     ...(quorums === undefined ? {} : { quorums: readQuorumSystem(quorums) }),
@@ -119,7 +119,4 @@ function plannedSystem({
     fast,
     unsafeQuorums: unsafeQuorums === true,
   }).quorums;
-  const { length } = nodeNames(system);
-  if (length > simNodesMax) throw new UsageError(`the simulator takes at most ${simNodesMax} nodes, not ${length}.`);
-  return system;
 }

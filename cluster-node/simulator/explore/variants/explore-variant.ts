@@ -1,7 +1,7 @@
 import type { Round } from '#cluster-node';
 import { invariant } from '#foundation';
 import { type NodeSet, nodeNames, quorumFamily } from '#quorums';
-import { listedQuorums } from '../../cluster/oracles/listed-quorums.ts';
+import { QuorumMasks } from '../../cluster/oracles/quorum-masks.ts';
 import type { Exploration, ExploreLimits } from '../explore.ts';
 import { copyRow, StateTable } from '../state-table.ts';
 import { eventText } from './event-text.ts';
@@ -73,16 +73,12 @@ class PlanSearch {
 
   constructor(scope: VariantScope, plan: readonly StrategyName[], totals: Totals) {
     const model = new OneInstance(quorumFamily(scope.system), plan, rulesOf(scope));
-    const listed = listedQuorums(scope.system);
-    const [classic = [], fast = []] = [listed.classic, listed.fast].map((quorums) =>
-      quorums.map((quorum) => quorum.reduce((set, node) => set | (1 << node), 0)),
-    );
+    const masks = new QuorumMasks(scope.system);
     this.#plan = plan;
     this.#totals = totals;
     this.#names = nodeNames(scope.system);
     this.#isSymmetric = scope.system.kind === 'cardinality';
-    this.#chooses = (round, voters) =>
-      (model.rounds.isShared(round) ? fast : classic).some((quorum) => (quorum & ~voters) === 0);
+    this.#chooses = (round, voters) => masks.isHeldBy(model.rounds.isShared(round) ? 'fast' : 'classic', voters);
     const situations = Object.entries(scope.variant.situations);
     this.#graph = new StateGraph(model, (event) => {
       for (const [name, occurs] of situations) totals.situations[name] ||= occurs(event);

@@ -1,6 +1,7 @@
 import { type PossiblyChosen, possiblyChosen, type RoundBelow } from '#checker';
 import { asValue, noRound, type Pick, pickValue, type Reports, type Round, type Rounds, sizes } from '#cluster-node';
 import { fullNodeSet } from '#quorums';
+import { maskOf } from '../../cluster/oracles/quorum-masks.ts';
 import { decideOf } from './decide-of.ts';
 import { roundsBelow } from './dense-rounds.ts';
 import type { Variant } from './variant.ts';
@@ -49,22 +50,16 @@ function pickOf(possible: PossiblyChosen): Pick | 'wait' {
 }
 
 function quorumsBelow(end: Round, rounds: Rounds): readonly RoundBelow[] {
-  const nodes = Array.from({ length: rounds.nodes }, (_, node) => node);
-  const sets = Array.from({ length: fullNodeSet(rounds.nodes) + 1 }, (_, set) => set);
-  return roundsBelow(end).map((round) => ({
-    round,
-    quorums: sets
-      .filter((set) => rounds.isQuorumOf(round, set))
-      .map((set) => nodes.filter((node) => (set & (1 << node)) !== 0)),
-  }));
+  const all = fullNodeSet(rounds.nodes);
+  return roundsBelow(end).map((round) => ({ round, holdsQuorum: (set) => rounds.isQuorumOf(round, set & all) }));
 }
 
 /** Algorithm 20 of Distributed Consensus Revised, which is correct only for rounds with one value. */
 function byAnyVoteOfTheRound(below: readonly RoundBelow[], reports: Reports): PossiblyChosen {
   const values = new Set<string>();
-  for (const { round, quorums } of below) {
-    const isOut = (node: number): boolean => reports.has(node) && (reports.get(node)?.round ?? noRound) < round;
-    if (quorums.every((quorum) => quorum.some(isOut))) continue;
+  for (const { round, holdsQuorum } of below) {
+    const out = [...reports].flatMap(([node, vote]) => ((vote?.round ?? noRound) < round ? node : []));
+    if (!holdsQuorum(~maskOf(out))) continue;
     const vote = [...reports.values()].find((one) => one !== null && one.round >= round) ?? null;
     if (vote === null) return 'anything';
     values.add(vote.value);

@@ -1,10 +1,10 @@
+import type { RoundBelow } from '#checker';
 import { parseQuorumSystem } from '#quorums';
-import { type ListedQuorums, listedQuorums } from './listed-quorums.ts';
 import { QuorumMasks } from './quorum-masks.ts';
 import type { RecoveredBy } from './recovered-by.ts';
 import { OracleViolation } from './violation.ts';
 
-type Setting = Readonly<{ listed: ListedQuorums; masks: QuorumMasks; text: string }>;
+type Setting = Readonly<{ masks: QuorumMasks; text: string }>;
 
 /** The size of the range of round numbers in one quorum setting. */
 const roundsPerSetting = 2 ** 39;
@@ -15,7 +15,7 @@ const steps = 4;
  * The quorums of every round of a simulated cluster: those of the scenario, and those to which they were changed while it ran.
  * protocol.md 4.12. Also knows in which steps of a round acceptors may vote for different values. protocol.md 4.4.
  */
-export class ListedSettings {
+export class RoundSettings {
   readonly #settings: Setting[];
   /** By setting number: the instance of the command that declares the quorums of older settings obsolete for phase 1. */
   readonly #settledIn = new Map<number, number>();
@@ -24,9 +24,9 @@ export class ListedSettings {
   readonly recoveryStep: 2 | 3;
 
   /** `recoveredBy`: the role that recovers collisions first. */
-  constructor(first: ListedQuorums, recoveredBy: RecoveredBy = 'coordinator') {
+  constructor(first: QuorumMasks, recoveredBy: RecoveredBy = 'coordinator') {
     this.recoveryStep = recoveredBy === 'coordinator' ? 2 : 3;
-    this.#settings = [{ listed: first, masks: new QuorumMasks(first), text: '' }];
+    this.#settings = [{ masks: first, text: '' }];
   }
 
   /** The number of the quorum setting of `round`. */
@@ -40,8 +40,11 @@ export class ListedSettings {
     return step > 0 && step < this.recoveryStep ? 'fast' : 'classic';
   }
 
-  of(round: number): ListedQuorums {
-    return this.#settingOf(round).listed;
+  /** `round` as the universal rule asks for it. */
+  below(round: number): RoundBelow {
+    const masks = this.masksOf(round);
+    const kind = this.kindOf(round);
+    return { round, holdsQuorum: (acceptors) => masks.isHeldBy(kind, acceptors) };
   }
 
   masksOf(round: number): QuorumMasks {
@@ -58,8 +61,7 @@ export class ListedSettings {
     const text = JSON.stringify(system);
     const known = this.#settings[number];
     if (known === undefined && number === this.#settings.length) {
-      const listed = listedQuorums(parseQuorumSystem(system));
-      this.#settings.push({ listed, masks: new QuorumMasks(listed), text });
+      this.#settings.push({ masks: new QuorumMasks(parseQuorumSystem(system)), text });
     } else if (known?.text !== text) {
       throw new OracleViolation('agreement', `uses the wrong quorums for setting ${number}: ${text}`, node);
     }
