@@ -1,4 +1,5 @@
 import { type Effect, type Message, type ReplicaEvent, roundOwner, roundWords, type TraceEvent } from '#cluster-node';
+import { nodeSetSize } from '#quorums';
 import type { QuorumMasks } from './quorum-masks.ts';
 import { OracleViolation } from './violation.ts';
 
@@ -34,6 +35,8 @@ const timeoutMinMs = 300;
 const recentMs = 200;
 /** Twice the number of heartbeats in an election timeout. */
 const futileBeatsMax = 12;
+/** A leader need not find out whether more nodes than this settle every collision. It may assume that they do not. */
+const settlingNodesMax = 14;
 
 /**
  * Checks that the round of an irreplaceable leader outlasts pauses and partitions, and that such a leader does not block an election.
@@ -62,7 +65,7 @@ export class IrreplaceableOracle {
     const living = this.#nodes.filter((_, node) => (survivors & (1 << node)) !== 0);
     const office = living.find((state) => state.office?.isIrreplaceable === true)?.office ?? null;
     if (this.#isOver || office === null || living.some(({ highest }) => isAbove(highest, office.round))) return false;
-    return this.#masks.isHeldBy('classic', survivors) && (!office.isFast || this.#masks.doFastQuorumsMeetIn(survivors));
+    return this.#masks.isHeldBy('classic', survivors) && (!office.isFast || this.#settlesCollisions(survivors));
   }
 
   /** Records that the process of `node` has ended. */
@@ -188,7 +191,11 @@ export class IrreplaceableOracle {
 
   #mayDecide({ isFast }: Office, members: number): boolean {
     if (!this.#masks.isHeldBy('classic', members)) return false;
-    return !isFast || this.#masks.isHeldBy('fast', members) || this.#masks.doFastQuorumsMeetIn(members);
+    return !isFast || this.#masks.isHeldBy('fast', members) || this.#settlesCollisions(members);
+  }
+
+  #settlesCollisions(members: number): boolean {
+    return nodeSetSize(members) <= settlingNodesMax && this.#masks.doFastQuorumsMeetIn(members);
   }
 
   #named(round: number): string {

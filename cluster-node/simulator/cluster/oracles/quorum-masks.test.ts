@@ -71,8 +71,8 @@ describe.each(systems)('%j', (system) => {
 });
 
 test('31 nodes have too many quorums to list, and need no list', () => {
-  const masks = new QuorumMasks({ kind: 'cardinality', nodes: 31, phase1: 16, classic: 16, fast: 24 });
+  const masks = new QuorumMasks({ kind: 'cardinality', nodes: 31, phase1: 16, classic: 16, fast: 27 });
   const last = (count: number): NodeSet => 2 ** 31 - 2 ** (31 - count);
   expect([15, 16].map((count) => masks.isHeldBy('classic', last(count)))).toEqual([false, true]);
-  expect([14, 15].map((count) => masks.doFastQuorumsMeetIn(last(count)))).toEqual([false, true]);
+  expect([8, 9].map((count) => masks.doFastQuorumsMeetIn(last(count)))).toEqual([false, true]);
 });

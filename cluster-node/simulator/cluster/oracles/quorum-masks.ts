@@ -1,4 +1,3 @@
-import { firstWhere } from '#foundation';
 import { nodeNames, type QuorumSystem } from '#quorums';
 import { type QuorumKind, type QuorumThresholds, quorumThresholds, type Threshold } from './quorum-thresholds.ts';
 
@@ -32,7 +31,7 @@ export class QuorumMasks {
     return isHeld;
   }
 
-  /** True when any two fast quorums have a common node among `members`. protocol.md 3.2. */
+  /** True when any two fast quorums have a common node among `members`. It tries every subset of them. protocol.md 3.2. */
   doFastQuorumsMeetIn(members: number): boolean {
     const doMeet = this.#meetings.get(members) ?? !this.#canAvoid(members);
     this.#meetings.set(members, doMeet);
@@ -41,15 +40,10 @@ export class QuorumMasks {
 
   /** Whether `members` can be divided between two fast quorums, both of which may use all other nodes. */
   #canAvoid(members: number): boolean {
-    const { needed, thresholds } = this.#quorums.fast;
-    const reachable = thresholds.filter((threshold) => weightOf(threshold, this.#all) >= threshold.least);
-    const shared = reachable.filter((threshold) => isReachedTwice(threshold, members)).length;
-    // Each of the other thresholds serves only one of the two quorums.
-    if (needed > 1) return reachable.length + shared >= 2 * needed;
-    // Two different thresholds have no node in common, or the first one needs all its nodes.
-    const usedBy = ({ weights }: Threshold): number =>
-      maskOf(weights.flatMap((weight, node) => (weight > 0 ? node : [])));
-    return shared > 0 || reachable.some((first) => this.isHeldBy('fast', ~(usedBy(first) & members)));
+    for (let part = members; ; part = (part - 1) & members) {
+      if (this.isHeldBy('fast', ~part) && this.isHeldBy('fast', ~members | part)) return true;
+      if (part === 0) return false;
+    }
   }
 }
 
@@ -60,25 +54,4 @@ export function maskOf(nodes: readonly number[]): number {
 
 function weightOf({ weights }: Threshold, members: number): number {
   return weights.reduce((sum, weight, node) => ((members & (1 << node)) === 0 ? sum : sum + weight), 0);
-}
-
-/** Whether two sets without a common node among `members` both reach the threshold. Joins the sums of two halves of the members. */
-function isReachedTwice(threshold: Threshold, members: number): boolean {
-  const least = threshold.least - weightOf(threshold, ~members);
-  const most = weightOf(threshold, members) - least;
-  if (least > most) return false;
-  const weights = threshold.weights.filter((_, node) => (members & (1 << node)) !== 0);
-  const half = weights.length >> 1;
-  const others = sumsOf(weights.slice(half)).sort((a, b) => a - b);
-  return sumsOf(weights.slice(0, half)).some((sum) => {
-    const other = others[firstWhere(0, others.length, (at) => sum + (others[at] ?? 0) >= least)];
-    return other !== undefined && sum + other <= most;
-  });
-}
-
-/** The different sums of all selections of `weights`. */
-function sumsOf(weights: readonly number[]): number[] {
-  const sums = new Set([0]);
-  for (const weight of weights) for (const sum of Array.from(sums)) sums.add(sum + weight);
-  return [...sums];
 }

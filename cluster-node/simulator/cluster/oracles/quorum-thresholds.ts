@@ -7,7 +7,7 @@ export type QuorumKind = 'phase1' | 'classic' | 'fast';
 /** A set of nodes reaches a threshold if their `weights`, by node index, add up to `least`. */
 export type Threshold = Readonly<{ weights: readonly number[]; least: number }>;
 
-/** A set of nodes holds a quorum if it reaches `needed` of the `thresholds`. Unless `needed` is 1, no node counts for two of them. */
+/** A set of nodes holds a quorum if it reaches `needed` of the `thresholds`. */
 export type QuorumThresholds = Readonly<{ needed: number; thresholds: readonly Threshold[] }>;
 
 const never: QuorumThresholds = { needed: 1, thresholds: [] };
