@@ -35,8 +35,13 @@ function misfitSentence(
   const labels = steps.map(({ operation }) => operations[operation]?.label ?? '');
   const shown = labels.length > namedMax ? ['…', ...labels.slice(-namedMax)] : labels;
   const before = labels.length === 0 ? '' : ` after ${shown.join(', ')}`;
-  const states = [...new Set(trials.map(({ state }) => state))];
-  return `${misfit.label} by process ${misfit.process} fits nowhere${before}: wherever real time allows it, the state is ${states.join(' or ')}.`;
+  const statesOf = (some: typeof trials): string => [...new Set(some.map(({ state }) => state))].join(' or ');
+  const start = `${misfit.label} by process ${misfit.process} fits nowhere${before}`;
+  const legal = trials.filter(({ spoiledStep }) => spoiledStep !== undefined);
+  if (legal.length === 0) return `${start}: wherever real time allows it, the state is ${statesOf(trials)}.`;
+  const refusing = statesOf(trials.filter(({ spoiledStep }) => spoiledStep === undefined));
+  const spoiled = [...new Set(legal.map(({ spoiledStep = 0 }) => labels[spoiledStep]))].join(' or ');
+  return `${start}: it is not legal in the state ${refusing}, and in the state ${statesOf(legal)} it would make ${spoiled} fail.`;
 }
 
 function sizeSentence({ operations, partSize, proof, isClosed, isMinimal }: LinearizabilityExplanation): string {

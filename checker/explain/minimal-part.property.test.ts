@@ -1,12 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Op } from '../history/op.ts';
 import { tableOfOps } from '../history/table-rows.ts';
+import { attemptOf } from '../linearizability/attempt-of.ts';
 import { checkLinearizability } from '../linearizability/check-linearizability.ts';
 import { objectShapes } from '../testing/object-shapes.ts';
 import { randomNumbers } from '../testing/random-numbers.ts';
 import { randomObjectHistory } from '../testing/random-object-history.ts';
 import { explainLinearizability, type LinearizabilityExplanation } from './explain-linearizability.ts';
 import { minimalHistory } from './minimal-history.ts';
+import { partialOrders } from './partial-orders.ts';
 import { readBack } from './testing/read-back.ts';
 
 const unhurried = { now: () => 0 };
@@ -49,5 +51,32 @@ describe.each(Object.entries(objectShapes))('%s', (_name, shape) => {
         for (const [place, { before }] of steps.entries()) expect(before).toBe(steps[place - 1]?.after ?? before);
       }
     }
+  });
+
+  test('calls an operation illegal exactly where the model refuses it in the state that is shown', () => {
+    const { model } = shape;
+    let trialCount = 0;
+    for (let seed = 1; seed <= 100; seed++) {
+      const extent = { clients: 4, operations: 7, crashPercent: 8, wrongPercent: 25, swapPercent: 8 };
+      const table = tableOfOps(randomObjectHistory(shape, extent, randomNumbers(seed)));
+      const rows = [...table.type.keys()].filter((row) => attemptOf(table, row).type !== 'fail');
+      const after = (places: readonly number[]): object | null =>
+        places.reduce<object | null>((state, place) => {
+          const { input, output } = model.parse(attemptOf(table, rows[place] ?? -1));
+          return state && model.step(state, input, output);
+        }, model.initial);
+      for (const { steps, misfit, trials } of partialOrders(table, rows, model, true)) {
+        const order = steps.map(({ operation }) => operation);
+        for (const { afterSteps, state, spoiledStep } of trials) {
+          const tried = order.toSpliced(afterSteps, 0, misfit);
+          const refused = spoiledStep === undefined ? afterSteps : spoiledStep + 1;
+          expect(model.key(after(order.slice(0, afterSteps)) ?? {}), `seed ${seed}`).toBe(state);
+          expect(after(tried.slice(0, refused)), `seed ${seed}`).not.toBeNull();
+          expect(after(tried.slice(0, refused + 1)), `seed ${seed}`).toBeNull();
+          trialCount += 1;
+        }
+      }
+    }
+    expect(trialCount).toBeGreaterThan(10);
   });
 });

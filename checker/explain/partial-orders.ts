@@ -5,10 +5,15 @@ import type { AnyModel } from '../models/model.ts';
 /** One step of an order: the operation's index in the rows, and the model's keys of the states before and after it. */
 export type OrderStep = Readonly<{ operation: number; before: string; after: string }>;
 
-/** A point in an order where an operation was tried and was illegal: the number of preceding steps, and the state. */
-export type Trial = Readonly<{ afterSteps: number; state: string }>;
+/** A point in an order where an operation was tried and did not fit: the number of preceding steps, and the state. */
+export type Trial = Readonly<{
+  afterSteps: number;
+  state: string;
+  /** The operation is legal in the state, but the step with this index would then be illegal. Absent: the operation itself is illegal. */
+  spoiledStep?: number;
+}>;
 
-/** A legal order of some of the operations that cannot be extended. */
+/** A legal order of some of the operations that cannot be extended, and into which its misfit cannot be inserted. */
 export type PartialOrder = Readonly<{
   steps: readonly OrderStep[];
   /** The operation that would have to come next, because it is the first of the remaining ones to return. */
@@ -52,6 +57,8 @@ class OrderSearch {
   readonly #found: PartialOrder[] = [];
   readonly #isDone: boolean[];
   readonly #steps: OrderStep[] = [];
+  /** The state after each step. */
+  readonly #states: object[] = [];
 
   constructor(acts: readonly Act[], model: AnyModel, initial: object) {
     this.#acts = acts;
@@ -82,7 +89,9 @@ class OrderSearch {
       isExtended = true;
       this.#isDone[operation] = true;
       this.#steps.push({ operation, before: key, after: this.#model.key(next) });
+      this.#states.push(next);
       this.#extend(next);
+      this.#states.pop();
       this.#steps.pop();
       this.#isDone[operation] = false;
     }
@@ -92,15 +101,36 @@ class OrderSearch {
   #keep(end: number): void {
     const misfit = this.#acts.findIndex(({ ret }, operation) => ret === end && this.#isDone[operation] !== true);
     if (misfit === -1 || end === neverReturned) return;
-    this.#found.push({ steps: [...this.#steps], misfit, trials: this.#trialsOf(misfit) });
+    const trials = this.#trialsOf(misfit);
+    if (trials !== null) this.#found.push({ steps: [...this.#steps], misfit, trials });
   }
 
-  /** The trials from the last step that returned before the misfit was invoked to the end of the order. */
-  #trialsOf(misfit: number): readonly Trial[] {
-    const { call } = this.#act(misfit);
+  /** The trials from the last step that returned before the misfit was invoked to the end of the order; null: it fits at one. */
+  #trialsOf(misfit: number): readonly Trial[] | null {
+    const { call, input, output } = this.#act(misfit);
     const earliest = this.#steps.findLastIndex(({ operation }) => this.#act(operation).ret < call) + 1;
-    const states = [this.#model.key(this.#initial), ...this.#steps.map(({ after }) => after)];
-    return states.slice(earliest).map((state, place) => ({ afterSteps: earliest + place, state }));
+    const trials: Trial[] = [];
+    for (let afterSteps = earliest; afterSteps <= this.#steps.length; afterSteps++) {
+      const before = this.#states[afterSteps - 1] ?? this.#initial;
+      const trial = { afterSteps, state: this.#model.key(before) };
+      const after = this.#model.step(before, input, output);
+      const spoiledStep = after === null ? undefined : this.#firstIllegalStep(afterSteps, after);
+      if (spoiledStep === null) return null;
+      trials.push(spoiledStep === undefined ? trial : { ...trial, spoiledStep });
+    }
+    return trials;
+  }
+
+  /** The first illegal one of the steps from the index `from` on, if they begin in `start`; null: all are legal. */
+  #firstIllegalStep(from: number, start: object): number | null {
+    let state = start;
+    for (const [place, { operation }] of this.#steps.slice(from).entries()) {
+      const { input, output } = this.#act(operation);
+      const next = this.#model.step(state, input, output);
+      if (next === null) return from + place;
+      state = next;
+    }
+    return null;
   }
 
   /** The earliest return among the remaining operations. */

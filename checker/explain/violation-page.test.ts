@@ -136,3 +136,21 @@ test('text from a history cannot inject markup', () => {
   expect(page).not.toContain('<i>');
   expect(page).toContain('&lt;i&gt;');
 });
+
+test('a cas that loses against another one is not called illegal in the state that it expects', () => {
+  const race = explained(
+    'register',
+    `1 invoke write 1
+     1 ok write 1
+     2 invoke cas [1,2]
+     3 invoke cas [1,3]
+     2 ok cas [1,2]
+     3 ok cas [1,3]`,
+  );
+  const page = violationPage([race]);
+  expect(page.match(/not legal \([^)]*\)/g)).toEqual(['not legal (tried after step 2)']);
+  expect(page).toContain('legal after step 1, but then step 2 fails');
+  expect(explanationSentences(race).sentences[0]).toBe(
+    'cas 1 to 3 by process 3 fits nowhere after write 1, cas 1 to 2: it is not legal in the state 2, and in the state 1 it would make cas 1 to 2 fail.',
+  );
+});

@@ -47,8 +47,8 @@ ${operationsTable(explanation)}
 
 const legend =
   'Time runs to the right; each box is one operation from its invocation to its return, and it took effect at one moment ' +
-  'within the box. Numbers show one legal order of those moments, as far as it goes. The red operation would have to come next, but is not legal at ' +
-  'any point in that order. A box that stays open ended in an error or never returned, so it may take effect at any later time. A dotted box marks an operation whose value another one read.';
+  'within the box. Numbers show one legal order of those moments, as far as it goes. The red operation would have to come next, but fits at ' +
+  'no point in that order. A box that stays open ended in an error or never returned, so it may take effect at any later time. A dotted box marks an operation whose value another one read.';
 
 function orderName(
   { steps, misfit }: PartialOrder,
@@ -67,9 +67,13 @@ function orderTable(
   const rows = steps.map(({ operation, before, after }, place) =>
     htmlRow([place + 1, operations[operation]?.label ?? '', code(before), code(after)]),
   );
-  const tried = trials.map(({ afterSteps, state }) => {
+  const tried = trials.map(({ afterSteps, state, spoiledStep }) => {
     const where = afterSteps === 0 ? 'at the beginning' : `after step ${afterSteps}`;
-    return htmlRow(['✗', operations[misfit]?.label ?? '', code(state), `not legal (tried ${where})`], 'wrong');
+    const why =
+      spoiledStep === undefined
+        ? `not legal (tried ${where})`
+        : `legal ${where}, but then step ${spoiledStep + 1} fails`;
+    return htmlRow(['✗', operations[misfit]?.label ?? '', code(state), why], 'wrong');
   });
   const head = ['Step', 'Operation', 'State before', 'State after'];
   return markup`<div class="order order-${number}">${htmlTable(head, [...endRows(rows), ...endRows(tried)], `Order ${number + 1} and its states`)}</div>`;
