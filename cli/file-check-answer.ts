@@ -9,6 +9,7 @@ export function fileCheckAnswer(
 ): Answer {
   const { kind, model, anomaly } = verdict;
   const { sentences = [], operations = [] } = forms?.words ?? {};
+  const details = kind === 'unknown' ? [] : verdict.evidence;
   const caveat = verdict.code === noCompleteMethod ? ' (not proved: there is no complete method for this check)' : '';
   return [
     [
@@ -18,7 +19,7 @@ export function fileCheckAnswer(
         ? { label: 'Missing', items: verdict.reasons }
         : { label: kind === 'valid' ? 'Checked' : 'Details', items: verdict.evidence, ...(forms && { itemsMin: 3 }) },
       remedyPart(kind, verdict.reasonId),
-      { label: 'Why', items: sentences, itemsMin: 3 },
+      { label: 'Why', items: sentences.filter((sentence) => !details.includes(sentence)), itemsMin: 3 },
       { label: 'Operations', items: operations, itemsMin: 0 },
     ],
     [

@@ -47,13 +47,38 @@ describe('a violation found by a plain checker', () => {
       1,
       /^lost: \[98\]$/,
     ],
-    ['jepsen-unique-ids', [...numbers(99), 7].map((n): Done => ['generate', null, n]), 2, /^duplicated: \[\[7,2\]\]$/],
-    ['bank', [...numbers(50).map((n) => balances(n, 50 - n)), balances(9, 9)], 2, /wrong-total/],
-    ['long-fork', [...numbers(30).map(() => groups(null, null)), groups(1, null), groups(null, 1)], 2, /^forks: /],
-    ['comments', [...numbers(40).map((n): Done => ['write', n]), ['read', null, [39]]], 3, /^errors: /],
-    ['sequential', [...numbers(30).map((): Done => ['read', null, [1, 1]]), ['read', null, [2, null]]], 1, /^bad: /],
-    ['monotonic', numbers(30).map((n): Done => ['read', null, n === 20 ? 3 : n]), 2, /^regressions: /],
-    ['jepsen-counter', [...numbers(30).map((): Done => ['add', 1]), ['read', null, 3]], 5, /^errors: \[\[4,3,4\]\]$/],
+    [
+      'jepsen-unique-ids',
+      [...numbers(99), 7].map((n): Done => ['generate', null, n]),
+      2,
+      /identifier 7 was issued 2 times/,
+    ],
+    [
+      'bank',
+      [...numbers(50).map((n) => balances(n, 50 - n)), balances(9, 9)],
+      2,
+      /found 18 in all accounts instead of 50/,
+    ],
+    [
+      'long-fork',
+      [...numbers(30).map(() => groups(null, null)), groups(1, null), groups(null, 1)],
+      2,
+      /No order of the writes explains both/,
+    ],
+    ['comments', [...numbers(40).map((n): Done => ['write', n]), ['read', null, [39]]], 3, /shows 39 without 38/],
+    [
+      'sequential',
+      [...numbers(30).map((): Done => ['read', null, [1, 1]]), ['read', null, [2, null]]],
+      1,
+      /saw 2 in place 1 .* nothing in place 2/,
+    ],
+    [
+      'monotonic',
+      numbers(30).map((n): Done => ['read', null, n === 20 ? 3 : n]),
+      2,
+      /returned 3, after .* had returned 19/,
+    ],
+    ['jepsen-counter', [...numbers(30).map((): Done => ['add', 1]), ['read', null, 3]], 5, /returned 3, .* only 4/],
   ])('of %s shrinks to a few operations that fail for the same reason', (model, operations, size, reported) => {
     const { explanations } = checkHistory(historyOf(operations), { model, explain: true });
     expect(explanations).toMatchObject([{ kind: 'plain', model, isMinimal: true }]);

@@ -28,6 +28,10 @@ export const keyValueModel: Model<KeyValueState, KeyValueInput, string> = define
       return { input: { f, text: input }, output: undefined };
     throw refused('key-value', operation, 'get, put, append or delete with strings');
   },
+  describe(input, output) {
+    const text = 'text' in input ? input.text : output;
+    return text === undefined ? input.f : `${input.f} ${JSON.stringify(text)}`;
+  },
   step(state, input, output) {
     if (input.f === 'get') return output === undefined || output === state.text ? state : null;
     if (input.f === 'delete') return { text: '' };

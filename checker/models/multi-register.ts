@@ -22,6 +22,10 @@ export function multiRegisterModel(
     initial,
     observes: (accesses) => accesses.every(({ f }) => f === 'read'),
     parse: (operation) => ({ input: accessesOf(operation, nilReads), output: undefined }),
+    describe: (accesses) =>
+      accesses
+        .map(({ f, register, value }) => `${f} ${register}${value === undefined ? '' : ` = ${JSON.stringify(value)}`}`)
+        .join(', '),
     step(state, accesses) {
       let next = state;
       for (const { f, register, value } of accesses) {

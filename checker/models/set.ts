@@ -35,6 +35,10 @@ export const setModel: Model<SetState, SetInput, SetOutput> = defineModel<SetSta
       'add or remove of a scalar, contains with true or false as answer, or read with a list of scalars',
     );
   },
+  describe(input, output) {
+    if (input.f === 'read') return output === undefined ? 'read' : `read ${JSON.stringify(output)}`;
+    return `${input.f} ${JSON.stringify(input.element)}${output === undefined ? '' : ` -> ${JSON.stringify(output)}`}`;
+  },
   step(state, input, output) {
     const { elements } = state;
     if (input.f === 'read') {

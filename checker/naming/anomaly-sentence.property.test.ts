@@ -30,7 +30,7 @@ test.each([
     const { kind } = checkHistory(randomObjectHistory(shape, extent, randomNumbers(seed)), { model });
     const violations = [{ key: operations[0]?.key ?? null, operations }];
     const sentence = anomalySentence(operations, { kind: 'invalid', evidence: [], model, violations });
-    if (kind !== 'unknown' && sentence?.startsWith('Not linearizable') === false) named[kind] += 1;
+    if (kind !== 'unknown' && sentence?.startsWith('Not linearizable: no order') === false) named[kind] += 1;
   }
   expect(named.valid).toBe(0);
   expect(named.invalid).toBeGreaterThan(0);

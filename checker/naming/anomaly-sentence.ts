@@ -1,6 +1,7 @@
 import { isObject } from '#foundation';
 import type { Operation } from '../history/operation.ts';
 import type { Verdict } from '../verdict.ts';
+import { containerAnomaly } from './container-anomaly.ts';
 import { counterAnomaly } from './counter-anomaly.ts';
 import { lockAnomaly } from './lock-anomaly.ts';
 import { bankAnomaly, idsAnomaly, sessionsAnomaly, watchAnomaly } from './plain-anomalies.ts';
@@ -84,14 +85,12 @@ function anomalyOf(operations: readonly Operation[], verdict: VerdictToName): An
   const { key, details } = violation === undefined ? firstFailure(verdict.details) : { ...violation, details: {} };
   const ofKey = operations.filter((operation) => String(operation.key) === String(key));
   const namer = namers.get(model);
-  const known =
-    namer !== undefined && ofKey.every(({ f }) => namer.functions.includes(f))
-      ? namer.name({ key, operations: ofKey, suspects: suspectsOf(verdict), details, initial: verdict.initial })
-      : null;
+  const history = { key, operations: ofKey, suspects: suspectsOf(verdict), details, initial: verdict.initial };
+  const known = namer !== undefined && ofKey.every(({ f }) => namer.functions.includes(f)) ? namer.name(history) : null;
   if (known !== null || violation === undefined) return known;
-  return named(
-    'Not linearizable',
-    `: no order of the operations on ${objectName(key, 'object')} explains their results.`,
+  return (
+    containerAnomaly(history, model) ??
+    named('Not linearizable', `: no order of the operations on ${objectName(key, 'object')} explains their results.`)
   );
 }
 

@@ -16,10 +16,8 @@ export function idsAnomaly({ operations }: NamedHistory): Anomaly | null {
   const byId = Map.groupBy(succeeded(operations, 'generate'), ({ output }) => identity(output));
   const [first, second] = [...byId.values()].find(({ length }) => length > 1) ?? [];
   if (first === undefined || second === undefined) return null;
-  return named(
-    'Duplicate',
-    `: the identifier ${valueText(first.output)} was issued${onNode(first)} and again${onNode(second)}.`,
-  );
+  const twice = first.node === null ? ' twice' : `${onNode(first)} and again${onNode(second)}`;
+  return named('Duplicate', `: the identifier ${valueText(first.output)} was issued${twice}.`);
 }
 
 /** Names the first wrong read of a bank. Totals do not show whether the cause is a read skew or a lost update. */

@@ -4,8 +4,13 @@ import type { OperationTable } from '../history/operation-table.ts';
 import { anyValue, knownOperations, returningList, type Vocabulary } from './known-operations.ts';
 import { endOf, nameOf, type PlainResult } from './plain-result.ts';
 
-/** A read that shows a write, but not all writes that completed before that write began. */
-export type CommentsError = Readonly<{ read: Operation; missing: readonly unknown[]; expectedCount: number }>;
+/** A read that shows the write of `shown`, but not all writes that completed before that write began. */
+export type CommentsError = Readonly<{
+  read: Operation;
+  shown: unknown;
+  missing: readonly unknown[];
+  expectedCount: number;
+}>;
 
 /** The result of `checkComments`. `unexpected`: values that were read although their write failed. */
 export type CommentsResult = PlainResult<{
@@ -44,7 +49,9 @@ export function checkComments(table: OperationTable): CommentsResult {
       if (failed.has(name)) unexpected.add(failed.get(name));
     }
     const missing = over.slice(0, expectedCount).filter(({ input }) => !seen.has(nameOf(input)));
-    return missing.length === 0 ? [] : [{ read, missing: missing.map(({ input }) => input), expectedCount }];
+    if (missing.length === 0) return [];
+    const shown = itemsOf(read.output).find((value) => overBefore.get(nameOf(value)) === expectedCount);
+    return [{ read, shown, missing: missing.map(({ input }) => input), expectedCount }];
   });
   const kind = errors.length + unexpected.size > 0 ? 'invalid' : reads.length === 0 ? 'unknown' : 'valid';
   return { kind, readCount: reads.length, errors, unexpected: [...unexpected] };

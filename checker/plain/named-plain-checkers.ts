@@ -14,6 +14,17 @@ import { checkSetFull, type SetFullResult } from './check-set-full.ts';
 import { checkTotalQueue } from './check-total-queue.ts';
 import { checkUniqueIds } from './check-unique-ids.ts';
 import { type InitialState, type PlainChecker, plainChecker, sameWrongs } from './plain-checker.ts';
+import {
+  commentsSentence,
+  counterSentence,
+  elementsSentence,
+  longForkSentence,
+  monotonicSentence,
+  sequentialSentence,
+  setFullSentence,
+  setLinearizableSentence,
+  uniqueIdsSentence,
+} from './plain-sentences.ts';
 
 /**
  * The plain checkers by name, using Jepsen's names where they exist. The prefix is `jepsen-` if a model in `namedModels` has the same
@@ -33,6 +44,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkBroadcast(table),
       sameElements(({ lost }) => lost),
+      (result) => elementsSentence(result),
     ),
   ],
   [
@@ -40,8 +52,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkComments(table),
       sameElements(({ errors }) => errors.map(callOfRead)),
-      ({ unexpected: [first] }) =>
-        first === undefined ? null : `A read shows ${JSON.stringify(first)}, although its write failed.`,
+      commentsSentence,
     ),
   ],
   [
@@ -52,12 +63,13 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
       ({ errors }) => errors[0]?.sentence ?? null,
     ),
   ],
-  ['jepsen-counter', plainChecker((table) => checkCounter(table), isAsFarOff)],
+  ['jepsen-counter', plainChecker((table) => checkCounter(table), isAsFarOff, counterSentence)],
   [
     'jepsen-set',
     plainChecker(
       (table) => checkSet(table),
       sameElements(({ lost }) => lost),
+      (result) => elementsSentence(result),
     ),
   ],
   [
@@ -65,6 +77,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkUniqueIds(table),
       sameWrongs(({ duplicated }) => duplicated.map(([id]) => id)),
+      uniqueIdsSentence,
     ),
   ],
   [
@@ -74,8 +87,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
       sameElements(({ forks }) =>
         forks.map((fork) => fork.map(({ invokeIndex }) => invokeIndex).sort((a, b) => a - b)),
       ),
-      ({ unexpected: [first] }) =>
-        first === undefined ? null : `A read shows the write of key ${JSON.stringify(first)}, although it failed.`,
+      longForkSentence,
     ),
   ],
   [
@@ -83,6 +95,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkMonotonic(table),
       sameWrongs(({ regressions }) => regressions.map(({ key, later }) => [key, later.invokeIndex])),
+      monotonicSentence,
     ),
   ],
   [
@@ -90,6 +103,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkSequential(table),
       sameWrongs(({ bad }) => bad.map(({ invokeIndex }) => invokeIndex)),
+      sequentialSentence,
     ),
   ],
   [
@@ -105,6 +119,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkSetFull(table),
       sameSetWrongs(({ duplicated }) => duplicated),
+      setFullSentence,
     ),
   ],
   [
@@ -112,10 +127,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkSetFull(table, { linearizable: true }),
       sameSetWrongs(({ duplicated, stale }) => [...duplicated, ...stale.map(isStale)]),
-      ({ stale: [first] }) =>
-        first === undefined
-          ? null
-          : `A read misses the element ${JSON.stringify(first)}, which was present both before and after the read.`,
+      setLinearizableSentence,
     ),
   ],
   [
@@ -123,6 +135,7 @@ const checkers: ReadonlyMap<string, PlainChecker> = new Map<string, PlainChecker
     plainChecker(
       (table) => checkTotalQueue(table),
       sameElements(({ lost }) => lost),
+      (result) => elementsSentence(result),
     ),
   ],
   [

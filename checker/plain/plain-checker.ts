@@ -7,7 +7,7 @@ export type InitialState = Readonly<Record<string, string | number | boolean | n
 /** A checker for one kind of error. */
 export type PlainChecker = Readonly<{
   judge: (table: OperationTable, initial?: InitialState) => PlainResult<object>;
-  /** The first error of an invalid history as a sentence; null if the result's fields are enough. */
+  /** The first error of an invalid history as a sentence; null if the history has none. */
   sentence: (table: OperationTable, initial?: InitialState) => string | null;
   /**
    * Whether a part of an invalid history is invalid for a reason that also holds in the whole. Leaving out operations creates new
@@ -23,7 +23,7 @@ export type PlainChecker = Readonly<{
 export function plainChecker<Result extends PlainResult<object>>(
   judge: (table: OperationTable, initial?: InitialState) => Result,
   isAsWrong: (part: Result, whole: Result) => boolean,
-  sentenceOf: (result: Result) => string | null = () => null,
+  sentenceOf: (result: Result) => string | null,
 ): PlainChecker {
   return {
     judge,

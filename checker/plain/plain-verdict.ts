@@ -1,7 +1,7 @@
-import { isObject } from '#foundation';
 import { onlyRows } from '../history/only-rows.ts';
 import type { OperationTable } from '../history/operation-table.ts';
 import { partitions } from '../linearizability/partitions.ts';
+import { isScalar } from '../models/json.ts';
 import { strongestVerdict, type Verdict } from '../verdict.ts';
 import type { InitialState, PlainChecker } from './plain-checker.ts';
 import type { PlainResult } from './plain-result.ts';
@@ -9,9 +9,8 @@ import type { PlainResult } from './plain-result.ts';
 /** A result in Jepsen's form: names with hyphens, and `valid?`. */
 export type JepsenResult = Readonly<Record<string, unknown>>;
 
-const shownLength = 200;
 const keysShownMax = 5;
-const examplesMax = 5;
+const elementsShownMax = 20;
 
 /**
  * The verdict of a plain checker, with details in Jepsen's form. Each key of a history is checked alone, as by `jepsen.independent`;
@@ -62,40 +61,27 @@ function verdictOf(kind: Verdict['kind'], sentences: readonly string[], details:
   return kind === 'unknown' ? { kind, reasons: sentences, details } : { kind, evidence: sentences, details };
 }
 
-/** All counts in one sentence, then each list that is not empty. Long ones are shortened. */
+/** All counts in one sentence, then the beginning of each list of elements. Lists of operations are only in the details. */
 function factsOf(result: PlainResult<object>): readonly string[] {
   const facts = Object.entries(jepsenResult(result)).filter(([name]) => name !== 'valid?');
   const counts = facts
     .filter(([, value]) => typeof value === 'number')
     .map(([name, value]) => `${name} ${String(value)}`);
-  const others = facts
-    .filter(([, value]) => typeof value === 'object' && value !== null && Object.keys(value).length > 0)
-    .filter(([, value]) => !hasSentences(value))
-    .map(([name, value]) => `${name}: ${cut(JSON.stringify(value))}`);
+  const others = facts.flatMap(([name, value]) =>
+    Array.isArray(value) && value.length > 0 && value.every(isScalar) ? `${name}: ${listStart(value)}` : [],
+  );
   const why = result.kind === 'unknown' ? [result.error ?? 'No checkable operation was observed.'] : [];
   return [
     ...why,
-    ...lossIn(result),
     ...(result.note === undefined ? [] : [result.note]),
     ...(counts.length === 0 ? [] : [`${counts.join(', ')}.`]),
     ...others,
   ];
 }
 
-/** Whether a list has errors with their own sentences. The first of them leads the verdict. */
-function hasSentences(list: unknown): boolean {
-  return Array.isArray(list) && list.every((error) => isObject(error) && 'sentence' in error && 'type' in error);
-}
-
-/** A sentence about lost elements, which is more informative than the counts. */
-function lossIn(result: PlainResult<object>): readonly string[] {
-  const { lost } = result as Readonly<{ lost?: unknown }>;
-  if (!Array.isArray(lost) || lost.length === 0) return [];
-  const examples = lost.slice(0, examplesMax).map((element) => JSON.stringify(element));
-  const more = lost.length > examplesMax ? ', …' : '';
-  return [
-    `${lost.length} ${lost.length === 1 ? 'element that was acknowledged or read is' : 'elements that were acknowledged or read are'} lost: ${examples.join(', ')}${more}.`,
-  ];
+function listStart(elements: readonly unknown[]): string {
+  const more = elements.length - elementsShownMax;
+  return `${JSON.stringify(elements.slice(0, elementsShownMax))}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
 function jepsenResult({ kind, ...facts }: PlainResult<object>): JepsenResult {
@@ -111,8 +97,4 @@ function validOf(kind: Verdict['kind']): boolean | 'unknown' {
 
 function hyphened(name: string): string {
   return name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-}
-
-function cut(text: string): string {
-  return text.length <= shownLength ? text : `${text.slice(0, shownLength)}…`;
 }
