@@ -1,5 +1,6 @@
 import { defaultMemoryBytes } from './adapters/machine-memory.ts';
 import { monotonicMs } from './adapters/monotonic-ms.ts';
+import { checkRegisterLevel } from './check-register-level.ts';
 import { explainPlainly } from './explain/explain-plainly.ts';
 import {
   culpritOf,
@@ -51,7 +52,7 @@ import type { Verdict } from './verdict.ts';
 export type HistoryQuestion = Readonly<{
   /** One of `historyModels`, or an alias of it. Default: inferred from the operations. */
   model?: string | undefined;
-  /** The consistency model for transactions. Default: `strict-serializable`; without real time `serializable`. */
+  /** The consistency model for transactions or registers. Default: `strict-serializable`; for transactions without real time `serializable`. */
   consistency?: string | undefined;
   /** What a `log` promises. Default: `exactly-once`; `at-least-once` allows duplicates. */
   delivery?: Delivery | undefined;
@@ -70,7 +71,7 @@ export type HistoryQuestion = Readonly<{
   deferredWrites?: boolean | undefined;
   /** Whether to explain a violation, which takes a few seconds at most. Default: false. */
   explain?: boolean | undefined;
-  /** False: the order of events is only known within each process. Then only transactions can be checked. Default: true. */
+  /** False: the order of events is only known within each process. Then only transactions can be checked, and registers with a `consistency`. Default: true. */
   hasRealTime?: boolean | undefined;
 }> &
   KeyAssumptions;
@@ -137,7 +138,7 @@ export function checkHistory(
     refuseRivalModel(
       table,
       verdict,
-      (model) => checkTable(table, { ...options, model, explain: false, timeLimitMs: leftMs() }).kind,
+      (model, rival) => checkTable(rival, { ...options, model, explain: false, timeLimitMs: leftMs() }).kind,
     );
   const { model } = verdict;
   if (verdict.kind === 'invalid') return verdict;
@@ -173,7 +174,7 @@ function checkDespiteDoubts(
   const leftMs = countdown(options);
   const verdict = settleDoubts(
     table,
-    relevantDoubts(table, doubts, model),
+    relevantDoubts(table, doubts, model, options.consistency),
     (reading, isFinal) =>
       checkReading(reading, {
         ...options,
@@ -251,6 +252,12 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
     return verdict.kind === 'invalid' ? { ...verdict, evidence: [...verdict.evidence, note] } : verdict;
   }
   const isRegister = model === 'register' || model === 'etcd-cas';
+  if (isRegister && consistency !== undefined) {
+    const leftMs = countdown(options);
+    return checkRegisterLevel(table, { ...options, model, consistency }, (part, question) =>
+      checkTable(part, { ...question, timeLimitMs: leftMs() }),
+    );
+  }
   const state = initial === null || isRegister ? undefined : initialState(table, name, initial);
   if (delivery !== undefined && model !== 'log')
     throw new ModelError(`delivery applies to logs only, and the model is ${name}`);
@@ -278,7 +285,7 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
       `${deferredWrites ? 'deferred-writes' : 'an order of commits'} applies to list-append and rw-register only, and the model is ${name}`,
     );
   if (consistency !== undefined)
-    throw new ModelError(`a consistency model applies to transactions only, and the model is ${name}`);
+    throw new ModelError(`a consistency model applies to transactions and registers only, and the model is ${name}`);
   if (Object.values(assumptions).includes(true))
     throw new ModelError(`${assumptionNames} apply to transactions over registers only, and the model is ${name}`);
   if (!hasRealTime)

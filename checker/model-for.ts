@@ -58,7 +58,8 @@ export function modelFor(given: OperationTable, { initial = null, consistency }:
     );
   const hasRegisters = functions.every((name) => registerFunctions.includes(name));
   if (initial !== null && hasRegisters && modelOfReads(table) !== 'bank') return 'register';
-  return modelOfReads(table) ?? modelOfStore(table) ?? spokenFor(vocabularies, functions);
+  const model = modelOfReads(table) ?? modelOfStore(table) ?? spokenFor(vocabularies, functions);
+  return model === 'key-value' && hasRegisters && consistency !== undefined ? 'register' : model;
 }
 
 /**

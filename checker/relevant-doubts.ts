@@ -2,19 +2,29 @@ import { orElse } from '#foundation';
 import type { Doubt } from './history/doubt.ts';
 import { functionKind } from './history/fields/function-kinds.ts';
 import type { OperationTable } from './history/operation-table.ts';
+import { withKeylessWritesExcusing } from './keyless-writes.ts';
 import { attemptOf } from './linearizability/attempt-of.ts';
 import { canonicalJson } from './models/json.ts';
 import type { AnyModel, Attempt } from './models/model.ts';
 import { isOwnRead } from './own-reads.ts';
 
-/** The doubts about a history that could change the verdict of `model`. */
+/** The doubts about a history that could change the verdict of `model`, or of registers at the level `consistency`. */
 export function relevantDoubts(
   table: OperationTable,
   doubts: readonly Doubt[],
   model: AnyModel | string,
+  consistency: string | undefined,
 ): readonly Doubt[] {
-  if (typeof model === 'string')
-    return doubts.filter(({ about }) => about !== 'unread' && (about !== 'values' || model !== 'mutex'));
+  if (typeof model === 'string') {
+    const isLinearRegister = (model === 'register' || model === 'etcd-cas') && consistency === undefined;
+    return doubts
+      .filter(({ about }) => about !== 'unread' && (about !== 'values' || model !== 'mutex'))
+      .map((doubt) =>
+        doubt.about === 'keys' && isLinearRegister
+          ? { ...doubt, ifInvalid: [withKeylessWritesExcusing(table)] }
+          : doubt,
+      );
+  }
   return doubts.filter(({ about }) => {
     if (about === 'keys') return model.partition === undefined;
     if (about !== 'values' && about !== 'unread') return true;

@@ -1,5 +1,8 @@
 import { isObject } from '#foundation';
+import { HistoryError } from './history/history-error.ts';
+import { rowsWithoutKey } from './history/missing-keys.ts';
 import type { OperationTable } from './history/operation-table.ts';
+import { splitByKey } from './history/split-by-key.ts';
 import { ModelError } from './models/model.ts';
 import type { VerdictKind } from './verdict.ts';
 
@@ -43,13 +46,14 @@ const rivals: ReadonlyMap<string, Rival> = new Map<string, Rival>([
 export function refuseRivalModel(
   table: OperationTable,
   { model, kind }: Readonly<{ model: string; kind: VerdictKind }>,
-  checkAs: (model: string) => VerdictKind,
+  checkAs: (model: string, table: OperationTable) => VerdictKind,
 ): void {
+  if (model === 'register' && kind === 'invalid') refuseRivalKeys(table, checkAs);
   const rival = rivals.get(model);
   if (!rival?.doubts.includes(kind) || rival.fits?.(table) === false) return;
   let other: VerdictKind;
   try {
-    other = checkAs(rival.model);
+    other = checkAs(rival.model, table);
   } catch (error) {
     if (error instanceof ModelError) return; // It does not fit.
     throw error;
@@ -57,5 +61,24 @@ export function refuseRivalModel(
   if (other === kind || other === 'unknown') return;
   throw new ModelError(
     `two models fit this history. It is ${kind} as ${model}, which ${rival.meanings[0]}, and ${other} as ${rival.model}, which ${rival.meanings[1]}. Add --model ${model} or --model ${rival.model}.`,
+  );
+}
+
+/** One register that holds pairs looks like several whose reads name their keys only in the response. */
+function refuseRivalKeys(table: OperationTable, checkAs: (model: string, table: OperationTable) => VerdictKind): void {
+  if (table.keys.length > 0 || !table.values.some(Array.isArray)) return;
+  let split: OperationTable;
+  try {
+    split = splitByKey(table, '');
+  } catch (error) {
+    if (error instanceof HistoryError) return; // The values are no pairs.
+    throw error;
+  }
+  if (rowsWithoutKey(split).length > 0 || checkAs('register', split) !== 'valid') return;
+  const row = table.input.findIndex((place) => !Array.isArray(table.values[place]));
+  const bare =
+    row === -1 ? '' : `, although operation ${row + 1}, a ${table.functions[table.f[row] ?? 0]}, asks for no key`;
+  throw new ModelError(
+    `this history is invalid as one register that holds pairs. It is valid if each pair is a key and a value${bare}. Add --model register for one register, or --by-key (byKey of readTable).`,
   );
 }

@@ -35,7 +35,7 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     )
     .option('--ignore-fields <name,...>', 'fields that say nothing about the operations', collected)
     .option('--order <by>', 'order of events: lines or time (default: lines, if time gives the same verdict)')
-    .option('--by-key', 'values are [key, value] pairs; check each key separately (default: if all values are pairs)')
+    .option('--by-key', 'values are [key, value] pairs; check each key separately (default: if the values show it)')
     .option(
       '--initial <json>',
       'initial value of all registers, such as 0, or of each register or bank account, such as {"x": 0} (default: null; bank: first read)',
@@ -65,7 +65,7 @@ export function addCheck(check: Command, end: (status: number) => void): void {
     .optionsGroup('Histories of transactions:')
     .option(
       '--consistency <name>',
-      'required model: read-committed, read-atomic, causal, snapshot-isolation, serializable, strict-serializable or ' +
+      'required model, also of registers: read-committed, read-atomic, causal, snapshot-isolation, serializable, strict-serializable or ' +
         'another model (default: strict-serializable; serializable if the history has no real-time order)',
     )
     .option(

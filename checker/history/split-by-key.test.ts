@@ -1,5 +1,10 @@
-import { expect, test } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { testFolder } from '#foundation/testing';
+import { checkHistory } from '../check-history.ts';
 import type { OperationTable } from './operation-table.ts';
+import { readTable } from './read-table.ts';
 import { canSplitByKey, splitByKey } from './split-by-key.ts';
 import { TableBuilder } from './table-builder.ts';
 import { operationOfRow } from './table-rows.ts';
@@ -28,7 +33,8 @@ test('a pair becomes the key and the value of its operation', () => {
 });
 
 test.each<[string, OperationTable]>([
-  ['a read of nothing in particular', tableOf(['read', null], ['write', [1, 2]])],
+  ['a read of nothing in particular', tableOf(['read', null, [1, 2]], ['write', [1, 2]])],
+  ['a set of two elements', tableOf(['add', 1], ['read', [1, 2], [1, 2]], ['read', [1, 2], [1, 2]])],
   ['the two values of a cas', tableOf(['cas', [1, 2]])],
   [
     'micro-operations',
@@ -65,4 +71,69 @@ test('registers whose reads name a key are independent, even if a response lacks
 test('the response to a write may be empty or a success flag', () => {
   const split = splitByKey(tableOf(['write', ['x', 1], null], ['write', ['y', 2], true]), 'file');
   expect([0, 1].map((row) => operationOfRow(split, row).output)).toEqual([1, 2]);
+});
+
+describe('one operation without a pair', () => {
+  const texts = {
+    edn: (type: string, process: number, f: string, value: unknown) =>
+      `{:process ${process}, :type :${type}, :f :${f}, :value ${ednOf(value)}}`,
+    jsonl: (type: string, process: number, f: string, value: unknown) => JSON.stringify({ process, type, f, value }),
+    log: (type: string, process: number, f: string, value: unknown) =>
+      `INFO  jepsen.util - ${process}\t:${type}\t:${f}\t${ednOf(value)}`,
+  };
+  const ednOf = (value: unknown): string => JSON.stringify(value).replaceAll('null', 'nil').replaceAll(',', ' ');
+  type Step = readonly [f: string, request: unknown, type: string | null, response?: unknown];
+  const writes: readonly Step[] = [
+    ['write', [1, 1], 'ok'],
+    ['write', [1, 2], 'ok'],
+    ['write', [2, 7], 'ok'],
+  ];
+  const reading = (value: number): Step => ['read', [1, null], 'ok', [1, value]];
+
+  async function answer(format: keyof typeof texts, steps: readonly Step[]): Promise<string> {
+    const path = join(testFolder('pairs-'), `history.${format}`);
+    const lines = steps.flatMap(([f, request, type, response = request], process) => [
+      texts[format]('invoke', process, f, request),
+      ...(type === null ? [] : [texts[format](type, process, f, response)]),
+    ]);
+    writeFileSync(path, `${lines.join('\n')}\n`);
+    try {
+      return checkHistory((await readTable(path, { byKey: 'auto' })).table).kind;
+    } catch (error) {
+      return error instanceof Error ? error.message : '';
+    }
+  }
+
+  describe.each(['edn', 'jsonl', 'log'] as const)('in %s', (format) => {
+    test.each<[Step, RegExp]>([
+      [['read', null, 'fail'], /^valid/],
+      [['read', null, 'info'], /^valid/],
+      [['read', null, null], /^valid/],
+      [['read', null, 'ok', [1, 2]], /^valid/],
+      [['read', null, 'ok', 2], /operation 5, a read by process 4 .*has no key/],
+      [['read', null, 'ok'], /operation 5, a read by process 4 .*has no key/],
+      [['write', null, 'fail'], /^valid/],
+      [['write', null, 'info'], /^valid/],
+      [['write', 5, null], /^valid/],
+      [['write', 5, 'ok'], /operation 5, a write by process 4 .*has no key/],
+      [['cas', null, 'fail'], /^valid/],
+      [['cas', [2, 3], 'info'], /^valid/],
+    ])('%j neither accuses the other keys nor hides their violation', async (bare, expected) => {
+      expect(await answer(format, [...writes, reading(2), bare])).toMatch(expected);
+      expect(await answer(format, [...writes, reading(1), bare])).toBe('invalid');
+    });
+
+    test('a write hides only the violations that it could explain', async () => {
+      const write = (value: unknown): Step => ['write', value, 'info'];
+      expect(await answer(format, [...writes, write(5), reading(1)])).toBe('invalid');
+      for (const steps of [[write(1)], [write(null)], [write(5), ['cas', [1, [5, 1]], 'info'] as const]])
+        expect(await answer(format, [...writes, ...steps, reading(1)])).toMatch(/operation 4, a write .*has no key/);
+    });
+  });
+
+  test('is refused if the history may as well be one register that holds pairs', async () => {
+    expect(await answer('edn', [...writes, ['read', null, 'ok', [1, 2]]])).toMatch(/operation 4, a read.*--by-key/);
+    expect(await answer('edn', [...writes, ['read', null, 'ok', [2, 7]]])).toBe('valid');
+    expect(await answer('edn', [...writes, ['read', null, 'ok', [1, 1]]])).toBe('invalid');
+  });
 });

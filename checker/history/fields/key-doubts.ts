@@ -1,5 +1,5 @@
-import { type Reading, untried } from '../doubt.ts';
-import { endings } from '../operation-table.ts';
+import type { Reading } from '../doubt.ts';
+import { missingKeysDoubt } from '../missing-keys.ts';
 import { emptyWord, type FieldColumn, listWord, uniqueWord } from './field-column.ts';
 import { aboutIgnored } from './questions.ts';
 import { isEmpty } from './record-fields.ts';
@@ -9,7 +9,7 @@ import type { Raised, Seen } from './seen.ts';
 export function* keyDoubts(seen: Seen): Generator<Raised> {
   const { table, observed } = seen;
   if (table.functions.includes('txn')) return;
-  if (table.keys.length > 0) return yield* missingKeys(seen);
+  if (table.keys.length > 0) return yield* [missingKeysDoubt(table) ?? []].flat();
   for (const column of observed.columns.values()) {
     if (column.field.role === 'comment' || column.field.readAs.length > 0) continue;
     const key = keysOf(seen, column);
@@ -30,25 +30,6 @@ export function* keyDoubts(seen: Seen): Generator<Raised> {
       ifInvalid: readings,
     };
   }
-}
-
-/** An operation without a key may belong to any object. Reads can only add a violation, and writes may also explain one. */
-function* missingKeys(seen: Seen): Generator<Raised> {
-  const { table } = seen;
-  const isRead = (row: number): boolean => seen.kind(row) === 'read';
-  const matters = (row: number): boolean => (isRead(row) ? seen.isOk(row) : endings[table.type[row] ?? 0] !== 'fail');
-  const rows = seen.rows((row) => (table.key[row] ?? -1) < 0 && matters(row));
-  const [first] = rows;
-  if (first === undefined) return;
-  const more = rows.length === 1 ? '' : ` (and ${rows.length - 1} more)`;
-  yield {
-    question: `operation ${first + 1}, a ${table.functions[table.f[first] ?? 0]}, has no key${more}, and others have one. The verdict could depend on it. Give each operation a key. If one covers several keys, write your own model with a \`partition\`, such as () => 'all'`,
-    about: 'keys',
-    ifValid: untried,
-    ifInvalid: rows.every(isRead)
-      ? [{ kind: 'outcome', group: seen.marked(rows), groups: [1], type: 'info' }]
-      : untried,
-  };
 }
 
 /** The word of each row; null unless every operation has one from its start. */
