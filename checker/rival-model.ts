@@ -1,6 +1,7 @@
 import { isObject } from '#foundation';
 import { HistoryError } from './history/history-error.ts';
 import { rowsWithoutKey } from './history/missing-keys.ts';
+import { onlyRows } from './history/only-rows.ts';
 import type { OperationTable } from './history/operation-table.ts';
 import { splitByKey } from './history/split-by-key.ts';
 import { ModelError } from './models/model.ts';
@@ -74,11 +75,13 @@ function refuseRivalKeys(table: OperationTable, checkAs: (model: string, table: 
     if (error instanceof HistoryError) return; // The values are no pairs.
     throw error;
   }
-  if (rowsWithoutKey(split).length > 0 || checkAs('register', split) !== 'valid') return;
-  const row = table.input.findIndex((place) => !Array.isArray(table.values[place]));
+  const keyed = [...split.key.keys()].filter((row) => split.key[row] !== -1);
+  const isMostlyKeyed = split.keys.length > 1 && keyed.length > 2 * rowsWithoutKey(split).length;
+  if (!isMostlyKeyed || checkAs('register', onlyRows(split, keyed)) !== 'valid') return;
+  const row = rowsWithoutKey(split)[0] ?? table.input.findIndex((place) => !Array.isArray(table.values[place]));
   const bare =
     row === -1 ? '' : `, although operation ${row + 1}, a ${table.functions[table.f[row] ?? 0]}, asks for no key`;
   throw new ModelError(
-    `this history is invalid as one register that holds pairs. It is valid if each pair is a key and a value${bare}. Add --model register for one register, or --by-key (byKey of readTable).`,
+    `this history is invalid as one register that holds pairs. It shows no violation if each pair is a key and a value${bare}. Add --model register for one register, or --by-key (byKey of readTable).`,
   );
 }

@@ -91,11 +91,15 @@ describe('one operation without a pair', () => {
   const reading = (value: number): Step => ['read', [1, null], 'ok', [1, value]];
 
   async function answer(format: keyof typeof texts, steps: readonly Step[]): Promise<string> {
-    const path = join(testFolder('pairs-'), `history.${format}`);
     const lines = steps.flatMap(([f, request, type, response = request], process) => [
       texts[format]('invoke', process, f, request),
       ...(type === null ? [] : [texts[format](type, process, f, response)]),
     ]);
+    return answerTo(format, lines);
+  }
+
+  async function answerTo(format: string, lines: readonly string[]): Promise<string> {
+    const path = join(testFolder('pairs-'), `history.${format}`);
     writeFileSync(path, `${lines.join('\n')}\n`);
     try {
       return checkHistory((await readTable(path, { byKey: 'auto' })).table).kind;
@@ -129,6 +133,28 @@ describe('one operation without a pair', () => {
       for (const steps of [[write(1)], [write(null)], [write(5), ['cas', [1, [5, 1]], 'info'] as const]])
         expect(await answer(format, [...writes, ...steps, reading(1)])).toMatch(/operation 4, a write .*has no key/);
     });
+  });
+
+  test.each<[object, RegExp]>([
+    [{ f: 'read', type: 'fail' }, /^valid/],
+    [{ f: 'write', type: 'info' }, /^valid/],
+    [{ f: 'write', type: 'ok', value: 5 }, /operation 4, a write .*has no key/],
+    [{ f: 'read', type: 'ok' }, /operation 4, a read, asks for no key/],
+  ])('among whole operations, %j does not accuse the others', async (bare, expected) => {
+    const others = [
+      ['write', 'a', 1],
+      ['write', 'b', 7],
+      ['read', 'a', 1],
+    ].map(([f, ...value]) => ({ f, type: 'ok', value }));
+    const lines = [...others, bare].map((one, at) =>
+      JSON.stringify({ process: 0, value: null, ...one, start: 2 * at, end: 2 * at + 1 }),
+    );
+    expect(await answerTo('jsonl', lines)).toMatch(expected);
+  });
+
+  test('does not join independent locks', () => {
+    const acquire = (key: string): Row => ['acquire', [key, null], [key, null]];
+    expect(canSplitByKey(tableOf(acquire('a'), acquire('b'), ['release', null]))).toBe(true);
   });
 
   test('is refused if the history may as well be one register that holds pairs', async () => {

@@ -35,7 +35,7 @@ export function canSplitByKey(given: OperationTable): boolean {
     paired += 1;
     changes += Number(!isRead);
     isAnsweredInPairs &&= answer < 0 || isPairAt[answer] === true || isAcknowledgement(table, row);
-    hasKeyedResult ||= isCas || isRead;
+    hasKeyedResult ||= isCas || isRead || (kinds[name] !== 'write' && isKeyAlone(asked));
     if (!isKeyAlone(asked) || kinds[name] === 'write') continue;
     isAskedByKey ||= isRegister && isRead;
     isAnsweredByKey ||= answer !== input[row] && isPairAt[answer] === true && keyOf(values[answer]) === keyOf(asked);

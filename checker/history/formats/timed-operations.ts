@@ -55,11 +55,7 @@ export class TimedOperations {
     const lanes = new Lanes();
     const events = this.#events.toSorted(inTime);
     const ids = Array.from({ length: builder.size }, () => -1);
-    // A read that returns two elements has a key only if all operations are pairs.
-    const hasPairs = events.every(
-      ({ operation: { f, input } }) =>
-        Array.isArray(input) && (input.length === 2 || (f === 'cas' && input.length === 3)),
-    );
+    const hasPairs = areReadsKeyed(events.flatMap(({ operation, isStart }) => (isStart ? operation : [])));
     for (const { operation, isStart, id } of events) {
       const { f, key = null, output, type, place } = operation;
       const input = !hasPairs && Array.isArray(operation.input) && isAsking(f) ? null : operation.input;
@@ -140,4 +136,16 @@ class Lanes {
 function nameOf(process: ProcessName | null, lane: number): ProcessName {
   if (process === null) return lane;
   return lane === 0 ? process : `${process} (${lane + 1})`;
+}
+
+/** A read that returns two elements has a key only if all answered reads and most other operations are pairs. */
+function areReadsKeyed(operations: readonly TimedOperation[]): boolean {
+  let [paired, bare] = [0, 0];
+  for (const { f, input, type } of operations) {
+    const isPair = Array.isArray(input) && (input.length === 2 || (f === 'cas' && input.length === 3));
+    if (isPair) paired += Number(!isAsking(f));
+    else if (isAsking(f) && type === 'ok') return false;
+    else bare += 1 - Number(isAsking(f) || (type === 'fail' && (input ?? null) === null));
+  }
+  return bare === 0 || paired > bare;
 }
