@@ -1,6 +1,6 @@
 import { type Effect, type Message, type ReplicaEvent, roundOwner, roundWords, type TraceEvent } from '#cluster-node';
-import type { ListedQuorums } from './listed-quorums.ts';
-import { maskOf, QuorumMasks } from './quorum-masks.ts';
+import { nodeSetSize } from '#quorums';
+import type { QuorumMasks } from './quorum-masks.ts';
 import { OracleViolation } from './violation.ts';
 
 /** A round, from the step that begins it until its owner gives it up. Times are those of the owner's clock. */
@@ -35,6 +35,8 @@ const timeoutMinMs = 300;
 const recentMs = 200;
 /** Twice the number of heartbeats in an election timeout. */
 const futileBeatsMax = 12;
+/** A leader need not find out whether more nodes than this settle every collision. It may assume that they do not. */
+const settlingNodesMax = 14;
 
 /**
  * Checks that the round of an irreplaceable leader outlasts pauses and partitions, and that such a leader does not block an election.
@@ -44,18 +46,16 @@ const futileBeatsMax = 12;
 export class IrreplaceableOracle {
   readonly #names: readonly string[];
   readonly #masks: QuorumMasks;
-  readonly #fast: readonly number[];
   readonly #clockMs: (node: number) => number;
   readonly #hasLeases: boolean;
   readonly #nodes: NodeState[];
   #isOver = false;
 
   /** `clockMs`: the monotonic clock of a node. `hasLeases`: a lease may make a node ignore a 1a. */
-  constructor(quorums: ListedQuorums, names: readonly string[], clockMs: (node: number) => number, hasLeases = false) {
+  constructor(quorums: QuorumMasks, names: readonly string[], clockMs: (node: number) => number, hasLeases = false) {
     this.#hasLeases = hasLeases;
     this.#names = names;
-    this.#masks = new QuorumMasks(quorums);
-    this.#fast = quorums.fast.map(maskOf);
+    this.#masks = quorums;
     this.#clockMs = clockMs;
     this.#nodes = names.map(() => newState(0));
   }
@@ -194,10 +194,8 @@ export class IrreplaceableOracle {
     return !isFast || this.#masks.isHeldBy('fast', members) || this.#settlesCollisions(members);
   }
 
-  /** Any two fast quorums have a common node among `members`. protocol.md 3.2. */
   #settlesCollisions(members: number): boolean {
-    const all = 2 ** this.#names.length - 1;
-    return this.#fast.every((quorum) => !this.#masks.isHeldBy('fast', all & ~(quorum & members)));
+    return nodeSetSize(members) <= settlingNodesMax && this.#masks.doFastQuorumsMeetIn(members);
   }
 
   #named(round: number): string {
