@@ -1,4 +1,5 @@
 import { isObject } from '#foundation';
+import { usualFunction } from './history/fields/function-kinds.ts';
 import { HistoryError } from './history/history-error.ts';
 import { rowsWithoutKey } from './history/missing-keys.ts';
 import { onlyRows } from './history/only-rows.ts';
@@ -43,11 +44,12 @@ const rivals: ReadonlyMap<string, Rival> = new Map<string, Rival>([
   ],
 ]);
 
-/** Whether another model could overturn the verdict of an inferred one. */
+/** Whether another model, or other keys, could overturn the verdict of an inferred one. */
 export function hasRival(
   table: OperationTable,
   { model, kind }: Readonly<{ model: string; kind: VerdictKind }>,
 ): boolean {
+  if (model === 'register' && kind === 'invalid' && mayHaveKeys(table)) return true;
   const rival = rivals.get(model);
   return rival !== undefined && rival.doubts.includes(kind) && rival.fits?.(table) !== false;
 }
@@ -60,7 +62,7 @@ export function refuseRivalModel(
 ): void {
   if (model === 'register' && kind === 'invalid') refuseRivalKeys(table, checkAs);
   const rival = rivals.get(model);
-  if (rival === undefined || !hasRival(table, { model, kind })) return;
+  if (!rival?.doubts.includes(kind) || rival.fits?.(table) === false) return;
   let other: VerdictKind;
   try {
     other = checkAs(rival.model, table);
@@ -74,9 +76,21 @@ export function refuseRivalModel(
   );
 }
 
+/** Whether a register without keys has a list among its values. The pair of a cas is none, but what it contains may be. */
+function mayHaveKeys({ keys, functions, f, input, output, values }: OperationTable): boolean {
+  const cas = functions.findIndex((name) => usualFunction(name) === 'cas');
+  const hasList = (place: number, name: number): boolean => {
+    const value = values[place];
+    return Array.isArray(value) && (name !== cas || value.length !== 2 || value.some(Array.isArray));
+  };
+  return (
+    keys.length === 0 && f.some((name, row) => hasList(input[row] ?? -1, name) || hasList(output[row] ?? -1, name))
+  );
+}
+
 /** One register that holds pairs looks like several whose reads name their keys only in the response. */
 function refuseRivalKeys(table: OperationTable, checkAs: (model: string, table: OperationTable) => VerdictKind): void {
-  if (table.keys.length > 0 || !table.values.some(Array.isArray)) return;
+  if (!mayHaveKeys(table)) return;
   let split: OperationTable;
   try {
     split = splitByKey(table, '');

@@ -25,7 +25,7 @@ export type PartialOrder = Readonly<{
 type Act = Readonly<{ call: number; ret: number; input: unknown; output: unknown }>;
 
 /** The maximum number of configurations (a set of operations plus a state) to visit. */
-const configurationsMax = 20_000;
+const configurationsMax = 2_000;
 /** The largest set of operations whose bits fit exactly in one number. */
 const operationsMax = 52;
 
@@ -56,6 +56,8 @@ class OrderSearch {
   readonly #seen = new Set<string>();
   readonly #found: PartialOrder[] = [];
   readonly #isDone: boolean[];
+  /** The same as bits of one number. */
+  #done = 0;
   readonly #steps: OrderStep[] = [];
   /** The state after each step. */
   readonly #states: object[] = [];
@@ -77,23 +79,26 @@ class OrderSearch {
   /** The recursion depth is at most the number of operations. */
   #extend(state: object): void {
     const key = this.#model.key(state);
-    const configuration = `${this.#isDone.map(Number).join('')} ${key}`;
+    const configuration = `${this.#done} ${key}`;
     if (this.#seen.has(configuration) || this.#seen.size > configurationsMax) return;
     this.#seen.add(configuration);
     const end = this.#firstReturn();
     let isExtended = false;
-    for (const [operation, { call, input, output }] of this.#acts.entries()) {
+    for (let operation = 0; operation < this.#acts.length; operation++) {
+      const { call, input, output } = this.#act(operation);
       if (this.#isDone[operation] === true || call > end) continue;
       const next = this.#model.step(state, input, output);
       if (next === null) continue;
       isExtended = true;
       this.#isDone[operation] = true;
+      this.#done += 2 ** operation;
       this.#steps.push({ operation, before: key, after: this.#model.key(next) });
       this.#states.push(next);
       this.#extend(next);
       this.#states.pop();
       this.#steps.pop();
       this.#isDone[operation] = false;
+      this.#done -= 2 ** operation;
     }
     if (!isExtended) this.#keep(end);
   }
