@@ -45,7 +45,7 @@ export function fuzzRegisters(
     const calls = randomRegisterCalls(shapeOf(one));
     const expected = verdictOf(calls);
     if (expected) linearizable++;
-    const lastEvents = 1 + ((one >>> 4) % (2 * calls.size));
+    const lastEvents = 1 + ((one >>> 4) % Math.max(1, 2 * calls.size));
     if (expected && !isWindowLegal(calls, lastEvents))
       throw disagreement(
         one,
