@@ -1,11 +1,13 @@
 import type { HistoryError } from '../history-error.ts';
 import { malformed, type Position } from './position.ts';
+import { type LineShortcut, takeMatches } from './read-lines.ts';
 import { type TextOptions, textChunks } from './text-chunks.ts';
 
 /** Limits the memory for one event, in characters. */
 const formLengthMax = 2 ** 26;
 
 const newline = 0x0a;
+const restOfLine = /[ ,\r]*\n/y;
 
 /** A parser throws this if the text that was read so far ends inside the form. */
 export class TextEnds extends Error {}
@@ -22,8 +24,10 @@ export class FormScanner {
   #line = 1;
   #column = 1;
   #isComplete = false;
+  readonly #shortcut: LineShortcut | undefined;
 
-  constructor(file: string, options: TextOptions = {}) {
+  constructor(file: string, options: TextOptions = {}, shortcut?: LineShortcut) {
+    this.#shortcut = shortcut;
     this.file = file;
     this.#chunks = textChunks(file, { ...options, mayBeCut: true });
   }
@@ -53,6 +57,25 @@ export class FormScanner {
     }
   }
 
+  /** The line with the form that was taken last, which began at `place`; null if the form has several lines, or the window lacks a part of the line. */
+  lineOf({ line }: Position): string | null {
+    const start = this.#at - this.#column + 1;
+    const end = this.#text.indexOf('\n', this.#at);
+    return line === this.#line && start >= 0 && end >= 0 ? this.#text.slice(start, end) : null;
+  }
+
+  /** If the current line is over, passes all following lines that the shortcut can read. */
+  takeShortcut(): void {
+    const shortcut = this.#shortcut;
+    restOfLine.lastIndex = this.#at;
+    if (shortcut === undefined || !restOfLine.test(this.#text)) return;
+    const next = shortcut.match(restOfLine.lastIndex);
+    if (next < 0) return;
+    ({ from: this.#at, number: this.#line } = takeMatches(shortcut, next, this.#line));
+    this.#line += 1;
+    this.#column = 1;
+  }
+
   /** Converts a `MalformedForm` to an error with its location in the file. */
   malformed({ at, expected, found }: MalformedForm): HistoryError {
     return malformed(this.#placeOf(at), expected, found);
@@ -80,6 +103,7 @@ export class FormScanner {
     }
     this.#text = pieces.join('');
     this.#at = 0;
+    this.#shortcut?.load(this.#text);
   }
 
   #advance(to: number): void {

@@ -1,7 +1,7 @@
 import type { Role } from '../fields/field-roles.ts';
 import type { Field } from '../fields/record-fields.ts';
 import type { PlainEvent } from './event-records.ts';
-import { type FixedText, fixedText, PlainJsonScanner } from './plain-json-scanner.ts';
+import { type FixedText, fixedText, type LineSyntax, PlainScanner } from './plain-scanner.ts';
 
 /**
  * The lines that differ from an example only in some values, as a tree: patterns share a step as long as their texts agree. A step is a
@@ -19,16 +19,21 @@ export type PatternStep = Readonly<{
 const singleRoles: ReadonlySet<Role> = new Set(['process', 'type', 'f', 'key', 'value', 'time', 'node']);
 const ignoredRoles: ReadonlySet<Role> = new Set(['label', 'counter', 'comment', 'unknown', 'harmless', 'commit']);
 
-const nameOfField = /[ \t]*[{,][ \t]*"([\w.:-]+)"[ \t]*:[ \t]*/y;
-const endOfLine = /^[ \t]*\},?[ \t\r]*$/;
+/** What comes before the value of each field, and after the last one. In EDN, a value ends only at a space, a comma or a bracket. */
+const grammars = {
+  json: { nameOfField: /[ \t]*[{,][ \t]*"([\w.:-]+)"[ \t]*:[ \t]*/y, endOfLine: /^[ \t]*\},?[ \t\r]*$/ },
+  edn: { nameOfField: /(?:^ *\{|[ ,]+):([\w-]+) +/y, endOfLine: /^\}[ ,\r]*$/ },
+} as const;
 
 /** The steps of a line that was read as `event`; null if it has unusual fields or values. */
 export function linePattern(
   line: string,
+  syntax: LineSyntax,
   event: PlainEvent,
   fieldNamed: (name: string) => Field | undefined,
 ): readonly PatternStep[] | null {
-  const scanner = new PlainJsonScanner();
+  const { nameOfField, endOfLine } = grammars[syntax];
+  const scanner = new PlainScanner(syntax);
   scanner.load(line);
   const steps: PatternStep[] = [];
   const fields: Field[] = [];

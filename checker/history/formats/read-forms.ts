@@ -1,6 +1,7 @@
 import { EndOfFile, FormScanner, MalformedForm, type Parsed, TextEnds } from './form-scanner.ts';
 import { parseEdn, startOfForm } from './parse-edn.ts';
 import type { RecordReader } from './record-reader.ts';
+import { RepeatedLines } from './repeated-lines.ts';
 import { parseJsonObject, startOfToken } from './scan-json.ts';
 import type { TextOptions } from './text-chunks.ts';
 
@@ -22,7 +23,8 @@ const json: Notation = { startOf: startOfToken, parse: parseJsonObject, brackets
  * @throws HistoryError with line and column
  */
 export function readEdn(file: string, records: RecordReader, options?: TextOptions): Promise<boolean> {
-  return readForms(new FormScanner(file, options), records, edn);
+  const repeated = new RepeatedLines(records, 'edn');
+  return readForms(new FormScanner(file, options, repeated.shortcut(file)), records, edn, repeated);
 }
 
 /** Reads a JSON history: one list of events, or a sequence of events. Otherwise like `readEdn`. */
@@ -35,7 +37,12 @@ type Item =
   | Readonly<{ kind: 'open'; closer: string }>
   | Readonly<{ kind: 'separator' | 'close' | 'end' }>;
 
-async function readForms(scanner: FormScanner, records: RecordReader, notation: Notation): Promise<boolean> {
+async function readForms(
+  scanner: FormScanner,
+  records: RecordReader,
+  notation: Notation,
+  repeated?: RepeatedLines,
+): Promise<boolean> {
   /** The bracket that ends the list of all events; null: outside of such a list. */
   let closer: string | null = null;
   let needs: State['needs'] = null;
@@ -51,7 +58,12 @@ async function readForms(scanner: FormScanner, records: RecordReader, notation: 
       }
       const { form: item, place } = taken;
       if (item.kind === 'end') break;
-      if (item.kind === 'event') records.add(item.event, place);
+      if (item.kind === 'event') {
+        const plain = records.add(item.event, place);
+        const line = plain !== null && repeated?.isLearning === true ? scanner.lineOf(place) : null;
+        if (plain !== null && line !== null) repeated?.learn(line, plain);
+        scanner.takeShortcut();
+      }
       closer = item.kind === 'open' ? item.closer : item.kind === 'close' ? null : closer;
       needs = needAfter(item, closer, notation);
     }

@@ -1,8 +1,8 @@
 import { isObject } from '#foundation';
 import { endOfJson, parseExactJson } from './exact-json.ts';
 import { MalformedForm } from './form-scanner.ts';
-import { atPosition, malformed, type Position } from './position.ts';
-import { type Line, type LineShortcut, readLines } from './read-lines.ts';
+import { malformed, type Position } from './position.ts';
+import { type Line, readLines } from './read-lines.ts';
 import type { RecordReader } from './record-reader.ts';
 import { RepeatedLines } from './repeated-lines.ts';
 import { positionOf } from './scan-json.ts';
@@ -19,7 +19,7 @@ export async function readJsonl(file: string, records: RecordReader, options?: T
   let index = 0;
   let isRecorded = false;
   let isTorn = false;
-  const repeated = new RepeatedLines(records);
+  const repeated = new RepeatedLines(records, 'json');
   const readLine = (line: Line): void => {
     if (line.text.trim() === '') return;
     const place = { file, line: line.number, column: 1 };
@@ -34,19 +34,10 @@ export async function readJsonl(file: string, records: RecordReader, options?: T
     if (plain !== null) repeated.learn(line.text, plain);
     index += 1;
   };
-  const shortcut: LineShortcut = {
-    load: (chunk) => repeated.load(chunk),
-    match: (from) => repeated.match(from),
-    take: (line) => {
-      if (isRecorded) assertIndex(repeated.index, index, { file, line, column: 1 });
-      try {
-        repeated.add();
-      } catch (error) {
-        throw atPosition({ file, line, column: 1 }, error);
-      }
-      index += 1;
-    },
-  };
+  const shortcut = repeated.shortcut(file, (line) => {
+    if (isRecorded) assertIndex(repeated.index, index, { file, line, column: 1 });
+    index += 1;
+  });
   await readLines(file, readLine, { ...options, mayBeCut: true, shortcut });
   return isTorn;
 }

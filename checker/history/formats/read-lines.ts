@@ -80,7 +80,7 @@ export async function readLines(
  * Takes the line that has matched, and all that follow it and match. Most of the time is spent here, and V8 compiles a small function much
  * sooner than an asynchronous one.
  */
-function takeMatches(
+export function takeMatches(
   shortcut: LineShortcut,
   afterFirst: number,
   linesBefore: number,

@@ -117,3 +117,44 @@ test('a torn last line, and a broken line before the last one, are treated as by
     await expectSameReading(`${text.slice(0, -cut)}\n${text}`);
   }
 });
+
+/** `edn` replaces the value of the field `name`. */
+function ednLine(record: object, name = '', edn = ''): string {
+  const fields = Object.entries(record).map(([field, value]) => {
+    const word = field === 'type' || field === 'f' ? `:${String(value)}` : JSON.stringify(value);
+    return `:${field} ${field === name ? edn : word.replaceAll('null', 'nil').replaceAll(',', ' ')}`;
+  });
+  return `{${fields.join(', ')}}`;
+}
+
+test.each([
+  [0, (lines: readonly string[]): string => `${lines.join('\n')}\n`],
+  [1, (lines: readonly string[]): string => `[${lines.join('\r\n ')}]`],
+  [2, (lines: readonly string[]): string => `(${lines.join(',\n').replaceAll(', :', ' :')}\n)\n`],
+  [3, (lines: readonly string[]): string => lines.join('\n').slice(0, -9)],
+])('nearly all lines of EDN match a pattern too (fields of kind %i)', async (seed, joined) => {
+  const records = events(seed, 4_000);
+  const fast = await expectSameReading(joined(records.map((record) => ednLine(record))));
+  expect(fast).toBeGreaterThan(0.98 * records.length);
+});
+
+const oddForms = [
+  ...oddValues,
+  ...String.raw`nil nill :a :a/b :a? :nemesis :longer-than-thirteen : ::a 1N 1M 1/2 0x1F +1 \a #{1} (1) [:r,1] [nil1] [1:a] a 1;c #_1 1}`.split(
+    ' ',
+  ),
+  ...['[1 2]', '[1  2]', '[1 2 ]', '[[:r 1 nil] [:w 1 2]]', '#_1 2', '1 :extra 2', '1}\n{:f :read', '"a\nb"'],
+];
+
+test.each([
+  ...['process', 'type', 'f', 'key', 'value'].map((name) => ({ name, kind: 0 })),
+  ...['index', 'timeNs', 'node'].map((name) => ({ name, kind: 1 })),
+  { name: 'weight', kind: 3 },
+])('odd forms of EDN in the field $name are read or refused as by the general reader', async ({ name, kind }) => {
+  const records = events(kind, 30);
+  const changed = records.findLastIndex(({ type, f }) => type === 'ok' && f === 'read');
+  for (const odd of oddForms) {
+    const lines = records.map((record, index) => ednLine(record, index === changed ? name : '', odd));
+    expect(await expectSameReading(`${lines.join('\n')}\n`)).toBeGreaterThan(20);
+  }
+});

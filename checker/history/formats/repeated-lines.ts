@@ -1,7 +1,9 @@
 import type { Field } from '../fields/record-fields.ts';
 import type { PlainEvent, PlainValues } from './event-records.ts';
 import { linePattern, type PatternStep } from './line-pattern.ts';
-import { PlainJsonScanner } from './plain-json-scanner.ts';
+import { type LineSyntax, PlainScanner } from './plain-scanner.ts';
+import { atPosition } from './position.ts';
+import type { LineShortcut } from './read-lines.ts';
 import type { RecordReader } from './record-reader.ts';
 
 /** These bound the time that is lost on a file whose lines do not repeat. */
@@ -9,13 +11,14 @@ const examplesPerText = 32;
 const branchesMax = 16;
 
 /**
- * The fast way to read JSON lines. Nearly every line of a long history repeats an earlier one, with another process, key, value and
- * time. Such a line needs no JSON parser, and the meaning of its fields is known. This class never refuses a line: it leaves whatever is
+ * The fast way to read lines of JSON or EDN. Nearly every line of a long history repeats an earlier one, with another process, key, value and
+ * time. Such a line needs no parser, and the meaning of its fields is known. This class never refuses a line: it leaves whatever is
  * new or unusual to the general reader, and learns patterns only from lines that the general reader has accepted.
  */
 export class RepeatedLines {
   readonly #records: RecordReader;
-  readonly #scanner = new PlainJsonScanner();
+  readonly #syntax: LineSyntax;
+  readonly #scanner: PlainScanner;
   readonly #first: PatternStep[] = [];
   #examplesLeft = 0;
   /** The content of the line that matched last. */
@@ -24,16 +27,39 @@ export class RepeatedLines {
   /** Its field `index`, if it has one. */
   index: unknown;
 
-  constructor(records: RecordReader) {
+  constructor(records: RecordReader, syntax: LineSyntax) {
+    this.#syntax = syntax;
+    this.#scanner = new PlainScanner(syntax);
     this.#records = records;
+  }
+
+  /** False once the current text has had its examples. */
+  get isLearning(): boolean {
+    return this.#examplesLeft > 0;
+  }
+
+  /** Reads the lines of `file` that have a known pattern. `check` gets the number of each line before it is added. */
+  shortcut(file: string, check?: (line: number) => void): LineShortcut {
+    return {
+      load: (text) => this.#load(text),
+      match: (from) => this.#match(from),
+      take: (line) => {
+        check?.(line);
+        try {
+          this.add();
+        } catch (error) {
+          throw atPosition({ file, line, column: 1 }, error);
+        }
+      },
+    };
   }
 
   /** Learns the pattern of a line that the general reader has read as `event`. */
   learn(line: string, event: PlainEvent): void {
-    if (this.#examplesLeft === 0) return;
+    if (!this.isLearning) return;
     this.#examplesLeft -= 1;
     let branches = this.#first;
-    for (const step of linePattern(line, event, (name) => this.#records.fieldNamed(name)) ?? []) {
+    for (const step of linePattern(line, this.#syntax, event, (name) => this.#records.fieldNamed(name)) ?? []) {
       const known = branches.find(({ text }) => text === step.text);
       if (known === undefined && branches.length === branchesMax) return;
       if (known === undefined) branches.push(step);
@@ -41,14 +67,13 @@ export class RepeatedLines {
     }
   }
 
-  /** Sets the text for `match`. */
-  load(text: string): void {
+  #load(text: string): void {
     this.#scanner.load(text);
     this.#examplesLeft = examplesPerText;
   }
 
   /** Reads the line at `from`, if it has a known pattern. Returns the position of the next line, or -1. */
-  match(from: number): number {
+  #match(from: number): number {
     const scanner = this.#scanner;
     const values = this.#values;
     scanner.at = from;

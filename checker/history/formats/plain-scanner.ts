@@ -1,6 +1,6 @@
 import { sharedPair } from './shared-pair.ts';
 
-/** Deeper lists are left to `parseExactJson`. A transaction that reads a list has three levels. */
+/** Deeper lists are left to the full parser. A transaction that reads a list has three levels. */
 const depthMax = 4;
 /** Whole numbers of this length are exact. */
 const digitsMax = 15;
@@ -18,12 +18,15 @@ export function fixedText(text: string): FixedText {
   return { length, words, mask: (-1 >>> (8 * (4 * words.length - length))) | 0 };
 }
 
+/** The notations that have one event on each line. */
+export type LineSyntax = 'json' | 'edn';
+
 /**
- * Reads the most common JSON values from the middle of a text: null, booleans, short whole numbers, strings without escapes, and
- * lists of these. It never throws: for anything else it returns undefined, and the caller uses `parseExactJson`. The caller must check
+ * Reads the most common values from the middle of a text: null, booleans, short whole numbers, strings without escapes, EDN's keywords, and
+ * lists of these. It never throws: for anything else it returns undefined, and the caller uses a full parser. The caller must check
  * what follows a value, because `1.5` begins with the value `1`.
  */
-export class PlainJsonScanner {
+export class PlainScanner {
   /** The position of the next character. */
   at = 0;
   #text = '';
@@ -32,6 +35,12 @@ export class PlainJsonScanner {
   #view: DataView = new DataView(this.#bytes.buffer);
   /** The elements of unfinished lists. Lists are cut from here, because one that grows by `push` has room for 17 elements. */
   readonly #elements: unknown[] = [null];
+
+  readonly #isEdn: boolean;
+
+  constructor(syntax: LineSyntax) {
+    this.#isEdn = syntax === 'edn';
+  }
 
   /** Begins to read `text`. */
   load(text: string): void {
@@ -83,7 +92,8 @@ export class PlainJsonScanner {
       const size = this.#digits();
       return size === undefined || size === 0 ? undefined : -size;
     }
-    if (this.skip(nullText)) return null;
+    if (code === colon && this.#isEdn) return this.#keyword();
+    if (this.skip(this.#isEdn ? nilText : nullText)) return null;
     if (this.skip(trueText)) return true;
     return this.skip(falseText) ? false : undefined;
   }
@@ -121,6 +131,15 @@ export class PlainJsonScanner {
       : JSON.parse(this.#text.slice(start - 1, end + 1));
   }
 
+  #keyword(): string | undefined {
+    const start = this.at + 1;
+    let end = start;
+    while (isInKeyword[this.#bytes[end] ?? 0] === 1) end += 1;
+    if (end === start || end - start >= viewLengthMin) return undefined;
+    this.at = end;
+    return this.#text.slice(start, end);
+  }
+
   #list(depth: number, used: number): readonly unknown[] | undefined {
     const elements = this.#elements;
     this.at += 1;
@@ -131,13 +150,15 @@ export class PlainJsonScanner {
       elements[end++] = element;
       if (this.#skipCode(closeBracket))
         return end === used + 2 ? sharedPair(elements[used], element) : elements.slice(used, end);
-      if (!this.#skipCode(comma)) return undefined;
+      if (!this.#skipCode(comma) && !(this.#isEdn && this.#skipCode(space))) return undefined;
     }
   }
 }
 
 const decimal = /(?:0|[1-9]\d{0,19})(?:\.\d{1,20})?/y;
 const nullText = fixedText('null');
+const nilText = fixedText('nil');
+const isInKeyword = Uint8Array.from({ length: 256 }, (_, code) => Number(/[\w-]/.test(String.fromCharCode(code))));
 const trueText = fixedText('true');
 const falseText = fixedText('false');
 const space = 0x20;
@@ -147,6 +168,7 @@ const minus = 0x2d;
 const point = 0x2e;
 const zero = 0x30;
 const nine = 0x39;
+const colon = 0x3a;
 const openBracket = 0x5b;
 const backslash = 0x5c;
 const closeBracket = 0x5d;
