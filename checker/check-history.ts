@@ -20,6 +20,7 @@ import { type GivenHistory, tableOfRecords } from './history/table-of-records.ts
 import { opsOfTable, tableOfOps } from './history/table-rows.ts';
 import { initialStateHint, initialValueHint } from './initial-state-hint.ts';
 import { initialState, registerGroups, withInitialAsNull } from './initial-values.ts';
+import { refuseKeylessFailure } from './keyless-writes.ts';
 import { knownModel } from './known-models.ts';
 import { type CheckOptions, checkLinearizability } from './linearizability/check-linearizability.ts';
 import { registerRules, startingAt } from './linearizability/register/register-rules.ts';
@@ -138,11 +139,11 @@ export function checkHistory(
   };
   const verdict = checkDespiteDoubts(table, doubts, { ...options, onInvalid });
   if (options.model === undefined)
-    refuseRivalModel(
-      table,
-      verdict,
-      (model, rival) => checkTable(rival, { ...options, model, explain: false, timeLimitMs: leftMs() }).kind,
-    );
+    refuseRivalModel(table, verdict, (model, rival) => {
+      // What is linearizable has every level, and only single registers have levels.
+      const consistency = model === 'multi-register' ? undefined : options.consistency;
+      return checkTable(rival, { ...options, model, consistency, explain: false, timeLimitMs: leftMs() }).kind;
+    });
   const { model } = verdict;
   if (verdict.kind === 'invalid') return verdict;
   if (contradictions.length > 0) return { kind: 'invalid', model, evidence: contradictions };
@@ -263,6 +264,7 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
     return verdict.kind === 'invalid' ? { ...verdict, evidence: [...verdict.evidence, note] } : verdict;
   }
   const isRegister = model === 'register' || model === 'etcd-cas';
+  if (model === 'etcd-cas') refuseKeylessFailure(table);
   if (isRegister && consistency !== undefined) {
     const leftMs = countdown(options);
     return checkRegisterLevel(table, { ...options, model, consistency }, (part, question) =>

@@ -26,7 +26,8 @@ export function checkRegisterLevel(table: OperationTable, question: LevelQuestio
     return linearizability(question.explain);
   if (initial !== null) registerGroups(table, initial); // It refuses values that name no key.
   const { table: transactions, gap, notes } = registerTransactions(table, initialOfRow(table, initial));
-  const asked = { ...question, model: 'rw-register', consistency: level, unwrittenReads };
+  const onInvalid = (found: HistoryVerdict): void => question.onInvalid?.({ ...found, model });
+  const asked = { ...question, model: 'rw-register', consistency: level, unwrittenReads, onInvalid };
   const verdict = { ...check(transactions, { ...asked, initial: undefined, nilReads: undefined }), model };
   const note = `Each operation counts as a transaction, and the level is ${consistency}.`;
   if (verdict.kind === 'invalid') return { ...verdict, evidence: verdict.evidence.toSpliced(1, 0, note, ...notes) };

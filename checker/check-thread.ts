@@ -47,7 +47,10 @@ export async function checkInThread(
   const url = moduleUrl('checker/check-worker.ts');
   const limits = { timeLimitMs, heapLimitBytes: memoryLimitBytes / 2, signal };
   const outcome = await runInWorker<CheckAnswer, Progress>(url, task, limits, onProgress);
-  if (outcome.kind === 'answer' && !isTooLarge(outcome.answer)) return checkOf(outcome.answer);
+  if (outcome.kind === 'answer' && !isTooLarge(outcome.answer)) {
+    const check = checkOf(outcome.answer);
+    return check.verdict.kind === 'unknown' ? (known ?? check) : check;
+  }
   const stopped =
     outcome.kind === 'stopped'
       ? outcome

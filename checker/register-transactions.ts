@@ -150,5 +150,6 @@ function versionOf(access: Access | undefined, side: Side): string {
 
 function asScalar(value: unknown): unknown {
   if (value === null || value === undefined) return nothing;
-  return isScalar(value) ? value : canonicalJson(value);
+  // A text that looks like one of the other forms gets quotes.
+  return isScalar(value) && !/^[[{("]/.test(String(value)) ? value : canonicalJson(value);
 }

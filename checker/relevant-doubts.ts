@@ -17,11 +17,12 @@ export function relevantDoubts(
 ): readonly Doubt[] {
   if (typeof model === 'string') {
     const isLinearRegister = (model === 'register' || model === 'etcd-cas') && consistency === undefined;
+    const isOrderOpen = doubts.some(({ ifInvalid }) => ifInvalid.some(({ kind }) => kind === 'order'));
     return doubts
       .filter(({ about }) => about !== 'unread' && (about !== 'values' || model !== 'mutex'))
       .map((doubt) =>
         doubt.about === 'keys' && isLinearRegister
-          ? { ...doubt, ifInvalid: [withKeylessWritesExcusing(table)] }
+          ? { ...doubt, ifInvalid: [withKeylessWritesExcusing(table, isOrderOpen)] }
           : doubt,
       );
   }

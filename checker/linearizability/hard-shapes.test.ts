@@ -55,6 +55,14 @@ test.each([1, 2, 3])('thousands of different crashed operations need few steps: 
   expect(checkLinearizability(table, 'register', clockReadings(100)).kind).toBe('valid');
 });
 
+test('short histories in which many crashed operations are needed take few steps', () => {
+  const kinds = Array.from({ length: 40 }, (_, seed) => {
+    const table = generateRegisters({ ...registers, seed, operations: 300, clients: 8, values: 8, crashPercent: 45 });
+    return checkLinearizability(table, 'register', clockReadings(20)).kind;
+  });
+  expect(new Set(kinds)).toEqual(new Set(['valid']));
+});
+
 test.each(['register', 'etcd-cas'])('among many keys, each has the verdict that it has alone: %s', (model) => {
   const random = randomNumbers(7);
   const legal = generateRegisters({

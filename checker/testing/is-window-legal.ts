@@ -14,6 +14,6 @@ export function isWindowLegal(calls: Calls, lastEvents: number): boolean {
   const end = line.events.length;
   const start = startOfWindow(line, Math.max(0, end - lastEvents));
   const budget = new Budget({ now: () => 0, timeLimitMs: 1, memoryLimitBytes: 2 ** 40 });
-  const search = new RegisterSearch(line, new RegisterMoves(line), budget, { start, end, isCrashReusable: false });
+  const search = new RegisterSearch(line, new RegisterMoves(line), budget, { start, end, crashes: 'sparing' });
   return search.run({ stepsMax: Infinity, patience: Infinity }) === 'order found';
 }

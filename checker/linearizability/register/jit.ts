@@ -2,6 +2,7 @@ import type { Budget } from '../budget.ts';
 import type { Calls, Decider, Decision } from '../decider.ts';
 import { neededCalls } from './needed-calls.ts';
 import { RegisterMoves, registerMovesBytes } from './register-moves.ts';
+import type { CrashUse } from './register-search.ts';
 import { startOfWindowBytes } from './search-start.ts';
 import { type Timeline, timeline, timelineBytes } from './timeline.ts';
 import { WindowedSearch, type WindowOptions } from './windowed-search.ts';
@@ -54,27 +55,34 @@ function inCalls(decision: Decision & { kind: 'not-linearizable' }, needed: Call
 const noRoom: Decision = { kind: 'exhausted', limit: 'memory', linearizedMax: 0 };
 
 /**
- * If a history has a legal order, it is usually found within a few steps per event (`stepsPerEvent`). Otherwise a
- * relaxed search runs, in which crashed calls may take effect any number of times. It has far fewer configurations, and
- * a history that it rejects is really illegal. If it finds an order, only the exact search can decide, so that one
- * resumes.
+ * If a history has a legal order, the sparing search usually finds it within a few steps per event (`stepsPerEvent`). Otherwise three searches
+ * take ever longer turns. One uses crashed calls freely, which is better if many of them are needed. One is relaxed: it has far fewer
+ * configurations, and a history that it rejects is really illegal, but an order that it finds decides nothing.
  */
 function searched(line: Timeline, budget: Budget, { stepsPerEvent, ...windows }: Patience): Decision {
   const moves = new RegisterMoves(line);
-  const whole = new WindowedSearch({ line, moves, budget, windows, isCrashReusable: false });
+  const searches = new Map<CrashUse, WindowedSearch>();
+  const open = new Set<CrashUse>(line.crashedCount === 0 ? ['freely'] : ['sparing', 'freely', 'reusable']);
   try {
-    if (line.classNeeds.length === 0) return whole.run(Infinity);
-    const first = whole.run(stepsPerEvent * line.events.length);
-    if (first.kind !== 'exhausted' || first.limit !== 'steps') return first;
-    const relaxed = new WindowedSearch({ line, moves, budget, windows, isCrashReusable: true });
-    try {
-      const decision = relaxed.run(Infinity);
-      if (decision.kind !== 'linearizable') return decision;
-    } finally {
-      relaxed.release();
+    for (let steps = 1 + stepsPerEvent * line.events.length; ; steps *= 2) {
+      for (const crashes of open) {
+        const search = searches.get(crashes) ?? new WindowedSearch({ line, moves, budget, windows, crashes });
+        searches.set(crashes, search);
+        const decision = search.run(steps);
+        const limit = decision.kind === 'exhausted' ? decision.limit : null;
+        if (limit === 'steps' && moves.steps < budget.stepsMax) continue;
+        const hasExactRival = open.has(crashes === 'sparing' ? 'freely' : 'sparing');
+        const givesWay =
+          crashes === 'reusable'
+            ? decision.kind === 'linearizable' || limit === 'memory'
+            : limit === 'memory' && hasExactRival;
+        if (!givesWay) return decision;
+        open.delete(crashes);
+        searches.delete(crashes);
+        search.release();
+      }
     }
-    return whole.run(Infinity);
   } finally {
-    whole.release();
+    for (const search of searches.values()) search.release();
   }
 }

@@ -12,9 +12,14 @@ export type SearchTask = Readonly<{
   start: SearchStart;
   /** The search succeeds when it reaches this event. */
   end: number;
-  /** Whether crashed calls may take effect any number of times. */
-  isCrashReusable: boolean;
+  crashes: CrashUse;
 }>;
+
+/**
+ * How a search uses crashed calls. `sparing` and `freely` are exact, and differ only in what they try first. `reusable`: a crashed call may take
+ * effect any number of times, so only the answer "no order" is reliable.
+ */
+export type CrashUse = 'sparing' | 'freely' | 'reusable';
 
 /** When a search pauses, in steps of `RegisterMoves`. */
 export type SearchLimits = Readonly<{
@@ -131,13 +136,13 @@ export class RegisterSearch {
   }
 
   /**
-   * Crashed calls can make up for nearly any wrong choice, and are then missing where they are needed. So using one counts as going back by
-   * at least as many events as calls overlap, and the search first tries the other choices since then.
+   * Crashed calls can make up for nearly any wrong choice, and are then missing where they are needed. So for a sparing search, using one
+   * counts as going back by at least as many events as calls overlap, and it first tries the other choices since then.
    */
   #priority(event: number, usedCount: number): number {
-    const { start, isCrashReusable } = this.#task;
+    const { start, crashes } = this.#task;
     const { slotWords, crashedCount } = this.#timeline;
-    return event - start.event + (isCrashReusable ? 0 : 32 * slotWords * (crashedCount + 1 - usedCount));
+    return event - start.event + (crashes === 'sparing' ? 32 * slotWords * (crashedCount + 1 - usedCount) : 0);
   }
 
   #goFurther(event: number): void {
@@ -186,7 +191,7 @@ export class RegisterSearch {
     for (let place = 0; place < moves.length; place++) {
       const move = moves[place];
       if (move === undefined) continue;
-      const rest = move.place < 0 && !this.#task.isCrashReusable ? -1 - move.place : nothingMore;
+      const rest = move.place < 0 && this.#task.crashes !== 'reusable' ? -1 - move.place : nothingMore;
       if (!queue.push(withCrashed ? later : priority, event, move.value, rest, this.#moves.after(move)))
         return 'memory';
     }

@@ -3,7 +3,7 @@ import type { Budget } from '../budget.ts';
 import type { Decision } from '../decider.ts';
 import { registerKind } from './register-calls.ts';
 import type { RegisterMoves } from './register-moves.ts';
-import { RegisterSearch, type SearchOutcome } from './register-search.ts';
+import { type CrashUse, RegisterSearch, type SearchOutcome } from './register-search.ts';
 import { startOfHistory, startOfWindow } from './search-start.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -21,8 +21,7 @@ export type WindowedSearchOptions = Readonly<{
   moves: RegisterMoves;
   budget: Budget;
   windows: WindowOptions;
-  /** Whether crashed calls may take effect any number of times. If so, only a "no order" verdict is reliable. */
-  isCrashReusable: boolean;
+  crashes: CrashUse;
 }>;
 
 /** The first window before an event contains one return. Each further window contains four times as many. */
@@ -47,12 +46,12 @@ export class WindowedSearch {
   #returns = 0;
 
   constructor(options: WindowedSearchOptions) {
-    const { line, moves, budget, windows, isCrashReusable } = options;
+    const { line, moves, budget, windows, crashes } = options;
     this.#options = options;
     this.#search = new RegisterSearch(line, moves, budget, {
       start: startOfHistory(line),
       end: line.events.length,
-      isCrashReusable,
+      crashes,
     });
     this.#patience = windows.patience;
   }
@@ -87,7 +86,7 @@ export class WindowedSearch {
       const window = new RegisterSearch(line, moves, budget, {
         start: startOfWindow(line, windowStart(line, furthest, this.#returns)),
         end: furthest + 1,
-        isCrashReusable: true,
+        crashes: 'reusable',
       });
       try {
         const outcome = window.run({ stepsMax, patience: Infinity });
