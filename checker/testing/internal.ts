@@ -1,5 +1,7 @@
 // Generators of histories, planted violations and slow reference checkers, for the tests and benchmarks of this project. A seed gives
 // the same history on every machine. Programs import `index.ts`.
+
+export type { TransactionRow } from '../transactions/table-of-transactions.ts';
 export { checkRegistersPlainly } from './check-registers-plainly.ts';
 export { Disagreement, type FuzzCounts, fuzzDeciders } from './fuzz-deciders.ts';
 export { fuzzRegisters, type RegisterFuzz } from './fuzz-registers.ts';

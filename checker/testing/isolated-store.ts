@@ -30,6 +30,16 @@ export type IsolatedStore = Readonly<{
   staleness: number;
   /** The share of commits and aborts that end in `info`, from 0 to 1. */
   unknownShare: number;
+  /** Whether a client never gets a snapshot that is older than its last commit or snapshot. Default: false. */
+  keepsSessions?: boolean;
+  /** The share of operations that go to the first key, in addition to its even share. Default: 0. */
+  hotShare?: number;
+  /** Whether the chance of the nth key is about 1/n, as in Zipf's law. Default: all keys have the same. */
+  isSkewed?: boolean;
+  /** Default: 4. */
+  keysPerTransactionMax?: number;
+  /** The share of transactions that only read, in addition to a quarter of the others. Default: 0. */
+  readerShare?: number;
 }>;
 
 /** Commits are numbered from 1, across all replicas. */
@@ -38,11 +48,10 @@ type Item = Readonly<{ key: number; versions: Version[] }>;
 type Write = Readonly<{ item: Item; value: number }>;
 /** A view includes the commits of each replica up to this number. */
 type View = readonly number[];
-type Attempt = Readonly<{ replica: number; view: View; reads: Item[]; writes: Write[]; ops: MicroOperation[] }>;
+type Attempt = Readonly<{ client: number; view: View; reads: Item[]; writes: Write[]; ops: MicroOperation[] }>;
 type Row = Required<Omit<TransactionRow, 'commit'>>;
 
 const replicas = [0, 1, 2];
-const keysPerTransactionMax = 4;
 const fullListLength = 32;
 
 /**
@@ -60,7 +69,7 @@ export function isolatedStoreHistory(shape: IsolatedStore): TransactionRow[] {
       const call = now++;
       open++;
       yield;
-      const attempt = store.begin(id % replicas.length);
+      const attempt = store.begin(id);
       yield;
       const isCommitted = store.commit(attempt);
       yield;
@@ -85,6 +94,8 @@ class Store {
   readonly #items = new Map<number, Item>();
   /** The view of each causal replica. It includes everything that its commits have seen. */
   readonly #received: View[] = [];
+  /** Per client: the latest commit that it has made or seen. */
+  readonly #latest: number[] = [];
   #commits = 0;
   #nextKey = 0;
   #nextValue = 1;
@@ -95,12 +106,12 @@ class Store {
   }
 
   /** Runs a random transaction on a snapshot. */
-  begin(replica: number): Attempt {
-    const { workload, keys, blindShare } = this.#shape;
+  begin(client: number): Attempt {
+    const { workload, blindShare, keysPerTransactionMax = 4, readerShare } = this.#shape;
     const below = this.#below;
-    const attempt: Attempt = { replica, view: this.#snapshot(replica), reads: [], writes: [], ops: [] };
-    const isReadOnly = below(4) === 0;
-    for (const place of new Set(Array.from({ length: 1 + below(keysPerTransactionMax) }, () => below(keys)))) {
+    const attempt: Attempt = { client, view: this.#snapshot(client), reads: [], writes: [], ops: [] };
+    const isReadOnly = (readerShare !== undefined && happens(readerShare, below)) || below(4) === 0;
+    for (const place of new Set(Array.from({ length: 1 + below(keysPerTransactionMax) }, () => this.#place()))) {
       const item = this.#itemAt(place);
       const isWritten = !isReadOnly && below(3) > 0;
       if (!(isWritten && happens(blindShare, below))) {
@@ -116,21 +127,33 @@ class Store {
   }
 
   /** False: the transaction is aborted. */
-  commit({ replica, view, reads, writes }: Attempt): boolean {
+  commit({ client, view, reads, writes }: Attempt): boolean {
     if (this.#shape.workload === 'list-append' && reads.some((item) => hasGap(view, item))) return false;
     if (writes.length === 0) return true;
     const guarded = { reads, writes: writes.map(({ item }) => item), nothing: [] }[designs[this.#shape.level].guards];
     if (!guarded.every((item) => includesAll(view, item))) return false;
-    const commit = ++this.#commits;
+    const [commit, replica] = [++this.#commits, client % replicas.length];
+    this.#latest[client] = commit;
     for (const { item, value } of writes) item.versions.push({ commit, replica, value });
     return true;
   }
 
-  #snapshot(home: number): View {
-    const { level, staleness } = this.#shape;
+  #place(): number {
+    const { keys, hotShare, isSkewed = false } = this.#shape;
+    if (hotShare !== undefined && happens(hotShare, this.#below)) return 0;
+    return isSkewed ? Math.floor((keys + 1) ** (this.#below(1_000_000) / 1_000_000)) - 1 : this.#below(keys);
+  }
+
+  #snapshot(client: number): View {
+    const { level, staleness, keepsSessions = false } = this.#shape;
+    const home = client % replicas.length;
     const { snapshot } = designs[level];
     const lagging = (): number => this.#commits - this.#below(2) * this.#below(staleness + 1);
-    if (snapshot === 'prefix') return [...replicas].fill(lagging());
+    if (snapshot === 'prefix') {
+      const latest = Math.max(lagging(), keepsSessions ? (this.#latest[client] ?? 0) : Number.NEGATIVE_INFINITY);
+      this.#latest[client] = latest;
+      return [...replicas].fill(latest);
+    }
     if (snapshot === 'atomic') return replicas.map((replica) => (replica === home ? this.#commits : lagging()));
     // A causal replica has all old commits, and sometimes receives the view of another replica.
     const sender = this.#below(4) === 0 ? this.#below(replicas.length) : home;

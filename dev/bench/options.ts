@@ -94,7 +94,8 @@ export const benchUsage = `Usage: npm run bench [-- start]
        npm run bench -- isolation [--against CHECKOUT] [--only TEXT] [--repetitions NUMBER] [--seed NUMBER]
                                   [--count NUMBER] [--clients NUMBER] [--keys NUMBER] [--staleness NUMBER]
                         cost of checking --count valid transactions (default: 100k) at twelve levels, compared with a tenth of them,
-                        and with another built checkout; exit status 1: a cost is too high, or a verdict is not valid
+                        and with another built checkout; also without times, compared with times (--only untimed);
+                        exit status 1: a cost is too high, or a verdict is wrong
        npm run bench -- node [options]
   --seconds NUMBER      duration of each load (default: 5)
   --warm-up NUMBER      duration of the warm-up before it, in seconds (default: 1)

@@ -1,15 +1,17 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type IsolatedStore, isolatedStoreHistory } from '#checker/testing';
+import { type IsolatedStore, isolatedStoreHistory, type TransactionRow } from '#checker/testing';
 import { BenchUsageError, optionValues, wholeNumber } from '../options.ts';
 import { temporaryDirectory } from '../temporary-directory.ts';
+import { type HistoryFormat, writeHistory } from './history-files.ts';
 import { type CheckCost, type CostLimits, isolationHeading, isolationRow } from './isolation-report.ts';
+import { type UntimedShape, untimedShapes, withFracturedRead } from './untimed-shapes.ts';
 
-/** A history, and the level that it is checked against. */
-type Cell = Readonly<{ name: string; consistency: string; store: IsolatedStore }>;
+/** A history, the level that it is checked against, and the right verdict. */
+type Cell = Omit<UntimedShape, 'store' | 'format'> & Readonly<{ store: IsolatedStore; format: HistoryFormat }>;
 
-/** Compares this checkout with `baseCheckout`, which gets `baseCount` transactions. */
+/** Compares this checkout with `baseCheckout`, which gets `baseCount` transactions with their times. */
 type Table = CostLimits &
   Readonly<{ title: string; cells: readonly Cell[]; baseCheckout: string; baseCount: number; turns: number }>;
 
@@ -33,28 +35,25 @@ const stores: Readonly<Record<string, Pick<IsolatedStore, 'level'> & { staleness
 
 const comparedLevels = new Set(['serializable', 'snapshot-isolation']);
 
-/** Runs `npm run bench -- isolation`. False: a cost is too high, or a verdict is not valid. @throws BenchUsageError */
+/** Runs `npm run bench -- isolation`. False: a cost is too high, or a verdict is wrong. @throws BenchUsageError */
 export function benchmarkIsolation(argv: readonly string[], print: (line: string) => void): boolean {
   const tables = tablesOf(argv);
   // The command rebuilds `dist` if the sources have changed.
   execFileSync(process.execPath, [join(root, 'bin/ballotproof.mjs'), '--version']);
   using folder = temporaryDirectory();
-  const fileOf = (store: IsolatedStore): string => {
-    const file = join(folder.path, `${store.count}.json`);
-    writeFileSync(file, JSON.stringify(isolatedStoreHistory(store)));
-    return file;
-  };
+  const [file, baseFile] = [join(folder.path, 'measured'), join(folder.path, 'base')];
   let isPassed = true;
   for (const table of tables) {
     print(`\n${table.title}\n${isolationHeading}`);
     for (const cell of table.cells) {
-      const file = fileOf(cell.store);
-      const baseFile = table.baseCount === cell.store.count ? file : fileOf({ ...cell.store, count: table.baseCount });
+      const rows = rowsOf(cell, cell.store.count);
+      writeHistory(file, rows, cell.format);
+      writeHistory(baseFile, table.baseCount === cell.store.count ? rows : rowsOf(cell, table.baseCount), 'jsonl');
       const turns = Array.from({ length: table.turns }, () => ({
         base: measure(cell, { checkout: table.baseCheckout, file: baseFile }),
         measured: measure(cell, { checkout: root, file }),
       }));
-      const row = isolationRow(cell.name, turns, table);
+      const row = isolationRow(cell, turns, table);
       print(row.line);
       isPassed &&= row.isPassed;
     }
@@ -71,7 +70,7 @@ function tablesOf(argv: readonly string[]): readonly Table[] {
     ...defaults,
   });
   const count = wholeNumber('count', given.count, 1_000);
-  const cells = cellsOf({
+  const load = {
     count,
     clients: wholeNumber('clients', given.clients, 1),
     keys: wholeNumber('keys', given.keys, 1),
@@ -79,8 +78,9 @@ function tablesOf(argv: readonly string[]): readonly Table[] {
     seed: wholeNumber('seed', given.seed, 0),
     blindShare: 0.5,
     unknownShare: 0.02,
-  }).filter(({ name }) => name.includes(only));
-  if (cells.length === 0) throw new BenchUsageError(`--only ${only} matches no history.`);
+  };
+  const isChosen = ({ name }: Cell): boolean => name.includes(only);
+  const cells = cellsOf(load).filter(isChosen);
   const growth: Table = {
     title: `${count} transactions. The base has a tenth of them.`,
     cells,
@@ -90,7 +90,16 @@ function tablesOf(argv: readonly string[]): readonly Table[] {
     cpuRatioMax: 15,
     megabytesMax: Infinity,
   };
-  if (against === '') return [growth];
+  const untimed: Table = {
+    ...growth,
+    title: `${count} transactions without times. The base has their times.`,
+    cells: untimedCellsOf(load).filter(isChosen),
+    baseCount: count,
+    cpuRatioMax: 3,
+  };
+  const own = [growth, untimed].filter((table) => table.cells.length > 0);
+  if (own.length === 0) throw new BenchUsageError(`--only ${only} matches no history.`);
+  if (against === '') return own;
   if (!existsSync(libraryOf(against)))
     throw new BenchUsageError(`--against ${against} is not a built checkout of Ballotproof.`);
   const comparison: Table = {
@@ -106,7 +115,7 @@ function tablesOf(argv: readonly string[]): readonly Table[] {
     throw new BenchUsageError(
       `--against compares ${[...comparedLevels].join(' and ')}, and --only ${only} matches neither.`,
     );
-  return [comparison, growth];
+  return [comparison, ...own];
 }
 
 function cellsOf(load: Omit<IsolatedStore, 'level' | 'workload'>): readonly Cell[] {
@@ -114,9 +123,24 @@ function cellsOf(load: Omit<IsolatedStore, 'level' | 'workload'>): readonly Cell
     Object.entries(stores).map(([consistency, store]) => ({
       name: `${workload} ${consistency}`,
       consistency,
+      format: 'jsonl',
+      verdict: 'valid',
       store: { ...load, workload, ...store },
     })),
   );
+}
+
+function untimedCellsOf(load: Omit<IsolatedStore, 'level' | 'workload'>): readonly Cell[] {
+  return untimedShapes.map((shape) => ({
+    ...shape,
+    name: `untimed ${shape.name}`,
+    store: { ...load, workload: 'rw-register', unknownShare: 0, keepsSessions: true, ...shape.store },
+  }));
+}
+
+function rowsOf({ store, fracture }: Cell, count: number): readonly TransactionRow[] {
+  const rows = isolatedStoreHistory({ ...store, count });
+  return fracture === undefined ? rows : withFracturedRead(rows, fracture);
 }
 
 function measure(

@@ -1,7 +1,7 @@
 import { textTableRow } from '#foundation';
 import { percentile } from '../latencies.ts';
 
-/** One call of `checkHistory`: its CPU time in all threads, and the peak memory of its process. */
+/** One call of `checkFile`: its CPU time in all threads, and the peak memory of its process. */
 export type CheckCost = Readonly<{ verdict: string; cpuMs: number; peakBytes: number }>;
 
 /** A check and the one that it is compared with. They ran one after the other. */
@@ -10,7 +10,7 @@ export type Turn = Readonly<{ base: CheckCost; measured: CheckCost }>;
 /** The limits of a table. */
 export type CostLimits = Readonly<{ cpuRatioMax: number; megabytesMax: number }>;
 
-const widths = [45, 8, 8, 6, 8, 6, 6];
+const widths = [52, 8, 8, 6, 8, 6, 6];
 
 /** The names of the columns of `isolationRow`. */
 export const isolationHeading: string = textTableRow(widths, [
@@ -23,9 +23,9 @@ export const isolationHeading: string = textTableRow(widths, [
   'ratio',
 ]);
 
-/** The medians of `turns`. The row passes if all verdicts are valid and the limits are kept, and else says why not. */
+/** The medians of `turns`. The row passes if all verdicts are `verdict` and the limits are kept, and else says why not. */
 export function isolationRow(
-  name: string,
+  { name, verdict }: Readonly<{ name: string; verdict: string }>,
   turns: readonly Turn[],
   { cpuRatioMax, megabytesMax }: CostLimits,
 ): Readonly<{ line: string; isPassed: boolean }> {
@@ -33,8 +33,8 @@ export function isolationRow(
   const memory = medians(turns, ({ peakBytes }) => peakBytes / 1e6);
   const problems = new Set<string>();
   for (const { base, measured } of turns) {
-    if (base.verdict !== 'valid') problems.add(`base ${base.verdict}`);
-    if (measured.verdict !== 'valid') problems.add(measured.verdict);
+    if (base.verdict !== verdict) problems.add(`base ${base.verdict}`);
+    if (measured.verdict !== verdict) problems.add(measured.verdict);
   }
   if (cpu.ratio > cpuRatioMax) problems.add(`over ${cpuRatioMax} times`);
   if (memory.measured > megabytesMax) problems.add(`over ${megabytesMax} MB`);
