@@ -1,5 +1,4 @@
 import type { TableBuilder } from '../table-builder.ts';
-import { exactNumber } from './exact-number.ts';
 import { malformed } from './position.ts';
 import { readLines } from './read-lines.ts';
 import type { TextOptions } from './text-chunks.ts';
@@ -102,5 +101,6 @@ function addTransaction(
 }
 
 function exact(digits: string): Value {
-  return exactNumber(digits) ?? BigInt(digits);
+  const value = Number(digits);
+  return Number.isSafeInteger(value) ? value : BigInt(digits);
 }
