@@ -1,13 +1,14 @@
 import { invariant } from '#foundation';
-import { type Effort, LimitReached } from './effort.ts';
+import { type Effort, LimitReached, type Share } from './effort.ts';
 import { implies, type NamedLevel } from './isolation-levels.ts';
 import { type Refutation, refute } from './proof/refute.ts';
 import { replayOrder } from './proof/replay-order.ts';
 import { transactionsOf } from './proof/transaction.ts';
 import type { Commits } from './search/commits.ts';
-import { findOrder, isPartIllegal, usualStepsMax } from './search/find-order.ts';
+import { type Found, findOrder, isPartIllegal, usualStepsMax } from './search/find-order.ts';
 import { illegalPart } from './search/illegal-part.ts';
 import { partOf } from './search/part-of.ts';
+import { renumbered } from './search/renumbered.ts';
 
 /** A level, with an order of commits that a replay has verified. */
 export type Proved = Readonly<{ kind: 'proved'; level: NamedLevel; order: readonly number[] }>;
@@ -24,7 +25,7 @@ export type Refuted = Readonly<{
 /** The answer for a level. If that is not proved, `weaker` has the weaker levels that are, the strongest last. */
 export type Decision = Readonly<{ answer: Proved | Refuted | LimitReached; weaker: readonly NamedLevel[] }>;
 
-/** The rest of the time is kept for weaker levels. */
+/** The share of the time for the search. The rest is kept for verifying its answer, or for weaker levels. */
 const timeShare = 0.8;
 /** The weaker levels that are tried, which are the best known ones. */
 const ladder = ['read-committed', 'read-atomic', 'causal-cerone', 'snapshot-isolation', 'serializable'];
@@ -39,19 +40,29 @@ export function decideLevel(
   levels: readonly NamedLevel[],
   effort: Effort,
 ): Decision {
-  let answer = effort.attempt({ timeShare }, () => verifiedAnswer(commits, asked, levels, effort));
-  const weaker: NamedLevel[] = [];
-  for (const level of levels.filter(
-    (each) => ladder.includes(each.name) && implies(asked, each) && !implies(each, asked),
-  )) {
-    if (!(answer instanceof LimitReached) && (answer.kind === 'proved' || answer.broken.includes(level))) continue;
-    const stepsMax = answer instanceof LimitReached ? Number.POSITIVE_INFINITY : usualStepsMax(commits);
-    const next = effort.attempt({ stepsMax }, () => verifiedAnswer(commits, level, levels, effort));
-    if (next instanceof LimitReached) break;
-    if (next.kind === 'proved') weaker.push(level);
-    else answer = { ...next, broken: [...next.broken, ...(answer instanceof LimitReached ? [] : answer.broken)] };
+  const searched = renumbered(commits, asked, effort);
+  const decide = (level: NamedLevel, share: Share): Decision['answer'] => {
+    const found = effort.attempt(share, () => findOrder(searched.commits, level, effort));
+    if (found instanceof LimitReached) return found;
+    const rows = found.rows.map(searched.rowOf);
+    return effort.attempt({}, () => verifiedAnswer(commits, { ...found, rows }, level, levels, effort));
+  };
+  let answer = decide(asked, { timeShare });
+  if (!(answer instanceof LimitReached) && answer.kind === 'proved') return { answer, weaker: [] };
+  const steps = levels.filter((each) => ladder.includes(each.name) && implies(asked, each) && !implies(each, asked));
+  const proved: NamedLevel[] = [];
+  const isProved = (level: NamedLevel): boolean => proved.some((each) => implies(each, level));
+  // After a limit, the cheap levels come first. After a violation, one proof of a strong level saves those of the weaker ones.
+  for (const level of answer instanceof LimitReached ? steps : steps.toReversed()) {
+    const broken: readonly NamedLevel[] = answer instanceof LimitReached ? [] : answer.broken;
+    if (broken.includes(level) || isProved(level)) continue;
+    const next = decide(level, broken.length === 0 ? {} : { timeShare: 0.5, stepsMax: usualStepsMax(commits) });
+    if (next instanceof LimitReached) {
+      if (broken.length === 0) break;
+    } else if (next.kind === 'proved') proved.push(level);
+    else answer = { ...next, broken: [...next.broken, ...broken] };
   }
-  return { answer, weaker };
+  return { answer, weaker: steps.filter(isProved) };
 }
 
 /** The replay keeps an object for each transaction, and an entry for each write. */
@@ -59,13 +70,12 @@ const replayBytesPerMicroOperation = 80;
 
 function verifiedAnswer(
   commits: Commits,
+  found: Found,
   level: NamedLevel,
   levels: readonly NamedLevel[],
   effort: Effort,
 ): Proved | Refuted {
   const spend = (steps: number): void => effort.spend(steps);
-  const found = effort.attempt({}, () => findOrder(commits, level, effort));
-  if (found instanceof LimitReached) throw found;
   if (found.kind === 'order') {
     effort.reserve(replayBytesPerMicroOperation * commits.firstVersions);
     const flaw = replayOrder(transactionsOf(commits.table), found.rows, level, commits.assumed, spend);
@@ -79,7 +89,8 @@ function verifiedAnswer(
   const broken: NamedLevel[] = [];
   for (const each of levels) {
     const isImplied = [level, ...broken].some((other) => implies(each, other));
-    if (isImplied || isPartIllegal(commits, rows, each, effort, usualStepsMax(commits))) broken.push(each);
+    const isIllegal = (): boolean => isPartIllegal(commits, rows, each, effort, usualStepsMax(commits));
+    if (isImplied || effort.attempt({ timeShare: 1 / levels.length }, isIllegal) === true) broken.push(each);
   }
   const weakest = broken.find((each) => implies(level, each)) ?? level;
   const part = partOf(commits, rows, effort);

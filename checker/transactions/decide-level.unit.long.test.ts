@@ -53,6 +53,17 @@ describe.each(['rw-register', 'list-append'] as const)('a long history of %s', (
     });
     expect(check(rows, { consistency: stronger }).kind).toBe('invalid');
   });
+
+  test.each([
+    ['causal', 'prefix'],
+    ['prefix', 'snapshot-isolation'],
+    ['snapshot-isolation', 'serializable'],
+  ] as const)('in sessions, from a store with %s has that level, and not %s', (level, stronger) => {
+    const byClient = historyOf({ level, workload, keepsSessions: true }).toSorted((a, b) => a.process - b.process);
+    const rows = byClient.map(({ process, type, value }) => ({ process, type, value }));
+    expect(check(rows, { consistency: level, hasRealTime: false }).kind).toBe('valid');
+    expect(check(rows, { consistency: stronger, hasRealTime: false }).kind).toBe('invalid');
+  });
 });
 
 test.each([true, false])(
@@ -63,6 +74,37 @@ test.each([true, false])(
     expect(check(rows, { consistency: 'serializable', hasRealTime, timeLimitMs: 60 }).kind).toBe('valid');
   },
 );
+
+test.each([
+  ['serializable', 'serializable'],
+  ['serializable', 'snapshot-isolation'],
+  ['snapshot-isolation', 'snapshot-isolation'],
+  ['prefix', 'prefix'],
+] as const)('many sessions with a hot key cost few steps; store: %s, level: %s', (level, consistency) => {
+  const load = { count: 10_000, clients: 500, keys: 1_000, hotShare: 0.3, blindShare: 0.9, unknownShare: 0 };
+  const byClient = historyOf({ ...load, level, keepsSessions: true }).toSorted((a, b) => a.process - b.process);
+  const rows = byClient.map(({ process, type, value }) => ({ process, type, value }));
+  let readings = 0;
+  expect(check(rows, { consistency, hasRealTime: false, now: () => readings++ }).kind).toBe('valid');
+  expect(readings).toBeLessThan(level === 'serializable' ? 130 : 250);
+});
+
+test('a violation that the search has found outlasts its share of the time, and the limit of the later searches', () => {
+  const fork = ['w0=old w1=old w2=old', 'r2=old w0=a', 'r2=old w1=b', 'r0=a r1=old', 'r0=old r1=b'];
+  const rows = followedBy([], fork);
+  const question = { consistency: 'prefix', hasRealTime: false, timeLimitMs: 100 };
+  /** The time stands still, but jumps to `laterMs` after this many readings of the clock. */
+  const kindWith = (readings: number, laterMs: number): string => {
+    let left = readings;
+    return check(rows, { ...question, now: () => (left-- > 0 ? 0 : laterMs) }).kind;
+  };
+  // The first two readings of the clock set the deadline.
+  const kindsWith = (laterMs: number): readonly string[] =>
+    Array.from({ length: 150 }, (_, readings) => kindWith(3 + readings, laterMs));
+  const [late, over] = [kindsWith(90), kindsWith(1_000)];
+  expect(over.join(' ')).toMatch(/^(?:unknown )+(?:invalid ?)+$/);
+  expect(late.lastIndexOf('unknown')).toBeLessThan(over.lastIndexOf('unknown'));
+});
 
 test('an anomaly that needs a case split is found among long chains, and each case is on the page', () => {
   const writers = ['w0=a w2=a', 'w0=b w3=b', 'w1=c w4=c', 'w1=d w5=d'];

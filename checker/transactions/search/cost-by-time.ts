@@ -15,7 +15,7 @@ export function costByTime(problem: Problem, graph: OrderGraph, { times }: First
     for (const vertex of moved) {
       const t = transactionAt(problem, vertex);
       if (t === none) continue;
-      const early = (call[t] ?? 0) - time;
+      const early = (call[vertex] ?? 0) - time;
       any = Math.max(any, early);
       if (vertex === t && problem.isWriter[t] === 1) commit = Math.max(commit, early);
     }

@@ -3,7 +3,7 @@ import type { Level } from '../isolation-levels.ts';
 import { type CertainEdges, certainEdges } from './certain-edges.ts';
 import type { Commits } from './commits.ts';
 import { areTimesMisleading, estimatedTimes } from './estimated-times.ts';
-import { firstOrder, type Hint } from './first-order.ts';
+import { firstOrder, type Hint, recordedTimes } from './first-order.ts';
 import { OrderSearch } from './order-search.ts';
 import { partOf, withWitnesses } from './part-of.ts';
 import { type Problem, problemOf } from './problem.ts';
@@ -24,12 +24,20 @@ export function usualStepsMax({ firstVersions }: Commits): number {
  * @throws LimitReached
  */
 export function findOrder(commits: Commits, level: Level, effort: Effort): Found {
+  const isMisleading = level.follows !== 'time' && areTimesMisleading(commits);
+  if (isMisleading && level.view === 'prefix') {
+    // A serial order is legal here too. Its stricter rules force more choices, and so make up for the missing times.
+    const serial = effort.attempt({ stepsMax: 2 * usualStepsMax(commits) }, () =>
+      findOrder(commits, { ...level, view: 'total', seesConflicts: true }, effort),
+    );
+    if (!(serial instanceof LimitReached) && serial.kind === 'order') return serial;
+  }
   const problem = problemOf(commits, level, effort);
   const certain = certainEdges(problem, effort);
-  const recorded = (): Hint => commits.table.operations;
+  const recorded = (): Hint => recordedTimes(problem);
   if (level.follows === 'time') return searchFrom(recorded(), problem, certain, effort);
   const estimated = (): Hint => estimatedTimes(problem, certain, effort);
-  const hints = areTimesMisleading(problem) ? [estimated, recorded] : [recorded, estimated];
+  const hints = isMisleading ? [estimated, recorded] : [recorded, estimated];
   for (let stepsMax = 4 * usualStepsMax(commits); ; stepsMax *= 8) {
     for (const [rank, hint] of hints.entries()) {
       const found = effort.attempt({ stepsMax: rank === 0 ? stepsMax : stepsMax / 4 }, () =>

@@ -2,12 +2,22 @@ import { neverReturned } from '../../history/operation-table.ts';
 import { MinHeap } from '../../linearizability/min-heap.ts';
 import type { Effort } from '../effort.ts';
 import { rowsOf } from '../rows.ts';
-import { none } from '../transaction-table.ts';
 import type { CertainEdges } from './certain-edges.ts';
-import { type Problem, transactionAt } from './problem.ts';
+import type { Problem } from './problem.ts';
 
-/** When each transaction probably began and ended. The search is faster with good times, but its answer does not depend on them. */
+/** The earliest and the latest likely time of each vertex of a transaction. The search is faster with good times, but its answer does not depend on them. */
 export type Hint = Readonly<{ call: Int32Array; ret: Int32Array }>;
+
+/** The times of the history itself. A snapshot has those of its transaction. */
+export function recordedTimes({ table, snapshotOffset }: Problem): Hint {
+  const forVertices = (times: Int32Array): Int32Array => {
+    const all = new Int32Array(table.size + snapshotOffset);
+    all.set(times);
+    all.set(times, snapshotOffset);
+    return all;
+  };
+  return { call: forVertices(table.operations.call), ret: forVertices(table.operations.ret) };
+}
 
 /** The order with which the search begins, and the time of the hint at each place in it. */
 export type FirstOrder = Readonly<{ vertices: Int32Array; times: Int32Array }>;
@@ -33,8 +43,7 @@ export function firstOrder(
   const urgency = new Float64Array(vertexCount);
   const ready = new MinHeap(urgency);
   for (let vertex = vertexCount - 1; vertex >= 0; vertex--) {
-    const t = transactionAt(problem, vertex);
-    urgency[vertex] = -(t === none ? neverReturned : (hint.ret[t] ?? 0));
+    urgency[vertex] = -(hint.ret[vertex] ?? neverReturned);
     if (successors[vertex] === 0) ready.push(vertex);
   }
   const [vertices, times] = [new Int32Array(vertexCount), new Int32Array(vertexCount)];

@@ -6,6 +6,9 @@ import { none } from '../transaction-table.ts';
 /** The distance between two neighbours in the first order. It leaves room for the vertices that move between them. */
 export const spacing = 4096;
 
+/** A trial follows the edges into at least this many vertices, so that it finds the commits that would move the farthest. */
+const nearCount = 4;
+
 const bytesPerVertex = 48;
 const bytesPerEdge = 20;
 
@@ -111,43 +114,80 @@ export class OrderGraph {
   }
 
   /**
-   * Tries edges from `sources` to `goal`, and changes nothing. Returns the vertices that would have to move before the goal. If the edges would
-   * close a cycle, returns a shortest one, with the labels of its other edges.
+   * Tries edges from `sources` to `goal`, and changes nothing. Returns the sources and their nearest predecessors that would have to move before the
+   * goal. If the edges would close a cycle, returns a short one, with the labels of its other edges. It searches from both ends, because two searches
+   * meet long before one has crossed all that lies between, and either of them can show that there is no cycle.
    * @throws LimitReached
    */
   tryEdges(sources: readonly number[], goal: number): Trial {
-    const search = ++this.#searches;
+    const reachedIn = this.#reachedIn;
+    const [back, forth] = [++this.#searches, ++this.#searches];
     const moved = sources.filter((source) => this.compare(source, goal) >= 0);
+    let latest = goal;
     for (const source of moved) {
-      this.#reachedIn[source] = search;
+      reachedIn[source] = back;
       this.#reachedBy[source] = none;
+      if (this.compare(source, latest) > 0) latest = source;
     }
-    let steps = sources.length;
-    for (let next = 0; next < moved.length && this.#reachedIn[goal] !== search; next++) {
-      for (
-        let edge = this.#firstIn[moved[next] ?? 0] ?? none;
-        edge !== none;
-        edge = this.#nextIn[edge] ?? none, steps++
-      ) {
-        const from = this.#from[edge] ?? none;
-        if (this.#reachedIn[from] === search || this.compare(from, goal) < 0) continue;
-        this.#reachedIn[from] = search;
-        this.#reachedBy[from] = edge;
-        moved.push(from);
-      }
+    this.#effort.spend(sources.length);
+    if (reachedIn[goal] === back) return { kind: 'cycle', vertices: [goal], labels: [] };
+    reachedIn[goal] = forth;
+    this.#reachedBy[goal] = none;
+    const ahead = [goal];
+    let [behindDone, aheadDone, meeting] = [0, 0, none];
+    while (behindDone < moved.length && meeting === none) {
+      const mayEnd = behindDone >= nearCount;
+      if (mayEnd && aheadDone === ahead.length) break;
+      meeting =
+        mayEnd && ahead.length - aheadDone < moved.length - behindDone
+          ? this.#reachSuccessors(ahead[aheadDone++] ?? 0, latest, ahead)
+          : this.#reachPredecessors(moved[behindDone++] ?? 0, goal, moved);
     }
-    this.#effort.spend(steps);
-    return this.#reachedIn[goal] === search ? this.#cycleFrom(goal) : { kind: 'possible', moved };
+    return meeting === none ? { kind: 'possible', moved } : this.#cycleThrough(meeting);
   }
 
-  #cycleFrom(goal: number): Trial {
-    const vertices = [goal];
-    const labels: number[] = [];
-    for (let edge = this.#reachedBy[goal] ?? none; edge !== none; edge = this.#reachedBy[this.#to[edge] ?? 0] ?? none) {
-      vertices.push(this.#to[edge] ?? none);
-      if (this.#label[edge] !== none) labels.push(this.#label[edge] ?? none);
+  /** Adds the predecessors from `earliest` on to `reached`. Returns an edge by which it meets the other search, or `none`. */
+  #reachPredecessors(vertex: number, earliest: number, reached: number[]): number {
+    const search = this.#searches - 1;
+    let steps = 1;
+    for (let edge = this.#firstIn[vertex] ?? none; edge !== none; edge = this.#nextIn[edge] ?? none, steps++) {
+      const from = this.#from[edge] ?? none;
+      if (this.#reachedIn[from] === search + 1) return edge;
+      if (this.#reachedIn[from] === search || this.compare(from, earliest) < 0) continue;
+      this.#reachedIn[from] = search;
+      this.#reachedBy[from] = edge;
+      reached.push(from);
     }
-    return { kind: 'cycle', vertices, labels };
+    this.#effort.spend(steps);
+    return none;
+  }
+
+  /** The same for the successors up to `latest`. */
+  #reachSuccessors(vertex: number, latest: number, reached: number[]): number {
+    const search = this.#searches;
+    let steps = 1;
+    for (let edge = this.#firstOut[vertex] ?? none; edge !== none; edge = this.#nextOut[edge] ?? none, steps++) {
+      const to = this.#to[edge] ?? none;
+      if (this.#reachedIn[to] === search - 1) return edge;
+      if (this.#reachedIn[to] === search || this.compare(to, latest) > 0) continue;
+      this.#reachedIn[to] = search;
+      this.#reachedBy[to] = edge;
+      reached.push(to);
+    }
+    this.#effort.spend(steps);
+    return none;
+  }
+
+  #cycleThrough(meeting: number): Trial {
+    const edges: number[] = [];
+    for (let edge = meeting; edge !== none; edge = this.#reachedBy[this.#from[edge] ?? 0] ?? none) edges.push(edge);
+    edges.reverse().pop();
+    for (let edge = meeting; edge !== none; edge = this.#reachedBy[this.#to[edge] ?? 0] ?? none) edges.push(edge);
+    return {
+      kind: 'cycle',
+      vertices: [this.#from[edges[0] ?? 0] ?? none, ...edges.map((edge) => this.#to[edge] ?? none)],
+      labels: edges.map((edge) => this.#label[edge] ?? none).filter((label) => label !== none),
+    };
   }
 
   #newEdge(): number {

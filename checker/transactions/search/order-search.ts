@@ -7,7 +7,7 @@ import { type Choice, Choices, evident, type Nogood } from './choices.ts';
 import { costByTime } from './cost-by-time.ts';
 import type { FirstOrder, Hint } from './first-order.ts';
 import { MissedWrites } from './missed-writes.ts';
-import { OrderGraph } from './order-graph.ts';
+import { OrderGraph, spacing } from './order-graph.ts';
 import type { Problem } from './problem.ts';
 import type { Troubles } from './troubles.ts';
 
@@ -42,7 +42,13 @@ export class OrderSearch {
     this.#graph = graph;
     this.#troubles = troubles;
     this.#transactions = first.vertices.filter((vertex) => vertex < table.size && problem.isCommitted[vertex] === 1);
-    this.#agenda = new Agenda(firstVersions + table.size);
+    effort.reserve(8 * (firstVersions + table.size));
+    this.#agenda = new Agenda({
+      itemCount: firstVersions + table.size,
+      placeCount: first.vertices.length,
+      placeOf: (item) =>
+        (graph.at[item < firstVersions ? (table.transaction[item] ?? 0) : item - firstVersions] ?? 0) / spacing,
+    });
     this.#choices = new Choices(problem, graph, costByTime(problem, graph, first, hint), effort);
     this.#chains = new ChainOrder(problem, graph, this.#transactions, effort, (chain) => {
       if (chain < firstVersions) this.#agenda.add(chain);
