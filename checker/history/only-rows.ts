@@ -2,7 +2,7 @@ import type { Reading } from './doubt.ts';
 import type { OperationTable } from './operation-table.ts';
 
 /**
- * The operations in `rows` (ascending) as a standalone history, with their original positions. It has only its own keys and values, so
+ * The operations in `rows`, in that order, as a standalone history, with their original positions. It has only its own keys and values, so
  * neither this nor a check of it takes longer if `table` is large.
  */
 export function onlyRows(table: OperationTable, rows: ArrayLike<number>): OperationTable {

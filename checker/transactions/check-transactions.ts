@@ -105,7 +105,11 @@ export function searchCycles(
     if (orders !== null) dependencies = lists(table, orders, findings, effort);
     else ({ dependencies, unorderedKeyCount: extent.unorderedKeyCount } = registers(table, options, findings, effort));
     extent.dependencyCount = dependencies.edges.size;
-    findCycles(table, dependencies, forbiddenBy(options), options.searchEdgesMax, findings, effort);
+    const forbidden = forbiddenBy(options);
+    const found = findings.types.filter((type) => forbidden.has(type));
+    if (found.length > 0)
+      effort.announce(`The transactions show ${found.join(', ')}, which ${modelsOf(options).join(', ')} forbids.`);
+    findCycles(table, dependencies, forbidden, options.searchEdgesMax, findings, effort);
   });
   if (ending instanceof LimitReached) extent.stopped = { limit: ending.limit, stage: effort.stage };
   return resultOf(findings, options, extent);

@@ -49,6 +49,7 @@ export function decideLevel(
   };
   let answer = decide(asked, { timeShare });
   if (!(answer instanceof LimitReached) && answer.kind === 'proved') return { answer, weaker: [] };
+  if (!(answer instanceof LimitReached)) effort.announce(`No order of the commits satisfies ${asked.name}.`);
   const steps = levels.filter((each) => ladder.includes(each.name) && implies(asked, each) && !implies(each, asked));
   const proved: NamedLevel[] = [];
   const isProved = (level: NamedLevel): boolean => proved.some((each) => implies(each, level));

@@ -1,7 +1,8 @@
 import { Budget, type BudgetOptions, type Limit } from '../linearizability/budget.ts';
 
-/** The limits of a transaction check, and its progress callback. Without a clock there is no time limit. */
-export type EffortOptions = Partial<Omit<BudgetOptions, 'stepsMax'>>;
+/** The limits of a transaction check, and its callbacks. Without a clock there is no time limit. */
+export type EffortOptions = Partial<Omit<BudgetOptions, 'stepsMax'>> &
+  Readonly<{ onViolation?: (sentence: string) => void }>;
 
 /** Thrown when a limit is reached. Only the check catches it, and keeps the anomalies found so far. */
 export class LimitReached extends Error {
@@ -34,9 +35,12 @@ export class Effort {
   #stepsMax = Number.POSITIVE_INFINITY;
   #deadlineMs = Number.POSITIVE_INFINITY;
   #stage: Stage = 'transactions';
+  /** Tells of a certain violation, before the check goes on to look for more. */
+  readonly announce: (sentence: string) => void;
 
   /** `total`: the number of transactions. */
-  constructor({ now = () => 0, timeLimitMs, memoryLimitBytes, onProgress }: EffortOptions, total: number) {
+  constructor({ now = () => 0, timeLimitMs, memoryLimitBytes, onProgress, onViolation }: EffortOptions, total: number) {
+    this.announce = onViolation ?? (() => undefined);
     this.#budget = new Budget({
       now,
       timeLimitMs: timeLimitMs ?? Number.POSITIVE_INFINITY,

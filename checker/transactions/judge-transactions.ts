@@ -35,8 +35,13 @@ export function judgeTransactions(
     const reason = `No anomaly of ${workload} is known to rule out ${model}, so it cannot be decided. Choose a model such as causal, read-committed or serializable.`;
     return { kind: 'unknown', reasons: [reason] };
   }
-  const { now = monotonicMs, timeLimitMs = 60_000, memoryLimitBytes = 2 ** 30, onProgress } = limits;
-  const effort = new Effort({ now, timeLimitMs, memoryLimitBytes, ...(onProgress && { onProgress }) }, operations.size);
+  const { now = monotonicMs, timeLimitMs = 60_000, memoryLimitBytes = 2 ** 30, onProgress, onInvalid } = limits;
+  const onViolation = (sentence: string): void =>
+    onInvalid?.({ kind: 'invalid', model: workload, evidence: [sentence] });
+  const effort = new Effort(
+    { now, timeLimitMs, memoryLimitBytes, onViolation, ...(onProgress && { onProgress }) },
+    operations.size,
+  );
   const found = effort.attempt({}, () => judge(operations, asked, effort));
   const result =
     found instanceof LimitReached

@@ -157,5 +157,7 @@ function explanationOf(anomaly: Readonly<Record<string, unknown>> | undefined): 
     return [...sentences.slice(0, sentencesShownMax), left, ...sentences.slice(-sentencesShownMax)];
   }
   const text = JSON.stringify(anomaly);
-  return [`For example: ${text.length <= exampleMax ? text : `${text.slice(0, exampleMax)}…`}`];
+  return [
+    text.length <= exampleMax ? `For example: ${text}` : 'Its transactions are too long to show here; --json has them.',
+  ];
 }
