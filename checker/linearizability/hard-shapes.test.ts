@@ -37,7 +37,13 @@ test.each(['before', 'after'])('a violation %s a hard key ends the check, which 
 });
 
 test('a violation that another reading of the history may excuse is not announced', () => {
-  const events = staleRead.map(({ key: _, ...event }, at) => ({ ...event, shard: at < 2 ? 'a' : 'b' }));
+  const events = staleRead.map(({ process, type, f, value }, at) => ({
+    process,
+    type,
+    f,
+    value,
+    shard: at < 2 ? 'a' : 'b',
+  }));
   const onInvalid = vi.fn<NonNullable<CheckOptions['onInvalid']>>();
   expect(() => checkHistory(events, { explain: true, onInvalid })).toThrow('shard');
   expect(onInvalid).not.toHaveBeenCalled();

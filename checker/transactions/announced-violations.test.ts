@@ -4,7 +4,12 @@ import { type TransactionRow, tableOfTransactions } from './table-of-transaction
 
 function announced(rows: readonly TransactionRow[], hasRealTime: boolean): readonly string[] {
   const sentences: string[] = [];
-  const question = { workload: 'rw-register', consistency: 'serializable', hasRealTime } as const;
+  const question = {
+    workload: 'rw-register',
+    consistency: 'serializable',
+    hasRealTime,
+    unwrittenReads: undefined,
+  } as const;
   const { kind } = judgeTransactions(tableOfTransactions(rows), question, {
     onInvalid: (verdict) => sentences.push(...(verdict.kind === 'invalid' ? verdict.evidence : [])),
   });

@@ -143,7 +143,14 @@ const oddForms = [
   ...String.raw`nil nill :a :a/b :a? :nemesis :longer-than-thirteen : ::a 1N 1M 1/2 0x1F +1 \a #{1} (1) [:r,1] [nil1] [1:a] a 1;c #_1 1}`.split(
     ' ',
   ),
-  ...['[1 2]', '[1  2]', '[1 2 ]', '[[:r 1 nil] [:w 1 2]]', '#_1 2', '1 :extra 2', '1}\n{:f :read', '"a\nb"'],
+  '[1 2]',
+  '[1  2]',
+  '[1 2 ]',
+  '[[:r 1 nil] [:w 1 2]]',
+  '#_1 2',
+  '1 :extra 2',
+  '1}\n{:f :read',
+  '"a\nb"',
 ];
 
 test.each([
