@@ -30,7 +30,7 @@ export function establishedConnections(): readonly Readonly<Record<'local' | 're
 }
 
 /** The inodes of the sockets of a process; none if it has ended. */
-export function socketsOf(pid: number): readonly string[] {
+function socketsOf(pid: number): readonly string[] {
   const folder = `/proc/${pid}/fd`;
   return orElse(() => readdirSync(folder), []).flatMap(
     (name) => /^socket:\[(\d+)\]$/.exec(orElse(() => readlinkSync(`${folder}/${name}`), ''))?.[1] ?? [],

@@ -13,6 +13,7 @@ import type { NodeFolders } from '../node-folders.ts';
 import { ConnectionSenders } from './connection-senders.ts';
 import { NamedPort } from './named-port.ts';
 import { ProcessDriver, type ProcessDriverParts } from './process-driver.ts';
+import { socketLookup } from './socket-lookup.ts';
 import { watchedLinks } from './watched-links.ts';
 
 export type ProcessClusterParts = Pick<ProcessDriverParts, 'system' | 'setup' | 'interposition'> &
@@ -48,8 +49,8 @@ export class ProcessCluster implements ClusterDriver {
     const gate = place.hasScenes === true ? new HeldMessages(resetConnections) : undefined;
     const network = await ProxyNetwork.open(nodes, { steering, quality, delays, gate });
     this.#network = network;
-    const senders = new ConnectionSenders(() => this.#drivers);
     for (const name of setup.portNames ?? []) {
+      const senders = new ConnectionSenders(() => this.#drivers, await socketLookup());
       const port = new NamedPort({
         nodes,
         network: await ProxyNetwork.open(nodes, { delays, gate, redials: true }),
