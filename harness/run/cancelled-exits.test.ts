@@ -1,10 +1,13 @@
-import { expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Exit, UnexpectedExit } from '#interfaces';
 import { cancelledExits } from './cancelled-exits.ts';
 
 type Given = Readonly<{ nowS: number; sigtermS?: number; environment?: string }>;
 
 let statuses = 0;
+
+beforeEach(() => void vi.stubEnv('GITLAB_CI', 'true'));
+afterEach(() => void vi.unstubAllEnvs());
 
 /** Each has a status text of its own, because one that was proved is not waited for again. */
 function exitAt(seconds: number, exit: Exit = { code: 0 }, logTail = ''): UnexpectedExit {
@@ -47,6 +50,13 @@ test('without a cancellation an exit counts, and only the first of its kind is w
   const exit = exitAt(10);
   expect(await outcome([exit], { nowS: 11 })).toEqual([[], 22]);
   expect(await outcome([exit], { nowS: 11 })).toEqual([[], 11]);
+});
+
+test('outside of GitLab, a run waits only for a signal that all processes get at once', async () => {
+  vi.stubEnv('GITLAB_CI', undefined);
+  expect(await outcome([exitAt(10)], { nowS: 10 })).toEqual([[], 10.25]);
+  expect(await outcome([exitAt(10)], { nowS: 10, sigtermS: 10.125 })).toEqual([['n10'], 10.125]);
+  expect(await outcome([exitAt(10)], { nowS: 20, sigtermS: 18 })).toEqual([['n10'], 20]);
 });
 
 test.for<readonly [string, UnexpectedExit, string?]>([

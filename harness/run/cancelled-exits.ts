@@ -10,12 +10,15 @@ type Surroundings = Pick<RunExecution, 'stop' | 'abandon' | 'sinceSigtermMs'> &
 
 /** GitLab sends SIGTERM to each process of a cancelled job, the newest first, with up to 6 s between two. This allows for two such steps. */
 const gapMs = 12_000;
+/** Others that end a whole job, such as systemd or `pkill`, signal all its processes at once. */
+const sweepMs = 250;
 /** The statuses of the exits that no cancellation has followed. Hunts and shrinking repeat them often, and wait for each only once. */
 const provedStatuses = new Set<string>();
 
 /**
  * The changes to the observations if a cancelled job explains some exits. A server gets SIGTERM before the command, and may handle it and
- * exit with any status. So this first waits for the command's own signal. `clock`: that of the exits (default: the last one is now).
+ * exit with any status. So this first waits for the command's own signal, which takes long only in a job of GitLab.
+ * `clock`: that of the exits (default: the last one is now).
  */
 export async function cancelledExits(
   exits: readonly UnexpectedExit[],
@@ -28,8 +31,9 @@ export async function cancelledExits(
   const doubtful = exits.filter(mayAnswerSigterm);
   const ageMs = ({ atNs }: UnexpectedExit): number => (clock.nowNs() - atNs) / 1e6;
   const last = doubtful.findLast(({ status }) => !provedStatuses.has(status));
+  const waitMs = process.env['GITLAB_CI'] === undefined ? sweepMs : gapMs;
   if (last !== undefined)
-    await clock.sleep(Math.max(0, gapMs - ageMs(last)), AbortSignal.any([stop, abandon])).catch(() => undefined);
+    await clock.sleep(Math.max(0, waitMs - ageMs(last)), AbortSignal.any([stop, abandon])).catch(() => undefined);
   const signalAgeMs = sinceSigtermMs();
   if (signalAgeMs === null) {
     if (!stop.aborted && !abandon.aborted) for (const { status } of doubtful) provedStatuses.add(status);

@@ -27,7 +27,9 @@ export class Command {
     { hasLauncher = false }: Readonly<{ hasLauncher?: boolean }> = {},
   ) {
     const program = [...(hasLauncher ? [asOlderNode] : []), join(checkout, 'bin/ballotproof.mjs')];
-    const child = spawn(process.execPath, [...program, ...words, '--json']);
+    // `cancelJob` may end any command as GitLab does.
+    const env = { ...process.env, GITLAB_CI: 'true' };
+    const child = spawn(process.execPath, [...program, ...words, '--json'], { env });
     this.#child = child;
     this.note(`$ ballotproof ${words.join(' ')}`);
     for (const stream of ['stdout', 'stderr'] as const) {
