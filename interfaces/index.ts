@@ -25,6 +25,7 @@ export type * from './fault-injector.ts';
 export type { CheckAttempts, CheckTest, CommandEnd, FinalCheckRequest, SeenFinalCheck } from './final-check.ts';
 export type * from './generator.ts';
 export type { HuntOffer } from './hunt-offer.ts';
+export type { DialInside, InnerLine, LineListener } from './inner-line.ts';
 export type * from './interference.ts';
 export type { KnownBug } from './known-bug.ts';
 export type * from './line-router.ts';

@@ -7,6 +7,7 @@ import type { StateDigest, StatusReport } from './cluster.ts';
 import type { CustomFault } from './custom-fault.ts';
 import type { PortId } from './cuttable-links.ts';
 import type { CheckAttempts, FinalCheckRequest } from './final-check.ts';
+import type { DialInside } from './inner-line.ts';
 import type { LineRouter, RouterContext } from './line-router.ts';
 import type { QuorumControl } from './quorum-control.ts';
 import type { NodesInRoles } from './role.ts';
@@ -64,6 +65,8 @@ export type ClusterNode = Readonly<{
   hasShell?: boolean;
   /** For clients: whether they may take over each other's idle connections, which saves CPU time (default: false). */
   sharesConnections?: boolean;
+  /** @internal For the clients of a local process: a cheaper way to the ports of all nodes. */
+  dialInside?: DialInside;
   /** The name of its role, if the definition has roles. `index` then counts within the role. */
   role?: string;
   /** The nodes of each role. */
@@ -101,6 +104,8 @@ export type NodeAddress = Readonly<{
   /** Whether a defined node serves clients on the port of `client`, not on the one of its definition (default: false). */
   hasGivenPort?: boolean;
   sharesConnections?: boolean;
+  /** @internal */
+  dialInside?: DialInside;
   /** The ports at which clients reach the named ports of a local process. */
   namedPorts?: Readonly<Record<string, number>>;
   /** @internal The ports at which its peers reach them. Client programs may use these too. */

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
+import type { DialInside, LineListener } from '#interfaces';
 import { NotConnected } from '../definition.ts';
 import { HttpConnection, type IdleSockets } from './http-connection.ts';
 import type { HttpRequest } from './http-request.ts';
@@ -81,7 +82,7 @@ test('a shared socket outlives its client, unless it owes an answer', async () =
   const { send, sockets } = await server((socket) => socket.write(five));
   const shared: IdleSockets = new Map();
   for (const isAwaited of [true, true, false, true]) {
-    const connection = new HttpConnection(null, shared);
+    const connection = new HttpConnection(null, { shared });
     const sent = send(connection);
     if (isAwaited) expect(await sent).toMatchObject({ outcome: { body: '5' } });
     connection.close();
@@ -94,7 +95,7 @@ test.each([
   [3, 3],
 ])('with %i idle sockets, two rounds of three requests make %i connections', async (idleMax, connections) => {
   const { send, sockets } = await server((socket) => socket.write(five));
-  const connection = new HttpConnection(null, new Map(), idleMax);
+  const connection = new HttpConnection(null, { idleMax });
   for (const _round of [1, 2]) await Promise.all([1, 2, 3].map(() => send(connection)));
   expect(sockets).toHaveLength(connections);
 });
@@ -107,3 +108,24 @@ test.each([{ target: '/a b' }, { headers: { A: '1\r\nB: 2' } }, { headers: { 'A 
     expect(await send(new HttpConnection(null), given)).toMatchObject(refusal);
   },
 );
+
+test('a line inside the process needs no socket, and tells whether a request was sent', async () => {
+  const { send, sockets, port } = await server((socket) => socket.write(five));
+  const sendThrough = (answer: ((listener: LineListener) => void) | 'refused' | null) => {
+    const dialInside: DialInside = (_to, listener) =>
+      typeof answer === 'function'
+        ? { write: () => void setImmediate(answer, listener), unreadBytes: () => 0, close: () => undefined }
+        : answer;
+    return send(new HttpConnection(null, { dialInside }));
+  };
+  const answered = { outcome: { body: '5' }, isSent: true, from: { host: '127.0.0.1', port } };
+  expect(await sendThrough(({ onBytes }) => onBytes(Buffer.from(five)))).toMatchObject(answered);
+  expect(await sendThrough('refused')).toMatchObject({ outcome: expect.any(NotConnected), isSent: false });
+  expect(await sendThrough(({ onError }) => onError(new Error('read ECONNRESET')))).toMatchObject({
+    outcome: { name: 'Error', errorKind: 'closed' },
+    isSent: true,
+  });
+  expect(sockets).toHaveLength(0);
+  expect(await sendThrough(null)).toMatchObject(answered);
+  expect(sockets).toHaveLength(1);
+});

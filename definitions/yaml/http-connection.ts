@@ -1,33 +1,39 @@
+import type { DialInside } from '#interfaces';
 import { withKind } from '../clients/error-kind.ts';
 import { NotConnected } from '../definition.ts';
 import type { HttpAnswer } from './answer-part.ts';
 import { HttpAnswerReader } from './http-answer-reader.ts';
 import { encodedRequest, type HttpRequest } from './http-request.ts';
-import { type Delivery, HttpSocket } from './http-socket.ts';
+import { type Delivery, HttpSocket, type HttpWay } from './http-socket.ts';
 import type { ClientTls } from './tls-fields.ts';
 
 /** The sockets without an open request, by address. */
 export type IdleSockets = Map<string, HttpSocket[]>;
+
+export type HttpConnectionOptions = Readonly<{
+  /** The idle sockets of several clients, which stay open when one of them is closed (default: it has its own). */
+  shared?: IdleSockets;
+  /** How many idle sockets are kept for each address (default: 1). */
+  idleMax?: number;
+  /** Default: each connection is a socket. */
+  dialInside?: DialInside | undefined;
+}>;
 
 /**
  * The HTTP connections of one client. It sends each request once: a request that was repeated silently could take effect twice. It does not
  * use `node:http`, which would take a third of the CPU time of a simulation's controller.
  */
 export class HttpConnection {
-  readonly #tls: ClientTls | null;
+  readonly #way: HttpWay;
   readonly #idle: IdleSockets;
   readonly #sharesIdle: boolean;
   readonly #idleMax: number;
   readonly #busy = new Set<HttpSocket>();
   #isClosed = false;
 
-  /**
-   * `shared`: the idle sockets of several clients, which stay open when one of them is closed (default: it has its own). `idleMax`: how many
-   * are kept for each address.
-   */
-  constructor(tls: ClientTls | null, shared?: IdleSockets, idleMax = 1) {
+  constructor(tls: ClientTls | null, { shared, idleMax = 1, dialInside }: HttpConnectionOptions = {}) {
     this.#idleMax = idleMax;
-    this.#tls = tls;
+    this.#way = { tls, dialInside };
     this.#idle = shared ?? new Map();
     this.#sharesIdle = shared !== undefined;
   }
@@ -40,8 +46,8 @@ export class HttpConnection {
     return new Promise((resolve, reject) => {
       const address = `${given.host}:${given.port}`;
       if (this.#isClosed) throw new NotConnected(`no connection to ${address}: the client is closed`);
-      const request = encodedRequest(given, this.#tls === null ? 80 : 443);
-      const socket = this.#takeIdle(address) ?? new HttpSocket(given, this.#tls, request.hostHeader);
+      const request = encodedRequest(given, this.#way.tls === null ? 80 : 443);
+      const socket = this.#takeIdle(address) ?? new HttpSocket(given, this.#way, request.hostHeader);
       const giveUp = (): void => socket.close(new NoAnswer(`${address} did not answer within ${limitMs} ms`));
       const limit = limitMs === null ? undefined : setTimeout(giveUp, limitMs);
       const settle = (outcome: HttpAnswer | Error): void => {

@@ -71,8 +71,10 @@ export class HttpSender {
     this.#home = home;
     this.#routes = routes;
     const sharesAll = home.sharesConnections === true;
-    this.#asking = new HttpConnection(rules.tls, routes.askedSockets, sharesAll ? sharedSocketsMax : 1);
-    this.#connection = sharesAll ? this.#asking : new HttpConnection(rules.tls);
+    const { dialInside } = home;
+    const idleMax = sharesAll ? sharedSocketsMax : 1;
+    this.#asking = new HttpConnection(rules.tls, { shared: routes.askedSockets, idleMax, dialInside });
+    this.#connection = sharesAll ? this.#asking : new HttpConnection(rules.tls, { dialInside });
   }
 
   /**
@@ -90,7 +92,7 @@ export class HttpSender {
     const isWrite = kind === 'write';
     const followsLeader = !beginsAtHome && (isWrite || kind === 'read');
     const order = followsLeader ? routes.order(home, { isWrite }) : routes.from(home, home.name);
-    let last: HttpAnswer | Error = new NotConnected(`${home.name} has no address`);
+    let last: HttpAnswer | Error | null = null;
     for (const node of kind === 'own' ? [home] : order) {
       last = await this.#follow(request, kind, node).catch((error: unknown) => {
         if (node === home) throw error;
@@ -107,6 +109,7 @@ export class HttpSender {
       if (isWrite) routes.leave(home, node.name);
       if (isWrite && !fail.includes(last.status)) return last;
     }
+    if (last === null) throw new NotConnected(`${home.name} has no address`);
     if (last instanceof Error) throw last;
     return last;
   }
@@ -126,7 +129,8 @@ export class HttpSender {
       const address = `${place.host}:${place.port}`;
       this.sent.push({ kind, to: address, path: pathOf(place), isPassedOn: node !== this.#home, delivery });
       const isOwn = place.host === this.#home.address && place.port === clientPort(port, this.#home);
-      const sent = { ...request, ...place };
+      const { method, headers: given, body } = request;
+      const sent = { host: place.host, port: place.port, method, target: place.target, headers: given, body };
       const answer = await this.#routes.patience.visit({ address, kind, isOwn: isOwn || kind === 'ready' }, (limitMs) =>
         connection.send(sent, delivery, limitMs),
       );

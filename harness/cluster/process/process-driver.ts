@@ -163,6 +163,7 @@ export class ProcessDriver implements NodeDriver {
       client,
       adminPort: ports?.admin ?? null,
       hasGivenPort: true,
+      dialInside: network.dialInside,
       published,
       namedPorts,
       advertisedPorts,

@@ -1,11 +1,12 @@
 import { once } from 'node:events';
-import { createServer, type Server, type Socket } from 'node:net';
+import { createServer, type Server } from 'node:net';
 import { invariant } from '#foundation';
-import type { Address } from '#interfaces';
+import type { Address, DialInside } from '#interfaces';
 import type { HeldMessages, Link } from '#nemesis';
 import { type LinkQuality, readerOfBadLink } from './bad-connection.ts';
 import { GatedStream } from './gated-stream.ts';
-import { ProxiedConnection, type ProxiedConnectionParts } from './proxied-connection.ts';
+import { InnerSocket } from './inner-socket.ts';
+import { ProxiedConnection, type ProxiedConnectionParts, type ProxySocket } from './proxied-connection.ts';
 import { type LinkSteering, SteeredLink } from './steered-link.ts';
 
 /** Totals since the link was opened. `admitted`: accepted connections; `refused`: connections reset because of a cut. */
@@ -144,8 +145,18 @@ export class LinkProxy implements AsyncDisposable {
     for (const connection of this.#connections) connection.reset();
   }
 
+  /** Connects a sender in this process, if `to` is the address of the link. */
+  readonly dialInside: DialInside = (to, listener) => {
+    if (!this.#server.listening || to.host !== this.#host || to.port !== this.address.port) return null;
+    const socket = new InnerSocket(listener);
+    this.accept(socket);
+    if (!socket.destroyed) return socket.line;
+    socket.line.close();
+    return 'refused';
+  };
+
   /** Takes a paused connection of the link's sender. */
-  accept(socket: Socket): void {
+  accept(socket: ProxySocket): void {
     if (this.#awaitedProbes > 0) this.#awaitedProbes -= 1;
     else this.#dials += 1;
     if (this.#isCut) {
@@ -196,7 +207,7 @@ export class LinkProxy implements AsyncDisposable {
 }
 
 /** Resets a new connection. */
-export function turnAway(socket: Socket): void {
+export function turnAway(socket: ProxySocket): void {
   socket.on('error', () => {}); // the other side may reset it first
   socket.resetAndDestroy();
 }

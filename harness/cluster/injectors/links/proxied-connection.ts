@@ -1,12 +1,16 @@
 import { connect, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import type { Address } from '#interfaces';
 import { DelayLine } from './delay-line.ts';
 import type { GatedStream } from './gated-stream.ts';
 import type { SteeredConnection } from './steered-link.ts';
 
+/** What a proxy needs of a socket. */
+export type ProxySocket = Duplex & Readonly<{ connecting: boolean; resetAndDestroy(): unknown }>;
+
 export type ProxiedConnectionParts = Readonly<{
   /** An accepted socket, still paused and half open. */
-  source: Socket;
+  source: ProxySocket;
   to: Address;
   /** Delay of everything from the source. The way back has none. */
   delayMs: number;
@@ -33,7 +37,7 @@ const redial = { everyMs: 50, attemptsMax: 20 } as const;
  * but nothing arrives.
  */
 export class ProxiedConnection implements SteeredConnection {
-  readonly #source: Socket;
+  readonly #source: ProxySocket;
   readonly #target: Socket;
   readonly #line: DelayLine;
   readonly #parts: ProxiedConnectionParts;
@@ -113,7 +117,7 @@ export class ProxiedConnection implements SteeredConnection {
     }
   }
 
-  #join(from: Socket, to: Socket, onData: (chunk: Buffer) => void, onEnd: () => void): void {
+  #join(from: ProxySocket, to: ProxySocket, onData: (chunk: Buffer) => void, onEnd: () => void): void {
     const gated = this.#parts.gated?.[from === this.#source ? 'forth' : 'back'];
     from.on('data', (chunk: Buffer) => {
       if (gated === undefined) onData(chunk);
@@ -153,7 +157,7 @@ export class ProxiedConnection implements SteeredConnection {
     else target.resume();
   }
 
-  #write(bytes: Buffer, to: Socket): void {
+  #write(bytes: Buffer, to: ProxySocket): void {
     this.#parts.onPassed(bytes.length);
     to.write(bytes);
   }

@@ -1,5 +1,5 @@
 import { invariant, OperatingError, waitUntil } from '#foundation';
-import type { Address, CuttableLinks, LinkObservation, NodePorts } from '#interfaces';
+import type { Address, CuttableLinks, DialInside, LinkObservation, NodePorts } from '#interfaces';
 import { Cuts, clientsSender, type HeldMessages, type Link } from '#nemesis';
 import type { LinkQuality } from './bad-connection.ts';
 import { type LinkDelays, noDelays } from './link-delays.ts';
@@ -69,6 +69,15 @@ export class ProxyNetwork implements CuttableLinks, AsyncDisposable {
   clientAddress(node: string): Address {
     return this.proxy({ from: clientsSender, to: node }).address;
   }
+
+  /** Connects a client in this process to the address of a node for clients. */
+  readonly dialInside: DialInside = (to, listener) => {
+    for (const proxy of this.#proxies) {
+      const line = proxy.link.from === clientsSender ? proxy.dialInside(to, listener) : null;
+      if (line !== null) return line;
+    }
+    return null;
+  };
 
   /** The ports of all links to `node`. */
   portsTo(node: string): readonly number[] {
