@@ -17,6 +17,7 @@ const known = new WeakMap<Secrets, Parts>();
  * also replaced, and so is any part of `secretPartLength` characters of a declared one.
  */
 export function hiddenSecrets(text: string, secrets: Secrets): string {
+  if (Object.keys(secrets).length === 0) return text;
   return textPieces(text, secrets)
     .map((piece) => (typeof piece === 'string' ? piece : piece.shown))
     .join('');

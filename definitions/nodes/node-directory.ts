@@ -8,8 +8,11 @@ export class NodeDirectory {
   readonly #nodes = new Map<string, ClusterNode>();
   /** The names of the nodes by the addresses that they have left. A request may still be on its way there. */
   readonly #former = new Map<string, string>();
+  /** The answers of `called` since the last change, because each operation asks. */
+  readonly #called = new Map<string, ClusterNode>();
 
   add(node: ClusterNode): void {
+    this.#called.clear();
     const { address = node.address } = this.#nodes.get(node.name) ?? {};
     if (address !== node.address) this.#former.set(address, node.name);
     this.#nodes.delete(node.name);
@@ -28,6 +31,12 @@ export class NodeDirectory {
 
   /** The node that a client means by a name, a host or `host:port`. */
   called(said: string): ClusterNode | null {
+    const node = this.#called.get(said) ?? this.#search(said);
+    if (node !== null) this.#called.set(said, node);
+    return node;
+  }
+
+  #search(said: string): ClusterNode | null {
     const [, host = said, port] = /^(.*):(\d+)$/.exec(said) ?? [];
     if (port === undefined) return this.named(host) ?? this.at(host, null);
     const byNamedPort = [...this.#nodes.values()].findLast(

@@ -13,6 +13,8 @@ export type HttpAnswer = Readonly<{
   errorKind?: ErrorKind;
 }>;
 
+const mayBeJson = /^\s*(?:[-\d"[{]|true|false|null)/;
+
 export const wholeBody: AnswerPart = { path: [], isBase64: false };
 
 /** Reads `0.Value`, `kvs[0].value | base64`, `.` (the whole body) or `header ETag`; null: it is none of these. */
@@ -49,7 +51,7 @@ export function textIn(answer: HttpAnswer, part: AnswerPart): string {
 
 /** The fields of a JSON object in the body that have content; none for any other body. */
 export function filledFields({ body }: HttpAnswer): readonly string[] {
-  const found = fromText(body);
+  const found = body.includes('{') ? fromText(body) : null;
   if (!isObject(found) || Array.isArray(found)) return [];
   return Object.keys(found).filter((name) => !['null', '""', '[]', '{}'].includes(JSON.stringify(found[name])));
 }
@@ -71,7 +73,9 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 }
 
 /** Parses the text as JSON if possible. Empty text is null. The newline at the end of a body is dropped, but spaces are data. */
-function fromText(text: string, otherwise: string = text.replace(/[\r\n]+$/, '')): unknown {
+function fromText(text: string, otherwise?: string): unknown {
   if (text.trim() === '') return null;
-  return orElse(() => jsonWithDigits(text), otherwise);
+  // A parser that fails costs as much as the rest of an operation, and many servers answer a write with "OK".
+  const parsed = mayBeJson.test(text) ? orElse(() => jsonWithDigits(text), undefined) : undefined;
+  return parsed === undefined ? (otherwise ?? text.replace(/[\r\n]+$/, '')) : parsed;
 }

@@ -31,7 +31,8 @@ export function encodedRequest(request: HttpRequest, usualPort: number): Encoded
   let head = `${method} ${target} HTTP/1.1\r\n`;
   for (const field of fields.values()) head += `${field[0]}: ${field[1]}\r\n`;
   const bytes = Buffer.allocUnsafe(head.length + 2 + bodyBytes);
-  bytes.write(body ?? '', bytes.write(`${head}\r\n`, 'latin1'));
+  const headBytes = bytes.write(`${head}\r\n`, 'latin1');
+  if (body !== null) bytes.write(body, headBytes);
   const isLast = /\bclose\b/i.test(fields.get('connection')?.[1] ?? '');
   return { bytes, hostHeader: fields.get('host')?.[1] ?? host, isLast };
 }

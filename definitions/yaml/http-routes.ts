@@ -27,9 +27,11 @@ export class HttpRoutes {
   from(home: ClusterNode, first: string): readonly ClusterNode[] {
     const names = home.all.includes(home.name) ? home.all : [home.name];
     const start = Math.max(0, names.indexOf(first));
-    return [...names.slice(start), ...names.slice(0, start)].flatMap((name) =>
-      name === home.name ? [home] : (this.nodes.named(name) ?? []),
-    );
+    // `flatMap` is several times slower, and each operation comes here.
+    return names
+      .map((_, step) => names[(start + step) % names.length] ?? '')
+      .map((name) => (name === home.name ? home : this.nodes.named(name)))
+      .filter((node) => node !== null);
   }
 
   /** The clients of `home` send their next operation to the node after `left`. */

@@ -96,6 +96,7 @@ export class HttpSession implements WitnessedSession {
   /** The fields in the answers to its reads, and their values in the part that confirms a write. */
   readonly readTraits: Set<string> = new Set();
   readonly #parts: HttpSessionParts;
+  readonly #values: Placeholders;
   readonly #sender: HttpSender;
   readonly #versions = new ReadVersions();
   #casCount = 0;
@@ -105,7 +106,9 @@ export class HttpSession implements WitnessedSession {
   #f: string | undefined;
 
   constructor(parts: HttpSessionParts) {
+    const { settings, at, values } = parts;
     this.#parts = parts;
+    this.#values = { index: String(at.index), number: String(at.index + 1), ...settings, node: at.name, ...values };
     this.#sender = new HttpSender(parts.register, parts.at, parts.cluster.routes);
   }
 
@@ -361,20 +364,24 @@ export class HttpSession implements WitnessedSession {
   }
 
   async #send(line: RequestLine, given: Placeholders, kind: RequestKind): Promise<HttpAnswer> {
-    const values = { requestId: String(newRequestId()), ...this.#values, ...given };
-    const isForm = line.body !== null && contentType(line.body).endsWith('urlencoded');
+    const requestId = given['requestId'] ?? String(newRequestId());
+    // An object with several spreads is many times slower to make.
+    const values: Placeholders = Object.assign({ requestId }, this.#values, given);
+    const type = line.body === null ? null : contentType(line.body);
+    const isForm = type?.endsWith('urlencoded') === true;
+    // Drawn values are handed out in this order: target, headers, body.
+    const target = filled(line.target, values, { encode: encodeURIComponent });
+    const headers: Record<string, string> = type === null ? {} : { 'Content-Type': type };
+    for (const [name, text] of Object.entries(line.headers)) headers[name] = filled(text, values);
     const request = {
       method: line.method,
-      target: filled(line.target, values, { encode: encodeURIComponent }),
-      headers: {
-        ...(line.body !== null && { 'Content-Type': contentType(line.body) }),
-        ...Object.fromEntries(Object.entries(line.headers).map(([name, text]) => [name, filled(text, values)])),
-      },
+      target,
+      headers,
       body: line.body === null ? null : filled(line.body, values, { encode: isForm ? encodeURIComponent : undefined }),
     };
     const parts = (): readonly string[] => {
-      const headers = Object.entries(request.headers).filter(([name, text]) => (line.headers[name] ?? text) !== text);
-      return [line.method, request.target, ...headers.map((header) => `(${header.join(': ')})`), request.body ?? ''];
+      const own = Object.entries(headers).filter(([name, text]) => (line.headers[name] ?? text) !== text);
+      return [line.method, request.target, ...own.map((header) => `(${header.join(': ')})`), request.body ?? ''];
     };
     const shown: SentRequest = { f: this.#f, template: `${line.method} ${line.target}`, parts };
     this.#parts.at.onRequest?.(shown);
@@ -387,11 +394,6 @@ export class HttpSession implements WitnessedSession {
     this.lastAnswer = excerpt(answer.body, this.#parts.secrets);
     shown.answer = `${answer.status} ${this.lastAnswer}`;
     return answer;
-  }
-
-  get #values(): Placeholders {
-    const { settings, at, values } = this.#parts;
-    return { index: String(at.index), number: String(at.index + 1), ...settings, node: at.name, ...values };
   }
 
   /** @throws DefiniteFailure for a status of `fail`; Error for any other that does not mean success, whose outcome is unknown */

@@ -47,31 +47,57 @@ const placeholder = new RegExp(
 
 /** Replaces the placeholders in `template`. A value under `name|base64` is used instead of encoding the one under `name`. */
 export function filled(template: string, values: Placeholders, how: Filling = {}): string {
+  let text = '';
+  let end = 0;
+  for (const found of foundIn(template)) {
+    text += template.slice(end, found.start) + filledPart(template, found, values, how);
+    end = found.start + found.text.length;
+  }
+  return text + template.slice(end);
+}
+
+function filledPart(template: string, found: Found, values: Placeholders, how: Filling): string {
   const { encode = (value: string): string => value, isFile = false } = how;
   const fill = (form: string, ofNode: Placeholders): string => filled(form, { ...values, ...ofNode });
   const isList: ListTest = (name) => Object.hasOwn(values, name) && typeof values[name] === 'object';
-  return template.replaceAll(placeholder, (text: string, ...more: readonly unknown[]) => {
-    const part = more.at(-1) as Part;
-    const { escape, name = '', form = null, number, base64, rest } = part;
-    const value = values[`${name}:${form}`] ?? (Object.hasOwn(values, name) ? values[name] : undefined);
-    if (isPlainText(part, isList)) return `${text.slice(0, 2)}${filled(text.slice(2), values, how)}`;
-    if (rest !== undefined) {
-      const nested = nestedForm(part, isList);
-      if (nested === null || typeof value !== 'object') return `{${name}${filled(rest, values, how)}`;
-      const start = more.at(-3) as number;
-      const indent = isFile ? indentIfAlone(template, start, start + text.length) : null;
-      const texts = value.texts(nested, fill);
-      return encode(indent === null ? listed(texts) : texts.join(`\n${indent}`));
-    }
-    if (escape !== undefined) return text.slice(1);
-    const encoded = values[`${name}|base64`];
-    if (base64 !== undefined && typeof encoded === 'string') return encode(encoded);
-    if (value === undefined) return text;
-    const given =
-      typeof value === 'string' ? value : typeof value === 'function' ? value(form) : listed(value.texts(form, fill));
-    const plain = number === undefined ? given : String(keyNumber(given));
-    return encode(base64 === undefined ? plain : Buffer.from(plain).toString('base64'));
+  const { text, start, part, nameWithForm } = found;
+  const { escape, name = '', form = null, number, base64, rest } = part;
+  const value = values[nameWithForm] ?? (Object.hasOwn(values, name) ? values[name] : undefined);
+  if (isPlainText(part, isList)) return `${text.slice(0, 2)}${filled(text.slice(2), values, how)}`;
+  if (rest !== undefined) {
+    const nested = nestedForm(part, isList);
+    if (nested === null || typeof value !== 'object') return `{${name}${filled(rest, values, how)}`;
+    const indent = isFile ? indentIfAlone(template, start, start + text.length) : null;
+    const texts = value.texts(nested, fill);
+    return encode(indent === null ? listed(texts) : texts.join(`\n${indent}`));
+  }
+  if (escape !== undefined) return text.slice(1);
+  const encoded = base64 === undefined ? undefined : values[`${name}|base64`];
+  if (typeof encoded === 'string') return encode(encoded);
+  if (value === undefined) return text;
+  const given =
+    typeof value === 'string' ? value : typeof value === 'function' ? value(form) : listed(value.texts(form, fill));
+  const plain = number === undefined ? given : String(keyNumber(given));
+  return encode(base64 === undefined ? plain : Buffer.from(plain).toString('base64'));
+}
+
+/** A match of `placeholder` in a template. */
+type Found = Readonly<{ text: string; start: number; part: Part; nameWithForm: string }>;
+
+/** Each operation fills the same few templates. */
+const searched = new Map<string, readonly Found[]>();
+const searchedMax = 1000;
+
+function foundIn(template: string): readonly Found[] {
+  const known = searched.get(template);
+  if (known !== undefined) return known;
+  const found = Array.from(template.matchAll(placeholder), ({ 0: text, index: start, groups }): Found => {
+    const part: Part = { ...groups };
+    return { text, start, part, nameWithForm: `${part.name}:${part.form ?? null}` };
   });
+  if (searched.size === searchedMax) searched.clear();
+  searched.set(template, found);
+  return found;
 }
 
 /** Only the name of a role may have a hyphen. */
@@ -132,7 +158,7 @@ function partsIn(template: string, isList: ListTest): readonly Part[] {
 }
 
 function matchesIn(template: string): readonly Part[] {
-  return Array.from(template.matchAll(placeholder), ({ groups = {} }) => groups);
+  return foundIn(template).map(({ part }) => part);
 }
 
 /** The texts that begin like placeholders, but are none because of what follows their names. */

@@ -40,6 +40,8 @@ export class Clients implements AsyncDisposable {
   readonly #moved = new Map<number, string>();
   /** An open operation keeps its node when the members change. */
   readonly #sentTo = new WeakMap<object, string>();
+  /** The nodes whose roles serve clients. Each operation needs them four times. */
+  #serving: readonly string[] | undefined;
 
   constructor(options: ClientsOptions) {
     this.#options = options;
@@ -60,9 +62,11 @@ export class Clients implements AsyncDisposable {
 
   get #homes(): readonly string[] {
     const { cluster, everyNode } = this.#options;
-    if (everyNode === undefined) return clientNodes(cluster);
-    const all = new Set([...clientNodes(cluster), ...clientNodes(everyNode)]);
-    return [...all].filter((node) => cluster.membership?.present.has(node));
+    this.#serving ??=
+      everyNode === undefined ? clientNodes(cluster) : [...new Set([cluster, everyNode].flatMap(clientNodes))];
+    return everyNode === undefined
+      ? this.#serving
+      : this.#serving.filter((node) => cluster.membership?.present.has(node));
   }
 
   #sendPadded(op: PlannedOp): Promise<Completion> {

@@ -34,19 +34,22 @@ export class FileRecorder implements Recorder, Disposable {
   }
 
   record(op: Omit<Op, 'index' | 'timeNs'>, timeNs: number = this.#clock.nowNs()): Op {
-    const stamped: Op = { index: this.#nextIndex, ...op, timeNs };
+    // A spread after another field is several times slower.
+    const stamped: Op = Object.assign({ index: this.#nextIndex }, op, { timeNs });
     // A late response must not be written after the end of the history.
     if (this.#file === null) return stamped;
-    const line = Buffer.from(`${JSON.stringify(this.#hide(stamped))}\n`);
+    const line = `${JSON.stringify(this.#hide(stamped))}\n`;
+    const lineBytes = Buffer.byteLength(line);
     // A write with a position does not stop the controller of a simulation.
     try {
-      for (let done = 0; done < line.length && this.#failure === null; )
-        done += writeSync(this.#file, line, done, line.length - done, this.#sizeBytes + done);
+      let done = this.#failure === null ? writeSync(this.#file, line, this.#sizeBytes) : lineBytes;
+      while (done < lineBytes)
+        done += writeSync(this.#file, Buffer.from(line), done, lineBytes - done, this.#sizeBytes + done);
     } catch (error) {
       if (!(error instanceof Error && lacksRoom(error))) throw error;
       this.#failure = error;
     }
-    this.#sizeBytes += line.length;
+    this.#sizeBytes += lineBytes;
     this.#nextIndex += 1;
     this.#observer(stamped);
     return stamped;
