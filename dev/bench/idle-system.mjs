@@ -1,8 +1,8 @@
-// The definition for `npm run bench -- run`. Its nodes sleep, and its clients answer from memory, so a run measures only the harness.
+// A definition for `npm run bench -- run`. Its nodes sleep, and its clients answer from memory, so a run measures only the harness.
 
-import { writeFileSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { DefiniteFailure, defineSystem } from 'ballotproof/system';
+import { countOperation } from './run-readings.mjs';
 
 const registers = new Map();
 const mismatch = new DefiniteFailure('mismatch');
@@ -16,7 +16,7 @@ export default defineSystem({
       async perform(f, value, key) {
         // Like an answer from a socket, this one arrives in a later turn of the event loop.
         await nextTurn();
-        count();
+        countOperation(process.pid);
         const current = registers.get(key) ?? null;
         if (f === 'read') return current;
         if (f === 'cas' && current !== value[0]) throw mismatch;
@@ -25,25 +25,4 @@ export default defineSystem({
       },
     }),
   },
-});
-
-let operations = 0;
-let first = null;
-let last = null;
-
-/** Reading the clocks is slow, so it is done for one in a thousand operations. */
-function count() {
-  if (operations % 1000 === 0) last = reading();
-  first ??= last;
-  operations += 1;
-}
-
-function reading() {
-  const { user, system } = process.cpuUsage();
-  return { operations, wallMs: performance.now(), cpuMs: (user + system) / 1000 };
-}
-
-process.once('exit', () => {
-  const path = process.env.BENCH_READINGS;
-  if (path !== undefined && first !== null) writeFileSync(path, JSON.stringify({ first, last, end: reading() }));
 });

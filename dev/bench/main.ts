@@ -16,7 +16,7 @@ import { benchmarkRecording, type SlicePair } from './record-benchmark.ts';
 import { parseRecordBenchOptions } from './record-options.ts';
 import { recordHeading, recordLine, recordVerdict } from './record-report.ts';
 import { Report } from './report.ts';
-import { benchmarkRun, parseRunBenchOptions, runHeading, runLine } from './run-benchmark.ts';
+import { benchmarkRun } from './run-benchmark.ts';
 import { measureStarts, startReport } from './start-benchmark.ts';
 
 // `npm run bench -- NAME`: `benchUsage` lists the benchmarks, and docs/contributing/benchmarks.md has their results.
@@ -99,7 +99,7 @@ async function bench(args: readonly string[]): Promise<number> {
   if (args[0] === 'record' && !args.includes('--help')) return measureRecording(args.slice(1));
   if (args[0] === 'checker' && !args.includes('--help')) return measureChecker(args.slice(1));
   if (args[0] === 'run' && !args.includes('--help')) {
-    await measureRun(args.slice(1));
+    await benchmarkRun(args.slice(1), console.log);
   } else if (args[0] === 'quorum' && !args.includes('--help')) {
     await measureQuorums(args.slice(1));
   } else {
@@ -167,12 +167,6 @@ async function measureRecording(args: readonly string[]): Promise<number> {
 async function measureFigures(args: readonly string[]): Promise<number> {
   const { drawFigures, prepareFigures } = await import('./figures/draw-figures.ts');
   return (await drawFigures(prepareFigures(args), console.log)) ? 0 : 2;
-}
-
-async function measureRun(args: readonly string[]): Promise<void> {
-  const options = parseRunBenchOptions(args);
-  console.log(runHeading(options).join('\n'));
-  await benchmarkRun(options, (readings) => console.log(runLine(readings)));
 }
 
 async function measureChecker(args: readonly string[]): Promise<number> {

@@ -23,8 +23,8 @@ export type BenchOptions = Readonly<{
 
 export const benchUsage = `Usage: npm run bench [-- start]
                         start-up time of commands, compared with "node -e 0"; exit status 1: over 5 times as long
-       npm run bench -- run [--seconds NUMBER] [--clients NUMBER] [--repetitions NUMBER]
-                        operations per second that a run can issue and record, with clients that do nothing
+       npm run bench -- run [--seconds NUMBER] [--clients NUMBER] [--repetitions NUMBER] [--against CHECKOUT]
+                        operations per second of a run and their CPU time in the controller, with clients in memory and over HTTP
        npm run bench -- night [--minutes NUMBER]
                         CPU time, memory and disk of one nightly run (default: 60 minutes); exit status 1: a cost grows
        npm run bench -- figures [--out DIR] [--processes on|off]

@@ -1,82 +1,77 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { textTableRow } from '#foundation';
+import { fileTextOrNull, textTableRow } from '#foundation';
 import { optionArguments } from './cluster.ts';
 import { count, optionValues, positive } from './options.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
-/** The settings of `npm run bench -- run`. */
-export type RunBenchOptions = Readonly<{ seconds: number; clients: number; repetitions: number }>;
+/** The settings of `npm run bench -- run`. `against`: another checkout; empty: none. */
+export type RunBenchOptions = Readonly<{ seconds: number; clients: number; repetitions: number; against: string }>;
 
-/** The operations so far, and the wall and processor time of the command since its start. */
-type Reading = Readonly<{ operations: number; wallMs: number; cpuMs: number }>;
-
-/** Readings at the first operation, near the last one, and at the end of the command. `idle-system.mjs` writes them. */
-export type RunReadings = Readonly<{ first: Reading; last: Reading; end: Reading }>;
+/** The operations so far, a wall clock, and the CPU time of the controller. `run-readings.mjs` writes them. */
+export type Reading = Readonly<{ operations: number; wallMs: number; cpuMs: number }>;
 
 const root = join(import.meta.dirname, '../..');
+const systems = { memory: 'idle-system.mjs', HTTP: 'http-system.yaml' } as const;
 /** The start and the check of a run get this much time. */
 const marginMs = 300_000;
-const widths = [10, 12, 14, 9, 21];
+const widths = [16, 10, 12, 14];
 
 /**
- * Runs the whole command `ballotproof run` with clients that do nothing, as fast as it can.
- * @throws Error unless the run is valid
+ * Runs the whole command `ballotproof run` as fast as it can, with clients that do nothing and with those of HTTP. Prints one row for each run.
+ * @throws BenchUsageError; Error unless each run is valid
  */
-export async function benchmarkRun(
-  { seconds, clients, repetitions }: RunBenchOptions,
-  report: (readings: RunReadings) => void,
-): Promise<void> {
-  const program = join(root, 'bin/ballotproof.mjs');
-  await execa(process.execPath, [program, '--version'], { timeout: marginMs }); // makes the bundles
-  for (let seed = 1; seed <= repetitions; seed += 1) {
-    using directory = temporaryDirectory();
-    const path = join(directory.path, 'readings.json');
-    const options = {
-      system: join(import.meta.dirname, 'idle-system.mjs'),
-      environment: 'process',
-      nemesis: 'none',
-      rate: 'max',
-      concurrency: clients,
-      'time-limit': seconds,
-      seed,
-      store: directory.path,
-    };
-    await execa(process.execPath, [program, 'run', 'register', ...optionArguments(options)], {
-      env: { BENCH_READINGS: path },
-      timeout: seconds * 1_000 + marginMs,
-    });
-    report(JSON.parse(readFileSync(path, 'utf8')));
-  }
+export async function benchmarkRun(args: readonly string[], print: (line: string) => void): Promise<void> {
+  const { seconds, clients, repetitions, against } = parseRunBenchOptions(args);
+  print(`"ballotproof run register --rate max" on processes, for ${seconds} s and with ${clients} clients.`);
+  print('CPU µs: of the controller with all its threads, while clients work.\n');
+  print(textTableRow(widths, ['clients', 'operations', 'per second', 'CPU µs per op']));
+  const checkouts = against === '' ? [root] : [root, against];
+  for (const [name, file] of Object.entries(systems))
+    for (let seed = 1; seed <= repetitions; seed += 1)
+      for (const checkout of checkouts) {
+        using directory = temporaryDirectory();
+        const path = join(directory.path, 'readings.jsonl');
+        const options = optionArguments({
+          system: join(import.meta.dirname, file),
+          environment: 'process',
+          nemesis: 'none',
+          rate: 'max',
+          concurrency: clients,
+          'time-limit': seconds,
+          seed,
+          store: directory.path,
+        });
+        await execa(process.execPath, [join(checkout, 'bin/ballotproof.mjs'), 'run', 'register', ...options], {
+          env: { BENCH_READINGS: path },
+          timeout: seconds * 1_000 + marginMs,
+        });
+        const readings = (fileTextOrNull(path)?.match(/.+/g) ?? []).map((line): Reading => JSON.parse(line));
+        print(runLine(checkout === root ? name : `${name}, other`, readings));
+      }
 }
 
-/** Parses the arguments of `npm run bench -- run`. @throws BenchUsageError */
-export function parseRunBenchOptions(argv: readonly string[]): RunBenchOptions {
-  const values = optionValues(argv, { seconds: '4', clients: '10', repetitions: '3' });
+/** @throws BenchUsageError */
+function parseRunBenchOptions(argv: readonly string[]): RunBenchOptions {
+  const values = optionValues(argv, { seconds: '10', clients: '10', repetitions: '3', against: '' });
   return {
     seconds: positive('seconds', values.seconds),
     clients: count('clients', values.clients),
     repetitions: count('repetitions', values.repetitions),
+    against: values.against,
   };
 }
 
-export function runHeading({ seconds, clients }: RunBenchOptions): readonly string[] {
-  return [
-    `"ballotproof run register --rate max" for ${seconds} s after its warm-up, with ${clients} clients that answer from memory. One row per run.`,
-    'per second, CPU µs: while clients work. The last two columns cover the whole command, with its start, check and report.',
-    '',
-    textTableRow(widths, ['operations', 'per second', 'CPU µs per op', 'command s', 'command CPU µs per op']),
-  ];
-}
-
-export function runLine({ first, last, end }: RunReadings): string {
+/** The rates between the first and the last reading. */
+export function runLine(name: string, readings: readonly Reading[]): string {
+  const [first, last] = [readings[0], readings.at(-1)];
+  if (first === undefined || last === undefined || first === last)
+    return `${name}: too few operations; raise --seconds`;
   const operations = last.operations - first.operations;
   return textTableRow(widths, [
-    end.operations,
+    name,
+    last.operations,
     Math.round((operations * 1_000) / (last.wallMs - first.wallMs)),
-    (((last.cpuMs - first.cpuMs) * 1_000) / operations).toFixed(1),
-    (end.wallMs / 1_000).toFixed(1),
-    ((end.cpuMs * 1_000) / end.operations).toFixed(1),
+    Math.round(((last.cpuMs - first.cpuMs) * 1_000) / operations),
   ]);
 }
