@@ -2,7 +2,7 @@ import { readlinkSync, realpathSync } from 'node:fs';
 import { fileTextOrNull, identifyProcess, orElse, type ProcessIdentity, readProcessStat } from '#foundation';
 import { numbersIn } from '../injectors/with-descendants.ts';
 import { openPaths } from '../node-processes.ts';
-import { listeningPorts } from './listening-ports.ts';
+import { listeners } from './listening-ports.ts';
 
 /** `isProved`: whether the node has certainly started it. */
 export type Daemon = Readonly<{ process: ProcessIdentity; name: string; ports: readonly number[]; isProved: boolean }>;
@@ -26,14 +26,19 @@ export type DaemonSigns = Readonly<{
  */
 export function daemonsOf({ sinceTicks, folder, givenPorts, port, isKnown }: DaemonSigns): readonly Daemon[] {
   const real = orElse(() => realpathSync(folder), folder);
-  return numbersIn('/proc').flatMap((pid) => {
+  const candidates = numbersIn('/proc').flatMap((pid) => {
     if ((readProcessStat(pid)?.startTicks ?? -1) < sinceTicks || isKnown(pid)) return [];
     const process = identifyProcess(pid);
     const paths = [orElse(() => readlinkSync(`/proc/${pid}/cwd`), ''), ...openPaths(pid).values()];
-    const ports = paths.some((path) => path.startsWith('socket:')) ? [...new Set(listeningPorts([pid], 'any'))] : [];
+    return process !== null && paths.some((path) => path.startsWith('socket:')) ? [{ process, paths }] : [];
+  });
+  const all = candidates.length === 0 ? [] : (listeners() ?? []);
+  return candidates.flatMap(({ process, paths }) => {
+    const open = new Set(paths);
+    const ports = [...new Set(all.filter(({ path }) => open.has(path)).map((one) => one.port))];
     const isInFolder = paths.some((path) => `${path}/`.startsWith(`${real}/`));
-    if (process === null || !ports.some((one) => isInFolder || one === port)) return [];
-    const name = fileTextOrNull(`/proc/${pid}/comm`)?.trim() ?? '';
+    if (!ports.some((one) => isInFolder || one === port)) return [];
+    const name = fileTextOrNull(`/proc/${process.pid}/comm`)?.trim() ?? '';
     return { process, name, ports, isProved: isInFolder && ports.some((one) => givenPorts.has(one)) };
   });
 }

@@ -7,14 +7,26 @@ const listener = /^ *\d+: (\w+):(\w+) \S+ 0A(?: +\S+){5} +(\d+)/gm;
 /** All addresses, or 127.0.0.1 in IPv4 or IPv6. */
 const local = /^(0+|(0+FFFF0+)?0100007F)$/;
 
-/** The TCP ports on which these processes listen at 127.0.0.1, or at any address. Null: /proc does not say, as for the processes of another user. */
-export function listeningPorts(pids: readonly number[], at: 'local' | 'any' = 'local'): readonly number[] | null {
+/** The TCP ports on which these processes listen at 127.0.0.1. Null: /proc does not say, as for the processes of another user. */
+export function listeningPorts(pids: readonly number[]): readonly number[] | null {
   const paths = pids.map((pid) => [...openPaths(pid).values()]);
-  const four = fileTextOrNull('/proc/net/tcp');
-  if (four === null || paths.some((own) => own.every((path) => path === ''))) return null;
+  const all = listeners();
+  if (all === null || paths.some((own) => own.every((path) => path === ''))) return null;
   const open = new Set(paths.flat());
-  const rows = [...`${four}${fileTextOrNull('/proc/net/tcp6') ?? ''}`.matchAll(listener)];
-  return rows.flatMap(([, address = '', port = '', inode]) =>
-    open.has(`socket:[${inode}]`) && (at === 'any' || local.test(address)) ? Number.parseInt(port, 16) : [],
-  );
+  return all.filter(({ path, isLocal }) => isLocal && open.has(path)).map(({ port }) => port);
+}
+
+/** `path`: as in /proc/PID/fd. `isLocal`: it can be reached at 127.0.0.1. */
+export type Listener = Readonly<{ path: string; port: number; isLocal: boolean }>;
+
+/** All TCP servers of this machine; null: /proc does not say. It takes many milliseconds. */
+export function listeners(): readonly Listener[] | null {
+  const four = fileTextOrNull('/proc/net/tcp');
+  if (four === null) return null;
+  const rows = `${four}${fileTextOrNull('/proc/net/tcp6') ?? ''}`.matchAll(listener);
+  return Array.from(rows, ([, address = '', port = '', inode]) => ({
+    path: `socket:[${inode}]`,
+    port: Number.parseInt(port, 16),
+    isLocal: local.test(address),
+  }));
 }

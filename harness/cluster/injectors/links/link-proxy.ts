@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { createServer, type Server } from 'node:net';
-import { invariant } from '#foundation';
+import { type AddressInfo, createServer, type Server } from 'node:net';
 import type { Address, DialInside } from '#interfaces';
 import type { HeldMessages, Link } from '#nemesis';
 import { type LinkQuality, readerOfBadLink } from './bad-connection.ts';
@@ -42,6 +41,7 @@ export class LinkProxy implements AsyncDisposable {
   readonly #redials: boolean;
   readonly #server: Server;
   readonly #connections = new Set<ProxiedConnection>();
+  #port = 0;
   #target: Address | null = null;
   #isCut = false;
   #admitted = 0;
@@ -74,13 +74,12 @@ export class LinkProxy implements AsyncDisposable {
     const proxy = new LinkProxy(link, options);
     proxy.#server.listen(0, proxy.#host);
     await once(proxy.#server, 'listening');
+    proxy.#port = (proxy.#server.address() as AddressInfo).port;
     return proxy;
   }
 
   get address(): Address {
-    const bound = this.#server.address();
-    invariant(typeof bound === 'object' && bound !== null, 'an open link listens', { link: this.link });
-    return { host: this.#host, port: bound.port };
+    return { host: this.#host, port: this.#port };
   }
 
   get isCut(): boolean {
@@ -147,7 +146,7 @@ export class LinkProxy implements AsyncDisposable {
 
   /** Connects a sender in this process, if `to` is the address of the link. */
   readonly dialInside: DialInside = (to, listener) => {
-    if (!this.#server.listening || to.host !== this.#host || to.port !== this.address.port) return null;
+    if (!this.#server.listening || to.host !== this.#host || to.port !== this.#port) return null;
     const socket = new InnerSocket(listener);
     this.accept(socket);
     if (!socket.destroyed) return socket.line;

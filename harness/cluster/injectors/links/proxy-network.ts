@@ -27,10 +27,13 @@ export type ProxyNetworkOptions = Readonly<{
 /** All directed links between nodes, and one from the clients to each node. */
 export class ProxyNetwork implements CuttableLinks, AsyncDisposable {
   readonly #proxies: readonly LinkProxy[];
+  /** By the node to which they lead. There are about a thousand links between 31 nodes. */
+  readonly #inbound: ReadonlyMap<string, readonly LinkProxy[]>;
   readonly #cuts = new Cuts();
 
   private constructor(proxies: readonly LinkProxy[]) {
     this.#proxies = proxies;
+    this.#inbound = Map.groupBy(proxies, ({ link }) => link.to);
   }
 
   /** Opens all links. They pass nothing until their node listens. */
@@ -54,7 +57,7 @@ export class ProxyNetwork implements CuttableLinks, AsyncDisposable {
 
   /** @throws InvariantViolation when there is no such link */
   proxy({ from, to }: Link): LinkProxy {
-    const found = this.#proxies.find(({ link }) => link.from === from && link.to === to);
+    const found = this.#inbound.get(to)?.find(({ link }) => link.from === from);
     invariant(found !== undefined, 'a fault names links that exist', { from, to });
     return found;
   }
@@ -81,19 +84,19 @@ export class ProxyNetwork implements CuttableLinks, AsyncDisposable {
 
   /** The ports of all links to `node`. */
   portsTo(node: string): readonly number[] {
-    return this.#proxies.filter(({ link }) => link.to === node).map(({ address }) => address.port);
+    return this.#inbound.get(node)?.map(({ address }) => address.port) ?? [];
   }
 
   /** Connects all links to `node` with its current ports. */
   retarget(node: string, host: string, { peer, client }: Pick<NodePorts, 'peer' | 'client'>): void {
-    for (const proxy of this.#proxies.filter(({ link }) => link.to === node)) {
+    for (const proxy of this.#inbound.get(node) ?? []) {
       proxy.retarget({ host, port: proxy.link.from === clientsSender ? client : peer });
     }
   }
 
   /** Resets new connections to `node`, which has ended. Another program may get its ports. */
   disconnect(node: string): void {
-    for (const proxy of this.#proxies) if (proxy.link.to === node) proxy.retarget(null);
+    for (const proxy of this.#inbound.get(node) ?? []) proxy.retarget(null);
   }
 
   /** Resets the connections between `node` and the other nodes. */
