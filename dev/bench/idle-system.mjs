@@ -11,6 +11,7 @@ export default defineSystem({
   nodes: 3,
   process: () => 'exec sleep 4000',
   ready: async () => true,
+  prepare: async () => registers.clear(),
   workloads: {
     register: () => ({
       async perform(f, value, key) {

@@ -47,6 +47,10 @@ async function bench(args: readonly string[]): Promise<number> {
     const { benchmarkSupervisor } = await import('./supervisor-benchmark.ts');
     return (await benchmarkSupervisor(args.slice(1), console.log)) ? 0 : 1;
   }
+  if (args[0] === 'commands' && !args.includes('--help')) {
+    const { benchmarkCommands } = await import('./commands/commands-benchmark.ts');
+    return (await benchmarkCommands(args.slice(1), console.log)) ? 0 : 1;
+  }
   if (args[0] === 'night' && !args.includes('--help')) {
     const { benchmarkNight } = await import('./night-benchmark.ts');
     return benchmarkNight(args.slice(1), console.log);

@@ -23,6 +23,9 @@ export type BenchOptions = Readonly<{
 
 export const benchUsage = `Usage: npm run bench [-- start]
                         start-up time of commands, compared with "node -e 0"; exit status 1: over 5 times as long
+       npm run bench -- commands [--only TEXT]
+                        CPU time and memory of each command and of the library, at a usual size and at ten times that; needs a C
+                        compiler, Python 3 and the simulator; exit status 1: one fails, or grows worse than linearly
        npm run bench -- run [--seconds NUMBER] [--clients NUMBER] [--repetitions NUMBER] [--against CHECKOUT]
                         operations per second of a run and their CPU time in the controller, with clients in memory and over HTTP
        npm run bench -- night [--minutes NUMBER]
@@ -133,9 +136,7 @@ export function parseBenchOptions(argv: readonly string[]): BenchOptions | null 
   });
   if (values.help === true) return null;
   if (positionals.length !== 1 || positionals[0] !== 'node') {
-    throw new BenchUsageError(
-      'choose a benchmark: npm run bench -- start, -- run, -- figures, -- node, -- record, -- quorum, -- checker, -- isolation, -- sim, -- supervisor, -- trace, -- collisions or -- environment',
-    );
+    throw new BenchUsageError('choose a benchmark; "npm run bench -- --help" lists them.');
   }
   return {
     secondsPerLoad: positive('seconds', values.seconds),
