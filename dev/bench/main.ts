@@ -22,6 +22,53 @@ import { measureStarts, startReport } from './start-benchmark.ts';
 // `npm run bench -- NAME`: `benchUsage` lists the benchmarks, and docs/contributing/benchmarks.md has their results.
 // Exit status: 0, 1 a cost is too high or an alarm is false, 2 inconclusive, 254 wrong usage, 255 the benchmark failed.
 
+/** It gets the arguments after its name, and returns the exit status. Most are loaded only when they are chosen. */
+type Benchmark = (args: readonly string[]) => Promise<number> | number;
+
+const benchmarks: Readonly<Record<string, Benchmark>> = {
+  start: withoutArguments(measureStart),
+  environment: withoutArguments(() => measured('dev/bench/measure-docker.ts', [])),
+  collisions: withoutArguments(() => measured('dev/bench/measure-collisions.ts', [])),
+  trace: withoutArguments(async () =>
+    (await (await import('./trace-benchmark.ts')).benchmarkTracing(console.log)) ? 0 : 1,
+  ),
+  changes: (args) => measured('quorums/testing/sweep-changes.ts', args),
+  ledger: (args) => measured('harness/nightly/testing/score-nights.ts', args),
+  // use the same young generation size as the threads of a hunt
+  sim: (args) => measured('dev/bench/measure-simulator.ts', args, ['--max-semi-space-size=32', '--expose-gc']),
+  night: async (args) => (await import('./night-benchmark.ts')).benchmarkNight(args, console.log),
+  isolation: async (args) =>
+    (await import('./isolation/isolation-benchmark.ts')).benchmarkIsolation(args, console.log) ? 0 : 1,
+  supervisor: async (args) =>
+    (await (await import('./supervisor-benchmark.ts')).benchmarkSupervisor(args, console.log)) ? 0 : 1,
+  commands: async (args) =>
+    (await (await import('./commands/commands-benchmark.ts')).benchmarkCommands(args, console.log)) ? 0 : 1,
+  bugs: async (args) => ((await (await import('./bugs/bugs-benchmark.ts')).benchmarkBugs(args, console.log)) ? 0 : 1),
+  rules: async (args) =>
+    (await (await import('./rules/rules-benchmark.ts')).benchmarkRules(args, console.log)) ? 0 : 1,
+  mistakes: async (args) =>
+    (await (await import('./mistakes/mistakes-benchmark.ts')).benchmarkMistakes(args, console.log)) ? 0 : 1,
+  promises: async (args) =>
+    (await (await import('./promises/promises-benchmark.ts')).benchmarkPromises(args, console.log)) ? 0 : 1,
+  clocks: async (args) =>
+    (await (await import('./clocks/clocks-benchmark.ts')).benchmarkClocks(args, console.log)) ? 0 : 1,
+  history: async (args) =>
+    (await (await import('./history/history-benchmark.ts')).benchmarkHistory(args, console.log)) ? 0 : 1,
+  rollouts: async (args) =>
+    (await (await import('./rollouts/rollouts-benchmark.ts')).benchmarkRollouts(args, console.log)) ? 0 : 1,
+  'first-finding': async (args) =>
+    (await (await import('./first-finding/first-finding-benchmark.ts')).benchmarkFirstFinding(args, console.log))
+      ? 0
+      : 255,
+  yield: (args) =>
+    import('./bugs/yield-table.ts').then(({ benchmarkYield }) => benchmarkYield(args, console.log)).then(() => 0),
+  figures: measureFigures,
+  record: measureRecording,
+  checker: measureChecker,
+  run: (args) => benchmarkRun(args, console.log).then(() => 0),
+  quorum: (args) => measureQuorums(args).then(() => 0),
+};
+
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(255));
 
 try {
@@ -32,84 +79,19 @@ try {
 }
 
 async function bench(args: readonly string[]): Promise<number> {
-  if (args.length === 0 || args.join(' ') === 'start') return measureStart();
-  if (args.join(' ') === 'environment') return measured('dev/bench/measure-docker.ts', []);
-  if (args.join(' ') === 'collisions') return measured('dev/bench/measure-collisions.ts', []);
-  if (args[0] === 'changes' && !args.includes('--help'))
-    return measured('quorums/testing/sweep-changes.ts', args.slice(1));
-  if (args[0] === 'ledger' && !args.includes('--help'))
-    return measured('harness/nightly/testing/score-nights.ts', args.slice(1));
-  if (args.join(' ') === 'trace') {
-    const { benchmarkTracing } = await import('./trace-benchmark.ts');
-    return (await benchmarkTracing(console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'supervisor' && !args.includes('--help')) {
-    const { benchmarkSupervisor } = await import('./supervisor-benchmark.ts');
-    return (await benchmarkSupervisor(args.slice(1), console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'commands' && !args.includes('--help')) {
-    const { benchmarkCommands } = await import('./commands/commands-benchmark.ts');
-    return (await benchmarkCommands(args.slice(1), console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'night' && !args.includes('--help')) {
-    const { benchmarkNight } = await import('./night-benchmark.ts');
-    return benchmarkNight(args.slice(1), console.log);
-  }
-  if (args[0] === 'bugs' && !args.includes('--help')) {
-    const { benchmarkBugs } = await import('./bugs/bugs-benchmark.ts');
-    return (await benchmarkBugs(args.slice(1), console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'rules' && !args.includes('--help')) {
-    const { benchmarkRules } = await import('./rules/rules-benchmark.ts');
-    return (await benchmarkRules(args.slice(1), console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'isolation' && !args.includes('--help')) {
-    const { benchmarkIsolation } = await import('./isolation/isolation-benchmark.ts');
-    return benchmarkIsolation(args.slice(1), console.log) ? 0 : 1;
-  }
-  if (args[0] === 'mistakes' && !args.includes('--help')) {
-    const { benchmarkMistakes } = await import('./mistakes/mistakes-benchmark.ts');
-    return (await benchmarkMistakes(args.slice(1), console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'promises' && !args.includes('--help')) {
-    const { benchmarkPromises } = await import('./promises/promises-benchmark.ts');
-    return (await benchmarkPromises(args.slice(1), console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'clocks' && !args.includes('--help')) {
-    const { benchmarkClocks } = await import('./clocks/clocks-benchmark.ts');
-    return (await benchmarkClocks(args.slice(1), console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'history' && !args.includes('--help')) {
-    const { benchmarkHistory } = await import('./history/history-benchmark.ts');
-    return (await benchmarkHistory(args.slice(1), console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'first-finding' && !args.includes('--help')) {
-    const { benchmarkFirstFinding } = await import('./first-finding/first-finding-benchmark.ts');
-    return (await benchmarkFirstFinding(args.slice(1), console.log)) ? 0 : 255;
-  }
-  if (args[0] === 'rollouts' && !args.includes('--help')) {
-    const { benchmarkRollouts } = await import('./rollouts/rollouts-benchmark.ts');
-    return (await benchmarkRollouts(args.slice(1), console.log)) ? 0 : 1;
-  }
-  if (args[0] === 'yield' && !args.includes('--help')) {
-    const { benchmarkYield } = await import('./bugs/yield-table.ts');
-    benchmarkYield(args.slice(1), console.log);
-    return 0;
-  }
-  // use the same young generation size as the threads of a hunt
-  if (args[0] === 'sim')
-    return measured('dev/bench/measure-simulator.ts', args.slice(1), ['--max-semi-space-size=32', '--expose-gc']);
-  if (args[0] === 'figures' && !args.includes('--help')) return measureFigures(args.slice(1));
-  if (args[0] === 'record' && !args.includes('--help')) return measureRecording(args.slice(1));
-  if (args[0] === 'checker' && !args.includes('--help')) return measureChecker(args.slice(1));
-  if (args[0] === 'run' && !args.includes('--help')) {
-    await benchmarkRun(args.slice(1), console.log);
-  } else if (args[0] === 'quorum' && !args.includes('--help')) {
-    await measureQuorums(args.slice(1));
-  } else {
-    await measureNode(args);
-  }
+  const [name = 'start', ...rest] = args;
+  const asksForList = args.includes('--help') && name !== 'sim'; // which has a help of its own
+  const benchmark = Object.hasOwn(benchmarks, name) && !asksForList ? benchmarks[name] : undefined;
+  if (benchmark !== undefined) return benchmark(rest);
+  await measureNode(args); // also prints the help, and refuses an unknown name
   return 0;
+}
+
+function withoutArguments(benchmark: () => Promise<number> | number): Benchmark {
+  return (args) => {
+    if (args.length > 0) throw new BenchUsageError(`this benchmark takes no arguments; remove "${args.join(' ')}".`);
+    return benchmark();
+  };
 }
 
 /** Exit status 1: a command takes too long. */
