@@ -75,7 +75,7 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 /** Parses the text as JSON if possible. Empty text is null. The newline at the end of a body is dropped, but spaces are data. */
 function fromText(text: string, otherwise?: string): unknown {
   if (text.trim() === '') return null;
-  // A parser that fails costs as much as the rest of an operation, and many servers answer a write with "OK".
+  // An exception of the parser is expensive, and many servers answer a write with "OK".
   const parsed = mayBeJson.test(text) ? orElse(() => jsonWithDigits(text), undefined) : undefined;
   return parsed === undefined ? (otherwise ?? text.replace(/[\r\n]+$/, '')) : parsed;
 }

@@ -27,7 +27,7 @@ export class HttpRoutes {
   from(home: ClusterNode, first: string): readonly ClusterNode[] {
     const names = home.all.includes(home.name) ? home.all : [home.name];
     const start = Math.max(0, names.indexOf(first));
-    // `flatMap` is several times slower, and each operation comes here.
+    // `flatMap` is slower, and each operation comes here.
     return names
       .map((_, step) => names[(start + step) % names.length] ?? '')
       .map((name) => (name === home.name ? home : this.nodes.named(name)))

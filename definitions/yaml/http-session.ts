@@ -365,8 +365,7 @@ export class HttpSession implements WitnessedSession {
 
   async #send(line: RequestLine, given: Placeholders, kind: RequestKind): Promise<HttpAnswer> {
     const requestId = given['requestId'] ?? String(newRequestId());
-    // An object with several spreads is many times slower to make.
-    const values: Placeholders = Object.assign({ requestId }, this.#values, given);
+    const values: Placeholders = { requestId, ...this.#values, ...given };
     const type = line.body === null ? null : contentType(line.body);
     const isForm = type?.endsWith('urlencoded') === true;
     // Drawn values are handed out in this order: target, headers, body.

@@ -34,8 +34,7 @@ export class FileRecorder implements Recorder, Disposable {
   }
 
   record(op: Omit<Op, 'index' | 'timeNs'>, timeNs: number = this.#clock.nowNs()): Op {
-    // A spread after another field is several times slower.
-    const stamped: Op = Object.assign({ index: this.#nextIndex }, op, { timeNs });
+    const stamped: Op = { index: this.#nextIndex, ...op, timeNs };
     // A late response must not be written after the end of the history.
     if (this.#file === null) return stamped;
     const line = `${JSON.stringify(this.#hide(stamped))}\n`;
