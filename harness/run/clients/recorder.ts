@@ -37,18 +37,16 @@ export class FileRecorder implements Recorder, Disposable {
     const stamped: Op = { index: this.#nextIndex, ...op, timeNs };
     // A late response must not be written after the end of the history.
     if (this.#file === null) return stamped;
-    const line = `${JSON.stringify(this.#hide(stamped))}\n`;
-    const lineBytes = Buffer.byteLength(line);
+    const line = Buffer.from(`${JSON.stringify(this.#hide(stamped))}\n`);
     // A write with a position does not stop the controller of a simulation.
     try {
-      let done = this.#failure === null ? writeSync(this.#file, line, this.#sizeBytes) : lineBytes;
-      while (done < lineBytes)
-        done += writeSync(this.#file, Buffer.from(line), done, lineBytes - done, this.#sizeBytes + done);
+      for (let done = 0; done < line.length && this.#failure === null; )
+        done += writeSync(this.#file, line, done, line.length - done, this.#sizeBytes + done);
     } catch (error) {
       if (!(error instanceof Error && lacksRoom(error))) throw error;
       this.#failure = error;
     }
-    this.#sizeBytes += lineBytes;
+    this.#sizeBytes += line.length;
     this.#nextIndex += 1;
     this.#observer(stamped);
     return stamped;
