@@ -1,11 +1,11 @@
 import { once } from 'node:events';
-import { createServer, type Server, type Socket } from 'node:net';
-import { invariant } from '#foundation';
-import type { Address } from '#interfaces';
+import { type AddressInfo, createServer, type Server } from 'node:net';
+import type { Address, DialInside } from '#interfaces';
 import type { HeldMessages, Link } from '#nemesis';
 import { type LinkQuality, readerOfBadLink } from './bad-connection.ts';
 import { GatedStream } from './gated-stream.ts';
-import { ProxiedConnection, type ProxiedConnectionParts } from './proxied-connection.ts';
+import { InnerSocket } from './inner-socket.ts';
+import { ProxiedConnection, type ProxiedConnectionParts, type ProxySocket } from './proxied-connection.ts';
 import { type LinkSteering, SteeredLink } from './steered-link.ts';
 
 /** Totals since the link was opened. `admitted`: accepted connections; `refused`: connections reset because of a cut. */
@@ -41,6 +41,7 @@ export class LinkProxy implements AsyncDisposable {
   readonly #redials: boolean;
   readonly #server: Server;
   readonly #connections = new Set<ProxiedConnection>();
+  #port = 0;
   #target: Address | null = null;
   #isCut = false;
   #admitted = 0;
@@ -73,13 +74,12 @@ export class LinkProxy implements AsyncDisposable {
     const proxy = new LinkProxy(link, options);
     proxy.#server.listen(0, proxy.#host);
     await once(proxy.#server, 'listening');
+    proxy.#port = (proxy.#server.address() as AddressInfo).port;
     return proxy;
   }
 
   get address(): Address {
-    const bound = this.#server.address();
-    invariant(typeof bound === 'object' && bound !== null, 'an open link listens', { link: this.link });
-    return { host: this.#host, port: bound.port };
+    return { host: this.#host, port: this.#port };
   }
 
   get isCut(): boolean {
@@ -144,8 +144,18 @@ export class LinkProxy implements AsyncDisposable {
     for (const connection of this.#connections) connection.reset();
   }
 
+  /** Connects a sender in this process, if `to` is the address of the link. */
+  readonly dialInside: DialInside = (to, listener) => {
+    if (!this.#server.listening || to.host !== this.#host || to.port !== this.#port) return null;
+    const socket = new InnerSocket(listener);
+    this.accept(socket);
+    if (!socket.destroyed) return socket.line;
+    socket.line.close();
+    return 'refused';
+  };
+
   /** Takes a paused connection of the link's sender. */
-  accept(socket: Socket): void {
+  accept(socket: ProxySocket): void {
     if (this.#awaitedProbes > 0) this.#awaitedProbes -= 1;
     else this.#dials += 1;
     if (this.#isCut) {
@@ -196,7 +206,7 @@ export class LinkProxy implements AsyncDisposable {
 }
 
 /** Resets a new connection. */
-export function turnAway(socket: Socket): void {
+export function turnAway(socket: ProxySocket): void {
   socket.on('error', () => {}); // the other side may reset it first
   socket.resetAndDestroy();
 }
