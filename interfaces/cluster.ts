@@ -40,10 +40,10 @@ export type StateDigest = Readonly<{ applied: number; exactApplied?: string; dig
 
 /**
  * How a process ended. `signal` is a name, such as `SIGKILL`. `program`: it was this one, and not the main process of its node.
- * `memoryLimitBytes`: it was killed because its node had more.
+ * `memoryLimitBytes`: it was killed because its node had more. `lacksSigtermHandler`: the status 0 was no answer to that signal.
  */
 export type Exit =
-  | Readonly<{ code: number }>
+  | Readonly<{ code: number; lacksSigtermHandler?: boolean }>
   | Readonly<{ signal: string; program?: string; memoryLimitBytes?: number }>;
 
 /** The end of a node that no fault excuses. `status` describes it in words. `exit` is absent if no process was seen to end. */

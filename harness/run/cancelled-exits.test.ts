@@ -52,11 +52,19 @@ test('without a cancellation an exit counts, and only the first of its kind is w
   expect(await outcome([exit], { nowS: 11 })).toEqual([[], 11]);
 });
 
-test('outside of GitLab, a run waits only for a signal that all processes get at once', async () => {
+test.each<Exit>([{ code: 1 }, { code: 0, lacksSigtermHandler: true }])(
+  'outside of GitLab, %j waits only for a signal that all processes get at once',
+  async (exit) => {
+    vi.stubEnv('GITLAB_CI', undefined);
+    expect(await outcome([exitAt(10, exit)], { nowS: 10 })).toEqual([[], 10.25]);
+    expect(await outcome([exitAt(10, exit)], { nowS: 10, sigtermS: 10.125 })).toEqual([['n10'], 10.125]);
+    expect(await outcome([exitAt(10, exit)], { nowS: 20, sigtermS: 18 })).toEqual([['n10'], 20]);
+  },
+);
+
+test.each([0, 143])('outside of GitLab, a shutdown with status %i is waited for too', async (code) => {
   vi.stubEnv('GITLAB_CI', undefined);
-  expect(await outcome([exitAt(10)], { nowS: 10 })).toEqual([[], 10.25]);
-  expect(await outcome([exitAt(10)], { nowS: 10, sigtermS: 10.125 })).toEqual([['n10'], 10.125]);
-  expect(await outcome([exitAt(10)], { nowS: 20, sigtermS: 18 })).toEqual([['n10'], 20]);
+  expect(await outcome([exitAt(10, { code })], { nowS: 10, sigtermS: 18 })).toEqual([['n10'], 18]);
 });
 
 test.for<readonly [string, UnexpectedExit, string?]>([

@@ -17,7 +17,7 @@ const provedStatuses = new Set<string>();
 
 /**
  * The changes to the observations if a cancelled job explains some exits. A server gets SIGTERM before the command, and may handle it and
- * exit with any status. So this first waits for the command's own signal, which takes long only in a job of GitLab.
+ * exit with any status. So this first waits for the command's own signal, and waits long in a job of GitLab, or after an exit that looks like a shutdown.
  * `clock`: that of the exits (default: the last one is now).
  */
 export async function cancelledExits(
@@ -31,7 +31,7 @@ export async function cancelledExits(
   const doubtful = exits.filter(mayAnswerSigterm);
   const ageMs = ({ atNs }: UnexpectedExit): number => (clock.nowNs() - atNs) / 1e6;
   const last = doubtful.findLast(({ status }) => !provedStatuses.has(status));
-  const waitMs = process.env['GITLAB_CI'] === undefined ? sweepMs : gapMs;
+  const waitMs = process.env['GITLAB_CI'] !== undefined || doubtful.some(looksLikeShutdown) ? gapMs : sweepMs;
   if (last !== undefined)
     await clock.sleep(Math.max(0, waitMs - ageMs(last)), AbortSignal.any([stop, abandon])).catch(() => undefined);
   const signalAgeMs = sinceSigtermMs();
@@ -48,6 +48,15 @@ export async function cancelledExits(
     isInterrupted: true,
     unexpectedExits: exits.map((one) => (explained.has(one) ? { ...one, isOfCancelledJob: true } : one)),
   };
+}
+
+/** A handler of SIGTERM usually exits with 0, and a shell with 143. */
+function looksLikeShutdown({ exit }: UnexpectedExit): boolean {
+  return (
+    exit !== undefined &&
+    'code' in exit &&
+    (exit.code === 143 || (exit.code === 0 && exit.lacksSigtermHandler !== true))
+  );
 }
 
 function clockFrom(startNs: number): Pick<Clock, 'nowNs' | 'sleep'> {

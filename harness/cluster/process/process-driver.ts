@@ -36,6 +36,7 @@ import { freePort, isPortOpen, localHost } from './local-ports.ts';
 import type { NamedPort } from './named-port.ts';
 import { NodeLimits } from './node-limits.ts';
 import { copyData, processOnce } from './process-once.ts';
+import { watchSigterm } from './sigterm-watch.ts';
 import { type SpawnedNode, signalProcess, spawnNode } from './spawn-node.ts';
 
 export type ProcessDriverParts = Readonly<{
@@ -222,8 +223,11 @@ export class ProcessDriver implements NodeDriver {
       latest.hasReturned = 'code' in exit && exit.code === 0 && latest.wasSignalled !== true;
     });
     if (catcher !== null) await catcher.follow(spawned.pid).finally(() => spawned.signal('SIGCONT'));
+    const endSigtermWatch = watchSigterm(() => this.pids());
     return {
-      exited: spawned.exited.then((exit) => withCause(exit, latest)).finally(() => this.#onExit(latest)),
+      exited: spawned.exited
+        .then((exit) => withCause(exit, latest, endSigtermWatch()))
+        .finally(() => this.#onExit(latest)),
       ...(!hasSameData && {
         deviation: `${node} was restarted with another data directory than the one it had before`,
       }),
@@ -401,8 +405,9 @@ export class ProcessDriver implements NodeDriver {
   }
 }
 
-function withCause(exit: Exit, { memoryLimitBytes }: Process): Exit {
-  return memoryLimitBytes === undefined ? exit : { signal: 'SIGKILL', memoryLimitBytes };
+function withCause(exit: Exit, { memoryLimitBytes }: Process, lacksSigtermHandler: boolean): Exit {
+  if (memoryLimitBytes !== undefined) return { signal: 'SIGKILL', memoryLimitBytes };
+  return lacksSigtermHandler && 'code' in exit && exit.code === 0 ? { ...exit, lacksSigtermHandler } : exit;
 }
 
 /** The environment variable that marks every process of a node. */
