@@ -33,7 +33,7 @@ export async function judgeHistory(
   if (verdict.kind !== 'invalid' || limits.explain !== true) return verdict;
   // The checker does not know which reads are final, so its name is replaced.
   // The positions in a verdict count the given lines, which may be those of only one of several workloads.
-  const operations = pairOps(ops.map((op, index) => ({ ...op, index })));
+  const operations = pairOps(ops.map((op, index) => (op.index === index ? op : { ...op, index })));
   const named = withAnomaly(operations, verdict);
   const others = otherAnomalies(operations, named);
   return others.length === 0 ? named : { ...named, otherAnomalies: others };

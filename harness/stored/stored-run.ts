@@ -1,9 +1,13 @@
+import { statSync } from 'node:fs';
 import { type Op, readHistory } from '#checker';
-import { OperatingError, readJson } from '#foundation';
+import { OperatingError, readJson, saveMemory } from '#foundation';
 import { planOfStored, type RunPlan } from '#harness/plan';
 import { upgradeHistory, upgradeObservations, upgradePlan } from '#upgrade';
 import type { RunLoss, RunnerRecord, RunObservations } from './run-observations.ts';
 import type { RunFiles } from './run-store.ts';
+
+/** A line of a history has about 120 bytes, and the judge needs about three times as much memory for it. */
+const historyBytesMin = { large: 24 * 2 ** 20, huge: 64 * 2 ** 20 } as const;
 
 /** Why a replay is not compared with its stored run, as a part of a sentence. */
 export const otherVersionText =
@@ -25,6 +29,8 @@ export function planAsStored({ plan, directory }: RunFiles): object {
 
 /** The history of a stored run, for its judge. @throws OperatingError RUN_UNREADABLE, or HistoryError when it is malformed */
 export async function readOps(files: RunFiles): Promise<readonly Op[]> {
+  const sizeBytes = statSync(files.history, { throwIfNoEntry: false })?.size ?? 0;
+  if (sizeBytes >= historyBytesMin.large) saveMemory(sizeBytes >= historyBytesMin.huge ? 'huge' : 'large');
   return upgradeHistory((await readHistory(files.history)).ops, planAsStored(files));
 }
 
