@@ -11,10 +11,12 @@ export type {
   FileState,
   JournalClaim,
   JournalClaims,
+  RoundKind,
   TraceClaim,
   TraceClaims,
   VoteClaim,
 } from './claims/claim-events.ts';
+export { type ClaimList, claimsWhere } from './claims/claim-list.ts';
 export { checkCountedVotes } from './claims/counted-votes.ts';
 export { type Breach, claimViolations, Findings, listed } from './claims/findings.ts';
 export { countTightEvents, type PickClaim, type TimedClaim } from './claims/tight-events.ts';

@@ -6,7 +6,9 @@
  * Invariant: whatever follows a `persist` leaves the node only after that record is on disk.
  */
 
-export { CompactingJournal } from './adapters/compacting-journal.ts';
+export { Archive } from './adapters/archive.ts';
+export { CompactingJournal, type ReplaceableJournal } from './adapters/compacting-journal.ts';
+export { fileLines } from './adapters/file-lines.ts';
 export { peerFrameBytesMax } from './adapters/peer-protocol.ts';
 export { wholeJournal, wholeTrace } from './adapters/whole-files.ts';
 export {

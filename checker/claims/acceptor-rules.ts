@@ -36,19 +36,21 @@ function judgeJournal({ node, records, restarts = [] }: JournalClaims, findings:
   const starts = new Set(restarts);
   // A fault that this memory does not show contradicts only what the node did before its last restart.
   let sinceRestart: Memory | null = null;
-  for (const [place, claim] of records.entries()) {
+  let place = 0;
+  for (const claim of records) {
     if (starts.has(place)) sinceRestart = emptyMemory();
     const fault = faultOf(claim, memory, run);
     if (fault !== null)
       findings.violation({
         ...fault,
-        sentence: `${node}, ${run.isLogged === true ? 'line' : 'record'} ${claim.record}: ${fault.sentence}${run.isLogged === true ? contradictedLine(claim, records) : ''}.`,
+        sentence: `${node}, ${run.isLogged === true ? 'line' : 'record'} ${claim.record}: ${fault.sentence}${run.isLogged === true ? contradictedLine(claim, [...records].slice(0, place)) : ''}.`,
         node,
         record: claim.record,
         ...(sinceRestart !== null && faultOf(claim, sinceRestart, run) === null && { isAfterRestart: true }),
       });
     remember(claim, memory);
     if (sinceRestart !== null) remember(claim, sinceRestart);
+    place += 1;
   }
 }
 
@@ -103,9 +105,9 @@ function faultOf(claim: JournalClaim, memory: Memory, run: ClaimedRun): ClaimVio
 }
 
 /** The last earlier line that the claim contradicts, such as ` (line 3)`. */
-function contradictedLine(claim: JournalClaim, records: readonly JournalClaim[]): string {
+function contradictedLine(claim: JournalClaim, before: readonly JournalClaim[]): string {
   if (!('round' in claim)) return '';
-  const earlier = records.slice(0, records.indexOf(claim)).findLast((one) => {
+  const earlier = before.findLast((one) => {
     if (one.kind === 'promise') return one.round > claim.round;
     if (!('round' in one) || claim.kind === 'promise' || one.instance !== claim.instance) return false;
     if (one.round !== claim.round) return one.round > claim.round;

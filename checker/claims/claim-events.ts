@@ -1,4 +1,5 @@
 import type { QuorumFamily } from '#quorums';
+import type { ClaimList } from './claim-list.ts';
 
 /**
  * The claims of all nodes in one run, as plain data decoded from the system's files. Rounds are ordered positive integers;
@@ -34,7 +35,7 @@ export type Phase2Family = Pick<QuorumFamily, 'isClassic' | 'isFast'>;
 export type JournalClaims = Readonly<{
   node: string;
   state: FileState;
-  records: readonly JournalClaim[];
+  records: ClaimList<JournalClaim>;
   /** Further votes that the node has cast, at an unknown place among its records. */
   implied?: readonly VoteClaim[];
   /** For each restart of the node, the number of `records` before it (default: none). */
@@ -42,7 +43,7 @@ export type JournalClaims = Readonly<{
 }>;
 
 /** A node's trace, in the order of the file. Its tail may be lost in a crash without being `damaged`. */
-export type TraceClaims = Readonly<{ node: string; state: FileState; events: readonly TraceClaim[] }>;
+export type TraceClaims = Readonly<{ node: string; state: FileState; events: ClaimList<TraceClaim> }>;
 
 export type FileState = 'complete' | 'damaged' | 'missing';
 

@@ -22,12 +22,12 @@ export function checkCountedVotes(run: ClaimedRun): Verdict {
       if (event.kind !== 'decided') continue;
       decidedCount++;
       judgeCount(event, { learner: node, run, votes, findings, unread });
-      compare({ node, ...event }, { run, known, findings });
+      compare(node, event, { run, known, findings });
     }
   }
   for (const { node, records } of run.journals) {
     for (const record of records) {
-      if (record.kind === 'chosen') compare({ node, ...record }, { run, known, findings });
+      if (record.kind === 'chosen') compare(node, record, { run, known, findings });
     }
   }
   judgeBacking(known, { run, votes, findings, unread });
@@ -66,11 +66,12 @@ function judgeCount(
     unread: Map<string, number[]>;
   }>,
 ): void {
-  const decision = `${learner} decided ${value} for instance ${instanceText(run, instance)} in ${roundText(run, round, roundKind)}`;
+  const decision = (): string =>
+    `${learner} decided ${value} for instance ${instanceText(run, instance)} in ${roundText(run, round, roundKind)}`;
   const strangers = voters.filter((voter) => !votes.nodes.has(voter));
   if (strangers.length > 0) {
     findings.violation({
-      sentence: `${decision}, and counted ${listed(strangers)}, which is not a node of the run.`,
+      sentence: `${decision()}, and counted ${listed(strangers)}, which is not a node of the run.`,
       instance,
       node: learner,
     });
@@ -79,7 +80,7 @@ function judgeCount(
   if (!votes.isQuorum({ round, roundKind }, counted)) {
     const names = counted === 0 ? 'nobody' : listed(votes.nodes.namesOf(counted), 31);
     findings.violation({
-      sentence: `${decision}, and counted ${names}, which is not a quorum.`,
+      sentence: `${decision()}, and counted ${names}, which is not a quorum.`,
       breach: `too-few-${roundKind}-votes`,
       instance,
       node: learner,
@@ -97,7 +98,7 @@ function judgeCount(
       else if (instances.at(-1) !== instance) instances.push(instance);
     } else {
       findings.violation({
-        sentence: `${decision}, and counted a vote of ${voter} that is not in the ${journalWord(run)} of ${voter}.`,
+        sentence: `${decision()}, and counted a vote of ${voter} that is not in the ${journalWord(run)} of ${voter}.`,
         instance,
         node: voter,
       });
@@ -106,7 +107,8 @@ function judgeCount(
 }
 
 function compare(
-  { node, instance, value }: Readonly<{ node: string; instance: number; value: string }>,
+  node: string,
+  { instance, value }: Readonly<{ instance: number; value: string }>,
   { run, known, findings }: Readonly<{ run: ClaimedRun; known: Map<number | string, Knowledge>; findings: Findings }>,
 ): void {
   // A register has many values, each of which needs its own quorum.

@@ -40,10 +40,12 @@ export type ClaimViolation = Readonly<{
 export class Findings {
   readonly #violations: ClaimViolation[] = [];
   readonly #gaps: string[] = [];
+  #count = 0;
 
   /** Records a violation. */
   violation(finding: ClaimViolation): void {
-    this.#violations.push(finding);
+    this.#count += 1;
+    if (this.#count <= spelledOutMax) this.#violations.push(finding);
   }
 
   /** Records that something could not be checked. Pass a full sentence. */
@@ -53,14 +55,14 @@ export class Findings {
 
   /** `evidence` describes what was checked, for the verdict `valid`. */
   verdict(evidence: readonly string[]): Verdict {
-    const violations = this.#violations.slice(0, spelledOutMax);
+    const violations = [...this.#violations];
     if (violations.length > 0) {
-      const more = this.#violations.length - violations.length;
+      const more = this.#count - violations.length;
       const sentences = violations.map(({ sentence }) => sentence);
       return {
         kind: 'invalid',
         evidence: more === 0 ? sentences : [...sentences, `There are ${more} more violations of this kind.`],
-        details: { violations, count: this.#violations.length, gaps: this.#gaps },
+        details: { violations, count: this.#count, gaps: this.#gaps },
       };
     }
     return this.#gaps.length > 0 ? { kind: 'unknown', reasons: this.#gaps } : { kind: 'valid', evidence };

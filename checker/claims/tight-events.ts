@@ -1,5 +1,6 @@
 import type { QuorumFamily } from '#quorums';
 import type { ClaimedRun, DecidedClaim, RoundKind } from './claim-events.ts';
+import { claimsWhere } from './claim-list.ts';
 import { VoteIndex } from './vote-index.ts';
 
 /** A coordinator picked a value for `instance` in `round` from one report of each of `reporters`. */
@@ -10,7 +11,7 @@ export type TimedClaim = (DecidedClaim | PickClaim) & Readonly<{ atNs: number }>
 
 /** The input for counting tight events. */
 export type TightRun = Omit<ClaimedRun, 'family' | 'familyOf'> &
-  Readonly<{ family: Family; familyOf?: (round: number) => Family; timed: readonly TimedClaim[] }>;
+  Readonly<{ family: Family; familyOf?: (round: number) => Family; timed: Iterable<TimedClaim> }>;
 
 type Family = Omit<QuorumFamily, 'nodes'>;
 
@@ -22,12 +23,17 @@ type Family = Omit<QuorumFamily, 'nodes'>;
  * changed between the two rounds, because the next leader then needs reports for both the old and the new quorums.
  */
 export function countTightEvents(run: TightRun): Readonly<Record<RoundKind, number>> {
-  const votes = new VoteIndex(run);
+  const picks = claimsWhere(run.timed, (claim) => claim.kind === 'pick');
+  const picked = new Set(picks.map(({ instance }) => instance));
+  const votes = new VoteIndex(run, picked);
   const { family: only, familyOf = () => only } = run;
-  const decisions = Map.groupBy(run.timed.filter(isDecided), ({ instance }) => instance);
+  const decisions = Map.groupBy(
+    claimsWhere(run.timed, ({ instance }) => picked.has(instance)).filter(isDecided),
+    ({ instance }) => instance,
+  );
   const counts = { classic: 0, fast: 0 };
-  for (const pick of run.timed) {
-    if (pick.kind !== 'pick' || votes.unread !== 0) continue;
+  for (const pick of picks) {
+    if (votes.unread !== 0) continue;
     const family = familyOf(pick.round);
     const kinds = (decisions.get(pick.instance) ?? [])
       .filter(({ round, atNs }) => round < pick.round && atNs < pick.atNs && familyOf(round) === family)

@@ -1,8 +1,8 @@
 import { invariant } from '#foundation';
-import type { ClaimedRun, Phase2Family, RoundKind } from './claim-events.ts';
+import type { ClaimedRun, Phase2Family, RoundKind, VoteClaim } from './claim-events.ts';
 
 /** The votes of all journals for one value in one round of one instance; `voters` has one bit per node. */
-export type Ballot = { readonly round: number; readonly roundKind: RoundKind; readonly value: string; voters: number };
+export type Ballot = Readonly<{ round: number; roundKind: RoundKind; value: string; voters: number }>;
 
 /** Maps the nodes of a run to the bits of a set. */
 export class NodeBits {
@@ -30,6 +30,9 @@ export class NodeBits {
   }
 }
 
+/** A ballot, and the next one of its instance. A chain takes half the memory of an array, and most instances have one ballot. */
+type Link = Omit<Ballot, 'voters'> & { voters: number; next: Link | undefined };
+
 /** Every vote of every journal, by instance. */
 export class VoteIndex {
   readonly nodes: NodeBits;
@@ -38,20 +41,25 @@ export class VoteIndex {
   readonly #familyOf: (round: number) => Phase2Family;
   /** The quorums of all rounds with votes. */
   readonly #families: ReadonlySet<Phase2Family>;
-  readonly #ballots = new Map<number, Ballot[]>();
+  readonly #ballots = new Map<number, Link>();
 
-  constructor({ nodes, family, familyOf = () => family, journals }: ClaimedRun) {
+  /** `instances`: the votes of other instances are left out (default: none is). */
+  constructor({ nodes, family, familyOf = () => family, journals }: ClaimedRun, instances?: ReadonlySet<number>) {
     this.nodes = new NodeBits(nodes);
     this.#familyOf = familyOf;
     const complete = journals.filter(({ state }) => state === 'complete').map(({ node }) => node);
     this.unread = this.nodes.setOf(nodes) & ~this.nodes.setOf(complete);
+    const rounds = new Set<number>();
     for (const { node, records, implied = [] } of journals) {
       const voter = this.nodes.setOf([node]);
-      for (const record of [records, implied].flat()) {
-        if (record.kind === 'vote') this.#ballot(record).voters |= voter;
+      for (const claims of [records, implied]) {
+        for (const claim of claims) {
+          if (claim.kind !== 'vote') continue;
+          rounds.add(claim.round);
+          if (instances?.has(claim.instance) !== false) this.#ballot(claim).voters |= voter;
+        }
       }
     }
-    const rounds = new Set([...this.#ballots.values()].flatMap((ballots) => ballots.map(({ round }) => round)));
     this.#families = new Set([family, ...[...rounds].map(familyOf)]);
   }
 
@@ -64,7 +72,9 @@ export class VoteIndex {
   }
 
   ballots(instance: number): readonly Ballot[] {
-    return this.#ballots.get(instance) ?? [];
+    const ballots: Ballot[] = [];
+    for (let link = this.#ballots.get(instance); link !== undefined; link = link.next) ballots.push(link);
+    return ballots;
   }
 
   ballot(instance: number, round: number, value: string): Ballot | null {
@@ -96,13 +106,15 @@ export class VoteIndex {
     return set !== 0 && [...this.#families].some((family) => family.isClassic(set) || family.isFast(set));
   }
 
-  #ballot(vote: Readonly<{ instance: number; round: number; roundKind: RoundKind; value: string }>): Ballot {
-    let ballots = this.#ballots.get(vote.instance);
-    if (ballots === undefined) this.#ballots.set(vote.instance, (ballots = []));
-    const known = ballots.find(({ round, value }) => round === vote.round && value === vote.value);
-    if (known !== undefined) return known;
-    const ballot: Ballot = { round: vote.round, roundKind: vote.roundKind, value: vote.value, voters: 0 };
-    ballots.push(ballot);
-    return ballot;
+  #ballot({ instance, round, roundKind, value }: VoteClaim): Link {
+    let last: Link | undefined;
+    for (let link = this.#ballots.get(instance); link !== undefined; link = link.next) {
+      if (link.round === round && link.value === value) return link;
+      last = link;
+    }
+    const link: Link = { round, roundKind, value, voters: 0, next: undefined };
+    if (last === undefined) this.#ballots.set(instance, link);
+    else last.next = link;
+    return link;
   }
 }

@@ -1,9 +1,9 @@
 import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { isDeepStrictEqual, promisify } from 'node:util';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { encodeJournalFrame, JournalDamage, splitCompacted } from '../journal-codec.ts';
+import { decodeJournal, encodeJournalFrame, JournalDamage, splitCompacted } from '../journal-codec.ts';
 import { paxosRules } from '../protocol/rules.ts';
 import { Archive } from './archive.ts';
 import { CompactingJournal } from './compacting-journal.ts';
@@ -36,10 +36,14 @@ describe('a journal with snapshots', () => {
     return Buffer.concat(frames);
   }
 
-  test('stays small across several restarts, and the audit gets every appended byte', async () => {
+  function hasAllOf(appended: Buffer): boolean {
+    return isDeepStrictEqual([...wholeJournal(path)], decodeJournal(appended).records);
+  }
+
+  test('stays small across several restarts, and the audit gets every appended record', async () => {
     const appended = Buffer.concat([await live(10), await live(10)]);
     expect(statSync(path).size).toBeLessThan(3 * large.length);
-    expect(wholeJournal(path).equals(appended)).toBe(true);
+    expect(hasAllOf(appended)).toBe(true);
   });
 
   test('survives a crash between writing the archive and writing the snapshot', async () => {
@@ -47,9 +51,9 @@ describe('a journal with snapshots', () => {
     const { replacedFrames, appended } = splitCompacted(readFileSync(path));
     new Archive(path).write(replacedFrames + 1, appended);
     writeFileSync(`${path}.new`, 'half a snapshot');
-    expect(wholeJournal(path).equals(first)).toBe(true);
+    expect(hasAllOf(first)).toBe(true);
     const second = await live(5);
-    expect(wholeJournal(path).equals(Buffer.concat([first, second]))).toBe(true);
+    expect(hasAllOf(Buffer.concat([first, second]))).toBe(true);
   });
 
   test('refuses a damaged snapshot, even if nothing was appended since', async () => {
@@ -63,7 +67,16 @@ describe('a journal with snapshots', () => {
   test('counts as damaged for the audit if part of its archive is damaged', async () => {
     await live(6);
     writeFileSync(`${path}.archive/4.br`, 'junk');
-    expect(() => wholeJournal(path)).toThrow('its archive has 3 of 6 frames');
+    expect(() => [...wholeJournal(path)]).toThrow('its archive has 3 of 6 frames');
+  });
+
+  test('counts as damaged for the audit if an early part of its archive is missing, or has bad bytes at its end', async () => {
+    await live(6);
+    const archive = new Archive(path);
+    archive.write(1, Buffer.concat([archive.read(1) ?? Buffer.alloc(0), Buffer.from('junk')]));
+    expect(() => [...wholeJournal(path)]).toThrow('part 1 of its archive ends with 4 bad bytes');
+    rmSync(`${path}.archive/1.br`);
+    expect(() => [...wholeJournal(path)]).toThrow('frame 1 is missing at byte 0');
   });
 });
 
@@ -79,7 +92,7 @@ describe('an archived trace', () => {
 
   async function allLines(): Promise<readonly (string | null)[]> {
     const lines: (string | null)[] = [];
-    for await (const line of wholeTrace(path)) lines.push(line);
+    for await (const batch of wholeTrace(path)) lines.push(...(batch ?? [null]));
     return lines;
   }
 

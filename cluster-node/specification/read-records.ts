@@ -1,12 +1,4 @@
-import {
-  decodeJournal,
-  isRound,
-  JournalDamage,
-  type JournalRecord,
-  settingOf,
-  wholeJournal,
-  wholeTrace,
-} from '#cluster-node';
+import { isRound, JournalDamage, type JournalRecord, settingOf, wholeJournal, wholeTrace } from '#cluster-node';
 import { readPaxosPlan } from '#cluster-node/system';
 import { isObject, jsonOrNull, OperatingError, UsageError } from '#foundation';
 import { nodeFiles, readObservations, runFiles } from '#harness/stored';
@@ -57,7 +49,7 @@ export async function readRecords(directory: string): Promise<RunRecords> {
 function readJournal(directory: string, name: string, paths: CollectedNode | undefined): readonly JournalRecord[] {
   if (paths === undefined || paths.journal === null) throw unreadable(directory, `${name} has no journal`);
   try {
-    return decodeJournal(wholeJournal(paths.journal)).records;
+    return [...wholeJournal(paths.journal)];
   } catch (error) {
     if (!(error instanceof JournalDamage)) throw error;
     throw unreadable(directory, `the journal of ${name} is damaged (${error.message})`);
@@ -74,8 +66,10 @@ async function readTrace(
   if (paths === undefined || paths.trace === null) throw unreadable(directory, `${names[node]} has no trace`);
   const traced: { instance: number; step: RecordedStep }[] = [];
   const acceptorOf = (name: unknown): number => names.indexOf(String(name));
-  for await (const line of wholeTrace(paths.trace)) {
-    const event = line === null ? null : jsonOrNull(line);
+  const lines: string[] = [];
+  for await (const batch of wholeTrace(paths.trace)) for (const line of batch ?? []) lines.push(line);
+  for (const line of lines) {
+    const event = jsonOrNull(line);
     if (!isObject(event)) continue;
     const { kind, instance, round, value, voters, reports } = event;
     if (!isRound(round) || typeof instance !== 'number' || typeof value !== 'string') continue;

@@ -12,7 +12,7 @@ export { checkJournals } from './audit/check-journals.ts';
 export type { PaxosFacts } from './audit/paxos-facts.ts';
 export { type Call, callsByName, seenCommand } from './audit/witness/calls.ts';
 export { TrafficCollector } from './audit/witness/seen-traffic.ts';
-export { trafficFile, trafficText } from './audit/witness/seen-traffic-file.ts';
+export { trafficFile, trafficHead, trafficText } from './audit/witness/seen-traffic-file.ts';
 export { changeQuorums } from './change/change-quorums.ts';
 export { completionOf } from './completion-of.ts';
 export { operationOf } from './operation-of.ts';

@@ -43,7 +43,7 @@ function node(name: string, { journal, trace }: Readonly<{ journal?: Buffer; tra
 test('each claim from a journal has its record number', async () => {
   const files = await readPaxosFiles([node('n1', { journal: encodeJournalFrame(1, records) })]);
   expect(files.journalProblems).toEqual([]);
-  expect(files.journals).toEqual([
+  expect(files.journals.map((journal) => ({ ...journal, records: [...journal.records] }))).toEqual([
     {
       node: 'n1',
       state: 'complete',
@@ -61,7 +61,9 @@ test('the kind of a round can depend on the protocol variant', async () => {
   const trace = event({ ...decided, round: fastRound + 1 });
   const kinds = async (name: string, kindOf?: () => 'fast'): Promise<unknown[]> => {
     const { journals, traces } = await readPaxosFiles([node(name, { journal, trace })], kindOf);
-    return [journals[0]?.records[0], traces[0]?.events[0]].map((claim) => claim && Reflect.get(claim, 'roundKind'));
+    return [...(journals[0]?.records ?? []), ...(traces[0]?.events ?? [])].map((claim) =>
+      Reflect.get(claim, 'roundKind'),
+    );
   };
   expect(await kinds('n1')).toEqual(['classic', 'classic']);
   expect(await kinds('n2', () => 'fast')).toEqual(['fast', 'fast']);
@@ -96,7 +98,7 @@ test('traces become claims, counts and alarms', async () => {
     // Another learner finds the same instance decided in the classic round that recovered it.
     node('n2', { trace: event({ ...decided, round: fastRound + 1, roundKind: 'classic' }) }),
   ]);
-  expect(files.traces[0]?.events.map(({ kind, instance }) => [kind, instance])).toEqual([
+  expect(Array.from(files.traces[0]?.events ?? [], ({ kind, instance }) => [kind, instance])).toEqual([
     ['decided', 1],
     ['applied', 1],
     ['decided', 2],

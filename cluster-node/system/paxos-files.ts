@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
-import type { FileState, JournalClaim, JournalClaims, TimedClaim, TraceClaim, TraceClaims } from '#checker';
+import type { ClaimList, FileState, JournalClaim, JournalClaims, TimedClaim, TraceClaim, TraceClaims } from '#checker';
 import {
-  decodeJournal,
   isRound,
   JournalDamage,
   type JournalRecord,
@@ -14,6 +13,8 @@ import {
 import { invariant, isObject, jsonOrNull } from '#foundation';
 import type { CollectedNode } from '#interfaces';
 import { parseQuorumSystem, type QuorumSystem } from '#quorums';
+import { PackedClaims } from './packed-claims.ts';
+import type { PackedList } from './packed-list.ts';
 import { ProtocolCounter, type ProtocolCounts } from './protocol-counts.ts';
 
 /** The decoded journals and traces of a run's nodes. */
@@ -23,7 +24,7 @@ export type PaxosFiles = Readonly<{
   journalProblems: readonly Readonly<{ node: string; problem: string }>[];
   traces: readonly TraceClaims[];
   /** The decisions and picks of all traces, with their times. */
-  timed: readonly TimedClaim[];
+  timed: ClaimList<TimedClaim>;
   alarms: readonly Readonly<{ node: string; message: string }>[];
   /** The changes of the quorums that each node took from the log. */
   quorums: readonly QuorumsClaim[];
@@ -46,13 +47,15 @@ export async function readPaxosFiles(
 ): Promise<PaxosFiles> {
   const counter = new ProtocolCounter();
   const alarms: { node: string; message: string }[] = [];
-  const timed: TimedClaim[] = [];
+  const packed = new PackedClaims();
+  const timed = packed.timed();
   const quorums: QuorumsClaim[] = [];
   const traces: TraceClaims[] = [];
   for (const { node, trace } of nodes)
-    traces.push(await readTrace(node, trace, { kindOf, counter, alarms, timed, quorums }));
+    traces.push(await readTrace(node, trace, { kindOf, packed, counter, alarms, timed, quorums }));
   // After the traces: if a node still runs, its journal then contains every vote that its trace mentions.
-  const journals = nodes.map((node) => readJournal(node, kindOf));
+  const journals = nodes.map((node) => readJournal(node, kindOf, packed));
+  packed.end();
   return {
     journals: journals.map(({ claims }) => claims),
     journalProblems: journals.flatMap(({ claims: { node }, problem }) => (problem === null ? [] : [{ node, problem }])),
@@ -67,13 +70,19 @@ export async function readPaxosFiles(
 function readJournal(
   { node, journal }: CollectedNode,
   kindOf: KindOfRound,
+  packed: PackedClaims,
 ): Readonly<{ claims: JournalClaims; problem: string | null }> {
   if (journal === null || !existsSync(journal)) {
     return { claims: { node, state: 'missing', records: [] }, problem: 'there is none' };
   }
   try {
-    const { records } = decodeJournal(wholeJournal(journal));
-    const claims = records.flatMap((record, index) => journalClaim(record, index + 1, kindOf) ?? []);
+    const claims = packed.journal();
+    let number = 0;
+    for (const record of wholeJournal(journal)) {
+      number += 1;
+      const claim = journalClaim(record, number, kindOf);
+      if (claim !== null) claims.push(claim);
+    }
     return { claims: { node, state: 'complete', records: claims }, problem: null };
   } catch (error) {
     if (!(error instanceof JournalDamage)) throw error;
@@ -87,8 +96,10 @@ function journalClaim(record: JournalRecord, number: number, kindOf: KindOfRound
     case 'began':
     case 'snapshot':
       return null;
-    case 'vote':
-      return { record: number, ...record, roundKind: kindOf(checkedRound(record.round)) };
+    case 'vote': {
+      const { kind, instance, round, value } = record;
+      return { record: number, kind, instance, round, roundKind: kindOf(checkedRound(round)), value };
+    }
     case 'start':
     case 'promise':
     case 'promise-instance':
@@ -104,37 +115,40 @@ function checkedRound(round: number): Round {
 
 type TraceSinks = Readonly<{
   kindOf: KindOfRound;
+  packed: PackedClaims;
   counter: ProtocolCounter;
   alarms: { node: string; message: string }[];
-  timed: TimedClaim[];
+  timed: PackedList<TimedClaim>;
   quorums: QuorumsClaim[];
 }>;
 
 async function readTrace(
   node: string,
   path: string | null,
-  { kindOf, counter, alarms, timed, quorums }: TraceSinks,
+  { kindOf, packed, counter, alarms, timed, quorums }: TraceSinks,
 ): Promise<TraceClaims> {
   if (path === null || !existsSync(path)) return { node, state: 'missing', events: [] };
-  const events: TraceClaim[] = [];
+  const events = packed.trace();
   const incarnations = new Set<number>();
   let tornLines = 0;
   let lacksPart = false;
-  for await (const line of wholeTrace(path)) {
-    lacksPart ||= line === null;
-    if (line === null || line === '') continue; // a node begins with an empty line at each start, in case the last line is torn
-    const event = parsedEvent(line);
-    if (event === null) {
-      tornLines += 1;
-      continue;
+  for await (const lines of wholeTrace(path)) {
+    lacksPart ||= lines === null;
+    for (const line of lines ?? []) {
+      if (line === '') continue; // a node begins with an empty line at each start, in case the last line is torn
+      const event = parsedEvent(line);
+      if (event === null) {
+        tornLines += 1;
+        continue;
+      }
+      incarnations.add(event.incarnation);
+      counter.count(event.fields);
+      const claim = traceClaim(event.fields, kindOf);
+      if (claim !== null) events.push(claim);
+      for (const one of timedClaims(claim, event.fields)) timed.push(one);
+      quorums.push(...quorumsClaims(node, event.fields));
+      if (event.fields['kind'] === 'alarm') alarms.push({ node, message: String(event.fields['message']) });
     }
-    incarnations.add(event.incarnation);
-    counter.count(event.fields);
-    const claim = traceClaim(event.fields, kindOf);
-    if (claim !== null) events.push(claim);
-    timed.push(...timedClaims(claim, event.fields));
-    quorums.push(...quorumsClaims(node, event.fields));
-    if (event.fields['kind'] === 'alarm') alarms.push({ node, message: String(event.fields['message']) });
   }
   // A crash can tear one line: the one that was being written.
   const state: FileState = lacksPart || tornLines > incarnations.size ? 'damaged' : 'complete';

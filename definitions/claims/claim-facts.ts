@@ -1,4 +1,12 @@
-import { type Ballot, countTightEvents, type PickClaim, type TimedClaim, VoteIndex } from '#checker';
+import {
+  type Ballot,
+  countTightEvents,
+  type JournalClaim,
+  type PickClaim,
+  type RoundKind,
+  type TimedClaim,
+  VoteIndex,
+} from '#checker';
 import type { CountedRun } from './claimed-run.ts';
 import { type ContestedPicks, countContestedPicks, type LoggedPick } from './contested-picks.ts';
 import { type PreparationFinder, preparationFinder } from './preparations.ts';
@@ -25,7 +33,7 @@ export type ClaimFacts = Readonly<{
   misfit?: string;
 }>;
 
-type Chosen = Ballot & Readonly<{ instance: number }>;
+const roundKinds: readonly RoundKind[] = ['classic', 'fast'];
 
 /** The facts that any system has if it logs its votes. */
 export type VoteFacts = Readonly<{ claims: ClaimFacts; contestedPicks: ContestedPicks }>;
@@ -44,39 +52,62 @@ export function voteFacts(run: CountedRun): VoteFacts {
 
 function countClaims(run: CountedRun): VoteFacts & Readonly<{ timed(): readonly TimedClaim[] }> {
   const votes = new VoteIndex({ ...run, family: run.permitted });
-  const chosen = [...votes.instances].flatMap((instance) =>
-    votes.ballots(instance).flatMap((ballot) => (votes.isQuorum(ballot, ballot.voters) ? { ...ballot, instance } : [])),
-  );
-  const records = run.journals.flatMap((journal) => journal.records);
-  const counted = run.traces.flatMap(({ events }) => events.filter((event) => event.kind === 'decided'));
-  const countedFast = counted.filter(({ roundKind }) => roundKind === 'fast');
-  const count = (...kinds: readonly string[]): number => records.filter(({ kind }) => kinds.includes(kind)).length;
-  const decidedIn = (kind: string): number =>
-    new Set(chosen.filter(({ roundKind }) => roundKind === kind).map(({ instance }) => instance)).size;
-  const decidingRounds = new Set(chosen.map(({ round }) => round)).size;
+  const decidedIn = { classic: 0, fast: 0 };
+  const chosenRounds = new Set<number>();
+  for (const instance of votes.instances) {
+    const chosen = chosenIn(votes, instance);
+    for (const { round } of chosen) chosenRounds.add(round);
+    for (const kind of roundKinds) if (chosen.some(({ roundKind }) => roundKind === kind)) decidedIn[kind] += 1;
+  }
+  const records = recordCounts(run);
+  const counted = countedDecisions(run);
+  const decidingRounds = chosenRounds.size;
   const preparationOf = preparationFinder(run);
   const claims = {
-    promises: count('promise', 'promise-instance'),
-    votes: count('vote'),
-    choices: count('chosen') + counted.length,
-    decided: { classic: decidedIn('classic'), fast: decidedIn('fast') },
-    fastChoices: counted.length === 0 ? decidedIn('fast') : new Set(countedFast.map(({ instance }) => instance)).size,
+    promises: records.promise + records['promise-instance'],
+    votes: records.vote,
+    choices: records.chosen + counted.count,
+    decided: decidedIn,
+    fastChoices: counted.count === 0 ? decidedIn.fast : counted.fastInstances,
     ...phaseCounts(votes, preparationOf),
     decidingRounds,
     leaderChanges: Math.max(0, decidingRounds - 1),
-    votersMin: {
-      phase1: fewestVoters(run.elections),
-      classic: fewestVoters(counted.filter(({ roundKind }) => roundKind === 'classic')),
-      fast: fewestVoters(countedFast),
-    },
+    votersMin: { phase1: run.elections.reduce(fewerVoters, null), ...counted.votersMin },
     ...(run.misfit !== null && { misfit: run.misfit }),
   };
-  const picks = loggedPicks(votes, preparationOf);
   return {
     claims,
-    contestedPicks: countContestedPicks(run, votes, picks),
-    timed: () => timedClaims(votes, chosen, picks),
+    contestedPicks: countContestedPicks(run, votes, loggedPicks(votes, preparationOf)),
+    timed: () => timedClaims(votes, [...loggedPicks(votes, preparationOf)]),
   };
+}
+
+function chosenIn(votes: VoteIndex, instance: number): readonly Ballot[] {
+  return votes.ballots(instance).filter((ballot) => votes.isQuorum(ballot, ballot.voters));
+}
+
+function recordCounts({ journals }: CountedRun): Readonly<Record<JournalClaim['kind'], number>> {
+  const counts = { start: 0, promise: 0, 'promise-instance': 0, vote: 0, chosen: 0 };
+  for (const { records } of journals) for (const { kind } of records) counts[kind] += 1;
+  return counts;
+}
+
+/** Sums up the decisions that name their voters. */
+function countedDecisions({
+  traces,
+}: CountedRun): Readonly<{ count: number; fastInstances: number; votersMin: Record<RoundKind, number | null> }> {
+  const votersMin: Record<RoundKind, number | null> = { classic: null, fast: null };
+  const fastInstances = new Set<number>();
+  let count = 0;
+  for (const { events } of traces) {
+    for (const event of events) {
+      if (event.kind !== 'decided') continue;
+      count += 1;
+      votersMin[event.roundKind] = fewerVoters(votersMin[event.roundKind], event);
+      if (event.roundKind === 'fast') fastInstances.add(event.instance);
+    }
+  }
+  return { count, fastInstances: fastInstances.size, votersMin };
 }
 
 /** Promises that no vote has followed do not count, because a proposer without a quorum asks for many. */
@@ -92,15 +123,17 @@ function phaseCounts(votes: VoteIndex, preparationOf: PreparationFinder): Pick<C
   return { ballots: ballots.size, preparations: preparations.size };
 }
 
-function fewestVoters(claims: readonly Readonly<{ voters: readonly string[] }>[]): number | null {
-  return claims.reduce<number | null>((min, { voters }) => Math.min(min ?? Infinity, new Set(voters).size), null);
+function fewerVoters(min: number | null, { voters }: Readonly<{ voters: readonly string[] }>): number | null {
+  return Math.min(min ?? Infinity, new Set(voters).size);
 }
 
 /** Logs have no common clock. A reporter voted before it promised, so a decision comes before a pick. */
-function timedClaims(votes: VoteIndex, chosen: readonly Chosen[], picks: readonly PickClaim[]): readonly TimedClaim[] {
+function timedClaims(votes: VoteIndex, picks: readonly PickClaim[]): readonly TimedClaim[] {
   return [
-    ...chosen.map(
-      (ballot): TimedClaim => ({ ...ballot, kind: 'decided', voters: votes.nodes.namesOf(ballot.voters), atNs: 0 }),
+    ...[...votes.instances].flatMap((instance) =>
+      chosenIn(votes, instance).map(({ round, roundKind, value, voters }): TimedClaim => {
+        return { kind: 'decided', instance, round, roundKind, value, voters: votes.nodes.namesOf(voters), atNs: 0 };
+      }),
     ),
     ...picks.map((pick) => ({ ...pick, atNs: 1 })),
   ];
@@ -111,14 +144,14 @@ function timedClaims(votes: VoteIndex, chosen: readonly Chosen[], picks: readonl
  * of its election, or else from some of the nodes that promised: from all of them, if they are a minimal quorum. A later round recovers
  * the one before it, from votes that the claims do not name. Pure.
  */
-function loggedPicks(votes: VoteIndex, preparationOf: PreparationFinder): readonly LoggedPick[] {
-  return [...votes.instances].flatMap((instance) => {
+function* loggedPicks(votes: VoteIndex, preparationOf: PreparationFinder): Generator<LoggedPick> {
+  for (const instance of votes.instances) {
     const rounds = [...new Set(votes.ballots(instance).map(({ round }) => round))].toSorted((a, b) => a - b);
-    return rounds.flatMap((round, place): readonly LoggedPick[] => {
+    yield* rounds.flatMap((round, place): readonly LoggedPick[] => {
       const preparation = preparationOf({ round, instance });
       if (preparation === undefined || (rounds[place - 1] ?? -1) >= preparation.from) return [];
       const { from, election, promisers } = preparation;
       return [{ kind: 'pick', instance, round, reporters: election?.voters ?? promisers, from, election }];
     });
-  });
+  }
 }

@@ -34,5 +34,6 @@ export function judgeClaims(run: ClaimedRun, permitted: ClaimedRun['family'] = r
 
 /** Only some systems report the values that they execute. */
 function hasApplied({ events }: TraceClaims): boolean {
-  return events.some(({ kind }) => kind === 'applied');
+  for (const { kind } of events) if (kind === 'applied') return true;
+  return false;
 }

@@ -1,7 +1,8 @@
-import type { Ballot, PickClaim, VoteIndex } from '#checker';
+import { type Ballot, claimsWhere, type PickClaim, type VoteIndex } from '#checker';
 import { counted } from '#foundation';
 import { nodeSetSize } from '#quorums';
 import type { CountedRun } from './claimed-run.ts';
+import { claimsAbout, type SomeClaims } from './claims-about.ts';
 import type { Preparation } from './preparations.ts';
 
 /** The picks in which a wrong rule would have overwritten a chosen value. They are `contestedPicks` among the facts in `results.json`. */
@@ -43,22 +44,28 @@ type Report = Readonly<{ ballot: Ballot; by: number }>;
  * exactly, or if one of them had learned the result, because then the leader may not have looked at the votes. The
  * proposer of a register always looks at them. Pure.
  */
-export function countContestedPicks(run: CountedRun, votes: VoteIndex, picks: readonly LoggedPick[]): ContestedPicks {
+export function countContestedPicks(run: CountedRun, votes: VoteIndex, picks: Iterable<LoggedPick>): ContestedPicks {
   const counts = { ...noContestedPicks };
   if (votes.unread !== 0 || run.ambiguity !== null) return counts;
   const everybody = votes.nodes.setOf(run.nodes);
   const { areRegisters = false } = run;
   const leaders = leadersOf(run);
-  for (const pick of picks) {
+  // The rule has nothing to choose in an instance with one ballot.
+  const open = claimsWhere(picks, ({ instance }) => votes.ballots(instance).length > 1);
+  const contested = open.flatMap((pick) => {
     const reporters = votes.nodes.setOf(pick.reporters);
     const reports = lastVotes(votes.ballots(pick.instance), reporters, pick.round);
     const chosen = chosenValue(pick, votes, areRegisters);
     const rivals = reports.filter(({ ballot }) => ballot.value !== chosen);
     const newest = reports.find(({ ballot }) => ballot.value === chosen);
-    if (newest === undefined || rivals.length === 0) continue;
+    if (newest === undefined || rivals.length === 0) return [];
+    return { pick, reporters, reports, rivals, newest };
+  });
+  const claims = claimsAbout(run, new Set(contested.map(({ pick }) => pick.instance)));
+  for (const { pick, reporters, reports, rivals, newest } of contested) {
     const { election } = pick;
     const isExact = election !== undefined || isMinimal(reporters, reporters, (set) => run.family.isPhase1(set));
-    if (!isExact || (!areRegisters && pick.reporters.some((node) => knowsResult(run, node, pick)))) continue;
+    if (!isExact || (!areRegisters && pick.reporters.some((node) => knowsResult(claims, node, pick)))) continue;
     const older = rivals.filter(({ ballot }) => ballot.round < newest.ballot.round);
     const leader = votes.nodes.setOf(election === undefined ? (leaders.get(pick.round) ?? []) : [election.node]);
     const isLeaderIn = (some: readonly Report[]): boolean => some.some(({ by }) => (by & leader) !== 0);
@@ -94,7 +101,8 @@ export function contestedText({ ofRounds, olderInMajority, splitVotes }: Contest
 function leadersOf({ traces }: CountedRun): ReadonlyMap<number, readonly string[]> {
   const leaders = new Map<number, readonly string[]>();
   for (const { node, events } of traces) {
-    const rounds = new Set(events.flatMap((event) => (event.kind === 'decided' ? event.round : [])));
+    const rounds = new Set<number>();
+    for (const event of events) if (event.kind === 'decided') rounds.add(event.round);
     for (const round of rounds) leaders.set(round, leaders.has(round) ? [] : [node]);
   }
   return leaders;
@@ -126,7 +134,7 @@ function reportsOf(value: string, reports: readonly Report[]): number {
 }
 
 /** Whether the node has logged a choice for the instance before it promised the round. */
-function knowsResult({ journals, traces }: CountedRun, node: string, { instance, round, from }: LoggedPick): boolean {
+function knowsResult({ journals, traces }: SomeClaims, node: string, { instance, round, from }: LoggedPick): boolean {
   const events = traces.find((trace) => trace.node === node)?.events ?? [];
   if (events.some((event) => event.kind === 'decided' && event.instance === instance && event.round < round))
     return true;

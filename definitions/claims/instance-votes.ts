@@ -1,6 +1,7 @@
 import { type ClaimedRun, claimViolations, type VoteClaim } from '#checker';
 import type { BrokenInstance, NamedVerdict, SystemTable } from '#interfaces';
 import { examineQuorums, type QuorumSystem, systemText } from '#quorums';
+import { claimsAbout } from './claims-about.ts';
 
 /** The maximum number of values listed below the table. */
 const valuesMax = 8;
@@ -43,7 +44,8 @@ export function instanceVotes(
   quorums: QuorumSystem,
   valueWords: (value: string) => string = String,
 ): SystemTable {
-  const { nodes, family, familyOf = () => family, journals, traces, roundText = String, isLogged = false } = run;
+  const { nodes, family, familyOf = () => family, roundText = String, isLogged = false } = run;
+  const { journals, traces } = claimsAbout(run, new Set([instance]));
   const letters = new Letters();
   const votes = journals.flatMap(({ node, records, implied = [] }) =>
     [records, implied]

@@ -1,3 +1,4 @@
+import { claimsWhere } from '#checker';
 import type { CountedRun, Election } from './claimed-run.ts';
 
 /** The phase 1 that covers a round of an instance. `from`: the first round that it covers. `isCommon`: it holds for all instances. */
@@ -18,8 +19,8 @@ export type PreparationFinder = (place: Readonly<{ round: number; instance: numb
 export function preparationFinder({ journals, elections, misfit }: CountedRun): PreparationFinder {
   const promises = new ByRound(
     journals.flatMap(({ node, records }) =>
-      records.flatMap((record): readonly (Placed & Readonly<{ node: string }>)[] =>
-        record.kind === 'promise' || record.kind === 'promise-instance' ? [{ ...record, node }] : [],
+      claimsWhere(records, (record) => record.kind === 'promise' || record.kind === 'promise-instance').map(
+        (record): Placed & Readonly<{ node: string }> => ({ ...record, node }),
       ),
     ),
   );

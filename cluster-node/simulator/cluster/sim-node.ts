@@ -12,6 +12,7 @@ import {
   type Message,
   type NodeClock,
   type ReadBasis,
+  type ReplaceableJournal,
   Replica,
   type ReplicaConfiguration,
   type ReplicaEvent,
@@ -50,6 +51,7 @@ export class SimNode {
   readonly #time: VirtualTime;
   readonly #disk: SimDisk;
   readonly #snapshotBytes: number | null;
+  readonly #archive: ReplaceableJournal['archive'];
   /** The seed for the random decisions about its timers. */
   readonly #timers: number;
   readonly #send: (to: number, message: Message) => void;
@@ -72,6 +74,7 @@ export class SimNode {
     disk: SimDisk;
     /** The least growth of its journal between two snapshots; null: it takes none. */
     snapshotBytes: number | null;
+    archive: ReplaceableJournal['archive'];
     seed: number;
     send: (to: number, message: Message) => void;
     observe: (event: SimEvent) => void;
@@ -87,6 +90,7 @@ export class SimNode {
     this.clock = new SimNodeClock(parts.time, parts.uptimeMs);
     this.#disk = parts.disk;
     this.#snapshotBytes = parts.snapshotBytes;
+    this.#archive = parts.archive;
     this.#timers = streamSeed(parts.seed, 'timers', this.name);
     this.#send = parts.send;
     this.#observe = parts.observe;
@@ -261,7 +265,7 @@ export class SimNode {
     });
   }
 
-  /** The journal of a process. It takes snapshots with the code of real nodes, but keeps no archive. */
+  /** The journal of a process. It takes snapshots with the code of real nodes. */
   #withSnapshots(replica: Replica, processOf: () => Process, append: JournalStorage['append']): JournalStorage {
     if (this.#snapshotBytes === null) return { append };
     const disk = this.#disk;
@@ -271,7 +275,7 @@ export class SimNode {
         return disk.sizeBytes;
       },
       read: () => disk.read(),
-      archive: (): void => {},
+      archive: this.#archive,
       replace: (bytes: Buffer) => disk.replace(bytes, firstFrameBytes(bytes), () => this.#onReplaced()),
     };
     const journal = new CompactingJournal(file, this.#rules, () => replica.forgottenThrough, this.#snapshotBytes);

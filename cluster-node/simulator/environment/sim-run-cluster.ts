@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   type CommandOutcome,
@@ -7,11 +6,10 @@ import {
   type RoundKind,
   roundKind,
   sentenceWords,
-  type TraceLine,
   type Value,
 } from '#cluster-node';
 import { type PaxosStatus, roundText } from '#cluster-node/system';
-import { invariant, makeFolder, seededRng } from '#foundation';
+import { invariant, seededRng } from '#foundation';
 import { MessageGate, NodeListeners, NodeNotReady, SimFaultInjector } from '#harness/cluster';
 import type {
   Cluster,
@@ -35,6 +33,7 @@ import { cueOf } from './cue-of.ts';
 import { fateOnBadLink } from './fate-on-bad-link.ts';
 import { SimEndpoint, type SimPort } from './sim-endpoint.ts';
 import { SimLinks } from './sim-links.ts';
+import { SimNodeFiles } from './sim-node-files.ts';
 import { simQuorumNode } from './sim-quorum-node.ts';
 import { SimRecordedEvents } from './sim-recorded-events.ts';
 import { SimTraffic } from './sim-seen-traffic.ts';
@@ -47,6 +46,12 @@ const settings = {
   network: { delayMinMs: 0.1, delayMaxMs: 1, straggling: 0.002, lost: 0.001, duplicated: 0.001 },
   disk: { syncMinMs: 0.1, syncMaxMs: 1.5 },
 } as const;
+
+/**
+ * A node takes a snapshot when its journal has grown by this much, which takes about two minutes. Without snapshots, each restart would
+ * execute and trace the whole log again, so the cost of a run would grow with the square of its length.
+ */
+const snapshotBytes = 4 * 2 ** 20;
 
 /** The network for schedules of messages: each released message arrives, once and in order. */
 const inOrder = { delayMinMs: 0.5, delayMaxMs: 0.5, straggling: 0, lost: 0, duplicated: 0 } as const;
@@ -73,7 +78,7 @@ export class SimRunCluster implements Cluster {
   readonly #quorums: QuorumSystem;
   readonly #traffic: SimTraffic;
   readonly #events = new SimRecordedEvents();
-  readonly #traces = new Map<string, TraceLine[]>();
+  readonly #files: readonly SimNodeFiles[];
   readonly #listeners = new Map<string, Map<Value, Set<Listener>>>();
   readonly #exits: UnexpectedExit[] = [];
   readonly #alarms = new Map<string, string[]>();
@@ -92,10 +97,12 @@ export class SimRunCluster implements Cluster {
     this.roles = equalNodes(this.nodes).roles;
     this.listen = this.#watchers.listen;
     this.#directory = directory;
+    this.#files = this.nodes.map((node) => new SimNodeFiles(directory, node));
     this.#traffic = new SimTraffic(
       this.nodes,
       options,
       settings.network.delayMaxMs + Math.max(linkDelayMs, ...(linkDelaysMs ?? []).flat()),
+      (node, lines) => this.#filesOf(this.#index(node)).traffic.append(lines),
     );
     this.#observer = observer;
     const { quorums, onBrokenPick, reads, roundsBy, rules } = options;
@@ -114,7 +121,21 @@ export class SimRunCluster implements Cluster {
       return fateOnBadLink(badLinks.delaysOf(link, () => JSON.stringify(message).length, this.#sim.time.nowMs));
     };
     this.#sim = new SimCluster(
-      { quorums, onBrokenPick, reads, roundsBy, rules, network, disk, seed, gate, onViolation, fateOf },
+      {
+        quorums,
+        onBrokenPick,
+        reads,
+        roundsBy,
+        rules,
+        network,
+        disk,
+        seed,
+        gate,
+        onViolation,
+        fateOf,
+        snapshotBytes,
+        archive: (node, firstFrame, bytes) => this.#filesOf(node).archive(firstFrame, bytes),
+      },
       {
         observe: (event) => {
           this.#observer?.observe(event, this.#sim);
@@ -212,21 +233,8 @@ export class SimRunCluster implements Cluster {
   async collect(): Promise<readonly CollectedNode[]> {
     const isViolated = this.#objections.size > 0 || [...this.#alarms.values()].some((alarms) => alarms.length > 0);
     if (isViolated) this.#events.write(join(this.#directory, 'nodes'));
-    return this.nodes.map((node) => {
-      const directory = join(this.#directory, 'nodes', node);
-      const journal = join(directory, 'data', 'journal');
-      const trace = join(directory, 'trace.jsonl');
-      makeFolder(join(directory, 'data'));
-      writeFileSync(journal, this.#node(node).journal);
-      this.#traffic.write(node, directory);
-      writeFileSync(
-        trace,
-        this.#traceOf(node)
-          .map((line) => `${JSON.stringify(line)}\n`)
-          .join(''),
-      );
-      return { node, journal, trace, log: null };
-    });
+    this.#traffic.flush();
+    return this.#files.map((files, node) => files.collect(this.#sim.node(node).journal));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -249,7 +257,7 @@ export class SimRunCluster implements Cluster {
 
   #writeTrace({ node, trace }: Extract<SimEvent, { kind: 'trace' }>): void {
     const { incarnation } = this.#sim.node(node);
-    this.#traceOf(this.#name(node)).push({ ...trace, atNs: this.clock.nowNs(), incarnation });
+    this.#filesOf(node).trace({ ...trace, atNs: this.clock.nowNs(), incarnation });
     if (trace.kind === 'alarm') this.#alarmsOf(this.#name(node)).push(trace.message);
   }
 
@@ -305,7 +313,10 @@ export class SimRunCluster implements Cluster {
     const byValue = this.#listeners.get(node) ?? new Map<Value, Set<Listener>>();
     this.#listeners.set(node, byValue);
     byValue.set(value, (byValue.get(value) ?? new Set()).add(listener));
-    return () => byValue.get(value)?.delete(listener);
+    return () => {
+      const listeners = byValue.get(value);
+      if (listeners?.delete(listener) === true && listeners.size === 0) byValue.delete(value);
+    };
   }
 
   #answer(node: string, value: Value, outcome: CommandOutcome): void {
@@ -335,10 +346,10 @@ export class SimRunCluster implements Cluster {
     return this.nodes[index] ?? String(index);
   }
 
-  #traceOf(node: string): TraceLine[] {
-    const lines = this.#traces.get(node) ?? [];
-    this.#traces.set(node, lines);
-    return lines;
+  #filesOf(node: number): SimNodeFiles {
+    const files = this.#files[node];
+    invariant(files !== undefined, 'each node has files', { node });
+    return files;
   }
 
   #alarmsOf(node: string): string[] {

@@ -1,26 +1,38 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { NodeOptions } from '#cluster-node';
-import { TrafficCollector, trafficFile, trafficText } from '#cluster-node/system';
-import { makeFolder } from '#foundation';
+import { TrafficCollector, trafficText } from '#cluster-node/system';
 import type { SimEvent } from '../cluster/sim-event.ts';
+
+/** The traffic of this time is written at once. It is a whole number of time slots. */
+const spanMs = 10_000;
 
 /** Records what each simulated node sees, for the judge. It uses neither the clients nor the fault injector of the run. */
 export class SimTraffic {
   readonly #nodes: readonly string[];
-  readonly #started: Pick<NodeOptions, 'quorums' | 'settings'>;
+  readonly #write: (node: string, lines: string) => void;
   readonly #usualMs: number;
-  readonly #collectors: readonly TrafficCollector[];
+  #collectors: readonly TrafficCollector[];
+  /** Empty once it is written. */
+  #started: Partial<Pick<NodeOptions, 'quorums' | 'settings'>>;
+  #span = 0;
 
   /** `started`: the options that the nodes are started with. `usualMs`: the maximum delay on a good link. */
-  constructor(nodes: readonly string[], started: Pick<NodeOptions, 'quorums' | 'settings'>, usualMs: number) {
+  constructor(
+    nodes: readonly string[],
+    started: Pick<NodeOptions, 'quorums' | 'settings'>,
+    usualMs: number,
+    write: (node: string, lines: string) => void,
+  ) {
+    this.#write = write;
     this.#usualMs = usualMs;
     this.#nodes = nodes;
-    this.#started = started;
+    this.#started = { quorums: started.quorums, settings: started.settings };
     this.#collectors = nodes.map(() => new TrafficCollector());
   }
 
   take(event: SimEvent, atMs: number): void {
+    const span = Math.floor(atMs / spanMs);
+    if (span !== this.#span) this.flush();
+    this.#span = span;
     const { kind } = event;
     if (kind === 'asked') this.#collectors[event.node]?.asked(atMs, event.value);
     else if (kind === 'answered') this.#collectors[event.node]?.answered(atMs, event.value, event.outcome);
@@ -33,12 +45,14 @@ export class SimTraffic {
     } else if (kind === 'stepped') this.#collectors[event.node]?.active(atMs);
   }
 
-  /** Writes the file of one node to its directory. */
-  write(node: string, directory: string): void {
-    const traffic = this.#collectors[this.#nodes.indexOf(node)]?.traffic({ hasAnswers: true });
-    if (traffic === undefined) return;
-    makeFolder(directory);
-    const { quorums, settings } = this.#started;
-    writeFileSync(join(directory, trafficFile), trafficText({ quorums, settings, ...traffic }));
+  /** Writes the traffic since the last call. */
+  flush(): void {
+    for (const [index, collector] of this.#collectors.entries())
+      this.#write(
+        this.#nodes[index] ?? '',
+        trafficText({ ...this.#started, ...collector.traffic({ hasAnswers: true }) }),
+      );
+    this.#started = {};
+    this.#collectors = this.#nodes.map(() => new TrafficCollector());
   }
 }

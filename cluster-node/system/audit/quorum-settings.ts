@@ -50,12 +50,11 @@ export class QuorumSettings {
     if (this.changes === 0) return 0;
     const [planned] = this.#systems;
     const areOther = this.#systems.map((system) => planned !== undefined && !isSameSystem(system, planned));
-    const instances = traces.flatMap(({ events }) =>
-      events.flatMap((event) =>
-        event.kind === 'decided' && areOther[numberOf(event.round)] === true ? [event.instance] : [],
-      ),
-    );
-    return new Set(instances).size;
+    const instances = new Set<number>();
+    for (const { events } of traces)
+      for (const event of events)
+        if (event.kind === 'decided' && areOther[numberOf(event.round)] === true) instances.add(event.instance);
+    return instances.size;
   }
 
   /** Whether the nodes agree on the quorums, and report them for every round in which they voted; null: nothing was changed. */

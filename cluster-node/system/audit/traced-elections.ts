@@ -1,3 +1,4 @@
+import { claimsWhere } from '#checker';
 import { isRound, roundOwner } from '#cluster-node';
 import type { Election } from '#definitions';
 import type { PaxosFiles } from '../paxos-files.ts';
@@ -11,9 +12,11 @@ export function tracedElections(
   { journals, timed }: Pick<PaxosFiles, 'journals' | 'timed'>,
 ): readonly Election[] {
   const promised = new Set(
-    journals.flatMap(({ records }) => records.flatMap((record) => (record.kind === 'promise' ? record.round : []))),
+    journals.flatMap(({ records }) =>
+      claimsWhere(records, (record) => record.kind === 'promise').map(({ round }) => round),
+    ),
   );
-  const picks = timed.flatMap((claim) => (claim.kind === 'pick' && promised.has(claim.round) ? claim : []));
+  const picks = claimsWhere(timed, (claim) => claim.kind === 'pick').filter(({ round }) => promised.has(round));
   return [...Map.groupBy(picks, ({ round }) => round)].flatMap(([round, own]) => {
     const node = isRound(round) ? nodes[roundOwner(round)] : undefined;
     const isExact = new Set(own.map(({ reporters }) => reporters.toSorted().join())).size === 1;

@@ -32,8 +32,8 @@ type Variant = Readonly<{
   recoveredBy?: RecoveredBy;
   /** Whether the rules for irreplaceable leaders are checked. Default: false. */
   checksLeaders?: boolean | undefined;
-  /** The reference for restarts from a snapshot. Absent: the nodes take none. */
-  executed?: Executed | undefined;
+  /** The reference for restarts from a snapshot. Null: there is none. Absent: the nodes take no snapshots. */
+  executed?: Executed | null | undefined;
 }>;
 
 /**

@@ -22,12 +22,12 @@ export type Executed = (values: readonly string[]) => ReplicaWithStore;
 export class SnapshotOracle {
   readonly #names: readonly string[];
   readonly #memories: readonly DurableMemory[];
-  readonly #executed: Executed;
+  readonly #executed: Executed | null;
   /** The log, from instance 1 on. */
   readonly #values: string[] = [];
 
-  /** `names` and `memories` are indexed by node. */
-  constructor(names: readonly string[], memories: readonly DurableMemory[], executed: Executed) {
+  /** `names` and `memories` are indexed by node. Without `executed`, restarts are not checked. */
+  constructor(names: readonly string[], memories: readonly DurableMemory[], executed: Executed | null) {
     this.#names = names;
     this.#memories = memories;
     this.#executed = executed;
@@ -35,7 +35,7 @@ export class SnapshotOracle {
 
   /** Records the value of the next instance. */
   onChosen(value: string): void {
-    this.#values.push(value);
+    if (this.#executed !== null) this.#values.push(value);
   }
 
   /** Checks the `records` that replace the journal of `node`. `instance`: the end of their snapshot. @throws OracleViolation */
@@ -55,6 +55,7 @@ export class SnapshotOracle {
 
   /** Checks the state that `node` has restored from a snapshot of the instances up to `instance`. @throws OracleViolation */
   onRestored(node: number, instance: number, restored: ReplicaWithStore): void {
+    if (this.#executed === null) return;
     const values = this.#values.slice(0, instance);
     const difference = differenceOf(restored, this.#executed(values), values);
     if (difference !== null) this.#fail(node, `restarts from a snapshot up to instance ${instance} with ${difference}`);

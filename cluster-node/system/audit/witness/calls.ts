@@ -4,18 +4,21 @@ import { type ClientNumbers, clientOfProcess } from '#harness/run';
 import type { AsTransaction } from '../../data-types.ts';
 
 /**
- * An operation of the history with its expected sequence number. `name` identifies it: the client, and the number of operations that it had
- * begun.
+ * An operation of the history with its end.
  */
 export type Call = Readonly<{
-  name: string;
+  /** Its position among all calls, from 0. What is known about the calls of a long run is kept in typed arrays, at this position. */
+  place: number;
   invoke: Op;
   end: Op | null;
   /** How the node performs it, if the witness has no rules of its own for its workload. */
   declared?: AsTransaction;
 }>;
 
-/** The operations of a history by name, in the order in which they began. `numbers`: absent where each process is a client. */
+/**
+ * The operations of a history by name, in the order in which they began. A name has the client, and the number of operations that it had
+ * begun. `numbers`: absent where each process is a client.
+ */
 export function callsByName(
   ops: readonly Op[],
   numbers?: ClientNumbers,
@@ -23,7 +26,7 @@ export function callsByName(
 ): ReadonlyMap<string, Call> {
   const calls = new Map<string, Call>();
   const begun = new Map<number, number>();
-  const open = new Map<number, Call>();
+  const open = new Map<number, { end: Op | null }>();
   for (const op of ops) {
     const { process, type } = op;
     if (process === 'nemesis') continue;
@@ -32,12 +35,13 @@ export function callsByName(
       const number = (begun.get(client) ?? 0) + 1;
       begun.set(client, number);
       const declared = declaredFor(op);
-      const call = { name: `${client}/${number}`, invoke: op, end: null, ...(declared !== null && { declared }) };
-      calls.set(call.name, call);
+      const place = calls.size;
+      const call = declared === null ? { place, invoke: op, end: null } : { place, invoke: op, end: null, declared };
+      calls.set(`${client}/${number}`, call);
       open.set(process, call);
     } else {
       const call = open.get(process);
-      if (call !== undefined) calls.set(call.name, { ...call, end: op });
+      if (call !== undefined) call.end = op;
     }
   }
   return calls;
@@ -48,14 +52,27 @@ export type SeenCommand = Readonly<{ name: string; request: string }>;
 
 /** Reads a value of the log; null: it is not from a client of the run. */
 export function seenCommand(value: string): SeenCommand | null {
-  if (!value.startsWith('["')) return null;
-  const fields = jsonOrNull(value);
-  if (!Array.isArray(fields)) return null;
-  const [client, sequence, , ...request]: unknown[] = fields;
-  const process = typeof client === 'string' ? /\/(\d+)$/.exec(client)?.[1] : undefined;
+  const fields = fieldsOf(value);
+  const name = nameIn(fields);
+  if (name === null) return null;
+  const request = fields.slice(3);
   // the history records padded values as their numbers
-  const reported = request[0] === 'txn' ? request : request.map(numberInValue);
-  return process === undefined ? null : { name: `${process}/${String(sequence)}`, request: JSON.stringify(reported) };
+  return { name, request: JSON.stringify(request[0] === 'txn' ? request : request.map(numberInValue)) };
+}
+
+/** The operation that a value of the log belongs to; undefined: there is none. */
+export function callOf(value: string, calls: ReadonlyMap<string, Call>): Call | undefined {
+  return calls.get(nameIn(fieldsOf(value)) ?? '');
+}
+
+function fieldsOf(value: string): readonly unknown[] {
+  const fields = value.startsWith('["') ? jsonOrNull(value) : null;
+  return Array.isArray(fields) ? fields : [];
+}
+
+function nameIn([client, sequence]: readonly unknown[]): string | null {
+  const process = typeof client === 'string' ? /\/(\d+)$/.exec(client)?.[1] : undefined;
+  return process === undefined ? null : `${process}/${String(sequence)}`;
 }
 
 /** The first two fields are the function and the key. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { wholeTrace } from '#cluster-node';
 import type { CollectedNode } from '#interfaces';
-import { type Call, seenCommand } from './calls.ts';
+import { type Call, callOf } from './calls.ts';
 import type { InjectedFault } from './injected-faults.ts';
 
 /** A node started or stopped leading. A higher `round` replaces a lower one. */
@@ -48,21 +48,23 @@ async function changesIn({ node, trace }: CollectedNode, calls: ReadonlyMap<stri
   const changes: Change[] = [];
   let aheadMs = Number.POSITIVE_INFINITY;
   let life = { incarnation: 0, lastMs: 0, hasBegun: false };
-  for await (const line of wholeTrace(trace)) {
-    const event = line === null ? null : parsed(line);
-    if (event === null) continue;
-    const atMs = event.atNs / 1e6;
-    if (event.incarnation !== life.incarnation) {
-      // A kill loses the end of the trace. If that ends with the start of a round, the node may have led it.
-      if (life.hasBegun) changes.push({ node, atMs: life.lastMs, round: 0, leads: true });
-      changes.push({ node, atMs: life.lastMs, round: 0, leads: false });
-    }
-    life = { incarnation: event.incarnation, lastMs: atMs, hasBegun: event.what === 'began' };
-    if (event.kind === 'applied') {
-      const call = calls.get(seenCommand(event.value)?.name ?? '');
-      if (call !== undefined) aheadMs = Math.min(aheadMs, atMs - call.invoke.timeNs / 1e6);
-    } else if (event.kind === 'round' && (event.what === 'led' || event.what === 'deposed')) {
-      changes.push({ node, atMs, round: event.round, leads: event.what === 'led' });
+  for await (const lines of wholeTrace(trace)) {
+    for (const line of lines ?? []) {
+      const event = parsed(line);
+      if (event === null) continue;
+      const atMs = event.atNs / 1e6;
+      if (event.incarnation !== life.incarnation) {
+        // A kill loses the end of the trace. If that ends with the start of a round, the node may have led it.
+        if (life.hasBegun) changes.push({ node, atMs: life.lastMs, round: 0, leads: true });
+        changes.push({ node, atMs: life.lastMs, round: 0, leads: false });
+      }
+      life = { incarnation: event.incarnation, lastMs: atMs, hasBegun: event.what === 'began' };
+      if (event.kind === 'applied') {
+        const call = callOf(event.value, calls);
+        if (call !== undefined) aheadMs = Math.min(aheadMs, atMs - call.invoke.timeNs / 1e6);
+      } else if (event.kind === 'round' && (event.what === 'led' || event.what === 'deposed')) {
+        changes.push({ node, atMs, round: event.round, leads: event.what === 'led' });
+      }
     }
   }
   if (!Number.isFinite(aheadMs)) return [];

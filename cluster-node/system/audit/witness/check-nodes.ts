@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import type { JournalClaims } from '#checker';
+import { claimsWhere, type JournalClaims } from '#checker';
 import { defaultProtocolOptions, type NodeSettings } from '#cluster-node';
 import type { CollectedNode } from '#interfaces';
 import { type QuorumSystem, systemJson, systemText } from '#quorums';
@@ -26,7 +26,7 @@ export function checkNodes({ plan, nodes, files, journals, faults, hasAlarm }: C
   const mayBeDamaged = faults.some(({ fault }) => !harmless.includes(fault.kind));
   return [
     ...journals.flatMap(({ node, records }) => {
-      const writers = records.flatMap((record) => (record.kind === 'start' ? (record.node ?? []) : []));
+      const writers = claimsWhere(records, (record) => record.kind === 'start').flatMap((start) => start.node ?? []);
       const other = writers.find((writer) => writer !== node);
       return other === undefined ? [] : [`the journal of ${node} was written by ${other}`];
     }),
@@ -72,7 +72,7 @@ function lostJournals(journals: readonly JournalClaims[], faults: readonly Injec
     const kills = faults.filter(
       ({ fault, isHealed }) => isHealed && fault.kind === 'kill' && fault.nodes.includes(node),
     ).length;
-    const starts = records.filter(({ kind }) => kind === 'start').length;
+    const starts = claimsWhere(records, ({ kind }) => kind === 'start').length;
     // A node without any record never wrote one, which is not a harness error.
     return state !== 'complete' || starts === 0 || starts > kills
       ? []

@@ -1,4 +1,4 @@
-import { type Call, seenCommand } from './calls.ts';
+import { type Call, callOf } from './calls.ts';
 import type { NodeTraffic } from './seen-traffic.ts';
 
 /** With fewer expected repetitions, chance could explain their absence. */
@@ -17,13 +17,13 @@ export function checkResends(
   resendFraction: number,
 ): readonly string[] {
   const moving = movingProcesses(calls.values());
-  const arrivals = arrivalsByName(nodes);
+  const arrivals = arrivalCounts(calls, nodes);
   const candidates = [...calls.values()].filter(
-    ({ name, invoke, end }) =>
-      invoke.final !== true && end?.type === 'ok' && !moving.has(invoke.process) && arrivals.has(name),
+    ({ place, invoke, end }) =>
+      invoke.final !== true && end?.type === 'ok' && !moving.has(invoke.process) && arrivals[place] !== 0,
   );
   const expected = candidates.length * resendFraction * atOnceFraction;
-  const repeated = candidates.filter(({ name }) => (arrivals.get(name) ?? 0) > 1).length;
+  const repeated = candidates.filter(({ place }) => (arrivals[place] ?? 0) > 1).length;
   return expected < expectedMin || repeated >= expected * seenFractionMin
     ? []
     : [
@@ -31,12 +31,14 @@ export function checkResends(
       ];
 }
 
-/** How often each command arrived, by its name. */
-function arrivalsByName(nodes: readonly NodeTraffic[]): ReadonlyMap<string, number> {
-  const arrivals = new Map<string, number>();
-  for (const { value } of nodes.flatMap(({ lives }) => lives.flatMap(({ asked }) => asked))) {
-    const name = seenCommand(value)?.name ?? '';
-    arrivals.set(name, (arrivals.get(name) ?? 0) + 1);
+/** How often the command of each call arrived. */
+function arrivalCounts(calls: ReadonlyMap<string, Call>, nodes: readonly NodeTraffic[]): Uint32Array {
+  const arrivals = new Uint32Array(calls.size);
+  for (const { asked } of nodes.flatMap(({ lives }) => lives)) {
+    for (const { value } of asked) {
+      const call = callOf(value, calls);
+      if (call !== undefined) arrivals[call.place] = (arrivals[call.place] ?? 0) + 1;
+    }
   }
   return arrivals;
 }

@@ -48,7 +48,8 @@ function hears(lives: readonly TimedLife[], to: string, from: string, time: Time
     .filter(({ node }) => node === to)
     .some(({ life, aheadMs }) => {
       if (from !== 'clients') return slotsBetween(life.heard.get(from) ?? [], aheadMs, time) > 0;
-      return life.asked.some(({ atMs }) => atMs - aheadMs >= time.fromMs && atMs - aheadMs <= time.toMs);
+      for (const { atMs } of life.asked) if (atMs - aheadMs >= time.fromMs && atMs - aheadMs <= time.toMs) return true;
+      return false;
     });
 }
 

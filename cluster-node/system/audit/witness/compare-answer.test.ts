@@ -14,6 +14,6 @@ test('the answer of a workload without rules in the witness is derived as its da
     ],
   } as const;
   const recorded = (value: string): boolean =>
-    isAnswerOf({ name: '0/1', invoke, end: { ...invoke, type: 'ok', value }, declared }, outcome);
+    isAnswerOf({ place: 0, invoke, end: { ...invoke, type: 'ok', value }, declared }, outcome);
   expect([recorded('1+2'), recorded('2+2')]).toEqual([true, false]);
 });

@@ -1,8 +1,8 @@
 import type { Op } from '#checker';
-import { type Call, callText, isRequestOf, seenCommand } from './calls.ts';
-import { isAnswerOf } from './compare-answer.ts';
+import { type Call, callText, isRequestOf } from './calls.ts';
 import { firstOf } from './first-of.ts';
-import type { Answered, NodeTraffic } from './seen-traffic.ts';
+import { SeenCommands } from './seen-commands.ts';
+import type { NodeTraffic } from './seen-traffic.ts';
 
 /** Times in the simulator are rounded to nanoseconds. */
 const roundingMs = 0.001;
@@ -15,9 +15,6 @@ const ofConnection = /timeout|connection|client-closed|interrupted/;
  */
 const elsewhereUsual = { most: 20, fraction: 0.2 };
 
-/** All node observations of one command. */
-type Seen = { request: string; firstMs: number; readonly at: Set<string>; readonly answers: Answered[] };
-
 /**
  * Compares the history with the commands that reached the nodes and with their answers. Both are complete, and nodes may be broken: a
  * difference is an error of the clients, of the recorder or of the stored history. `logged`: the values in the logs of the nodes.
@@ -27,26 +24,25 @@ export function compareRequests(
   nodes: readonly NodeTraffic[],
   logged: Iterable<string>,
 ): readonly string[] {
-  const seen = seenCommands(nodes, logged);
+  const seen = new SeenCommands(calls, nodes, logged);
   // A killed process loses the record of its last milliseconds.
   const isWhole = nodes.every((node) => node.isWhole);
   const lostMax = lostOperationsMax(calls.size, nodes);
   const all = [...calls.values()];
   const ended = (type: Op['type']): readonly Call[] => all.filter(({ end }) => end?.type === type);
-  const unseen = ended('ok').filter(({ name }) => !seen.has(name));
+  const unseen = ended('ok').filter((call) => seen.request(call) === undefined);
   const haveAnswers = nodes.every(({ lives }) => lives.every(({ answered }) => answered !== null));
-  const unexplained = [...seen].filter(([name]) => !calls.has(name)).map(([, { request }]) => request);
-  const changed = all.filter(({ name, invoke, declared }) => {
-    const request = seen.get(name)?.request;
-    return request !== undefined && declared === undefined && !isRequestOf(invoke, request);
+  const changed = all.filter((call) => {
+    const request = seen.request(call);
+    return request !== undefined && call.declared === undefined && !isRequestOf(call.invoke, request);
   });
   return [
     ...firstOf(
-      unexplained,
+      seen.unexplained,
       (count, first) => `nodes got ${count} commands that are missing from the history: ${first}`,
     ),
     ...firstOf(
-      changed.map((call) => `${callText(call)} arrived as ${seen.get(call.name)?.request}`),
+      changed.map((call) => `${callText(call)} arrived as ${seen.request(call)}`),
       (count, first) => `${count} operations reached the nodes with different contents: ${first}`,
     ),
     ...firstOf(
@@ -55,7 +51,7 @@ export function compareRequests(
     ),
     ...compareNodes(ended('ok'), seen, lostMax),
     ...firstOf(
-      ended('fail').filter((call) => isWrongFailure(call, seen.get(call.name), { haveAnswers, isWhole })),
+      ended('fail').filter((call) => isWrongFailure(call, seen, { haveAnswers, isWhole })),
       (count, first) =>
         `${count} operations are recorded as definitely failed, but a node got them and did not reject them: ${callText(first)}, ${first.end?.error}`,
     ),
@@ -70,13 +66,11 @@ const arrivalMsMax = 100;
 const lateFractionMax = 0.05;
 
 /** Checks that responses reached their clients: they were not recorded as missing, or long after the node sent them. */
-function compareArrivals(calls: readonly Call[], seen: ReadonlyMap<string, Seen>): readonly string[] {
+function compareArrivals(calls: readonly Call[], seen: SeenCommands): readonly string[] {
   const ended = calls.filter(({ end }) => end !== null);
-  const late = ended.filter(({ name, end }) => {
-    const answers = seen.get(name)?.answers ?? [];
-    const firstMs = answers.reduce((least, { atMs }) => Math.min(least, atMs), Number.POSITIVE_INFINITY);
-    return end?.type !== 'fail' && (end?.timeNs ?? 0) / 1e6 > firstMs + arrivalMsMax;
-  });
+  const late = ended.filter(
+    (call) => call.end?.type !== 'fail' && (call.end?.timeNs ?? 0) / 1e6 > seen.answeredMs(call) + arrivalMsMax,
+  );
   return firstOf(
     late.length > ended.length * lateFractionMax ? late : [],
     (count, first) =>
@@ -91,11 +85,8 @@ function lostOperationsMax(operations: number, nodes: readonly NodeTraffic[]): n
 }
 
 /** Final reads are sent once, to the node that they name. */
-function compareNodes(succeeded: readonly Call[], seen: ReadonlyMap<string, Seen>, lostMax: number): readonly string[] {
-  const elsewhere = succeeded.filter(({ name, invoke: { node = '' } }) => {
-    const at = seen.get(name)?.at;
-    return at !== undefined && at.size > 0 && !at.has(node);
-  });
+function compareNodes(succeeded: readonly Call[], seen: SeenCommands, lostMax: number): readonly string[] {
+  const elsewhere = succeeded.filter((call) => seen.has(call, 'anyNode') && !seen.has(call, 'ownNode'));
   const final = elsewhere.filter(({ invoke }) => invoke.final === true);
   const isTooMuch =
     final.length > lostMax ||
@@ -107,69 +98,36 @@ function compareNodes(succeeded: readonly Call[], seen: ReadonlyMap<string, Seen
   );
 }
 
-function compareAnswers(
-  succeeded: readonly Call[],
-  seen: ReadonlyMap<string, Seen>,
-  isWhole: boolean,
-): readonly string[] {
-  const known = succeeded.flatMap((call) => {
-    const found = seen.get(call.name);
-    return found === undefined || (found.answers.length === 0 && !isWhole) ? [] : [{ call, ...found }];
-  });
+function compareAnswers(succeeded: readonly Call[], seen: SeenCommands, isWhole: boolean): readonly string[] {
+  const known = succeeded.filter(
+    (call) => seen.request(call) !== undefined && (isWhole || seen.has(call, 'anyAnswer')),
+  );
   return [
     ...firstOf(
-      known.filter(({ call, answers }) => !answers.some((answer) => isAnswerOf(call, answer.outcome))),
-      (count, { call }) => `${count} operations are recorded with an answer that no node gave: ${callText(call)}`,
+      known.filter((call) => !seen.has(call, 'recordedAnswer')),
+      (count, call) => `${count} operations are recorded with an answer that no node gave: ${callText(call)}`,
     ),
     ...firstOf(
-      known.filter(({ call, firstMs }) => firstMs + roundingMs < call.invoke.timeNs / 1e6),
-      (count, { call }) => `${count} operations reached a node before their recorded start time: ${callText(call)}`,
+      known.filter((call) => seen.askedMs(call) + roundingMs < call.invoke.timeNs / 1e6),
+      (count, call) => `${count} operations reached a node before their recorded start time: ${callText(call)}`,
     ),
     ...firstOf(
-      known.filter(({ call, answers }) => {
-        const atMs = Math.min(
-          ...answers.filter((answer) => isAnswerOf(call, answer.outcome)).map((answer) => answer.atMs),
-        );
+      known.filter((call) => {
+        const atMs = seen.recordedAnswerMs(call);
         return Number.isFinite(atMs) && atMs > (call.end?.timeNs ?? 0) / 1e6 + roundingMs;
       }),
-      (count, { call }) => `${count} operations are recorded as ending before a node answered them: ${callText(call)}`,
+      (count, call) => `${count} operations are recorded as ending before a node answered them: ${callText(call)}`,
     ),
   ];
 }
 
 /** Without answers, only the error distinguishes a rejection from a lost request. */
 function isWrongFailure(
-  { end }: Call,
-  seen: Seen | undefined,
+  call: Call,
+  seen: SeenCommands,
   { haveAnswers, isWhole }: Readonly<{ haveAnswers: boolean; isWhole: boolean }>,
 ): boolean {
-  if (seen === undefined) return false;
-  if (!haveAnswers || (seen.answers.length === 0 && !isWhole)) return ofConnection.test(end?.error ?? '');
-  return !seen.answers.some(({ outcome }) => outcome.kind === 'rejected' && outcome.reason === end?.error);
-}
-
-function seenCommands(nodes: readonly NodeTraffic[], logged: Iterable<string>): ReadonlyMap<string, Seen> {
-  const seen = new Map<string, Seen>();
-  const take = (value: string, atMs: number): Seen | null => {
-    const command = seenCommand(value);
-    if (command === null) return null;
-    const { name, request } = command;
-    const known = seen.get(name);
-    if (known === undefined) {
-      const found = { request, firstMs: atMs, at: new Set<string>(), answers: [] };
-      seen.set(name, found);
-      return found;
-    }
-    known.firstMs = Math.min(known.firstMs, atMs);
-    if (known.request !== request) known.request = `${known.request} and ${request}`;
-    return known;
-  };
-  for (const { node, lives } of nodes) {
-    for (const { asked, answered } of lives) {
-      for (const { value, atMs } of asked) take(value, atMs)?.at.add(node);
-      for (const answer of answered ?? []) take(answer.value, Number.POSITIVE_INFINITY)?.answers.push(answer);
-    }
-  }
-  for (const value of logged) take(value, Number.POSITIVE_INFINITY);
-  return seen;
+  if (seen.request(call) === undefined) return false;
+  if (!haveAnswers || (!seen.has(call, 'anyAnswer') && !isWhole)) return ofConnection.test(call.end?.error ?? '');
+  return !seen.has(call, 'recordedAnswer');
 }

@@ -9,11 +9,12 @@ function isExplained(log: readonly (readonly unknown[])[], lines: readonly Line[
   const events = log.map((command, place) => {
     return { kind: 'applied', instance: place + 1, value: JSON.stringify(command) } as const;
   });
-  const replayed = replayLog([{ node: 'n1', state: 'complete', events }], new Set());
   const ops = lines.map(([process, type, f, value], index): Op => {
     return { index, process, type, f, key: 'x', value, timeNs: index };
   });
-  return replayed === null ? null : explainsHistory(replayed, callsByName(ops));
+  const calls = callsByName(ops);
+  const replayed = replayLog([{ node: 'n1', state: 'complete', events }], calls, new Set());
+  return replayed === null ? null : explainsHistory(replayed, calls);
 }
 
 const writes = [
@@ -49,5 +50,5 @@ test('a read that is not in the log is assigned a consistent position', () => {
 test('nodes that executed different values have no common log', () => {
   const applied = (value: string) => [{ kind: 'applied', instance: 1, value }] as const;
   const traces = ['a', 'b'].map((value) => ({ node: value, state: 'complete', events: applied(value) }) as const);
-  expect(replayLog(traces, new Set())).toBeNull();
+  expect(replayLog(traces, new Map(), new Set())).toBeNull();
 });

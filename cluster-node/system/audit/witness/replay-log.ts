@@ -1,16 +1,15 @@
 import type { TraceClaims } from '#checker';
-import { asValue, type CommandOutcome, KeyValueStore } from '#cluster-node';
+import { asValue, KeyValueStore } from '#cluster-node';
 import { type Call, seenCommand } from './calls.ts';
 import { isAnswerOf } from './compare-answer.ts';
 import { KeyVersions } from './key-versions.ts';
 
-/** A client command with its position in the log and the result of executing it there. */
-export type LoggedCommand = Readonly<{ instance: number; outcome: CommandOutcome }>;
-
 /** The result of replaying the nodes' log. */
 export type ReplayedLog = Readonly<{
-  /** The first execution of each command, by the name of its operation. */
-  commands: ReadonlyMap<string, LoggedCommand>;
+  /** For each call, the instance of its first execution; 0: it is not in the log. */
+  instances: Uint32Array;
+  /** For each call, 1 if that execution has the result or the rejection that the history records. */
+  fits: Uint8Array;
   versions: KeyVersions;
   /** The digests of the state after the requested instances. */
   digests: ReadonlyMap<number, string>;
@@ -20,24 +19,43 @@ export type ReplayedLog = Readonly<{
  * Executes the log of the nodes again, in a new state machine with the correct rules. Null: the nodes executed different
  * values, or an instance is unknown.
  */
-export function replayLog(traces: readonly TraceClaims[], digestsAt: ReadonlySet<number>): ReplayedLog | null {
+export function replayLog(
+  traces: readonly TraceClaims[],
+  calls: ReadonlyMap<string, Call>,
+  digestsAt: ReadonlySet<number>,
+): ReplayedLog | null {
   const log = agreedLog(traces);
   if (log === null) return null;
   const store = new KeyValueStore();
-  const commands = new Map<string, LoggedCommand>();
+  const instances = new Uint32Array(calls.size);
+  const fits = new Uint8Array(calls.size);
+  const strangers = new Set<string>();
   const versions = new KeyVersions();
   const digests = new Map<number, string>();
   for (const [place, value] of log.entries()) {
     const instance = place + 1;
     const { outcome, isDuplicate } = store.apply(asValue(value));
     const command = seenCommand(value);
-    if (command !== null && !isDuplicate && !commands.has(command.name)) {
-      commands.set(command.name, { instance, outcome });
+    const call = calls.get(command?.name ?? '');
+    if (
+      command !== null &&
+      !isDuplicate &&
+      (call === undefined ? !strangers.has(command.name) : instances[call.place] === 0)
+    ) {
+      if (call === undefined) strangers.add(command.name);
+      else {
+        instances[call.place] = instance;
+        fits[call.place] = Number(
+          call.end?.type === 'fail'
+            ? outcome.kind === 'rejected'
+            : call.end?.type === 'ok' && isAnswerOf(call, outcome),
+        );
+      }
       if (outcome.kind === 'ok') versions.take(instance, JSON.parse(command.request));
     }
     if (digestsAt.has(instance)) digests.set(instance, store.digest());
   }
-  return { commands, versions, digests };
+  return { instances, fits, versions, digests };
 }
 
 function agreedLog(traces: readonly TraceClaims[]): readonly string[] | null {
@@ -61,24 +79,18 @@ function agreedLog(traces: readonly TraceClaims[]): readonly string[] | null {
  * times of the history. Reads that are not in the log get the earliest position that fits. If so, the history is linearizable, regardless
  * of any checker's verdict.
  */
-export function explainsHistory(
-  { commands, versions }: Pick<ReplayedLog, 'commands' | 'versions'>,
-  calls: ReadonlyMap<string, Call>,
-): boolean {
-  const events = [...calls.values()].flatMap((call) => [
-    { call, index: call.invoke.index, isEnd: false },
-    ...(call.end === null ? [] : [{ call, index: call.end.index, isEnd: true }]),
-  ]);
-  const floors = new Map<string, number>();
+export function explainsHistory(log: ReplayedLog, calls: ReadonlyMap<string, Call>): boolean {
+  const floors = new Uint32Array(calls.size);
   /** The highest log position of any operation that has ended. */
   let floor = 0;
-  for (const { call, isEnd } of events.toSorted((one, other) => one.index - other.index)) {
-    const logged = commands.get(call.name);
-    if (!isEnd) {
-      if (logged !== undefined && logged.instance <= floor) return false;
-      floors.set(call.name, floor);
+  for (const [index, call] of callsByLine(calls).entries()) {
+    if (call === undefined) continue;
+    if (index === call.invoke.index) {
+      const instance = log.instances[call.place] ?? 0;
+      if (instance !== 0 && instance <= floor) return false;
+      floors[call.place] = floor;
     } else if (call.end?.type === 'ok' || call.end?.type === 'fail') {
-      const place = placeOf(call, logged, versions, floors.get(call.name) ?? 0);
+      const place = placeOf(call, log, floors[call.place] ?? 0);
       if (place === null) return false;
       floor = Math.max(floor, place);
     }
@@ -86,29 +98,36 @@ export function explainsHistory(
   return true;
 }
 
+/** For each line of the history, the call that begins or ends there. */
+function callsByLine(calls: ReadonlyMap<string, Call>): readonly (Call | undefined)[] {
+  let length = 0;
+  for (const { invoke, end } of calls.values()) length = Math.max(length, (end ?? invoke).index + 1);
+  const lines = Array.from({ length }, (): Call | undefined => undefined);
+  for (const call of calls.values()) {
+    lines[call.invoke.index] = call;
+    if (call.end !== null) lines[call.end.index] = call;
+  }
+  return lines;
+}
+
 /**
  * Whether `explainsHistory` can position every read that is not in the log. For that, the log must determine the values of registers and
  * lists.
  */
-export function placesAllReads(
-  { commands, versions }: Pick<ReplayedLog, 'commands' | 'versions'>,
-  calls: ReadonlyMap<string, Call>,
-): boolean {
-  const isOther = ({ name, invoke, end }: Call): boolean =>
-    !commands.has(name) && invoke.f !== 'txn' && typeof end?.value === 'object' && end.value !== null;
+export function placesAllReads({ instances, versions }: ReplayedLog, calls: ReadonlyMap<string, Call>): boolean {
+  const isOther = ({ place, invoke, end }: Call): boolean =>
+    instances[place] === 0 && invoke.f !== 'txn' && typeof end?.value === 'object' && end.value !== null;
   return versions.areKnown && ![...calls.values()].some(isOther);
 }
 
 /** Null if no position in the log gives this answer. */
-function placeOf(call: Call, logged: LoggedCommand | undefined, versions: KeyVersions, from: number): number | null {
-  const { invoke, end } = call;
-  if (logged === undefined) {
-    if (end?.type === 'fail') return 0;
-    return invoke.f === 'read' || invoke.f === 'txn'
-      ? versions.firstPlace(invoke.f, invoke.key, end?.value, from)
-      : null;
-  }
-  const { instance, outcome } = logged;
-  if (end?.type === 'fail') return outcome.kind === 'rejected' ? instance : null;
-  return isAnswerOf(call, outcome) ? instance : null;
+function placeOf(
+  { place, invoke, end }: Call,
+  { instances, fits, versions }: ReplayedLog,
+  from: number,
+): number | null {
+  const instance = instances[place] ?? 0;
+  if (instance !== 0) return fits[place] === 1 ? instance : null;
+  if (end?.type === 'fail') return 0;
+  return invoke.f === 'read' || invoke.f === 'txn' ? versions.firstPlace(invoke.f, invoke.key, end?.value, from) : null;
 }

@@ -1,4 +1,4 @@
-import { type Call, seenCommand } from './calls.ts';
+import { type Call, callOf } from './calls.ts';
 import { type Asked, type NodeTraffic, type SeenTraffic, slotMs } from './seen-traffic.ts';
 
 /** The traffic of one process, and how far its clock is ahead of the run's time. */
@@ -14,8 +14,8 @@ export function timedLives(nodes: readonly NodeTraffic[], calls: ReadonlyMap<str
   return nodes.flatMap(({ node, clock, lives }) =>
     lives.flatMap((life): readonly TimedLife[] => {
       if (clock === 'run') return [{ node, life, aheadMs: 0 }];
-      const differences = life.asked.flatMap(({ atMs, value }) => {
-        const call = calls.get(seenCommand(value)?.name ?? '');
+      const differences = [...life.asked].flatMap(({ atMs, value }) => {
+        const call = callOf(value, calls);
         return call === undefined ? [] : [atMs - call.invoke.timeNs / 1e6];
       });
       if (differences.length < commandsMin) return [];
@@ -33,14 +33,15 @@ export function inRunTime(nodes: readonly NodeTraffic[], timed: readonly TimedLi
     ...node,
     lives: node.lives.map((life) => {
       const aheadMs = timed.find((each) => each.life === life)?.aheadMs;
+      if (aheadMs === 0) return life;
       const moved = <Seen extends Asked>(seen: Seen, unknownMs: number): Seen => ({
         ...seen,
         atMs: aheadMs === undefined ? unknownMs : seen.atMs - aheadMs,
       });
       return {
         ...life,
-        asked: life.asked.map((asked) => moved(asked, Number.POSITIVE_INFINITY)),
-        answered: life.answered?.map((answer) => moved(answer, Number.NEGATIVE_INFINITY)) ?? null,
+        asked: Array.from(life.asked, (asked) => moved(asked, Number.POSITIVE_INFINITY)),
+        answered: life.answered && Array.from(life.answered, (answer) => moved(answer, Number.NEGATIVE_INFINITY)),
       };
     }),
   }));

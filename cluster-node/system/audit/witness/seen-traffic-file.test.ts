@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { TrafficCollector } from './seen-traffic.ts';
-import { readTrafficFile, trafficText } from './seen-traffic-file.ts';
+import { type SeenTraffic, TrafficCollector } from './seen-traffic.ts';
+import { readTrafficFile, trafficHead, trafficText } from './seen-traffic-file.ts';
 
 function pathWith(text: string): string {
   const directory = testFolder('sightings-');
@@ -12,15 +12,30 @@ function pathWith(text: string): string {
   return path;
 }
 
-test('the file returns what a node observed', () => {
-  const seen = new TrafficCollector();
-  seen.asked(1.5, 'a');
-  seen.answered(2, 'a', { kind: 'ok', value: 1 });
-  for (const atMs of [10, 20, 150]) seen.heard(atMs, 'n2');
-  seen.active(10);
-  const traffic = seen.traffic({ hasAnswers: true });
-  expect(traffic.heard.get('n2')).toEqual([0, 1]);
-  expect(readTrafficFile(pathWith(trafficText(traffic)))).toEqual(traffic);
+/** Adds the observations of one second. */
+function observe(seen: TrafficCollector, fromMs: number): TrafficCollector {
+  seen.asked(fromMs + 1.5, `a${fromMs}`);
+  seen.answered(fromMs + 2, `a${fromMs}`, { kind: 'ok', value: 'asked' });
+  for (const afterMs of [10, 20, 150]) {
+    seen.heard(fromMs + afterMs, 'n2');
+    seen.underWay(fromMs + afterMs, 'n2', afterMs === 20);
+  }
+  seen.active(fromMs + 10);
+  return seen;
+}
+
+function inArrays({ asked, answered, links, ...rest }: SeenTraffic): unknown {
+  const slots = Array.from(links ?? [], ([from, own]) => [from, [...own]]);
+  return { ...rest, asked: [...asked], answered: [...(answered ?? [])], slots };
+}
+
+test('the file returns what a node observed in all spans of time, as often as it is asked', () => {
+  const spans = [0, 1_000].map((fromMs) => observe(new TrafficCollector(), fromMs).traffic({ hasAnswers: true }));
+  const whole = observe(observe(new TrafficCollector(), 0), 1_000).traffic({ hasAnswers: true });
+  expect(whole.heard.get('n2')).toEqual([0, 1, 10, 11]);
+  const read =
+    readTrafficFile(pathWith(`${trafficHead}\n${spans.map(trafficText).join('')}`)) ?? expect.fail('it exists');
+  expect([inArrays(read), inArrays(read)]).toEqual([inArrays(whole), inArrays(whole)]);
 });
 
 test('a missing file returns null, and a damaged one is rejected with a one-line error', () => {

@@ -21,13 +21,14 @@ export type SeenTraffic = Readonly<{
   quorums?: QuorumSystem;
   /** The other options that affect its behaviour; absent: they are in its log. */
   settings?: NodeSettings;
-  asked: readonly Asked[];
+  /** The commands and answers of a simulated node are read from its file at each iteration. */
+  asked: Iterable<Asked>;
   /** Null: its answers were not recorded. */
-  answered: readonly Answered[] | null;
+  answered: Iterable<Answered> | null;
   /** The time slots in which messages of each other node arrived, from 0, ascending. */
   heard: ReadonlyMap<string, readonly number[]>;
   /** By sender, ascending; absent: the run was not simulated. */
-  links?: ReadonlyMap<string, readonly SlotOfLink[]>;
+  links?: ReadonlyMap<string, Iterable<SlotOfLink>>;
   /** The time slots in which the node handled an event. */
   active: readonly number[];
 }>;

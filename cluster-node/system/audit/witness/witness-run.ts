@@ -53,28 +53,16 @@ export async function witnessRun(
   { ops, digests, alarms }: HarnessRecord,
 ): Promise<SystemWitness> {
   const { protocol, quorums, messages = null } = plan;
-  const log = replayLog(traces, new Set(digests?.map(({ applied }) => applied)));
-  const doubts = (digests ?? [])
-    .filter(({ applied, digest }) => (log?.digests.get(applied) ?? digest) !== digest)
-    .map(({ node, applied }) => `${node} has a state after instance ${applied} that does not match its log`);
   const contradictions =
     usesFastRounds(quorums) === protocol.startsWith('fast')
       ? []
       : [`the protocol ${protocol} was planned with quorums that do not fit it`];
   // The clients of a played scenario have their own names.
+  const calls = messages === null ? callsOfRun(plan, ops) : new Map<string, Call>();
+  const { doubts, isExplained, isCertain } = compareLog(traces, calls, digests ?? []);
   if (messages !== null) return { contradictions, explainsHistory: null, doubts, mistreatedNodes: [] };
-  const { concurrency, pipeline = 1 } = plan;
-  const workloads = plan.workload?.split(',') ?? [];
-  const calls = callsByName(
-    ops,
-    concurrency === undefined ? undefined : { concurrency, pipeline },
-    ({ process, f }) => {
-      const workload = workloads[(Number(process) % (concurrency ?? 1)) % workloads.length] ?? '';
-      return withOwnRules.test(workload) ? null : asTransaction({ f, workload });
-    },
-  );
-  const isExplained = log === null ? null : explainsHistory(log, calls);
-  const logged = new Set(traces.flatMap(({ events }) => events.map(({ value }) => value)));
+  const logged = new Set<string>();
+  for (const { events } of traces) for (const { value } of events) logged.add(value);
   const disksLose = plannedNeeds(plan.schedule).has('disks');
   const seen = readTraffic(files, { nodes: plan.nodes, disksLose });
   const nodes = isExplained === false ? (withAnswers(seen, files, plan) ?? seen) : seen;
@@ -84,8 +72,33 @@ export async function witnessRun(
   const hasAlarm = alarms.length > 0;
   contradictions.push(...(await contradictionsWith({ plan, calls, faults, nodes, logged, files, endMs, hasAlarm })));
   const mistreatedNodes = checkNodes({ plan, nodes, files, journals, faults, hasAlarm });
-  const isCertain = isExplained === true || (log !== null && placesAllReads(log, calls));
   return { contradictions, explainsHistory: isCertain ? isExplained : null, doubts, mistreatedNodes };
+}
+
+function callsOfRun(
+  { concurrency, pipeline = 1, workload: names }: WitnessedPlan,
+  ops: HarnessRecord['ops'],
+): ReadonlyMap<string, Call> {
+  const workloads = names?.split(',') ?? [];
+  return callsByName(ops, concurrency === undefined ? undefined : { concurrency, pipeline }, ({ process, f }) => {
+    const workload = workloads[(Number(process) % (concurrency ?? 1)) % workloads.length] ?? '';
+    return withOwnRules.test(workload) ? null : asTransaction({ f, workload });
+  });
+}
+
+/** Compares the log of the nodes with their digests and with the history. `isExplained` is null if they have no common log. */
+function compareLog(
+  traces: PaxosFiles['traces'],
+  calls: ReadonlyMap<string, Call>,
+  digests: NonNullable<HarnessRecord['digests']>,
+): Readonly<{ doubts: readonly string[]; isExplained: boolean | null; isCertain: boolean }> {
+  const log = replayLog(traces, calls, new Set(digests.map(({ applied }) => applied)));
+  if (log === null) return { doubts: [], isExplained: null, isCertain: false };
+  const doubts = digests
+    .filter(({ applied, digest }) => (log.digests.get(applied) ?? digest) !== digest)
+    .map(({ node, applied }) => `${node} has a state after instance ${applied} that does not match its log`);
+  const isExplained = explainsHistory(log, calls);
+  return { doubts, isExplained, isCertain: isExplained || placesAllReads(log, calls) };
 }
 
 type Compared = Readonly<{

@@ -57,7 +57,7 @@ describe('a run with kills and pauses on processes', () => {
     const nodes = nodeFiles(files, plan.nodes, readObservations(files));
     const { traces } = await readPaxosFiles(nodes);
     const decisions = traces.flatMap(({ events }) =>
-      events.filter(({ kind, value }) => kind === 'decided' && value !== ''),
+      [...events].filter(({ kind, value }) => kind === 'decided' && value !== ''),
     );
     const { instance } = decisions[0] ?? expect.fail('a command is chosen');
     const run = { ops, faults: [], directory: files.directory };

@@ -13,7 +13,7 @@ export type RunRemains = Readonly<{
 export function evidenceOnDisk({ journals, traces }: RunRemains): Evidence {
   return {
     votes: journals.flatMap(({ node, records }) =>
-      records.flatMap((record) => {
+      [...records].flatMap((record) => {
         if (record.kind !== 'vote') return [];
         const { instance, round, value } = record;
         return [{ node, instance, round, value }];

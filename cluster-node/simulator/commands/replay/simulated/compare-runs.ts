@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunFiles } from '#harness/stored';
 
@@ -7,7 +7,7 @@ import type { RunFiles } from '#harness/stored';
  * reproduce. null: they are identical, byte for byte.
  */
 export function differenceBetween(before: RunFiles, now: RunFiles, nodes: readonly string[]): string | null {
-  const differences = reproducibleFiles(nodes).flatMap((name) => {
+  const differences = reproducibleFiles(nodes, [before, now]).flatMap((name) => {
     const [one, other] = [before, now].map(({ directory }) => contentOf(join(directory, name)));
     return one === undefined || other === undefined ? [] : differenceIn(name, one, other);
   });
@@ -20,8 +20,16 @@ export function differenceInHistory(before: RunFiles, now: RunFiles, lines: numb
   return one === undefined || other === undefined ? null : (differenceIn('history.jsonl', one, other)[0] ?? null);
 }
 
-function reproducibleFiles(nodes: readonly string[]): readonly string[] {
-  return ['history.jsonl', ...nodes.flatMap((node) => [`nodes/${node}/trace.jsonl`, `nodes/${node}/data/journal`])];
+function reproducibleFiles(nodes: readonly string[], runs: readonly RunFiles[]): readonly string[] {
+  const ofNode = (node: string): readonly string[] => {
+    const journal = `nodes/${node}/data/journal`;
+    const folders = runs
+      .map(({ directory }) => join(directory, `${journal}.archive`))
+      .filter((path) => existsSync(path));
+    const parts = new Set(folders.flatMap((folder) => readdirSync(folder)));
+    return [`nodes/${node}/trace.jsonl`, journal, ...Array.from(parts, (part) => `${journal}.archive/${part}`)];
+  };
+  return ['history.jsonl', ...nodes.flatMap(ofNode)];
 }
 
 function differenceIn(name: string, one: Buffer | null, other: Buffer | null): readonly string[] {
