@@ -38,6 +38,6 @@ export async function* wholeTrace(path: string): AsyncGenerator<readonly string[
   }
   for (const lines of fileLines(path)) {
     yield lines;
-    await setImmediate(); // signals and progress get their turn
+    await setImmediate(); // timers and signals get their turn
   }
 }

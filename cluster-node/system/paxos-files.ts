@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { setImmediate } from 'node:timers/promises';
 import type { ClaimList, FileState, JournalClaim, JournalClaims, TimedClaim, TraceClaim, TraceClaims } from '#checker';
 import {
   isRound,
@@ -54,7 +55,11 @@ export async function readPaxosFiles(
   for (const { node, trace } of nodes)
     traces.push(await readTrace(node, trace, { kindOf, packed, counter, alarms, timed, quorums }));
   // After the traces: if a node still runs, its journal then contains every vote that its trace mentions.
-  const journals = nodes.map((node) => readJournal(node, kindOf, packed));
+  const journals: ReturnType<typeof readJournal>[] = [];
+  for (const node of nodes) {
+    journals.push(readJournal(node, kindOf, packed));
+    await setImmediate();
+  }
   packed.end();
   return {
     journals: journals.map(({ claims }) => claims),

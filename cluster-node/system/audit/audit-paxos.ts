@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import type { ClaimedRun } from '#checker';
 import {
   defaultProtocolOptions,
@@ -29,7 +30,10 @@ export type AuditedPaxosPlan = Pick<PaxosPlan, 'protocol' | 'quorums' | 'reads'>
   WitnessedPlan &
   Readonly<{ nodes: readonly string[]; nemesis: string }>;
 
-/** Judges the journals and traces of built-in nodes: what they promised, voted, counted and applied. */
+/**
+ * Judges the journals and traces of built-in nodes: what they promised, voted, counted and applied.
+ * It gives the event loop a turn between its steps, because the command is killed if its thread seems stuck, and a long run takes minutes.
+ */
 export async function auditPaxos(
   plan: AuditedPaxosPlan,
   files: readonly CollectedNode[],
@@ -59,10 +63,12 @@ export async function auditPaxos(
         misfit: null,
       })),
   };
+  await setImmediate();
   const quorumText = systemText(plan.quorums);
   const verdicts = [...(claimed === null ? [] : claimVerdicts(claimed)), ...(agreed === null ? [] : [agreed])].map(
     inWords,
   );
+  await setImmediate();
   const alarms = [...record.alarms, ...paxos.alarms].map((one) => ({ ...one, message: sentenceWords(one.message) }));
   const broken = claimed === null ? null : instanceAtFault(verdicts, alarms);
   return {

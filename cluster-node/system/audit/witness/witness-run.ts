@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import type { ClockMode, CollectedNode, HarnessRecord, SystemWitness } from '#interfaces';
 import { plannedNeeds, type Schedule } from '#nemesis';
 import { usesFastRounds } from '#quorums';
@@ -61,6 +62,7 @@ export async function witnessRun(
   const calls = messages === null ? callsOfRun(plan, ops) : new Map<string, Call>();
   const { doubts, isExplained, isCertain } = compareLog(traces, calls, digests ?? []);
   if (messages !== null) return { contradictions, explainsHistory: null, doubts, mistreatedNodes: [] };
+  await setImmediate();
   const logged = new Set<string>();
   for (const { events } of traces) for (const { value } of events) logged.add(value);
   const disksLose = plannedNeeds(plan.schedule).has('disks');
@@ -128,8 +130,10 @@ async function contradictionsWith({
   // With clocks of different speeds, the times of nodes and harness cannot be compared.
   const hasTimes = clock !== 'rate';
   const lives = timedLives(hasTimes ? nodes : nodes.filter((node) => node.clock === 'run'), calls);
+  const ofRequests = nodes.length < plan.nodes.length ? [] : compareRequests(calls, inRunTime(nodes, lives), logged);
+  await setImmediate();
   return [
-    ...(nodes.length < plan.nodes.length ? [] : compareRequests(calls, inRunTime(nodes, lives), logged)),
+    ...ofRequests,
     ...checkResends(calls, nodes, resendFraction),
     ...checkLinks(faults, lives, endMs),
     ...checkSilence(faults, lives, Math.max(linkDelayMs, ...linkDelaysMs.flat())),
