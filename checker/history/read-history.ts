@@ -48,24 +48,19 @@ function parseOp(text: string, { file, line, expectedIndex }: Position): Op {
   if (answeredBy !== undefined && typeof answeredBy !== 'string') throw expected('"answeredBy": a string');
   if (final !== undefined && typeof final !== 'boolean') throw expected('"final": true or false');
   const errorKind = errorKinds.find((kind) => kind === parsed['errorKind']);
-  return {
-    index,
-    process,
-    type,
-    f,
-    value: parsed['value'],
-    timeNs,
-    ...(key === undefined ? {} : { key }),
-    ...(error === undefined ? {} : { error }),
-    ...(errorKind === undefined ? {} : { errorKind }),
-    ...(typeof parsed['replyCode'] === 'string' && { replyCode: parsed['replyCode'] }),
-    ...(node === undefined ? {} : { node }),
-    ...(answeredBy === undefined ? {} : { answeredBy }),
-    ...((typeof revision === 'number' || (typeof revision === 'string' && /^\d+$/.test(revision))) && { revision }),
-    ...((refusedBy === 'node' || refusedBy === 'value') && { refusedBy }),
-    ...(typeof deniedWith === 'number' && { deniedWith }),
-    ...(final === undefined ? {} : { final }),
-  };
+  // An object with conditional spreads takes far more memory, and a long run has millions.
+  const op: { -readonly [Name in keyof Op]: Op[Name] } = { index, process, type, f, value: parsed['value'], timeNs };
+  if (key !== undefined) op.key = key;
+  if (error !== undefined) op.error = error;
+  if (errorKind !== undefined) op.errorKind = errorKind;
+  if (typeof parsed['replyCode'] === 'string') op.replyCode = parsed['replyCode'];
+  if (node !== undefined) op.node = node;
+  if (answeredBy !== undefined) op.answeredBy = answeredBy;
+  if (typeof revision === 'number' || (typeof revision === 'string' && /^\d+$/.test(revision))) op.revision = revision;
+  if (refusedBy === 'node' || refusedBy === 'value') op.refusedBy = refusedBy;
+  if (typeof deniedWith === 'number') op.deniedWith = deniedWith;
+  if (final !== undefined) op.final = final;
+  return op;
 }
 
 /** Rejects numbers that a double cannot hold, because ops are written back as JSON. */
