@@ -74,7 +74,7 @@ export const benchUsage = `Usage: npm run bench [-- start]
                         time to check histories, compared with a plain search (--plain-limit 0: without it);
                         --only: histories whose name contains TEXT (example: --only '5 values C=30')
        npm run bench -- checker --peer COMMAND [--peer COMMAND] [--only TEXT] [--seed NUMBER] [--repetitions NUMBER] [--limit SECONDS]
-                        "ballotproof check" and other checkers by turns: wall time, CPU time, peak memory and verdicts;
+                        "ballotproof check", the library and other checkers by turns, on shapes that the seed draws: wall time, CPU time, peak memory and verdicts;
                         COMMAND gets the path of a history, and prints valid, invalid or unknown (docs/contributing/benchmarks.md)
        npm run bench -- mistakes [--checkout FOLDER]
                         makes the usual mistakes in five definitions, and scores the screens; needs Python 3, Docker and the simulator;
