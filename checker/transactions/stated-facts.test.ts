@@ -68,7 +68,9 @@ test('the line on ignored fields leads to the order of commits', async () => {
       .join(''),
   );
   const { run } = await readyCheck({ history: { path }, question: {}, timeLimitMs: 10_000, memoryLimitBytes: 2 ** 28 });
-  expect(run(() => {}).file?.fields?.summary).toMatch(/Ignored fields: version\. .* --fields commit=version/);
+  expect(run({ onProgress: () => {}, onInvalid: () => {} }).file?.fields?.summary).toMatch(
+    /Ignored fields: version\. .* --fields commit=version/,
+  );
 });
 
 test('a violation names deferred writes only if no transaction saw its own write', () => {

@@ -15,6 +15,7 @@ const harmless = {
   'definitions/clients/request-id.ts clients': 'a definition with {requestId} has a traced controller',
   'definitions/clients/request-id.ts singleRequests': 'the same',
   'definitions/yaml/key-number.ts others': 'a definition with |number has a traced controller',
+  'definitions/yaml/template.ts searched': 'a template always has the same placeholders',
   'harness/cluster/simulated/namespaces.ts found': 'only the command uses it',
   'harness/cluster/simulated/supervisor-process.ts ending': 'the same',
   'harness/cluster/simulated/supervisor-process.ts idle': 'the same',
