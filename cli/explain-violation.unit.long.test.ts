@@ -23,7 +23,7 @@ describe('a violation', () => {
     ['stale-read.jsonl', '<svg'],
     ['write-skew.edn', 'G2-item'],
     ['sessions.txt', 'G-single-item-process'],
-    ['bank.edn', 'wrong-total'],
+    ['bank.edn', 'Wrong total: '],
   ])('in %s is drawn, and its minimal history is a violation too', async (name, drawn) => {
     const html = inside(`${name}.html`);
     const minimal = inside(`${name}.minimal`);
