@@ -15,7 +15,7 @@ import { lineText } from './line-text.ts';
 import { lineFiles, lineVariables, randomLine } from './testing/random-line.ts';
 
 const folder = suiteFolder('curl-');
-/** The headers that docs/compose.md lists under Limits. */
+/** The headers that docs/contributing/marks.md lists under "Further rules". */
 const ownHeader =
   /^(?:content-length|transfer-encoding|connection|accept-encoding|expect|te|if-modified-since): |^if-none-match: (?!\*)/;
 
