@@ -34,7 +34,12 @@ export function performFaults(
   // An early end is a calm that lasts. Unlike an abort, it lets each fault be probed and healed.
   const surroundings = ended === undefined ? given : { ...given, calm: () => ended };
   if (schedule.kind !== 'dense')
-    return performSchedule({ ...surroundings, schedule: schedule.steps, isRealTime: !isVirtual });
+    return performSchedule({
+      ...surroundings,
+      schedule: schedule.steps,
+      isRealTime: !isVirtual,
+      failoverMs: times?.failover.isStated === true ? times.failover.ms : undefined,
+    });
   const probeMs = isVirtual ? probeMsMax.simulated : probeMsMax.real;
   const givesUpOnRenames = isVirtual && schedule.when === 'any';
   const {

@@ -59,6 +59,8 @@ export type SchedulePerformance = Readonly<{
   sceneClients?: (SceneClients & ChangeClients) | undefined;
   /** Whether the nodes are real, which slows scenes down (default: false). */
   isRealTime?: boolean;
+  /** The time that the system may take for a failover in a measured change. */
+  failoverMs?: number | undefined;
   signal: AbortSignal;
   calm?: FaultActionsParts['calm'];
   ended?: FaultActionsParts['ended'];
@@ -89,6 +91,7 @@ class Performer {
   readonly #directClients: NonNullable<SchedulePerformance['directClients']>;
   readonly #sceneClients: SchedulePerformance['sceneClients'];
   readonly #isRealTime: boolean;
+  readonly #failoverMs: number | undefined;
   #series: SceneSeries | null = null;
   readonly #signal: AbortSignal;
   readonly #onLostWrite: SchedulePerformance['onLostWrite'];
@@ -103,6 +106,7 @@ class Performer {
     directClients = () => {},
     sceneClients,
     isRealTime = false,
+    failoverMs,
     signal,
     calm,
     ended,
@@ -120,6 +124,7 @@ class Performer {
     this.#directClients = directClients;
     this.#sceneClients = sceneClients;
     this.#isRealTime = isRealTime;
+    this.#failoverMs = failoverMs;
     this.#signal = signal;
   }
 
@@ -318,6 +323,7 @@ class Performer {
       cluster: this.#cluster,
       clients,
       isRealTime: this.#isRealTime,
+      failoverMs: this.#failoverMs,
       signal: this.#signal,
       addFault: (part) => actions.add('measure', part),
       addStep: (step) => actions.add('change', step),

@@ -29,10 +29,12 @@ export type ChangeStageParts = Readonly<{
   clients: ChangeClients;
   addFault: AddFault;
   signal: AbortSignal;
+  /** The time that the system may take for a failover. Default: it promises none. */
+  failoverMs?: number | undefined;
 }>;
 
 /** A quorum may have to start, to connect and to elect a leader on a busy machine. */
-export const patienceMs = 30_000;
+const patienceMsMin = 30_000;
 /** Connected nodes answer within a few times their usual latency, and always within this time. */
 const answerMsMin = 1000;
 const latenciesPerAnswer = 10;
@@ -46,10 +48,13 @@ export class ChangeStage {
   readonly cluster: ChangeStageParts['cluster'];
   readonly clients: ChangeClients;
   readonly signal: AbortSignal;
+  /** The time in which a quorum has to take a write. */
+  readonly patienceMs: number;
   readonly #faults: StagedFault;
   #latencyMs = 0;
 
-  constructor({ cluster, clients, addFault, signal }: ChangeStageParts) {
+  constructor({ cluster, clients, addFault, signal, failoverMs = 0 }: ChangeStageParts) {
+    this.patienceMs = Math.max(patienceMsMin, failoverMs);
     [this.cluster, this.clients, this.signal] = [cluster, clients, signal];
     this.#faults = new StagedFault({ inject: addFault, clock: cluster.clock });
   }

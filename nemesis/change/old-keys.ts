@@ -1,5 +1,5 @@
 import { without } from '../grudge.ts';
-import { type ChangeStage, type DirectedRequest, patienceMs } from './change-stage.ts';
+import { type ChangeStage, type DirectedRequest } from './change-stage.ts';
 import type { MeasuredStep } from './measured-step.ts';
 import type { Station } from './station.ts';
 
@@ -40,7 +40,7 @@ export class OldKeys {
     const spared = [...staying.toReversed(), ...without(station.nodes, staying).toReversed()];
     const both = station.shrunk(spared, (nodes) => station.holdsBoth(nodes)) ?? station.nodes;
     await stage.keepOnly(both, station.nodes, 'kill');
-    if (!(await stage.writes(station.fronts(both), both, patienceMs))) return both;
+    if (!(await stage.writes(station.fronts(both), both, stage.patienceMs))) return both;
     const holders = hasLeader && !station.hasFast ? await this.#classicOnly(station, both, spared) : both;
     const keys = Array.from({ length: keysPerStep * later.length }, () => stage.clients.freshKey());
     const fronts = new Fronts(stage, station.fronts(holders));
@@ -101,7 +101,7 @@ class Fronts {
   }
 
   async insist(request: DirectedRequest): ReturnType<ChangeStage['insist']> {
-    const answer = await this.#stage.insist(this.#nodes, () => request, { withinMs: patienceMs });
+    const answer = await this.#stage.insist(this.#nodes, () => request, { withinMs: this.#stage.patienceMs });
     if (answer !== null && this.#nodes.includes(answer.node)) this.#nodes = [...new Set([answer.node, ...this.#nodes])];
     return answer;
   }

@@ -1,5 +1,5 @@
 import { without } from '../grudge.ts';
-import { type ChangeStage, patienceMs } from './change-stage.ts';
+import { type ChangeStage } from './change-stage.ts';
 import type { QuorumProbe } from './measured-step.ts';
 import type { Station } from './station.ts';
 
@@ -45,12 +45,12 @@ export async function probeLeaders(probing: Probing, rounds: number): Promise<vo
       leader = (await probing.settle()) ?? leader;
     }
     const wanted = without(order, [leader]);
-    const waitMs = Math.min(patienceMs, Math.max(noElection.msMin, noElection.factor * electionMs));
+    const waitMs = Math.min(stage.patienceMs, Math.max(noElection.msMin, noElection.factor * electionMs));
     const refusal = await probeTooFewVoters(probing, wanted, waitMs);
     const enough = station.shrunk([leader, ...wanted.toReversed()], (nodes) => station.holdsBoth(nodes)) ?? [];
     await stage.keepOnly(enough, station.nodes, 'partition');
     const startMs = stage.nowMs;
-    const hasWorked = await stage.writes(station.fronts(enough), enough, patienceMs);
+    const hasWorked = await stage.writes(station.fronts(enough), enough, stage.patienceMs);
     const tookMs = hasWorked && !enough.includes(leader) ? stage.nowMs - startMs : 0;
     probing.note(...station.probesOfBoth(enough, hasWorked));
     for (const node of refusal?.nodes ?? enough) candidates.add(node);
@@ -69,7 +69,7 @@ async function wholeElectionMs({ stage, station, settle }: Probing): Promise<num
   await stage.keepOnly(others, station.nodes, 'partition');
   const startMs = stage.nowMs;
   // Some nodes stand for election only when they get a request.
-  while ((await stage.leadersAmong(station.fronts(others))).length === 0 && stage.nowMs - startMs < patienceMs) {
+  while ((await stage.leadersAmong(station.fronts(others))).length === 0 && stage.nowMs - startMs < stage.patienceMs) {
     await stage.writes(station.fronts(others), others, lookEveryMs);
     await stage.sleep(lookEveryMs);
   }
@@ -90,7 +90,7 @@ async function probeWrites(
   const enough = mayOverlap || smallest?.every((node) => !voters.includes(node)) === true ? smallest : null;
   if (enough !== null) {
     await stage.keepOnly(enough, station.nodes, 'partition');
-    const withinMs = station.holds('phase1', enough) ? patienceMs : classicPatienceMs + stage.answerMs;
+    const withinMs = station.holds('phase1', enough) ? stage.patienceMs : classicPatienceMs + stage.answerMs;
     const hasWorked = await stage.writes([leader], enough, withinMs);
     note(station.probe('classic', enough, { hasWorked, isCertain: false }));
   }

@@ -1,6 +1,5 @@
 import type { MessageGate } from '#interfaces';
 import { without } from '../grudge.ts';
-import { patienceMs } from './change-stage.ts';
 import type { Probing } from './probe-leaders.ts';
 
 /** The times for the answers to a message. The shortest one that will do keeps a write below the timeouts of its proposer. */
@@ -21,7 +20,7 @@ export async function probeProposers(probing: Probing): Promise<void> {
     open = without(open, fronts);
     await stage.keepOnly(enough, station.nodes, 'partition');
     // One node may refuse as a follower of a leader that the definition does not name.
-    let hasWorked = await stage.writes(station.fronts(enough), enough, patienceMs);
+    let hasWorked = await stage.writes(station.fronts(enough), enough, stage.patienceMs);
     note(...station.probesOfBoth(enough, hasWorked));
     if (isFirst && hasWorked) await probing.readOld(station.fronts(enough));
     for (const front of fronts) {

@@ -2,7 +2,7 @@ import { errorMessage, InvariantViolation, invariant, OperatingError } from '#fo
 import type { ChangeWay, ProbeResult, QuorumsFault } from '#interfaces';
 import { systemText } from '#quorums';
 import type { AddFault } from '../fault-actions.ts';
-import { ChangeStage, type ChangeStageParts, patienceMs } from './change-stage.ts';
+import { ChangeStage, type ChangeStageParts } from './change-stage.ts';
 import { type MeasuredStep, type QuorumProbe, sizesText, stepObjection } from './measured-step.ts';
 import { moveBetween } from './move-between.ts';
 import { OldKeys, rewriteKeys } from './old-keys.ts';
@@ -23,7 +23,7 @@ export type WholeChangeParts = ChangeStageParts &
   }>;
 
 /** A whole cluster may need much longer than a quorum, for example to replay its logs. */
-const wholePatienceMs = 2 * patienceMs;
+const wholePatienceFactor = 2;
 /** The wait of the runbook, in which nodes get what they have missed. */
 const catchUpMs = 3000;
 const lookEveryMs = 250;
@@ -171,6 +171,7 @@ export class WholeChange {
   async #settle(station: Station): Promise<string | null> {
     const stage = this.#stage;
     const fronts = station.fronts();
+    const wholePatienceMs = wholePatienceFactor * stage.patienceMs;
     const endMs = stage.nowMs + wholePatienceMs;
     let hasWritten = false;
     let steady: Readonly<{ leaders: readonly string[]; sinceMs: number }> = { leaders: [], sinceMs: 0 };
