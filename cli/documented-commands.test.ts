@@ -50,11 +50,14 @@ const plans: Readonly<Record<string, (args: readonly string[], options: never) =
 };
 
 /**
- * User definitions are taken from `examples/systems`. One stands in for the module, which needs current bundles, and for definitions whose
- * plan needs Docker. documented-definitions.long.test.ts runs the real ones.
+ * User definitions are taken from `examples/systems`. One stands in for the module, which needs current bundles, for definitions whose
+ * plan needs Docker, and for the one that the tutorial writes. The long tests run the real ones.
  */
 function exampleOf(system: string): string {
-  const file = system.replace(/^\.\/my-kv(?:\.mjs|-compose\.yaml|-running\.yaml)$/, './my-kv-workloads.yaml');
+  const file = system.replace(
+    /^\.\/(?:kv\.yaml|my-kv(?:\.mjs|-compose\.yaml|-running\.yaml))$/,
+    './my-kv-workloads.yaml',
+  );
   return file.startsWith('./') ? join(root, 'examples/systems', file) : system;
 }
 

@@ -5,12 +5,6 @@ import { codeBlocks, documentedSteps } from './testing/documented-steps.ts';
 /** The only other page directly in `docs` is the index. */
 const isGuide = (page: string): boolean => /^docs\/(?!README\.md)[^/]+$/.test(page);
 
-/** Blocks that need no output, by their page and a part of their command. */
-const exceptions: readonly Readonly<{ page: string; part: string; reason: string }>[] = [
-  { page: 'docs/nightly.md', part: 'nightly merge', reason: 'it prints a report like the one earlier on the page' },
-  { page: 'docs/rollouts.md', part: 'certify 5/3/3/4', reason: 'it prints a report like those earlier on the page' },
-];
-
 test('in a guide, each block of Ballotproof commands is followed by its output', () => {
   const bare = [...manual]
     .filter(([page]) => isGuide(page))
@@ -21,13 +15,7 @@ test('in a guide, each block of Ballotproof commands is followed by its output',
         : [],
     )
     .filter((block) => block.includes('npx ballotproof '));
-  const excuses = ({ page, part }: (typeof exceptions)[number], block: string): boolean =>
-    block.startsWith(`${page}:`) && block.includes(part);
-
-  const unexcused = bare.filter((block) => !exceptions.some((exception) => excuses(exception, block)));
-  expect(unexcused, 'put a "text" block directly after the commands').toEqual([]);
-  const unused = exceptions.filter((exception) => !bare.some((block) => excuses(exception, block)));
-  expect(unused, 'remove these exceptions').toEqual([]);
+  expect(bare, 'put a "text" block directly after the commands').toEqual([]);
 });
 
 test('no block of commands in the README is exempt from its test', () => {

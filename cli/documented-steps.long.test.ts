@@ -6,7 +6,7 @@ import { expectSteps } from './testing/documented-runs.ts';
 import { stepsToRun } from './testing/documented-shares.ts';
 
 test('the tutorial finds, explains and fixes its bug', {
-  tags: ['simulator', 'python3'],
+  tags: ['docker', 'simulator', 'python3'],
   timeout: 900_000,
 }, async (context) => {
   const { cwd, printed } = await expectSteps(stepsToRun('docs/tutorial.md'), context);
