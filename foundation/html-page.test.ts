@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { htmlList, htmlPage, htmlRow, htmlTable } from './html-page.ts';
+import { htmlList, htmlPage, htmlRow, htmlTable, wayBack } from './html-page.ts';
 import { markup } from './markup.ts';
 
 test('the title and the texts of the body are escaped, and the style is not', () => {
@@ -19,4 +19,10 @@ test('all parts of a table are escaped, and empty headings are left out', () => 
       '<tbody><tr class="&quot;"><td>0</td><td>&gt;</td></tr></tbody></table>',
   );
   expect(htmlTable(['', ''], []).text).toBe('<table><tbody></tbody></table>');
+});
+
+test('the way back begins at the index, and ends with the name of the page', () => {
+  const { text } = wayBack('../..', '<run>', [{ href: '../../hunts/1/hunt.html', text: 'Hunt' }]);
+  expect(text).toContain('<a href="../../index.html">All results</a> ›\n<a href="../../hunts/1/hunt.html">Hunt</a> ›');
+  expect(text).toContain('<span aria-current="page">&lt;run&gt;</span>');
 });

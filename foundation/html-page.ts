@@ -17,6 +17,19 @@ ${body}
 `.text;
 }
 
+/** A link to another page. `href` is a relative URL. */
+export type PageAbove = Readonly<{ href: string; text: string }>;
+
+/**
+ * The breadcrumb at the top of a page of a store: the index, the pages in between, and the name of this page.
+ * `toStore`: the relative path from the folder of the page to the store, such as `../..`.
+ */
+export function wayBack(toStore: string, here: string, between: readonly PageAbove[] = []): Markup {
+  const above = [{ href: `${toStore}/index.html`, text: 'All results' }, ...between];
+  const links = above.map(({ href, text }) => markup`<a href="${href}">${text}</a> ›`);
+  return markup`<nav class="way-back" aria-label="Breadcrumb">${links} <span aria-current="page">${here}</span></nav>`;
+}
+
 /** A list with bullets; null if it has no items. */
 export function htmlList(items: readonly Content[]): Markup | null {
   return items.length === 0 ? null : markup`<ul>${items.map((item) => markup`<li>${item}</li>`)}</ul>`;

@@ -21,9 +21,9 @@ import { readCache, writeCache } from './index-cache.ts';
 import { appendRun, type IndexedRun, latestRuns, runListPath, runsShownMax } from './run-list.ts';
 import type { RunResults } from './stored-results.ts';
 
-/** A hunt or a night in the index: the content of `listed.json` in its folder. `word`: its own word for the verdict. Pages are relative to the store. */
+/** A hunt, a nightly run or a certificate in the index: the content of `listed.json` in its folder. `word`: its own word for the verdict. Pages are relative to the store. */
 export type IndexedJob = Readonly<{
-  kind: 'hunt' | 'night';
+  kind: 'hunt' | 'night' | 'certificate';
   startedAt: string;
   page: string;
   what: string;
@@ -31,6 +31,8 @@ export type IndexedJob = Readonly<{
   word: string;
   sentence: string;
   findings: readonly Readonly<{ sentence: string; page: string | null }>[];
+  /** The pages of its other runs. Like those of the findings, they get a link back. */
+  runs?: readonly string[];
 }>;
 
 const listedName = 'listed.json';
@@ -40,7 +42,7 @@ const huntsShownMax = 100;
 /** `olderHunts`: the number of hunts that are left out. */
 type ShownJobs = Readonly<{ jobs: readonly IndexedJob[]; olderHunts: number }>;
 
-/** Lists the hunt or night that has this folder, and rewrites the index page if that changes it. */
+/** Lists the job that has this folder, and rewrites the index page if that changes it. */
 export function listInIndex(store: string, directory: string, job: IndexedJob): void {
   const path = join(directory, listedName);
   if (JSON.stringify(jsonOrNull(fileTextOrNull(path) ?? '')) === JSON.stringify(job)) return;
@@ -76,8 +78,10 @@ export function addToIndex(store: string, results: RunResults): void {
 export function writeIndex(store: string): void {
   const path = join(store, 'index.html');
   const { jobs: hunts, olderHunts } = latestHunts(store);
-  const nights = namesIn(join(store, 'nights')).flatMap((name) => listedIn(join(store, 'nights', name)) ?? []);
-  const jobs = [...hunts, ...nights].toSorted((one, other) => (one.startedAt < other.startedAt ? 1 : -1));
+  const others = ['nights', 'certificates'].flatMap((folder) =>
+    namesIn(join(store, folder)).flatMap((name) => listedIn(join(store, folder, name)) ?? []),
+  );
+  const jobs = [...hunts, ...others].toSorted((one, other) => (one.startedAt < other.startedAt ? 1 : -1));
   if (jobs.length === 0 && !existsSync(runListPath(store))) return rmSync(path, { force: true });
   writeEssential(path, indexPage(latestRuns(store), { jobs, olderHunts }));
 }
