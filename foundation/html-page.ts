@@ -42,6 +42,12 @@ export function htmlTable(head: readonly Content[], rows: readonly Markup[], cap
   return markup`<table>${caption !== undefined && markup`<caption>${caption}</caption>`}${top}<tbody>${rows}</tbody></table>`;
 }
 
+/** A table of up to ten columns. On a narrow screen each row becomes a paragraph, in which each value follows its heading. */
+export function wideTable(head: readonly string[], rows: readonly Markup[], caption?: string): Markup {
+  const labels = head.map((text, place) => `--h${place + 1}:${JSON.stringify(text === '' ? '' : `${text} `)}`);
+  return markup`<div class="scroll stacked" style="${labels.join(';')}">${htmlTable(head, rows, caption)}</div>`;
+}
+
 /** A row of `htmlTable`. */
 export function htmlRow(cells: readonly Content[], className?: string): Markup {
   const all = cells.reduce((row, cell) => markup`${row}<td>${cell}</td>`, null);

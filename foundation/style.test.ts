@@ -8,7 +8,9 @@ const namesIn = (css: string, pattern: RegExp): readonly string[] => [...new Set
 
 test('all rules take their colours from the palette', () => {
   expect(rules).not.toMatch(/#[0-9a-f]{3,8}\b|rgba?\(|hsla?\(/);
-  expect(namesIn(palette, /--[\w-]+/g)).toEqual(expect.arrayContaining([...namesIn(rules, /--[\w-]+/g)]));
+  // The variables in `content` are the headings of a table.
+  const used = namesIn(rules, /(?<!content: var\()--[\w-]+/g);
+  expect(namesIn(palette, /--[\w-]+/g)).toEqual(expect.arrayContaining([...used]));
 });
 
 test('the dark theme has every colour of the light one', () => {

@@ -1,4 +1,4 @@
-import { htmlPage, htmlRow, htmlTable, markup, styleOf, trusted } from '#foundation';
+import { htmlPage, htmlRow, markup, styleOf, trusted, wideTable } from '#foundation';
 import { contents, cycleSvg, header } from './cycle-svg.ts';
 import type { TransactionsExplanation } from './explain-transactions.ts';
 import { endRows, withLeftOutNote } from './left-out.ts';
@@ -23,6 +23,6 @@ export function anomalyPage(explanation: TransactionsExplanation, heading?: stri
 <div class="scroll">${trusted(cycleSvg(explanation))}</div>
 <ol>${sentences.map((sentence) => markup`<li>${sentence}</li>`)}</ol>
 <p>${transactions.length} of ${transactionCount} transactions.</p>
-${htmlTable(['Transaction', 'Micro-operations', 'Role'], endRows(rows), 'Transactions')}`),
+${wideTable(['Transaction', 'Micro-operations', 'Role'], endRows(rows), 'Transactions')}`),
   );
 }

@@ -1,4 +1,4 @@
-import { abridged, htmlList, htmlPage, htmlRow, htmlTable, markup, styleOf } from '#foundation';
+import { abridged, htmlList, htmlPage, htmlRow, markup, styleOf, wideTable } from '#foundation';
 import type { PlainExplanation } from './explain-plainly.ts';
 import { endRows, leftOutMark, withLeftOutNote } from './left-out.ts';
 import { minimalHistory } from './minimal-history.ts';
@@ -12,7 +12,14 @@ export function plainPage(
   heading?: string,
 ): string {
   const rows = operations.map(({ process, f, key, input, output, type }) =>
-    htmlRow([process, key, f, json(input), json(output), type]),
+    htmlRow([
+      process,
+      key,
+      f,
+      json(input),
+      type === 'ok' && output === null && json(input) === '' ? 'null' : json(output),
+      type,
+    ]),
   );
   const head = ['Process', 'Key', 'Function', 'Asked', 'Answered', 'Ended in'];
   const history = minimalHistory(operations).join('');
@@ -22,8 +29,8 @@ export function plainPage(
     withLeftOutNote(markup`<h1>${heading ?? `Violation of the ${model} model`}</h1>
 <p class="lead">${operations.length} of ${operationCount} operations are enough to show the violation.</p>
 ${htmlList(sentences)}
-${htmlTable(head, endRows(rows), 'Operations, in the order of their invocations')}
-${isWhole && markup`<details><summary>As a history</summary><pre>${history}</pre></details>`}`),
+${wideTable(head, endRows(rows), 'Operations, in the order of their invocations')}
+${isWhole && markup`<details><summary>As a history</summary><pre class="wrapped">${history}</pre></details>`}`),
   );
 }
 

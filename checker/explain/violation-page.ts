@@ -1,4 +1,4 @@
-import { htmlPage, htmlRow, htmlTable, type Markup, markup, styleOf } from '#foundation';
+import { htmlPage, htmlRow, type Markup, markup, styleOf, wideTable } from '#foundation';
 import type { LinearizabilityExplanation } from './explain-linearizability.ts';
 import { explanationSentences } from './explanation-sentences.ts';
 import { headline } from './headline.ts';
@@ -76,7 +76,7 @@ function orderTable(
     return htmlRow(['✗', operations[misfit]?.label ?? '', code(state), why], 'wrong');
   });
   const head = ['Step', 'Operation', 'State before', 'State after'];
-  return markup`<div class="order order-${number}">${htmlTable(head, [...endRows(rows), ...endRows(tried)], `Order ${number + 1} and its states`)}</div>`;
+  return markup`<div class="order order-${number}">${wideTable(head, [...endRows(rows), ...endRows(tried)], `Order ${number + 1} and its states`)}</div>`;
 }
 
 function operationsTable({ operations, proof, isMinimal }: LinearizabilityExplanation): Markup {
@@ -96,5 +96,5 @@ function operationsTable({ operations, proof, isMinimal }: LinearizabilityExplan
     ]);
   });
   const heads = ['Operation', 'Process', 'Invoked at position', 'Returned at position', 'Ended', 'Error', 'Role'];
-  return htmlTable(heads, endRows(rows), 'Operations');
+  return wideTable(heads, endRows(rows), 'Operations');
 }

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { VerdictKind } from '#checker';
 import {
   type Content,
@@ -7,7 +7,6 @@ import {
   htmlList,
   htmlPage,
   htmlRow,
-  htmlTable,
   isObject,
   jsonOrNull,
   lacksRoom,
@@ -15,11 +14,15 @@ import {
   markup,
   orElse,
   styleOf,
+  wayBack,
+  wideTable,
   writeEssential,
 } from '#foundation';
+import { triesFolder } from '#harness/stored';
 import { readCache, writeCache } from './index-cache.ts';
 import { appendRun, type IndexedRun, latestRuns, runListPath, runsShownMax } from './run-list.ts';
 import type { RunResults } from './stored-results.ts';
+import { indexTitle, linkToJob, storeAround, triesTitle } from './way-back.ts';
 
 /** A hunt, a nightly run or a certificate in the index: the content of `listed.json` in its folder. `word`: its own word for the verdict. Pages are relative to the store. */
 export type IndexedJob = Readonly<{
@@ -35,6 +38,8 @@ export type IndexedJob = Readonly<{
   runs?: readonly string[];
 }>;
 
+const triesPage = `${triesFolder}/index.html`;
+const triesMeaning = 'the runs that hunts, replays and shrinking have made, and have kept';
 const listedName = 'listed.json';
 /** Of each verdict. */
 const huntsShownMax = 100;
@@ -47,6 +52,17 @@ export function listInIndex(store: string, directory: string, job: IndexedJob): 
   const path = join(directory, listedName);
   if (JSON.stringify(jsonOrNull(fileTextOrNull(path) ?? '')) === JSON.stringify(job)) return;
   if (writeEssential(path, `${JSON.stringify(job, null, 2)}\n`)) writeIndex(store);
+  // Until then, a worker may be writing the same pages.
+  if (job.word !== 'running') linkRunsTo(job, resolve(store));
+}
+
+/** A link is not worth an error. */
+function linkRunsTo(job: IndexedJob, store: string): void {
+  const link = { page: join(store, job.page), text: jobName(job) };
+  for (const page of [...job.findings.flatMap((one) => one.page ?? []), ...(job.runs ?? [])]) {
+    const directory = dirname(resolve(store, page));
+    if (directory.startsWith(store + sep)) orElse(() => linkToJob(directory, job.kind, link), undefined);
+  }
 }
 
 /** A link to a page of the store, by its relative path. */
@@ -82,8 +98,12 @@ export function writeIndex(store: string): void {
     namesIn(join(store, folder)).flatMap((name) => listedIn(join(store, folder, name)) ?? []),
   );
   const jobs = [...hunts, ...others].toSorted((one, other) => (one.startedAt < other.startedAt ? 1 : -1));
-  if (jobs.length === 0 && !existsSync(runListPath(store))) return rmSync(path, { force: true });
-  writeEssential(path, indexPage(latestRuns(store), { jobs, olderHunts }));
+  const hasTries = existsSync(join(store, triesPage));
+  if (jobs.length === 0 && !hasTries && !existsSync(runListPath(store))) return rmSync(path, { force: true });
+  const outer = storeAround(store);
+  writeEssential(path, indexPage(latestRuns(store), { jobs, olderHunts }, { hasTries, isOfTries: outer !== null }));
+  if (outer !== null && fileTextOrNull(join(outer, 'index.html'))?.includes(`href="${triesPage}"`) !== true)
+    writeIndex(outer);
 }
 
 /** The cache has the verdicts of the hunts that were left out, so their files are not read again. */
@@ -124,11 +144,18 @@ function listedIn(directory: string): IndexedJob | null {
   return orElse(() => jsonOrNull(fileTextOrNull(join(directory, listedName)) ?? 'null') as IndexedJob | null, null);
 }
 
-/** The hunts, nights and runs of a store as one page. Only the search needs a script. */
-function indexPage(runs: readonly IndexedRun[], jobs: ShownJobs): string {
+/** The jobs and runs of a store as one page. Only the search needs a script. */
+function indexPage(
+  runs: readonly IndexedRun[],
+  jobs: ShownJobs,
+  { hasTries, isOfTries }: Readonly<Record<'hasTries' | 'isOfTries', boolean>>,
+): string {
   const byVerdict = Map.groupBy(runs, ({ verdict }) => verdict);
   const shown = new Set([...byVerdict.values()].flatMap((some) => some.slice(0, runsShownMax)));
-  const more = shown.size < runs.length && ` These are the latest ${runsShownMax} of each; index.jsonl has all.`;
+  const folders = [...new Set(runs.map(({ directory }) => dirname(directory)))];
+  const more =
+    shown.size < runs.length &&
+    markup` These are the latest ${runsShownMax} of each; index.jsonl has all, and so do the folders ${folders.map((name) => pageLink(`${name}/`, name))}.`;
   const rows = runs
     .filter((run) => shown.has(run))
     .map(({ directory, verdict, sentence, what, seed, commit }) => {
@@ -140,36 +167,72 @@ function indexPage(runs: readonly IndexedRun[], jobs: ShownJobs): string {
     return length > runsShownMax ? `over ${runsShownMax}` : String(length);
   };
   return htmlPage(
-    { title: 'Results', style: styleOf('hunt') },
-    markup`<h1>Results</h1>
+    { title: indexTitle, style: styleOf('hunt') },
+    markup`${isOfTries && wayBack('..', triesTitle)}
+<h1>${isOfTries ? triesTitle : indexTitle}</h1>
+${isOfTries ? markup`<p>These are ${triesMeaning}.</p>` : latestLines(jobs.jobs, runs[0])}
+${hasTries && markup`<p><a href="${triesPage}">${triesTitle}</a>: ${triesMeaning}.</p>`}
 <p class="tools"><label>Search <input id="search" type="search"></label></p>
 ${jobsSection(jobs)}
 ${
   runs.length > 0 &&
   markup`<h2>Runs</h2>
 <p>${count('invalid')} invalid, ${count('unknown')} unknown, ${count('valid')} valid.${more}</p>
-<div class="scroll">${htmlTable(['Verdict', 'Run', 'What', 'Seed', 'Result', 'Ballotproof commit'], rows)}</div>`
+${wideTable(['Verdict', 'Run', 'What', 'Seed', 'Result', 'Ballotproof commit'], rows)}`
 }
 <script>
 const rows = [...document.querySelectorAll('tbody tr')];
-document.getElementById('search').addEventListener('input', ({ target }) => {
-  const words = target.value.toLowerCase().split(/\\s+/);
+const search = document.getElementById('search');
+function filter() {
+  const words = search.value.toLowerCase().split(/\\s+/);
   for (const row of rows) row.hidden = !words.every((word) => row.textContent.toLowerCase().includes(word));
+}
+function restore() {
+  search.value = new URLSearchParams(location.hash.slice(1)).get('search') ?? '';
+  filter();
+}
+search.addEventListener('input', () => {
+  filter();
+  history.replaceState(null, '', '#' + new URLSearchParams({ search: search.value }));
 });
+addEventListener('hashchange', restore);
+restore();
 </script>`,
   );
 }
 
+/** The verdict of the latest job of each kind, and of the latest run. */
+function latestLines(jobs: readonly IndexedJob[], run: IndexedRun | undefined): Content {
+  const line = (link: Markup, verdict: string, word: string): Markup =>
+    markup`<p class="verdict ${verdict}">The ${link} is <strong>${word.toUpperCase()}</strong>.</p>`;
+  return [
+    jobs
+      .filter((job) => jobs.find(({ kind }) => kind === job.kind) === job)
+      .map(({ kind, page, verdict, word }) =>
+        line(markup`<a href="${page}">latest ${kindNames[kind]}</a>`, verdict, word),
+      ),
+    run !== undefined && line(pageLink(`${run.directory}/report.html`, 'latest run'), run.verdict, run.verdict),
+  ];
+}
+
+const kindNames = { hunt: 'hunt', night: 'nightly run', certificate: 'certificate' } as const;
+
+function jobName({ kind, startedAt }: IndexedJob): string {
+  return `${kindNames[kind]} of ${startedAt.replace('T', ' ').slice(0, 16)} UTC`;
+}
+
 function jobsSection({ jobs, olderHunts }: ShownJobs): Content {
-  const rows = jobs.map(({ kind, startedAt, page, what, verdict, word, sentence, findings }) => {
+  const rows = jobs.map((job) => {
+    const { page, what, verdict, word, sentence, findings } = job;
     const found = findings.map((one) => (one.page === null ? one.sentence : pageLink(one.page, one.sentence)));
-    const name = `${kind === 'night' ? 'nightly run' : kind} of ${startedAt.replace('T', ' ').slice(0, 16)} UTC`;
-    const link = markup`<a href="${page}">${name}</a>`;
+    const link = markup`<a href="${page}">${jobName(job)}</a>`;
     return htmlRow([markup`<strong>${word.toUpperCase()}</strong>`, link, what, [sentence, htmlList(found)]], verdict);
   });
-  const table = htmlTable(['Verdict', 'Page', 'What', 'Result'], rows);
+  const table = wideTable(['Verdict', 'Page', 'What', 'Result'], rows);
   const more =
     olderHunts > 0 &&
     markup`<p>These are the latest ${huntsShownMax} hunts of each verdict; the folder <a href="hunts/">hunts</a> has ${olderHunts} more.</p>`;
-  return jobs.length > 0 && markup`<h2>Hunts and nightly runs</h2>${more}<div class="scroll wide">${table}</div>`;
+  return (
+    jobs.length > 0 && markup`<h2>Hunts, nightly runs and certificates</h2>${more}<div class="wide">${table}</div>`
+  );
 }

@@ -11,14 +11,12 @@ const isListOfElements = /: \[.*\]\.?$/;
 /** The system, its operations and its faults. A failure needs only the system. */
 export function testedPart(judgement: Judgement): AnswerPart {
   const { verdict, facts, evidence, plan, account } = judgement;
-  const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
-  const names = [...effectiveFaults(judgement)].map(([name, count]) => `${count} ${name}`).join(', ');
-  const faults = `Faults that took effect: ${effective.length} of ${facts.windows.length}${names && ` (${names})`}.${addedText(facts)}`;
+  const faults = faultCountText(judgement);
   const promises = verdict === 'valid' ? promiseItems(keptPromises(account)) : [];
   const items = [
     runTitle(judgement),
     ...(facts.ops.invoked === 0 ? [] : evidence.slice(0, 1)),
-    ...(facts.windows.length === 0 ? [] : [faults]),
+    ...(faults === null ? [] : [faults]),
     ...(facts.clockSpread === undefined ? [] : [spreadSentence(facts.clockSpread)]),
     // The last sentence names the hosts of the pods.
     ...(traitsOf(plan.environment).isRemote === true ? evidence.slice(-1) : []),
@@ -26,6 +24,14 @@ export function testedPart(judgement: Judgement): AnswerPart {
     ...promises,
   ];
   return { label: 'Tested', items, itemsMin: verdict === 'valid' ? items.length - promises.length : 1 };
+}
+
+/** How many faults the whole run had; null: its schedule had none. */
+export function faultCountText({ facts }: Pick<Judgement, 'facts'>): string | null {
+  if (facts.windows.length === 0) return null;
+  const effective = facts.windows.filter(({ outcome }) => outcome === 'effective');
+  const names = [...effectiveFaults({ facts })].map(([name, count]) => `${count} ${name}`).join(', ');
+  return `Faults that took effect: ${effective.length} of ${facts.windows.length}${names && ` (${names})`}.${addedText(facts)}`;
 }
 
 /** Such as ` The run added 3 pause to test recovery.` A scene and a script tell of their own faults. */

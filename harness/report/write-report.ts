@@ -13,15 +13,17 @@ import type { Twins } from './messages/twins.ts';
 import { writeMessages } from './messages/write-messages.ts';
 import { explainedList } from './page/explained-section.ts';
 import { overviewSvg } from './page/overview-svg.ts';
+import { pageFailure } from './page/page-failure.ts';
 import { reportPage } from './page/report-page.ts';
 import { reproduceLine, shownCommand } from './reproduce-line.ts';
 import { runAnswer } from './run-answer.ts';
-import { runRecords } from './run-records.ts';
+import { recordsAt, runRecords } from './run-records.ts';
 import { sceneSvg } from './scene/scene-svg.ts';
 import { neededWindows } from './shrunk-record.ts';
 import { pageLink } from './store-index.ts';
 import { hasResults, type RunResults, readResults, writeResults } from './stored-results.ts';
 import { summaryText } from './summary.ts';
+import { withWayBack } from './way-back.ts';
 
 /** `answer`: the run on one screen. */
 export type WrittenReport = Readonly<{ results: RunResults; cause: Cause; answer: () => Answer }>;
@@ -44,7 +46,8 @@ export async function writeReport(
   const named = judgement.facts.verdicts.find(({ verdict }) => verdict.explanations !== undefined);
   const explanation = hasPages ? explanationForms(explanations, named?.verdict.anomaly) : null;
   const violation = writeViolation(files, explanation);
-  const { ops, blamed, data, logs } = await runRecords(files, judgement);
+  const records = await runRecords(files, judgement);
+  const { ops, blamed, logs } = records;
   const explained = readExplained(files);
   const twins = (readJson(files.twins) ?? null) as Twins | null;
   const cause = causeOf(judgement, {
@@ -76,24 +79,25 @@ export async function writeReport(
     ...ofFailure,
   };
   if (hasPages) {
-    replaceFile(
-      files.report.html,
-      reportPage({
-        judgement,
-        data,
-        logs,
-        messages,
-        costs: readCosts(files),
-        cause,
-        reproduce: shownCommand({ ...judgement, directory, reproduce }),
-        explanation,
-        explained: explained && explainedList(explained, (other, text) => linkBetween(directory, other, text)),
-        twins,
-        builds: (readJson(files.builds) ?? null) as BuildsCompared | null,
-        drawing: drawingOf(run, judgement, ops),
-      }),
-    );
-    writeFileSync(files.report.svg, overviewSvg(data).text);
+    const failure = pageFailure(cause, ops, blamed);
+    const shown = recordsAt(failure, records, { files, judgement, sentence: cause.sentence });
+    const page = reportPage({
+      judgement,
+      data: shown.data,
+      logs: shown.logs,
+      failure,
+      messages,
+      costs: readCosts(files),
+      cause,
+      reproduce: shownCommand({ ...judgement, directory, reproduce }),
+      explanation,
+      explained: explained && explainedList(explained, (other, text) => linkBetween(directory, other, text)),
+      twins,
+      builds: (readJson(files.builds) ?? null) as BuildsCompared | null,
+      drawing: drawingOf(run, judgement, ops),
+    });
+    replaceFile(files.report.html, withWayBack(page, directory, 'report'));
+    writeFileSync(files.report.svg, overviewSvg(shown.data).text);
     const scene = explained?.scene?.shown ?? cause.scene;
     if (scene !== undefined) writeFileSync(files.scene.svg, sceneSvg(scene).text);
   }
@@ -144,12 +148,12 @@ function drawingOf(
  * Writes the explanation of an invalid history and returns its page. Null: the history is not invalid, and older
  * explanations are removed.
  */
-function writeViolation({ violation }: RunFiles, forms: ExplanationForms | null): string | null {
+function writeViolation({ violation, directory }: RunFiles, forms: ExplanationForms | null): string | null {
   if (forms === null) {
     for (const file of Object.values(violation)) rmSync(file, { force: true });
     return null;
   }
-  replaceFile(violation.html, forms.html);
+  replaceFile(violation.html, withWayBack(forms.html, directory, 'violation'));
   if (forms.svg === null) rmSync(violation.svg, { force: true });
   else writeFileSync(violation.svg, forms.svg);
   writeFileSync(violation.minimal, forms.minimal.join(''));

@@ -51,6 +51,8 @@ export type RunFiles = Readonly<{
   project: string;
   /** Only after `replay --messages` or `shrink`: what the simulator saw, as a list for people, and for Wireshark. */
   messages: Readonly<{ capture: string; text: string; packets: string }>;
+  /** Only in a run that a hunt, a nightly run or a certificate names: the links to their pages. */
+  parents: string;
   /** The run as a page, and as a picture. */
   report: Readonly<{ html: string; svg: string }>;
   /** The explanation of an invalid history: a page, a picture and a minimal history. */
@@ -95,6 +97,7 @@ export function runFiles(directory: string): RunFiles {
     images: inside('images.json'),
     project: inside('project'),
     messages: { capture: inside('capture.gz'), text: inside('messages.txt'), packets: inside('packets.pcapng') },
+    parents: inside('parents.json'),
     report: { html: inside('report.html'), svg: inside('report.svg') },
     violation: {
       html: inside('violation.html'),

@@ -24,7 +24,7 @@ import { crashList } from './crash-list.ts';
 import { failedCheck } from './failed-check.ts';
 import { faultContext, mayHaveHit } from './fault-context.ts';
 import { afterLostMarks } from './lost-marks.ts';
-import { momentAt, violationMoment } from './moment.ts';
+import { type Moment, momentAt, violationMoment } from './moment.ts';
 import { type Course, exitTrouble, loggedTrouble, startTrouble, type Trouble } from './node-causes.ts';
 import { outageTrouble } from './outage-causes.ts';
 import { serverErrors, serverWords } from './server-errors.ts';
@@ -50,6 +50,8 @@ export type Cause = Readonly<{
   stuck: readonly string[];
   /** When it went wrong; absent: the run does not tell. */
   atMs?: number;
+  moment?: Moment;
+  outage?: Trouble['outage'];
   /** The node that has failed, and when; absent: the cause is no single node, or has no time. */
   failed?: Readonly<{ node: string; atMs: number }>;
   /** The scene of the first violation; absent: it belongs to none. */
@@ -117,7 +119,8 @@ export function causeOf(judgement: JudgedViolations, sources: CauseSources): Cau
       races !== undefined && hasHolds(judgement) ? holdsText(races) : null,
       facts.addedFaults.filter((one) => mayHaveCaused(trouble, one)),
     ),
-    ...(moment !== null && { atMs: moment.toMs }),
+    ...(moment !== null && { atMs: moment.toMs, moment }),
+    ...(trouble.outage !== undefined && { outage: trouble.outage }),
     ...(moment?.node !== undefined && { failed: { node: moment.node, atMs: moment.toMs } }),
     errors: moment === null ? [] : serverErrors(moment, logs),
     consequences: findings.filter(

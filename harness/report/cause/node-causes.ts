@@ -14,7 +14,7 @@ import {
 } from '#harness/judge';
 import { faultTraits } from '#nemesis';
 import { exitWordsOf } from '../failure-words.ts';
-import { type Moment, momentAt } from './moment.ts';
+import { type Moment, momentAt, type Span } from './moment.ts';
 
 /** `what` happened, with a `detail`, and the server said `quote`. `isLasting`: the moment is its start. */
 export type Trouble = Readonly<{
@@ -28,6 +28,8 @@ export type Trouble = Readonly<{
   isTypical?: boolean;
   moment: Moment | null;
   isLasting?: boolean;
+  /** Only for an outage: when the operations that were not served began, where they went, and which they were. `onlyEnded`: its finding counts only those that also ended in that time. */
+  outage?: Span & Readonly<{ nodes: readonly string[]; functions: readonly string[]; onlyEnded: boolean }>;
   /** Whether a node has ended by itself while it started again (default: false). */
   isAtStart?: boolean;
   /** As in a violation. Its words then name the faults of that test (default: false). */

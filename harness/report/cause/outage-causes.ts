@@ -15,6 +15,21 @@ const isUsualError =
 /** An outage with its beginning and the words of the servers. Null: no client has seen it, so the history adds nothing to its finding. */
 export function outageTrouble(outage: Outage, facts: RunFacts, { ops }: Course): Trouble | null {
   const { reads = readNames(bundledWorkloads) } = facts.outages ?? {};
+  const trouble = onsetOf(outage, reads, ops);
+  if (trouble === null) return null;
+  const { sinceMs, forMs, nodes } = outage;
+  // Without its start, the outage is one that lasted until the end of the run.
+  const span =
+    sinceMs === undefined
+      ? { fromMs: trouble.moment?.fromMs ?? 0, toMs: (ops.at(-1)?.timeNs ?? 0) / 1e6 }
+      : { fromMs: sinceMs, toMs: sinceMs + forMs };
+  const isMeant = (f: string): boolean =>
+    outage.what === 'operation' ? f === outage.f : outage.what === 'answers' || !reads.includes(f);
+  const functions = [...new Set(ops.flatMap(({ f, process }) => (process === 'nemesis' ? [] : f)))].filter(isMeant);
+  return { ...trouble, outage: { ...span, nodes, functions, onlyEnded: outage.what === 'failover' } };
+}
+
+function onsetOf(outage: Outage, reads: readonly string[], ops: readonly Op[]): Trouble | null {
   const isWrite = ({ f, final, process }: Op): boolean => process !== 'nemesis' && final !== true && !reads.includes(f);
   const detail = timeText(outage);
   const said = { what: outageText(outage), ...(detail !== undefined && { detail }) };

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 import { laneLabels, type Scale, windowLabels } from './bar-labels.ts';
+import { bindToAddress, followAddress, putInAddress, zoomInAddress } from './page-address.ts';
 import type { PageData } from './page-data.ts';
 import type { LogRow } from './page-logs.ts';
 
@@ -7,7 +8,7 @@ import type { LogRow } from './page-logs.ts';
 // what this one imports.
 
 const data = JSON.parse(element('data').textContent ?? '{}') as PageData;
-const { operations, functions, keys, nodes, windows, lanes, laneNames } = data;
+const { operations, functions, keys, nodes, windows, lanes, laneNames, crashes, failure } = data;
 const endMs = Math.max(1, data.endMs);
 const outcomeNames = ['ok', 'fail', 'unknown'];
 const canvas = element('chart') as HTMLCanvasElement;
@@ -22,6 +23,8 @@ const gapPx = 24;
 const lanePx = 18;
 const heightPx = topPx + latencyPx + gapPx + countPx + gapPx + laneNames.length * lanePx + gapPx;
 const rowsMax = 200;
+/** So many rows on each side of the one at which the list opens are printed. */
+const printedAround = 8;
 const nearPx = 10;
 
 let fromMs = 0;
@@ -31,6 +34,7 @@ let logRows: readonly LogRow[] = [];
 let hovered = -1;
 let dragFromPx: number | null = null;
 let isDrawn = true;
+let isListed = false;
 const colours = new Map<string, string>();
 
 const slowestMs = operations.tookMs.reduce((most, ms) => Math.max(most, ms), 10);
@@ -38,14 +42,17 @@ const decades = Math.ceil(Math.log10(slowestMs)) + 1;
 
 for (const [id, names] of Object.entries({ f: functions, node: nodes, outcome: outcomeNames }))
   element(id).append(...names.map((name, place) => new Option(name, String(place))));
-for (const id of ['f', 'node', 'outcome', 'process', 'text']) element(id).addEventListener('input', choose);
+for (const id of ['f', 'node', 'outcome', 'process', 'text']) {
+  bindToAddress(element(id) as HTMLInputElement);
+  element(id).addEventListener('input', choose);
+}
 for (const [id, act] of Object.entries({
   closer: () => zoom(0.5),
   farther: () => zoom(2),
   earlier: () => move(-0.5),
   later: () => move(0.5),
   all: () => show(0, endMs),
-  blamed: showBlamed,
+  blamed: () => show(failure?.fromMs ?? 0, failure?.toMs ?? endMs),
 }))
   document.getElementById(id)?.addEventListener('click', act);
 element('copy').addEventListener(
@@ -74,7 +81,9 @@ window.matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () 
 element('interactive').hidden = false;
 element('static').classList.add('paper-only');
 choose();
-if (operations.isBlamed.includes(1)) showBlamed();
+followAddress();
+const opening = zoomInAddress() ?? failure;
+if (opening !== null) setView(Math.max(0, opening.fromMs), Math.min(endMs, opening.toMs));
 
 /** Keeps the operations that match all filters. */
 function choose(): void {
@@ -99,16 +108,23 @@ function choose(): void {
     fits.push(at);
   }
   shown = fits;
+  isListed = false;
   hovered = -1;
   redraw();
 }
 
 function show(from: number, to: number): void {
+  setView(from, to);
+  putInAddress('ms', `${Number(fromMs.toFixed(3))}-${Number(toMs.toFixed(3))}`);
+  moveLogs(fromMs, toMs);
+}
+
+function setView(from: number, to: number): void {
   const span = Math.min(endMs, Math.max(1, to - from));
   fromMs = Math.min(Math.max(0, from), endMs - span);
   toMs = fromMs + span;
+  isListed = false;
   redraw();
-  moveLogs(fromMs, toMs);
 }
 
 function moveLogs(from: number, to: number): void {
@@ -122,19 +138,6 @@ function zoom(factor: number, aroundMs = (fromMs + toMs) / 2): void {
 function move(share: number): void {
   const byMs = (toMs - fromMs) * share;
   show(fromMs + byMs, toMs + byMs);
-}
-
-/** Zooms to the operations that caused the verdict, with some context. */
-function showBlamed(): void {
-  let first = Number.POSITIVE_INFINITY;
-  let last = 0;
-  for (const [at, isBlamed] of operations.isBlamed.entries()) {
-    if (isBlamed === 0) continue;
-    first = Math.min(first, startOf(at));
-    last = Math.max(last, startOf(at) + Math.max(0, operations.tookMs[at] ?? 0));
-  }
-  const marginMs = Math.max(50, (last - first) * 0.3);
-  if (first <= last) show(first - marginMs, last + marginMs);
 }
 
 function onKey(event: KeyboardEvent): void {
@@ -206,6 +209,8 @@ function nearest(px: number, py: number): number {
 function faultAt(px: number, py: number): string {
   const ms = timeAt(px);
   const node = Math.floor((py - lanesTop()) / lanePx);
+  const crash = crashes.find((one) => one.node === node && Math.abs(xOf(one.atMs) - px) < nearPx);
+  if (crash !== undefined) return `${(crash.atMs / 1000).toFixed(2)} s: ${nodes[node] ?? ''} ${crash.text}`;
   const lane = lanes.find((one) => one.node === node && one.startMs <= ms && ms <= one.endMs);
   if (lane !== undefined) return `${laneNames[node] ?? ''}: ${lane.text}`;
   const window = windows.find((one) => one.startMs <= ms && ms <= one.endMs);
@@ -227,7 +232,8 @@ function redraw(): void {
   requestAnimationFrame(() => {
     isDrawn = true;
     draw();
-    listRows();
+    if (!isListed) listRows();
+    isListed = true;
   });
 }
 
@@ -244,6 +250,7 @@ function draw(): void {
   drawCounts(width);
   drawLanes();
   drawLogTicks();
+  drawFailure();
   drawTimes();
   for (const plot of document.querySelectorAll<SVGSVGElement>('.cost svg'))
     Object.assign(plot.viewBox.baseVal, { x: fromMs, width: toMs - fromMs });
@@ -329,6 +336,16 @@ function drawLanes(): void {
   }
 }
 
+/** A dashed line at the time of the failure, and a cross in the lane of each node that has crashed. */
+function drawFailure(): void {
+  pen.fillStyle = pen.strokeStyle = colour('--bad');
+  if (failure !== null && isShownTime(failure.atMs))
+    for (let y = topPx; y < heightPx - gapPx; y += 8) pen.fillRect(xOf(failure.atMs), y, 1, 4);
+  pen.lineWidth = 3;
+  for (const { node, atMs } of crashes.filter((one) => isShownTime(one.atMs)))
+    pen.stroke(new Path2D(`M${xOf(atMs)} ${lanesTop() + (node + 0.5) * lanePx}m-6-6l12 12m0-12l-12 12`));
+}
+
 function scale(): Scale {
   return { fromMs, toMs, xOf, widthOf: (text) => pen.measureText(text).width };
 }
@@ -337,8 +354,7 @@ function scale(): Scale {
 function drawLogTicks(): void {
   pen.fillStyle = colour('--ink');
   for (const [atMs, node] of logRows) {
-    if (atMs !== null && atMs >= fromMs && atMs <= toMs)
-      pen.fillRect(xOf(atMs), lanesTop() + (node + 1) * lanePx - 3, 1, 4);
+    if (atMs !== null && isShownTime(atMs)) pen.fillRect(xOf(atMs), lanesTop() + (node + 1) * lanePx - 3, 1, 4);
   }
 }
 
@@ -357,9 +373,13 @@ function drawTimes(): void {
 /** The operations in view as text, for users who cannot see or click the points. */
 function listRows(): void {
   const inView = shown.filter(isInView);
-  const rows = listed(inView).map((at) => {
+  const isAtFailure = failure !== null && isShownTime(failure.atMs);
+  const chosen = listed(inView, isAtFailure ? placeOf(inView, failure.atMs) : 0);
+  const opened = isAtFailure ? placeOf(chosen, failure.atMs) : 0;
+  const rows = chosen.map((at, place) => {
     const row = document.createElement('tr');
-    if (operations.isBlamed[at] === 1) row.className = 'blamed';
+    row.classList.toggle('blamed', operations.isBlamed[at] === 1);
+    row.classList.toggle('screen-only', Math.abs(place - opened) > printedAround);
     const took = operations.tookMs[at] ?? -1;
     for (const cell of [
       (startOf(at) / 1000).toFixed(3),
@@ -374,19 +394,26 @@ function listRows(): void {
       row.appendChild(document.createElement('td')).textContent = cell;
     return row;
   });
-  element('rows').replaceChildren(...rows);
-  const more = inView.length > rowsMax ? `, the first ${rowsMax} are listed` : '';
+  const list = element('list');
+  list.querySelector('tbody')?.replaceChildren(...rows);
+  const rowPx = rows[opened]?.getBoundingClientRect().top ?? 0;
+  list.scrollTop += rowPx - list.getBoundingClientRect().top - list.clientHeight / 2;
+  const which = isAtFailure ? `${rows.length} around the failure` : `the first ${rowsMax}`;
+  const more = inView.length > rows.length ? `, ${which} are listed` : '';
   element('count').textContent = `${inView.length} of ${operations.startMs.length} operations in view${more}`;
 }
 
-/** All operations that the verdict is based on, and the first of the others. */
-function listed(inView: readonly number[]): readonly number[] {
-  let left = rowsMax - inView.filter((at) => operations.isBlamed[at] === 1).length;
-  return inView.filter((at) => {
-    if (operations.isBlamed[at] === 1) return true;
-    left -= 1;
-    return left >= 0;
-  });
+/** The place of the operation that began at this time, or else of the last one before it. The times of operations are rounded. */
+function placeOf(some: readonly number[], atMs: number): number {
+  const own = some.findLastIndex((at) => operations.isBlamed[at] === 1 && Math.abs(startOf(at) - atMs) < 0.1);
+  return Math.max(0, own >= 0 ? own : some.findLastIndex((at) => startOf(at) <= atMs));
+}
+
+/** The operations around one place, and the first of those that the verdict is based on. */
+function listed(inView: readonly number[], around: number): readonly number[] {
+  const first = Math.max(0, Math.min(around - rowsMax / 2, inView.length - rowsMax));
+  const blamed = new Set(inView.filter((at) => operations.isBlamed[at] === 1).slice(0, rowsMax));
+  return inView.filter((at, place) => blamed.has(at) || (place >= first && place < first + rowsMax));
 }
 
 function xOf(ms: number): number {
@@ -416,7 +443,11 @@ function startOf(at: number): number {
 }
 
 function isInView(at: number): boolean {
-  return startOf(at) >= fromMs && startOf(at) <= toMs;
+  return isShownTime(startOf(at));
+}
+
+function isShownTime(ms: number): boolean {
+  return ms >= fromMs && ms <= toMs;
 }
 
 function keyOf(at: number): string {

@@ -1,7 +1,8 @@
 /// <reference lib="dom" />
+import { bindToAddress, zoomInAddress } from './page-address.ts';
 import type { LogRow, PageLogs } from './page-logs.ts';
 
-// The script that lists the logs of the nodes in a run's page. It imports nothing, because the page is one file. It gets the event
+// The script that lists the logs of the nodes in a run's page. It gets the event
 // `chart-time` from the script of the chart, and sends `log-rows` to it.
 
 type Entry = Readonly<{ atMs: number | null; kind: string; node: string; line: string; text: string }>;
@@ -11,21 +12,31 @@ const frame = part('log');
 const filter = part('log-text') as HTMLInputElement;
 const choice = part('log-node') as HTMLSelectElement;
 const listedMax = 400;
+/** So many rows before and after the one at which the list opens are printed. */
+const printed = { before: 20, after: 8 };
 
 let entries: readonly Entry[] = [];
 let first = 0;
-let anchorMs = openAtMs;
+const zoom = zoomInAddress();
+let anchorMs = zoom === null ? openAtMs : timeIn(zoom);
 
 for (const [place, node] of nodes.entries()) choice.add(new Option(node, String(place)));
-for (const input of [filter, choice]) input.addEventListener('input', choose);
+for (const input of [filter, choice]) {
+  bindToAddress(input);
+  input.addEventListener('input', choose);
+}
 part('log-earlier').addEventListener('click', () => listAround(first));
 part('log-later').addEventListener('click', () => listAround(first + listedMax));
 document.getElementById('log-open')?.addEventListener('click', () => goTo(openAtMs));
 document.addEventListener('chart-time', (event) => {
-  const { fromMs, toMs } = (event as CustomEvent<{ fromMs: number; toMs: number }>).detail;
-  goTo(openAtMs !== null && fromMs <= openAtMs && openAtMs <= toMs ? openAtMs : (fromMs + toMs) / 2);
+  goTo(timeIn((event as CustomEvent<{ fromMs: number; toMs: number }>).detail));
 });
 choose();
+
+/** The failure if the chart shows it, and else the middle of the chart. */
+function timeIn({ fromMs, toMs }: Readonly<{ fromMs: number; toMs: number }>): number {
+  return openAtMs !== null && fromMs <= openAtMs && openAtMs <= toMs ? openAtMs : (fromMs + toMs) / 2;
+}
 
 /** Keeps the lines that match the filters. Events and gaps stay, because they explain the lines. */
 function choose(): void {
@@ -71,6 +82,8 @@ function goTo(atMs: number | null): void {
 function listAround(at: number): void {
   first = Math.max(0, Math.min(at - listedMax / 2, entries.length - listedMax));
   const listed = entries.slice(first, first + listedMax).map(tableRow);
+  for (const [place, one] of listed.entries())
+    one.classList.toggle('screen-only', first + place < at - printed.before || first + place > at + printed.after);
   part('log-rows').replaceChildren(...listed);
   part('log-earlier').hidden = first === 0;
   part('log-later').hidden = first + listedMax >= entries.length;

@@ -1,7 +1,8 @@
 /// <reference lib="dom" />
 import type { PageMessages, PageRow } from '../messages/page-messages.ts';
+import { bindToAddress } from './page-address.ts';
 
-// The script that draws the messages in a run's page. It imports nothing, because the page is one file.
+// The script that draws the messages in a run's page.
 
 /** `folded`: the heartbeats that a row of its own stands for. */
 type Entry = Readonly<{ row: PageRow; folded: number }>;
@@ -34,6 +35,7 @@ let anchorMs = openAtMs;
 let redraw = (): void => undefined;
 
 for (const lane of [...nodes, ...clientsIn(rows)]) choice.add(new Option(lane));
+for (const input of [filter, choice]) bindToAddress(input);
 for (const input of [filter, choice, ...boxes.values()]) input.addEventListener('input', choose);
 part('msg-earlier').addEventListener('click', () => listAround(first));
 part('msg-later').addEventListener('click', () => listAround(first + listedMax));

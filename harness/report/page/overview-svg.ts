@@ -53,6 +53,12 @@ export function overviewSvg(data: PageData): Markup {
     countBars(slices, x, countTopPx),
     names,
     laneBars,
+    data.failure !== null &&
+      markup`<path class="moment" d="M${x(data.failure.atMs)} ${topPx}V${heightPx - gapPx}"><title>the failure</title></path>`,
+    data.crashes.map(
+      ({ node, atMs, text }) =>
+        markup`<path class="crash" d="M${x(atMs)} ${lanesTopPx + (node + 0.5) * lanePx}m-5-5l10 10m0-10l-10 10"><title>${nodes[node] ?? ''} ${text}</title></path>`,
+    ),
     timeAxis(endMs, x, heightPx - 8),
   ];
   return markup`<svg xmlns="http://www.w3.org/2000/svg" class="overview" viewBox="0 0 ${widthPx} ${heightPx}" role="img" aria-label="The run over time">

@@ -18,3 +18,17 @@ test('the more long values a run has, the less the page has of each', () => {
   expect(texts.join('').length).toBeLessThan(700_000);
   expect(texts.at(-1)).toMatch(/^→ \[1000,1001,.*…$/);
 });
+
+test('a read that returned null says so, and a write does not', () => {
+  const ops = [null, null, 3, null].map(
+    (value, index): Op => ({
+      index,
+      process: 0,
+      f: 'any',
+      timeNs: index,
+      type: index % 2 === 0 ? 'invoke' : 'ok',
+      value,
+    }),
+  );
+  expect(pageData(ops, { nodes: [], windows: [], blamed: new Set() }).operations.text).toEqual(['→ null', '3']);
+});

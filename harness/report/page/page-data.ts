@@ -7,6 +7,7 @@ import { describeFault } from '#nemesis';
 import { windowStartMs } from '../window-start.ts';
 import { faultWords } from './fault-words.ts';
 import { leaderLane } from './leader-lane.ts';
+import type { PageFailure } from './page-failure.ts';
 
 /**
  * The data that the page's script draws. Times are milliseconds since the beginning of the run. Operations are columns of
@@ -38,7 +39,13 @@ export type PageData = Readonly<{
   laneNames: readonly string[];
   /** The faults on each node, and the leaders. */
   lanes: readonly Lane[];
+  crashes: readonly PageCrash[];
+  /** Null: the page opens with the whole run. */
+  failure: PageFailure['view'] | null;
 }>;
+
+/** A node has ended by itself, or has logged a crash. `node`: an index into `nodes`. */
+export type PageCrash = Readonly<{ node: number; atMs: number; text: string }>;
 
 /** One fault window. */
 export type PageWindow = Readonly<{ number: number; text: string; outcome: string; startMs: number; endMs: number }>;
@@ -66,11 +73,15 @@ export function pageData(
     windows,
     blamed,
     leaders = [],
+    crashes = [],
+    failure = null,
   }: Readonly<{
     nodes: readonly string[];
     windows: readonly WindowFacts[];
     blamed: ReadonlySet<number>;
     leaders?: readonly LeaderSpan[];
+    crashes?: readonly PageCrash[];
+    failure?: PageData['failure'];
   }>,
 ): PageData {
   const ms = (ns: number): number => Math.round(ns / 1e5) / 10;
@@ -80,8 +91,10 @@ export function pageData(
   const column = <T>(of: (operation: Operation) => T): readonly T[] => operations.map(of);
   const runMs = ms(ops.at(-1)?.timeNs ?? 0);
   return {
-    endMs: runMs,
+    endMs: crashes.reduce((last, { atMs }) => Math.max(last, atMs), runMs),
     nodes,
+    crashes,
+    failure,
     operations: {
       startMs: column(({ invokeNs }) => ms(invokeNs)),
       tookMs: column(({ invokeNs, completeNs }) =>
@@ -141,9 +154,11 @@ class Names {
   }
 }
 
-function operationText({ input, output, type, error }: Operation): string {
+/** The request and the response. A null is shown if nothing else is, as for a read of a missing key. */
+export function operationText({ input, output, type, error }: Operation): string {
   const asked = input === null || input === undefined ? '' : JSON.stringify(input);
-  const answer = type === 'ok' && output !== undefined && output !== null ? JSON.stringify(output) : (error ?? '');
+  const hasOutput = type === 'ok' && (asked === '' || (output !== undefined && output !== null));
+  const answer = hasOutput ? JSON.stringify(output ?? null) : (error ?? '');
   return shortened(answer === '' || answer === asked ? asked : `${asked} → ${answer}`.trim());
 }
 

@@ -135,7 +135,7 @@ function fociOf(log: LogLines, events: readonly LogEvent[], crashes: readonly No
 function placedCrash(exit: Crash, log: LogLines | null): NodeCrash {
   const { node, status, atNs, crash = crashOf(exit) } = exit;
   const atMs = atNs === undefined ? null : Math.round(atNs / 1e6);
-  const what = `${node} ended by itself${atMs === null ? '' : ` at ${(atMs / 1000).toFixed(2)} s`} (${crashText(crash, status)})`;
+  const what = `${node} ended by itself${atNs === undefined ? '' : ` at ${(atNs / 1e6 / 1000).toFixed(2)} s`} (${crashText(crash, status)})`;
   const isTimed = log !== null && log.times !== null && atMs !== null;
   // The last lines may have been sampled after the exit.
   const end = isTimed ? log.firstAfter(atMs + (log.times.lateMs ?? 0)) : (log?.count ?? 0);

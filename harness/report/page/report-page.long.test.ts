@@ -71,11 +71,12 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
   test('of a valid run shows all operations, and can filter them', async () => {
     expect(await open(await validRun())).toBe('valid');
     expect(await page.locator('h1').innerText()).toMatch(/^VALID .* tested and held/);
+    expect(await page.locator('#brief').innerText()).toMatch(/Faults that took effect[^]*legal order[^]*Not tested/);
     const all = await inView();
     expect(all).toBeGreaterThan(1000);
     await page.selectOption('#f', { label: 'write' });
     await expect.poll(inView).toBeLessThan(all / 2);
-    expect(await page.locator('#rows tr:first-child td').nth(3).innerText()).toBe('write');
+    expect(await page.locator('#list tbody tr:first-child td').nth(3).innerText()).toBe('write');
     const writes = await inView();
     await page.fill('#text', 'r1');
     await expect.poll(inView).toBeLessThan(writes);
@@ -86,6 +87,8 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
     const series = [{ kind: 'dials', node: 'n1', peer: 'n2', values: [0, 0, 9, 0] }];
     writeFileSync(files.costs, JSON.stringify({ version: 1, stepMs: 1000, series }));
     await open({ judgement, files });
+    expect(await page.locator('.cost svg').isVisible()).toBe(false);
+    await page.locator('#costs summary').click();
     const [chart, plot] = [await page.locator('#chart').boundingBox(), await page.locator('.cost svg').boundingBox()];
     expect(plot).toMatchObject({ x: Number(chart?.x) + 68, width: Number(chart?.width) - 72 });
     const spanMs = async (): Promise<number> =>
@@ -103,6 +106,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
     await expect.poll(inView).toBeLessThan(all);
     await page.keyboard.press('0');
     await expect.poll(inView).toBe(all);
+    await page.locator('#chart').scrollIntoViewIfNeeded();
     const box = (await page.locator('#chart').boundingBox()) ?? expect.fail('the chart is there');
     await page.mouse.move(box.x + 300, box.y + 100);
     await page.mouse.down();
@@ -118,8 +122,43 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
     const verdict = await open(await staleRun());
     expect(verdict).toBe('invalid');
     expect(await page.locator('svg.timeline, svg .timeline').count()).toBeGreaterThan(0);
-    expect(await page.locator('#rows tr.blamed').count()).toBeGreaterThanOrEqual(2);
+    expect(await page.locator('#list tr.blamed').count()).toBeGreaterThanOrEqual(2);
     expect(unlabelledBars(await page.locator('svg.timeline').first().innerHTML())).toEqual([]);
+  });
+
+  test('keeps its zoom and its filters in its address', async () => {
+    await open(await validRun());
+    const all = await inView();
+    await page.locator('#closer').click();
+    await page.selectOption('#f', { label: 'write' });
+    await expect.poll(inView).toBeLessThan(all / 3);
+    await page.getByRole('link', { name: 'Operations' }).click();
+    await expect.poll(() => page.url()).toMatch(/#ms=.*&f=\d$/);
+    const [url, count] = [page.url(), await countText()];
+    await page.reload();
+    await expect.poll(countText).toBe(count);
+    await page.goto('about:blank');
+    await page.goto(url.replace(/#.*/, '#ms=9-x&f=99'));
+    await expect.poll(inView).toBe(all);
+  });
+
+  test('opens its list at the violation, and prints that part, its whole command and what is folded', async () => {
+    await page.setViewportSize({ width: 400, height: 800 });
+    await open(await staleRun());
+    const [list, row] = [
+      await page.locator('#list').boundingBox(),
+      await page.locator('#list .blamed').last().boundingBox(),
+    ];
+    expect(Number(row?.y) - Number(list?.y)).toBeCloseTo(Number(list?.height) / 2, -2);
+    const hiddenPx = (selector: string): Promise<number> =>
+      page.locator(selector).evaluate((one) => one.scrollHeight - one.clientHeight + one.scrollWidth - one.clientWidth);
+    expect(await hiddenPx('#command')).toBe(0);
+    expect(await hiddenPx('#faults + .scroll')).toBe(0);
+    await page.emulateMedia({ media: 'print' });
+    const printed = await page.locator('body').innerText();
+    expect(printed).toMatch(/is not linearizable[^]*without effect/);
+    expect(await page.locator('#list .blamed').last().isVisible()).toBe(true);
+    expect(await page.locator('#list tbody tr:visible').count()).toBeLessThan(20);
   });
 
   test('names the faults in its chart, also if their bars are too narrow for a word', async () => {
@@ -191,7 +230,7 @@ describe('the page of a run', { tags: ['chromium'] }, () => {
     await page.goto(`file://${files.report.html}`);
     await expect.poll(inView).toBe(2);
     expect(await page.locator('img').count()).toBe(0);
-    expect(await page.locator('#rows').innerText()).toContain('<img src=x');
+    expect(await page.locator('#list').innerText()).toContain('<img src=x');
     expect(await page.locator('#command').innerText()).toContain('<img src=x');
   });
 

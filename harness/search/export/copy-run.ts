@@ -15,7 +15,7 @@ const log = /^nodes\/[^/]+\/[^/]+\.log$|^network\.log$|^commands\/(?:[^/]+\.log|
 /** Others write these into the archive, from the cleaned files. */
 const madeAnew =
   /^(?:(?:plan|results|simulation)\.json|summary\.txt|(?:report|violation)\.\w+|messages\.txt|packets\.pcapng|capture\.gz|nodes\/[^/]+\/log-times\.json)$/;
-const ofHunts = /^(?:places|coverage|twins|builds|holds|experiments|search)\.json$/;
+const ofHunts = /^(?:places|coverage|twins|builds|holds|experiments|search|parents)\.json$/;
 const bytesMax = 2 ** 28;
 
 /**
