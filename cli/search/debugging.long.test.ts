@@ -80,6 +80,9 @@ describe('a failing simulated run', { tags: ['simulator', 'python3', 'chromium',
     expect(await page.locator('img').count()).toBe(0);
     await page.locator('#msg-text').fill('forgets write 2');
     expect(await page.locator('.msg-row:not(.msg-fault)').first().textContent()).toContain('log:2 forgets write 2');
+    await page.reload();
+    expect(await page.locator('#msg-text').inputValue()).toBe('forgets write 2');
+    await page.locator('#msg-text').fill('');
 
     // With 25 clients, it fits a laptop's screen, and the last row shows its whole text.
     const rows = Array.from({ length: 25 }, (_, at) => ({
