@@ -88,6 +88,7 @@ async function night(file: string, options: Options, cluster: ClusterAccess | nu
     shrinksPlan,
     originOf: programOrigin,
     signal: runner.stop,
+    ...(runner.show && { show: runner.show }),
     say,
   };
   if (cluster === null) return printNight(await runNight(file, request), options);

@@ -37,3 +37,27 @@ test('many workers and a long step still make one short line', () => {
   progress.show({ doing: 'a\nlong step '.repeat(50) });
   expect(progress.line()).toMatch(/^hunt: 0 s so far \| no finding \| a long .{60,80}…$/);
 });
+
+test('the details of a step come as far as they fit, and end with it', () => {
+  const progress = new CommandProgress('nightly', () => 0);
+  progress.show({ doing: 'test 1 of 2: hunt kv.yaml' });
+  progress.show({ details: ['fault: kill n1', 'x'.repeat(100), '1 test waiting'] });
+  expect(progress.line()).toBe('nightly: 0 s so far | test 1 of 2: hunt kv.yaml | fault: kill n1 | 1 test waiting');
+  progress.show({ doing: 'shrinking' });
+  expect(progress.line()).toBe('nightly: 0 s so far | shrinking');
+});
+
+test('a parent gets the fault in force first, and the last one between two runs', () => {
+  const progress = new CommandProgress('hunt', () => 0);
+  const [calm, faulty] = [runAt(1), runAt(20)];
+  const value = { phase: 'inject', window: 0, fault: { kind: 'kill', nodes: ['n1'] }, target: 'one' };
+  faulty.progress.take({
+    kind: 'op',
+    op: { index: 2, process: 'nemesis', type: 'info', f: 'kill', value, timeNs: 2e10 },
+  });
+  progress.begin(calm);
+  const end = progress.begin(faulty);
+  expect(progress.partsForParent).toEqual(['fault: kill n1', 'testing, 1 s of about 60 s of virtual time']);
+  end('valid');
+  expect(progress.partsForParent.slice(0, 2)).toEqual(['last fault: kill n1', '1 run: 1 valid']);
+});

@@ -15,6 +15,9 @@ export class CommandProgress {
   readonly #verdicts: VerdictKind[] = [];
   #endMs: number | null = null;
   #doing: string | null = null;
+  #details: readonly string[] = [];
+  /** The last fault of the runs that have ended. */
+  #endedFault: readonly string[] = [];
   #results: readonly string[] | null = null;
 
   /** `name`: of the command. */
@@ -24,7 +27,8 @@ export class CommandProgress {
     this.#startMs = nowMs();
   }
 
-  show({ doing, timeLimitMs, results }: JobProgress): void {
+  show({ doing, details, timeLimitMs, results }: JobProgress): void {
+    this.#details = details ?? (doing === undefined ? this.#details : []);
     this.#doing = doing?.trim() ?? this.#doing;
     this.#results = results ?? this.#results;
     if (timeLimitMs !== undefined) this.#endMs = timeLimitMs === null ? null : this.#nowMs() + timeLimitMs;
@@ -35,6 +39,8 @@ export class CommandProgress {
     this.#running.add(run);
     return (verdict) => {
       this.#running.delete(run);
+      const [fault] = run.progress.faultParts;
+      if (fault !== undefined) this.#endedFault = [fault.replace(/^fault/, 'last fault')];
       if (verdict !== null) this.#verdicts.push(verdict);
     };
   }
@@ -46,6 +52,18 @@ export class CommandProgress {
     let line = withShortNames([...known, first].filter((part) => part !== '').join(' | '));
     for (const detail of details) if (`${line} | ${detail}`.length <= columns) line += ` | ${detail}`;
     return oneLine(line, columns);
+  }
+
+  /** The parts for the line of a parent, which has its own times. */
+  get partsForParent(): readonly string[] {
+    const runs = [...this.#running];
+    const faults = runs.map(({ progress }) => progress.faultParts).find((parts) => parts.length > 0);
+    const stages = runs.slice(0, 1).map(({ plan, progress }) => progress.stage(plan));
+    return [...(faults ?? this.#endedFault), ...(this.#results ?? this.#tally), ...stages, ...this.#step];
+  }
+
+  get #step(): readonly string[] {
+    return this.#doing === null ? [] : [this.#doing, ...this.#details];
   }
 
   get #title(): string {
@@ -61,7 +79,7 @@ export class CommandProgress {
 
   /** The most telling comes first. */
   get #present(): readonly string[] {
-    const doing = this.#doing === null ? [] : [this.#doing];
+    const doing = this.#step;
     const [run, ...others] = this.#running;
     if (run === undefined) return doing;
     if (others.length > 0) return [...doing, `${others.length + 1} runs under way`];

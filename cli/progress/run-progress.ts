@@ -52,6 +52,12 @@ export class RunProgress {
     return this.#lastNs / 1e6;
   }
 
+  /** The faults in force, or else the last one. Empty: there has been none. */
+  get faultParts(): readonly string[] {
+    if (this.#faults.size > 0) return faultsPart('fault', [...this.#faults.values()]);
+    return faultsPart('last fault', this.#latest === null ? [] : [this.#latest]);
+  }
+
   /** The phase in words, with the time of the workload. */
   stage({ environment, timeLimitMs }: Pick<RunPlan, 'environment' | 'timeLimitMs'>): string {
     const words = phaseWords[this.#phase];

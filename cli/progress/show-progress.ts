@@ -1,3 +1,4 @@
+import { sendResult, sendsResults } from '#harness/run';
 import { say } from '../print.ts';
 import { CommandProgress } from './command-progress.ts';
 import { LiveLine } from './live-line.ts';
@@ -7,6 +8,7 @@ import { watchWrites } from './watch-writes.ts';
 /** A log gets a line after this time without one. */
 const silenceMsMax = 10_000;
 const lookEveryMs = 500;
+const sendEveryMs = 1000;
 
 let current = new CommandProgress('', () => 0);
 let isLive = false;
@@ -34,12 +36,13 @@ export function logOnly(line: string): void {
 
 /**
  * Shows the progress of a command until the result is disposed: on a terminal as one line that updates, and in a log as a line whenever it has
- * long been silent. Both go to stderr, because stdout is for results.
+ * long been silent. Both go to stderr, because stdout is for results. A parent that has asked for results gets the progress too.
  */
 export function showProgress(name: string): Disposable {
   const progress = new CommandProgress(name, () => performance.now());
   current = progress;
   const stack = new DisposableStack();
+  if (sendsResults()) stack.use(sendProgress(progress));
   const { isTTY, columns } = process.stderr;
   // Some terminals report no width, or cannot move the cursor.
   isLive = isTTY && columns > 0 && process.env['TERM'] !== 'dumb';
@@ -56,4 +59,13 @@ export function showProgress(name: string): Disposable {
   }, lookEveryMs).unref();
   stack.defer(() => clearInterval(timer));
   return stack;
+}
+
+function sendProgress(progress: CommandProgress): Disposable {
+  let sent = '';
+  return setInterval(() => {
+    const parts = progress.partsForParent;
+    if (parts.join() !== sent) void sendResult({ kind: 'progress', parts });
+    sent = parts.join();
+  }, sendEveryMs).unref();
 }

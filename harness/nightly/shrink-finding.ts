@@ -8,7 +8,7 @@ import type { Shrinking } from './bug-work.ts';
 import { learnedFacts } from './learned-facts.ts';
 import { signOf, symptomOf } from './ledger/same-bug.ts';
 import type { NightRecord, ShrunkRun } from './night.ts';
-import { resultOfCommand } from './subcommand/run-command.ts';
+import { type CommandRequest, resultOfCommand } from './subcommand/run-command.ts';
 
 /** The longest turns. A plan is shrunk with whole runs. */
 const timeMaxMs = { scenario: 70_000, plan: 1_200_000 } as const;
@@ -18,6 +18,7 @@ const surerName = 'test-0.yaml';
 
 /** `shrinksPlan`: whether `shrink` runs smaller plans for the failure in a directory, instead of fast scenarios. */
 export type ShrinkContext = Shrinking &
+  Pick<CommandRequest, 'onProgress'> &
   Readonly<{
     store: string;
     signal: AbortSignal;
@@ -30,7 +31,7 @@ export type ShrinkContext = Shrinking &
  */
 export async function shrinkFinding(
   finding: ShrunkRun,
-  { store, timeLimitMs, others, signal, shrinksPlan }: ShrinkContext,
+  { store, timeLimitMs, others, signal, shrinksPlan, onProgress }: ShrinkContext,
 ): Promise<boolean> {
   const { directory, command } = finding;
   // A pod has written the plan of such a run, so this machine does not run it unasked.
@@ -43,7 +44,9 @@ export async function shrinkFinding(
   const within = async (words: readonly string[], ms: number): Promise<void> => {
     if (secondsWithin(ms) < 1 || signal.aborted) return;
     const args = [...words, '--time-limit', String(secondsWithin(ms)), '--store', store];
-    leftMs -= (await resultOfCommand(args, { timeLimitMs: Math.floor(ms), others, signal })).tookMs;
+    leftMs -= (
+      await resultOfCommand(args, { timeLimitMs: Math.floor(ms), others, signal, ...(onProgress && { onProgress }) })
+    ).tookMs;
   };
   const symptom = symptomOf(signOf(finding).fingerprint);
   const { isExamined = false } = provenFacts(runFiles(run), { symptom, sentence: finding.sentence });

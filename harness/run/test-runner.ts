@@ -6,6 +6,8 @@ import type { ReportedRun } from './run-and-report.ts';
 export type JobProgress = Readonly<{
   /** The present step, or the latest result. */
   doing?: string;
+  /** More about that step, the most telling first. The line has those that fit, and the next step drops them. */
+  details?: readonly string[];
   /** From now on; null: there is none. */
   timeLimitMs?: number | null;
   /** What it has so far, in a few words, because they share one line with the present step. They replace the count of runs. */

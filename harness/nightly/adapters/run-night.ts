@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { durationMs, errorLine, oneLine, type Reason, screenSize, shownPath, textIn } from '#foundation';
-import { memoryFolder } from '#harness/run';
+import { memoryFolder, type TestRunner } from '#harness/run';
 import { isWorker } from '#harness/search';
 import { secondsWithin } from '../bug-time.ts';
 import type { BugTools } from '../bug-work.ts';
@@ -18,6 +18,7 @@ import { commitsToLookUp } from '../ledger/tested-build.ts';
 import { findingRecords, type NightRecord, type NightSummary, wholeSuite } from '../night.ts';
 import { NightFiles } from '../night-files.ts';
 import { unexpired } from '../night-findings.ts';
+import { stepText, waitingTests } from '../night-progress.ts';
 import { performNight } from '../perform-night.ts';
 import { parseShard, readShards, testsOfShard } from '../shards.ts';
 import { type ShrinkContext, shrinkFinding } from '../shrink-finding.ts';
@@ -33,6 +34,7 @@ export type NightlyOptions = Readonly<{ store: string; timeLimit?: string; shard
 export type NightRequest = NightlyOptions &
   Pick<ShrinkContext, 'shrinksPlan'> &
   Pick<CommitSearchRequest, 'originOf'> &
+  Pick<TestRunner, 'show'> &
   Readonly<{
     /** Checks all commands of the suite before the first one runs. `ownTests`: the tests of this shard. @throws UsageError */
     refuseWrongCommands: (suite: Suite, ownTests: readonly SuiteTest[]) => Promise<void>;
@@ -75,6 +77,8 @@ async function runCommands(night: RunningNight, suite: Suite, request: NightRequ
     if (history !== null || record.command.includes('--system')) commits.add(commit);
     return history === null ? record : { ...record, history };
   };
+  const tested = new Set(done.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
+  request.show?.({ timeLimitMs: suite.timeLimitMs - spentMs });
   await performNight({
     ...bugTools(night, suite, request),
     // With an expired entry, hunts would go on avoiding its trigger.
@@ -86,7 +90,14 @@ async function runCommands(night: RunningNight, suite: Suite, request: NightRequ
     run: async (step) => {
       // The store of a worker ends with it, so its hunts start afresh.
       const memory = step.kind === 'test' && !isWorker() ? memoryFolder(store) : undefined;
-      const ended = await runRecorded(night, { ...step, memory }, (record) => tellOwner({ kind: 'found', record }));
+      const waiting = waitingTests(step, suite, tested);
+      request.show?.({ doing: stepText(step, suite), details: waiting });
+      const onProgress = (parts: readonly string[]): void =>
+        request.show?.({ details: parts.toSpliced(1, 0, ...waiting) });
+      if (step.kind === 'test') tested.add(step.command);
+      const ended = await runRecorded(night, { ...step, memory, onProgress }, (record) =>
+        tellOwner({ kind: 'found', record }),
+      );
       return withHistory(withLearnedFacts(ended, store));
     },
     record: (record) => {
@@ -102,20 +113,25 @@ async function runCommands(night: RunningNight, suite: Suite, request: NightRequ
 function bugTools(
   { files, place, signal, startedAt }: RunningNight,
   suite: Suite,
-  { say, shrinksPlan, originOf }: NightRequest,
+  { say, show, shrinksPlan, originOf }: NightRequest,
 ): Omit<BugTools, 'newSeed' | 'nowMs' | 'record' | 'signal'> {
   const { store, journal } = files;
   const testPath: BugTools['testPath'] = (bug) => {
     files.writeTests([bug]);
     return shownPath(files.testPath(bug));
   };
+  const begin = (doing: string): void => {
+    say(doing);
+    show?.({ doing });
+  };
   return {
     ...place,
     testPath,
     soFar: () => bugsOfNight({ suite, startedAt, ledger: files.earlier.ledger, records: journal.records() }),
     shrink: async (run, shrinking) => {
-      say(`shrinking the finding ${run.fingerprint}`);
-      const isDone = await shrinkFinding(run, { ...shrinking, store, signal, shrinksPlan });
+      begin(`shrinking the finding ${run.fingerprint}`);
+      const onProgress = (details: readonly string[]): void => show?.({ details });
+      const isDone = await shrinkFinding(run, { ...shrinking, store, signal, shrinksPlan, onProgress });
       const own = journal
         .records()
         .find(
@@ -130,7 +146,7 @@ function bugTools(
       return { isDone };
     },
     search: async (bug, timeLimitMs) => {
-      say(`searching the commit that brought the bug ${bug.id}`);
+      begin(`searching the commit that brought the bug ${bug.id}`);
       let state = bug.search?.state ?? newSearch(badCommit(bug) ?? '');
       // Not even an error of Ballotproof in a search may cost the night its verdict.
       state = await searchCommit({

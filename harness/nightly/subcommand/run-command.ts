@@ -45,6 +45,8 @@ export type CommandRequest = Readonly<{
   journal?: JournalPlace;
   /** Gets all findings so far, while the command runs. `isStored`: the journal has them. */
   onFindings?: (findings: readonly Finding[], isStored: boolean) => void;
+  /** Gets what the command is doing, at most once a second. */
+  onProgress?: (parts: readonly string[]) => void;
 }>;
 
 /** How a command ended. It has the fields of its first finding, or else those of its result. `directory` is relative to the store. */
@@ -128,6 +130,7 @@ export async function resultOfCommand(
     signal,
     journal,
     onFindings,
+    onProgress,
   }: Omit<CommandRequest, 'command' | 'seed' | 'store'>,
 ): Promise<
   CommandResult &
@@ -172,6 +175,7 @@ export async function resultOfCommand(
     if (message.kind === 'question')
       void askOwner(message.question).then((answer) => child.sendMessage({ id: message.id, answer }).catch(() => null));
     else if (message.kind === 'found') onFindings?.(message.findings, message.isStored);
+    else if (message.kind === 'progress') onProgress?.(message.parts);
     else messages.push(message);
   });
   const ended = await child;

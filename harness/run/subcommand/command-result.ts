@@ -18,6 +18,8 @@ export type CommandMessage =
   /** The entries of `known` in its definition. */
   | Readonly<{ kind: 'listed'; entries: readonly KnownBug[] }>
   | Readonly<{ kind: 'page'; page: string }>
+  /** What the command is doing, for the line of progress of its parent. The most telling part comes first. */
+  | Readonly<{ kind: 'progress'; parts: readonly string[] }>
   | (Readonly<{ kind: 'evidence' }> & CommandEvidence)
   /** All findings so far. They count if the command does not reach its end. `isStored`: the journal of its night has them. */
   | Readonly<{ kind: 'found'; findings: readonly Finding[]; isStored: boolean }>
