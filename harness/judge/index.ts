@@ -20,6 +20,7 @@ export {
   notTestedPart,
   promiseItems,
   promisesText,
+  testedItems,
   type Untested,
   untestedClause,
   untestedOf,

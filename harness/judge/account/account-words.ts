@@ -3,7 +3,15 @@
 import { type AnswerPart, counted, untestedLabel, withShortNames } from '#foundation';
 import { faultSubject, subjectText } from '../proofs.ts';
 import type { Stake } from '../verdict/evidence.ts';
-import { anyFault, heldThreads, isPromise } from '../verdict/subjects.ts';
+import {
+  anyFault,
+  effectSubject,
+  heldThreads,
+  isPromise,
+  isTurnSubject,
+  promiseSubject,
+  workloadSubject,
+} from '../verdict/subjects.ts';
 import type { Account, MissingProof } from './account.ts';
 
 /**
@@ -11,6 +19,9 @@ import type { Account, MissingProof } from './account.ts';
  * `isMain`: a fault or a promise is among them (default: false).
  */
 export type Untested = Readonly<{ names: readonly string[]; reason: string; isOfBug: boolean; isMain?: boolean }>;
+
+/** `stake`: only of a promise. `runs` null: the account only knows that it was tested. */
+export type TestedItem = Readonly<{ name: string; stake: string | null; runs: number | null }>;
 
 const promisesInItem = 4;
 
@@ -33,6 +44,21 @@ export function keptPromises({ tested }: Pick<Account, 'tested'>): readonly stri
   return withSharedStarts(
     tested.flatMap(({ subject, stake }) => (stake === undefined ? [] : `${nameOf(subject)} (${stakeText(stake)})`)),
   );
+}
+
+/** All that has passed, for a table: the promises, the workloads, the faults, and then the rest. */
+export function testedItems({ tested }: Pick<Account, 'tested'>): readonly TestedItem[] {
+  const kinds = [promiseSubject(''), workloadSubject(''), faultSubject(''), heldThreads];
+  const rank = (subject: string): number => [...kinds, ''].findIndex((start) => subject.startsWith(start));
+  // A fault that had its turn or an effect has not passed by that.
+  return tested
+    .filter(({ subject }) => subject !== anyFault && !isTurnSubject(subject) && !subject.startsWith(effectSubject('')))
+    .toSorted((one, other) => rank(one.subject) - rank(other.subject))
+    .map(({ subject, shown, stake }) => ({
+      name: subject.startsWith(faultSubject('')) ? `the fault ${nameOf(subject)}` : nameOf(subject),
+      stake: stake === undefined ? null : stakeText(stake),
+      runs: rank(subject) < kinds.length ? shown : null,
+    }));
 }
 
 /** `keptPromises` as items under `Tested`. An item holds only three lines. */

@@ -32,15 +32,23 @@ export function failureParts(
   label: string | null,
   hunted: HuntedSystem,
 ): readonly AnswerPart[] {
-  const evidence = failure.violations[0].evidence?.replace(/^(?=fails )/, 'It ').replace(/^the /, 'The ');
+  const evidence = standingSentence(failure);
   const items = [
     ...(label === null ? [] : [failureWords(failure).what]),
-    ...(evidence === undefined ? [] : [`${withShortNames(evidence)}.`]),
+    ...(evidence === undefined ? [] : [withShortNames(evidence)]),
   ];
   return [
     { label: label ?? 'New', items },
     { label: 'Changed', items: changedItems(failure.difference, wholeChange(hunted)).map(withShortNames) },
   ];
+}
+
+/** Why it counts as new or as old. Undefined: nothing was compared. */
+export function standingSentence({ violations: [{ evidence }] }: ReportedFailure): string | undefined {
+  return evidence
+    ?.replace(/^(?=fails )/, 'It ')
+    .replace(/^the /, 'The ')
+    .concat('.');
 }
 
 /** How to provoke it, and where it happens. `isCrowded`: other findings need the room of the experiments. */

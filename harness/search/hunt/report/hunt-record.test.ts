@@ -3,6 +3,7 @@ import { evidenceOfRun } from '#harness/judge';
 import { madeRun } from '../../../judge/verdict/testing/made-run.ts';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
 import { asOldTrouble } from '../runs/old-trouble.ts';
+import { nothingTried } from '../runs/tried.ts';
 import { HuntRecord } from './hunt-record.ts';
 import { huntScreen } from './hunt-screen.ts';
 
@@ -41,4 +42,25 @@ test.each<readonly [string, Unknown]>([
   expect(screenOf([earlier, ['stuck', 'complaint']])).toMatch(
     /^UNKNOWN: .*stuck[^]*^Files: \/store\/run-2\nReproduce: .* replay \/store\/run-2$/m,
   );
+});
+
+test('the fault and the workload of an added run were tried, also if it has not passed', () => {
+  const offer = { kinds: ['kill', 'pause'], listed: [], asked: [], workloads: ['register', 'set'], environment: 'sim' };
+  const record = new HuntRecord('kv', offer);
+  const run: Partial<HuntedPlan> = {
+    number: 1,
+    verdict: 'unknown',
+    sentence: 'slow',
+    kind: 'slow',
+    one: { faults: [{ name: 'kill' }], workload: 'set', set: [], intervalMs: 1000, seed: 1, isAdded: true },
+    directory: null,
+    tried: { ...nothingTried, faults: { kill: 1 } },
+  };
+  record.add(run as HuntedPlan);
+  const { untried, notTested } = record.report(
+    { counts: { valid: 0, unknown: 1, invalid: 0 }, reached: new Set<string>() },
+    { store: 'store', runsMax: 1, firstSeed: 1, durationMs: 1, isInterrupted: false },
+  );
+  expect(untried).toEqual({ faults: ['pause'], workloads: ['register'] });
+  expect(notTested).toContain('kill, the workload set (no run with it has passed)');
 });

@@ -10,6 +10,8 @@ import {
   untestedOf,
   untestedPhrase,
   verdictOf,
+  type WantedProof,
+  workloadSubject,
 } from '#harness/judge';
 import type { KnownBug } from '#interfaces';
 import { failureKey } from '../../lab/related-violations.ts';
@@ -78,6 +80,8 @@ export class HuntRecord {
   #hasJudgedRun = false;
   /** What the added runs have shown. It stays apart, because the other proofs steer the usual runs. */
   readonly #added: Evidence[] = [];
+  /** The subjects of their workloads, and of their faults that took effect, whatever their verdicts. */
+  readonly #inAddedRuns = new Set<string>();
   #tried = nothingTried;
   #lastNewsRun = 0;
   /** Null: no run has had busy threads. */
@@ -92,6 +96,7 @@ export class HuntRecord {
     this.proofs = new HuntProofs(this.worlds);
   }
 
+  /** What the usual runs still have to try. The report also counts the added ones. */
   get untried(): Untried {
     return {
       faults: this.worlds.offer.kinds.filter((name) => !this.#done.faults.has(name)),
@@ -183,7 +188,7 @@ export class HuntRecord {
     this.#done.runs.add(number);
     this.worlds.add(ended);
     this.#hasJudgedRun ||= ended.proved !== undefined;
-    if (one.isAdded === true) this.#added.push(evidenceOfAdded(ended), this.proofs.choicesShownBy(ended));
+    if (one.isAdded === true) this.#addAdded(ended);
     this.promises.add(ended);
     this.#yields.add(ended);
     this.#tried = triedTogether(this.#tried, tried);
@@ -210,6 +215,20 @@ export class HuntRecord {
     const at = this.#added.findIndex(({ complaint }) => complaint === run.evidence?.complaint);
     const own = this.#added[at];
     if (own !== undefined) this.#added[at] = asOldTrouble(own);
+  }
+
+  #addAdded(ended: HuntedPlan): void {
+    const { one, tried = nothingTried } = ended;
+    this.#added.push(evidenceOfAdded(ended), this.proofs.choicesShownBy(ended));
+    for (const subject of [workloadSubject(one.workload), ...Object.keys(tried.faults).map(faultSubject)])
+      this.#inAddedRuns.add(subject);
+  }
+
+  /** `HuntProofs` knows only the usual runs, so it takes the faults and workloads of the others for untried. */
+  #withAddedRuns(proof: WantedProof): WantedProof {
+    const { subject, isRequired, reasonId } = proof;
+    const wasTried = !isRequired && reasonId === 'untried' && this.#inAddedRuns.has(subject);
+    return wasTried ? { subject, isRequired, why: 'no run with it has passed' } : proof;
   }
 
   #addUsual(ended: HuntedPlan): void {
@@ -250,7 +269,7 @@ export class HuntRecord {
     const isInDoubt = this.hasDiffered && !this.worlds.hasBoth;
     const differs = `no violation was found, but ${this.#name} does not repeat in the simulator`;
     const shown = {
-      wanted,
+      wanted: wanted.map((proof) => this.#withAddedRuns(proof)),
       evidence: together([ofRuns, promises, goals, ofWorlds]),
       ...doubtFields(isInDoubt ? [...doubts, { id: 'notRepeatable', sentence: differs }] : doubts),
     };
@@ -266,7 +285,9 @@ export class HuntRecord {
         ...facts,
         shown,
         kinds: this.worlds.offer.kinds,
-        untriedChoices: this.proofs.untriedChoices.filter((subject) => !Object.hasOwn(added.shown, subject)),
+        untriedChoices: this.proofs.untriedChoices.filter(
+          (subject) => !Object.hasOwn(added.shown, subject) && !this.#inAddedRuns.has(subject),
+        ),
         standing: [...(this.worlds.offer.undrawn ?? []), ...promises.wanted, ...goals.wanted, ...ofWorlds.wanted].map(
           ({ subject }) => subject,
         ),
@@ -292,7 +313,10 @@ export class HuntRecord {
     return {
       workloads: [...this.#done.workloads],
       tried: this.#tried,
-      untried: this.untried,
+      untried: {
+        faults: this.untried.faults.filter((name) => !this.#inAddedRuns.has(faultSubject(name))),
+        workloads: this.untried.workloads.filter((name) => !this.#inAddedRuns.has(workloadSubject(name))),
+      },
       idleFaults: this.proofs.idle,
       ...(this.#runsWithHolds !== null && { runsWithHolds: this.#runsWithHolds }),
       reached: { leaderChanges: count('leader'), clientErrors: count('error'), logLines: count('log') },

@@ -345,7 +345,7 @@ test('the page and the summary have what the screen leaves out', () => {
       `${type}::compact_44`,
       '8 other faults of the run',
       'a log is cut at 29',
-      'Not tested: power failures',
+      'power failures',
       'sending append',
     ])
       expect(text).toContain(fact);

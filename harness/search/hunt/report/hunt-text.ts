@@ -35,7 +35,8 @@ export function huntSummary(hunted: HuntedSystem & Partial<WatchedHunt>): string
     ...comparedLines(hunted),
     ...changedLines(hunted, Number.POSITIVE_INFINITY),
     reachedLine(hunted),
-    ...testedLines(hunted),
+    ...promiseLines(hunted.promises),
+    ...triedCases(hunted),
     ...untestedLines(hunted),
     ...assertionLines(hunted),
     ...stopLines(hunted.tried),
@@ -139,11 +140,10 @@ function explanationLines({ explanations, alsoSeen }: ReportedFailure): readonly
   ];
 }
 
-/** The promises, the faults and the cases of the runs. */
-export function testedLines(hunted: HuntedSystem): readonly string[] {
-  const { promises, tried, runsWithHolds = 0, list, memory } = hunted;
+/** The faults and the cases of all runs, whatever their verdicts. */
+export function triedCases(hunted: HuntedSystem): readonly string[] {
+  const { tried, runsWithHolds = 0, list, memory } = hunted;
   return [
-    ...promiseLines(promises),
     ...triedLines(tried),
     ...(runsWithHolds === 0 ? [] : [`Races: ${runsWithHolds} of ${runsText(hunted)} delayed threads.`]),
     ...(list === undefined ? [] : [listSentence(list)]),
@@ -204,7 +204,7 @@ export function workerLines(workers: WorkerCounts | undefined): readonly string[
   ];
 }
 
-export function untestedLines({ notTested }: HuntedSystem): readonly string[] {
+function untestedLines({ notTested }: HuntedSystem): readonly string[] {
   return notTested.map((text) => `${untestedLabel}: ${text}.`);
 }
 

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
   type Content,
+  commandBox,
   commandOn,
   counted,
   type Markup,
@@ -11,8 +12,9 @@ import {
   wholeSentence,
   withShortNames,
 } from '#foundation';
-import { explainedList } from '#harness/report';
+import { explainedList, failureWords } from '#harness/report';
 import { runFiles } from '#harness/stored';
+import { standingSentence } from '../finding-parts.ts';
 import type { ReportedFailure, ReportedRun } from '../hunt-report.ts';
 import { knownEntries, standingLabels } from '../hunt-text.ts';
 
@@ -24,13 +26,14 @@ type Surroundings = Readonly<{ linkTo: LinkTo; hasBaseline: boolean; heading: st
 
 export function findingSection(failure: ReportedFailure, { linkTo, hasBaseline, heading }: Surroundings): Markup {
   const { sentence, count, explanations, alsoSeen, difference, exact, ticket } = failure;
-  const [{ standing = 'new', evidence }] = failure.violations;
+  const [{ standing = 'new' }] = failure.violations;
+  const evidence = standingSentence(failure);
   const title = [
     ...(hasBaseline || standing !== 'new' ? [standingLabels[standing]] : []),
     ...(ticket === undefined ? [] : [`${ticket}:`]),
-    sentence,
+    failureWords(failure).what,
   ].join(' ');
-  return markup`<section class="finding">${title !== heading && markup`<p><b>${withShortNames(title)}</b></p>${wholeSentence(sentence)}`}
+  return markup`<section class="finding">${title !== heading && markup`<p><b>${withShortNames(title)}</b></p>`}${wholeSentence(sentence, withShortNames(title))}
 ${evidence !== undefined && markup`<p>${evidence}</p>`}
 ${difference !== undefined && markup`<pre class="wrapped">${difference.lines.join('\n')}</pre><p>${linkTo(dirname(difference.page), 'Both builds side by side')}</p>`}
 ${explanations.map((explained, place) => [place > 0 && markup`<p>It also came in another way:</p>`, explainedList(explained, linkTo)])}
@@ -53,16 +56,16 @@ function findingCommands(failure: ReportedFailure): Content {
     .filter((path) => path !== test && existsSync(path));
   const entries = knownEntries(failure);
   return [
-    command('Reproduce:', replay),
-    command('Make it smaller:', shrink),
+    commandBox('Reproduce:', replay),
+    commandBox('Make it smaller:', shrink),
     test !== undefined &&
-      command('After a fix:', commandOn('retest', ((failure.exact ?? whyWholeTest) && failure.directory) ?? test)),
+      commandBox('After a fix:', commandOn('retest', ((failure.exact ?? whyWholeTest) && failure.directory) ?? test)),
     test !== undefined && markup`<p class="faint">Commit that test file to keep the bug from coming back.</p>`,
     test !== undefined && whyWholeTest !== undefined && markup`<p>It has the whole plan: ${whyWholeTest}</p>`,
-    sceneTests.map((path) => command('Test file of the scene:', shownPath(path))),
+    sceneTests.map((path) => commandBox('Test file of the scene:', shownPath(path))),
     whyNoTest !== undefined && markup`<p>No test file: ${whyNoTest}</p>`,
     entries.length > 0 && [
-      entries.map((entry) => command('Entry for "known":', entry)),
+      entries.map((entry) => commandBox('Entry for "known":', entry)),
       markup`<p class="faint">To accept the bug for now, paste the entry under <code>known:</code> in your definition.</p>`,
     ],
     seededCommands(failure),
@@ -74,11 +77,7 @@ function seededCommands({ reproduce, later }: ReportedRun): Content {
   if (reproduce === undefined && later.every((one) => one.reproduce === undefined)) return null;
   const others = later.map((one) => [
     markup`<p>Run ${one.run}: ${one.sentence}</p>`,
-    command('Reproduce:', one.reproduce),
+    commandBox('Reproduce:', one.reproduce),
   ]);
-  return markup`<details><summary>Reproduce it from its seed, without its files</summary>${command('Reproduce:', reproduce)}${others}</details>`;
-}
-
-function command(label: string, text: string | undefined): Content {
-  return text !== undefined && markup`<p class="command"><span>${label}</span><code>${text}</code></p>`;
+  return markup`<details><summary>Reproduce it from its seed, without its files</summary>${commandBox('Reproduce:', reproduce)}${others}</details>`;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { noEvidence } from '#harness/judge';
 import { unlabelledBars } from '../../../../report/page/testing/unlabelled-bars.ts';
 import type { ReportedFailure } from '../hunt-report.ts';
 import { huntPage } from './hunt-page.ts';
@@ -10,7 +11,7 @@ const hunt = longHunt(40, 'name');
 function textOf(more: Partial<WatchedHunt>): string {
   const page = huntPage({ ...hunt, ...more }, '/store/hunts/1', null);
   return page
-    .replaceAll(/<\/?(?:td|span)>/g, ' ')
+    .replaceAll(/<\/?(?:td|span)[^>]*>/g, ' ')
     .replaceAll(/<[^>]*>/g, '')
     .replaceAll('&quot;', '"')
     .replaceAll(/ +/g, ' ');
@@ -40,20 +41,46 @@ test('each finding has its standing, its commands, its test file and its entry f
 
 test('the page says what was tested, and what was not', () => {
   const exchanges = [{ caller: 'api', callee: 'db', words: 'SADD', count: 9, synced: 0, tries: {}, strikes: 2 }];
+  const subjects = ['fault:kill', 'fault:pause', 'effect:pause', 'turn:pause', 'promise:recovery'];
   const text = textOf({
     verdict: 'valid',
     baseline: 'main/kv.yaml',
     compared: { runs: 3, alike: 2 },
-    promises: { count: '', kept: ['recovery (3 faults)'] },
-    notTested: ['the final check never ran'],
+    workloads: ['set'],
+    shown: {
+      wanted: subjects.map((subject) => ({ subject, isRequired: false, why: '' })),
+      evidence: {
+        ...noEvidence,
+        shown: {
+          'fault:kill': 2,
+          'effect:pause': 1,
+          'turn:pause': 1,
+          'promise:recovery': 2,
+          'part:the workload set': 4,
+        },
+        stakes: { 'promise:recovery': { count: 3, unit: 'fault' } },
+      },
+    },
+    untested: {
+      all: [
+        { names: ['the final check never ran'], reason: '', isOfBug: false },
+        { names: ['pause', 'stop'], reason: ' (each run failed)', isOfBug: false, isMain: true },
+      ],
+      inSentence: [],
+    },
     repeats: { twice: 0, different: 0, first: null },
     memory: { earlierRuns: 0, pairs: {}, places: [], exchanges },
   });
   const facts = [
     'Baseline: main/kv.yaml',
     'alike in 2 of 3 compared runs',
-    'Promises: recovery (3 faults).',
-    'Not tested: the final check never ran.',
+    [
+      'Passed recovery 3 faults',
+      'Passed the workload set 4 runs',
+      'Passed the fault kill 2 runs',
+      'Not tested pause, stop each run failed',
+      'Not tested the final check never ran',
+    ].join(' \n '),
     'api → db SADD 9 2',
     'name 50 % of 2',
   ];
@@ -70,4 +97,30 @@ test('every finding in the charts has a label', () => {
   const page = huntPage({ ...hunt, timeline }, '/store/hunts/1', null);
   expect(unlabelledBars(page)).toEqual([]);
   expect(page).toMatch(/>run 5<.*>2 findings</s);
+});
+
+const [fresh, old] = [failure('new', {}), failure('baseline', {})];
+
+test.each([
+  ['invalid', [fresh, old], 'The change is to blame for 1 finding. The change is not to blame for 1 pre-existing'],
+  ['valid', [old], 'No run has shown a bug that the change brought. The change is not to blame for 1 pre-existing'],
+  ['unknown', [], 'The hunt could not tell whether the change has brought a bug.'],
+  [
+    'invalid',
+    [{ ...fresh, killedHunt: '/a' }],
+    'The hunt could not tell whether the change is to blame for 1 finding.',
+  ],
+] as const)('the head of a hunt that is %s says whether the change is to blame: %#', (verdict, failures, sentence) => {
+  const headOf = (more: Partial<WatchedHunt>): string | undefined =>
+    huntPage({ ...hunt, verdict, failures, ...more }, '/store/hunts/1', null).match(/<header.*<\/header>/s)?.[0];
+  expect(headOf({ baseline: 'main.yaml' })).toContain(`<b>${sentence}`);
+  expect(headOf({})).not.toMatch(/the change/i);
+});
+
+test('the stack of a crash is folded', () => {
+  const exitWords = { whole: 'n1 ended (SIGSEGV in put < main)', brief: 'n1 crashed', frames: 'put < main' };
+  const crash = failure('new', { sentence: `${exitWords.whole}.`, exitWords });
+  const page = huntPage({ ...hunt, sentence: crash.sentence, failures: [crash] }, '/store/hunts/1', null);
+  expect(page).toContain('put &lt; main');
+  expect(page.replaceAll(/<details.*?<\/details>/gs, '')).not.toContain('put &lt; main');
 });

@@ -8,10 +8,12 @@ import {
   markup,
   spanText,
   styleOf,
+  wayBack,
   wholeSentence,
   withShortNames,
 } from '#foundation';
-import { pageLink } from '#harness/report';
+import { spreadSentence } from '#harness/judge';
+import { failureWords, pageLink } from '#harness/report';
 import { stopLines } from '../../runs/tried.ts';
 import {
   changedLines,
@@ -20,12 +22,13 @@ import {
   reachedLine,
   repeatLines,
   runsLine,
-  testedLines,
-  untestedLines,
+  triedCases,
   workerLines,
 } from '../hunt-text.ts';
+import { blameSentence } from './blame-sentence.ts';
 import { findingSection, type LinkTo, unknownSection } from './finding-section.ts';
 import type { WatchedHunt } from './hunt-watch.ts';
+import { testedTable } from './tested-table.ts';
 import { timelineCharts } from './timeline-svg.ts';
 import { assertionsSection, codeSection, pairsSection, placesSection, requestsSection } from './tried-sections.ts';
 
@@ -36,29 +39,33 @@ export type StillRunning = Readonly<{ leftMs: number | null; suspected: readonly
 
 /** A hunt as one page in `directory`. While it runs, the page loads itself again. */
 export function huntPage(hunt: WatchedHunt, directory: string, running: StillRunning | null): string {
-  const { verdict, sentence, failures, unknown, title, outlook, timeline, memory, coverage } = hunt;
+  const { verdict, sentence, failures, unknown, title, outlook, tried } = hunt;
   const { otherFailures = [] } = hunt;
   const linkTo: LinkTo = (run, text) =>
     run === null ? text : pageLink(`${relative(directory, resolve(run))}/report.html`, text);
   const isOpen = running !== null && verdict !== 'invalid';
   const word = isOpen ? 'RUNNING' : verdict.toUpperCase();
-  const heading = isOpen ? `No ${failures.length === 0 ? 'violation' : 'new finding'} so far.` : sentence;
+  const lead = failures.find((failure) => failure.sentence === sentence);
+  const result = lead === undefined ? sentence : failureWords(lead).what;
+  const heading = isOpen ? `No ${failures.length === 0 ? 'violation' : 'new finding'} so far.` : result;
+  const blame = isOpen ? null : blameSentence(hunt);
   const surroundings = {
     linkTo,
     hasBaseline: hunt.baseline !== undefined,
     heading: failures.length === 1 ? heading : '',
   };
-  const [same, differing] = hunt.repeats?.first ? [[], repeatLines(hunt)] : [repeatLines(hunt), []];
   const limits = [
-    untestedLines(hunt),
+    tried.clocks === undefined ? [] : spreadSentence(tried.clocks),
     killedLines(hunt),
-    differing,
+    hunt.repeats?.first ? repeatLines(hunt) : [],
     workerLines(hunt.workers),
-    stopLines(hunt.tried),
+    stopLines(tried),
   ].flat();
   return htmlPage({ title: `${word}: hunt of ${title}`, style: styleOf('hunt', 'explained') }, [
-    markup`<header class="verdict ${isOpen ? 'running' : verdict}"><h1><strong>${word}</strong> ${withShortNames(heading)}</h1>${wholeSentence(heading)}
-<p class="faint">Hunt of ${title}. ${runsLine(hunt)} <a href="../../index.html">All hunts and runs</a></p></header>`,
+    wayBack('../..', `Hunt of ${title}`),
+    markup`<header class="verdict ${isOpen ? 'running' : verdict}"><h1><strong>${word}</strong> ${withShortNames(heading)}</h1>${lead === undefined && wholeSentence(heading)}
+${blame !== null && markup`<p id="blame"><b>${blame}</b></p>`}
+<p class="faint">Hunt of ${title}. ${runsLine(hunt)}</p></header>`,
     running !== null && runningNote(running),
     failures.length > 0 && [
       markup`<h2>${counted(failures.length, 'finding')}</h2>`,
@@ -70,24 +77,35 @@ export function huntPage(hunt: WatchedHunt, directory: string, running: StillRun
       markup`<h2>Other runs that failed</h2>`,
       otherFailures.map((one) => markup`<p>${linkTo(one.directory, 'A run')}: ${one.sentence} ${one.why}</p>`),
     ],
-    markup`<h2>What was tested</h2>${htmlList([...testedLines(hunt), reachedLine(hunt), ...same])}`,
+    markup`<h2>What was tested</h2>${testedTable(hunt)}`,
     limits.length > 0 && markup`<h2>Limits of this hunt</h2>${htmlList(limits)}`,
     assertionsSection(hunt),
-    markup`<h2>Is another hour worth it?</h2><p id="outlook">${outlook.sentence}</p>
-<div class="charts">${timelineCharts(timeline)}</div>
-${timeline.length > 1 && markup`<p class="faint">What the runs have reached over time, with earlier hunts and with the code of dependencies. A red line marks a finding.</p>`}`,
-    coverage !== undefined && codeSection(coverage),
-    memory !== undefined && [pairsSection(memory), requestsSection(memory), placesSection(memory)],
+    markup`<h2>Is another hour worth it?</h2><p id="outlook">${outlook.sentence}</p>`,
+    statisticsSection(hunt),
     running === null &&
       markup`<p class="faint">This report is also in <a href="summary.txt">summary.txt</a> and <a href="hunt.json">hunt.json</a>.</p>`,
   ]);
 }
 
+/** No verdict depends on them, so they are folded. */
+function statisticsSection(hunt: WatchedHunt): Markup {
+  const { timeline, memory, coverage, repeats } = hunt;
+  const lines = [...triedCases(hunt), reachedLine(hunt), ...(repeats?.first ? [] : repeatLines(hunt))];
+  return markup`<details id="statistics"><summary>Statistics of the search${coverage !== undefined && ', and code coverage'}</summary>
+${htmlList(lines)}
+<div class="charts">${timelineCharts(timeline)}</div>
+${timeline.length > 1 && markup`<p class="faint">What the runs have reached over time, with earlier hunts and with the code of dependencies. A red line marks a finding.</p>`}
+${coverage !== undefined && codeSection(coverage)}
+${memory !== undefined && [pairsSection(memory), requestsSection(memory), placesSection(memory)]}</details>`;
+}
+
 function changeSection(hunt: WatchedHunt): Content {
   if (hunt.baseline === undefined) return null;
+  const lines = [...comparedLines(hunt), ...changedLines(hunt, changedShownMax)].map((line) => line.trim());
+  const isRepeated = (line: string, at: number): boolean => lines.slice(0, at).some((one) => one.includes(line));
   return [
     markup`<h2>The change</h2><p>Baseline: <code>${hunt.baseline}</code></p>`,
-    [...comparedLines(hunt), ...changedLines(hunt, changedShownMax)].map((line) => markup`<p>${line.trim()}</p>`),
+    lines.map((line, at) => !isRepeated(line, at) && markup`<p>${line}</p>`),
   ];
 }
 

@@ -115,6 +115,7 @@ export class HuntWatch implements Disposable {
     const text = huntPage(hunt, directory, running);
     // Only the last state of the page may use the reserved room.
     if (running !== null || !writeEssential(page, text)) replaceFile(page, text);
+    const pageOf = (run: string): string => `${relative(store, resolve(run))}/report.html`;
     listInIndex(store, directory, {
       kind: 'hunt',
       startedAt: this.#startedAt.toISOString(),
@@ -125,8 +126,18 @@ export class HuntWatch implements Disposable {
       sentence: resultTexts(hunt).counts,
       findings: hunt.failures.map(({ sentence, directory: run }) => ({
         sentence,
-        page: run === null ? null : `${relative(store, resolve(run))}/report.html`,
+        page: run === null ? null : pageOf(run),
       })),
+      runs: otherRuns(hunt).map(pageOf),
     });
   }
+}
+
+/** The directories that the page links to, besides the first run of each finding. */
+function otherRuns({ failures, unknown, otherFailures = [] }: HuntedSystem): readonly string[] {
+  const all = [
+    ...failures.flatMap(({ explanations }) => explanations.flatMap(({ directories }) => Object.values(directories))),
+    ...[...failures.flatMap(({ exact }) => exact ?? []), ...unknown, ...otherFailures].map((run) => run.directory),
+  ];
+  return [...new Set(all)].flatMap((run) => (run === null || failures.some((one) => one.directory === run) ? [] : run));
 }
