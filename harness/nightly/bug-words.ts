@@ -1,7 +1,7 @@
 /** The words about a bug that all reports of a nightly run share. Pure. */
 import { counted } from '#foundation';
 import { searchSentence, shortCommit } from './commit-search/commit-search.ts';
-import { type Bug, isOpen, isSeen, type Moment } from './ledger/bug.ts';
+import { type Bug, isOpen, isSeen, type Moment, type Tally } from './ledger/bug.ts';
 import { progressOf } from './ledger/progress.ts';
 import type { NightSummary } from './night.ts';
 
@@ -49,9 +49,14 @@ export function momentText({ at, commit }: Moment): string {
   return `${at.slice(0, 10)}${commit === null ? '' : ` (${commit})`}`;
 }
 
+/** The runs of a test from the nightly run of its first hit on. */
+export function runsOfTally({ beforeThatNight, runs, passes }: Tally): number {
+  return beforeThatNight + 1 + runs + passes;
+}
+
 function rateText({ tallies, trend, test }: Bug): string {
   const hits = tallies.reduce((sum, one) => sum + one.hits, 0);
-  const runs = tallies.reduce((sum, one) => sum + one.beforeThatNight + 1 + one.runs + one.passes, 0);
+  const runs = tallies.reduce((sum, one) => sum + runsOfTally(one), 0);
   const tonight = (trend.at(-1) ?? 0) - Number(test?.result === 'fails');
   return hits === 0 ? '' : `${hits} of ${counted(runs, 'run')}${tonight > 0 ? '' : ', none tonight'}.`;
 }

@@ -1,37 +1,51 @@
 /** The page of the latest nights of a store. It links only to files that are there, because a CI job has the runs of its own night alone. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { htmlList, htmlPage, htmlRow, htmlTable, type Markup, markup, spanText, styleOf } from '#foundation';
-import { type IndexedJob, pageLink } from '#harness/report';
-import { bugFacts, stateWord } from './bug-words.ts';
-import { bugCommand, latestTestPath, reproduceCommand, retestCommand, runsOfFinding } from './finding-commands.ts';
-import { type Bug, isOpen } from './ledger/bug.ts';
+import {
+  type Content,
+  commandBox,
+  counted,
+  htmlList,
+  htmlPage,
+  htmlRow,
+  htmlTable,
+  type Markup,
+  markup,
+  spanText,
+  styleOf,
+  wayBack,
+  wholeSentence,
+} from '#foundation';
+import { failureWords, type IndexedJob, pageLink } from '#harness/report';
+import { bugsSection, trendStyle } from './bugs-section.ts';
+import { reproduceCommand, retestCommand, runsOfFinding } from './finding-commands.ts';
+import { latestPage } from './latest-page.ts';
 import { type NightlyFailure, type NightRecord, type NightSummary, nightVerdicts } from './night.ts';
 import { accountLines } from './night-screen.ts';
 import { minuteOf, testRows, warningLines } from './night-tables.ts';
-import { countsText, nightSentence, pageOf, spoiledSentence } from './night-words.ts';
+import { countsText, findingReason, nightSentence, pageOf, spoiledSentence } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
 
-const trendStyle = `.trend{display:flex;gap:2px;align-items:flex-end;height:24px}
-.trend span{width:7px;min-height:2px;background:currentColor;opacity:.25}.trend .hit{opacity:1}`;
-
-/** The bugs of the newest ledger, and then the nights, newest first. It holds only one summary at a time. */
+/** The verdict of the latest night and its findings, the bugs of the newest ledger, and then the earlier nights. It holds only two summaries at a time. */
 export function indexOfNights(nights: Iterable<NightSummary>, store = 'store'): string {
   const sections: Markup[] = [];
-  let newest: NightSummary['bugs'];
+  let latest: NightSummary | undefined;
+  let bugs: NightSummary['bugs'];
+  let green: Markup | undefined;
   for (const night of nights) {
-    sections.push(nightSection(night, sections.length === 0, store));
-    newest ??= night.bugs;
+    sections.push(nightSection(night, latest === undefined, store));
+    latest ??= night;
+    bugs ??= night.bugs;
+    // A shard has only a part of the tests.
+    if (night.verdict === 'green' && (night.shard?.parts ?? 1) === 1) green ??= greenSentence(night);
   }
-  const bugs = newest ?? [];
-  const rows = bugs
-    .toSorted((one, other) => Number(isOpen(other)) - Number(isOpen(one)))
-    .map((bug) => bugRow(bug, store));
-  const table = htmlTable(['Bug', 'State', 'What', 'History', 'Last nights', 'Page'], rows);
-  return htmlPage({ title: 'Nightly runs', style: `${styleOf('hunt')}${trendStyle}` }, [
-    markup`<h1>Nightly runs</h1>`,
-    bugs.length > 0 && markup`<section id="bugs"><h2>Bugs</h2><div class="scroll">${table}</div></section>`,
-    sections,
+  const noGreen =
+    sections.length === 1 ? 'This store has no earlier nightly run.' : 'No whole nightly run on this page was green.';
+  const title = latest === undefined ? 'Nightly runs' : `${latest.verdict.toUpperCase()}: nightly runs`;
+  return htmlPage({ title, style: `${styleOf('hunt')}${trendStyle}` }, [
+    wayBack('..', 'Nightly runs'),
+    latest !== undefined && header(latest, green ?? noGreen),
+    sections.slice(0, 1),
+    bugsSection(bugs ?? [], store),
+    sections.slice(1),
   ]);
 }
 
@@ -50,6 +64,9 @@ export function indexedNight(night: NightSummary, store: string): IndexedJob {
       sentence: `${state}: ${sentence}`,
       page: latestPage([pageOf(first)], store),
     })),
+    runs: testRows(records.filter(({ page }) => page === undefined)).flatMap(
+      ({ pages }) => latestPage(pages, store) ?? [],
+    ),
   };
 }
 
@@ -57,51 +74,60 @@ function anchorOf(startedAt: string): string {
   return `night-${startedAt.replaceAll(/\D/g, '')}`;
 }
 
-function bugRow(bug: Bug, store: string): Markup {
-  const { id, sighting, trend } = bug;
-  const most = Math.max(1, ...trend);
-  const bars = trend.map(
-    (hits) => markup`<span class="${hits > 0 ? 'hit' : ''}" style="height:${Math.round((100 * hits) / most)}%"></span>`,
-  );
-  const words = `Sightings in each night, the latest last: ${trend.join(', ')}`;
-  return htmlRow([
-    markup`<code>${id}</code>`,
-    stateWord(bug),
-    sighting.sentence,
-    markup`${bugFacts(bug)}${isOpen(bug) && markup`<br><code>${bugCommand(bug, latestTestPath(bug, store))}</code>`}`,
-    markup`<div class="trend" role="img" aria-label="${words}" title="${words}">${bars}</div>`,
-    link([pageOf(sighting)], store),
-  ]);
+function header(night: NightSummary, lastGreen: Content): Markup {
+  const { verdict, startedAt } = night;
+  return markup`<header id="${anchorOf(startedAt)}" class="verdict ${nightVerdicts[verdict].kind}"><h1><strong>${verdict.toUpperCase()}</strong> ${nightSentence(night)}.</h1>
+<p class="faint">The latest nightly run, of ${minuteOf(startedAt)} UTC. ${amountText(night)}</p>
+${verdict !== 'green' && markup`<p id="last-green">${lastGreen}</p>`}</header>`;
 }
 
+function greenSentence({ startedAt, records }: NightSummary): Markup {
+  const tests = records.filter(({ kind }) => kind === 'test');
+  const systems = Array.from(testedSystems(tests), ([name, versions]) => `${name} (${versions})`);
+  const builtIn = tests.flatMap(({ systems: own, ownCommit }) =>
+    own?.length === 0 && ownCommit !== undefined ? `the built-in node (${ownCommit})` : [],
+  );
+  const all = [...systems, ...new Set(builtIn)];
+  return markup`The last green nightly run was <a href="#${anchorOf(startedAt)}">that of ${minuteOf(startedAt)} UTC</a>.${all.length > 0 && ` It tested ${all.join(', ')}.`}`;
+}
+
+function amountText({ records, findings, tookMs }: NightSummary): string {
+  return `${counted(records.length, 'command')} in ${spanText(tookMs)}: ${countsText(records, findings)}.`;
+}
+
+/** The verdict of the latest night is the head of the page. */
 function nightSection(night: NightSummary, isLatest: boolean, store: string): Markup {
-  const { startedAt, verdict, reasons, notes = [], findings, gone, records, tookMs } = night;
-  const rows = findings.map((finding) => findingRow(finding, records, store));
-  const table = htmlTable(['State', 'Finding', 'Times', 'Page', 'Reproduce'], rows);
-  return markup`<section id="${anchorOf(startedAt)}"><h2>${minuteOf(startedAt)}</h2>
-<p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${nightSentence(night)}. ${records.length} commands in ${Math.round(tookMs / 60_000)} minutes: ${countsText(records, findings)}.</p>
-${htmlList([...testedLines(records), ...reasons, ...accountLines(night)])}
-${findings.length > 0 && markup`<div class="scroll">${table}</div>`}
+  const { startedAt, verdict, reasons, notes = [], findings, gone, records } = night;
+  const head = markup`<h2 id="${anchorOf(startedAt)}">Nightly run of ${minuteOf(startedAt)} UTC</h2>
+<p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${nightSentence(night)}. ${amountText(night)}</p>`;
+  const ofFindings = findings.map(findingReason);
+  const tested = htmlList([...testedLines(records), ...accountLines(night)]);
+  return markup`<section>${!isLatest && head}
+${htmlList(reasons.filter((reason) => !ofFindings.includes(reason)))}
+${isLatest && findings.length > 0 && markup`<h2>${counted(findings.length, 'finding')}</h2>`}
+${findings.map((finding) => findingSection(finding, records, store))}
 ${gone.length > 0 && markup`<p>${night.bugs ? 'Fixed' : 'Gone since the previous nightly run'}: ${gone.join(', ')}.</p>`}
+${isLatest && tested !== null && markup`<h2>What was tested</h2>`}${tested}
 ${htmlList([...new Set([spoiledSentence(records) ?? [], notes].flat())])}
-${night.warnings !== undefined && markup`<pre>${warningLines(night.warnings).join('\n')}</pre>`}
-${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summary>Tests</summary>${testsTable(records, store)}</details>`}
+${night.warnings !== undefined && markup`<pre class="wrapped">${warningLines(night.warnings).join('\n')}</pre>`}
+${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summary>Tests</summary><div class="scroll">${testsTable(records, store)}</div></details>`}
 </section>`;
 }
 
-function findingRow(finding: NightlyFailure, records: readonly NightRecord[], store: string): Markup {
+function findingSection(finding: NightlyFailure, records: readonly NightRecord[], store: string): Markup {
   const { state, ticket, sentence, fingerprint, times, first, shrunk, explanation = [] } = finding;
-  const more = Object.entries({
-    Shrunk: shrunk,
-    'After a fix': retestCommand(first, runsOfFinding(finding, records, store)),
-  });
-  return htmlRow([
-    ticket === null ? state : `${state} (${ticket})`,
-    markup`${sentence} (${fingerprint})${explanation.length > 0 && markup`<pre>${explanation.join('\n')}</pre>`}`,
-    times,
-    link([pageOf(first)], store),
-    markup`<code>${reproduceCommand(first, store)}</code>${more.map(([label, command]) => command !== null && markup`<br>${label}: <code>${command}</code>`)}`,
-  ]);
+  const title = failureWords({ sentence, exitWords: first.exitWords }).what;
+  const [run, hunt] = [pageOf(first), first.page ?? null].map((page) => latestPage([page], store));
+  return markup`<section class="finding"><p><b>${ticket === null ? state : `${state} (${ticket})`}: ${title}</b></p>
+${wholeSentence(sentence, title)}
+${first.evidence !== undefined && markup`<p>${first.evidence}</p>`}
+<p>${run ? [pageLink(`../${run}`, 'The failing run'), 'has the operations, the logs and the faults.'] : 'This store has no page of its run.'}
+${hunt && [pageLink(`../${hunt}`, 'Its hunt'), 'has the experiments.']}</p>
+<p class="faint">${counted(times, 'command')} showed it. Its fingerprint is ${fingerprint}${first.bug !== undefined && `, and its bug is ${first.bug}`}.</p>
+${explanation.length > 0 && markup`<pre class="wrapped">${explanation.join('\n')}</pre>`}
+${commandBox('Reproduce:', reproduceCommand(first, store))}
+${commandBox('Shrunk:', shrunk)}
+${commandBox('After a fix:', retestCommand(first, runsOfFinding(finding, records, store)))}</section>`;
 }
 
 function testsTable(records: readonly NightRecord[], store: string): Markup {
@@ -118,8 +144,4 @@ function testedLines(records: readonly NightRecord[]): readonly string[] {
 function link(pages: readonly (string | null)[], store: string): Markup | false {
   const page = latestPage(pages, store);
   return page !== null && pageLink(`../${page}`, 'open');
-}
-
-function latestPage(pages: readonly (string | null)[], store: string): string | null {
-  return pages.findLast((page) => page !== null && existsSync(join(store, page))) ?? null;
 }

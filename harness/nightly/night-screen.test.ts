@@ -188,5 +188,7 @@ test('the page lists each bug with its trend, and links only to pages that are t
   writeFileSync(files.report.html, '');
   const page = indexOfNights([summarize(failed, 0)], store);
   expect(page.match(/class="trend"/g)).toHaveLength(failed.length);
-  expect(new Set(page.match(/href="[^"]*"/g))).toEqual(new Set(['href="../tries/register/4/report.html"']));
+  expect(new Set(page.match(/href="[^"]*"/g))).toEqual(
+    new Set(['href="../index.html"', 'href="../tries/register/4/report.html"']),
+  );
 });

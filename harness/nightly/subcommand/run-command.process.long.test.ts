@@ -25,3 +25,22 @@ test('the words of a killed command make neither a hang nor a full store', async
     process.kill(process.pid, 'SIGKILL');`);
   expect([outcome.lostTo, outcome.hasMetFullStore]).toEqual(['SIGKILL', undefined]);
 });
+
+test('a command tells its faults while it runs', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-command-'));
+  const stop = new AbortController();
+  let first: string | undefined;
+  await runCommand({
+    command:
+      'run register --environment process --nodes 3 --rate 5 --nemesis pause --nemesis-interval 1 --time-limit 600',
+    store: folder.path,
+    timeLimitMs: 60_000,
+    signal: stop.signal,
+    onProgress: ([part]) => {
+      if (part?.includes('fault') !== true) return;
+      first ??= part;
+      stop.abort();
+    },
+  });
+  expect(first).toMatch(/^(?:last )?fault: pause/);
+});
