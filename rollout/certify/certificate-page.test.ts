@@ -188,7 +188,10 @@ test('each run is a relative link to its report or its folder, unless it is gone
   );
   const links = new Set(Array.from(page.matchAll(/href="(.*?)"/g), ([, link = '']) => link));
   const reports = ['failed', 'old', 'a%20%231', 'control'].map((name) => `${name}/report.html`);
-  expect(links).toEqual(new Set([...reports, 'crashes/', 'latency/'].map((path) => `../../runs/${path}`)));
+  expect(links).toEqual(
+    new Set(['../../index.html', ...[...reports, 'crashes/', 'latency/'].map((path) => `../../runs/${path}`)]),
+  );
+  writeFileSync(join(store, 'index.html'), '');
   expect([...links].every((link) => existsSync(join(folder, decodeURIComponent(link))))).toBe(true);
   expect(page).toContain('run 2 (removed)');
 });

@@ -1,4 +1,4 @@
-import { type Content, htmlList, htmlPage, type Markup, markup, styleOf, withShortNames } from '#foundation';
+import { type Content, htmlList, htmlPage, type Markup, markup, styleOf, wayBack, withShortNames } from '#foundation';
 import type { Answer, Certificate } from './certificate.ts';
 import { measuredStepsSection } from './certified-steps.ts';
 import { convictingSceneSection } from './convicting-scene.ts';
@@ -18,7 +18,8 @@ export function certificatePage(certificate: Certificate, answer: Answer, folder
   const title = `${answer.words}: ${identity === null ? '' : `${identity.name}, `}${today} → ${candidate}`;
   return htmlPage(
     { title, style: styleOf('certificate', 'explained') },
-    markup`${header(certificate, answer)}
+    markup`${wayBack('../..', 'Certificate')}
+${header(certificate, answer)}
 ${identityList(certificate)}
 ${counterexample.length > 0 && markup`<h2>Counterexample</h2>${preformatted(counterexample)}`}
 ${failuresSection(certificate, link)}
