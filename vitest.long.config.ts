@@ -5,7 +5,7 @@ import { commonSettings } from './dev/scripts/vitest-settings.ts';
 const computing = [
   'checker/**/*',
   'cli/{documented-cheap-pages,lost-workers,simulated-definitions}',
-  'cli/{ci-job,documented-steps,export,marks,node-limits,one-screen,stacks}',
+  'cli/{ci-job,documented-steps,export,marks,node-limits,one-screen,site,stacks}',
   'cli/systems/new',
   'cli/search/{aimed-runs,coverage,exact-search,opening,operator-runs,retest,simulation,watching}',
   'cluster-node/simulator/**/*',

@@ -33,7 +33,7 @@ ${isOpen(bug) && commandBox('Reproduce:', bugCommand(bug, latestTestPath(bug, st
 function rates({ tallies, test }: Bug): readonly Content[] {
   const ofTests = tallies.map((tally) => {
     const others = tally.passes > 0 && `, including ${tally.passes} that passed on other builds`;
-    return markup`${tally.hits} of ${counted(runsOfTally(tally), 'run')} with new seeds${others}: <code>${tally.command}</code>`;
+    return markup`${tally.hits} of ${counted(runsOfTally(tally), 'run')} of this test${others}: <code>${tally.command}</code>`;
   });
   if (test === null || test.runs === 0) return ofTests;
   return [

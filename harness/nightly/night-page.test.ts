@@ -27,10 +27,10 @@ test('the rates of the tests add up to that of their bug', () => {
     ['c1', [...times(3, passed), after('kill'), after('kill', other), { ...passed, ...other }]],
     ['c2', times(2, passed)],
   ]);
-  expect(page.match(/\d+ of \d+ runs(?:, none tonight| with new seeds[^:]*)/g)).toEqual([
+  expect(page.match(/\d+ of \d+ runs(?:, none tonight| of this test[^:]*)/g)).toEqual([
     '2 of 8 runs, none tonight',
-    '1 of 6 runs with new seeds, including 2 that passed on other builds',
-    '1 of 2 runs with new seeds',
+    '1 of 6 runs of this test, including 2 that passed on other builds',
+    '1 of 2 runs of this test',
   ]);
 });
 

@@ -46,11 +46,11 @@ export function keptPromises({ tested }: Pick<Account, 'tested'>): readonly stri
   );
 }
 
-/** All that has passed, for a table: the promises, the workloads, the faults, and then the rest. */
+/** All that was tested, for a table: the promises, the workloads, the faults, and then the rest. */
 export function testedItems({ tested }: Pick<Account, 'tested'>): readonly TestedItem[] {
   const kinds = [promiseSubject(''), workloadSubject(''), faultSubject(''), heldThreads];
   const rank = (subject: string): number => [...kinds, ''].findIndex((start) => subject.startsWith(start));
-  // A fault that had its turn or an effect has not passed by that.
+  // A fault that had its turn or an effect is not tested by that.
   return tested
     .filter(({ subject }) => subject !== anyFault && !isTurnSubject(subject) && !subject.startsWith(effectSubject('')))
     .toSorted((one, other) => rank(one.subject) - rank(other.subject))

@@ -75,9 +75,9 @@ test('the page says what was tested, and what was not', () => {
     'Baseline: main/kv.yaml',
     'alike in 2 of 3 compared runs',
     [
-      'Passed recovery 3 faults',
-      'Passed the workload set 4 runs',
-      'Passed the fault kill 2 runs',
+      'Tested recovery 3 faults',
+      'Tested the workload set 4 runs',
+      'Tested the fault kill 2 runs',
       'Not tested pause, stop each run failed',
       'Not tested the final check never ran',
     ].join(' \n '),

@@ -2,15 +2,15 @@ import { counted, htmlRow, htmlTable, type Markup, markup, untestedLabel, withSh
 import { accountOf, limit, testedItems, type Untested, untestedPhrase, workloadSubject } from '#harness/judge';
 import type { HuntedSystem } from '../hunt-report.ts';
 
-/** The account of a hunt as one table: what has passed, and then what was not tested, with the reason. */
+/** The account of a hunt as one table: what was tested, and then what was not, with the reason. */
 export function testedTable({ shown: { wanted, evidence }, untested, workloads }: HuntedSystem): Markup {
   // A hunt with one workload does not ask for a proof of it.
   const own = workloads.map((name) => ({ ...limit(name), subject: workloadSubject(name) }));
   const passed = testedItems(accountOf({ wanted: [...wanted, ...own], evidence })).map(({ name, stake, runs }) =>
-    htmlRow([markup`<b>Passed</b>`, name, stake ?? (runs === null ? '' : counted(runs, 'run'))]),
+    htmlRow([markup`<b>Tested</b>`, name, stake ?? (runs === null ? '' : counted(runs, 'run'))]),
   );
   const rows = [...passed, ...untested.all.toSorted(mainFirst).map(untestedRow)];
-  return markup`<div id="tested" class="wide">${htmlTable(['Result', 'What', 'How much, or why not'], rows)}</div>`;
+  return markup`<div id="tested" class="wide">${htmlTable(['Result', 'What', 'Details'], rows)}</div>`;
 }
 
 function mainFirst(one: Untested, other: Untested): number {
