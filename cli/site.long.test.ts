@@ -34,6 +34,7 @@ describe('from the index of a store', { tags: ['chromium'] }, () => {
       .first()
       .click();
     expect(await page.locator('h1').innerText()).toBe('RED 1 new finding.');
+    expect(await page.locator('body').innerText()).toContain('Incomplete: the nightly run was cancelled');
     const finding = page.locator('.finding', { hasText: 'new: n1 crashed with SIGSEGV' }).first();
     expect(await finding.innerText()).toMatch(/Reproduce:\s+npx ballotproof .*--seed \d+/);
     expect(await cutOffTexts(page)).toEqual([]);

@@ -52,7 +52,7 @@ test('an unsafe rolling restart is ruled out before anything runs if the nodes c
     1,
     expect.stringMatching(/^DO NOT: .*rolling restart.*pass through 5\/4\/3 /s),
   ]);
-  expect(readdirSync(join(store, 'rolling'))).toEqual(['.gitignore', 'certificates']);
+  expect(readdirSync(join(store, 'rolling'))).toEqual(['.gitignore', 'certificates', 'index.html']);
 });
 
 test('a zoo.cfg chooses ZooKeeper and its words, also from a pipe', async () => {

@@ -87,7 +87,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     expect(await page.locator('h1').innerText()).toBe(`INVALID ${report.sentence}`);
     expect(await page.locator('#outlook').innerText()).toBe(report.outlook.sentence);
     expect(JSON.parse(readFileSync(join(report.page, '../hunt.json'), 'utf8'))).toEqual(report);
-    await page.getByRole('link', { name: 'All hunts and runs' }).click();
+    await page.getByRole('link', { name: 'All results' }).click();
     await page.getByRole('link', { name: report.sentence }).click();
     expect(await page.locator('h1').innerText()).toBe(`INVALID ${report.sentence}`);
   });

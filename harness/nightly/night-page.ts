@@ -6,13 +6,13 @@ import {
   htmlList,
   htmlPage,
   htmlRow,
-  htmlTable,
   type Markup,
   markup,
   spanText,
   styleOf,
   wayBack,
   wholeSentence,
+  wideTable,
 } from '#foundation';
 import { failureWords, type IndexedJob, pageLink } from '#harness/report';
 import { bugsSection, trendStyle } from './bugs-section.ts';
@@ -97,32 +97,35 @@ function amountText({ records, findings, tookMs }: NightSummary): string {
 
 /** The verdict of the latest night is the head of the page. */
 function nightSection(night: NightSummary, isLatest: boolean, store: string): Markup {
-  const { startedAt, verdict, reasons, notes = [], findings, gone, records } = night;
+  const { startedAt, verdict, reasons, doubts = [], notes = [], findings, gone, records } = night;
   const head = markup`<h2 id="${anchorOf(startedAt)}">Nightly run of ${minuteOf(startedAt)} UTC</h2>
 <p class="verdict ${nightVerdicts[verdict].kind}"><strong>${verdict.toUpperCase()}</strong> ${nightSentence(night)}. ${amountText(night)}</p>`;
   const ofFindings = findings.map(findingReason);
+  const incomplete = doubts
+    .filter((doubt) => !nightSentence(night).includes(doubt))
+    .map((doubt) => `Incomplete: ${doubt}.`);
   const tested = htmlList([...testedLines(records), ...accountLines(night)]);
   return markup`<section>${!isLatest && head}
-${htmlList(reasons.filter((reason) => !ofFindings.includes(reason)))}
+${htmlList([...reasons.filter((reason) => !ofFindings.includes(reason)), ...incomplete])}
 ${isLatest && findings.length > 0 && markup`<h2>${counted(findings.length, 'finding')}</h2>`}
 ${findings.map((finding) => findingSection(finding, records, store))}
 ${gone.length > 0 && markup`<p>${night.bugs ? 'Fixed' : 'Gone since the previous nightly run'}: ${gone.join(', ')}.</p>`}
 ${isLatest && tested !== null && markup`<h2>What was tested</h2>`}${tested}
 ${htmlList([...new Set([spoiledSentence(records) ?? [], notes].flat())])}
 ${night.warnings !== undefined && markup`<pre class="wrapped">${warningLines(night.warnings).join('\n')}</pre>`}
-${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summary>Tests</summary><div class="scroll">${testsTable(records, store)}</div></details>`}
+${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summary>Tests</summary>${testsTable(records, store)}</details>`}
 </section>`;
 }
 
 function findingSection(finding: NightlyFailure, records: readonly NightRecord[], store: string): Markup {
   const { state, ticket, sentence, fingerprint, times, first, shrunk, explanation = [] } = finding;
   const title = failureWords({ sentence, exitWords: first.exitWords }).what;
-  const [run, hunt] = [pageOf(first), first.page ?? null].map((page) => latestPage([page], store));
+  const [run = null, hunt = null] = [pageOf(first), first.page ?? null].map((page) => latestPage([page], store));
   return markup`<section class="finding"><p><b>${ticket === null ? state : `${state} (${ticket})`}: ${title}</b></p>
 ${wholeSentence(sentence, title)}
 ${first.evidence !== undefined && markup`<p>${first.evidence}</p>`}
-<p>${run ? [pageLink(`../${run}`, 'The failing run'), 'has the operations, the logs and the faults.'] : 'This store has no page of its run.'}
-${hunt && [pageLink(`../${hunt}`, 'Its hunt'), 'has the experiments.']}</p>
+<p>${run !== null ? [pageLink(`../${run}`, 'The failing run'), 'has the operations, the logs and the faults.'] : 'This store has no page of its run.'}
+${hunt !== null && [pageLink(`../${hunt}`, 'Its hunt'), 'has the experiments.']}</p>
 <p class="faint">${counted(times, 'command')} showed it. Its fingerprint is ${fingerprint}${first.bug !== undefined && `, and its bug is ${first.bug}`}.</p>
 ${explanation.length > 0 && markup`<pre class="wrapped">${explanation.join('\n')}</pre>`}
 ${commandBox('Reproduce:', reproduceCommand(first, store))}
@@ -134,7 +137,7 @@ function testsTable(records: readonly NightRecord[], store: string): Markup {
   const rows = testRows(records).map(({ kind, command, verdicts, tookMs, pages }) =>
     htmlRow([kind, markup`<code>${command}</code>`, verdicts, spanText(tookMs), link(pages, store)]),
   );
-  return htmlTable(['Kind', 'Command', 'Verdicts', 'Time', 'Latest page'], rows);
+  return wideTable(['Kind', 'Command', 'Verdicts', 'Time', 'Latest page'], rows);
 }
 
 function testedLines(records: readonly NightRecord[]): readonly string[] {

@@ -26,8 +26,8 @@ export function storeCertificate(folder: AnswerFolder, stored: StoredCertificate
 /** `folder` is relative to the store. */
 function indexedCertificate(stored: StoredCertificate, folder: string, store: string): IndexedJob {
   const { startedAt, identity, today, candidate, trials, controls, answer } = stored;
-  const pageOf = (directory: string | null): string | null => {
-    const page = directory === null ? null : runFiles(directory).report.html;
+  const pageOf = (directory: string | undefined): string | null => {
+    const page = directory === undefined ? null : runFiles(directory).report.html;
     return page !== null && existsSync(page) ? relative(store, page) : null;
   };
   const failed = trials.filter(({ verdict }) => verdict === 'invalid');

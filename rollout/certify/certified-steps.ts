@@ -1,6 +1,6 @@
 /** What the cluster that went through the whole change has shown after each step. */
 
-import { type AnswerPart, type Content, htmlRow, htmlTable, markup } from '#foundation';
+import { type AnswerPart, type Content, htmlRow, markup, wideTable } from '#foundation';
 import { limit, type WantedProof } from '#harness/judge';
 import { type MeasuredStep, measuredSize, sizesText } from '#nemesis';
 import { type QuorumSystem, systemJson, usesFastRounds } from '#quorums';
@@ -90,5 +90,5 @@ export function measuredStepsSection(steps: readonly CertifiedStep[]): Content {
   );
   return markup`<h2>What each step has done</h2>
 <p>One cluster went through all steps and back, under load and faults. Before each step, keys were written while only a smallest quorum was up. After it, the nodes were cut down to their smallest quorums and to one node fewer, and the old keys were read through the nodes that were least likely to have them.</p>
-<div class="scroll">${htmlTable(['', 'Quorums', 'Measured afterwards', 'Old keys read'], rows)}</div>`;
+${wideTable(['', 'Quorums', 'Measured afterwards', 'Old keys read'], rows)}`;
 }

@@ -1,5 +1,15 @@
 /** The parts of a hunt's page that say what was tried, and what was not. */
-import { type Content, counted, htmlList, htmlRow, htmlTable, type Markup, markup, percentText } from '#foundation';
+import {
+  type Content,
+  counted,
+  htmlList,
+  htmlRow,
+  htmlTable,
+  type Markup,
+  markup,
+  percentText,
+  wideTable,
+} from '#foundation';
 import { type CoverageReport, type CoveredProgram, coverageHead } from '#harness/coverage';
 import { familiesOfPair, pairName } from '#nemesis';
 import type { MemoryReport } from '../../memory/memory-report.ts';
@@ -26,7 +36,7 @@ export function requestsSection({ exchanges = [] }: MemoryReport): Content {
     htmlRow([`${caller} → ${callee}`, words === '' ? 'other requests' : markup`<code>${words}</code>`, count, strikes]),
   );
   const head = ['Roles', 'Request', 'Times sent', 'Faults just after its answer'];
-  return markup`<h2>Requests between roles</h2><div class="scroll">${htmlTable(head, rows)}</div>`;
+  return markup`<h2>Requests between roles</h2>${wideTable(head, rows)}`;
 }
 
 export function placesSection({ places }: MemoryReport): Content {
@@ -43,7 +53,7 @@ export function placesSection({ places }: MemoryReport): Content {
       .map((place) => htmlRow([markup`<code>${place.text}</code>`, place.count, strikesOf(place).join(', ')]));
     const more = some.length > placesShownMax && markup`<p class="faint">hunt.json has the others.</p>`;
     const head = ['Injection point, the rarest first', 'Times reached', 'Faults there'];
-    return some.length > 0 && markup`<details><summary>${heading}</summary>${htmlTable(head, rows)}${more}</details>`;
+    return some.length > 0 && markup`<details><summary>${heading}</summary>${wideTable(head, rows)}${more}</details>`;
   };
   return markup`<h2>Injection points</h2>
 <p class="faint">A fault can wait until the program reaches a call to the disk, a function that rarely runs, or a rare log line.</p>
@@ -73,7 +83,7 @@ function partsTable({ parts, neverRan, unit }: CoveredProgram): Content {
       functionsOf(part.name).join(', '),
     ]),
   );
-  return markup`<div class="scroll wide">${htmlTable(['Part', 'Ran', 'The largest functions that never ran'], rows)}</div>`;
+  return markup`<div class="wide">${wideTable(['Part', 'Ran', 'The largest functions that never ran'], rows)}</div>`;
 }
 
 export function assertionsSection({ assertions, properties }: HuntedSystem): Content {
