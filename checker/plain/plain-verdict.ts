@@ -61,7 +61,7 @@ function verdictOf(kind: Verdict['kind'], sentences: readonly string[], details:
   return kind === 'unknown' ? { kind, reasons: sentences, details } : { kind, evidence: sentences, details };
 }
 
-/** All counts in one sentence, then the beginning of each list of elements. Lists of operations are only in the details. */
+/** All counts in one sentence, then, unless all is well, the beginning of each list of elements. Lists of operations are only in the details. */
 function factsOf(result: PlainResult<object>): readonly string[] {
   const facts = Object.entries(jepsenResult(result)).filter(([name]) => name !== 'valid?');
   const counts = facts
@@ -75,7 +75,7 @@ function factsOf(result: PlainResult<object>): readonly string[] {
     ...why,
     ...(result.note === undefined ? [] : [result.note]),
     ...(counts.length === 0 ? [] : [`${counts.join(', ')}.`]),
-    ...others,
+    ...(result.kind === 'valid' ? [] : others),
   ];
 }
 
