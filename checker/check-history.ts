@@ -142,7 +142,14 @@ export function checkHistory(
     refuseRivalModel(table, verdict, (model, rival) => {
       // What is linearizable has every level, and only single registers have levels.
       const consistency = model === 'multi-register' ? undefined : options.consistency;
-      return checkTable(rival, { ...options, model, consistency, explain: false, timeLimitMs: leftMs() }).kind;
+      return checkTable(rival, {
+        ...options,
+        model,
+        consistency,
+        explain: false,
+        onInvalid: undefined,
+        timeLimitMs: leftMs(),
+      }).kind;
     });
   const { model } = verdict;
   if (verdict.kind === 'invalid') return verdict;
@@ -186,7 +193,7 @@ function checkDespiteDoubts(
         ...options,
         ...(!isFinal && { model }),
         explain: isFinal && options.explain,
-        onInvalid: isViolationCertain ? options.onInvalid : undefined,
+        onInvalid: isFinal && isViolationCertain ? options.onInvalid : undefined,
         timeLimitMs: leftMs(),
       }),
     () => leftMs() === 1,
@@ -240,12 +247,7 @@ function checkTable(given: OperationTable, options: HistoryCheckOptions): Histor
     writesFollowReads,
     ...asLimits
   } = rest;
-  const limits = {
-    ...asLimits,
-    memoryLimitBytes: asLimits.memoryLimitBytes ?? defaultMemoryBytes(),
-    // A check without an explanation may only try another reading.
-    onInvalid: explain ? asLimits.onInvalid : undefined,
-  };
+  const limits = { ...asLimits, memoryLimitBytes: asLimits.memoryLimitBytes ?? defaultMemoryBytes() };
   const assumptions = { linearizableKeys, sequentialKeys, writesFollowReads };
   const model = modelOf(given, options);
   const isNamed = typeof model === 'string';

@@ -19,11 +19,10 @@ type Check = (table: OperationTable, options: HistoryCheckOptions) => HistoryVer
 export function checkRegisterLevel(table: OperationTable, question: LevelQuestion, check: Check): HistoryVerdict {
   const { model, consistency, initial = null, hasRealTime = true, unwrittenReads = 'garbage-read' } = question;
   const level = levelOf(consistency);
-  const linearizability = (explain: boolean | undefined): HistoryVerdict =>
-    check(table, { ...question, ...noAssumptions, consistency: undefined, explain });
+  const asLinearizable = { ...question, ...noAssumptions, consistency: undefined };
   const canLinearize = hasRealTime && table.commit === undefined;
   if (level === 'strict-serializable' && canLinearize && unwrittenReads === 'garbage-read')
-    return linearizability(question.explain);
+    return check(table, asLinearizable);
   if (initial !== null) registerGroups(table, initial); // It refuses values that name no key.
   const { table: transactions, gap, notes } = registerTransactions(table, initialOfRow(table, initial));
   const onInvalid = (found: HistoryVerdict): void => question.onInvalid?.({ ...found, model });
@@ -33,7 +32,7 @@ export function checkRegisterLevel(table: OperationTable, question: LevelQuestio
   if (verdict.kind === 'invalid') return { ...verdict, evidence: verdict.evidence.toSpliced(1, 0, note, ...notes) };
   const reason = gap ?? (model === 'etcd-cas' && hasFailedCas(table) ? failedCasGap : null);
   if (verdict.kind === 'valid' && reason === null) return { ...verdict, evidence: [...verdict.evidence, note] };
-  if (canLinearize && linearizability(false).kind === 'valid')
+  if (canLinearize && check(table, { ...asLinearizable, explain: false, onInvalid: undefined }).kind === 'valid')
     return {
       kind: 'valid',
       model,

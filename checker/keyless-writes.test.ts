@@ -48,3 +48,15 @@ test('at every level, a list differs from its text', () => {
   const events = history({ f: 'write', input: [1] }, { f: 'read', input: null, output: '[1]' });
   expect(checkHistory(events, { model: 'register', consistency: 'serializable' }).kind).toBe('invalid');
 });
+
+test('a history that only lacks linearizability announces no violation of a weaker level', () => {
+  const events = history(
+    { f: 'write', input: 1 },
+    { f: 'write', input: 1 },
+    { f: 'write', input: 2 },
+    { f: 'read', input: null, output: 1 },
+  );
+  const onInvalid = vi.fn<NonNullable<HistoryCheckOptions['onInvalid']>>();
+  expect(checkHistory(events, { consistency: 'causal', onInvalid }).kind).toBe('unknown');
+  expect(onInvalid).not.toHaveBeenCalled();
+});

@@ -27,7 +27,7 @@ function troubled(
       },
     };`,
   );
-  return { begun, check: (options) => checkFile(history, { model, explain: true, ...options }) };
+  return { begun, check: (options) => checkFile(history, { model, ...options }) };
 }
 
 function expectViolation({ verdict, file }: FileCheck, ending: string): void {

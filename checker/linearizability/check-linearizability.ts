@@ -25,7 +25,7 @@ export type CheckOptions = Readonly<{
   memoryLimitBytes?: number;
   /** Called about twice a second. */
   onProgress?: (progress: Progress) => void;
-  /** Called with a verdict as soon as the history is known to be invalid. Later calls say more. `checkHistory` calls it only with `explain`. */
+  /** Called with a verdict as soon as the history is known to be invalid. Later calls say more. */
   onInvalid?: ((verdict: Verdict & Readonly<{ model: string }>) => void) | undefined;
   /** A monotonic clock in milliseconds. Default: the process clock. */
   now?: () => number;

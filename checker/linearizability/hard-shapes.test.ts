@@ -130,3 +130,13 @@ test('a key-value store has the verdicts of its model with all states', () => {
   expect(kinds.filter((kind) => kind === 'invalid').length).toBeGreaterThan(30);
   expect(kinds.filter((kind) => kind === 'valid').length).toBeGreaterThan(30);
 });
+
+test('concurrent appends that no result shows need few steps', () => {
+  const appended = Array.from({ length: 9 }, (_, process) => ({ process, f: 'append', value: `${process}` }));
+  const events: readonly HistoryEvent[] = [
+    ...(['invoke', 'ok'] as const).flatMap((type) => appended.map((event) => Object.assign({ type }, event))),
+    { process: 0, type: 'invoke', f: 'get', value: null },
+    { process: 0, type: 'ok', f: 'get', value: 'other' },
+  ];
+  expect(checkLinearizability(events, 'key-value', clockReadings(1_000)).kind).toBe('invalid');
+});
