@@ -7,7 +7,7 @@ const operation = (process: number, f: string, input: unknown, output: unknown =
   { process, type: 'invoke', f, value: input },
   { process, type: 'ok', f, value: output },
 ];
-const hint = /If null means that the answer is unknown, add --nil-reads unknown/;
+const hint = /If null means that the response is unknown, add --nil-reads unknown/;
 
 describe.each([
   ['register', operation(0, 'write', 1), operation(1, 'read', null), operation(1, 'read', null, 2)],

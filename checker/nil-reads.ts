@@ -32,5 +32,5 @@ export function nilReadHint(
 ): string | null {
   if (operation === undefined || !reads.has(operation.f) || operation.type !== 'ok') return null;
   if ((operation.output ?? null) !== null) return null;
-  return 'A read of null counts as a read of an empty object. If null means that the answer is unknown, add --nil-reads unknown (nilReads).';
+  return 'A read of null counts as a read of an empty object. If null means that the response is unknown, add --nil-reads unknown (nilReads).';
 }

@@ -41,7 +41,7 @@ const usualTimeLimit = '20m';
 export function addExport(command: Command, end: (status: number) => void): void {
   withHelp(command, exportHelp)
     .argument('<run>', 'directory of a run, such as store/latest or a result of "shrink"')
-    .option('--test <file>', 'write a test file for "retest", such as faults/lost-write.yaml')
+    .option('--test <file>', 'write a regression test for "retest", such as faults/lost-write.yaml')
     .option('--out <file>', 'without --test: the archive (default: SYSTEM-ANOMALY-SEED.tar.gz)')
     .option('--time-limit <time>', `with --test: stop the runs after this time (default: ${usualTimeLimit})`)
     .option('--workers <n>', 'with --test: simulations at once (default: one for each core)')
@@ -101,7 +101,7 @@ async function exportTestCommand(
   const local = await localRun(run, { runner, store, workers, deadline: halfTime, confirms: false });
   if (!('run' in local)) {
     if (!isReal || runner.stop.aborted) return answerNotFound(local, '--test', options);
-    say(`measuring the test file on real nodes: ${local.obstacle ?? local.sentence}`);
+    say(`measuring the regression test on real nodes: ${local.obstacle ?? local.sentence}`);
   }
   const request = { path, system: await system(), runner, store, deadline, halfTime, workers };
   const exported = await exportTest('run' in local ? local.run : run, request);
@@ -142,7 +142,7 @@ function refuseOut(out: string | undefined): void {
 
 const exportHelp: HelpPage = {
   notes: [
-    'A test file has only the steps that bring the failure about. Commit it, and CI can run it with "retest". Write it before you fix the bug: it is run several times, to record how often it fails and what those runs reach. A failure that only real nodes show is measured on those.',
+    'A regression test has only the steps that bring the failure about. Commit it, and CI can run it with "retest". Write it before you fix the bug: it is run several times, to record how often it fails and what those runs reach. A failure that only real nodes show is measured on those.',
     'The archive has a page of Markdown for a tracker, the logs, the diagram, the capture, and the plan and scripts that repeat the run. Binaries are only named, with their hash. Your folders, user name, host name and secrets are left out. Nothing is sent anywhere.',
     'Shrink the run first. A simulated run is replayed once, to see that its cleaned copy repeats.',
   ],

@@ -19,7 +19,7 @@ export function introLines(plan: RunPlan): readonly string[] {
   const faults = plan.schedule.steps.length === 0 ? '' : ', while Ballotproof injects faults';
   return [
     `This run tests ${storeText(plan)}.`,
-    `For ${spanText(plan.timeLimitMs)}, clients send requests${faults}. Then it checks every answer.`,
+    `For ${spanText(plan.timeLimitMs)}, clients send requests${faults}. Then it checks every response.`,
   ];
 }
 
@@ -27,7 +27,7 @@ export function introLines(plan: RunPlan): readonly string[] {
 export function introAnswer({ judgement, cause, files }: ReportedRun, typed: readonly string[]): Answer {
   const { verdict, plan, facts, findings } = judgement;
   const { ok, invoked } = facts.ops;
-  const sentence = verdict === 'valid' ? 'the store gave no wrong answer.' : cause.sentence;
+  const sentence = verdict === 'valid' ? 'the store gave no wrong response.' : cause.sentence;
   // The whole command of the run has a dozen options of Paxos.
   const seed = typed.includes('--seed') ? [] : ['--seed', String(plan.seed)];
   const notes = findings.flatMap((one) => (verdict === 'valid' ? one.sentence : []));
@@ -38,7 +38,7 @@ export function introAnswer({ judgement, cause, files }: ReportedRun, typed: rea
       {
         label: 'Clients',
         items: [
-          `${ok} of ${counted(invoked, 'request')} succeeded. A request may fail, but it must not get a wrong answer.`,
+          `${ok} of ${counted(invoked, 'request')} succeeded. A request may fail, but it must not get a wrong response.`,
         ],
       },
       { label: 'Faults', items: faultSentences(judgement) },
@@ -77,15 +77,15 @@ function claimsText({ facts }: Judgement): readonly string[] {
 }
 
 function meaningOf({ verdict, plan }: Judgement): readonly string[] {
-  const recorded = 'Ballotproof recorded each request and its answer';
+  const recorded = 'Ballotproof recorded each request and its response';
   const passed =
     plan.workload === 'register'
-      ? 'A single machine could have given the same answers.'
+      ? 'A single machine could have given the same responses.'
       : `They passed the checks of the workload ${plan.workload}.`;
   return {
     valid: [
       `${recorded}. ${passed}`,
-      'That is evidence, not proof. A wrong answer would give INVALID, and too little evidence UNKNOWN.',
+      'That is evidence, not proof. A wrong response would give INVALID, and too little evidence UNKNOWN.',
     ],
     invalid: [
       `${recorded}, and watched the nodes. The store broke a promise.`,

@@ -182,7 +182,7 @@ export function commandLine(end: (status: number) => void): Command {
     .option('--help-all', 'like --help, but with all commands and options')
     .option(
       '--privileged',
-      'if this machine cannot simulate, use a privileged Docker container without asking (default: BALLOTPROOF_PRIVILEGED, yes or no; else your saved answer)',
+      'if this machine cannot simulate, use a privileged Docker container without asking (default: BALLOTPROOF_PRIVILEGED, yes or no; else your saved choice)',
     )
     .configureOutput({
       writeOut: (text) => process.stdout.write(withShippedFiles(text)),
@@ -206,7 +206,7 @@ export function commandLine(end: (status: number) => void): Command {
   program.command('shrink').description('reduce a failing run to a small one that still fails');
   program.command('retest').description('check that a change of your program fixes a failure');
   program.command('bisect').description('find the commit that brought a bug');
-  program.command('export').description('write a test file to commit, or pack a run for a bug report');
+  program.command('export').description('write a regression test to commit, or pack a run for a bug report');
   program.command('nightly').description('run a suite of tests for a limited time, and report what is new');
   program.command('maelstrom').description('test a node that was written for Maelstrom, with the same flags');
   program.commandsGroup('Results and examples:');

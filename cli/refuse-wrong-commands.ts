@@ -97,7 +97,7 @@ async function trialsOf(command: Command): Promise<readonly Trial[]> {
   const options = command.opts<RunCommandOptions & SystemHuntOptions>();
   const { environment, system: source } = options;
   const traits = environment === undefined ? null : traitsOf(environment);
-  if (command.name() === 'retest') throw new UsageError('workers cannot run test files; run them without --on.');
+  if (command.name() === 'retest') throw new UsageError('workers cannot run regression tests; run them without --on.');
   if (options.on !== undefined) throw new UsageError('a worker cannot start workers; leave out --on.');
   if (options.antithesis !== undefined) throw new UsageError('workers cannot run an Antithesis set-up.');
   if (choosesBuiltIn(options) && traits?.hasContainers !== true) return [];

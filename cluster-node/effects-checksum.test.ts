@@ -41,7 +41,7 @@ describe('the checksum of effects', () => {
     ],
     ['the last bit of a time differs', effects.with(3, { kind: 'timer', timer: 'tick', minMs: 15, maxMs: 15 })],
     [
-      'an answer is empty instead of absent',
+      'a response is empty instead of absent',
       effects.with(4, { kind: 'answer', value: asValue('x'), outcome: { kind: 'ok', value: '' } }),
     ],
     ['an alarm stops the node', effects.with(5, { kind: 'alarm', message: 'two values', stops: true })],

@@ -79,7 +79,7 @@ test('a function has failed if it returns false or does not end, and is then tol
   await expect(attempt({ actions: { act: async () => false } })).rejects.toThrow('it returned false');
   let script: Promise<string> | undefined;
   const actions: SystemDefinition['actions'] = { act: (_at, _s, { run }) => (script = run('sleep 60')) };
-  await expect(attempt({ actions }, { timeoutMs: 1 })).rejects.toThrow('no answer within 1 ms');
+  await expect(attempt({ actions }, { timeoutMs: 1 })).rejects.toThrow('no response within 1 ms');
   await expect(script).rejects.toThrow('was ended by SIGKILL');
 });
 

@@ -15,7 +15,7 @@ export const remedies = {
     unreachedFunction: 'Add the action, the kill or the setting that leads to this function, or raise `--time-limit`.',
     noHold:
       'Install binutils, check the names of the functions, or leave out `--races` for a program whose threads cannot be delayed.',
-    unprovedAction: 'Correct the action in the definition. The message ends with the last answer of the node.',
+    unprovedAction: 'Correct the action in the definition. The message ends with the last response of the node.',
     failedInjection: 'Ballotproof could not inject this fault. `doctor` says what this machine can do.',
     unprovedQuorums: 'Check that the nodes get and use the new quorums and members.',
     unseenOldData: 'Use the workload `register` with linearizable reads.',
@@ -40,14 +40,14 @@ export const remedies = {
   },
   'The cluster did not recover': {
     maybeStuck:
-      'This may be a real bug, so read the logs in `nodes/`. With `promisesRecovery: true` in the definition, a stuck system is `invalid`. If it is only slow, state `recoverySeconds`.',
+      'This may be a real bug, so read the logs in `nodes/`. With `promisesRecovery: true` in the definition, it is a liveness violation, and the run is `invalid`. If it is only slow, state `recoverySeconds`.',
     unstatedTime:
       'If the system may take so long, state `failoverSeconds` and `recoverySeconds`. `systems check` measures both.',
     maybeFollower: 'If it is a follower, declare that with `notLeader`, or with `errorKind` in your own client.',
     maybeOverloaded: 'Run it again on a quiet machine, or with `--environment sim`.',
     notHealed: 'Read the log of the node in `nodes/`. If it is only slow to start, raise `startSeconds`.',
     failingNode:
-      'Read the log of the node. `restart: always` only excuses exits that a fault causes. If the status is no error, list it in `allowedExits`.',
+      'Read the log of the node. `restart: always` only allows exits that a fault causes. If the status is no error, list it in `allowedExits`.',
     unreachedRole:
       'Add a request that uses this role to `operations`, or give `systems new` a `curl` line with `--write`. If no client needs the role, give it `needs: 0`.',
     droppedRole: 'Read the log of its caller, which may never connect again.',
@@ -61,7 +61,7 @@ export const remedies = {
   },
   'A check could not decide': {
     unansweredRequest: 'Correct that request in the definition.',
-    noNumber: 'The key `term` or `revision` names the wrong part of the answer. Correct it.',
+    noNumber: 'The key `term` or `revision` names the wrong part of the response. Correct it.',
     noLoggedLeader: 'Correct the text of `leaderLog`, or let the node log its elections.',
     noCompareAndSet: 'The request for compare-and-set is probably wrong. The message quotes its last error.',
     hiddenWrites: 'Give `marks` a `read` that finds one write by `{mark}` or `{id}`.',
@@ -81,7 +81,7 @@ export const remedies = {
     digestsDiffer: 'The built-in nodes did not show the same state. Read their logs in `nodes/`.',
     cutLog: 'The rest of the log could hide a crash. Let the node log less, or raise `logMegabytes`.',
   },
-  'The machine or the record is in doubt': {
+  'The machine or the record is unreliable': {
     ignoredSetting:
       'Run it with `--environment docker`. That ignores `pre_stop` and `driver_opts` too, so try those with Compose itself.',
     recorderLag: 'Lower `--rate`, or use a quieter machine or the simulator.',
@@ -132,7 +132,7 @@ export const remedies = {
     servesLess: 'The new build refuses many operations, which could hide the bug. Find out why.',
     provesLess: 'Your change has switched off an action or a check. Make it work again.',
     idleStep: 'If the code has changed, edit the step.',
-    lessReach: 'If the change is intended, edit `reached` in the test file.',
+    lessReach: 'If the change is intended, edit `reached` in the regression test.',
     undecidedQuorums: 'Describe the quorums with fewer nodes or simpler rules.',
     unsafeChange: 'Change the quorums in the steps that the certificate names.',
   },

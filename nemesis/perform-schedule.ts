@@ -184,7 +184,7 @@ class Performer {
   async #playScenes(window: number, { choice, isLeaderless }: QuorumPlan, draws: SceneDraws): Promise<void> {
     const [cluster, clients, signal] = [this.#cluster, this.#sceneClients, this.#signal];
     const { gate } = cluster;
-    invariant(gate !== undefined && clients !== undefined, 'the plan has checked that scenes can be played');
+    invariant(gate !== undefined && clients !== undefined, 'the plan has checked that message schedules can be played');
     const isDecided = (): boolean => cluster.unexpectedExits().length > 0;
     const addFault: AddFault = (fault, how) => this.#actions.add('scene', fault, how);
     const both = draws.mixed && mixedQuorums(cluster.nodes, draws.mixed);

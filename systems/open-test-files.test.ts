@@ -138,7 +138,7 @@ test.each([
   ['{ fault: kill, when: any }', 'one event'],
   ['{ fault: kill, untilStep: 1 }', 'a later step'],
   ['{ fault: kill, fro: 1s }', 'unknown key'],
-  ['{ fault: crash, at: save }', 'not an injection point'],
+  ['{ fault: crash, at: save }', 'not a failpoint'],
   ['{ fault: eio, at: function=save }', 'cannot happen'],
 ])('the step %s is refused with its line', async (step, why) => {
   await expect(opened(`system: kv.yaml\nsteps:\n  - pause\n  - ${step}`)).rejects.toThrow(
@@ -293,7 +293,7 @@ test('a written file explains its failure, its own steps, its targets and its pl
       - fault: pause@leader
       - fault: none
       # "other1" is a node other than the leader of step 3.
-      # It strikes at the write of data/journal in WriteAheadJournalWithRecovery::append_and_synchronize.
+      # It is injected at the write of data/journal in WriteAheadJournalWithRecovery::append_and_synchronize.
       # Each "<" leads to a caller.
       - fault: crash-before@other1
     rounds: 3

@@ -36,7 +36,7 @@ export function placedPlan(plan: DefinedRunPlan, environment: string, system: Te
     plannedNeeds(plan.schedule).has('supervision')
   )
     throw new UsageError(
-      `this plan stops threads, strikes at exact calls or lists its operations, which works only in the simulator, and not ${to.where}.`,
+      `this plan stops threads, injects faults at exact calls or lists its operations, which works only in the simulator, and not ${to.where}.`,
     );
   const {
     processors: _processors,

@@ -47,7 +47,12 @@ export function ownVerdict(
 
 /** The verdict on a history whose answers come from a client that may be wrong. */
 export function refusedAnswers(model: string, why: string): HistoryVerdict {
-  return { kind: 'unknown', code: 'refused', model, reasons: [`The answers of the clients cannot be checked: ${why}`] };
+  return {
+    kind: 'unknown',
+    code: 'refused',
+    model,
+    reasons: [`The responses of the clients cannot be checked: ${why}`],
+  };
 }
 
 /** Says that an operation has an answer of a wrong form. `page` describes the right one. */

@@ -330,7 +330,7 @@ describe('responses are compared with their invocations', () => {
     const operations = edn(0, 'invoke', 'write', '["x" 1]') + edn(0, 'ok', 'write', '["x" 1]');
     const read = (answer: string): string => edn(1, 'invoke', 'read', '["x" nil]') + edn(1, 'ok', 'read', answer);
     await expect(check(operations + read('["x" 1]') + read('1'))).rejects.toThrow(
-      'event 5, counted from 0: expected a pair of a key and a value as answer to read ["x",null], with the same key, found 1',
+      'event 5, counted from 0: expected a pair of a key and a value as response to read ["x",null], with the same key, found 1',
     );
   });
 });

@@ -46,7 +46,7 @@ test.each<[string, OperationTable]>([
       ],
     ]),
   ],
-  ['an answer that is a whole set', tableOf(['add', [0, 1], [0, 1]], ['read', [0, null], [1, 2, 3]])],
+  ['a response that is a whole set', tableOf(['add', [0, 1], [0, 1]], ['read', [0, null], [1, 2, 3]])],
   ['nothing at all', tableOf()],
 ])('%s is not a key-value pair', (_what, table) => {
   expect(canSplitByKey(table)).toBe(false);
@@ -54,11 +54,15 @@ test.each<[string, OperationTable]>([
 
 test.each([
   ['a value that is no pair', tableOf(['read', 7]), 'event 0, counted from 0: expected a pair'],
-  ['an answer about another key', tableOf(['read', ['x', null], ['y', 1]]), 'event 1, counted from 0: expected a pair'],
   [
-    'an answer without its key',
+    'a response about another key',
+    tableOf(['read', ['x', null], ['y', 1]]),
+    'event 1, counted from 0: expected a pair',
+  ],
+  [
+    'a response without its key',
     tableOf(['read', ['x', null], 7]),
-    'as answer to read ["x",null], with the same key, found 7',
+    'as response to read ["x",null], with the same key, found 7',
   ],
 ])('%s is rejected when pairs are required', (_what, table, message) => {
   expect(() => splitByKey(table, 'file')).toThrow(message);

@@ -154,7 +154,7 @@ function withoutKey(
   const answered = JSON.stringify(values[output[row] ?? -1]);
   return new HistoryError(
     'HISTORY_MALFORMED',
-    `${file}: event ${ret[row]}, counted from 0: expected a pair of a key and a value as answer to ${functions[f[row] ?? -1]} ${asked}, with the same key, found ${answered}. Clients of jepsen.independent must return a tuple`,
+    `${file}: event ${ret[row]}, counted from 0: expected a pair of a key and a value as response to ${functions[f[row] ?? -1]} ${asked}, with the same key, found ${answered}. Clients of jepsen.independent must return a tuple`,
   );
 }
 

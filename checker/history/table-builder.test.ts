@@ -67,7 +67,7 @@ test.each<[string, (builder: TableBuilder) => void, string]>([
   [
     'a second invocation of a busy process',
     (builder) => builder.invoke(read),
-    'process 1 begins an operation while its read of key "x" (event 0, counted from 0) is still running. If its answer was lost, record "info"; if the client runs several operations at once, give each its own process',
+    'process 1 begins an operation while its read of key "x" (event 0, counted from 0) is still running. If its response was lost, record "info"; if the client runs several operations at once, give each its own process',
   ],
   [
     'a completion without an invocation',

@@ -330,7 +330,7 @@ export class TableBuilder {
     const ending = this.#type[last];
     if (ending === running) {
       throw unpaired(
-        `process ${process} begins an operation while its ${this.#nameOf(last)} is still running. If its answer was lost, record "info"; if the client runs several operations at once, give each its own process`,
+        `process ${process} begins an operation while its ${this.#nameOf(last)} is still running. If its response was lost, record "info"; if the client runs several operations at once, give each its own process`,
       );
     }
     return ending === info && !this.#hasCompletionsAlone ? this.#processes.renew(name, this.#position) : process;

@@ -32,7 +32,7 @@ export const setModel: Model<SetState, SetInput, SetOutput> = defineModel<SetSta
     throw refused(
       'set',
       operation,
-      'add or remove of a scalar, contains with true or false as answer, or read with a list of scalars',
+      'add or remove of a scalar, contains with true or false as response, or read with a list of scalars',
     );
   },
   describe(input, output) {

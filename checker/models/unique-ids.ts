@@ -18,7 +18,7 @@ export const uniqueIdsModel: Model<UniqueIdsState, UniqueIdsInput, Scalar> = def
   parse(operation) {
     const { f, output, type } = operation;
     if (f !== 'generate' || (type === 'ok' && (!isScalar(output) || output === null))) {
-      throw refused('unique-ids', operation, 'generate with a number or a string as answer');
+      throw refused('unique-ids', operation, 'generate with a number or a string as response');
     }
     return { input: { f }, output: type === 'ok' && isScalar(output) ? output : undefined };
   },

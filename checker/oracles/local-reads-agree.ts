@@ -70,11 +70,11 @@ function nodeGap(reads: readonly LocalRead[], nodes: readonly string[], probes: 
     const missing = reads.filter((read) => lastValues(read)[node] === undefined);
     if (missing[0] === undefined) continue;
     const keys = `${missing.length} of ${counted(reads.length, 'key')}, such as ${keyText(missing[0].key)}`;
-    return `${node} gave no answer to "localRead" for ${keys}${lastError(probes, 'localRead', [node])}`;
+    return `${node} gave no response to "localRead" for ${keys}${lastError(probes, 'localRead', [node])}`;
   }
   const changing = reads.find((read) => new Set(Object.values(lastValues(read))).size > 1);
   if (changing === undefined) return null;
-  return `the answers to "localRead" for the key ${keyText(changing.key)} differed and kept changing, so it was not compared`;
+  return `the responses to "localRead" for the key ${keyText(changing.key)} differed and kept changing, so it was not compared`;
 }
 
 /** Why the equal values do not show the run's writes; null: they do. */
@@ -88,7 +88,7 @@ function writesGap(reads: readonly LocalRead[]): string | null {
   }
   return written.length > 0
     ? null
-    : 'no answer to "localRead" had a value that this run wrote, so no write was compared';
+    : 'no response to "localRead" had a value that this run wrote, so no write was compared';
 }
 
 function lastValues({ values, again = values }: LocalRead): LocalRead['values'] {

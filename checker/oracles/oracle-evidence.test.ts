@@ -85,7 +85,7 @@ describe('local reads', () => {
     [[], /was not used/],
     [[{ key: 'x', values: { n1: 'null', n2: 'null' } }], /had a value that this run wrote/],
     [[written, other], /gave null for the key y on every node, but clients read 3/],
-    [[written, { key: 'y', values: { n1: '3' }, again: { n1: '3' } }], /n2 gave no answer .* 1 of 2 keys.*: 500$/],
+    [[written, { key: 'y', values: { n1: '3' }, again: { n1: '3' } }], /n2 gave no response .* 1 of 2 keys.*: 500$/],
     [[written, { key: 'y', values: { n1: '3', n2: '4' }, again: { n1: '3', n2: '5' } }], /kept changing/],
   ])('%j proves nothing', ([localReads, reason]) => {
     const verdict = judged({ localReads }, { declared: ['localRead'], errors: { localRead: { n2: '500' } } });
@@ -140,7 +140,7 @@ describe('leaders', () => {
 
 describe('revisions', () => {
   test.for([
-    [[null, null], /no answer about a key/],
+    [[null, null], /no response about a key/],
     [[1, 2, null], /the last write on n1 had no/],
     [[5, 5, 5], /never grew/],
     [[1, 2, 2, 2, 2, 2], /no "revision" grew after line 4/],

@@ -17,7 +17,7 @@ type Step = Readonly<{ floor: Answer; answer: Answer }>;
 export function revisionsGrow({ ops, probes }: RunRecords): readonly OracleVerdict[] {
   const count = ops.filter(hasRevision).length;
   if (count === 0) {
-    const reason = 'no answer about a key had a whole number as its "revision"';
+    const reason = 'no response about a key had a whole number as its "revision"';
     return probes?.declared.includes('revision') === true ? [untested(checker, reason, 'noNumber')] : [];
   }
   const steps = stepsIn(ops);

@@ -18,7 +18,7 @@ export function checkEcho(operations: readonly Operation[], isExcused: (operatio
     return { kind: 'valid', evidence: [`${count} answers equal their requests.`] };
   }
   const { type, input, output, error, node, invokeIndex } = first;
-  const outcome = type === 'ok' ? `returned ${nameOf(output)}` : `did not succeed (${error ?? 'no answer'})`;
+  const outcome = type === 'ok' ? `returned ${nameOf(output)}` : `did not succeed (${error ?? 'no response'})`;
   return {
     kind: 'invalid',
     evidence: [
@@ -54,7 +54,7 @@ export function checkEchoHistory(table: OperationTable): EchoResult {
   return {
     kind: errors.length > 0 ? 'invalid' : hasValues ? 'valid' : 'unknown',
     ...(!hasValues && { note: 'No request has a value.' }),
-    ...(missing > 0 && { note: `${counted(missing, 'request')} did not succeed. Only answers are checked.` }),
+    ...(missing > 0 && { note: `${counted(missing, 'request')} did not succeed. Only responses are checked.` }),
     okCount: answered.length,
     errors,
   };

@@ -75,7 +75,7 @@ export function sessionsSentence({ regressions: [first] }: SessionsResult): stri
 
 const vocabulary: Vocabulary = {
   model: 'sessions',
-  expected: 'increment or read with a number as answer',
+  expected: 'increment or read with a number as response',
   functions: {
     increment: returning((number) => typeof number === 'number'),
     read: returning((number) => typeof number === 'number' || number === null),

@@ -30,6 +30,6 @@ export function checkUniqueIds(table: OperationTable): UniqueIdsResult {
 
 const vocabulary: Vocabulary = {
   model: 'jepsen-unique-ids',
-  expected: 'generate with an identifier as answer',
+  expected: 'generate with an identifier as response',
   functions: { generate: returning((id) => id !== null) },
 };

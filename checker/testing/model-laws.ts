@@ -54,7 +54,7 @@ export function modelLaws<State extends object, Input, Output>(
       if (keyOf(model, next) !== keyOf(model, again)) broken.add(`${at}: the same step has two results`);
       if (next === null) continue;
       if (model.observes?.(input) && model.key(next) !== key) broken.add(`${at}: observes, and changes the state`);
-      if (model.step(state, input, undefined) === null) broken.add(`${at}: legal with an answer, illegal without one`);
+      if (model.step(state, input, undefined) === null) broken.add(`${at}: legal with a response, illegal without one`);
       const known = states.get(model.key(next));
       if (known === undefined) states.set(model.key(next), next);
       else for (const law of differences(model, samples, known, next)) broken.add(law);

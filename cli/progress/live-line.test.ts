@@ -30,12 +30,12 @@ test('the line replaces itself, stays below other output, and is gone at the end
   expect(rows()).toEqual(['update 2']);
   terminal.write('an event\n');
   vi.advanceTimersByTime(250);
-  other.write('an answer\n');
+  other.write('a response\n');
   vi.advanceTimersByTime(250);
-  expect(rows()).toEqual(['an event', 'an answer', 'update 4']);
+  expect(rows()).toEqual(['an event', 'a response', 'update 4']);
   live[Symbol.dispose]();
   vi.advanceTimersByTime(250);
-  expect(rows()).toEqual(['an event', 'an answer', '']);
+  expect(rows()).toEqual(['an event', 'a response', '']);
 });
 
 test('the line does not overwrite a question', () => {

@@ -81,7 +81,7 @@ test('a machine without namespaces tests on real nodes, and stays out of a privi
   );
   expect([exitCode, stderr]).toEqual([2, expect.not.stringContaining('container')]);
   expect(unwrapped(stdout)).toMatch(
-    /^NOT ENOUGH EVIDENCE: .*Not tested: .*drawn scenes \(this machine cannot simulate/s,
+    /^NOT ENOUGH EVIDENCE: .*Not tested: .*drawn message schedules \(this machine cannot simulate/s,
   );
   const page = readFileSync(/^Page: (.*)$/m.exec(stdout)?.[1] ?? '', 'utf8');
   expect(page).toMatch(/<h2>Not tested.*the control with the unsafe 3\/1\/2/s);

@@ -80,7 +80,7 @@ function addCheck(quorum: Command, end: (status: number) => void): void {
     .option(...modelOption)
     .option(
       '--steps <n>',
-      'maximum number of search steps per requirement; beyond it the answer is "undecided" (default: 1M, up to about 5 seconds)',
+      'maximum number of search steps per requirement; beyond it the verdict is "undecided" (default: 1M, up to about 5 seconds)',
     )
     .option('--svg <file>', 'draw the quorums with the smallest intersection to this file')
     .option('--details', detailsHelp)
@@ -189,7 +189,7 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
       '--require-contested-pick',
       'end with status 2 if its definition has no "claims", which show contested picks',
     )
-    .option('--no-explain', 'do not reduce a scene that has failed')
+    .option('--no-explain', 'do not reduce a message schedule that has failed')
     .option('--seed <number>', 'seed of its first run; the later runs count up from it (default: random)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)

@@ -26,5 +26,5 @@ test('scenes convict processes that count one vote too few, and pass correct one
 
 test('scenes are refused for the built-in node', async () => {
   const { status, stderr } = await startBallotproof('run', '--environment', 'sim', '--nemesis', 'quorum:scenes').ended;
-  expect([status, stderr]).toEqual([254, expect.stringContaining('Scenes need a definition')]);
+  expect([status, stderr]).toEqual([254, expect.stringContaining('Message schedules need a definition')]);
 });

@@ -32,7 +32,7 @@ type BisectOptions = Readonly<{ bad?: string; good?: string; timeLimit: string; 
 /** Adds options and the action to the `bisect` command. */
 export function addBisect(command: Command, end: (status: number) => void): void {
   withHelp(command, bisectHelp)
-    .argument('<file>', 'test file of the bug')
+    .argument('<file>', 'regression test of the bug')
     .option('--bad <commit>', 'a commit that has the bug (default: that of the last search with this file, or HEAD)')
     .option('--good <commit>', 'a commit that probably lacks it (default: search backwards for one)')
     .option('--time-limit <time>', 'stop after this time; the same command goes on from there', '30m')
@@ -103,11 +103,11 @@ function searchText(search: CommitSearch, testPath: string, { store }: BisectOpt
 
 const bisectHelp: HelpPage = {
   notes: [
-    'It runs the test file on earlier commits in a temporary checkout, and leaves yours alone. A Dockerfile builds itself; any other definition states its command as "build".',
+    'It runs the regression test on earlier commits in a temporary checkout, and leaves yours alone. A Dockerfile builds itself; any other definition states its command as "build".',
     'It names a commit only if the recorded failure shows there, and each parent passes often enough to rule out luck. It skips commits that do not build, and runs that end unknown or with another bug that may hide this one.',
   ],
   statuses:
     '0 a commit is named, 2 none is or the time has ended, 254 wrong usage or the system cannot be built, 255 internal error',
-  condition: 'in a Git repository, after a hunt has written a test file',
+  condition: 'in a Git repository, after a hunt has written a regression test',
   example: ['bisect store/latest/test.yaml'],
 };

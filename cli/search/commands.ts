@@ -72,7 +72,7 @@ export function addReplay(command: Command, end: (status: number) => void): void
     )
     .option(
       '--core <node>',
-      'write core files of these nodes, with commas, at --until or at the first crash of one of them. "--core answer" stops the node while it sends the wrong answer, or with --until op=NUMBER the answer to that operation',
+      'write core files of these nodes, with commas, at --until or at the first crash of one of them. "--core answer" stops the node while it sends the wrong response, or with --until op=NUMBER the response to that operation',
     )
     .option('--messages', 'add the messages of a simulated run to its page, as text, and as a capture for Wireshark')
     .option(
@@ -201,7 +201,7 @@ const replayHelp: HelpPage = {
     '--around': 'the time that the diagram shows, such as 12.4s',
     '--until': 'stop at a time such as 12.4s, at op=NUMBER, log=TEXT or NODE:LINE, and keep the files of the nodes',
     '--core':
-      'write core files of these nodes, at --until or at their first crash; "answer": when the wrong answer is sent',
+      'write core files of these nodes, at --until or at their first crash; "answer": when the wrong response is sent',
     '--environment': 'look for the failure only in sim, process or docker',
     '--tries': 'number of runs; measures the failure rate of a run on real nodes',
     '--system': true,

@@ -44,7 +44,7 @@ test('a simulated store is hunted, replayed and stopped exactly, and a changed p
   expect([late.status, late.stderr]).toEqual([254, expect.stringContaining('the run had ended by then')]);
 
   const server = join(folder, 'cached-kv/server.py');
-  writeFileSync(server, readFileSync(server, 'utf8').replace('return cache[key]', 'return 504, "no answer"'));
+  writeFileSync(server, readFileSync(server, 'utf8').replace('return cache[key]', 'return 504, "no response"'));
   const fixed = await call('replay', failed.directory, '--tries', '2');
   expect([fixed.status, unwrapped(fixed.stdout)]).toEqual([2, expect.stringContaining('did not come back in 2 runs')]);
   expect(unwrapped(fixed.stdout)).toMatch(/^UNKNOWN: not a repetition: [^]*\n {2}stored: at .*\n {2}new: +at /);

@@ -31,10 +31,10 @@ test('a failed scene is reduced to a test file that tells the bug from the fix',
   writeFileSync(written, longScene);
 
   const [, run = ''] = /replay (\S+)/.exec(await call('retest', written, '--seeds', '1')) ?? [];
-  expect(readFileSync(join(run, 'report.html'), 'utf8')).toMatch(/It failed in scene 1,.*class="scene"/s);
+  expect(readFileSync(join(run, 'report.html'), 'utf8')).toMatch(/It failed in message schedule 1,.*class="scene"/s);
   const shrunk = await call('shrink', run);
   expect(shrunk).toMatch(/reduced from 5 to 3 steps.*fails 3 of 3 runs.*n3 answers "read" with null/s);
-  const [, reduced = ''] = /Test file: +(\S+)/.exec(shrunk) ?? [];
+  const [, reduced = ''] = /Regression test: +(\S+)/.exec(shrunk) ?? [];
   expect(await call('retest', reduced, '--seeds', '1')).toMatch(/^INVALID: .*in the recorded way/);
 
   writeFileSync(server, correct);

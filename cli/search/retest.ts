@@ -17,7 +17,7 @@ export type RetestOptions = SystemChange &
 /** Adds options and the action to the `retest` command. */
 export function addRetest(command: Command, end: (status: number) => void): void {
   withHelp(command, retestHelp)
-    .argument('<run or files...>', 'directory of a failing run, such as store/latest, or test files')
+    .argument('<run or files...>', 'directory of a failing run, such as store/latest, or regression tests')
     .option('--system <file>', 'definition of the new program (default: the same file)')
     .option(
       '--set <key=value>',
@@ -25,10 +25,10 @@ export function addRetest(command: Command, end: (status: number) => void): void
       (one: string, others: readonly string[] | undefined) => [...(others ?? []), one],
     )
     .option('--image <name>', 'image of the new program')
-    .option('--environment <name>', 'where to run: sim, docker or process (default: as the test file says)')
+    .option('--environment <name>', 'where to run: sim, docker or process (default: as the regression test says)')
     .option('--seeds <n>', 'number of seeds; a run gets more if its rate needs them (default: as many as that needs)')
-    .option('--seed <n>', 'first seed of each test file (default: 1)')
-    .option('--time-limit <time>', 'stop with the seeds that have ended; each test file has this time', '10m')
+    .option('--seed <n>', 'first seed of each regression test (default: 1)')
+    .option('--time-limit <time>', 'stop with the seeds that have ended; each regression test has this time', '10m')
     .option('--workers <n>', 'simulations at once (default: one for each core)')
     .option('--store <dir>', storeHelp, storeDefault)
     .option('--json', jsonHelp)
@@ -54,10 +54,10 @@ async function retestCommand(given: readonly string[], options: RetestOptions): 
   if (directory === undefined) return retestFiles(paths, options, request);
   if (!existsSync(runFiles(directory).plan))
     throw new UsageError(
-      `${directory} is not the directory of a run; give one such as store/latest, or test files such as faults/*.yaml.`,
+      `${directory} is not the directory of a run; give one such as store/latest, or regression tests such as faults/*.yaml.`,
     );
-  if (paths.length > 1) throw new UsageError(`${directory} is a run; give either one run, or test files.`);
-  if (options.seed !== undefined) throw new UsageError('--seed works only for test files; leave it out.');
+  if (paths.length > 1) throw new UsageError(`${directory} is a run; give either one run, or regression tests.`);
+  if (options.seed !== undefined) throw new UsageError('--seed works only for regression tests; leave it out.');
   const { store } = options;
   const environment = options.environment && oneOf('--environment', options.environment, fileEnvironments);
   const systems = await retestedSystems(directory, options);
@@ -76,9 +76,9 @@ function unmeasuredRun([path, ...others]: readonly string[], { seed, seeds }: Re
 
 const retestHelp: HelpPage = {
   notes: [
-    'A replay that passes does not prove a fix, because a changed program behaves differently under the same seed. So this command runs a test file with many seeds. A failing run stays in STORE/tries.',
+    'A replay that passes does not prove a fix, because a changed program behaves differently under the same seed. So this command runs a regression test with many seeds. A failing run stays in STORE/tries.',
     'A file gets as many runs as its recorded rate of failure needs, and has to reach the code and do the work that the failing runs did. Any violation fails it, unless "known" of the definition lists it.',
-    'For a run, it takes the test file of that run. If the file lacks a rate, it measures the old program: the copy that Ballotproof has kept of a simulated one, or the system without --system, --set and --image. Give a failure from real nodes or another machine to "replay" or "retest" before you fix it.',
+    'For a run, it takes the regression test of that run. If the file lacks a rate, it measures the old program: the copy that Ballotproof has kept of a simulated one, or the system without --system, --set and --image. Give a failure from real nodes or another machine to "replay" or "retest" before you fix it.',
   ],
   statuses:
     '0 the failure is gone, 1 the new program fails in any way, 2 the rate of the failure is not known, the new program completes far fewer operations, a step takes no effect or the code of the bug is not reached, 254 wrong usage, 255 internal error',

@@ -34,7 +34,7 @@ describe('the test file of a hunt', { tags: ['simulator', 'python3', 'cc'], time
   }
 
   test('has round numbers after they were seen to fail', () => {
-    expect(hunt.stderr).toContain('the test file with round numbers, run 1: it fails');
+    expect(hunt.stderr).toContain('the regression test with round numbers, run 1: it fails');
     expect(hunt.text).toMatch(/^# Steps:\n# +1\. Kill .*save_values[^]*nemesis-interval: 0\.3,/m);
   });
 

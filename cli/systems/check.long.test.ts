@@ -45,7 +45,7 @@ describe('checking a definition', { tags: ['docker'] }, () => {
         folder,
       ).ended;
       expect(stdout).toContain(`\nFiles: ${folder}/checks/`);
-      expect([status, stdout]).toEqual([1, expect.stringContaining('PROBLEM  answers: they contradict each other')]);
+      expect([status, stdout]).toEqual([1, expect.stringContaining('PROBLEM  responses: they contradict each other')]);
       expect(stdout).toContain('PROBLEM  cut connection: the write arrived 2 times');
     },
     timeLimitMs,

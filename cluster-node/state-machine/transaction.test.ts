@@ -26,7 +26,7 @@ test.each([
   ['a key that is no name', [['r', 7, null]], 'micro-operation 0 is neither'],
   ['a key without a name', [['r', '', null]], 'micro-operation 0 is neither'],
   ['a key without end', [['r', 'x'.repeat(257), null]], 'micro-operation 0 is neither'],
-  ['a read that knows its answer', [['r', 'x', [1]]], 'micro-operation 0 is neither'],
+  ['a read that knows its response', [['r', 'x', [1]]], 'micro-operation 0 is neither'],
   ['an append of nothing', [['append', 'x', null]], 'micro-operation 0 is neither'],
   ['an append of a list', [['append', 'x', [1]]], 'micro-operation 0 is neither'],
   ['an append without end', [['append', 'x', 'a'.repeat(65)]], 'micro-operation 0 is neither'],

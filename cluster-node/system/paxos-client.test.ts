@@ -164,7 +164,7 @@ describe('an attempt', () => {
     ['no JSON', Buffer.from([0, 0, 0, 1, 123]), 'bad-frame'],
     ['a frame over the limit', Buffer.from([127, 0, 0, 0]), 'bad-frame'],
     ['an unknown message', encodeFrame({ kind: 'surprise' }), 'bad-message'],
-    ['an answer without an outcome', encodeFrame({ kind: 'response', id: 1 }), 'bad-message'],
+    ['a response without an outcome', encodeFrame({ kind: 'response', id: 1 }), 'bad-message'],
   ])('is indefinite when the node responds with %s', async (_what, bytes, error) => {
     node.onRequest = (_request, socket) => socket.write(bytes);
     expect(await endpoint.attempt(attempt({}), 5_000)).toEqual(indefinite(error, true));

@@ -79,7 +79,7 @@ function junkFor({ ports, node, peer }: JunkTarget): Readonly<Record<string, Jun
     };
     junk[`${name}: wrong messages after the greeting`] = { port, chunks: () => wrongMessages(hello) };
   }
-  junk['client: requests whose answers nobody reads'] = { port: ports.client, chunks: unreadRequests, stays: true };
+  junk['client: requests whose responses nobody reads'] = { port: ports.client, chunks: unreadRequests, stays: true };
   junk['admin: random bytes'] = { port: ports.admin, chunks: () => [randomBytes(256 * 1024)] };
   junk['admin: silence'] = { port: ports.admin, chunks: () => [], stays: true };
   junk['admin: no path'] = {

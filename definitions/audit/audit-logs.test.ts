@@ -40,7 +40,7 @@ test('the first report of a kind is quoted', async () => {
 
 test('allowed lines are no violation, but are mentioned', async () => {
   expect(await audited(log, { alarms, allowedAlarms: ['DATA RACE', '/^2 l/'] })).toEqual([
-    'valid: "allowedAlarms" excuses 3 of the lines of n1, the first in line 2 of its log: WARNING: DATA RACE',
+    'valid: "allowedAlarms" suppresses 3 of the lines of n1, the first in line 2 of its log: WARNING: DATA RACE',
   ]);
 });
 

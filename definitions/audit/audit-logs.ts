@@ -85,7 +85,7 @@ async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<L
     });
   }
   if (allowedLines.length > 0) {
-    const sentence = `"allowedAlarms" excuses ${allowedLines.length} of the lines of ${node}, the first ${allowedLines[0]}`;
+    const sentence = `"allowedAlarms" suppresses ${allowedLines.length} of the lines of ${node}, the first ${allowedLines[0]}`;
     findings.push({ row: 'an allowed alarm', verdict: 'valid', sentence });
   }
   return {

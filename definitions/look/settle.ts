@@ -138,7 +138,7 @@ function refuseFailures(
         ? exitText(end)
         : isMute
           ? 'never listened for other hosts'
-          : `failed each request (GET ${requests[0]?.path}: ${requests[0]?.status ?? 'no answer'})`;
+          : `failed each request (GET ${requests[0]?.path}: ${requests[0]?.status ?? 'no response'})`;
     const tail = logTail.trim().replaceAll('\n', ' / ').slice(-tailLengthMax);
     throw new UsageError(
       `${name} ${what}, without any fault. If your system does not need it, remove the role ${role}. ${tail === '' ? 'Its log is empty.' : `Its log ends with: ${tail}`}`,

@@ -64,7 +64,7 @@ function unservedRequests(operations: readonly Operation[], ops: readonly Op[]):
     const isChance =
       f === 'cas' && all.length < attemptsMin && failed.every((one) => ['20', '22'].includes(codeOf(one) ?? ''));
     const last = malformed.at(-1) ?? failed.at(-1);
-    const cause = `${last?.node} gave: ${last?.error ?? 'no answer'}`;
+    const cause = `${last?.node} gave: ${last?.error ?? 'no response'}`;
     if (failed.length === all.length && !isChance)
       return [
         {

@@ -31,7 +31,7 @@ const empty = (store: Store): void => void Object.assign(store, { rows: [], last
 
 describe.each(
   Object.entries<Model>({
-    'an id in the answer': { get: byId },
+    'an id in the response': { get: byId },
     'a Location with a wrong host': {
       get: byId,
       post: (store, { body }) => answer(303, '', { location: `https://example.org/notes/${insert(store, body).id}` }),

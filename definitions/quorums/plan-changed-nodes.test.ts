@@ -66,7 +66,7 @@ test.each([
     { quorums: '3/2/2', changeTo: of('n1', 'n2', 'n4'), unsafeQuorums: true },
   ],
   ['adds or removes one node, not 2', members, { quorums: '3/2/2', changeTo: '5/3/3', unsafeQuorums: true }],
-  ['scenes need all nodes from the start', sizes, { changeTo: '4/3/3', ...scenes }],
+  ['message schedules need all nodes from the start', sizes, { changeTo: '4/3/3', ...scenes }],
   ['they need "changeQuorums: rolling-restart"', members, { quorums: '4/3/3', changeTo: '3/2/2', ...scenes }],
   ['name the quorums before and after the change', members, { changeTo: '4/3/3' }],
 ])('a change is refused: %s', (message, keys, asked) => {

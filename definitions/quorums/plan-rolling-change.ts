@@ -127,9 +127,9 @@ function whyUnmixable(from: QuorumSystem, to: QuorumSystem, method: ChangeMethod
   if (quorumsArgument(from) === quorumsArgument(to))
     return `the nodes already start with ${systemText(to)}; name other quorums here or in --quorums.`;
   if (method !== 'rolling-restart')
-    return 'scenes restart nodes with these quorums, so they need "changeQuorums: rolling-restart"; use --nemesis quorum-change.';
+    return 'message schedules restart nodes with these quorums, so they need "changeQuorums: rolling-restart"; use --nemesis quorum-change.';
   return nodeNames(to).length > nodeNames(from).length
-    ? 'scenes need all nodes from the start; give the quorums with more nodes in --quorums, and the others here.'
+    ? 'message schedules need all nodes from the start; give the quorums with more nodes in --quorums, and the others here.'
     : null;
 }
 

@@ -199,7 +199,7 @@ export const dataKeys: is.Shape = {
     'In a shell command, the placeholder becomes a reference to the variable, so the stored command does not contain the value.',
     'Such a secret is hidden in logs, reports and data. In texts, so are any 8 consecutive characters of it. One character or two digits are hidden only as a password.',
     'If it has fewer than 4 characters, it stays in the history, because a correct value may contain it by chance.',
-    'The command of `eventually` gets the true answers.',
+    'The command of `eventually` gets the true responses.',
     'If Ballotproof itself is killed during a Docker run with secrets, that run has no `node.log`.',
   ),
   data: optional(
@@ -298,7 +298,7 @@ export const dataKeys: is.Shape = {
   deduplicates: optional(
     flag,
     'Whether an operation takes effect only once if it is sent again with the same request id.',
-    'That holds at whichever nodes it arrives, and they repeat its answer. `--resend` and `--pipeline` need it.',
+    'That holds at whichever nodes it arrives, and they repeat its response. `--resend` and `--pipeline` need it.',
   ),
   alarms: optional(
     logPatterns,
@@ -308,7 +308,7 @@ export const dataKeys: is.Shape = {
   allowedAlarms: optional(
     logPatterns,
     'Log lines that are no violation, although they match `alarms` or look like a crash.',
-    'They never excuse the exit of a node.',
+    'They never allow the exit of a node.',
   ),
   allowedExits: optional(
     list(wholeNumber(0, 255)),

@@ -42,7 +42,7 @@ const files: Readonly<Record<string, () => string>> = {
   'schemas/suite.json': () =>
     publishedSchema({ title: 'Ballotproof nightly suite', ...partOf(suiteSchema) }, { isYaml: true }),
   'schemas/test.json': () =>
-    publishedSchema({ title: 'Ballotproof test file', ...partOf(testFileSchema) }, { isYaml: true }),
+    publishedSchema({ title: 'Ballotproof regression test', ...partOf(testFileSchema) }, { isYaml: true }),
   'schemas/quorums.json': () =>
     publishedSchema({ title: 'Ballotproof quorum file', ...partOf(quorumsSchema) }, { isYaml: false }),
   'docs/reference/keys.md': referencePage,

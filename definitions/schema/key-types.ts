@@ -144,7 +144,7 @@ export type DefinitionData = Readonly<{
     fingerprint: string;
     /** Where the finding is tracked. */
     ticket?: string;
-    /** The last day on which it is excused, such as `2027-01-31`. */
+    /** The last day on which it is suppressed, such as `2027-01-31`. */
     until?: string;
   }>[];
   /**
@@ -153,7 +153,7 @@ export type DefinitionData = Readonly<{
    * to the variable, so the stored command does not contain the value. Such a secret is hidden in logs, reports and data. In texts, so
    * are any 8 consecutive characters of it. One character or two digits are hidden only as a password. If it has fewer than 4
    * characters, it stays in the history, because a correct value may contain it by chance. The command of `eventually` gets the true
-   * answers. If Ballotproof itself is killed during a Docker run with secrets, that run has no `node.log`.
+   * responses. If Ballotproof itself is killed during a Docker run with secrets, that run has no `node.log`.
    */
   secrets?: readonly string[];
   /**
@@ -249,7 +249,7 @@ export type DefinitionData = Readonly<{
   maxClockDrift?: string | 0;
   /**
    * Whether an operation takes effect only once if it is sent again with the same request id. That holds at whichever nodes it
-   * arrives, and they repeat its answer. `--resend` and `--pipeline` need it.
+   * arrives, and they repeat its response. `--resend` and `--pipeline` need it.
    */
   deduplicates?: boolean;
   /**
@@ -257,7 +257,7 @@ export type DefinitionData = Readonly<{
    * a path such as `/var/lib/db/`. `/.../i` ignores case. A module may also give a `RegExp`.
    */
   alarms?: readonly (string | RegExp)[];
-  /** Log lines that are no violation, although they match `alarms` or look like a crash. They never excuse the exit of a node. */
+  /** Log lines that are no violation, although they match `alarms` or look like a crash. They never allow the exit of a node. */
   allowedAlarms?: readonly (string | RegExp)[];
   /** Exit statuses with which a node ends on purpose. Such an exit is no violation, and the node is started again after 100 ms. */
   allowedExits?: readonly number[];

@@ -24,11 +24,11 @@ export const registerKeys: is.Shape = {
   cas: optional(request, 'Sets `{to}` only if the value is `{from}`.'),
   version: optional(
     text,
-    'Where the answer to a read has the version of the key. `write` and `cas` can send it as `{version}`.',
+    'Where the response to a read has the version of the key. `write` and `cas` can send it as `{version}`.',
   ),
   revision: optional(
     text,
-    'Where answers have a revision number. A run is `invalid` if the revision of a key goes back.',
+    'Where responses have a revision number. A run is `invalid` if the revision of a key goes back.',
   ),
 };
 
@@ -40,7 +40,7 @@ export const logKeys: is.Shape = {
   value: optional(text, 'Where a message has its value (default: `1`, the second element of a list).'),
   start: optional(
     text,
-    'Where the answer to a poll has the oldest offset that still exists. Set it only if the server deletes old messages.',
+    'Where the response to a poll has the oldest offset that still exists. Set it only if the server deletes old messages.',
   ),
   commit: optional(request, 'Stores `{offset}` as the committed offset.'),
   committed: optional(request, 'Returns the committed offset.'),
@@ -59,6 +59,6 @@ export const leaseKeys: is.Shape = {
   value: optional(text, 'Where such an entry has its value (default: the entry is the value).'),
   term: optional(
     text,
-    'Where the answer to a read has the term. Set it if a new leader gives each lease its full time again.',
+    'Where the response to a read has the term. Set it if a new leader gives each lease its full time again.',
   ),
 };

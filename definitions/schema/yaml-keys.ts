@@ -20,7 +20,7 @@ export const keysOfRequests = ['headers', 'tls', 'fail', 'notLeader', 'missing']
 export const keysOfProgram = ['workloads', 'without', 'keys'] as const;
 
 const askingKeys = {
-  command: optional(text, 'A shell command, which runs on your machine. Its output is the answer.'),
+  command: optional(text, 'A shell command, which runs on your machine. Its output is the response.'),
   ask: optional(text, 'The name of an operation that the `client` program answers.'),
   port: optional(text, 'The name of the port that gets the request (default: the client port).'),
 };
@@ -30,11 +30,11 @@ const probeKeys = {
   headers: optional(headers, 'Headers for this request only.'),
   status: optional(
     list(wholeNumber(200, 599), 1),
-    'The statuses that mean yes, if the body of the answer does not matter.',
+    'The statuses that mean yes, if the body of the response does not matter.',
     'All others but 500 mean no.',
   ),
   statusBelow: optional(wholeNumber(300, 500), 'Each status below this one means yes.'),
-  part: optional(text, 'A part of the answer to `command` or `ask`, such as `role == primary`.'),
+  part: optional(text, 'A part of the response to `command` or `ask`, such as `role == primary`.'),
 };
 const probe = is.noted(either(text, fields(probeKeys)), { label: 'probe', tsType: 'YamlProbe' });
 const operationKeys = {
@@ -49,11 +49,11 @@ const operationKeys = {
   read: optional(
     is.flag,
     'Whether it has no effect, so that each error is a definite failure (default: false).',
-    'Status 404 then gives the answer `null`.',
+    'Status 404 then gives the response `null`.',
   ),
   statusBelow: optional(
     wholeNumber(300, 500),
-    'For a read: each status below this one is a success, also a redirect out of the system. The status is the answer.',
+    'For a read: each status below this one is a success, also a redirect out of the system. The status is the response.',
     'A run with no status below 300 is `unknown`. A read that got 200 before the faults, and only 401, 403, 404 or a login page after them, has not recovered.',
   ),
   weight: optional(wholeNumber(1, 1000), 'How often it is chosen, relative to the others (default: 1).'),
@@ -69,8 +69,8 @@ const fileKeys = {
 };
 const missingStatuses = list(wholeNumber(200, 599), 1);
 const missingKeys = {
-  status: optional(missingStatuses, 'The HTTP status of that answer.'),
-  text: optional(textLike(/\S/, 'a text, such as "not found"'), 'A text that the body of that answer contains.'),
+  status: optional(missingStatuses, 'The HTTP status of that response.'),
+  text: optional(textLike(/\S/, 'a text, such as "not found"'), 'A text that the body of that response contains.'),
 };
 const followerKeys = {
   status: optional(list(wholeNumber(300, 599), 1), 'Their statuses.'),
@@ -158,7 +158,7 @@ const topKeys: is.Shape = {
     'Commands that run beside `command`, or else beside `process`. In an image, `kill@NAME` and `pause@NAME` hit one of them.',
     '`kill@agent` kills the process `agent` of one node, with its children. A target can follow, as in `kill@agent:leader`. The image needs the program `setsid`.',
     'Without an image, a fault hits all processes of a node together. To hit one alone, make it one of the `roles`.',
-    'If one of them exits by itself, the run is `invalid`, whatever `allowedExits` says. During a fault that excuses errors, it is started again after a second instead.',
+    'If one of them exits by itself, the run is `invalid`, whatever `allowedExits` says. During a fault that allows errors, it is started again after a second instead.',
     'They are killed when the main process of their node ends.',
   ),
   proposers: optional(fields(proposerKeys, unknownKey(proposerKeys)), ...proposersMeaning),
@@ -244,7 +244,7 @@ const topKeys: is.Shape = {
   ready: optional(
     probe,
     'Succeeds when a node serves clients (default: a read, or with only `operations` a connection).',
-    'Any success means yes, unless the answer is `false`.',
+    'Any success means yes, unless the response is `false`.',
   ),
   leader: optional(
     probe,
@@ -253,22 +253,22 @@ const topKeys: is.Shape = {
   ),
   term: optional(
     probe,
-    'Where the answer to `leader` has the term, or a probe that returns it. A run is `invalid` if two nodes lead the same term.',
-    'A probe is asked before and after `leader`, and counts only if both answers agree.',
+    'Where the response to `leader` has the term, or a probe that returns it. A run is `invalid` if two nodes lead the same term.',
+    'A probe is asked before and after `leader`, and counts only if both responses agree.',
   ),
   digest: optional(
     fields({
       request: optional(request, "Returns the node's own state, such as `GET /dump`."),
       ...askingKeys,
-      applied: required(text, 'Where the answer has the index of the last applied log entry.'),
-      hash: required(text, 'Where the answer has the hash of the state at that index.'),
+      applied: required(text, 'Where the response has the index of the last applied log entry.'),
+      hash: required(text, 'Where the response has the hash of the state at that index.'),
     }),
     'Compares the replicas. Nodes that have applied the same log entries must report the same hash of their state.',
   ),
   localRead: optional(
     probe,
     "Reads `{key}` from the node's own copy, to check that all nodes agree at the end. It needs `agreeSeconds`.",
-    'A client program gets the field `key`. A workload without keys asks for the empty key. With `ranges` and `leases`, the answer then has to be like that of a `read` of all keys. A log may list its messages with or without their offsets.',
+    'A client program gets the field `key`. A workload without keys asks for the empty key. With `ranges` and `leases`, the response then has to be like that of a `read` of all keys. A log may list its messages with or without their offsets.',
   ),
   headers: optional(headers, 'Headers of all requests.'),
   tls: optional(
@@ -286,7 +286,7 @@ const topKeys: is.Shape = {
   ),
   missing: optional(
     either(missingStatuses, fields(missingKeys, unknownKey(missingKeys))),
-    'The answer for a missing key or lease (default: 404).',
+    'The response for a missing key or lease (default: 404).',
   ),
   client: optional(
     text,

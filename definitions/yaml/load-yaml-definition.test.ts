@@ -291,7 +291,7 @@ describe('a client of a store', () => {
     );
     const at = { name: 'n1', index: 0, address: '127.0.0.1', all: ['n1'] };
     await expect(definition.prepare?.(at, {})).rejects.toThrow(
-      /my-kv\.yaml:4: after a write of 1, a read returned null instead of 1\. The last answer was "\{"item":\{"value":1\}\}"/,
+      /my-kv\.yaml:4: after a write of 1, a read returned null instead of 1\. The last response was "\{"item":\{"value":1\}\}"/,
     );
   });
 

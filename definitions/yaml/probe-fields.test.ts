@@ -10,7 +10,7 @@ const program = `while read -r line; do
 done`;
 const load = (...lines: readonly string[]) =>
   loadText(['process: run', 'client: sh client.sh {address}', 'agreeSeconds: 1', ...lines], { 'client.sh': program });
-const none = (): string => 'no answer';
+const none = (): string => 'no response';
 
 test.each<readonly [string, unknown]>([
   ['{ command: "test {port} = 7000" }', true],
@@ -18,16 +18,16 @@ test.each<readonly [string, unknown]>([
   ['{ command: echo False }', false],
   ['{ command: echo n1 }', true],
   ['{ command: echo n2 }', false],
-  ['{ command: echo standby }', 'no answer'],
+  ['{ command: echo standby }', 'no response'],
   ['{ command: echo standby, part: . == primary }', false],
-  ['{ command: exit 2 }', 'no answer'],
-  ['{ command: "echo KeyError >&2; exit 1" }', 'no answer'],
-  ['{ command: "./missing | cat" }', 'no answer'],
-  ['{ command: "echo connection refused >&2 | cat" }', 'no answer'],
-  ['{ ask: crash }', 'no answer'],
+  ['{ command: exit 2 }', 'no response'],
+  ['{ command: "echo KeyError >&2; exit 1" }', 'no response'],
+  ['{ command: "./missing | cat" }', 'no response'],
+  ['{ command: "echo connection refused >&2 | cat" }', 'no response'],
+  ['{ ask: crash }', 'no response'],
   ['{ ask: state, part: role == primary }\nterm: term', { term: 4 }],
   ['{ command: exit 0 }\nterm: { ask: state, part: term }', { term: 4 }],
-  ['{ command: exit 0 }\nterm: { command: "echo >>terms; wc -l <terms" }', 'no answer'],
+  ['{ command: exit 0 }\nterm: { command: "echo >>terms; wc -l <terms" }', 'no response'],
   ['{ command: test ! -e deposed }\nterm: { command: "touch deposed; echo 5" }', false],
 ])('leader: %s gives %j', async (probe, answer) => {
   expect(await load(`leader: ${probe}`).leader?.(at, {}).catch(none)).toEqual(answer);
@@ -36,7 +36,7 @@ test.each<readonly [string, unknown]>([
 test.each([
   [200, true],
   [503, false],
-  [500, 'no answer'],
+  [500, 'no response'],
 ])('status %i at a named port gives %j', async (status, answer) => {
   await using server = await storeServer(() => [status, { state: 'running' }]);
   const { leader, ready } = load(

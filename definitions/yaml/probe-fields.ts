@@ -20,7 +20,7 @@ const [yes, no] = [/^(true|t|yes|1)$/i, /^(false|f|no|0)$/i];
 export function probeFields(source: YamlSource, clients: Clients): Partial<Probes> {
   const { ready, leader, term, digest, localRead } = source.keys;
   if (term !== undefined && leader === undefined)
-    throw source.file.at('term').error('"term" is a part of the answer to "leader"; add it, or remove this key.');
+    throw source.file.at('term').error('"term" is a part of the response to "leader"; add it, or remove this key.');
   const read = localRead === undefined ? null : probeOf('localRead', localRead, source, clients);
   return {
     ...(ready !== undefined && { ready: readyOf(probeOf('ready', ready, source, clients), source) }),
@@ -56,7 +56,7 @@ function leaderOf(given: YamlProbe, source: YamlSource, clients: Clients): Probe
     const said = textIn(answer, probe.part ?? wholeBody);
     const isLeader = answer.verdict ?? isExpected(said, probe, at, s) ?? saysLeader(answer, probe, at);
     if (isLeader === null)
-      throw new Error(`the answer ${quoted(answer, source, s)} is neither true nor false; name a "part" of it`);
+      throw new Error(`the response ${quoted(answer, source, s)} is neither true nor false; name a "part" of it`);
     return isLeader && termPart !== null ? { term: termIn(answer, termPart) } : isLeader;
   };
   const ofTerm = term === undefined || termPart !== null ? null : probeOf('term', term, source, clients);

@@ -133,7 +133,7 @@ function programAsker({ ask: f = '' }: Given, { name, place, program }: Context)
   if (program === null)
     throw place.at('ask').error('"ask" goes to the client program; add "client", or write a request or a command.');
   if (!/^\S+$/.test(f))
-    throw place.at('ask').error('"ask" takes the name of an operation; name a part of its answer in "part".');
+    throw place.at('ask').error('"ask" takes the name of an operation; name a part of its response in "part".');
   const open = program();
   return async (at, s, key) => {
     try {
@@ -151,7 +151,7 @@ function partOf({ part }: Given, { place, source }: Context): Pick<Probe, 'part'
   checkPlaceholders(place.at('part'), part, ['node', 'index', 'number', ...namesIn(source.keys)]);
   const line = parseRequestLine(`GET / -> ${part}`);
   if (typeof line === 'string' || line.part === null || 'header' in line.part)
-    throw place.at('part').error(`"${part}" is not a part of the answer; write for example "state.role == primary".`);
+    throw place.at('part').error(`"${part}" is not a part of the response; write for example "state.role == primary".`);
   return { part: line.part, expected: line.expected };
 }
 

@@ -45,7 +45,7 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
     throw file
       .at('register', 'version')
       .error(
-        `a write with an old version had no effect, but its answer "${old.answer}" counts as a success. Name the part of the answer that confirms a write, with "-> PART" or "-> PART == TEXT".`,
+        `a write with an old version had no effect, but its response "${old.answer}" counts as a success. Name the part of the response that confirms a write, with "-> PART" or "-> PART == TEXT".`,
       );
   };
   return {
@@ -65,7 +65,7 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
         const remedy = 'Correct the request, or the parts that name what it returns.';
         throw file
           .at('log', ofLog.f)
-          .error(`${ofLog.what}. The last answer was "${sessions.at(-1)?.lastAnswer}". ${remedy}`);
+          .error(`${ofLog.what}. The last response was "${sessions.at(-1)?.lastAnswer}". ${remedy}`);
       }
       if (keys.register === undefined) return;
       const failed = await tryRegister({ open: () => kept(open(at, s)), hasCas });
@@ -75,11 +75,11 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
         throw file
           .at('register', 'revision')
           .error(
-            `no answer had a whole number in this part. The last answer was "${last?.lastAnswer}". Correct the part.`,
+            `no response had a whole number in this part. The last response was "${last?.lastAnswer}". Correct the part.`,
           );
       }
       if (failed === null) return register.version === null || !hasCas ? undefined : learnRefusal(open(at, s));
-      const remedy = 'the request, or name the part of the answer with "-> PART" or "-> PART == TEXT".';
+      const remedy = 'the request, or name the part of the response with "-> PART" or "-> PART == TEXT".';
       const mayBeMissing = failed.isFirst === true && last?.wasAnswered === true;
       const advice = mayBeMissing ? `${missingAdvice} Otherwise correct ${remedy}` : `Correct ${remedy}`;
       const ofNewKey =
@@ -89,7 +89,7 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
       const place = file.at('register', failed.f === 'cas' && register.cas === null ? 'write' : failed.f);
       // Without an answer, the server is as likely to be wrong as the request.
       if (last?.wasAnswered !== true) throw place.error(`${failed.what}.`);
-      const answer = failed.what.endsWith(last.lastAnswer) ? '' : ` The last answer was "${last.lastAnswer}".`;
+      const answer = failed.what.endsWith(last.lastAnswer) ? '' : ` The last response was "${last.lastAnswer}".`;
       throw place.error(`${failed.what}.${answer}${ofNewKey} ${advice}`);
     },
     without: [
@@ -122,7 +122,7 @@ function readRegister(source: YamlSource, request: HttpClient['parse']): Require
   const version = register?.version === undefined ? null : parseAnswerPart(register.version);
   if (register?.version !== undefined && version === null) {
     throw at('version').error(
-      '"version" has to name a part of the answer to a read, such as "0.ModifyIndex" or "header ETag".',
+      '"version" has to name a part of the response to a read, such as "0.ModifyIndex" or "header ETag".',
     );
   }
   const log = logField(source, request);

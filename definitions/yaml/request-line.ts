@@ -23,7 +23,7 @@ export function parseRequestLine(line: string, headers: RequestLine['headers'] =
   if (after === undefined) return { ...request, part: null };
   const part = parseAnswerPart(after.trim());
   if (part !== null) return { ...request, part };
-  return `"${after}" is not a valid part of an answer; write for example "-> node.value" or "-> 0.Value base64".`;
+  return `"${after}" is not a valid part of a response; write for example "-> node.value" or "-> 0.Value base64".`;
 }
 
 /** Whether a text is meant as a request. */

@@ -104,7 +104,7 @@ class Attempt {
   async #perform(f: string, value: unknown): Promise<unknown> {
     this.#f = f;
     this.#result = await within(this.#session.perform(f, value, this.#log.key), answerTimeoutMs, {
-      message: `no answer within ${answerTimeoutMs} ms`,
+      message: `no response within ${answerTimeoutMs} ms`,
     });
     return this.#result;
   }

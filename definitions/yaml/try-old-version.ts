@@ -17,7 +17,7 @@ const timeoutMs = 3_000;
 export async function tryOldVersion(session: HttpSession): Promise<OldVersionAnswer> {
   const key = `trial-${randomBytes(4).toString('hex')}`;
   const perform = (f: string, value: unknown = null): Promise<unknown> =>
-    within(session.perform(f, value, key), timeoutMs, { message: `no answer within ${timeoutMs} ms` });
+    within(session.perform(f, value, key), timeoutMs, { message: `no response within ${timeoutMs} ms` });
   const shows = (value: number): Promise<boolean> =>
     waitUntil(async () => (await perform('read')) === value, { timeoutMs: 1_000, everyMs: 100 });
   const wording = (): string => `${session.exchange.answers.at(-1)} ${wordingOf({ body: session.lastAnswer }, key)}`;

@@ -44,7 +44,7 @@ export async function tryRegister({ open, hasCas, timeoutMs = 15_000 }: Register
 
 async function tryKey(session: Session, key: string, hasCas: boolean): Promise<FailedTrial | null> {
   const perform = (f: string, value: unknown): Promise<unknown> =>
-    within(session.perform(f, value, key), answerTimeoutMs, { message: `no answer within ${answerTimeoutMs} ms` });
+    within(session.perform(f, value, key), answerTimeoutMs, { message: `no response within ${answerTimeoutMs} ms` });
   let f: FailedTrial['f'] = 'read';
   /** Null once the register has `expected`, which may take a moment where reads can be stale. */
   const objectionToRead = async (expected: unknown, after: string): Promise<FailedTrial | null> => {

@@ -37,7 +37,7 @@ export function versionNames({ keys }: YamlSource, given: YamlRequest, place: Ya
   const names = namesOf(given);
   if (names.length === 0 || keys.register?.version !== undefined) return names;
   const remedy =
-    'add "version" to "register", with the part of the answer to a read that has it, such as "version: rev".';
+    'add "version" to "register", with the part of the response to a read that has it, such as "version: rev".';
   if (!namesIn(keys).includes('version') || names.some((name) => name !== 'version'))
     throw place.error(`{version} is the version of the key; ${remedy}`);
   // A read knows no version of its key, so it shows that the author means the setting.

@@ -64,7 +64,7 @@ export function leasesField({ keys: { leases }, file }: YamlSource, request: Req
 export function partAt(place: YamlValue, text: string): AnswerPart {
   const part = parseAnswerPart(text);
   if (part !== null) return part;
-  throw place.error(`"${text}" is not a part of an answer; write for example "status.index" or "header X-Index".`);
+  throw place.error(`"${text}" is not a part of a response; write for example "status.index" or "header X-Index".`);
 }
 
 /** @throws UsageError */

@@ -55,7 +55,7 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['simulated-programs', 'computing', 100, 'programs of many kinds in the simulator'],
   ['simulated-systems', 'computing', 100, 'the bundled systems repeat in the simulator'],
   ['spoken-clusters', 'computing', 90, 'a cluster of a Compose file gets a bundled client'],
-  ['struck-places', 'computing', 90, 'shrinking and retesting a finding at an injection point'],
+  ['struck-places', 'computing', 90, 'shrinking and retesting a finding at a failpoint'],
   ['travelling-runs', 'computing', 90, 'failing runs that another user repeats with the package'],
   ['unrepeatable-runs', 'computing', 30, 'a hunt of a system whose runs do not repeat'],
   ['upgraded-images', 'waiting', 70, 'the fault "upgrade" in Docker'],

@@ -16,7 +16,7 @@ test('a user tests a quorum setting in Docker', { tags: ['root', 'docker'] }, as
   expect(stdout).toMatch(/^NOT ENOUGH EVIDENCE[^]*^Not tested: /m);
   const page = /^Page: (.*)\.html$/m.exec(stdout)?.[1] ?? expect.fail('no page is named');
   const { trials, notCovered } = JSON.parse(readFileSync(resolve(project, `${page}.json`), 'utf8')) as Certificate;
-  expect(notCovered).toContainEqual(expect.stringContaining('drawn scenes (this machine cannot simulate'));
+  expect(notCovered).toContainEqual(expect.stringContaining('drawn message schedules (this machine cannot simulate'));
   const valid = trials.filter(({ verdict }) => verdict === 'valid');
   const plans = valid.map(({ directory = '' }) => readFileSync(join(resolve(project, directory), 'plan.json'), 'utf8'));
   expect(new Set(plans.map((plan) => (JSON.parse(plan) as { environment: string }).environment))).toEqual(

@@ -50,7 +50,7 @@ const unknown: Completion = { kind: 'indefinite', error: 'socket hang up', sent:
 test.each([
   ['an unknown outcome after one arrival', 1, unknown, 'ok', 'arrived once'],
   ['a second arrival', 2, unknown, 'problem', 'silently retries'],
-  ['success without an answer', 1, { kind: 'ok', value: 1 }, 'problem', 'success without an answer'],
+  ['success without a response', 1, { kind: 'ok', value: 1 }, 'problem', 'success without a response'],
   ['a definite failure', 1, { kind: 'rejected', error: 'lost' }, 'problem', 'definitely failed (lost)'],
 ] as const)('classifies %s when a request is cut off', (_what, arrivals, completion, kind, text) => {
   expect(cutFinding({ arrivals, completion })).toEqual({ kind, text: expect.stringContaining(text) });

@@ -26,7 +26,7 @@ export function operationFindings(ops: readonly Op[]): readonly CheckFinding[] {
     const ended = ops.filter((op) => op.f === f && op.type !== 'invoke');
     const count = (type: Op['type']): number => ended.filter((op) => op.type === type).length;
     if (count('ok') === 0) {
-      const error = ended.findLast((op) => op.error !== undefined)?.error ?? 'no answer';
+      const error = ended.findLast((op) => op.error !== undefined)?.error ?? 'no response';
       if (ended.length < triesMin) {
         return { kind: 'skipped', text: `${f}: only ${ended.length} were tried, and none succeeded (${error})` };
       }
@@ -51,16 +51,16 @@ export function answersFinding({
   if (verdict?.kind === 'valid' && 'model' in verdict && verdict.model === checkByCommand)
     return [
       good(
-        `answers: ${ops.ok} operations succeeded${checksNoData ? `; ${noDataText}` : `, and only "${finalChecker}" judges them`}`,
+        `responses: ${ops.ok} operations succeeded${checksNoData ? `; ${noDataText}` : `, and only "${finalChecker}" judges them`}`,
       ),
     ];
   if (verdict?.kind === 'valid')
-    return [good(`answers: ${ops.ok} successful operations are consistent, in a run of their own`)];
+    return [good(`responses: ${ops.ok} successful operations are consistent, in a run of their own`)];
   if (verdict?.kind !== 'unknown') return [];
   return [
     {
       kind: verdict.code === 'refused' ? 'problem' : 'unseen',
-      text: `answers: ${verdict.reasons.slice(0, 3).join(' ')}`,
+      text: `responses: ${verdict.reasons.slice(0, 3).join(' ')}`,
     },
   ];
 }
@@ -90,7 +90,7 @@ export function cutFinding(outcome: CutOutcome): CheckFinding | null {
       `cut connection: the write arrived ${arrivals} times. The driver silently retries, so a write can take effect twice and a correct system can be reported as invalid. Disable its retries.`,
     );
   }
-  if (completion.kind === 'ok') return problem('cut connection: the client reported success without an answer.');
+  if (completion.kind === 'ok') return problem('cut connection: the client reported success without a response.');
   if (completion.kind === 'rejected' || !completion.sent) {
     return problem(
       `cut connection: the write had arrived, but the client reports that it definitely failed (${completion.error}). Report this error as unknown, or a correct system can be reported as invalid.`,

@@ -95,19 +95,19 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
     return ofNode.length > 0 && !ofNode.some(({ type }) => type === 'ok');
   });
   if (silent.length > 0) {
-    const error = reads.findLast((op) => op.error !== undefined)?.error ?? 'no answer';
+    const error = reads.findLast((op) => op.error !== undefined)?.error ?? 'no response';
     const text = `reads: none succeeded through ${silent.join(', ')} within ${readsMs / 1000} s after the kills. The last error was: ${error}`;
     tell({ kind: 'problem', text });
   }
   const verdict = await judgeHistory(ops, workload, { timeLimitMs: judgeMs, signal, explain: true });
   const refusal = refusalIn(verdict);
-  if (refusal !== null) tell({ kind: 'problem', text: `answers: ${refusal}` });
+  if (refusal !== null) tell({ kind: 'problem', text: `responses: ${refusal}` });
   else if (verdict.kind === 'invalid') {
-    const text = `answers: they contradict each other, although the nodes were only killed one at a time. The system loses data or returns stale data, or the definition misreads the answers: ${verdict.evidence.slice(0, 3).join(' ')}`;
+    const text = `responses: they contradict each other, although the nodes were only killed one at a time. The system loses data or returns stale data, or the definition misreads the responses: ${verdict.evidence.slice(0, 3).join(' ')}`;
     tell({ kind: 'problem', text });
   } else if (verdict.model !== checkByCommand) {
     const count = ops.filter(({ type }) => type === 'invoke').length;
-    tell({ kind: 'ok', text: `answers: ${count} operations are consistent, even after the kills` });
+    tell({ kind: 'ok', text: `responses: ${count} operations are consistent, even after the kills` });
   }
   if (system.finalCheck !== undefined) {
     const seen = await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first, isReady: true });

@@ -76,7 +76,7 @@ describe('an error of the harness ends in unknown', () => {
     const verdict = await judged(`exec ${store('shaky')}`, 'none', {
       connect: (connect, node) => failing(connect(node)),
     });
-    expect(verdict).toMatch(/^unknown\n.*is recorded as failed after the answer 500/s);
+    expect(verdict).toMatch(/^unknown\n.*is recorded as failed after the response 500/s);
   });
 
   test('a node gets a new data directory when it restarts', async () => {

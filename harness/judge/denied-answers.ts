@@ -15,6 +15,6 @@ export function isDenied({ deniedWith }: Op): boolean {
 /** It has a subject, so that a hunt goes on to look for crashes. */
 export function deniedAnswersIn({ deniedWith }: RunFacts): readonly Shortfall[] {
   if (deniedWith === undefined) return [];
-  const sentence = `every answer had the status ${deniedWith.join(' or ')}, which does not show that the system works`;
+  const sentence = `every response had the status ${deniedWith.join(' or ')}, which does not show that the system works`;
   return [{ subject: checkSubject('recovery'), sentence }];
 }

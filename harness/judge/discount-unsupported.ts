@@ -38,10 +38,10 @@ export function discountUnsupported(given: UncheckedVerdicts): SupportedVerdicts
     ...seen,
     ...mistreatedNodes,
     ...(isRefuted
-      ? [`${history.checker} rejects the history, although the nodes' log explains every answer in it`]
+      ? [`${history.checker} rejects the history, although the nodes' log explains every response in it`]
       : []),
     ...(isTooLenient
-      ? [`${history.checker} accepts the history, although the nodes' log does not explain every answer in it`]
+      ? [`${history.checker} accepts the history, although the nodes' log does not explain every response in it`]
       : []),
   ];
   const nodesRanAsPlanned = mistreatedNodes.length === 0;

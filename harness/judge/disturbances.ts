@@ -60,7 +60,7 @@ function errorsOf({ ops, rulesOf, logs }: CalmRun): readonly Disturbance[] {
     const [first] = errors;
     if (first === undefined) return [];
     const log = logs.find(({ node }) => node === answererOf(first))?.log ?? null;
-    const reason = loggedError(log, first.timeNs / 1e6) ?? first.error ?? 'no answer';
+    const reason = loggedError(log, first.timeNs / 1e6) ?? first.error ?? 'no response';
     const sentence = `${errors.length} of ${all.length} "${f}" operations failed without any fault: ${reason}`;
     return { rule: 'calmError', subject: `error of ${f}`, sentence };
   });

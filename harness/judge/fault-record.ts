@@ -19,7 +19,7 @@ export type AddedFault = Pick<FaultWindow, 'kind' | 'text' | 'injectedNs' | 'sta
 /** Such as `a pause to test recovery`. */
 export const purposeWords: Readonly<Record<AddedPurpose, string>> = {
   recovery: 'to test recovery',
-  scene: 'for a scene',
+  scene: 'for a message schedule',
   script: 'for the script',
   renewal: 'to restart a node that had met an injected error',
   'second-start': 'to start again after a crash in the first start',

@@ -16,7 +16,7 @@ const asked: AskedPaxosRun = {
 
 /** Each changes the files of a good run to look as if a broken harness had written them. */
 const forgeries: Readonly<Record<string, readonly [Forgery, sentence: string]>> = {
-  'operations without an answer are dropped': [{ ops: withoutUnknown }, 'which is missing from the history'],
+  'operations without a response are dropped': [{ ops: withoutUnknown }, 'which is missing from the history'],
   'two keys are one in the history': [
     { ops: (ops) => ops.map((op) => (op.key === 'r1' ? { ...op, key: 'r0' } : op)) },
     'values were written twice',

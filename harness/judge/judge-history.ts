@@ -27,7 +27,7 @@ export async function judgeHistory(
       throw new CheckMistake(error.message.replace(/\.?$/, '.'));
     // The run still gets its report, with the findings of the other checks.
     if (!(error instanceof ModelError)) throw error;
-    const reasons = [`The answers of the clients cannot be checked: ${error.message}`];
+    const reasons = [`The responses of the clients cannot be checked: ${error.message}`];
     return { kind: 'unknown', code: 'refused', model: check.model ?? 'inferred', reasons };
   });
   if (verdict.kind !== 'invalid' || limits.explain !== true) return verdict;

@@ -58,9 +58,9 @@ test('each oracle convicts a store whose clients see nothing wrong', async () =>
 
 test.for([
   [{ agreeSeconds: undefined }, /"localRead" needs the time/],
-  [{ leader: undefined }, /"term" is a part of the answer to "leader"/],
-  [{ term: 'a b' }, /"a b" is not a part of an answer/],
-  [{ register: { ...register, revision: 'header Other' } }, /no answer had a whole number in this part/],
+  [{ leader: undefined }, /"term" is a part of the response to "leader"/],
+  [{ term: 'a b' }, /"a b" is not a part of a response/],
+  [{ register: { ...register, revision: 'header Other' } }, /no response had a whole number in this part/],
   [{ digest: { request: 'GET /dump', applied: 'index', hash: 'hash' } }, /"digest" failed at n1: "applied" is null/],
 ] as const)('a definition with %j is refused', async ([keys, message]) => {
   await expect(judged('correct', keys)).rejects.toThrow(message);

@@ -21,7 +21,7 @@ const smallest = { kind: 'cardinality', phase1: 1, classic: 1, fast: 1 } as cons
 
 /** Each breaks one part of the harness. The nodes are correct, so the run shows nothing about them. */
 const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string, Partial<AskedPaxosRun>?]>> = {
-  'operations without an answer are reported as never sent': [
+  'operations without a response are reported as never sent': [
     { connect: clients.timeoutsFail() },
     'definitely failed, but a node got them',
   ],
@@ -33,10 +33,13 @@ const sabotages: Readonly<Record<string, readonly [Sabotage, sentence: string, P
     'succeeded without having reached a node',
     calm,
   ],
-  'answers are mixed up': [{ connect: clients.mixAnswers() }, 'with an answer that no node gave', calm],
-  'rejections are reported as successes': [{ connect: clients.ignoreRejections() }, 'with an answer that no node gave'],
+  'answers are mixed up': [{ connect: clients.mixAnswers() }, 'with a response that no node gave', calm],
+  'rejections are reported as successes': [
+    { connect: clients.ignoreRejections() },
+    'with a response that no node gave',
+  ],
   'all clients speak to one node': [{ connect: clients.oneNode }, 'reached different nodes than recorded', calm],
-  'clients do not wait for their answers': [
+  'clients do not wait for their responses': [
     { connect: clients.impatient },
     'ms timeout, starting with operation',
     calm,

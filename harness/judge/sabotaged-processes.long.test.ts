@@ -8,5 +8,5 @@ test('real nodes contradict a harness that mixes up answers', async () => {
   const asked = { environment: 'process', seed: '1', nodes: '3', timeLimit: '16', ...faults };
   const { judgement } = await sabotagedRun('register', asked, { connect: mixAnswers() });
   expect(judgement.verdict).toBe('unknown');
-  expect(judgement.facts.contradictions.join('\n')).toContain('with an answer that no node gave');
+  expect(judgement.facts.contradictions.join('\n')).toContain('with a response that no node gave');
 });

@@ -79,7 +79,7 @@ const cases: readonly Case[] = [
     { deniedWith: [401] },
     'unknown',
     2,
-    'every answer had the status 401, which does not show that the system works',
+    'every response had the status 401, which does not show that the system works',
   ],
   [
     'a role that no operation needed',
@@ -316,7 +316,7 @@ const cases: readonly Case[] = [
     { outages: withoutSends('may-fail') },
     'unknown',
     2,
-    `${noSendText}. This is no proof, because a healthy cluster may give these answers too`,
+    `${noSendText}. This is no proof, because a healthy cluster may give these responses too`,
   ],
   [
     'an operation fails after all faults, which may be no violation',

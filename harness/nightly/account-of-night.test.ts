@@ -48,5 +48,5 @@ test('a test of one system shows nothing about another', () => {
 });
 
 test('a night of test files says that it has tried no other faults', () => {
-  expect(night(passed('retest a.yaml', 'kv', 'kill')).limit).toContain('all faults but those of the test files');
+  expect(night(passed('retest a.yaml', 'kv', 'kill')).limit).toContain('all faults but those of the regression tests');
 });

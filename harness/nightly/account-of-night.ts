@@ -40,7 +40,7 @@ function missingIn(tests: readonly TestOfNight[]): readonly MissingProof[] {
     Object.keys(evidence.shown).filter((subject) => !(isRetest(command) && subject.startsWith(partSubject('')))),
   );
   const others = tests.every(({ command }) => isRetest(command))
-    ? [limit('all faults but those of the test files', 'add a hunt to the suite')]
+    ? [limit('all faults but those of the regression tests', 'add a hunt to the suite')]
     : [];
   return [
     ...tests.flatMap(({ missing }) =>

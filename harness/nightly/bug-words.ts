@@ -6,10 +6,10 @@ import { progressOf } from './ledger/progress.ts';
 import type { NightSummary } from './night.ts';
 
 const testWords = {
-  fails: 'Its test file still fails.',
+  fails: 'Its regression test still fails.',
   passes: '',
-  misses: 'Its test file has passed, although this build has the bug.',
-  unknown: 'Its test file reached no verdict.',
+  misses: 'Its regression test has passed, although this build has the bug.',
+  unknown: 'Its regression test reached no verdict.',
 } as const;
 
 /** The open bugs, the most urgent first, and then those that this night has shown to be fixed. */
@@ -30,7 +30,7 @@ export function stateWord({ state, isKnown, declared }: Bug): Bug['state'] | 'kn
 export function bugFacts(bug: Bug): string {
   const { first, last, fixed, declared, search } = bug;
   if (fixed !== undefined)
-    return `${fixed.by === 'test' ? 'Its test file passes' : `${counted(fixed.passes, 'run')} in a row passed`} on ${momentText(fixed)}.`;
+    return `${fixed.by === 'test' ? 'Its regression test passes' : `${counted(fixed.passes, 'run')} in a row passed`} on ${momentText(fixed)}.`;
   const [ended, pending] =
     search === null
       ? []

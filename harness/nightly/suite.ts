@@ -54,7 +54,7 @@ const suiteFile = is.fields({
   'time-limit': is.optional(is.time, 'The total time (default: `15m`).', '`--time-limit` overrides it.'),
   keep: is.optional(
     is.size,
-    'The limit for the passed runs per night (default: `1GB`, which is 10⁹ bytes).',
+    'The limit for the passed runs of each nightly run (default: `1GB`, which is 10⁹ bytes).',
     'The oldest ones are removed first. Failing runs always stay.',
   ),
   $schema: is.schemaKey,

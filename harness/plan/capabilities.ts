@@ -82,8 +82,8 @@ const capabilities: Readonly<Record<Capability, readonly [lack: string, remedy: 
     'Use "compose" in its definition, with --environment sim or docker',
   ],
   gate: [
-    'has no links here whose messages a scene can hold',
-    'Scenes need a definition (--system) in the simulator, as processes, or in Docker with /dev/net/tun and without "containers"',
+    'has no links here whose messages a message schedule can hold',
+    'Message schedules need a definition (--system) in the simulator, as processes, or in Docker with /dev/net/tun and without "containers"',
   ],
   power: [
     'has no disks on this machine that can lose power',

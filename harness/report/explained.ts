@@ -113,7 +113,7 @@ export function explainedParts(explained: Explained): readonly ExplainedPart[] {
 function provokingParts(explained: Explained): readonly ExplainedPart[] {
   const { scene, trigger, enough, clockMargin } = explained;
   if (scene !== undefined)
-    return [{ label: 'Scene', lines: [scene.title, ...(enough === null ? [] : [sceneRateSentence(enough)])] }];
+    return [{ label: 'Schedule', lines: [scene.title, ...(enough === null ? [] : [sceneRateSentence(enough)])] }];
   const steps = { label: 'Steps', lines: stepLines(explained) };
   const clocks = { label: 'Clocks', lines: clockMargin === null ? [] : clockMarginLines(clockMargin) };
   const cause = trigger === null ? [] : [triggerPart(trigger)];
@@ -195,7 +195,7 @@ export function explainedLines(explained: Explained): readonly string[] {
 }
 
 export function labelled({ label, lines }: ExplainedPart): readonly string[] {
-  return lines.map((line, place) => `${(place === 0 ? `${label}:` : '').padEnd(labelWidth)}${line}`);
+  return lines.map((line, place) => `${(place === 0 ? `${label}: ` : '').padEnd(labelWidth)}${line}`);
 }
 
 /** Null: the run has no explanation that this version can read. */

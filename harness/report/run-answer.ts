@@ -87,7 +87,7 @@ function failureParts(judgement: Judgement, parts: SummaryParts, crash: ToldCras
       itemsMin: 1,
       itemsMax: 3,
     },
-    { label: 'Stuck', items: cause.stuck, itemsMin: 2, itemsMax: 4 },
+    { label: 'Meanwhile', items: cause.stuck, itemsMin: 2, itemsMax: 4 },
     { label: 'Logs', items: cause.errors.filter((error) => !isQuoted(error)), itemsMin: 0, itemsMax: 3 },
     { label: 'Votes', items: votesOf(facts.system.violation), itemsMin: 0 },
     { label: 'Note', items: sentencesOf(notes, 'valid'), itemsMin: 0, itemsMax: 2 },
@@ -99,7 +99,7 @@ function provokingParts({ cause: { scene, faults }, explained = null }: SummaryP
   const explanation = explained === null ? [] : explanationParts(explained);
   if (explained?.scene !== undefined) return explanation;
   if (scene !== undefined)
-    return [...explanation, { label: 'Scene', items: [`${sceneTitle(scene)}.`, ...sceneLines(scene)] }];
+    return [...explanation, { label: 'Schedule', items: [`${sceneTitle(scene)}.`, ...sceneLines(scene)] }];
   if (explained?.trigger || explained?.enough) return explanation;
   return [...explanation, { label: 'Faults', items: faults, itemsMin: 3, itemsMax: 6 }];
 }

@@ -38,7 +38,7 @@ test('an alarm of a node that never becomes ready is quoted in the refusal', asy
 });
 
 test('an alarm before the first requests fail is a violation', async () => {
-  const prepare = "prepare: async () => { throw new Error('no answer'); }";
+  const prepare = "prepare: async () => { throw new Error('no response'); }";
   const keys = `ready: async ({ name }) => process.getBuiltinModule('fs').existsSync(new URL(name, import.meta.url)), alarms: ['FATAL'], ${prepare}`;
   expect(await run('echo FATAL two votes; touch ${name}; exec sleep 60', keys)).toEqual([
     1,

@@ -77,7 +77,7 @@ export function parseEpisodes(text: string, specs: readonly SingleSpec[] | null)
       throw new FaultPlanError(`"${endName}" comes last, after the fault sequences, as in chase,${endName}.`);
     }
     if (name === restName || firstChangeOf(name) !== null) {
-      if (outcomes !== undefined) throw new FaultPlanError(`"${name}" takes no injection point.`);
+      if (outcomes !== undefined) throw new FaultPlanError(`"${name}" takes no failpoint.`);
       return { name };
     }
     const pair = familiesOfPair(name);
@@ -121,7 +121,7 @@ function refuseUnnamed(episode: string, failure: ServiceFailure, specs: readonly
 function parseAim(words: string, text: string, specs: readonly SingleSpec[] | null): NonNullable<EpisodeEntry['aim']> {
   const place = parsePlace(text);
   if (place === null)
-    throw new FaultPlanError(`"${text}" is not an injection point; copy the whole list from the report of the hunt.`);
+    throw new FaultPlanError(`"${text}" is not a failpoint; copy the whole list from the report of the hunt.`);
   const entries = specs?.map((spec) => spec.text);
   const outcomes = words.split('+').map((word) => {
     if (place.kind === 'function' && isSequel(word)) return word;

@@ -100,7 +100,7 @@ test.each([
   ['pause>pause>pause', 'a pair has two steps'],
   ['chase@eio@sync|wal', '"eio" needs error in --nemesis'],
   ['chase@eio@function|f', '"eio" cannot happen at the entry of f'],
-  ['chase@crash-before@sync|%', 'is not an injection point'],
+  ['chase@crash-before@sync|%', 'is not a failpoint'],
 ])('--episodes %s is refused', (list, message) => {
   expect(() => parseEpisodes(list, specs)).toThrow(message);
 });

@@ -152,13 +152,13 @@ export const paxosRules: readonly PaxosRule[] = [
   },
   {
     id: 'old-answers',
-    words: 'An answer counts only for its own round and request.',
+    words: 'A response counts only for its own round and request.',
     situations: [seen.oldAnswers, inLog.oldPromises],
     needs: [],
   },
   {
     id: 'repeated-answers',
-    words: 'An answer that arrives twice counts once.',
+    words: 'A response that arrives twice counts once.',
     situations: [seen.repeatedAnswer, inLog.repeatedFastVote],
     needs: ['three answers', 'datagrams'],
   },

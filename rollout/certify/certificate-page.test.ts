@@ -68,18 +68,18 @@ const certificatePage = (tested: Certificate, answer: Answer): string => pageIn(
 
 const limits = Array.from({ length: 30 }, (_, at) => limit(`limit ${at}`, `reason ${at}`));
 const account = accountOf({
-  wanted: [{ subject: 'promise:right answers', isRequired: false, why: '' }, ...limits],
+  wanted: [{ subject: 'promise:right responses', isRequired: false, why: '' }, ...limits],
   evidence: {
     ...noEvidence,
-    shown: { 'promise:right answers': 2 },
-    stakes: { 'promise:right answers': { count: 70, unit: 'operation' } },
+    shown: { 'promise:right responses': 2 },
+    stakes: { 'promise:right responses': { count: 70, unit: 'operation' } },
   },
 });
 const green = { verdict: 'valid', words: 'NO OBJECTION FOUND', reason: 'all tests passed. It took long' } as const;
-const kept = 'Promises: right answers (70 operations).';
+const kept = 'Promises: right responses (70 operations).';
 
 test('a full screen gives up the details of the tests for the first limits, and the page has the whole account', () => {
-  const tested = { ...certificate, account, mixedScenes: 'Many scenes.' };
+  const tested = { ...certificate, account, mixedScenes: 'Many message schedules.' };
   const text = certifiedText({ certificate: tested, answer: green, page: '/a/certificate.html' });
   expectOneScreen(text);
   expect(text).toMatch(/^NO OBJECTION FOUND: all tests passed\.\nIt took long\.\n\nNot tested: limit 0 \(reason 0\)/);

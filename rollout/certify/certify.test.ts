@@ -51,7 +51,7 @@ async function answered(
       proofs: { wanted: [limit(untested, 'why')], shown: [] },
     };
   });
-  return `${answer.words}: ${answer.reason.replace(/\. Scenes have .*/, '')}`;
+  return `${answer.words}: ${answer.reason.replace(/\. Message schedules have .*/, '')}`;
 }
 
 const throwsAfter = (trials: readonly Trial[], error: Error) => (request: TestsRequest) => {

@@ -42,7 +42,7 @@ export async function convictingScene(
   if (system === undefined || isMeasured || directory === undefined || !existsSync(directory)) return null;
   const runner: TestRunner = {
     stop,
-    say: (line) => say(`reducing the failed scene: ${line}`),
+    say: (line) => say(`reducing the failed message schedule: ${line}`),
     run: (test, { abandon = stop, ...more } = {}) =>
       runAndReport(test, { store, stop, abandon, observe: () => {}, ...more }),
   };
@@ -80,6 +80,6 @@ export function retestPart(scene: ConvictingScene | null = null): AnswerPart {
 export function convictingSceneSection(scene: ConvictingScene | null = null): Content {
   if (scene === null) return null;
   const { explanation, testFile } = scene;
-  return markup`<h2>The scene that failed</h2>${explainedList(explanation, () => null)}
-${testFile !== null && markup`<p>The test file <a href="${basename(testFile)}">${basename(testFile)}</a> is beside this page. Test a fix with it:</p><p class="command"><code>npx ballotproof retest ${shellQuoted(testFile)}</code></p>`}`;
+  return markup`<h2>The message schedule that failed</h2>${explainedList(explanation, () => null)}
+${testFile !== null && markup`<p>The regression test <a href="${basename(testFile)}">${basename(testFile)}</a> is beside this page. Test a fix with it:</p><p class="command"><code>npx ballotproof retest ${shellQuoted(testFile)}</code></p>`}`;
 }

@@ -36,9 +36,9 @@ function rulesTable({ rules }: Certificate): Content {
       markup`${rule.words} (<code>${rule.id}</code>)`,
       rule.notTested === null ? stagedText(rule) : markup`<strong>none:</strong> ${rule.notTested}`,
     ]);
-  return markup`<details><summary>The scenes of each rule of Paxos</summary>
-<p>A scene counts if the situation of the rule was seen on your nodes, and a successful read followed.</p>
-${pageTable(['Rule', 'Scenes'], rows)}</details>`;
+  return markup`<details><summary>The message schedules of each rule of Paxos</summary>
+<p>A message schedule counts if the situation of the rule was seen on your nodes, and a successful read followed.</p>
+${pageTable(['Rule', 'Message schedules'], rows)}</details>`;
 }
 
 function runsSection({ trials, nodes, denseHunt }: Certificate, link: RunLink): Content {

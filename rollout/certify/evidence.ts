@@ -103,7 +103,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
           one.runs.length === 0 && contradicted.length > 0 ? notReached : whyNotValid(one),
         ),
       ),
-    ...lacking('enough scenes', unlessCutShort(missingScenes(evidence, rules))),
+    ...lacking('enough message schedules', unlessCutShort(missingScenes(evidence, rules))),
     // The calculation takes a procedure on trust, so only its test speaks for the change.
     ...lacking(
       'the change itself',
@@ -111,7 +111,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
     ),
     ...mixings.flatMap((mixing) =>
       lacking(
-        `enough scenes on mixed nodes${mixing.ofStep}`,
+        `enough message schedules on mixed nodes${mixing.ofStep}`,
         unlessCutShort(missingMixedScenes(mixing, runsOf(mixing, tests))),
       ),
     ),

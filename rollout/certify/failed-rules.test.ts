@@ -5,12 +5,17 @@ import { answerOf, type Trial } from './certificate.ts';
 import { failedRules, failedRulesParts, failedRulesSection } from './failed-rules.ts';
 import { sizes } from './testing/sizes.ts';
 
-const failed: Trial = { what: 'drawn scenes', command: '', verdict: 'invalid', sentence: 'A write is lost.' };
+const failed: Trial = {
+  what: 'drawn message schedules',
+  command: '',
+  verdict: 'invalid',
+  sentence: 'A write is lost.',
+};
 const rules: readonly NamedRule[] = ['a', 'b', 'c', 'd'].map((id) => ({
   id,
   words: `Rule ${id}.`,
   isBroken: id === 'a',
-  reasons: [id === 'a' ? 'The claims show <it>.' : 'The scene has it.'],
+  reasons: [id === 'a' ? 'The claims show <it>.' : 'The message schedule has it.'],
 }));
 
 test('the first line names three rules, and tells broken ones from suspects', () => {
@@ -23,7 +28,9 @@ test('the first line names three rules, and tells broken ones from suspects', ()
     passedText: '',
   } as const;
   const answer = answerOf({ ...rest, trials: [failed], failedRules: rules, proofs: { wanted: [], shown: [] } }, null);
-  expect(answer.reason).toBe('a test failed (drawn scenes): A write is lost. Broken rule: a. Suspected rules: b, c');
+  expect(answer.reason).toBe(
+    'a test failed (drawn message schedules): A write is lost. Broken rule: a. Suspected rules: b, c',
+  );
 });
 
 test('the terminal explains the first rules, and the page all of them', () => {
@@ -33,8 +40,8 @@ test('the terminal explains the first rules, and the page all of them', () => {
       .split('\n'),
   ).toEqual([
     'Broken:     a: Rule a. The claims show <it>.',
-    'Suspected:  b: Rule b. The scene has it.',
-    '            c: Rule c. The scene has it. (and 1 more)',
+    'Suspected:  b: Rule b. The message schedule has it.',
+    '            c: Rule c. The message schedule has it. (and 1 more)',
     'Note:       A suspected rule need not be broken. The mistake may be elsewhere.',
   ]);
   expect(markup`${failedRulesSection(rules)}`.text).toMatch(/Broken rules.*Rule a.*&lt;it.*Suspected rules.*Rule d/s);

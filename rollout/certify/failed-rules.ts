@@ -13,7 +13,7 @@ import type { ConvictingScene } from './convicting-scene.ts';
 type RulesRequest = Readonly<{ candidate: QuorumSystem; reduced: ConvictingScene | null; say: (line: string) => void }>;
 
 const shownMax = 3;
-const noRule = 'No rule of Paxos can be named, because neither a scene nor claims point to one.';
+const noRule = 'No rule of Paxos can be named, because neither a message schedule nor claims point to one.';
 const onlySuspects = 'These rules are only suspects. The mistake may be elsewhere.';
 
 /** The rules of Paxos behind the first failed test. Null: no test has failed, or only by an exit or a hang. */

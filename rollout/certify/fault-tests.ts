@@ -43,7 +43,7 @@ export type FaultTest = Readonly<{
 
 /** Stands for a short hunt, which draws its own faults and times. */
 export const denseHuntTest: FaultTest = {
-  what: 'dense faults',
+  what: 'overlapping faults',
   faults: [],
   windows: 0,
   windowSeconds: 0,
@@ -54,7 +54,7 @@ export const denseHuntTest: FaultTest = {
 const ofScenes = { windows: 1, windowSeconds: 2, stagesSeconds: 30, rate: '10' } as const;
 
 export const scenesTest: FaultTest = {
-  what: 'drawn scenes',
+  what: 'drawn message schedules',
   faults: ['quorum:scenes'],
   ...ofScenes,
   isScenes: true,

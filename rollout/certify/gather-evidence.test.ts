@@ -174,8 +174,8 @@ test('a violation on the candidate ends the tests', async () => {
 
 test.each([
   [{}, 'NO OBJECTION FOUND', 'found nothing wrong'],
-  [convicted, 'DO NOT', 'a test failed (dense faults)'],
-  [{ verdict: 'unknown' }, 'NOT ENOUGH EVIDENCE', 'the test of dense faults proved too little'],
+  [convicted, 'DO NOT', 'a test failed (overlapping faults)'],
+  [{ verdict: 'unknown' }, 'NOT ENOUGH EVIDENCE', 'the test of overlapping faults proved too little'],
 ] as const)('a dense hunt that ends with %j gives %s', async (hunt, words, reason) => {
   expect(await certified({ hunt })).toMatchObject({ words, reason: expect.stringContaining(reason) });
 });
@@ -382,7 +382,7 @@ test('idle scenes are not enough evidence', async () => {
   const candidate = () => ({ staging: { ...ofScenes.staging, scenes: [[]] } });
   expect(await certified({ playsScenes: true, candidate })).toMatchObject({
     verdict: 'unknown',
-    reason: expect.stringMatching(/^only 0 of \d+ scenes/),
+    reason: expect.stringMatching(/^only 0 of \d+ message schedules/),
   });
 });
 
@@ -475,7 +475,7 @@ describe('a change of the fast quorum', () => {
     const whole = mixedQuorums(nodes, { from: sizes('5/3/3/5'), to: sizes('5/3/3'), members: nodes });
     const unsplit: Mixing = { names, ofStep: '', pick: 'unstated', quorums: whole, test: mixed };
     const { reason } = await certified({ playsScenes: true, mixing: unsplit, candidate: () => handOvers(0) });
-    expect(reason).toContain('no scene can split the votes');
+    expect(reason).toContain('no message schedule can split the votes');
   });
 
   test('needs scenes in both directions', async () => {

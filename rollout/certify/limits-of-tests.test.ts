@@ -34,9 +34,9 @@ test.each<readonly [string, Partial<Coverage>, string]>([
   ],
   ['a test that cannot run', { possible: new Map([[edges, []]]) }, `edges ${impossible}`],
   [
-    'nodes that play no scenes',
+    'nodes that play no message schedules',
     { evidence: { tests: [], paths: [] }, whyNoScenes: 'no simulator' },
-    'drawn scenes (no simulator)',
+    'drawn message schedules (no simulator)',
   ],
   [
     'a change on real nodes',
@@ -44,11 +44,11 @@ test.each<readonly [string, Partial<Coverage>, string]>([
     'the other tests on real nodes (they ran in the simulator)',
   ],
   [
-    'a stated rule for picks without mixed scenes',
+    'a stated rule for picks without mixed message schedules',
     {
       mixings: [{ names: { from: 'old', to: 'new' }, ofStep: '', pick: 'stated', test: null, whyNot: 'no simulator' }],
     },
-    'scenes on mixed nodes, the stated rule for picking a value across the change (no simulator)',
+    'message schedules on mixed nodes, the stated rule for picking a value across the change (no simulator)',
   ],
 ])('the first limit after %s', (_what, own, first) => {
   const { missing } = accountOf({ wanted: limitsOfTests({ ...whole, ...own }) });

@@ -39,10 +39,11 @@ export function limitsOfTests(coverage: Coverage): readonly WantedProof[] {
     whyNoChange !== null && whyNoProcedure === undefined && limit('the change itself', whyNoChange),
     ...summed.promised,
     !can.has('persistence') && limit('that nodes keep their votes', 'the definition names no folder with data'),
-    !hasScenes && limit('drawn scenes', coverage.whyNoScenes ?? 'these quorums or this machine do not allow them'),
+    !hasScenes &&
+      limit('drawn message schedules', coverage.whyNoScenes ?? 'these quorums or this machine do not allow them'),
     ...mixings.flatMap((mixing) => limitsOfMixing(mixing, runsOf(mixing, evidence.tests))),
     ...evidence.paths.map(({ path, sentence, isHidden = false }) => isHidden && limit(`the ${path}`, sentence)),
-    !hasClaims && limit('votes and contested picks', 'only the answers to clients were checked; add "claims"'),
+    !hasClaims && limit('votes and contested picks', 'only the responses to clients were checked; add "claims"'),
     ...limitsOfRules(coverage.ruleCounts),
     runs.isSimulated &&
       (coverage.hasRealNodes
@@ -57,7 +58,7 @@ export function limitsOfTests(coverage: Coverage): readonly WantedProof[] {
     ),
     !hasLeader && limit('changes of a leader', 'without "leader", the node that got a request counted as its proposer'),
     ...runs.rows.today.map(
-      (row) => row.agrees !== true && limit(`today's quorums, which the answer does not judge: ${rowText(row)}`),
+      (row) => row.agrees !== true && limit(`today's quorums, which the verdict does not cover: ${rowText(row)}`),
     ),
     isFast && limit('the worst collision with nodes down', 'the votes of those writes were not steered'),
     isFast &&

@@ -70,7 +70,7 @@ export function mixingOf(
     if (quorums === undefined || quorums.from.frontNodes.length < 2)
       return { names, ofStep, pick, test: null, whyNot: 'they need two nodes that propose' };
     const { faults, windows, windowSeconds, stagesSeconds = 0, rate = '' } = scenesTest;
-    const what = `scenes on nodes with old and new quorums${ofStep}`;
+    const what = `message schedules on nodes with old and new quorums${ofStep}`;
     const test = { what, faults, windows, windowSeconds, stagesSeconds, rate, startsWith: from };
     return { names, ofStep, pick, quorums, test: { ...test, flags: ['--change-to', changeTo], mixedQuorums: quorums } };
   } catch (error) {
@@ -96,17 +96,17 @@ export function missingMixedScenes(mixing: Mixing, runs: readonly TrialOutcome[]
   const untested = 'no test has shown how your leaders pick a value';
   if (mixing.test === null)
     return mixing.pick === 'unstated'
-      ? `${untested}; ${state}, or allow scenes on mixed nodes (${mixing.whyNot})`
+      ? `${untested}; ${state}, or allow message schedules on mixed nodes (${mixing.whyNot})`
       : null;
   if (mixing.pick === 'unstated' && splitSides(mixing).length === 0)
-    return `${untested}, because no scene can split the votes of these quorums; ${state}`;
+    return `${untested}, because no message schedule can split the votes of these quorums; ${state}`;
   const thin = mixing.pick === 'unstated' ? thinPicks(mixing, runs) : undefined;
   if (thin !== undefined)
     return `${untested}: only ${picksText(mixing, thin)}, and ${splitsWanted} are needed; give a longer --time-limit, or ${state}`;
   const idle = idleSide(runs);
   return idle === undefined
     ? null
-    : `no scene${mixing.ofStep} has handed a write from ${directionText(mixing, idle)}; read the reports of their runs, or give a longer --time-limit`;
+    : `no message schedule${mixing.ofStep} has handed a write from ${directionText(mixing, idle)}; read the reports of their runs, or give a longer --time-limit`;
 }
 
 /** What a certificate can do without, if the scenes have not shown it. Pure. */
@@ -116,8 +116,8 @@ export function limitsOfMixing(mixing: Mixing, runs: readonly TrialOutcome[]): r
       ? [limit(`the stated rule for picking a value across the change${mixing.ofStep}`, why)]
       : [];
   if (mixing.test === null)
-    return [limit(`scenes on mixed nodes${mixing.ofStep}`, mixing.whyNot), ...ofPick(mixing.whyNot)];
-  if (splitSides(mixing).length === 0) return ofPick('no scene can split the votes of these quorums');
+    return [limit(`message schedules on mixed nodes${mixing.ofStep}`, mixing.whyNot), ...ofPick(mixing.whyNot)];
+  if (splitSides(mixing).length === 0) return ofPick('no message schedule can split the votes of these quorums');
   const thin = thinPicks(mixing, runs);
   return thin === undefined ? [] : ofPick(`only ${picksText(mixing, thin)}; give a longer --time-limit`);
 }

@@ -210,7 +210,7 @@ class Certification {
     const outcomes = tests.flatMap((one) => one.runs);
     const counts = planned.hasClaims ? picksOf(outcomes) : null;
     const ofRules = target.hasOwnSimulator
-      ? untestedRules('these nodes play no scenes')
+      ? untestedRules('these nodes play no message schedules')
       : ruleCounts(stagingsOf(evidence), planned.setting, { playsScenes: planned.whyNoScenes === null });
     const accounts = outcomes.flatMap(({ run }) => run ?? []);
     const summed = summedRuns(accounts, hunts.evidence, 'try "run" or "hunt"');

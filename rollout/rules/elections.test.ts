@@ -29,7 +29,9 @@ test.each([
 
 test('quorums that allow rivals lack evidence without them', () => {
   const setting = ruleSetting('4/2/3', true);
-  expect(whyTooLittle([staged('4/2/3', rivals, rivals)], setting)).toContain('only 2 scenes tested whether two nodes');
+  expect(whyTooLittle([staged('4/2/3', rivals, rivals)], setting)).toContain(
+    'only 2 message schedules tested whether two nodes',
+  );
   expect(whyNoRivals([staged('4/2/3', rivals, rivals, rivals)], setting)).toBeNull();
   expect(whyNoRivals([], ruleSetting('4/3/2', true))).toBeNull();
 });

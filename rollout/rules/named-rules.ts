@@ -76,7 +76,7 @@ function ofClaims(verdicts: readonly NamedVerdict[]): readonly Mention[] {
 
 function ofScene({ scene: played, isReduced, quorums }: FailedRun): readonly Mention[] {
   if (played === null) return [];
-  const scene = isReduced ? 'reduced scene' : 'scene that failed';
+  const scene = isReduced ? 'reduced message schedule' : 'message schedule that failed';
   const signs = sceneSigns(played, quorums).flatMap(({ kind, rules, words }) =>
     rules.map((id) => ({ id, strength: kind, reason: `In the ${scene}, ${words}.` })),
   );
@@ -93,7 +93,7 @@ function ofHandOver({ scene, handOver }: FailedRun): readonly Mention[] {
 
 function ofForgottenWrite({ scene, quorums }: FailedRun): readonly Mention[] {
   const { rules = [], words } = (scene && forgottenWrite(scene, quorums)) ?? {};
-  return rules.map((id) => ({ id, strength: 'trouble', reason: `In the scene that failed, ${words}.` }));
+  return rules.map((id) => ({ id, strength: 'trouble', reason: `In the message schedule that failed, ${words}.` }));
 }
 
 /** Another broken rule can do the same harm, so the weaker evidence of a shared term gives way to the `others`. */

@@ -44,11 +44,11 @@ export function unmetNeed(need: RuleNeed, circumstances: RuleCircumstances): str
         isSimulated ? 'TCP repeats and reorders nothing' : 'no message was repeated or reordered here',
       );
     case 'overtaking':
-      return unless(!hasLeader, 'scenes can see it only without a leader');
+      return unless(!hasLeader, 'message schedules can see it only without a leader');
     case 'log with holes':
       return unless(circumstances.rounds !== 'elected', 'elected leaders leave no holes');
     case 'holes':
-      if (!hasLeader) return 'scenes leave holes only under a leader';
+      if (!hasLeader) return 'message schedules leave holes only under a leader';
       return quorums.has('fast') ? null : unmetNeed('datagrams', circumstances);
     case 'hole in a quorum':
       return unless(hasRoomForHole(circumstances));

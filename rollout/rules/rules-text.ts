@@ -8,7 +8,7 @@ const namedMax = 8;
 /** For example `Scenes have tested 27 of the 28 rules of Paxos that apply.`. */
 export function testedRulesSentence(rules: readonly RuleCount[]): string {
   const applying = rules.filter(({ applies }) => applies);
-  return `Scenes have tested ${applying.filter(({ notTested }) => notTested === null).length} of the ${applying.length} rules of Paxos that apply.`;
+  return `Message schedules have tested ${applying.filter(({ notTested }) => notTested === null).length} of the ${applying.length} rules of Paxos that apply.`;
 }
 
 /** The rules that apply and had no scene or only a few, as entries of an account. */
@@ -24,7 +24,7 @@ export function limitsOfRules(rules: readonly RuleCount[]): readonly WantedProof
   );
   return [
     ...[...byReason].flatMap(([why, own]) => (why === null ? [] : limit(named(own), why))),
-    ...(thin.length === 0 ? [] : [limit(`${named(thin)} in depth`, `fewer than ${scenesOfRule} scenes`)]),
+    ...(thin.length === 0 ? [] : [limit(`${named(thin)} in depth`, `fewer than ${scenesOfRule} message schedules`)]),
   ];
 }
 

@@ -27,12 +27,12 @@ const signs: Readonly<Record<SignKind, readonly Row[]>> = {
   misconduct: [
     [
       ['repeated-answers'],
-      'a proposer goes on without a quorum, after answers that arrive twice',
+      'a proposer goes on without a quorum, after responses that arrive twice',
       someTurn((turn, play) => hasCopies(turn) && (lacksPromises(turn, play) || lacksVotes(turn, play))),
     ],
-    [['phase1-quorum'], 'a proposer goes on with fewer answers than a phase-1 quorum', someTurn(lacksPromises)],
+    [['phase1-quorum'], 'a proposer goes on with fewer responses than a phase-1 quorum', someTurn(lacksPromises)],
     [['phase1-quorum'], 'a node leads although no phase-1 quorum has answered its last requests', winsShort],
-    [['classic-quorum'], 'a write succeeds with fewer answers than a classic quorum', someTurn(lacksVotes)],
+    [['classic-quorum'], 'a write succeeds with fewer responses than a classic quorum', someTurn(lacksVotes)],
     [['fast-quorum'], 'a write succeeds in one round trip, without a fast quorum', someTurn(lacksFastVotes)],
     [
       ['deposed-leader'],
@@ -51,7 +51,7 @@ const signs: Readonly<Record<SignKind, readonly Row[]>> = {
     ],
     [
       ['sync-before-answer', 'vote-survives-power', 'promise-survives-power'],
-      'a node loses its power just after its answer',
+      'a node loses its power just after its response',
       someTurn(({ waves }) => waves.some(({ failed = [] }) => failed.length > 0)),
     ],
     ...restartRows('power', 'loses its power'),
@@ -61,10 +61,10 @@ const signs: Readonly<Record<SignKind, readonly Row[]>> = {
       'a write gets its votes behind a request that these voters have missed',
       somePair(liesBehindHole),
     ],
-    [['repeated-answers'], 'answers arrive twice', someTurn(hasCopies)],
+    [['repeated-answers'], 'responses arrive twice', someTurn(hasCopies)],
     [
       ['old-answers'],
-      'answers to earlier messages arrive late',
+      'responses to earlier messages arrive late',
       someTurn(({ waves, isResumed }) => !isResumed && waves.some(({ lateFrom }) => lateFrom !== undefined)),
     ],
   ],

@@ -29,7 +29,11 @@ export function sharedTerm({ verdicts, scene, quorums, hadRivals = false }: LedR
   if (sides === null || (elected !== null && ofTerms === 'valid')) return null;
   const apart = `phase-1 quorums ${and.format(sides.map((side) => `(${side.toSorted().join(', ')})`))} share no node`;
   if (elected !== null)
-    return { certainty: 'staged', cause, reason: `The ${apart}, and each elected a leader in the scene that failed.` };
+    return {
+      certainty: 'staged',
+      cause,
+      reason: `The ${apart}, and each elected a leader in the message schedule that failed.`,
+    };
   return hadRivals && ofTerms !== 'valid'
     ? {
         certainty: 'possible',

@@ -25,10 +25,10 @@ test('the first lines count the rules that apply, and name those with little or 
   const rules = ruleCounts([staged(9), staged(10, 'sim', playedScene('write 1 ok; read 2 ok'))], setting, {
     playsScenes: true,
   });
-  expect(testedRulesSentence(rules)).toBe('Scenes have tested 6 of the 23 rules of Paxos that apply.');
+  expect(testedRulesSentence(rules)).toBe('Message schedules have tested 6 of the 23 rules of Paxos that apply.');
   const sentence = untestedClause(untestedOf(accountOf({ wanted: limitsOfRules(rules) }).missing));
   expect(sentence).toMatch(
-    / \d+ rules of Paxos \(no scene was seen to reach it\).*; the rules report-votes, [^;]* in depth \(fewer than 10 scenes\)$/,
+    / \d+ rules of Paxos \(no message schedule was seen to reach it\).*; the rules report-votes, [^;]* in depth \(fewer than 10 message schedules\)$/,
   );
   expect(sentence).not.toMatch(/fast-pick|deposed-leader|read-quorum/);
 });
@@ -39,7 +39,7 @@ test.each([
   ['repeated-answers', '3/2/2', 'sim', 'these quorums cannot show it'],
   ['repeated-answers', '5/3/3', 'process', 'no message was repeated'],
   ['phase1-quorum', '5/4/3', 'sim', 'these quorums cannot show it'],
-  ['phase1-quorum', '5/4/2', 'sim', 'no scene was seen to reach it'],
+  ['phase1-quorum', '5/4/2', 'sim', 'no message schedule was seen to reach it'],
   ['vote-survives-power', '5/3/3', 'process', 'no power failures'],
 ])('%s with %s in %s is not tested: %s', (id, sizes, environment, reason) => {
   const counts = ruleCounts([{ ...staged(1, environment), scenes: [[]] }], ruleSetting(sizes), { playsScenes: true });
@@ -48,7 +48,7 @@ test.each([
 
 test('scenes that were cut short, idle or all alike are too little', () => {
   expect(whyTooLittle([staged(10)], setting)).toBeNull();
-  expect(whyTooLittle([staged(9)], setting)).toContain('only 9 of 9 scenes');
+  expect(whyTooLittle([staged(9)], setting)).toContain('only 9 of 9 message schedules');
   expect(whyTooLittle([staged(50, 'sim', playedScene('write 1 failed; read 2 ok'))], setting)).toContain(
     'only 0 of 50',
   );

@@ -102,14 +102,17 @@ export function ruleCounts(
   setting: RuleSetting,
   { playsScenes }: Readonly<{ playsScenes: boolean }>,
 ): readonly RuleCount[] {
-  const withoutScenes = playsScenes ? 'no run of scenes got a verdict' : 'only the simulator tests it in scenes';
+  const withoutScenes = playsScenes
+    ? 'no run of message schedules got a verdict'
+    : 'only the simulator tests it in message schedules';
   return paxosRules.map((rule) => {
     const { id, words } = rule;
     const scenes: Record<string, number> = {};
     for (const { environment: where, scenes: own } of stagings)
       for (const ids of own) if (ids.includes(id)) scenes[where] = (scenes[where] ?? 0) + 1;
     const why =
-      obstacleOf(rule, stagings, setting) ?? (stagings.length === 0 ? withoutScenes : 'no scene was seen to reach it');
+      obstacleOf(rule, stagings, setting) ??
+      (stagings.length === 0 ? withoutScenes : 'no message schedule was seen to reach it');
     const isTested = Object.keys(scenes).length > 0;
     return {
       id,
@@ -149,7 +152,7 @@ function whyIdle(stagings: readonly Staging[], setting: RuleSetting): string | n
     return `only ${useful.length} of ${counted(all.length, 'scene')} tested a rule of Paxos, and ${enough.scenes} are needed`;
   const staged = new Set(all.flat());
   if (staged.size >= Math.floor(possible.length * enough.ruleShare)) return null;
-  return `the scenes tested only ${staged.size} of the ${possible.length} rules of Paxos that they could test`;
+  return `the message schedules tested only ${staged.size} of the ${possible.length} rules of Paxos that they could test`;
 }
 
 function asSeen(setting: RuleSetting, stagings: readonly Staging[]): RuleSetting {
@@ -164,7 +167,7 @@ function appliesTo({ needs }: PaxosRule, setting: RuleSetting): boolean {
 }
 
 function obstacleOf({ needs }: PaxosRule, stagings: readonly Staging[], setting: RuleSetting): string | null {
-  if (stagings.some(({ hasRegisters }) => !hasRegisters)) return 'only scenes on registers are counted';
+  if (stagings.some(({ hasRegisters }) => !hasRegisters)) return 'only message schedules on registers are counted';
   const isSimulated = stagings.some(({ environment }) => traitsOf(environment).isVirtual);
   const tried = stagings.flatMap(({ repeats }) => repeats ?? []);
   const circumstances = {

@@ -30,7 +30,7 @@ test.each([
   ['it has no pre-vote', 'lead 5 ok 43+', true],
   ['a receipt splits its pre-vote', 'lead 5 ok 43+ 432/2+ 43+', true],
   ['a receipt splits its vote', 'lead 5 ok 432+ 43+ 432/2+', false],
-  ['one answer to its vote is late', 'lead 5 ok 432+ 43<2+', false],
+  ['one response to its vote is late', 'lead 5 ok 432+ 43<2+', false],
   ['its vote began in an earlier step', 'lead 5 open 43; lead 5 ok 2+', false],
   ['it led already', 'lead 5 ok 4/', false],
   ['the nodes talked freely', 'wins 5432 ok 432+ 43', false],
@@ -46,7 +46,7 @@ test.each([
   ['two refusals', times(2, refused), false],
   ['three refusals beside two writes', [...times(3, refused), ...times(2, accepted)], false],
   ['failed writes of a leader that had given up', times(3, refused.replace('until 5', 'until 5 unled')), false],
-  ['writes that got no answer', times(3, refused.replace('2+', '2/')), false],
+  ['writes that got no response', times(3, refused.replace('2+', '2/')), false],
 ])('%s explain a short win', (_, scenes, isExplained) => {
   expect(whyWinsAreSuspect([staged(short), staged(...scenes)]) === null).toBe(isExplained);
 });

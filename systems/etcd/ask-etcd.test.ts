@@ -35,8 +35,8 @@ test('a refused connection is a definite failure', async () => {
 test.each<[string, RequestListener, RegExp]>([
   ['an error', (_, response) => response.writeHead(503).end('{"code":14,"error":"no leader"}'), /^14 no leader$/],
   ['a closed connection', (request) => request.socket.destroy(), /hang up|ECONNRESET/],
-  ['no answer', () => undefined, /did not answer within/],
-  ['half an answer', (_, response) => response.write('{'), /did not answer within/],
+  ['no response', () => undefined, /did not answer within/],
+  ['half a response', (_, response) => response.write('{'), /did not answer within/],
 ])('%s leaves the outcome unknown', async (what, answer, message) => {
   const timeoutMs = what.endsWith('answer') ? 100 : 20_000;
   const error: unknown = await askEtcd(await gateway(answer), 'kv/put', {}, timeoutMs).catch((thrown) => thrown);

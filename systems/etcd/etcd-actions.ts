@@ -38,7 +38,7 @@ async function takeSnapshot(at: ClusterNode): Promise<Answer> {
     sent.on('error', (error) => answer.destroy(error));
     return await endOfSnapshot(answer);
   } catch (error) {
-    if (signal.aborted) throw new Error(`no answer within ${timeoutMs} ms`);
+    if (signal.aborted) throw new Error(`no response within ${timeoutMs} ms`);
     throw (error as NodeJS.ErrnoException).syscall === 'connect' ? new NotConnected('not connected') : error;
   }
 }

@@ -34,11 +34,11 @@ async function perform([workload, f, value, key]: Operation, answers: readonly A
 
 test.each<[string, Operation, Answer, string]>([
   ['an acknowledged write', write, done, 'ok'],
-  ['a write without an answer', write, 'hang up', 'info'],
+  ['a write without a response', write, 'hang up', 'info'],
   ['a write that missed its write concern', write, { ...done, ...unreplicated }, 'info'],
   ['a write at a primary that steps down', write, steppedDown, 'info'],
-  ['an add without an answer', add, 'hang up', 'info'],
-  ['a read without an answer', read, 'hang up', 'info'],
+  ['an add without a response', add, 'hang up', 'info'],
+  ['a read without a response', read, 'hang up', 'info'],
   ['a cas that matches', cas, done, 'ok'],
   ['a cas that does not match', cas, { ok: 1, n: 0, nModified: 0 }, 'fail'],
 ])('%s is sent once', async (_name, operation, answer, outcome) => {

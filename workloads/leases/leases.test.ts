@@ -39,12 +39,15 @@ test.each<[string, readonly Step[]]>([
   ['an expiry on time', [...start, read(5, [])]],
   ['a late expiry under faults', [...start, read(60, [2]), read(61, [])]],
   ['a late expiry after a change of leader', [...start, read(2, [2], { final: true }), read(30, [2], { term: 2 })]],
-  ['an expiry after a renewal without an answer', [...start, renew({}), renew({ atS: 4, type: 'info' }), read(6, [])]],
+  ['an expiry after a renewal without a response', [...start, renew({}), renew({ atS: 4, type: 'info' }), read(6, [])]],
   ['a revoke', [...start, revoke(), read(2, [])]],
-  ['a revoke without an answer', [...start, revoke({ type: 'info' }), read(2, [2]), read(3, []), revoke()]],
+  ['a revoke without a response', [...start, revoke({ type: 'info' }), read(2, [2]), read(3, []), revoke()]],
   ['a read during a revoke', [...start, revoke({ overlaps: true }), read(2, [2])]],
   ['a key that is written again', [...start, attach(3, 2), read(2, [3])]],
-  ['a write without an answer that comes late', [...start, attach(3, 2, { type: 'info' }), attach(4, 2), read(2, [3])]],
+  [
+    'a write without a response that comes late',
+    [...start, attach(3, 2, { type: 'info' }), attach(4, 2), read(2, [3])],
+  ],
 ])('%s is valid', (_name, steps) => {
   expect(outcomeOf([...steps, ...expiry])).toBe('valid');
 });

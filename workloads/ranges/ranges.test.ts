@@ -37,11 +37,11 @@ test.each<[string, readonly Step[]]>([
   ['an old revision', [first, put(8, [1], 3), read(3, both, 2), read(3, '', 1)]],
   ['a delete', [first, remove(3, both), read(3, ''), read(3, both, 2), remove(3, '')]],
   [
-    'a write without an answer that comes late',
+    'a write without a response that comes late',
     [first, lost('put', { id: 8, put: [1] }), read(2, both), read(5, '1:8:4 2:7:2')],
   ],
   [
-    'a delete without an answer',
+    'a delete without a response',
     [first, remove(3, both), put(8, [1], 4), lost('delete', { delete: [0, 2] }), read(4, '1:8:4'), read(5, '')],
   ],
   [

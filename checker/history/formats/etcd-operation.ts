@@ -85,7 +85,8 @@ function readOf(
   if (end !== '' || range['withprefix'] === true) throw refused('a range of keys');
   if (revision !== 0) throw refused('an old revision');
   const [found, second] = itemsOf((plainFields(answer) ?? {})['kvs']);
-  if (second !== undefined || (plainFields(found)?.['key'] ?? key) !== key) throw refused('an answer with another key');
+  if (second !== undefined || (plainFields(found)?.['key'] ?? key) !== key)
+    throw refused('a response with another key');
   const value = found === undefined ? null : textOf((plainFields(found) ?? {})['value']);
   return { f: 'read', key, input: null, output: value, type: type === 'info' ? 'fail' : type };
 }

@@ -113,7 +113,7 @@ async function dialProblem(host: string, expected: string): Promise<string | nul
     }
     return received === expected ? null : 'another program answered';
   } catch (error) {
-    if (signal.aborted) return 'no answer';
+    if (signal.aborted) return 'no response';
     return error instanceof Error && 'code' in error ? String(error.code) : String(error);
   }
 }

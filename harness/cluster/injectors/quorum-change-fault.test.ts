@@ -10,7 +10,7 @@ const from: QuorumSystem = { kind: 'cardinality', nodes: 3, phase1: 2, classic: 
 const to: QuorumSystem = { ...from, phase1: 3, classic: 1 };
 const fault: QuorumsFault = { kind: 'quorums', text: 'N=3 L=3 R=1', from, to, during: null };
 
-type Weakness = 'changes nothing' | 'decides nothing' | 'loses the answer' | null;
+type Weakness = 'changes nothing' | 'decides nothing' | 'loses the response' | null;
 
 /** A cluster whose quorums change at once, unless it is blocked. */
 class TestCluster {
@@ -40,7 +40,7 @@ class TestCluster {
     change: async (system) => {
       if (this.isBlocked) return { kind: 'refused', reason: 'too few nodes are up' };
       if (this.weakness !== 'changes nothing') this.changes.push(system);
-      if (this.weakness === 'loses the answer') return { kind: 'unknown', reason: 'no answer' };
+      if (this.weakness === 'loses the response') return { kind: 'unknown', reason: 'no response' };
       return { kind: 'changed', number: this.changes.length };
     },
   }));
@@ -112,7 +112,7 @@ describe('a quorum change', () => {
 
   test('is retried while an earlier request may still take effect', async () => {
     const cluster = new TestCluster();
-    cluster.weakness = 'loses the answer';
+    cluster.weakness = 'loses the response';
     const active = await cluster.inject();
     cluster.weakness = null;
     await active.heal(signal);

@@ -70,7 +70,7 @@ export class PodHolder extends FilterAgent<PodRequest> implements FilteredNetwor
         await once(socket, 'data', { signal: AbortSignal.timeout(tryTimeoutMs) });
         holder = new PodHolder(parts, socket, adminPort);
       } catch (error) {
-        refusal = (error as Error).name === 'AbortError' ? 'no answer' : errorLine(error);
+        refusal = (error as Error).name === 'AbortError' ? 'no response' : errorLine(error);
         socket.destroy();
       }
       return holder !== null;

@@ -45,7 +45,7 @@ export class Kubectl {
       reject: false,
     });
     if (!failed) return stdout;
-    throw this.error(timedOut ? `no answer within ${timeoutMs / 1000} s` : stderr);
+    throw this.error(timedOut ? `no response within ${timeoutMs / 1000} s` : stderr);
   }
 
   /** Creates objects, or only asks whether it may. Returns them as the cluster has stored them. */

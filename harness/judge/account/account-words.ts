@@ -30,7 +30,7 @@ const sharedStarts: readonly (readonly [start: string, shared: string, separator
   ['the workload ', 'the workloads '],
   ['the assertion ', 'the assertions '],
   ['other values of ', 'other values of '],
-  ['right answers in ', 'right answers in '],
+  ['right responses in ', 'right responses in '],
   ['faults just after a node ', 'faults just after a node ', ' or '],
 ];
 

@@ -41,7 +41,7 @@ export function promisesOfRun(sources: Sources): readonly PromiseFacts[] {
 function answers({ plan, facts }: Sources): readonly PromiseFacts[] {
   if (facts.checksNoData === true) return [];
   const stake = { count: facts.ops.ok, unit: 'operation' };
-  return [promise(`right answers in ${plan.workload}`, stake, 'no operation succeeded')];
+  return [promise(`right responses in ${plan.workload}`, stake, 'no operation succeeded')];
 }
 
 /** Replicas make up for the loss of one disk. So only a fault of all nodes of a role shows that they have saved or synced anything. */

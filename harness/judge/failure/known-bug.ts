@@ -22,7 +22,7 @@ const date = is.scalar(
 export const knownBugSchema: is.Schema<WrittenKnownBug> = is.fields({
   fingerprint: is.required(is.text, 'Copy it from the report of a hunt, a nightly run or a retest.'),
   ticket: is.optional(is.text, 'Where the finding is tracked.'),
-  until: is.optional(date, 'The last day on which it is excused, such as `2027-01-31`.'),
+  until: is.optional(date, 'The last day on which it is suppressed, such as `2027-01-31`.'),
 });
 
 export function knownBugOf({ fingerprint, ticket = '', until }: WrittenKnownBug): KnownBug {

@@ -14,7 +14,7 @@ export type OutageFinding = AuditFinding & Readonly<{ outage: Outage }>;
 type Doubt = Readonly<{ text: string; reasonId?: ReasonId }>;
 
 const ownDoubts: Readonly<Record<OutageDoubt, string>> = {
-  'may-fail': 'a healthy cluster may give these answers too',
+  'may-fail': 'a healthy cluster may give these responses too',
   'few-attempts': 'the clients could not try it long enough through each node',
   'never-worked': 'no client had tried it before the faults',
   'may-follow': 'a follower may answer in these words',

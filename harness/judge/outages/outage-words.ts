@@ -57,7 +57,7 @@ export function outageSentence(outage: Outage): string {
       return `${head}. It failed at each of ${attempts} starts, and last ${outage.status}${lastError === '' ? '' : `: ${lastError}`}`;
     case 'failover': {
       const under = outage.faults.length === 0 ? 'between two faults' : `during ${outage.faults.join(' and ')}`;
-      return `${head} ${under}, although they were up, connected and enough for a write: ${attempts === 0 ? 'their writes got no answer' : failed('write')}`;
+      return `${head} ${under}, although they were up, connected and enough for a write: ${attempts === 0 ? 'their writes got no response' : failed('write')}`;
     }
     case 'messages':
       return `${head}: ${attempts} packets within ${(forMs / 1000).toFixed(1)} s. The simulator then ${outage.isCut ? 'cut' : 'slowed'} their links, so that the run could end`;

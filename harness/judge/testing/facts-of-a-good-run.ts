@@ -37,7 +37,7 @@ export function factsOfAGoodRun(changes: Partial<RunFacts> = {}): RunFacts {
       nodeCount: 3,
     },
     declaredFaults: [],
-    promises: [{ subject: 'promise:right answers in register', stake: { count: 950, unit: 'operation' } }],
+    promises: [{ subject: 'promise:right responses in register', stake: { count: 950, unit: 'operation' } }],
     faultKinds: ['kill'],
     hasReads: true,
     isInterrupted: false,

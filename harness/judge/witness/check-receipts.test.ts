@@ -30,12 +30,12 @@ test.each([
 });
 
 test.each([
-  ['write', 'fail', ['503'], 'is recorded as failed after the answer 503'],
-  ['write', 'fail', ['409'], 'is recorded as failed after the answer 409'],
+  ['write', 'fail', ['503'], 'is recorded as failed after the response 503'],
+  ['write', 'fail', ['409'], 'is recorded as failed after the response 409'],
   ['cas', 'fail', ['none'], 'is recorded as failed after an error or a timeout'],
-  ['write', 'ok', ['202'], 'is recorded as ok after the answer 202'],
-  ['cas', 'ok', ['404'], 'is recorded as ok after the answer 404'],
-  ['write', 'ok', ['503', '200'], 'was sent again after the answer 503'],
+  ['write', 'ok', ['202'], 'is recorded as ok after the response 202'],
+  ['cas', 'ok', ['404'], 'is recorded as ok after the response 404'],
+  ['write', 'ok', ['503', '200'], 'was sent again after the response 503'],
 ] as const)('a %s cannot be %s after %j', (kind, type, answers, sentence) => {
   expect(check(kind, type, answers)).toContain(`operation 7 ${sentence}`);
 });

@@ -59,5 +59,5 @@ function unusedNodes(counts: readonly ReceiptCount[]): readonly string[] {
 }
 
 function answerText(answer: string): string {
-  return answer === 'none' ? 'an error or a timeout' : `the answer ${answer}`;
+  return answer === 'none' ? 'an error or a timeout' : `the response ${answer}`;
 }

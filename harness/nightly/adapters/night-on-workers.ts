@@ -84,7 +84,7 @@ export async function nightOnWorkers(path: string, request: WorkersNight): Promi
     const { directory, verdict, command, seed } = record;
     // The next night runs the command of a finding, perhaps on this machine.
     if (!ownCommands.has(command) || !Number.isSafeInteger(seed))
-      throw refused(`the command "${command}", which the night does not have`);
+      throw refused(`the command "${command}", which the nightly run does not have`);
     const hasPassed = verdict === (record.kind === 'control' ? 'invalid' : 'valid');
     if (kind === 'shrunk') {
       const isHere = directory !== null && !hasPassed && (await fetched(worker, [directory]));

@@ -116,7 +116,7 @@ export function nextStep(history: History, search: CommitSearch, recorded: Rate 
     if (left > 0 && !view.isSkipped(suspect)) return view.trial(suspect, left);
     return range(
       null,
-      `On ${shortCommit(parent)}, it fails ${other.failed} of ${counted(other.runs, 'run')} in another way. If that is the same bug, add "${other.kind}" to "failure" of the test file.`,
+      `On ${shortCommit(parent)}, it fails ${other.failed} of ${counted(other.runs, 'run')} in another way. If that is the same bug, add "${other.kind}" to "failure" of the regression test.`,
     );
   }
   return { end: { kind: 'commit', ...view.tested(suspect), parents: parents.map((parent) => view.tested(parent)) } };

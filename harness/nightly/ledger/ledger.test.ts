@@ -209,12 +209,14 @@ describe('the test file of a bug', () => {
 
   test('closes it in the first night after its fix', () => {
     expect(screenOf(first, ['b', passing])).toMatch(
-      /^GREEN: nothing[^]*^Fixed: +abcdef .*test file passes on 2027-01-11 \(b\)/m,
+      /^GREEN: nothing[^]*^Fixed: +abcdef .*regression test passes on 2027-01-11 \(b\)/m,
     );
   });
 
   test('keeps the night red while it fails', () => {
-    expect(screenOf(first, ['b', failing])).toMatch(/^RED: 1 open bug[^]*none tonight\. Its test file still fails/);
+    expect(screenOf(first, ['b', failing])).toMatch(
+      /^RED: 1 open bug[^]*none tonight\. Its regression test still fails/,
+    );
   });
 
   test('keeps the passes of a retest that was cut short, as far as its steps took effect', () => {

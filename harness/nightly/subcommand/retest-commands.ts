@@ -12,7 +12,8 @@ export function retestCommands(given: string): readonly string[] {
   const words = commandWords(given);
   const end = words.findIndex((word) => word.startsWith('-'));
   const patterns = end < 0 ? words : words.slice(0, end);
-  if (patterns.length === 0) throw new UsageError('name the test files before the options, such as faults/*.yaml.');
+  if (patterns.length === 0)
+    throw new UsageError('name the regression tests before the options, such as faults/*.yaml.');
   const options = words.slice(patterns.length);
   return patterns.flatMap(matchingFiles).map((file) => ['retest', file, ...options].map(shellQuoted).join(' '));
 }

@@ -168,6 +168,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
       family,
       sentence:
         (whole.plan.firstBuild !== undefined && earlier.length > 0 ? "On the baseline's data: " : '') +
+        (family === 'stuck' ? 'Liveness violation: ' : '') +
         sentenceOf(
           family === 'stuck' && place !== null ? { ...trouble, detail: `a deadlock in ${place}` } : trouble,
           judgement,

@@ -34,8 +34,12 @@ const words: readonly (readonly [word: string, use: RegExp, meaning: string])[] 
     /\bpromises?\b/i,
     'A guarantee that the system is tested for, such as no lost write or a failover within some seconds.',
   ],
-  ['Scene', /\bscene\b/i, 'A message schedule: the run holds back and releases messages and nodes in a fixed order.'],
-  ['Stuck', /\bstuck\b/i, 'A liveness violation: the nodes ran, and did not serve the clients.'],
+  ['Message schedule', /message schedule/i, 'The run holds back and releases messages and nodes in a fixed order.'],
+  [
+    'Liveness violation',
+    /liveness violation/i,
+    'The nodes did not serve the clients within the time that the system promises.',
+  ],
   ['Trigger', /\btrigger\b/i, 'The fault without which a control run with the same seed passed.'],
   ['Seed', /\bseed\b/i, 'The number from which all random choices of the run follow.'],
 ];

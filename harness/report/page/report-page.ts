@@ -107,7 +107,7 @@ export function reportPage(parts: ReportPageParts): string {
         : foldedList(heading, sentences),
     ),
     foldedList('Crashes, with their messages and stacks', cause.crashes),
-    foldedList('While it was stuck', cause.stuck),
+    foldedList('What the nodes did meanwhile', cause.stuck),
     systemTable(facts.system.violation),
     drawing !== null && drawingSection(drawing),
     chartSection(data, logs, parts.costs ?? null),

@@ -48,11 +48,15 @@ export function sceneStory({ played, operations }: FailedScene): readonly (reado
       ),
     );
     const parts = step.kind === 'turn' ? turnParts(step, seen) : [faultPart(step, seen)];
-    const end = left?.length ? [note([], 'by the end of the scene', 'By the end of the scene:'), ...left] : [];
+    const end = left?.length
+      ? [note([], 'by the end of the message schedule', 'By the end of the message schedule:'), ...left]
+      : [];
     return [[...requests, ...parts, ...(own ?? []), ...(isLast && !hasWrongAnswer ? [released] : []), ...end]];
   });
   const later = freely(played.steps.length);
-  return later.length === 0 ? steps : [...steps, [note([], 'after the scene', 'After the scene:'), ...later]];
+  return later.length === 0
+    ? steps
+    : [...steps, [note([], 'after the message schedule', 'After the message schedule:'), ...later]];
 }
 
 /** The story for a terminal, with a numbered line for each step. */
@@ -70,7 +74,7 @@ export function sceneLines(scene: FailedScene): readonly string[] {
 }
 
 export function sceneTitle({ number, played: { key } }: FailedScene): string {
-  return `It failed in scene ${number}${key === null ? '' : `, on the key ${key}`}`;
+  return `It failed in message schedule ${number}${key === null ? '' : `, on the key ${key}`}`;
 }
 
 function requestPart({ node, request }: SceneOperation): StoryPart {
@@ -112,7 +116,7 @@ function electionParts(groups: readonly (readonly string[])[], { outcome }: Play
       ? note(group.slice(0, 1), 'leads', `${apart}, and ${group[0]} leads.`)
       : note(group, 'cut off', `${apart}.`);
   });
-  return hasWon ? parts : [...parts, note([], 'no leader', 'A group elects nobody, so the scene ends.')];
+  return hasWon ? parts : [...parts, note([], 'no leader', 'A group elects nobody, so the message schedule ends.')];
 }
 
 function turnParts(
@@ -155,7 +159,7 @@ function waveParts(node: string, wave: PlayedWave, name: string): readonly Story
       : `reaches ${whom(reached)}${reached.length + heard.length === 0 ? '' : `, and hears ${whom(heard)}`}`;
   const parts: readonly StoryPart[] = [
     { sentence: `Its old messages reach ${whom(lateTo)}.`, rows: arrows(lateTo, 'out', 'old messages', true) },
-    { sentence: `Old answers arrive from ${whom(lateFrom)}.`, rows: arrows(lateFrom, 'in', 'old answers', true) },
+    { sentence: `Old responses arrive from ${whom(lateFrom)}.`, rows: arrows(lateFrom, 'in', 'old responses', true) },
     {
       sentence: `In ${name} it ${ofMessages}${twice}.`,
       rows: [

@@ -35,7 +35,7 @@ export function sceneSvg(scene: FailedScene): Markup {
     (node) =>
       markup`<text class="name" x="${x(node)}" y="20">${node ?? 'clients'}${node === played.scene.leader && ' (leader)'}</text><path class="life" d="M${x(node)} ${topPx}V${y}"/>`,
   );
-  return markup`<svg xmlns="http://www.w3.org/2000/svg" class="scene" width="${widthPx}" height="${y}" viewBox="0 0 ${widthPx} ${y}" role="img" aria-label="The scene as a sequence diagram">
+  return markup`<svg xmlns="http://www.w3.org/2000/svg" class="scene" width="${widthPx}" height="${y}" viewBox="0 0 ${widthPx} ${y}" role="img" aria-label="The message schedule as a sequence diagram">
 ${drawingStyle('scene')}<rect width="${widthPx}" height="${y}" fill="var(--paper)"/>${bands}${lanes}${drawn}
 </svg>`;
 }
@@ -45,7 +45,7 @@ export function sceneFigure(scene: FailedScene): Markup {
   return markup`${sceneLines(scene).map((line) => markup`<p>${line}</p>`)}
 <div class="scroll" tabindex="0">${sceneSvg(scene)}</div>
 <p>${scene.sentence}</p>
-<p class="faint">A wave is the messages that a node sends together. During a step with waves, all other messages are held. The answers of the violation are red.</p>`;
+<p class="faint">A wave is the messages that a node sends together. During a step with waves, all other messages are held. The responses of the violation are red.</p>`;
 }
 
 function arrows(

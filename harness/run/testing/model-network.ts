@@ -97,7 +97,7 @@ export class ModelNetwork implements FaultInjector, Pick<Clock, 'nowNs' | 'sleep
       await restart(fault.to);
       return { fault, probe, heal: () => restart(fault.from) };
     }
-    invariant(fault.kind === 'kill' || fault.kind === 'power', 'scenes inject no other faults', { fault });
+    invariant(fault.kind === 'kill' || fault.kind === 'power', 'message schedules inject no other faults', { fault });
     for (const node of fault.nodes) {
       this.#lives.set(node, (this.#lives.get(node) ?? 0) + 1);
       this.onKill(node, fault.kind);

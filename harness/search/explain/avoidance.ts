@@ -89,7 +89,7 @@ export function isKin(one: StepTraits, other: StepTraits): boolean {
 export function avoidedText(avoided: Avoided): string {
   if (avoided.kind === 'race') return `thread delays in ${avoided.racing.join(' and ')}`;
   if (avoided.kind === 'faults') return `faults of the sort "${avoided.sort}"`;
-  if (avoided.kind === 'scenes') return `scenes with ${avoided.sorts.join(' or ')}`;
+  if (avoided.kind === 'scenes') return `message schedules with ${avoided.sorts.join(' or ')}`;
   return [...avoided.before, avoided.trigger, ...avoided.after].map(traitsText).join(' then ');
 }
 

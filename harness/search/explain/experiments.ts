@@ -165,7 +165,7 @@ export class Experiments implements Disposable {
     const wanted = (attempt.violations ?? []).filter((one) => this.#isWanted(asked, one));
     this.others.addOthers(attempt, [found.violation, ...wanted, ...ignored], whyAside);
     if (experiment.outcome === 'fails' && asked.isAnyWrongData !== true) this.seen.push(attempt.violations ?? []);
-    const answer = { fails: 'it fails', passes: 'it passes', open: 'no answer' }[experiment.outcome];
+    const answer = { fails: 'it fails', passes: 'it passes', open: 'no verdict' }[experiment.outcome];
     const tries = (this.#tries.get(question) ?? 0) + 1;
     this.#tries.set(question, tries);
     const line = `${question}${tries === 1 ? '' : `, try ${tries}`}: ${answer}`;

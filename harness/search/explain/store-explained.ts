@@ -52,7 +52,9 @@ export async function storeExplained(
   if (failing && passing && difference !== null)
     await writeTwins({ failing, passing }, { explained, difference, nodes: plan.nodes, signal }).catch(
       (error: unknown) =>
-        context.runner.say(`the twins are not compared: ${signal.aborted ? 'the time is over' : errorLine(error)}`),
+        context.runner.say(
+          `the control run is not compared: ${signal.aborted ? 'the time is over' : errorLine(error)}`,
+        ),
     );
   if (failing) renameSync(captureIn(failing), failing.messages.capture);
   for (const directory of new Set([passingTwin, ...others, ...explaining])) {

@@ -10,7 +10,7 @@ const sameData = 'Nodes that have applied the same changes hold the same data.';
 /** The promise behind each check, by its name in the summary. */
 const promises: Readonly<Record<string, string>> = {
   linearizability:
-    'Each operation takes effect at one moment between its request and its answer (linearizability). So it sees every write that was acknowledged before it began.',
+    'Each operation takes effect at one moment between its request and its response (linearizability). So it sees every write that was acknowledged before it began.',
   set: 'Every acknowledged element stays in the set, and the set has no element that nobody added.',
   queue: 'Every acknowledged message is delivered, as often and in the order that the queue promises.',
   log: 'Every acknowledged message stays at its offset. Readers get the messages in order and skip none, and a committed offset never goes back.',

@@ -46,7 +46,7 @@ export function foundText(result: FoundAgain, stored: RepeatableRun): string {
     ],
     [
       ...runParts(found.directory),
-      toCopy('Test file', result.test && shownPath(result.test)),
+      toCopy('Regression test', result.test && shownPath(result.test)),
       optional('No test', result.whyNoTest),
       toCopy(
         'Before a fix',
@@ -61,7 +61,7 @@ export function foundText(result: FoundAgain, stored: RepeatableRun): string {
 export function finishedText(result: ReplayedSimulation & Finished): string {
   const { explanation, test, whyNoTest, otherFailures } = result;
   const paths = [
-    ...(test === undefined ? [] : [`Test file: ${shownPath(test)}`]),
+    ...(test === undefined ? [] : [`Regression test: ${shownPath(test)}`]),
     ...(whyNoTest === undefined ? [] : [`No test: ${whyNoTest}`]),
   ];
   return replayedSimulationText(result, paths, [

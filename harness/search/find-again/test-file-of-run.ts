@@ -15,7 +15,7 @@ import { exactRuns, readExactLink } from './exact-run.ts';
 export async function testFileOfRun(run: RepeatableRun, system: TestedSystem): Promise<string> {
   const { files, plan } = run;
   const failure = await storedFailure(files);
-  if (failure === null) throw new UsageError(`${files.directory} did not fail, so it has no test file.`);
+  if (failure === null) throw new UsageError(`${files.directory} did not fail, so it has no regression test.`);
   const ofKind = testPathFor(files, failure.kind);
   // Its user may have changed the key `failure`, and an explanation may have another word for it.
   const own = [ofKind, files.test].find((path) => existsSync(path));
@@ -29,7 +29,7 @@ export async function testFileOfRun(run: RepeatableRun, system: TestedSystem): P
   if (existsSync(ofKind)) return ofKind;
   const [local] = others;
   if (why !== null && local !== undefined) return testFileOfRun(local, system);
-  if (why !== null) throw new UsageError(`this failure cannot become a test file: ${why}`);
+  if (why !== null) throw new UsageError(`this failure cannot become a regression test: ${why}`);
   const explained = run.isSupervised ? readExplained(files) : null;
   const finding = { directory: files.directory, sentence: failure.sentence, test: ofKind };
   const better = explained && (await testOf({ ...finding, explanations: [explained] }, system, null).catch(noFile));

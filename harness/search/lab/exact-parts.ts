@@ -19,10 +19,10 @@ export function exactParts(exact: ExactFinding | undefined): readonly AnswerPart
     },
     { label: 'Real nodes', items: exact.onRealNodes === undefined ? [] : [exact.onRealNodes] },
     toCopy('Exact run', shownPath(exact.directory)),
-    toCopy('Test file', exact.test && shownPath(exact.test)),
+    toCopy('Regression test', exact.test && shownPath(exact.test)),
   ];
 }
 
 export function exactLines(exact: ExactFinding | undefined): readonly string[] {
-  return exactParts(exact).flatMap(({ label, items }) => items.map((item) => `${`${label}:`.padEnd(12)}${item}`));
+  return exactParts(exact).flatMap(({ label, items }) => items.map((item) => `${`${label}: `.padEnd(12)}${item}`));
 }

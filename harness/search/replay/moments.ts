@@ -98,7 +98,7 @@ function wantedAnswers(
   if (wanted.length > 0) return wanted;
   const problem =
     position === null
-      ? 'no operation of this run has a wrong answer'
+      ? 'no operation of this run has a wrong response'
       : `line ${position} of the history is no operation of a client`;
   throw new UsageError(`--core answer: ${problem}. Name one with --until op=NUMBER, or use --core NODE for a crash.`);
 }

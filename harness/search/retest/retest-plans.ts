@@ -69,7 +69,7 @@ export function harsherRuns(stored: RunPlan, found: RunPlan | null): readonly Na
   const name = 'the run that was found';
   return [
     ...(harshest === stored ? [] : [{ name: 'the stored steps, as harsh as they were found', plan: harshest }]),
-    ...(wider === null ? [] : [{ name: 'the stored faults at the answers to other requests', plan: wider }]),
+    ...(wider === null ? [] : [{ name: 'the stored faults at the responses to other requests', plan: wider }]),
     ...(found === null ? [] : [{ name, plan: found }, ...reseeded(name, found, otherSeeds.found)]),
     ...(stored.races === undefined
       ? []

@@ -16,7 +16,7 @@ export function shrunkScene(
   } = explanation;
   const shown = explanation.scene?.shown ?? found;
   const [tries, same] = [enough?.seeds.length ?? 0, enough?.failedSeeds.length ?? 0];
-  const sizeOf = ({ played }: FailedScene): string => `a scene of ${counted(played.steps.length, 'step')}`;
+  const sizeOf = ({ played }: FailedScene): string => `a message schedule of ${counted(played.steps.length, 'step')}`;
   return {
     version: 1,
     from,

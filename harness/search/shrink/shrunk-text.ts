@@ -17,7 +17,9 @@ export function shrunkPlanText(result: ShrunkPlan, { isExact, test }: ShrunkFact
   const isScene = explanation?.scene !== undefined;
   if (shrunk === null)
     return oneScreen([
-      isScene ? [{ items: ['UNKNOWN: the scene was not reduced.'] }, ...explained] : lostParts(result, isExact),
+      isScene
+        ? [{ items: ['UNKNOWN: the message schedule was not reduced.'] }, ...explained]
+        : lostParts(result, isExact),
       isScene || result.exact === undefined ? others : [...explained, ...others],
     ]);
   const from = { sentence: fromSentence, exitWords: result.fromExitWords };
@@ -31,7 +33,7 @@ export function shrunkPlanText(result: ShrunkPlan, { isExact, test }: ShrunkFact
     [...explained, codePart(failure), ...(isScene ? [] : planParts(result, shrunk.faults)), ...others],
     [
       toCopy('Page', runFiles(shrunk.directory).report.html),
-      toCopy('Test file', test),
+      toCopy('Regression test', test),
       ...runParts(shrunk.directory, shrunk.command),
     ],
   ]);

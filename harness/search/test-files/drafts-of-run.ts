@@ -41,12 +41,12 @@ const essentialOptions: readonly string[] = ['nodes', 'quorums', 'rate', 'nemesi
 /** Without a short plan, the steps of the run are repeated until they are about this many. */
 const stepsOfRun = 16;
 
-export const needsBaseline = 'it shows only beside the baseline, and a test file has none.';
+export const needsBaseline = 'it shows only beside the baseline, and a regression test has none.';
 
 /** The test files that may show the failure of a run, the simplest first. @throws UsageError */
 export async function draftsOfRun(run: Run, parts: Parts): Promise<readonly Draft[]> {
   if ((run.plan.calm ?? run.plan.firstBuild) !== undefined)
-    throw new UsageError(`this failure cannot become a test file: ${needsBaseline}`);
+    throw new UsageError(`this failure cannot become a regression test: ${needsBaseline}`);
   const { scene, calm, wider, harshest, both, whole } = await draftsByKind(run, parts);
   const [ofSteps, ofRun] = [
     spreadDrafts(harshest[0], run.plan),

@@ -115,7 +115,10 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
       const own = new SideFailures();
       own.addOthers(attempt, [shown ?? wanted], '');
       runs.push({ misses, shown, other: own.all[0], failing: shown && ended.failing?.(shown) });
-      lab.settle(attempt.directory, others.addOthers(attempt, [shown ?? wanted], 'It ran a draft of the test file.'));
+      lab.settle(
+        attempt.directory,
+        others.addOthers(attempt, [shown ?? wanted], 'It ran a draft of the regression test.'),
+      );
       const holds = draft.options?.['races'] === undefined ? '' : ' and thread delays';
       const label = `draft ${tried.indexOf(one) + 1} with ${counted(file.steps.length, 'step')}${holds}, run ${runs.length}`;
       (runner.log ?? runner.say)(shortLine(`${label}: ${attemptText(attempt, shown ?? wanted)}`));
@@ -184,7 +187,7 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
     const count = counted(tried.flatMap(({ runs }) => runs).length, 'run');
     const advice = lab.isOver
       ? 'The time limit or Ctrl-C has stopped the search.'
-      : 'If the program has changed, restore the one with the bug. Otherwise the bug is too rare for a test file.';
+      : 'If the program has changed, restore the one with the bug. Otherwise the bug is too rare for a regression test.';
     const sentence = `No file is written: the steps did not bring the failure back in ${count}. ${advice}`;
     return { version: 1, file: null, failed: null, sentence, warnings: [], otherFailures: others.all };
   }

@@ -46,7 +46,7 @@ export async function firstTestFile(run: Run, system: TestedSystem, sentence?: s
   const { files } = run;
   const violation =
     (await storedViolations(files)).find((one) => one.sentence === sentence) ?? (await storedFailure(files));
-  if (violation === null) throw new UsageError(`${files.directory} did not fail, so it has no test file.`);
+  if (violation === null) throw new UsageError(`${files.directory} did not fail, so it has no regression test.`);
   const path = testPathFor(files, violation.kind);
   if (!existsSync(path)) storeTestFile(path, await wholeRunText(run, system, { path, violation }), { isFinal: false });
   return path;
@@ -71,9 +71,9 @@ export async function wholeRunText(
 export function whyNoFile(plan: RunPlan, system: TestedSystem): string | null {
   if ((plan.calm ?? plan.firstBuild) !== undefined) return needsBaseline;
   if (system.open(plan).profile.controller === undefined)
-    return 'a test file needs a definition, and this system has none.';
+    return 'a regression test needs a definition, and this system has none.';
   return traitsOf(plan.environment).isRemote === true
-    ? 'test files do not run in pods. "replay" looks for the failure in the simulator, and writes one then.'
+    ? 'regression tests do not run in pods. "replay" looks for the failure in the simulator, and writes one then.'
     : null;
 }
 

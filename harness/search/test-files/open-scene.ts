@@ -34,7 +34,7 @@ export function openScene(
     return step;
   });
   if (steps.every(({ kind }) => kind !== 'turn'))
-    throw yaml.at('scene').error('a scene needs a step with "waves"; add one.');
+    throw yaml.at('scene').error('a message schedule needs a step with "waves"; add one.');
   const first = at(yaml.at('leader'), () => oneNode(leader ?? cast.clientNodes[0] ?? '', cast.clientNodes));
   const scene: Scene = { ...(cast.hasLeader && { leader: first }), ...mixed, steps };
   const groups = equalNodes(base.nodes, quorums);

@@ -57,7 +57,7 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
   const yaml = YamlValue.read(path, request.text);
   if (yaml.at('system') === yaml && yaml.at('steps') === yaml)
     throw yaml.error(
-      'this is no test file, because it has neither "system" nor "steps". A hunt or "export --test" writes one.',
+      'this is no regression test, because it has neither "system" nor "steps". A hunt or "export --test" writes one.',
     );
   refuseFaultsAsKeys(yaml.at('steps'));
   const file = yaml.parsed(testFileSchema);

@@ -22,7 +22,8 @@ export type BuildTries = Rate & Readonly<{ build: string }>;
 export async function realTestFile(run: RepeatableRun): Promise<string> {
   const { files, plan, defined } = run;
   const violation = await storedFailure(files);
-  if (violation === null || defined === undefined) throw new UsageError('a test file needs a failure of a definition.');
+  if (violation === null || defined === undefined)
+    throw new UsageError('a regression test needs a failure of a definition.');
   const own = testFilesIn(files).filter((path) => environmentIn(path) === plan.environment);
   // Its user may have changed the key `failure`.
   const found = [testPathFor(files, violation.kind), ...own].find(

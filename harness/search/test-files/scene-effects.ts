@@ -5,12 +5,12 @@ import type { Miss } from './step-effects.ts';
 export function sceneMisses(count: number, plays: readonly PlayedScene[]): readonly (Miss | null)[] {
   const all = plays.map(({ scene, steps }) => scene.steps.map((step, place) => whyIdle(step, steps[place])));
   const [best] = all.toSorted((one, other) => one.filter(Boolean).length - other.filter(Boolean).length);
-  const unplayed: Miss = { of: 'start', why: 'no scene was played' };
+  const unplayed: Miss = { of: 'start', why: 'no message schedule was played' };
   return best?.map((why) => (why === null ? null : { of: 'fault', why })) ?? Array<Miss>(count).fill(unplayed);
 }
 
 function whyIdle(step: SceneStep, played: PlayedStep | undefined): string | null {
-  if (played === undefined) return 'the scene ended before it';
+  if (played === undefined) return 'the message schedule ended before it';
   if (step.kind === 'turn') return whyIdleTurn(step, played);
   if (played.outcome === 'ok') return null;
   if (step.kind === 'elect') return 'a group elected no leader';

@@ -23,10 +23,10 @@ export async function shrinkTestFile(run: RepeatableRun, result: ShrunkPlan, con
     const before = fileTextOrNull(path);
     const shrinking = { ...context, path, system: await run.defined.system() };
     await (hasLocalNodes(run.plan) ? ofRealNodes : ofSimulation)(run, result, shrinking);
-    if (fileTextOrNull(path) !== before) runner.say(`the result is now in the test file ${shownPath(path)}`);
+    if (fileTextOrNull(path) !== before) runner.say(`the result is now in the regression test ${shownPath(path)}`);
   } catch (error) {
     if (!(error instanceof OperatingError)) throw error;
-    runner.say(`the test file stays as it is: ${errorLine(error)}`);
+    runner.say(`the regression test stays as it is: ${errorLine(error)}`);
   }
 }
 

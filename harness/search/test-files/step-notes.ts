@@ -58,7 +58,7 @@ function targetWords({ fault, other = '' }: WrittenStep, cluster: NodesInRoles):
 function placeNotes({ at: [place, spare] = [] }: WrittenStep): readonly string[] {
   const [call = '', ...callers] = place?.split(' < ') ?? [];
   return [
-    ...(callers.length === 0 ? [] : [`It strikes at the ${withShortNames(call)}. Each "<" leads to a caller.`]),
+    ...(callers.length === 0 ? [] : [`It is injected at the ${withShortNames(call)}. Each "<" leads to a caller.`]),
     ...(spare === undefined ? [] : ['The second place stands for the first in a build that inlines the function.']),
   ];
 }

@@ -19,7 +19,7 @@ export function storeTestFile(path: string, text: string, { isFinal }: Readonly<
     replaceFile(path, isFinal ? text : sealed(text));
   } catch (error) {
     throw new UsageError(
-      `the test file cannot be written: ${errorLine(error)}. Copy the run to a folder with room that you can write.`,
+      `the regression test cannot be written: ${errorLine(error)}. Copy the run to a folder with room that you can write.`,
     );
   }
 }

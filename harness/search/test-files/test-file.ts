@@ -105,8 +105,8 @@ const stepShape = {
     is.text,
     'One entry of `--nemesis`, such as `kill@leader`, or `none`. `quiet:writes`, `quiet:all` and `quiet:agree` stop the clients.',
   ),
-  at: is.optional(is.list(is.text, 1), 'The place at which it strikes, and others for builds that lack the first.'),
-  nth: is.optional(count, 'It strikes at the nth such call.'),
+  at: is.optional(is.list(is.text, 1), 'The place at which it is injected, and others for builds that lack the first.'),
+  nth: is.optional(count, 'It is injected at the nth such call.'),
   delay: is.optional(time, 'How long the call or each message waits.'),
   offset: is.optional(timeUpTo(24 * 86_400_000), 'How far the clock jumps.'),
   clocks: is.optional(
@@ -128,7 +128,7 @@ const stepShape = {
   after: is.optional(time, 'The time from the event to the fault.'),
   strikeWithin: is.optional(time, 'The longest wait for the call or the place (default: 4 intervals).'),
   background: is.optional(is.flag, 'The next steps begin while it waits for its call or place.'),
-  firstStart: is.optional(is.flag, 'It strikes at its place during the very first start of the nodes.'),
+  firstStart: is.optional(is.flag, 'It is injected at its place during the very first start of the nodes.'),
   writes: is.optional(count, 'Clients send this many writes with the fault.'),
   writesBefore: is.optional(time, 'They send them this long before it.'),
   for: is.optional(time, 'How long the fault lasts at most (default: 1 interval).'),
@@ -206,7 +206,7 @@ export const testFileSchema: is.Schema<TestFile> = is.fields({
   ),
   rounds: is.optional(
     is.wholeNumber(1, 100),
-    'How often each run performs the steps (default: 8), or plays the scene (default: 24).',
+    'How often each run performs the steps (default: 8), or plays the message schedule (default: 24).',
   ),
   failure: is.optional(
     is.list(is.text, 1),

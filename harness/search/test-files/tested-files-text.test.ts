@@ -62,7 +62,9 @@ test('one file that passes says once what it has not shown', () => {
 
 test('of thirty files, those that need attention come first', () => {
   const text = textOf(...times(10, passed), ...times(10, unknown), ...times(10, failed));
-  expect(text).toMatch(/^INVALID: of 30 test files, 10 passed, 10 failed and 10 ended unknown\.\nFailed: +invalid-20/);
+  expect(text).toMatch(
+    /^INVALID: of 30 regression tests, 10 passed, 10 failed and 10 ended unknown\.\nFailed: +invalid-20/,
+  );
   expect(text).toMatch(/^Unknown: +unknown-10.yaml: step 1[^]*^Not tested: 10 files: whether the runs reach the code/m);
   expect(text).toContain('\nReproduce: npx ballotproof replay tries/1\n');
 });

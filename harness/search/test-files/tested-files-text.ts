@@ -18,7 +18,7 @@ export function testedFilesSummary(files: readonly TestedFile[]): Readonly<{ ver
   const count = (wanted: VerdictKind): number => files.filter(({ verdict }) => verdict === wanted).length;
   return {
     verdict: strongestVerdict(files.map(({ verdict }) => verdict)),
-    sentence: `of ${counted(files.length, 'test file')}, ${count('valid')} passed, ${count('invalid')} failed and ${count('unknown')} ended unknown`,
+    sentence: `of ${counted(files.length, 'regression test')}, ${count('valid')} passed, ${count('invalid')} failed and ${count('unknown')} ended unknown`,
   };
 }
 

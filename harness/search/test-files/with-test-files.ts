@@ -24,7 +24,7 @@ type Trying = LaboratoryContext & Readonly<{ others: SideFailures }>;
 
 type TestFields = Pick<ReportedFailure, 'test' | 'whyNoTest' | 'whyWholeTest'>;
 
-const whyAside = 'It ran a draft of the test file, and may be another bug.';
+const whyAside = 'It ran a draft of the regression test, and may be another bug.';
 
 /**
  * The report, in which each new finding names its `test`, or says `whyNoTest`. An error loses only that file. `context` null: this machine
@@ -146,7 +146,7 @@ async function triedDraft(
       return await fileRun(await open(draft), lab, { seed, endsEarly: true });
     } catch (error) {
       if (!(error instanceof OperatingError)) throw error;
-      runner.say(`the test file could not be tried, so it may fail less often than it says: ${errorLine(error)}`);
+      runner.say(`the regression test could not be tried, so it may fail less often than it says: ${errorLine(error)}`);
       return null;
     }
   };
@@ -156,7 +156,7 @@ async function triedDraft(
     lab.settle(attempt.directory, others.addOthers(attempt, [recorded], whyAside));
     const hasFailed = attempt.violations?.some((one) => isSameViolation(recorded, one)) === true;
     (runner.log ?? runner.say)(
-      `the test file${draft === round ? ' with round numbers' : ''}, run ${seed}: it ${hasFailed ? 'fails' : 'does not fail'}`,
+      `the regression test${draft === round ? ' with round numbers' : ''}, run ${seed}: it ${hasFailed ? 'fails' : 'does not fail'}`,
     );
     return hasFailed;
   };

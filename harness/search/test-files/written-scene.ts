@@ -28,7 +28,7 @@ const nobody = 'nobody';
 
 const wave = is.fields({
   to: is.optional(is.text, 'These nodes get the messages and answer, one after the other, until the sender goes on.'),
-  unheard: is.optional(is.text, 'These nodes get the messages too, but their answers are held.'),
+  unheard: is.optional(is.text, 'These nodes get the messages too, but their responses are held.'),
   late: is.optional(is.text, 'The earlier messages between the sender and these nodes arrive first.'),
   twice: is.optional(is.flag, 'Each datagram arrives twice.'),
   overtakes: is.optional(is.flag, 'With a leader: the datagrams of this step pass, and older ones stay held.'),
@@ -58,7 +58,7 @@ export const sceneStepSchema: is.Schema<WrittenSceneStep> = is.fields({
 export function readSceneStep(written: WrittenSceneStep, cast: SceneCast): SceneStep {
   const [verb, ...more] = verbs.filter((one) => written[one] !== undefined);
   if (verb === undefined || more.length > 0)
-    throw new UsageError(`a step of a scene has exactly one of the keys ${verbs.join(', ')}.`);
+    throw new UsageError(`a step of a message schedule has exactly one of the keys ${verbs.join(', ')}.`);
   const { via, waves, stops, tears, until } = written;
   if (until !== undefined && verb !== 'cut-off') throw new UsageError('only "cut-off" takes "until"; remove it.');
   if (tears !== undefined && verb !== 'power') throw new UsageError('only "power" takes "tears"; remove it.');

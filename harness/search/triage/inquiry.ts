@@ -79,4 +79,4 @@ export type Request = Readonly<{ is: 'run'; build: BuildName; series: number }> 
 
 /** What a hunt says if the `files` are the tested ones. */
 export const sameFilesText =
-  'the baseline runs the very files of the tested build, so it excuses nothing; let it start those of the earlier build';
+  'the baseline runs the very files of the tested build, so no bug counts as pre-existing; let it start those of the earlier build';

@@ -78,7 +78,7 @@ test('wrong data that only the baseline has may hide other wrong data, but no cr
 test('a stuck cluster counts whatever its errors are, but a mere complaint does not', () => {
   const stuck = (kind: string): Symptom => crashIn('', { kind, family: 'stuck', place: null });
   const sought = { violation: stuck('stuck: busy'), isSame: () => false, takesKin: true, isOnlyOld: () => false };
-  const outcomes = [stuck('stuck'), troubleIn({ complaint: 'no answer', doubt: null })].map((symptom) => {
+  const outcomes = [stuck('stuck'), troubleIn({ complaint: 'no response', doubt: null })].map((symptom) => {
     const run: Partial<Observed> = { verdict: 'unknown', symptoms: symptom === null ? [] : [symptom] };
     return outcomeIn(run as Observed, sought).is;
   });

@@ -105,7 +105,7 @@ function compareAnswers(succeeded: readonly Call[], seen: SeenCommands, isWhole:
   return [
     ...firstOf(
       known.filter((call) => !seen.has(call, 'recordedAnswer')),
-      (count, call) => `${count} operations are recorded with an answer that no node gave: ${callText(call)}`,
+      (count, call) => `${count} operations are recorded with a response that no node gave: ${callText(call)}`,
     ),
     ...firstOf(
       known.filter((call) => seen.askedMs(call) + roundingMs < call.invoke.timeNs / 1e6),

@@ -23,7 +23,7 @@ export async function askConsent(
     try {
       rememberConsent(answer);
     } catch (error) {
-      say(`the answer could not be saved: ${errorLine(error)}`);
+      say(`the choice could not be saved: ${errorLine(error)}`);
     }
   }
   if (answer === true) return;
@@ -39,7 +39,7 @@ async function answerOn({ input, output }: Terminal, lack: string): Promise<bool
   output.write(
     `The simulator cannot run on this machine: ${lack}.\n` +
       `It can run in a privileged Docker container, which has the rights of root on the machine of the engine.\n` +
-      `Your answer is saved in ${consentFile()}.\n`,
+      `Your choice is saved in ${consentFile()}.\n`,
   );
   const lines = createInterface({ input, output, signal: AbortSignal.timeout(answerTimeoutMs) });
   let isOpen = true;

@@ -111,7 +111,7 @@ function broken(why: string, tree: WorkTree): TrialResult {
 
 /** The tree is gone when somebody reads the text. */
 function plain(text: string, { tree, testPath }: WorkTree): string {
-  return visibleText(text.replaceAll(`${tree}/`, '').replaceAll(tree, '.').replaceAll(testPath, 'the test file'));
+  return visibleText(text.replaceAll(`${tree}/`, '').replaceAll(tree, '.').replaceAll(testPath, 'the regression test'));
 }
 
 function lastLine(text: string): string {

@@ -31,7 +31,7 @@ export async function marginOnRealNodes(
     if (attempt === undefined) throw new OutOfTime();
     const fails = attempt.violations?.some((other) => isSameViolation(wanted, other) || mayFollow(other, wanted));
     const outcome = fails === true ? 'fails' : attempt.verdict === 'valid' ? 'passes' : 'open';
-    log(`${question}: ${outcome === 'open' ? 'no answer' : `it ${outcome}`}`);
+    log(`${question}: ${outcome === 'open' ? 'no verdict' : `it ${outcome}`}`);
     return { outcome, cost: 0 };
   });
   return search.margin;

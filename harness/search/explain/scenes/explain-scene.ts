@@ -75,7 +75,7 @@ export async function explainScene(run: FailingRun, request: ExplainSceneRequest
     ...(isSettled && { needs, needsDataLoss: needs.includes('power') }),
     trigger: null,
     enough: confirmed && {
-      steps: [`a scene of the sort "${tellingSorts(needs).join()}"`],
+      steps: [`a message schedule of the sort "${tellingSorts(needs).join()}"`],
       orders: [],
       rounds: confirmed.rounds,
       seeds: confirmed.runs.map(({ seed }) => seed),
@@ -85,7 +85,7 @@ export async function explainScene(run: FailingRun, request: ExplainSceneRequest
     clockMargin: null,
     episodes: [],
     scene: {
-      title: `Scene ${found.number} of the run, ${confirmed === null ? 'as it was played' : isReduced ? reduction(original, confirmed.scene) : 'played again; no smaller form was seen to fail'}.`,
+      title: `Message schedule ${found.number} of the run, ${confirmed === null ? 'as it was played' : isReduced ? reduction(original, confirmed.scene) : 'played again; no smaller form was seen to fail'}.`,
       shown: result?.shown ?? found,
       script: confirmed?.scene ?? original,
     },
@@ -94,9 +94,9 @@ export async function explainScene(run: FailingRun, request: ExplainSceneRequest
     gap: lab.isOver
       ? 'A time limit or Ctrl-C has stopped the experiments. "shrink" finishes them.'
       : confirmed === null
-        ? 'The scene alone did not fail in a fresh cluster, so it is not reduced. It may need state from earlier scenes, or rare timing.'
+        ? 'The message schedule alone did not fail in a fresh cluster, so it is not reduced. It may need state from earlier message schedules, or rare timing.'
         : isSearchCut
-          ? `The search on real nodes ended after ${realSearchMs / 1000} s, so a smaller scene may fail too.`
+          ? `The search on real nodes ended after ${realSearchMs / 1000} s, so a smaller message schedule may fail too.`
           : null,
     runs: runs.count,
     directories: { failingTwin: null, passingTwin: null, result: result?.directory ?? null },

@@ -14,7 +14,7 @@ const renamedNodesMax = 13;
 /** The plan that plays only these scenes, once each. `plan` has to have a window of scenes. `goesOn`: as in `SceneDraws`. */
 export function scenePlan(plan: RunPlan, listed: readonly Scene[], goesOn = false): RunPlan {
   const [fault] = plan.schedule.steps.flatMap(({ plan: own }) => (own.on === 'quorums' && own.scenes ? own : []));
-  invariant(fault?.scenes !== undefined, 'the plan has scenes');
+  invariant(fault?.scenes !== undefined, 'the plan has message schedules');
   const { ending, mixed } = fault.scenes;
   const scenes = { seed: 0, ending, count: listed.length, listed, goesOn, ...(mixed !== undefined && { mixed }) };
   const step = {

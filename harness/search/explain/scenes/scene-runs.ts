@@ -57,7 +57,7 @@ export class SceneRuns {
       return { failed: own.filter(Boolean).length, plays: own.length };
     });
     log(
-      `${counted(scenes.length, 'form')} of the scene, ${times} times each: ${rates.filter(({ failed }) => failed > 0).length} failed`,
+      `${counted(scenes.length, 'form')} of the message schedule, ${times} times each: ${rates.filter(({ failed }) => failed > 0).length} failed`,
     );
     return rates;
   }
@@ -87,7 +87,7 @@ export class SceneRuns {
       ...violations.filter((one) => isInAnswers && mayFollow(one, wanted)),
     ];
     if (same.length > 0) this.seen.push(violations);
-    if (this.others.addOthers(attempt, same, 'It played another form of the scene. It may be another bug.'))
+    if (this.others.addOthers(attempt, same, 'It played another form of the message schedule. It may be another bug.'))
       lab.settle(directory, true);
     const records = await runRecords(judged.files, judged.judgement);
     const [shown = null] = same.flatMap((one) => failedScene(one, records, plan.nodes) ?? []);

@@ -55,6 +55,6 @@ function exchangeLines(exchanges: readonly TriedExchange[], since: string): read
   const links = [...new Set(exchanges.map(({ caller, callee }) => `${caller}>${callee}`))].toSorted().join(', ');
   const struck = exchanges.filter(({ strikes }) => strikes > 0).length;
   return [
-    `The roles talk over ${links}. Faults have hit the answers to ${struck} of their ${exchanges.length} kinds of request${since}.`,
+    `The roles talk over ${links}. Faults have hit the responses to ${struck} of their ${exchanges.length} kinds of request${since}.`,
   ];
 }

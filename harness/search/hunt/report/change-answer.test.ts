@@ -99,11 +99,8 @@ test('the answer advises "error" only if the definition can add it', () => {
 
 test.each([
   [{ runs: 9, differed: 0, struck: 0 }, 'The builds never differed in 9 short runs, apart from logs.'],
-  [{ runs: 9, differed: 2, struck: 4 }, 'The builds differed in 2 of 9 short runs, and 4 faults struck there.'],
-  [
-    { runs: 1, differed: 1, struck: 1, isWithoutFaults: true },
-    'differed even without faults, and 1 fault struck there.',
-  ],
+  [{ runs: 9, differed: 2, struck: 4 }, 'The builds differed in 2 of 9 short runs, and 4 faults hit there.'],
+  [{ runs: 1, differed: 1, struck: 1, isWithoutFaults: true }, 'differed even without faults, and 1 fault hit there.'],
 ])('the answer says whether the builds differed: %j', (counts, sentence) => {
   const hunted = hunt({ ...withLines({ state: 'ran' }), differences: { isWithoutFaults: false, ...counts } });
   expect(changeAnswer(hunted).tested.join()).toContain(sentence);

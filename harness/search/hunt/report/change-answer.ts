@@ -74,7 +74,7 @@ function differencesText({ runs, differed, struck, isWithoutFaults }: Difference
   const all = counted(runs, 'short run');
   if (differed === 0) return `The builds never differed in ${all}, apart from logs.`;
   const when = isWithoutFaults ? 'even without faults' : `in ${differed} of ${all}`;
-  return `The builds differed ${when}, and ${counted(struck, 'fault')} struck there.`;
+  return `The builds differed ${when}, and ${counted(struck, 'fault')} hit there.`;
 }
 
 function neverRan(hunted: HuntedSystem): readonly Gap[] {

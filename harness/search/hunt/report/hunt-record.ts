@@ -156,7 +156,7 @@ export class HuntRecord {
   #unknownKey(run: HuntedPlan): string {
     const { first } = this.#unknown.get(failureKey(run)) ?? {};
     const isApart = first !== undefined && this.#isExcused(first) && !this.#isExcused(run);
-    return `${failureKey(run)}${isApart ? ' without an excuse' : ''}`;
+    return `${failureKey(run)}${isApart ? ' that no fault explains' : ''}`;
   }
 
   #isExcused({ number, evidence }: HuntedPlan): boolean {

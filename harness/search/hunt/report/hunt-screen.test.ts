@@ -349,7 +349,7 @@ test('the page and the summary have what the screen leaves out', () => {
       'sending append',
     ])
       expect(text).toContain(fact);
-  expect(huntSummary(hunted)).toMatch(/^Baseline: old\.yaml$[^]*^No test file: no steps\nEntry for "known"/m);
+  expect(huntSummary(hunted)).toMatch(/^Baseline: old\.yaml$[^]*^No regression test: no steps\nEntry for "known"/m);
 });
 
 test('an unknown answer tells its reason once, names a run, and has room for a remedy', () => {

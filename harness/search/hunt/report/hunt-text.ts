@@ -71,7 +71,7 @@ function findingLines(failure: ReportedFailure, index: number): readonly string[
     `Shrink: ${shrink}`,
     ...(failure.test === undefined ? [] : [`Test: ${failure.test}`]),
     ...(failure.test && failure.whyWholeTest ? [`It has the whole plan: ${failure.whyWholeTest}`] : []),
-    ...(failure.whyNoTest === undefined ? [] : [`No test file: ${failure.whyNoTest}`]),
+    ...(failure.whyNoTest === undefined ? [] : [`No regression test: ${failure.whyNoTest}`]),
     ...knownEntries(failure).map((entry) => `Entry for "known": ${entry}`),
     // The files of these runs are gone, so only their commands repeat them.
     ...later.flatMap((one) => (one.reproduce === undefined ? [] : `Run ${one.run} has it too: ${one.reproduce}`)),
@@ -163,7 +163,7 @@ export function killedLines({ failures }: HuntedSystem): readonly string[] {
   return [...Map.groupBy(failures, ({ killedHunt }) => killedHunt)].flatMap(([folder, { length }]) =>
     folder === undefined
       ? []
-      : `${counted(length, 'finding')} came from a hunt that was killed before its answer: ${folder}`,
+      : `${counted(length, 'finding')} came from a hunt that was killed before its verdict: ${folder}`,
   );
 }
 
@@ -236,6 +236,6 @@ function runLines({ enough, directories: { failingTwin, result } }: Explained): 
     ...(failingTwin === null ? [] : labelled({ label: 'Look at', lines: [runFiles(failingTwin).report.html] })),
     ...(enough === null || result === null ? [] : labelled({ label: 'Short run', lines: [result] })),
     ...labelled({ label: 'Diagram', lines: [svg].filter(existsSync) }),
-    ...labelled({ label: 'Test file', lines: [test].filter(existsSync) }),
+    ...labelled({ label: 'Regression test', lines: [test].filter(existsSync) }),
   ];
 }

@@ -40,5 +40,5 @@ export class RuleYields {
 
 /** Systems have different actions, so a pair counts by the sorts of its two families. */
 function ruleOf(episode: string): string {
-  return `episode: ${familiesOfPair(episode)?.map(sortOfFamily).join('>') ?? episode.split(':')[0]}`;
+  return `fault sequence: ${familiesOfPair(episode)?.map(sortOfFamily).join('>') ?? episode.split(':')[0]}`;
 }

@@ -44,7 +44,7 @@ export function readPlace(text: string): WrittenPlace {
   if (how !== 'within' && call !== undefined && files !== null)
     return only({ kind: 'call', call, files, stack: name?.split(' < ') ?? [] });
   throw new UsageError(
-    `"${text}" is not an injection point; write one such as "function=save", "sync within save", "sync of data/log in save < main" or "log-line=saved".`,
+    `"${text}" is not a failpoint; write one such as "function=save", "sync within save", "sync of data/log in save < main" or "log-line=saved".`,
   );
 }
 

@@ -89,7 +89,7 @@ class ScriptPerformer {
         await cluster.clock.sleep(onTheWayMs, signal);
         return [];
       case 'answered':
-        return this.#unless(() => !this.#clients.isWaiting(step.node, step.value), 'no answer arrived');
+        return this.#unless(() => !this.#clients.isWaiting(step.node, step.value), 'no response arrived');
       case 'begin-round':
         return this.#unless(() => this.#begins(step), 'the node is not running');
       case 'recover':

@@ -60,10 +60,10 @@ function findingCommands(failure: ReportedFailure): Content {
     commandBox('Make it smaller:', shrink),
     test !== undefined &&
       commandBox('After a fix:', commandOn('retest', ((failure.exact ?? whyWholeTest) && failure.directory) ?? test)),
-    test !== undefined && markup`<p class="faint">Commit that test file to keep the bug from coming back.</p>`,
+    test !== undefined && markup`<p class="faint">Commit that regression test to keep the bug from coming back.</p>`,
     test !== undefined && whyWholeTest !== undefined && markup`<p>It has the whole plan: ${whyWholeTest}</p>`,
-    sceneTests.map((path) => commandBox('Test file of the scene:', shownPath(path))),
-    whyNoTest !== undefined && markup`<p>No test file: ${whyNoTest}</p>`,
+    sceneTests.map((path) => commandBox('Regression test of the message schedule:', shownPath(path))),
+    whyNoTest !== undefined && markup`<p>No regression test: ${whyNoTest}</p>`,
     entries.length > 0 && [
       entries.map((entry) => commandBox('Entry for "known":', entry)),
       markup`<p class="faint">To accept the bug for now, paste the entry under <code>known:</code> in your definition.</p>`,

@@ -34,7 +34,7 @@ test('each finding has its standing, its commands, its test file and its entry f
   expect(text).toMatch(
     /A new crash\..*Reproduce: replay it.*After a fix: npx ballotproof retest .*my store\/test\.yaml.*Entry for "known": - \{ fingerprint: "of-new" \}/s,
   );
-  expect(text).toMatch(/Also on the baseline: A baseline crash\..*No test file: It is old\..*"of-baseline"/s);
+  expect(text).toMatch(/Also on the baseline: A baseline crash\..*No regression test: It is old\..*"of-baseline"/s);
   expect(text).toContain('Known: BUG-7: A known crash.');
   expect(text).not.toContain('of-known');
 });

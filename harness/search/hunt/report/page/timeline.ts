@@ -15,7 +15,7 @@ export type Outlook = Readonly<{ answer: 'yes' | 'no' | 'too early'; sentence: s
 export const reachNouns: Readonly<Record<keyof Reach, readonly [one: string, many: string]>> = {
   code: ['line or block of code', 'lines or blocks of code'],
   pairs: ['pair of faults', 'pairs of faults'],
-  places: ['injection point', 'injection points'],
+  places: ['failpoint', 'failpoints'],
   signs: ['kind of log line or error', 'kinds of log lines and errors'],
 };
 export const reachKinds: readonly (keyof Reach)[] = ['code', 'pairs', 'places', 'signs'];

@@ -35,7 +35,7 @@ export function requestsSection({ exchanges = [] }: MemoryReport): Content {
   const rows = exchanges.map(({ caller, callee, words, count, strikes }) =>
     htmlRow([`${caller} → ${callee}`, words === '' ? 'other requests' : markup`<code>${words}</code>`, count, strikes]),
   );
-  const head = ['Roles', 'Request', 'Times sent', 'Faults just after its answer'];
+  const head = ['Roles', 'Request', 'Times sent', 'Faults just after its response'];
   return markup`<h2>Requests between roles</h2>${wideTable(head, rows)}`;
 }
 
@@ -52,12 +52,12 @@ export function placesSection({ places }: MemoryReport): Content {
       .slice(0, placesShownMax)
       .map((place) => htmlRow([markup`<code>${place.text}</code>`, place.count, strikesOf(place).join(', ')]));
     const more = some.length > placesShownMax && markup`<p class="faint">hunt.json has the others.</p>`;
-    const head = ['Injection point, the rarest first', 'Times reached', 'Faults there'];
+    const head = ['Failpoint, the rarest first', 'Times reached', 'Faults there'];
     return some.length > 0 && markup`<details><summary>${heading}</summary>${wideTable(head, rows)}${more}</details>`;
   };
-  return markup`<h2>Injection points</h2>
+  return markup`<h2>Failpoints</h2>
 <p class="faint">A fault can wait until the program reaches a call to the disk, a function that rarely runs, or a rare log line.</p>
-<div class="wide">${table(struck, `${counted(struck.length, 'injection point')} that a fault has hit`)}${table(missed, `${counted(missed.length, 'call')} to the disk that no fault has hit`)}</div>`;
+<div class="wide">${table(struck, `${counted(struck.length, 'failpoint')} that a fault has hit`)}${table(missed, `${counted(missed.length, 'call')} to the disk that no fault has hit`)}</div>`;
 }
 
 export function codeSection({ programs, lcov }: CoverageReport): Content {
