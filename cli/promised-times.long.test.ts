@@ -48,7 +48,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
       { promisesRecovery: true, startSeconds: 5 },
       1,
       // The run gives up 30 s after "startSeconds", and that already happens before its next fault.
-      '^INVALID: n1 took no write for 35 s.* \\(failoverSeconds is not stated\\)',
+      '^INVALID: Liveness violation: n1 took no write for 35 s.* \\(failoverSeconds is not stated\\)',
     ],
   ])('a store that needs %i s to recover, with %j, ends with %i', async (seconds, keys, status, text) => {
     const folder = testFolder('promised-times-');

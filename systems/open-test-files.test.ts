@@ -293,8 +293,8 @@ test('a written file explains its failure, its own steps, its targets and its pl
       - fault: pause@leader
       - fault: none
       # "other1" is a node other than the leader of step 3.
-      # It is injected at the write of data/journal in WriteAheadJournalWithRecovery::append_and_synchronize.
-      # Each "<" leads to a caller.
+      # It is injected at the write of data/journal in
+      # WriteAheadJournalWithRecovery::append_and_synchronize. Each "<" leads to a caller.
       - fault: crash-before@other1
     rounds: 3
 

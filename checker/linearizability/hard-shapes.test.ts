@@ -61,13 +61,18 @@ test.each([1, 2, 3])('thousands of different crashed operations need few steps: 
   expect(checkLinearizability(table, 'register', clockReadings(100)).kind).toBe('valid');
 });
 
-test('short histories in which many crashed operations are needed take few steps', () => {
-  const kinds = Array.from({ length: 40 }, (_, seed) => {
-    const table = generateRegisters({ ...registers, seed, operations: 300, clients: 8, values: 8, crashPercent: 45 });
-    return checkLinearizability(table, 'register', clockReadings(20)).kind;
-  });
-  expect(new Set(kinds)).toEqual(new Set(['valid']));
-});
+// A search that only uses crashed operations sparingly does not decide these.
+test.each([41, 58, 97])(
+  'a history in which only crashed operations explain many reads needs few steps: seed %i',
+  (seed) => {
+    const random = randomNumbers(seed);
+    const legal = generateRegisters({ ...registers, seed, operations: 250, clients: 6, values: 6, crashPercent: 45 });
+    const events = [...opsOfTable(legal)].map((op) =>
+      op.type === 'ok' && op.f === 'read' && random(3) === 0 ? Object.assign(op, { value: random(6) }) : op,
+    );
+    expect(checkLinearizability(events, 'register', clockReadings(5)).kind).toBe('valid');
+  },
+);
 
 test.each(['register', 'etcd-cas'])('among many keys, each has the verdict that it has alone: %s', (model) => {
   const random = randomNumbers(7);

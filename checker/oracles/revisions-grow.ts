@@ -28,7 +28,7 @@ export function revisionsGrow({ ops, probes }: RunRecords): readonly OracleVerdi
   }
   const gap = probes && (answerGap(ops) ?? writesGap(steps, probes));
   if (typeof gap === 'string') return [untested(checker, gap)];
-  return [held(checker, `${counted(count, 'answer')} had a revision, and none went back.`)];
+  return [held(checker, `${counted(count, 'response')} had a revision, and none went back.`)];
 }
 
 /** A copy of the records in which two revisions have changed places. */

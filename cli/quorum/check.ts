@@ -89,10 +89,13 @@ function limitsOf({ steps }: CheckOptions): ExaminationLimits {
 function next(system: QuorumSystem, file: string | undefined, options: CheckOptions): NextCommands {
   const again = askedAgain(file, options);
   const tested = options.system ?? (zooCfgNamed(file) === null ? undefined : 'zookeeper');
+  const zones = options.zones === undefined ? '' : ` --zones ${shellQuoted(options.zones)}`;
   if (tested !== undefined)
     return {
       toBreak: again,
       toRun: `--system ${shellQuoted(tested)} --quorums ${shellQuoted(file ?? quorumsArgument(system))}`,
+      toCertify:
+        options.today && `${again} --today ${shellQuoted(options.today)} --system ${shellQuoted(tested)}${zones}`,
     };
   if (system.kind !== 'cardinality') return { toBreak: again, toRun: `--quorums ${again}` };
   const { nodes, phase1, classic, fast } = system;

@@ -88,3 +88,8 @@ test.each([
   const { stdout } = await quorum('check 4 --today 3 --details', withSizes(keys));
   expect([stdout.split('\n')[0], stdout.includes('"$REWRITE"')]).toEqual([first, first.includes('every key')]);
 });
+
+test('after the check of a change, the next command certifies that change', async () => {
+  const { stdout } = await quorum('check 5 --today 3', 'etcd');
+  expect(stdout).toContain('Test it: npx ballotproof quorum certify 5 --today 3 --system etcd\n');
+});

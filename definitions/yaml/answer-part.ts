@@ -11,17 +11,20 @@ export type HttpAnswer = Readonly<{
   body: string;
   /** The meaning of a redirect that was not followed. */
   errorKind?: ErrorKind;
+  /** The key of the request, for which the step `{key}` of a path stands. */
+  key?: string | undefined;
 }>;
 
 const mayBeJson = /^\s*(?:[-\d"[{]|true|false|null)/;
 
 export const wholeBody: AnswerPart = { path: [], isBase64: false };
 
-/** Reads `0.Value`, `kvs[0].value | base64`, `.` (the whole body) or `header ETag`; null: it is none of these. */
+/** Reads `0.Value`, `data.{key}`, `kvs[0].value | base64`, `.` (the whole body) or `header ETag`; null: it is none of these. */
 export function parseAnswerPart(text: string): AnswerPart | null {
   const header = /^header\s+([\w-]+)$/.exec(text)?.[1];
   if (header !== undefined) return { header: header.toLowerCase() };
-  const [, path = '', base64] = /^([\w$.[\]-]+)\s*(?:\|?\s*(base64))?$/.exec(text) ?? [];
+  const [, path = '', base64] =
+    /^((?:[\w$.[\]-]|(?<![\w$-])\{key\}(?![\w${-]))+)\s*(?:\|?\s*(base64))?$/.exec(text) ?? [];
   if (path === '') return null;
   return { path: path.split(/[.[\]]+/).filter((step) => step !== ''), isBase64: base64 !== undefined };
 }
@@ -49,19 +52,21 @@ export function textIn(answer: HttpAnswer, part: AnswerPart): string {
   return typeof said === 'string' ? said.trim() : JSON.stringify(said);
 }
 
-/** The fields of a JSON object in the body that have content; none for any other body. */
-export function filledFields({ body }: HttpAnswer): readonly string[] {
+/** The fields of a JSON object in the body that have content, except one that is named after the key; none for any other body. */
+export function filledFields({ body, key }: HttpAnswer): readonly string[] {
   const found = body.includes('{') ? fromText(body) : null;
   if (!isObject(found) || Array.isArray(found)) return [];
-  return Object.keys(found).filter((name) => !['null', '""', '[]', '{}'].includes(JSON.stringify(found[name])));
+  return Object.keys(found).filter(
+    (name) => name !== key && !['null', '""', '[]', '{}'].includes(JSON.stringify(found[name])),
+  );
 }
 
 function foundIn(answer: HttpAnswer, part: AnswerPart): unknown {
   if ('header' in part) return answer.headers[part.header] ?? null;
-  return part.path.reduce<unknown>(
-    (value, step) => (isObject(value) && Object.hasOwn(value, step) ? value[step] : null),
-    fromText(answer.body),
-  );
+  return part.path.reduce<unknown>((value, step) => {
+    const name = step === '{key}' ? (answer.key ?? step) : step;
+    return isObject(value) && Object.hasOwn(value, name) ? value[name] : null;
+  }, fromText(answer.body));
 }
 
 function decoded(base64: string): string {

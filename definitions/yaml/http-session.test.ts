@@ -321,7 +321,7 @@ describe('a write that sends a version', () => {
 
   test('a refusal that would count as a success is found before the run', async () => {
     const { prepare } = await cluster(ofWrite, versioned({ refusal: [200, { ok: false }] }));
-    await expect(prepare()).rejects.toThrow('its answer "{"ok":false}" counts as a success');
+    await expect(prepare()).rejects.toThrow('its response "{"ok":false}" counts as a success');
   });
 
   test.each([
@@ -343,4 +343,15 @@ describe('a write that sends a version', () => {
   ])('an unclear definition is refused', async (yaml, expected) => {
     await expect(cluster(yaml)).rejects.toThrow(expected);
   });
+});
+
+test('"-> {key}" reads a field that is named after the key', async () => {
+  const byKey: Node = ({ method, key, body }, data) => {
+    if (method !== 'GET') data.set(key, body);
+    return [200, JSON.stringify({ other: '9', [key]: data.get(key) ?? '' })];
+  };
+  const { perform } = await cluster(plain.replace('GET /kv/{key}', 'GET /kv/{key} -> {key}'), byKey);
+  await perform('write', 5, 'r1');
+  expect(await perform('read', null, 'r1')).toMatchObject({ kind: 'ok', value: 5 });
+  expect(await perform('read', null, 'r2')).toMatchObject({ kind: 'ok', value: null });
 });

@@ -384,9 +384,9 @@ export class HttpSession implements WitnessedSession {
     };
     const shown: SentRequest = { f: this.#f, template: `${line.method} ${line.target}`, parts };
     this.#parts.at.onRequest?.(shown);
-    const answer = await this.#sender.send(request, kind, {
-      beginsAtHome: typeof given['key'] === 'string' && isSceneKey(given['key']),
-    });
+    const key = typeof given['key'] === 'string' ? given['key'] : undefined;
+    const beginsAtHome = key !== undefined && isSceneKey(key);
+    const answer = { ...(await this.#sender.send(request, kind, { beginsAtHome })), key };
     const { revision = null } = this.#parts.register;
     this.revision = revision === null ? undefined : (countAsGiven(literalIn(answer, revision)) ?? undefined);
     this.hasSeenRevision ||= this.revision !== undefined;

@@ -117,7 +117,7 @@ async function checkCluster(check: SystemCheck, cluster: Cluster, signal: AbortS
       tell({ kind, text: `${checker}, after the kills: ${(own.kind === 'unknown' ? own.reasons : own.evidence)[0]}` });
     }
   }
-  const cut = cutFinding(await cutRequest({ system, cluster, node: plan.nodes[0] ?? '', workloads: workload.parts }));
+  const cut = cutFinding(await cutRequest({ system, cluster, workloads: workload.parts }, clientNodes(plan)));
   if (cut !== null) tell(cut);
   if (silent.length > 0 || ofOperations.some(isProblem)) return;
   // The clock is always ahead of the time that has passed, so only `isOver` ends the work.

@@ -2,7 +2,7 @@ import type { Attempt, Cluster, Completion, System } from '#interfaces';
 import type { Workload } from '#workloads';
 import { CuttingProxy } from './cutting-proxy.ts';
 
-export type CutRequest = Readonly<{ system: System; cluster: Cluster; node: string; workloads: readonly Workload[] }>;
+export type CutRequest = Readonly<{ system: System; cluster: Cluster; workloads: readonly Workload[] }>;
 
 /** The outcome of a request whose connection was cut; `unseen`: the client did not send it through the proxy. */
 export type CutOutcome = Readonly<{ arrivals: number; completion: Completion }> | 'unseen' | 'no-value';
@@ -14,8 +14,19 @@ const timeLimitMs = 6_000;
 /** A driver may wait before it retries. */
 const lateMs = 1_500;
 
-/** Cuts the connection of a client after its request has reached the node, and counts how often the request arrives. */
-export async function cutRequest({ system, cluster, node, workloads }: CutRequest): Promise<CutOutcome> {
+/**
+ * Cuts the connection of a client after its request has reached the node, and counts how often the request arrives. The client of a follower
+ * may go straight to the leader, so each of `nodes` is tried until one gets the request.
+ */
+export async function cutRequest(request: CutRequest, nodes: readonly string[]): Promise<CutOutcome> {
+  for (const node of nodes) {
+    const outcome = await cutAt(request, node);
+    if (outcome !== 'unseen') return outcome;
+  }
+  return 'unseen';
+}
+
+async function cutAt({ system, cluster, workloads }: CutRequest, node: string): Promise<CutOutcome> {
   const [write] = workloads.flatMap((part) =>
     part.writeOf === undefined ? [] : { ...part.writeOf(value), workload: part.name },
   );

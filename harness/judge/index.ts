@@ -109,6 +109,7 @@ export {
   isOutageSubject,
   isPromise,
   isTurnSubject,
+  onRealNodesSubject,
   otherValuesSubject,
   partSubject,
   subjectOfEntry,

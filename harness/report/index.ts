@@ -9,6 +9,7 @@
 export { type BuildsCompared, type ShownDifference, shownDifferenceLines, watchedMs } from './builds-compared.ts';
 export { type Cause, causeOf } from './cause/cause.ts';
 export { faultPhrase, type NodeWords } from './cause/fault-phrase.ts';
+export { quorumPhrase } from './cause/quorum-phrase.ts';
 export { quoted } from './cause/server-errors.ts';
 export { type Steps, stepsOf } from './cause/steps.ts';
 export { withWrongClocks } from './cause/wrong-clocks.ts';

@@ -82,7 +82,7 @@ export class SceneSeries {
     } finally {
       clients.end();
     }
-    const evidence = `in ${steered} of ${counted(count, 'scene')}, a node waited for held messages and went on when they arrived`;
+    const evidence = `in ${steered} of ${counted(count, 'message schedule')}, a node waited for held messages and went on when they arrived`;
     return { effective: steered > 0, healed: true, evidence };
   }
 

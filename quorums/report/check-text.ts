@@ -14,7 +14,7 @@ import { crashesText, writesSentence } from './writes-in-words.ts';
 import { lostHeadline, zonesPart, zonesText } from './zones-text.ts';
 
 /** The arguments that select the same system for `quorum break` and for `run`. */
-export type NextCommands = Readonly<{ toBreak: string; toRun: string }>;
+export type NextCommands = Readonly<{ toBreak: string; toRun: string; toCertify?: string | undefined }>;
 
 /** The answer of `quorum check`, on one screen. With `change`, it begins with the verdict on that. */
 export function checkText(
@@ -147,8 +147,9 @@ function sectionsOfAnswer(system: QuorumSystem, report: CheckReport): readonly s
   }
 }
 
-function commandPart({ safety, consequence }: CheckReport, { toBreak, toRun }: NextCommands): AnswerPart {
-  if (safety === 'safe') return { label: 'Test it', items: [`npx ballotproof run register ${toRun}`], isToCopy: true };
+function commandPart({ safety, consequence }: CheckReport, { toBreak, toRun, toCertify }: NextCommands): AnswerPart {
+  const test = toCertify === undefined ? `run register ${toRun}` : `quorum certify ${toCertify}`;
+  if (safety === 'safe') return { label: 'Test it', items: [`npx ballotproof ${test}`], isToCopy: true };
   // The rounds of the built-in node have owners, so it cannot show two leaders of one round.
   const items =
     safety === 'unsafe' && consequence !== 'two leaders' ? [`npx ballotproof quorum break ${toBreak} --run`] : [];

@@ -33,6 +33,13 @@ test.each<[string, Pick<Change, 'method' | 'isTodayAssumed'>, string | undefined
   expect(changeObjection(changeOf(sizes(today), sizes('5/4/2'), how))?.verdict).toBe(verdict);
 });
 
+test('a system that changes its members one by one hears of no rolling restart', () => {
+  const change = changeOf(sizes('3/2/2'), sizes('5/3/3'), { ...rolling, method: 'members' });
+  expect(changeObjection(change)?.reason).toMatch(
+    /^changing these members at once can lose writes.* To be safe, change one member at a time$/,
+  );
+});
+
 test('any two safe settings of six nodes have sizes between them', () => {
   const settings = safeSettings(6).map((setting): QuorumSystem => ({ kind: 'cardinality', ...setting }));
   const few = settings.filter((_, place) => place % 3 === 0);

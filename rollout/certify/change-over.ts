@@ -243,6 +243,7 @@ function remedy(change: Change): string {
   const { steps } = change;
   const [first] = steps;
   if (first === undefined) return remedyWithoutSteps(change);
+  if (change.method === 'members') return 'To be safe, change one member at a time';
   const between = steps.length > 2 ? `${steps.length - 1} other settings` : shortText(parseQuorumSystem(first.system));
   return `To be safe, pass through ${between} first`;
 }

@@ -1,11 +1,12 @@
 import { lossText, missedPickText, pickCondition } from '#quorums/report';
 import type { Change } from './change-over.ts';
 
-/** Why one rolling restart is unsafe. If the advised steps need a rule that the model leaves open, the first sentence names it. */
+/** Why the change is unsafe in one step. If the advised steps need a rule that the model leaves open, the first sentence names it. */
 export function unsafeReason(change: Change): string {
   const why = lossText({ ...change, safety: change.sideBySide }) ?? 'old and new quorums do not fit';
-  if (change.needsPick === null) return `a rolling restart can lose writes, because ${why}`;
-  return `a rolling restart can lose writes; the steps are safe ${pickCondition(change.needsPick)}. In one step, ${why}`;
+  const danger = `${change.method === 'members' ? 'changing these members at once' : 'a rolling restart'} can lose writes`;
+  if (change.needsPick === null) return `${danger}, because ${why}`;
+  return `${danger}; the steps are safe ${pickCondition(change.needsPick)}. In one step, ${why}`;
 }
 
 /** What to do if there are no safe steps. */

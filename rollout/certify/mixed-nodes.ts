@@ -131,14 +131,14 @@ function stepText(mixing: Mixing, runs: readonly TrialOutcome[]): string {
   const [first, second] = sides.map((side) => acknowledged(runs, side).length);
   const splits = wantedPicks(mixing, runs).map((picks) => picksText(mixing, picks));
   return [
-    `${counted(first ?? 0, 'scene')}${mixing.ofStep} handed a write from ${directionText(mixing, 'from')}, and ${second} the other way.`,
+    `${counted(first ?? 0, 'message schedule')}${mixing.ofStep} handed a write from ${directionText(mixing, 'from')}, and ${second} the other way.`,
     ...(splits.length === 0 ? [] : [`${splits.join(', and ')}.`]),
   ].join(' ');
 }
 
 function picksText({ names }: Mixing, { side, pick, count }: CountedPicks): string {
   const where = { election: '', recovery: ' in a recovery', late: ' before the writer knew of its choice' }[pick];
-  return `${counted(count, 'scene')} made a node with the ${names[otherSide(side)]} quorums pick between split votes${where}`;
+  return `${counted(count, 'message schedule')} made a node with the ${names[otherSide(side)]} quorums pick between split votes${where}`;
 }
 
 function directionText({ names }: Mixing, side: MixedSide): string {

@@ -140,7 +140,7 @@ export function whyNoRivals(
 ): string | null {
   const count = stagings.reduce((sum, { rivals = 0 }) => sum + rivals, 0);
   if (showsOwners || count >= rivalScenesMin || rivalQuorums(quorums) === null) return null;
-  return `only ${counted(count, 'scene')} tested whether two nodes can lead the same term, but ${rivalScenesMin} are needed`;
+  return `only ${counted(count, 'message schedule')} tested whether two nodes can lead the same term, but ${rivalScenesMin} are needed`;
 }
 
 function whyIdle(stagings: readonly Staging[], setting: RuleSetting): string | null {
@@ -149,7 +149,7 @@ function whyIdle(stagings: readonly Staging[], setting: RuleSetting): string | n
   const all = stagings.flatMap(({ scenes }) => scenes);
   const useful = all.filter(({ length }) => length > 0);
   if (useful.length < enough.scenes)
-    return `only ${useful.length} of ${counted(all.length, 'scene')} tested a rule of Paxos, and ${enough.scenes} are needed`;
+    return `only ${useful.length} of ${counted(all.length, 'message schedule')} tested a rule of Paxos, and ${enough.scenes} are needed`;
   const staged = new Set(all.flat());
   if (staged.size >= Math.floor(possible.length * enough.ruleShare)) return null;
   return `the message schedules tested only ${staged.size} of the ${possible.length} rules of Paxos that they could test`;

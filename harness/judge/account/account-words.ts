@@ -29,6 +29,7 @@ const promisesInItem = 4;
 const sharedStarts: readonly (readonly [start: string, shared: string, separator?: string])[] = [
   ['the workload ', 'the workloads '],
   ['the assertion ', 'the assertions '],
+  ['on real nodes: ', 'on real nodes: '],
   ['other values of ', 'other values of '],
   ['right responses in ', 'right responses in '],
   ['faults just after a node ', 'faults just after a node ', ' or '],

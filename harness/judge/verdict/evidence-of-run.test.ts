@@ -5,7 +5,7 @@ import { rowOf } from '../rules.ts';
 import { goodWindow } from '../testing/facts-of-a-good-run.ts';
 import { hinderedIn, noEvidence, together } from './evidence.ts';
 import { evidenceOfRun } from './evidence-of-run.ts';
-import { failingCheck, isTurnSubject, subjectOfEntry, subjectsOfFault } from './subjects.ts';
+import { failingCheck, isTurnSubject, onRealNodesSubject, subjectOfEntry, subjectsOfFault } from './subjects.ts';
 import { type MadeRun, madeRun } from './testing/made-run.ts';
 import { verdictOf } from './verdict-of.ts';
 
@@ -19,6 +19,13 @@ test('a run that passes shows its checks, and each fault on each node that it ha
   );
   expect(of({}).shown).not.toHaveProperty(['fault:kill@api']);
 });
+
+test.each([true, false])(
+  'only a run on real nodes shows that they survive its faults: simulated is %s',
+  (isSimulated) => {
+    expect(onRealNodesSubject('kill') in of({ facts: { isSimulated } }).shown).toBe(!isSimulated);
+  },
+);
 
 test.each<MadeRun>([{ struck: [] }, { struck: [], idle: ['kill'] }, { struck: [], muted: ['kill'] }])(
   'a run without a fault that took effect shows none: %j',

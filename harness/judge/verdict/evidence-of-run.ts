@@ -20,6 +20,7 @@ import {
   effectSubject,
   failingCheck,
   heldThreads,
+  onRealNodesSubject,
   outageSubject,
   partSubject,
   subjectsOfFault,
@@ -73,6 +74,7 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
     ...faults.tried.map(turnSubject),
     ...(outcome === 'inconclusive' ? outagesIn(unknown, facts) : faults.effective.map(effectSubject)),
     ...(outcome === 'passed' ? [...proved, ...reached, ...faults.subjects, ...alsoShown] : []),
+    ...(outcome === 'passed' && !facts.isSimulated ? faults.effective.map(onRealNodesSubject) : []),
   ];
   return {
     runs: { ...noEvidence.runs, [outcome]: 1 },

@@ -24,6 +24,11 @@ export const heldThreads = 'races:held';
 /** The check of `eventually` has failed, with a sabotaged history or a real violation. */
 export const failingCheck: string = partSubject('the check "eventually" itself');
 
+/** Real nodes have survived this kind of fault. */
+export function onRealNodesSubject(name: string): string {
+  return partSubject(`on real nodes: ${name}`);
+}
+
 /** The fault took effect in a run that reached a verdict, whether or not the system survived it. */
 export function effectSubject(name: string): string {
   return `effect:${name}`;

@@ -134,7 +134,9 @@ test('a cluster that takes no write is placed at its last one, with the error th
       isSimulated: true,
     },
   });
-  expect(sentence).toBe('the cluster took no write for 20 s after all faults had ended: 500: read-only');
+  expect(sentence).toBe(
+    'Liveness violation: the cluster took no write for 20 s after all faults had ended: 500: read-only',
+  );
   expect(violations.map(({ kind }) => kind)).toEqual(['stuck: read-only']);
 });
 
@@ -225,7 +227,7 @@ test('a quorum that takes no write is quoted with its own error, not with that o
     ],
     outages: { stop, withoutWrites: null, silentNodes: [], isSimulated: true },
   });
-  expect(sentence).toMatch(/^n2, n3 took no write for 20 s.*: waiting for the primary$/);
+  expect(sentence).toMatch(/^Liveness violation: n2, n3 took no write for 20 s.*: waiting for the primary$/);
 });
 
 test('a violation blames no fault, and lists those of its time and the rare errors in the logs', () => {

@@ -2,6 +2,7 @@ import { skewText } from '#harness/judge';
 import type { ClockSkew, Fault, WindowFault } from '#interfaces';
 import { describeFault, describePartition, faultTraits, hitLinks, placeText, portText } from '#nemesis';
 import { clockErrorText } from '../clock-margin.ts';
+import { quorumPhrase } from './quorum-phrase.ts';
 
 /** Puts the nodes of a fault into words, for example "n1 and n2", or "the leader and a follower". */
 export type NodeWords = (nodes: readonly string[]) => string;
@@ -30,7 +31,7 @@ const spells = {
 
 /** A fault in words, such as `a power failure of n1`. `hasRoles`: the nodes differ, so both ends of its links matter. */
 export function faultPhrase(fault: WindowFault, who: NodeWords, hasRoles = false, say: Voice = (noun) => noun): string {
-  if (fault.kind === 'quorum') return say(`the staged fault "quorum ${fault.variant}"`);
+  if (fault.kind === 'quorum') return say(quorumPhrase(fault.variant));
   if (fault.kind === 'overlap')
     return fault.faults
       .map((part) => faultPhrase(part, who, hasRoles, say))

@@ -1,5 +1,5 @@
 import type { NodeWords, StepWords } from '#harness/report';
-import { faultPhrase, orderVoice } from '#harness/report';
+import { faultPhrase, orderVoice, quorumPhrase } from '#harness/report';
 import type { NodesInRoles, WindowFault } from '#interfaces';
 import {
   answeredText,
@@ -70,8 +70,8 @@ function plannedWords(steps: readonly FaultStep[], cluster: NodesInRoles, nouns:
     const own = isOnLeader || aim === 'cue' ? new NodeNames(cluster, aimed) : aim === 'same' ? names : unaimed;
     if (aim !== undefined) names = own;
     if (isMuted === true) return [];
+    if (plan.on === 'quorums') return stepWords(orderVoice(nouns)(quorumPhrase(plan.choice.variant)), null);
     const fault = withNodes(plan, cluster);
-    if (fault === null) return stepWords(orderVoice(nouns)('a fault along the quorums'), null);
     const isAnywhere = placeRuleOf(fault) !== null && 'nodes' in fault && fault.nodes.length > 1;
     // The only node of a role is called by its name, which does not tell the event.
     const tellsEvent = aim === 'cue' && (!isMixed || peersOf(cluster, standIn).length > 1);
@@ -116,10 +116,9 @@ function eventWords({ on, text }: NonNullable<FaultStep['cue']>): string {
   return text === undefined ? perfect : `${perfect} "${text}"`;
 }
 
-function withNodes(plan: FaultPlan, cluster: NodesInRoles): WindowFault | null {
+function withNodes(plan: Exclude<FaultPlan, { on: 'quorums' }>, cluster: NodesInRoles): WindowFault {
   const faultOf = (part: Extract<FaultPlan, { on: 'nodes' | 'leader' }>) =>
     part.on === 'nodes' ? part.fault : faultOnLeader(part, cluster.nodes, leaderNodes(cluster, part.role)[0] ?? '');
-  if (plan.on === 'quorums') return null;
   return plan.on === 'overlap' ? { kind: 'overlap', faults: plan.parts.map(faultOf) } : faultOf(plan);
 }
 

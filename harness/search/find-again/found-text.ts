@@ -49,6 +49,10 @@ export function foundText(result: FoundAgain, stored: RepeatableRun): string {
       toCopy('Regression test', result.test && shownPath(result.test)),
       optional('No test', result.whyNoTest),
       toCopy(
+        'For a regression test',
+        isSimulated && (result.test ?? result.whyNoTest) === undefined ? exporting(directory) : null,
+      ),
+      toCopy(
         'Before a fix',
         isSimulated || stored.isSupervised ? null : `${commandOn('replay', directory)} --tries 10`,
       ),
@@ -68,6 +72,11 @@ export function finishedText(result: ReplayedSimulation & Finished): string {
     ...(explanation === undefined ? [] : explanationParts(explanation)),
     ...otherFailuresParts(otherFailures),
   ]);
+}
+
+/** Without steps that fail in a fresh cluster, only more runs can give a file with a rate. */
+function exporting(directory: string): string {
+  return `${commandOn('export', directory)} --test FILE`;
 }
 
 function repetitionText(repeats: boolean | null): string {

@@ -22,7 +22,7 @@ test('simulated runs do not make up for real nodes, and the faults that only the
   worlds.add(run('docker', { kill: 1 }));
   expect(lacks(worlds)[0]).toEqual(['part:nodes in containers', true]);
   worlds.add(run('docker', { kill: 1 }));
-  expect(lacks(worlds)).toEqual([['part:stall in containers', false]]);
+  expect(lacks(worlds)).toEqual([['part:on real nodes: stall', false]]);
 });
 
 test('without the simulator, a hunt owes only what real nodes can make, and says why', () => {

@@ -1,4 +1,12 @@
-import { type Evidence, faultSubject, limit, noEvidence, partSubject, type WantedProof } from '#harness/judge';
+import {
+  type Evidence,
+  faultSubject,
+  limit,
+  noEvidence,
+  onRealNodesSubject,
+  partSubject,
+  type WantedProof,
+} from '#harness/judge';
 import { simulatorName, traitsOf } from '#harness/plan';
 import type { HuntedPlan } from '../runs/hunt-runs.ts';
 import type { HuntOffer } from './hunt-proofs.ts';
@@ -80,9 +88,11 @@ export class HuntWorlds {
         why: real.passed === 0 ? none(real) : 'half of the runs there, or more, ended unknown',
         reasonId: real.inconclusive === 0 ? 'untried' : 'manyUnknownRuns',
       },
-      real.passed > 0 &&
-        onlySimulated.length > 0 &&
-        limit(`${onlySimulated.join(', ')} ${where}`, 'only simulated runs had that'),
+      ...(real.passed > 0 ? onlySimulated : []).map((name) => ({
+        subject: onRealNodesSubject(name),
+        isRequired: false,
+        why: 'only simulated runs had that',
+      })),
       (this.#obstacle !== undefined || simulated.passed === 0) && {
         ...limit(`${simulated.passed > 0 ? 'further ' : ''}runs in the simulator`, this.#obstacle ?? none(simulated)),
         ...(this.#hasOpenFailure && ({ isRequired: true, reasonId: 'untried' } as const)),
