@@ -204,7 +204,7 @@ export const dataKeys: is.Shape = {
   ),
   data: optional(
     list(text),
-    'The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node without a data folder.',
+    'The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node without a data folder. A folder that the image lacks is created, but in a pod only if the user of the image may do that.',
   ),
   start: optional(
     word('together', 'first-alone'),

@@ -158,7 +158,7 @@ export type DefinitionData = Readonly<{
   secrets?: readonly string[];
   /**
    * The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node without a data
-   * folder.
+   * folder. A folder that the image lacks is created, but in a pod only if the user of the image may do that.
    */
   data?: readonly string[];
   /**
@@ -330,7 +330,7 @@ export type RoleData = Readonly<{
   ports?: Readonly<Record<string, number>>;
   /**
    * The folders in which a container keeps its state. The faults `power` and `disk` hit them, and a hunt kills no node without a data
-   * folder.
+   * folder. A folder that the image lacks is created, but in a pod only if the user of the image may do that.
    */
   data?: readonly string[];
 }>;

@@ -55,7 +55,7 @@ export const yamlRoleRules: readonly string[] = [
   '`ready`, `leader`, `term`, `members`, `prepare`, `digest` and `localRead` of the top level apply only to the roles with clients.',
   'The target `db:leader` is the leader of the role `db`. The plain target `leader` is that of the roles with clients, or else that of the first role that has one.',
   'Either all roles run as processes, or all in containers. In a container, a role without `command` runs its `process`, unless it has its own `image` or `dockerfile`.',
-  'In a container, `{data}` is the first folder of `data`, or else `/data`. It is created if the image lacks it, but in a pod only if the user of the image may do that.',
+  'In a container, `{data}` is the first folder of `data`, or else `/data`.',
   '`--image` and `versions` replace only the image of the top level. An upgrade restarts only the roles whose image, command, variables or files it changes.',
 ];
 

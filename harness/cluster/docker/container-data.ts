@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import type Docker from 'dockerode';
-import { hasPath } from './container-file.ts';
+import { containerEntries, hasPath } from './container-file.ts';
 
 const timeoutMs = 120_000;
 
@@ -30,4 +30,36 @@ export async function copyDirectories(
     for (const { folder, bytes } of archives)
       await to.putArchive(bytes, { path: folder, abortSignal: AbortSignal.timeout(timeoutMs) });
   };
+}
+
+/** A folder that a container has to get, with its owner. */
+export type NewFolder = Readonly<{ path: string; uid: number; gid: number }>;
+
+/**
+ * The folders that a container lacks on the way to `paths`, outer ones first. Each gets the owner of the folder around it, because a server
+ * such as PostgreSQL changes the permissions of its data.
+ */
+export async function missingFolders(
+  container: Docker.Container,
+  paths: readonly string[],
+): Promise<readonly NewFolder[]> {
+  const folders: NewFolder[] = [];
+  for (const path of paths) {
+    const missing: string[] = [];
+    let around = posix.resolve('/', path);
+    for (; around !== '/' && !(await hasPath(container, around)); around = posix.dirname(around))
+      missing.unshift(around);
+    if (missing.length === 0) continue;
+    const owner = await ownerOf(container, around);
+    folders.push(...missing.map((one) => ({ path: one, ...owner })));
+  }
+  return folders;
+}
+
+/** Only the archive of a folder tells its owner, in its first entry. */
+async function ownerOf(container: Docker.Container, folder: string): Promise<Omit<NewFolder, 'path'>> {
+  if (folder !== '/')
+    for await (const { header } of await containerEntries(container, `${folder}/.`))
+      return { uid: header.uid ?? 0, gid: header.gid ?? 0 };
+  return { uid: 0, gid: 0 };
 }

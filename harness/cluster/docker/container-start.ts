@@ -5,6 +5,7 @@ import { pack } from 'tar-stream';
 import { hiddenSecrets, type Secrets } from '#foundation';
 import { NodeFiles } from '#harness/stored';
 import type { ClusterNode, ContainerSetup, NodeStart, StartOccasion } from '#interfaces';
+import type { NewFolder } from './container-data.ts';
 import { installedInImage } from './node-image.ts';
 
 /** The directory of the node on this machine, as the container sees it. */
@@ -81,12 +82,13 @@ function hasSecrets(secrets: Secrets): boolean {
 export async function copyFiles(
   container: Docker.Container,
   files: Readonly<Record<string, string>>,
-  folders: readonly string[] = [],
+  folders: readonly NewFolder[] = [],
 ): Promise<void> {
   const entries = Object.entries(files);
   if (entries.length + folders.length === 0) return;
   const archive = pack();
-  for (const path of folders) archive.entry({ name: path.replace(/^\/+/, ''), type: 'directory', mode: 0o777 });
+  for (const { path, ...owner } of folders)
+    archive.entry({ name: path.slice(1), type: 'directory', mode: 0o777, ...owner });
   for (const [path, text] of entries) archive.entry({ name: path.replace(/^\/+/, ''), mode: 0o644 }, text);
   archive.finalize();
   const chunks: Buffer[] = [];

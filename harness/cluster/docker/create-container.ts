@@ -2,12 +2,11 @@ import { join, posix } from 'node:path';
 import type Docker from 'dockerode';
 import type { NodeFiles } from '#harness/stored';
 import type { System } from '#interfaces';
-import { namedRoles } from '#nemesis';
 import { sdkLibraryPath } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
 import type { NodeClocks } from '../injectors/clock/node-clocks.ts';
 import { NodeDisk } from '../injectors/disk/node-disk.ts';
-import { hasPath } from './container-file.ts';
+import { missingFolders } from './container-data.ts';
 import {
   type ContainerStart,
   copyFiles,
@@ -42,12 +41,8 @@ export async function createContainer(parts: ContainerParts, resources: NodeReso
   const container = await parts.docker.createContainer(options).catch((error: unknown) => {
     throw explainedRefusal(error, parts);
   });
-  const { system, setup, place } = parts;
-  // A role may run the command of its process, which expects that {data} exists.
-  const missing: string[] = [];
-  for (const path of namedRoles(system).length === 0 ? [] : (setup.data?.(place.name) ?? []))
-    if (!(await hasPath(container, path))) missing.push(path);
-  await copyFiles(container, setup.files(place), missing);
+  const { setup, place } = parts;
+  await copyFiles(container, setup.files(place), await missingFolders(container, setup.data?.(place.name) ?? []));
   return container;
 }
 

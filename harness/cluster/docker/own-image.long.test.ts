@@ -16,6 +16,7 @@ const never = new AbortController().signal;
 const runId = `own-image-${process.pid}`;
 const label = `ballotproof.test=${runId}`;
 const noShell = `ballotproof-test-no-shell:${process.pid}`;
+const withHome = `ballotproof-test-with-home:${process.pid}`;
 const secrets = { TOKEN: 'k7-Qw9zLm2Xv4Rt8' };
 const serve = `require('http').createServer((_, response) => response.end()).listen(8080); process.on('SIGTERM', () => process.exit())`;
 let withShell = '';
@@ -61,9 +62,12 @@ describe('a node with an image of its own', { tags: ['docker'] }, () => {
   beforeAll(async () => {
     const engine = await engineOrThrow();
     withShell = await ensureNodeImage(engine);
-    const content = Buffer.from(`FROM ${withShell}\nLABEL ${label}\nUSER 0\nRUN rm /bin/sh\n`);
-    const failure = await buildImage(engine.docker, [{ name: 'Dockerfile', content }], { t: noShell });
-    if (failure !== null) throw new Error(failure.error);
+    const changes = { [noShell]: 'rm /bin/sh', [withHome]: 'install -d -o 1234 -m 700 /home/kv' };
+    for (const [t, change] of Object.entries(changes)) {
+      const content = Buffer.from(`FROM ${withShell}\nLABEL ${label}\nUSER 0\nRUN ${change}\n`);
+      const failure = await buildImage(engine.docker, [{ name: 'Dockerfile', content }], { t });
+      if (failure !== null) throw new Error(failure.error);
+    }
   });
   afterAll(async () => removeBuilds((await engineOrThrow()).docker, label));
   beforeEach(() => {
@@ -73,6 +77,13 @@ describe('a node with an image of its own', { tags: ['docker'] }, () => {
   test('has one address under its own name', async () => {
     await using cluster = await start(withShell, { script: () => 'hostname -i; exec node /serve.cjs' });
     expect(log()).toBe(`${(await cluster.listening?.('n1'))?.host}\n`);
+  });
+
+  test('gets the folders of data that its image lacks, with the owner of the folder around them', async () => {
+    const data = ['/data', '/home/kv/state/log'];
+    const script = `stat -c %u:%a ${data.join(' ')} /home/kv/state /home/kv | xargs; exec node /serve.cjs`;
+    await using _cluster = await start(withHome, { data: () => data, script: () => script });
+    expect(log()).toBe('0:777 1234:777 1234:777 1234:700\n');
   });
 
   test('runs a list without a shell, and keeps the output of every start', async () => {

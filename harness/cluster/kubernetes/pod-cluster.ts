@@ -2,7 +2,6 @@ import { createHash, randomBytes } from 'node:crypto';
 import { isIPv4 } from 'node:net';
 import { NodeLost, OperatingError, UsageError } from '#foundation';
 import type { ClusterNode, ContainerSetup, RunContext, System } from '#interfaces';
-import { namedRoles } from '#nemesis';
 import { allOrFirstFailure } from '../cluster.ts';
 import { controlPort } from '../docker/holder/pod-protocol.ts';
 import { LinkFilter } from '../docker/link-filter.ts';
@@ -164,7 +163,7 @@ export class PodCluster implements ClusterDriver {
     const parts = { holder, data: setup.data?.(node) ?? [], secrets };
     const first = new NodeContainer(planned.first, parts);
     const upgraded = planned.upgraded && new NodeContainer(planned.upgraded, parts);
-    if (namedRoles(system).length > 0) await first.createData();
+    await first.createData();
     if (changesMembers(place)) for (const container of [first, upgraded]) await container?.keepFirstData();
     const hasShell = (await first.obstacleTo('/bin/sh', {})) === null;
     const port = setup.ports?.peer;
