@@ -6,7 +6,7 @@ import { nodeProcesses, openPaths } from './node-processes.ts';
 type Driver = Pick<NodeDriver, 'processes' | 'changedFiles' | 'files' | 'dataDirectory'>;
 
 /** A power failure does empty /dev/shm. The others are derived from programs, or are reports for Ballotproof. */
-const withoutState = /^\/(dev|proc|sys)\/|\/(__pycache__|hsperfdata_[^/]*|assertions)\//;
+export const withoutState: RegExp = /^\/(dev|proc|sys)\/|\/(__pycache__|hsperfdata_[^/]*|assertions)\//;
 
 /**
  * Finds state of a real node that a power failure spares. A file outside its disk has state if the node writes it while it serves, and reads

@@ -15,6 +15,7 @@ import { ownRequests, requestOwn } from '../docker/own-requests.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
 import { hasOtherSdkLibrary } from '../docker/sdk-library-mount.ts';
 import { logText, type StampedLines } from '../docker/stamped-lines.ts';
+import { writtenVolumes } from '../docker/written-volumes.ts';
 import type { NodeDriver, Started, StopRule } from '../drivers.ts';
 import { FollowingEndpoint } from '../following-endpoint.ts';
 import type { ClockAgent } from '../injectors/clock/clock-agent.ts';
@@ -232,6 +233,10 @@ export class ExternalNode implements NodeDriver {
 
   async syncDisk(): Promise<void> {
     await this.disk?.sync();
+  }
+
+  writtenVolumes(): Promise<readonly string[]> {
+    return writtenVolumes(this.#network.container, this.#parts.composed?.volumes.sparedPaths() ?? []);
   }
 
   changedFiles(): Promise<readonly string[]> {

@@ -7,7 +7,7 @@ import { runProgram } from '../injectors/disk/run-program.ts';
 import { type ComposeFile, type ComposeService, isJob } from './compose-file.ts';
 import { type CopyParts, kindOf, refillVolume } from './folder-copies.ts';
 import { type Mount, mountOf } from './mounts.ts';
-import { type OwnVolume, ownVolumes } from './own-volumes.ts';
+import { type OwnVolume, ownVolumes, sparedFolders } from './own-volumes.ts';
 import { type StateProject, volumeId } from './state-volumes.ts';
 
 export type NodeVolumesParts = CopyParts &
@@ -60,6 +60,12 @@ export class NodeVolumes {
   /** Their paths in the container. */
   async paths(): Promise<readonly string[]> {
     return (await this.#volumes()).map(({ target }) => target);
+  }
+
+  /** The paths of the host folders that are not on the disk, although nobody has said that the state is elsewhere. */
+  sparedPaths(): readonly string[] {
+    const { project, node, data } = this.#parts;
+    return data.length === 0 ? sparedFolders(project, node) : [];
   }
 
   /** Those of `paths` that a new container would not have. */

@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { type ComposeService, instancesOf, isJob } from './compose-file.ts';
 import { kindOf } from './folder-copies.ts';
 import { isWithin, type Mount, mountOf, realFolder } from './mounts.ts';
-import { isOfMachine, type StateProject, stateVolumes, volumeId } from './state-volumes.ts';
+import { isOfMachine, promisedVolumes, type StateProject, stateVolumes, volumeId } from './state-volumes.ts';
 
 /** `isAdded`: it stands for a folder of `data` that lies in no volume. */
 export type OwnVolume = Mount & Readonly<{ isAdded?: boolean }>;
@@ -38,6 +38,13 @@ export function ownVolumes(
   // A disk must not make a folder writable.
   const added = (isReadOnly === true ? [] : data).filter((path) => !all.some(({ target }) => isWithin(path, target)));
   return [...all.filter(hasData).filter(isOwn), ...added.map((target) => ({ type: 'volume', target, isAdded: true }))];
+}
+
+/** The paths of the writable host folders that a disk does not get by default, because they are large or have the sources of the project. */
+export function sparedFolders(project: StateProject, name: string): readonly string[] {
+  const promised = promisedVolumes(project, name);
+  const mounts = (project.file.services[name]?.volumes ?? []).map(mountOf);
+  return mounts.filter((mount) => isWritable(mount) && !promised.includes(mount.target)).map(({ target }) => target);
 }
 
 /** The writable volumes of a service that it does not have for itself. */

@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, realpathSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { testFolder } from '#foundation/testing';
@@ -60,6 +60,29 @@ test('Compose services get faults of disks and links, and keep them apart from t
   expect([await objectsOf(runId), await mountedBelow(directory)]).toEqual([[], []]);
 });
 
+test('a fault of the disk proves nothing once a service has written to a host folder that is too large for it', {
+  tags: ['docker', 'compose', 'disks'],
+}, async () => {
+  const directory = realpathSync(testFolder('ballotproof-service-faults-'));
+  await using cluster = await start(directory, { hasOwnDisks: true }, { isHostFolderLarge: true });
+  await run('a', 'echo kept >/named/state; mkdir /folder/__pycache__; echo code >/folder/__pycache__/a.pyc');
+  await during(cluster, { kind: 'power', nodes: ['a'] });
+
+  await run('a', 'echo unsynced >/folder/state');
+  const faults: readonly Fault[] = [
+    { kind: 'power', nodes: ['a'] },
+    { kind: 'disk', variant: 'full', nodes: ['a'] },
+  ];
+  for (const fault of faults) {
+    const active = await cluster.faults.inject(fault, never);
+    expect(await active.probe(never)).toMatchObject({
+      effective: false,
+      evidence: 'a writes to the volume /folder, which is not on its disk; add it to "data"',
+    });
+    await active.heal(never);
+  }
+});
+
 test('without disks they are upgraded and replaced too, and can get old data back', {
   tags: ['docker', 'compose'],
 }, async () => {
@@ -98,11 +121,16 @@ async function run(service: string, script: string): Promise<string> {
   return (await runInContainer(docker.getContainer(container?.Id ?? ''), script, {})).trim();
 }
 
-async function start(directory: string, place: Partial<RunContext>): Promise<Cluster> {
+async function start(
+  directory: string,
+  place: Partial<RunContext>,
+  { isHostFolderLarge = false }: Readonly<{ isHostFolderLarge?: boolean }> = {},
+): Promise<Cluster> {
   const host = join(directory, 'host');
   mkdirSync(host);
   chmodSync(host, 0o777);
   writeFileSync(join(host, 'first'), 'host\n');
+  if (isHostFolderLarge) truncateSync(join(host, 'first'), 2 ** 30);
   vi.stubEnv('HOST_FOLDER', host);
   vi.stubEnv('BASE_IMAGE', await baseImage(await engineOrThrow()));
   const tested = await loadSystem(join(import.meta.dirname, 'testing/volumes.yaml'));

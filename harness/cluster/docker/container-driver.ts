@@ -9,7 +9,6 @@ import type { ClockAgent } from '../injectors/clock/clock-agent.ts';
 import { faketimeInImage } from '../injectors/clock/faketime.ts';
 import { NodeClocks } from '../injectors/clock/node-clocks.ts';
 import { PatchedClocks } from '../injectors/clock/patched-clocks.ts';
-import { dataFiles } from '../injectors/data-files.ts';
 import type { NodeDisk } from '../injectors/disk/node-disk.ts';
 import type { NodeLife } from '../injectors/faulty-node.ts';
 import { finishOnce } from '../once/finish-once.ts';
@@ -33,6 +32,7 @@ import { runInContainer } from './run-in-container.ts';
 import { SavedOutput } from './saved-output.ts';
 import { hasOtherSdkLibrary } from './sdk-library-mount.ts';
 import { pulledImage } from './system-image.ts';
+import { writtenVolumes } from './written-volumes.ts';
 
 export type ContainerDriverParts = ContainerParts &
   Readonly<{
@@ -118,15 +118,8 @@ export class ContainerDriver implements NodeDriver {
   }
 
   /** The engine makes a volume for each `VOLUME` of the image that `data` does not cover. */
-  async writtenVolumes(): Promise<readonly string[]> {
-    const { Mounts, Created } = await this.#container.inspect();
-    const written: string[] = [];
-    for (const { Type, Source, Destination } of Mounts) {
-      const files = Type === 'volume' ? await dataFiles(Source) : [];
-      if (files.some(({ status }) => status.size > 0 && status.mtimeMs > Date.parse(Created)))
-        written.push(Destination);
-    }
-    return written;
+  writtenVolumes(): Promise<readonly string[]> {
+    return writtenVolumes(this.#container);
   }
 
   changedFiles(): Promise<readonly string[]> {
