@@ -353,6 +353,8 @@ export type Container = Readonly<{
   keepsInput?: boolean;
   /** Whether an init passes signals on to the main process, which is then not treated as process 1 (default: false). */
   hasInit?: boolean;
+  /** Whether the other containers cannot resolve its names while it is stopped (default: false). */
+  losesNames?: boolean;
   /** Texts by path. */
   files: Readonly<Record<string, string>>;
   /** The permissions of some of `files`. */

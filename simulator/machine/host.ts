@@ -51,6 +51,8 @@ export class Host {
   readonly formerIps: Set<number> = new Set();
   /** The host name of its new container; null: it has its first one. */
   laterHostname: string | null = null;
+  /** Whether it has stopped, and the others can no longer resolve its names. */
+  hasLostNames = false;
   readonly hasOwnLoopback: boolean;
   readonly sysctls: Sysctls | undefined;
   readonly sockets: UnixSockets = new UnixSockets();

@@ -4,6 +4,7 @@
  */
 import { fileTextOrNull } from '#foundation';
 import type { Host } from '../machine/host.ts';
+import { stoppedMark } from './move-host.ts';
 
 export const namePort = 53;
 
@@ -24,9 +25,10 @@ export function nameAnswer(host: Host, query: Buffer): Buffer | null {
     labels.push(query.toString('latin1', at + 1, at + 1 + size));
   const end = at + 5; // the last label is empty; the type and the class follow
   if (query.length < end || (query.readUInt16BE(flagsAt) & DNS.ANSWER) !== 0) return null;
-  const addresses = addressesOfName(host, labels.join('.'));
+  const name = labels.join('.');
+  const addresses = addressesOfName(host, name);
   const wantsAddress = query.readUInt16BE(at + 1) === TYPE_A;
-  if (wantsAddress && addresses.length === 0) host.needs.add('unknown-name');
+  if (wantsAddress && addressesOfName(host, name, { ofStopped: true }).length === 0) host.needs.add('unknown-name');
   const given = wantsAddress ? addresses : [];
   const records = given.flatMap((address) => [recordStart, Buffer.from(address.split('.').map(Number))]);
   const answer = Buffer.concat([query.subarray(0, end), ...records]).fill(0, answerCountAt, headerBytes);
@@ -36,10 +38,14 @@ export function nameAnswer(host: Host, query: Buffer): Buffer | null {
   return answer;
 }
 
-/** The IPv4 addresses that the /etc/hosts of a host has for a name. */
-export function addressesOfName({ root }: Host, name: string): readonly string[] {
+/** The IPv4 addresses that the /etc/hosts of a host has for a name. With `ofStopped`, also those of containers that have lost it. */
+export function addressesOfName(
+  { root }: Host,
+  name: string,
+  { ofStopped = false }: Readonly<{ ofStopped?: boolean }> = {},
+): readonly string[] {
   const hosts = fileTextOrNull(root.outside(root.replacement('/etc/hosts') ?? '', true)) ?? '';
-  return hosts.split('\n').flatMap((line) => {
+  return (ofStopped ? hosts.replaceAll(stoppedMark, '') : hosts).split('\n').flatMap((line) => {
     const [address = '', ...names] = line.replace(/#.*/, '').toLowerCase().split(/\s+/);
     return /^[\d.]+$/.test(address) && names.includes(name.toLowerCase()) ? [address] : [];
   });

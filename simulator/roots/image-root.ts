@@ -28,6 +28,7 @@ export class ImageRoot extends NodeRoot {
   override readonly isContainer = true;
   override readonly origin: string;
   readonly hasFirstProcess: boolean;
+  readonly losesNames: boolean;
   readonly standardStreams: readonly number[];
   /** The real files and folders that it shows, by their path inside. */
   readonly #real = new Map<string, string>();
@@ -37,12 +38,13 @@ export class ImageRoot extends NodeRoot {
   /** A folder that is on the disk already keeps its files. @throws Refusal */
   constructor(
     host: Host,
-    { image, hostname, user, folder, mounts, files, modes = {}, keepsInput, hasInit }: Container,
+    { image, hostname, user, folder, mounts, files, modes = {}, keepsInput, hasInit, losesNames = false }: Container,
   ) {
     super(host);
     const { tree } = this;
     this.origin = image;
     this.hasFirstProcess = hasInit !== true;
+    this.losesNames = losesNames;
     // Nobody writes to the pipe, or closes it.
     this.standardStreams = keepsInput === true ? [newPipe().read] : [];
     this.#hostsText = files['/etc/hosts'];

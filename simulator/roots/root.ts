@@ -11,6 +11,8 @@ export interface Root {
   readonly isContainer: boolean;
   /** Whether its main process stands for the process 1 of a container (default: false). */
   readonly hasFirstProcess?: boolean;
+  /** As in `Container`. */
+  readonly losesNames?: boolean;
   /** Roots with the same origin have the same programs. */
   readonly origin: string;
   readonly hostname: string;

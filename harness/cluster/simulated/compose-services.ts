@@ -117,6 +117,7 @@ export async function composeServices(
       sysctls: sysctlsOf(service),
       keepsInput: service['stdin_open'] === true || service['tty'] === true,
       hasInit: service['init'] === true,
+      losesNames: true,
       stopGraceMs: stopGraceMs(service),
       hooks: startHooks(service),
       published: Object.fromEntries(listedMappings(service).map((mapping) => mapping.split(':').map(Number))),
@@ -164,23 +165,25 @@ function hostsOf({ file, path }: UserProject, all: readonly (readonly [string, C
   });
 }
 
-/** The lines of /etc/hosts for `links` and `extra_hosts`. */
+/** The lines of /etc/hosts for `links` and `extra_hosts`. The latter have a tab, with which they outlast the stop of a service. */
 function givenNames(
   { links = [], extra_hosts: extra = [] }: ComposeService,
   hosts: readonly Host[],
 ): readonly string[] {
   const linked = (links as readonly string[]).flatMap((link) => {
     const [name, alias] = link.split(':');
-    return alias === undefined ? [] : [[alias, hosts.find((host) => host.name === name)?.address]];
+    const address = hosts.find((host) => host.name === name)?.address;
+    return alias === undefined || address === undefined ? [] : `${address} ${alias}`;
   });
   const given = Array.isArray(extra)
     ? extra.map((line) => String(line).split(/[:=](.*)/))
     : Object.entries(extra as object);
-  return [...linked, ...given].flatMap(([alias, address]) =>
+  const fixed = given.flatMap(([alias, address]) =>
     address === 'host-gateway'
-      ? `${gatewayAddress} ${alias}`
-      : [address].flat().flatMap((one) => (typeof one === 'string' ? `${one.replaceAll(/[[\]]/g, '')} ${alias}` : [])),
+      ? `${gatewayAddress}\t${alias}`
+      : [address].flat().flatMap((one) => (typeof one === 'string' ? `${one.replaceAll(/[[\]]/g, '')}\t${alias}` : [])),
   );
+  return [...linked, ...fixed];
 }
 
 async function imageOf(

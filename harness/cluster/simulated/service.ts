@@ -48,6 +48,8 @@ export type Service = Readonly<{
   keepsInput: boolean;
   /** Whether it has `init: true` (default: false). */
   hasInit?: boolean;
+  /** As in `Container`. In Docker, only a node of a definition keeps its network while it is stopped. */
+  losesNames?: boolean;
   /** Its time to end after the signal of a stop. Absent: the usual one. */
   stopGraceMs?: number | undefined;
   /** They run after its first start. */

@@ -65,7 +65,7 @@ export class SupervisedContainer implements RunningService, WatchedService {
 
   /** Gives the stopped container a new root, unless the present one fits. Its disk stays. */
   install(additions: Additions = this.#additions, { isNew }: Readonly<{ isNew: boolean }> = { isNew: false }): void {
-    const { name, hostname, mounts, files, modes, keepsInput, hasInit } = this.service;
+    const { name, hostname, mounts, files, modes, keepsInput, hasInit, losesNames } = this.service;
     const { id, settings } = additions.image;
     const container = {
       image: id,
@@ -75,6 +75,7 @@ export class SupervisedContainer implements RunningService, WatchedService {
       mounts,
       keepsInput,
       ...(hasInit !== undefined && { hasInit }),
+      ...(losesNames !== undefined && { losesNames }),
       ...(modes !== undefined && { modes }),
       files: { ...files, ...additions.files },
     };
