@@ -45,3 +45,10 @@ describe('the name of a stopped service', { tags: ['docker', 'compose', 'simulat
     expect(await ofServices('sim', 'kill@db', ofApi, ofDb)).toMatch(/\b(\d+) of \1 operations succeeded/);
   });
 });
+
+test('a simulated service that exits without a word after a blocked lookup is not accused', {
+  tags: ['docker', 'compose', 'simulator'],
+}, async () => {
+  const report = await ofServices('sim', 'none', { environment: { NEEDS: 'pay.shop.invalid' } });
+  expect(report).toMatch(/^UNKNOWN: .*tried to reach pay\.shop\.invalid/ms);
+});

@@ -14,6 +14,8 @@ const answerCountAt = 6;
 const headerBytes = 12;
 const DNS = { ANSWER: 0x8000, WANTS_RECURSION: 0x100, HAS_RECURSION: 0x80, NO_SUCH_NAME: 3 } as const;
 const TYPE_A = 1;
+/** A program may invent a name for each query. */
+const unknownNamesMax = 100;
 /** An A record for the name of the question, which lasts for 600 s, without its address. */
 const recordStart = Buffer.from('c00c00010001000002580004', 'hex');
 
@@ -28,7 +30,10 @@ export function nameAnswer(host: Host, query: Buffer): Buffer | null {
   const name = labels.join('.');
   const addresses = addressesOfName(host, name);
   const wantsAddress = query.readUInt16BE(at + 1) === TYPE_A;
-  if (wantsAddress && addressesOfName(host, name, { ofStopped: true }).length === 0) host.needs.add('unknown-name');
+  if (wantsAddress && addressesOfName(host, name, { ofStopped: true }).length === 0) {
+    host.needs.add('unknown-name');
+    if (host.unknownNames.size < unknownNamesMax) host.unknownNames.add(name.toLowerCase());
+  }
   const given = wantsAddress ? addresses : [];
   const records = given.flatMap((address) => [recordStart, Buffer.from(address.split('.').map(Number))]);
   const answer = Buffer.concat([query.subarray(0, end), ...records]).fill(0, answerCountAt, headerBytes);

@@ -9,7 +9,6 @@ import { recordVersions } from '../docker/record-images.ts';
 import type { AssertionFolders, ClusterResources } from '../drivers.ts';
 import { linkDelays } from '../injectors/links/link-delays.ts';
 import { noFaults, supportedFaults } from '../injectors/supported-faults.ts';
-import { attemptsInLogs } from './attempts-in-logs.ts';
 import { composeUp, settle } from './compose-up.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import { HealthChecks } from './health-checks.ts';
@@ -17,6 +16,7 @@ import { ImageDriver } from './image-driver.ts';
 import { namespaces } from './namespaces.ts';
 import { ProgramDriver, type SupervisedPorts } from './program-driver.ts';
 import type { PreparedServices, Service } from './service.ts';
+import { simulatedAttempts } from './simulated-attempts.ts';
 import { SupervisedContainer } from './supervised-container.ts';
 import {
   supervisedBadLinks,
@@ -109,7 +109,7 @@ export class SupervisedEnvironment implements Environment {
     };
     // The end of the supervisor removes everything.
     const remove = async (): Promise<void> => undefined;
-    const driver = { create, remove, blockedAttempts: () => attemptsInLogs(started, system) };
+    const driver = { create, remove, blockedAttempts: () => simulatedAttempts(started, system) };
     const { directory: runDirectory, intervalMs, firstStartFaults } = place;
     const cluster = await startCluster(
       { driver, system, runDirectory, readyTimeoutMs, isSimulated: true, intervalMs, firstStartFaults },
