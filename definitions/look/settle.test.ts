@@ -102,6 +102,12 @@ test('a silent service keeps its role if it has the image of the application, bu
   expect(Object.keys(roles)).toEqual(['web', 'db', 'worker']);
 });
 
+test('a worker with the image of the application keeps its role although it has a page of metrics', () => {
+  const withPage = { ...usesDb, ...serves('/ 200') };
+  const { roles = {} } = settled({ web, db, worker: { ...withPage, image: 0 }, exporter: withPage });
+  expect(Object.keys(roles)).toEqual(['web', 'db', 'worker']);
+});
+
 test('all servers of a store become one role, also beside its page and its own database', () => {
   const node = (port: number): Seen => ({ ...listens('postgres', port), image: 9, published: [port], calls: ['lock'] });
   const keys = settled({ lock: listens('etcd'), main: node(1), copy: node(2), page: serves('/ 200 main') });

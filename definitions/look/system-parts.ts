@@ -24,6 +24,7 @@ function worksOn(other: SeenService, { name, image, names, requests }: SeenServi
   if (other.isBuilt || isStore(other)) return hasCalled || isAsked || other.names.includes(name);
   // A worker may be silent until its first job. It mostly has the image of its application, and names the same services.
   const isTwin = requests.length > 0 && other.image === image && other.names.some((one) => names.includes(one));
-  if (other.requests.length === 0) return hasCalled || isTwin;
+  if (isTwin) return true;
+  if (other.requests.length === 0) return hasCalled;
   return other.health !== null && (hasCalled || isAsked);
 }
