@@ -191,6 +191,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   /** Brings the log of a node up to date, and returns its last lines. Absent: it has none. */
   logTail?(node: string): Promise<string>;
   unexpectedExits(): readonly UnexpectedExit[];
+  /** Whether the node has exited unexpectedly, and nobody will restart it. Absent: that is not known. */
+  hasExitedForGood?(node: string): boolean;
   /** Complete after `collect`. Absent: none. */
   restarts?(): readonly NodeRestarts[];
   /** About the stops by faults. Absent: none. */

@@ -250,6 +250,10 @@ class NodeCluster implements Cluster {
     return this.#unexpectedExits;
   }
 
+  hasExitedForGood(node: string): boolean {
+    return this.#named(node).hasExitedForGood;
+  }
+
   restarts(): readonly NodeRestarts[] {
     return this.#members.flatMap(({ lives }) => lives.restarts ?? []);
   }

@@ -45,6 +45,7 @@ export class ExitWatch {
     await this.#parts.ends.report(end, recovery);
     const { restartTimeoutMs } = node.driver;
     if (restartTimeoutMs !== undefined) await this.#followRestart(restartTimeoutMs).catch(() => null);
+    current.isGivenUp = true;
   }
 
   restartIfIntended(current: Incarnation): boolean {

@@ -15,6 +15,8 @@ export type Incarnation = {
   crash?: Promise<void>;
   /** Whether the main process has ended with an error that is reported. */
   hasFailed?: boolean;
+  /** Whether it has ended unexpectedly, and the time for a restart by the engine is over. */
+  isGivenUp?: boolean;
 };
 
 export type EndsParts = Readonly<{

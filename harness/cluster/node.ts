@@ -125,6 +125,10 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
     return this.#current?.end === null;
   }
 
+  get hasExitedForGood(): boolean {
+    return this.#current?.isGivenUp === true && this.#isOver();
+  }
+
   get comesBack(): boolean {
     return this.#restarts && this.upkeep.wanted !== null && !this.#isOver();
   }

@@ -37,12 +37,15 @@ export async function readAllKeys(
   let idle = processes;
   let endNs = startNs;
   const asked = nodes.filter((node) => !skipped.includes(node));
+  const haveAllExited = (): boolean => nodes.every((node) => cluster.hasExitedForGood?.(node) === true);
   for (const batch of workload.finalReads([...keys], asked, backsOff)) {
     let batchEndNs = clock.nowNs() + timeLimitMs * 1e6;
     const latestNs = clock.nowNs() + Math.max(timeLimitMs, longestMs) * 1e6;
     const reads = watched(stagger(readsPerSecond, batch), (event) => {
       if (!stop.aborted && workload.parts.some(({ asksForTime }) => asksForTime?.(event) === true))
         batchEndNs = Math.min(latestNs, clock.nowNs() + timeLimitMs * 1e6);
+      // One read has to fail first, because the server may have outlived the script that started it.
+      if ((event.type === 'fail' || event.type === 'info') && haveAllExited()) endNs = batchEndNs = clock.nowNs();
     });
     const endOfBatch = (): number => {
       if (stop.aborted) batchEndNs = Math.min(batchEndNs, clock.nowNs() + timeouts.interrupted.finalReadsMs * 1e6);
