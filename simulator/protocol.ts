@@ -353,6 +353,8 @@ export type Container = Readonly<{
   keepsInput?: boolean;
   /** Whether an init passes signals on to the main process, which is then not treated as process 1 (default: false). */
   hasInit?: boolean;
+  /** Whether the other containers cannot resolve its names while it is stopped (default: false). */
+  losesNames?: boolean;
   /** Texts by path. */
   files: Readonly<Record<string, string>>;
   /** The permissions of some of `files`. */
@@ -448,6 +450,8 @@ export interface Control {
   addresses(): readonly string[];
   /** All that the nodes get when they look a name up. */
   addressesOfName(name: string): readonly string[];
+  /** The names that a node has looked up, and that no host has. */
+  unknownNames(node: string): readonly string[];
   /** The process that `start` made, and the number of that start; null: it has ended. */
   life(node: string): Readonly<{ pid: number; start: number; isPaused: boolean }> | null;
   /** Of a process of the node; null: it has ended. */

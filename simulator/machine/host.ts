@@ -51,6 +51,8 @@ export class Host {
   readonly formerIps: Set<number> = new Set();
   /** The host name of its new container; null: it has its first one. */
   laterHostname: string | null = null;
+  /** Whether it has stopped, and the others can no longer resolve its names. */
+  hasLostNames = false;
   readonly hasOwnLoopback: boolean;
   readonly sysctls: Sysctls | undefined;
   readonly sockets: UnixSockets = new UnixSockets();
@@ -59,6 +61,8 @@ export class Host {
   readonly memory: HostMemory;
   readonly disk: Disk | null;
   readonly needs: Set<Need> = new Set();
+  /** The names that it has looked up, and that no host has. */
+  readonly unknownNames: Set<string> = new Set();
   readonly crashes: Crashes = new Crashes();
   readonly rules: CallRules = new CallRules(this);
   readonly reads: ReadWatch = new ReadWatch(this);
