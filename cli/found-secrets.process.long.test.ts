@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -51,7 +52,14 @@ test('secrets that nobody has declared are in no file, and the run repeats', {
 
   const files = globSync(`${store}/**/*`).filter((file) => statSync(file).isFile());
   const all = [run.stdout, run.stderr, replay.stdout, replay.stderr, ...files.flatMap(contentsOf)].join('\n');
-  const forms = [password, encodeURIComponent(password), btoa(`ann:${password}`), key, token];
+  const forms = [
+    password,
+    encodeURIComponent(password),
+    btoa(`ann:${password}`),
+    key,
+    token,
+    hash('sha256', `API_KEY=${key}\n`),
+  ];
   expect(forms.filter((form) => all.includes(form))).toEqual([]);
   // Each of these places has had a secret.
   for (const text of ['"[API_KEY]"', 'redis://ann:*************@back', '$11\r\n***********\r\n', '"value":"[token]"'])

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import type { Secrets } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import type { EndedRun, SystemVersion } from '#interfaces';
 import { definitionIn } from './definition-file.ts';
@@ -29,10 +30,15 @@ function write(folder: string, files: Files): string {
   return folder;
 }
 
-async function versionIn(folder: string, runsImage: boolean, run?: EndedRun): Promise<SystemVersion> {
+async function versionIn(
+  folder: string,
+  runsImage: boolean,
+  run?: EndedRun,
+  secrets: Secrets = {},
+): Promise<SystemVersion> {
   const source = join(folder, 'shop.yaml');
   const loaded = { name: 'shop', source, definition: await definitionIn(source) };
-  return systemVersion(loaded, { settings: {}, image: null, runsImage, secrets: {}, run });
+  return systemVersion(loaded, { settings: {}, image: null, runsImage, secrets, run });
 }
 
 test.each<[string, Files]>([
@@ -85,4 +91,17 @@ test('an image of packages has the version that a run has seen, and no build wit
   expect(first).toEqual({ name: 'shop', version: 'shop 1.0 from Debian', build: expect.any(String) });
   expect(await after('shop 1.0 from Debian', 'b')).toEqual(first);
   expect((await after('shop 1.1 from Debian', 'b')).build).not.toBe(first.build);
+});
+
+test('no secret can be guessed from the hash of a build', async () => {
+  const buildWith = async (password: string, more = ''): Promise<string | undefined> => {
+    const folder = write(testFolder('ballotproof-build-'), {
+      'shop.yaml': `process: bin/server {port} conf --password ${password}\n${client}`,
+      'bin/server': 'ELF',
+      'conf/server.conf': `auth ${password}${more}`,
+    });
+    return (await versionIn(folder, false, undefined, { PASSWORD: password })).build;
+  };
+  expect(await buildWith('hunter2')).toBe(await buildWith('letmein'));
+  expect(await buildWith('hunter2')).not.toBe(await buildWith('hunter2', '\nsync'));
 });

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { fileHash, fileTextOrNull, orElse, type Secrets, UsageError } from '#foundation';
+import { fileTextOrNull, orElse, type Secrets, storedHash, UsageError } from '#foundation';
 import { contextDigest, engineOrThrow, imageId, readProject } from '#harness/cluster';
 import type { EndedRun, ImageSource, ProgramOrigin, SystemVersion } from '#interfaces';
 import type { Settings, SystemDefinition } from './definition.ts';
@@ -62,7 +62,7 @@ export async function systemBuild(
   const packages = hasPackages ? versionsIn(run) : [];
   const running = external !== null && 'containers' in external ? run && fileTextOrNull(run.images) : '';
   if ((hasPackages && packages.length === 0) || typeof running !== 'string' || (ids.includes(null) && !run)) return {};
-  const contents = await Promise.all(files.map(digestOf));
+  const contents = await Promise.all(files.map((path) => digestOf(path, secrets)));
   const parts = [...contents, ...ids, ...packages, running, isUnpacked ? settings['version'] : ''].flatMap(
     (part) => part || [],
   );
@@ -136,10 +136,10 @@ async function idOfImage(name: string): Promise<string | null> {
 }
 
 /** A folder without sources counts like a missing one, because a program may have made it. */
-async function digestOf(path: string): Promise<string | null> {
-  if (!isFolder(path)) return fileHash(path);
+async function digestOf(path: string, secrets: Secrets): Promise<string | null> {
+  if (!isFolder(path)) return storedHash(path, secrets);
   const digest =
-    fileTextOrNull(join(path, '.gitignore')) === '*\n' ? null : await contextDigest(path, 'store', isSource);
+    fileTextOrNull(join(path, '.gitignore')) === '*\n' ? null : await contextDigest(path, 'store', isSource, secrets);
   return digest === hash('sha256', '') ? null : digest;
 }
 

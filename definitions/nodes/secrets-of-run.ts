@@ -2,7 +2,15 @@
 import { statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { fileTextOrNull, isObject, jsonOrNull, orElse, type Secrets } from '#foundation';
+import {
+  fileTextOrNull,
+  isObject,
+  jsonOrNull,
+  orElse,
+  type Secrets,
+  secretFileBytesMax,
+  UsageError,
+} from '#foundation';
 import { type ProjectSource, readProject } from '#harness/cluster';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
@@ -14,7 +22,7 @@ import { readSecrets } from './secrets.ts';
 import { keepForStandIns, plainSettings } from './stored-settings.ts';
 import { defaultSettings } from './versions.ts';
 
-/** A larger file is no secret, and no text with variables. */
+/** A larger file is no text with variables. */
 const fileBytesMax = 2 ** 18;
 
 /** `ofTested`: for a baseline, the secrets of the tested definition. */
@@ -83,7 +91,7 @@ export async function projectSources(source: ProjectSource, taken: Settings = {}
   const { services, secrets, configs, name: own } = project.file;
   const ofFiles = Object.entries(isObject(secrets) ? secrets : {}).flatMap(([key, secret]): Variable[] =>
     isObject(secret) && typeof secret['file'] === 'string'
-      ? [[key, smallText(resolve(project.folder, secret['file'])).trim()]]
+      ? [[key, secretText(resolve(project.folder, secret['file'])).trim()]]
       : [],
   );
   const ofTexts = Object.entries(isObject(secrets) ? secrets : {}).flatMap(([key, secret]): Variable[] => {
@@ -107,7 +115,7 @@ export async function projectSources(source: ProjectSource, taken: Settings = {}
 
 /** The variables of `.env` in a folder, and those that a text takes from the environment, with their defaults in `${NAME:-default}`. */
 function namedVariables(text: string, folder: string): readonly Variable[] {
-  const ofFile = Object.entries(parseEnv(smallText(join(folder, '.env')).replaceAll(/\r\n?/g, '\n')));
+  const ofFile = Object.entries(parseEnv(secretText(join(folder, '.env')).replaceAll(/\r\n?/g, '\n')));
   const named = [...text.matchAll(/(?:\$\{?|\benv(?:\.|\[["']))([A-Za-z_]\w*)(?::?-([^}]*)\})?/g)];
   return [
     ...named.map(([, name = '']) => [name, process.env[name]]),
@@ -131,10 +139,18 @@ function sourcesIn(data: unknown): Required<Pick<SecretSources, 'variables' | 't
   return { variables, texts };
 }
 
+/** Empty if there is no such file. @throws UsageError if it is too large to be hidden */
+function secretText(path: string): string {
+  if (orElse(() => statSync(path).size, 0) <= secretFileBytesMax) return smallText(path, secretFileBytesMax);
+  throw new UsageError(
+    `${path} holds secrets and is larger than ${secretFileBytesMax / 2 ** 20} MiB, so it cannot be hidden in logs and stored runs. Move what is not secret to another file, such as one under "configs" in Compose.`,
+  );
+}
+
 /** Empty if there is no such file. */
-export function smallText(path: string): string {
+export function smallText(path: string, bytesMax: number = fileBytesMax): string {
   return orElse(() => {
     const status = statSync(path);
-    return status.isFile() && status.size <= fileBytesMax ? (fileTextOrNull(path) ?? '') : '';
+    return status.isFile() && status.size <= bytesMax ? (fileTextOrNull(path) ?? '') : '';
   }, '');
 }

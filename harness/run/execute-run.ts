@@ -111,7 +111,7 @@ async function executeOnce(planned: PlannedTest, options: RunOptions): Promise<E
     const judgement = await (refusal === null ? judgeRun(judged, limits) : earlyViolation(judged, refusal, limits));
     const keepsPrograms = judgement.verdict === 'invalid' && test.simulation?.earlierFiles === undefined;
     const record = keepsPrograms ? readSimulationRecord(files) : null;
-    if (record !== null) await keepPrograms(record);
+    if (record !== null) await keepPrograms(record, secrets);
     return { files, judgement };
   } catch (error) {
     room.throwIfFull(error);

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { storedHash } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { keepPrograms, keptProgram } from './kept-programs.ts';
 
@@ -28,9 +29,17 @@ test('a file is kept only if it is still the one that ran', async () => {
   expect(await keptProgram(hash('sha256', 'rebuilt'))).toBeNull();
 });
 
+test('a file with a secret is kept under its stored hash', async () => {
+  const [path, secrets] = [join(folder, 'kv.conf'), { PASSWORD: 'hunter2' }];
+  writeFileSync(path, 'auth hunter2');
+  const digest = (await storedHash(path, secrets)) ?? '';
+  await keepPrograms({ files: { [path]: digest } }, secrets);
+  expect(readFileSync((await keptProgram(digest)) ?? '', 'utf8')).toBe('auth hunter2');
+});
+
 test('the cache does not outgrow its limit', async () => {
   const texts = ['a', 'b', 'c', 'd', 'e', 'f'];
-  await keepPrograms(inputs(...texts), 4);
+  await keepPrograms(inputs(...texts), {}, 4);
   const kept = await Promise.all(texts.map((text) => keptProgram(hash('sha256', text))));
   expect(kept.filter((path) => path !== null)).toHaveLength(4);
 });

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { constants } from 'node:fs';
 import { chmod, copyFile, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cachePath, fileHash, madeFolder } from '#foundation';
+import { cachePath, hasHash, madeFolder, maskedPrefix, type Secrets } from '#foundation';
 import { places } from '#simulator';
 import type { SimulationRecord } from './simulation-record.ts';
 
@@ -15,6 +15,7 @@ const cacheBytesMax = 2 * 2 ** 30;
 /** Keeps the inputs of a run. A cache that cannot be written does not harm the run. */
 export async function keepPrograms(
   record: Pick<SimulationRecord, 'files'>,
+  secrets: Secrets = {},
   bytesMax: number = cacheBytesMax,
 ): Promise<void> {
   const folder = await madeFolder(cachePath('programs')).catch(() => null);
@@ -29,7 +30,7 @@ export async function keepPrograms(
       await copyFile(path, partial, constants.COPYFILE_FICLONE);
       await utimes(partial, atime, mtime);
       // It may have been rebuilt since the run.
-      if ((await fileHash(partial)) === digest) await rename(partial, join(folder, digest));
+      if (await hasHash(partial, digest, secrets)) await rename(partial, join(folder, digest));
       hasGrown = true;
     } catch {
       // `retest` names the file if it needs it.
@@ -40,9 +41,9 @@ export async function keepPrograms(
   if (hasGrown) await removeUnused(folder, bytesMax).catch(() => undefined);
 }
 
-/** The path of the copy with this SHA-256; null: there is none. It counts as used now. */
+/** The path of the copy with this hash; null: there is none. It counts as used now. */
 export async function keptProgram(digest: string): Promise<string | null> {
-  if (!/^[\da-f]{64}$/.test(digest)) return null;
+  if (!/^[\da-f]{64}$/.test(digest.replace(maskedPrefix, ''))) return null;
   const path = join(cachePath('programs'), digest);
   const status = await stat(path).catch(() => null);
   if (status === null) return null;

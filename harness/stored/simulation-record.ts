@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { release } from 'node:os';
 import { join } from 'node:path';
-import { fileHash, readJson, type Secrets } from '#foundation';
+import { readJson, type Secrets, storedHash } from '#foundation';
 import { type Need, outsidePath, places, type SimulationEnd, type UserFolders } from '#simulator';
 import { upgradeSimulation } from '#upgrade';
 import type { RunFiles } from './run-store.ts';
@@ -26,7 +26,7 @@ export type SimulationRecord = Omit<
     gaps?: readonly string[];
     /** The settings that had no effect, and could explain a finding of this run. Absent: none. */
     ignoredSettings?: readonly IgnoredSetting[];
-    /** The SHA-256 of each program, library and other file that the nodes and the client programs read. */
+    /** The `storedHash` of each program, library and other file that the nodes and the client programs read. */
     files: Readonly<Record<string, string>>;
     /** The SHA-256 of each variable that the nodes got from the user. One that the definition names may be secret, so it has only three digits. */
     variables: Readonly<Record<string, string>>;
@@ -48,6 +48,7 @@ type Inputs = Readonly<{
   named: readonly (readonly [string, string])[];
   folders: UserFolders;
   definition: string | undefined;
+  secrets: Secrets | undefined;
 }>;
 
 /** In an exported run, this and a program's name stand for its path in `files`, and for its folder in `searchPaths`. */
@@ -71,14 +72,14 @@ export async function simulationRecord(
     gaps,
     ...figures
   }: SimulationEnd,
-  { variables, named, folders, definition }: Inputs,
+  { variables, named, folders, definition, secrets }: Inputs,
 ): Promise<SimulationRecord> {
   const files: Record<string, string> = {};
   // The run has a copy of the definition.
   for (const inside of paths.filter((path) => path !== join(places.project, definition ?? ''))) {
     const real = outsidePath(inside, folders);
     const path = inside.startsWith(`${places.packages}/`) ? inside : real;
-    const digest = await fileHash(real).catch(() => null); // programs also try paths that do not exist
+    const digest = await storedHash(real, secrets).catch(() => null); // programs also try paths that do not exist
     if (digest !== null) files[path] = digest;
   }
   const notable = gaps.flatMap(({ sentence, isNotable }) => (isNotable ? [sentence] : []));

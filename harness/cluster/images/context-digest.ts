@@ -2,16 +2,17 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import dockerignore from '@balena/dockerignore';
-import { fileHash, fileTextOrNull, orElse } from '#foundation';
+import { fileTextOrNull, orElse, type Secrets, storedHash } from '#foundation';
 
 /**
  * The names and contents of what a build of `folder` may read, wherever that lies. Stored runs and `.git` do not count, nor
- * do the files and folders that `counts` refuses.
+ * do the files and folders that `counts` refuses, nor the `secrets` in the others.
  */
 export async function contextDigest(
   folder: string,
   store: string,
   counts: (path: string) => boolean = () => true,
+  secrets: Secrets = {},
 ): Promise<string> {
   const rules = fileTextOrNull(join(folder, '.dockerignore')) ?? '';
   const ignored = dockerignore.default({ ignorecase: false }).add(rules);
@@ -27,7 +28,10 @@ export async function contextDigest(
       if (entry.isDirectory() && (!isIgnored || hasExceptions)) await visit(name);
       if (entry.isDirectory() || isIgnored) continue;
       digest.update(
-        JSON.stringify([name, entry.isSymbolicLink() ? readlinkSync(path) : await fileHash(path).catch(() => null)]),
+        JSON.stringify([
+          name,
+          entry.isSymbolicLink() ? readlinkSync(path) : await storedHash(path, secrets).catch(() => null),
+        ]),
       );
     }
   };

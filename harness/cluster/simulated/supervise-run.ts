@@ -259,7 +259,13 @@ async function simulate(
   const text =
     profile.nodeCommand?.() ?? (place === null ? '' : (fileTextOrNull(join(place.project, place.definition)) ?? ''));
   const named = Object.entries(namedVariables(text)).filter(([name]) => !(name in declaredSecrets(system.secrets)));
-  const record = await simulationRecord(end, { variables, named, folders, definition: place?.definition });
+  const record = await simulationRecord(end, {
+    variables,
+    named,
+    folders,
+    definition: place?.definition,
+    secrets: system.secrets,
+  });
   // A command may name an installed program or jar by its path. Its verdict must not pass for one on the version.
   const versions = { version: unpacked, upgrade: hasUpgraded ? upgrade : null };
   for (const [setting, version] of early === null ? Object.entries(versions) : []) {

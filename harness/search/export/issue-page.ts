@@ -1,4 +1,4 @@
-import { architectureText, counted, firstErrorLine, shellQuoted } from '#foundation';
+import { architectureText, counted, firstErrorLine, maskedPrefix, shellQuoted } from '#foundation';
 import { holdsText } from '#harness/plan';
 import { type Cause, explainedParts, isTooLongToPrint, quoted, type RunResults, type Steps } from '#harness/report';
 import { onPath, type SimulationRecord } from '#harness/stored';
@@ -193,7 +193,7 @@ function needs({ missing, record, hasProject }: PageParts): readonly string[] {
       : isUnpacked
         ? `${code(name.replace(/.*\/ballotproof\/versions\//, ''))}: the replay downloads it`
         : `${code(name)}${isOwn(name) ? ': copy it there, in the unpacked folder' : name.startsWith('~') ? ': put it there, or on your `PATH`' : ''}`;
-    return `${place}. SHA-256 ${code(hash)}`;
+    return hash.startsWith(maskedPrefix) ? `${place}. It holds a secret.` : `${place}. SHA-256 ${code(hash)}`;
   };
   const unrecorded = hasProject
     ? `A run on real nodes records no programs, so these files and the scripts are as they were at the export. Put others that the definition needs into ${code(archived.project)}, or on your \`PATH\`.`

@@ -1,6 +1,6 @@
 import { constants, copyFileSync, existsSync, readFileSync, realpathSync, statSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { fileHash, isPrivate, isReadable, isScript, orElse, type Secrets } from '#foundation';
+import { hasHash, isPrivate, isReadable, isScript, orElse, type Secrets, storedHash } from '#foundation';
 import { scriptLimits } from '#harness/cluster';
 import { type DefinitionPaths, keptProgram, programsOf, type SimulationRecord } from '#harness/stored';
 import { cleanedLines } from './cleaned-lines.ts';
@@ -11,11 +11,13 @@ import type { Stage } from './stage.ts';
 /** A file that a replay needs. `name`: its place on another machine. `copy`: a file with that content here; null: there is none. */
 export type InputFile = Readonly<{ name: string; hash: string; copy: string | null }>;
 
+type Hiding = Readonly<{ clean: Cleaners; secrets: Secrets }>;
+
 /** The files that a simulated run has read. `place`: where its definition is now. */
 export async function recordedFiles(
   record: SimulationRecord,
   place: DefinitionPaths | null,
-  clean: Cleaners,
+  { clean, secrets }: Hiding,
 ): Promise<readonly InputFile[]> {
   const exported = pathExporter(record, clean.output);
   const files: InputFile[] = [];
@@ -23,7 +25,7 @@ export async function recordedFiles(
     const name = exported(path);
     const isOfProject = place !== null && name.startsWith(`${archived.project}/`);
     const now = isOfProject ? join(place.project, relative(record.folders.project ?? place.project, path)) : null;
-    const isUnchanged = now !== null && (await fileHash(now).catch(() => null)) === hash;
+    const isUnchanged = now !== null && (await hasHash(now, hash, secrets));
     files.push({ name, hash, copy: isUnchanged ? now : isOfProject ? await keptProgram(hash) : null });
   }
   return files;
@@ -33,12 +35,12 @@ export async function recordedFiles(
 export async function namedFiles(
   text: string,
   { project, definition }: DefinitionPaths,
-  clean: Cleaners,
+  { clean, secrets }: Hiding,
 ): Promise<readonly InputFile[]> {
   const paths = (text.match(/[\p{L}\d_./@+-]+/gu) ?? []).map((word) => resolve(project, dirname(definition), word));
   const files: InputFile[] = [];
   for (const path of new Set(paths)) {
-    const hash = isInAny(path, [project]) && isReadable(path) ? await fileHash(path) : null;
+    const hash = isInAny(path, [project]) && isReadable(path) ? await storedHash(path, secrets) : null;
     if (hash !== null && isInAny(realpathSync(path), [project]))
       files.push({ name: join(archived.project, clean.input(relative(project, path))), hash, copy: path });
   }
@@ -49,7 +51,7 @@ export async function namedFiles(
 export function addScripts(
   stage: Stage,
   files: readonly InputFile[],
-  { clean, secrets }: Readonly<{ clean: Cleaners; secrets: Secrets }>,
+  { clean, secrets }: Hiding,
 ): readonly InputFile[] {
   const scripts = files.flatMap(({ name, copy }) =>
     copy !== null &&

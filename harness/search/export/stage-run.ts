@@ -99,8 +99,8 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
   const settings = JSON.stringify(planned['set'] ?? {});
   const inputs =
     located === null
-      ? await filesOfRealRun(place, { settings, hasText: prefix === '', clean })
-      : await recordedFiles(located, place, clean);
+      ? await filesOfRealRun(place, { settings, hasText: prefix === '', clean, secrets })
+      : await recordedFiles(located, place, { clean, secrets });
   // The scripts of a bundled system come with Ballotproof.
   const needed = inputs.filter(({ name }) => profile.isBundled !== true || !name.startsWith(`${archived.project}/`));
   const missing = profile.keepsScripts === false ? needed : addScripts(stage, needed, { clean, secrets });
@@ -123,11 +123,11 @@ export async function stageRun(stage: Stage, run: RepeatableRun, account: Accoun
 /** `hasText`: the file at `place` is a definition, and not the program itself. */
 async function filesOfRealRun(
   place: DefinitionPaths | null,
-  { settings, hasText, clean }: Readonly<{ settings: string; hasText: boolean; clean: Cleaners }>,
+  { settings, hasText, ...hiding }: Readonly<{ settings: string; hasText: boolean; clean: Cleaners; secrets: Secrets }>,
 ): Promise<readonly InputFile[]> {
   if (place === null) return [];
   const text = hasText ? fileTextOrNull(join(place.project, place.definition)) : basename(place.definition);
-  return namedFiles(`${text} ${settings}`, place, clean);
+  return namedFiles(`${text} ${settings}`, place, hiding);
 }
 
 /** @throws UsageError */

@@ -91,7 +91,8 @@ async function simulatedHome(
     const record = readSimulationRecord(files);
     if (record === null) continue;
     try {
-      const earlierFiles = await earlierProgram(files, record, (await open(plan)).profile);
+      const { profile, system } = await open(plan);
+      const earlierFiles = await earlierProgram(files, record, profile, system.secrets);
       return { home, kept: { repeats: files.directory, earlierFiles }, path };
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;

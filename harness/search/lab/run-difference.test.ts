@@ -1,9 +1,11 @@
+import { hash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { writeJson } from '#foundation';
+import { storedHash, writeJson } from '#foundation';
+import { testFolder } from '#foundation/testing';
 import { type RunFiles, runFiles } from '#harness/stored';
 import { beginningDifference, changedInputs, isSameBefore, runDifference } from './run-difference.ts';
 
@@ -30,6 +32,16 @@ test('a run that was stopped may lack the end of a log, but nothing else', () =>
   const stored = simulated('up\nterm 3\n');
   expect(beginningDifference(stored, simulated('up\nte'), ['n1'])).toBeNull();
   expect(beginningDifference(stored, simulated('down\n'), ['n1'])).toMatchObject({ one: 'up', other: 'down' });
+});
+
+test('a run with the plain hash of a secret file compares with one that has its masked hash', async () => {
+  const path = join(testFolder('run-difference-'), 'kv.conf');
+  writeFileSync(path, 'auth hunter2');
+  const now = simulated('', { files: { [path]: await storedHash(path, { PASSWORD: 'hunter2' }) } });
+  const changesSince = (text: string): readonly string[] =>
+    changedInputs(simulated('', { files: { [path]: hash('sha256', text) } }), now, null);
+  expect(changesSince('auth hunter2')).toEqual([]);
+  expect(changesSince('sync\nauth hunter2')).toEqual([`the file ${path} has changed`]);
 });
 
 test('twins are compared only up to a time', async () => {

@@ -1,8 +1,9 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, isAbsolute, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { readHistory } from '#checker';
-import { fileTextOrNull, invariant, OperatingError, readJson } from '#foundation';
+import { fileTextOrNull, invariant, maskedPrefix, OperatingError, orElse, readJson } from '#foundation';
 import { partialResults } from '#harness/report';
 import { LogLines, programsOf, type RunFiles, readSimulationRecord, type SimulationRecord } from '#harness/stored';
 import { firstDifference, relocatedPath } from '#simulator';
@@ -204,7 +205,13 @@ function relocatedFiles({ files, folders: from }: SimulationRecord, now: Simulat
   // An exported run knows only the names of some files.
   const found = (path: string): string =>
     isAbsolute(path) ? path : (Object.keys(now.files).find((other) => basename(other) === basename(path)) ?? path);
-  return Object.fromEntries(Object.entries(files).map(([path, hash]) => [found(pathOf(path)), hash]));
+  // A run that did not know a secret, or is from an earlier release, has the plain hash of its file.
+  const comparable = (path: string, digest: string): readonly [string, string] => {
+    const own = now.files[path] ?? '';
+    const isSame = own.startsWith(maskedPrefix) && orElse(() => hash('sha256', readFileSync(path)) === digest, false);
+    return [path, isSame ? own : digest];
+  };
+  return Object.fromEntries(Object.entries(files).map(([path, digest]) => comparable(found(pathOf(path)), digest)));
 }
 
 function changedHashes(before: SimulationRecord['files'], now: SimulationRecord['files'], verb: string): string[] {

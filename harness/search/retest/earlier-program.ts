@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { cachePath, fileHash, fileTextOrNull, isCopyOf, readJson, UsageError } from '#foundation';
+import { cachePath, fileTextOrNull, hasHash, isCopyOf, readJson, type Secrets, UsageError } from '#foundation';
 import { cachedImage } from '#harness/cluster';
 import { keptProgram, programsOf, type RunFiles, type SimulationRecord, simulatedPlace } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
@@ -14,6 +14,7 @@ export async function earlierProgram(
   files: RunFiles,
   record: SimulationRecord,
   profile: Pick<SystemProfile, 'source' | 'isBundled'>,
+  secrets: Secrets | undefined,
 ): Promise<Readonly<Record<string, string>>> {
   const gone = (what: string, folder: string): UsageError =>
     new UsageError(`the old program is gone: ${what}, and ${cachePath(folder)} has no copy.`);
@@ -22,10 +23,9 @@ export async function earlierProgram(
   const copies: Record<string, string> = {};
   for (const [stored, digest] of programsOf(record)) {
     const path = resolve(relocatedPath(stored, record.folders, here));
-    const now = await fileHash(path).catch(() => null);
-    if (now === digest) continue;
+    if (await hasHash(path, digest, secrets)) continue;
     const copy = await keptProgram(digest);
-    if (copy === null) throw gone(`${path} ${now === null ? 'is missing' : 'has changed'}`, 'programs');
+    if (copy === null) throw gone(`${path} ${existsSync(path) ? 'has changed' : 'is missing'}`, 'programs');
     const top = `/${path.split('/')[1]}`;
     if (!existsSync(top))
       throw new UsageError(`the old program had ${path}, which cannot be shown without ${top}. Create that again.`);

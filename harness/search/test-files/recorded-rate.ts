@@ -3,7 +3,17 @@ import { hash } from 'node:crypto';
 import { realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
-import { fileHash, fileTextOrNull, isObject, orElse, readJson, replaceFile, StoreFull, UsageError } from '#foundation';
+import {
+  fileTextOrNull,
+  isObject,
+  orElse,
+  readJson,
+  replaceFile,
+  StoreFull,
+  storedHash,
+  UsageError,
+  withoutSecrets,
+} from '#foundation';
 import { type PlannedTest, type RunPlan, simulatorName } from '#harness/plan';
 import { type RunFiles, readPlan, runFiles } from '#harness/stored';
 import { upgradeRealTries } from '#upgrade';
@@ -94,15 +104,18 @@ export function hasFailedOn(path: string, build: string): boolean {
 
 /** Nobody sees which files real nodes read. So this digest has their images, settings and commit, the definition, and the files that it names. */
 export async function buildOf(
-  { plan, profile }: PlannedTest,
+  { plan, profile, system: { secrets } }: PlannedTest,
   runs: readonly Pick<Attempt, 'directory'>[],
 ): Promise<string> {
   const { system }: RunPlan & Readonly<{ system?: Readonly<{ set: unknown }> }> = plan;
   const text = `${profile.isBundled === true ? '' : fileTextOrNull(profile.source)} ${JSON.stringify(system?.set)}`;
   const paths = [...new Set(text.match(/[\p{L}\w./@+-]+/gu))].map((word) => resolve(dirname(profile.source), word));
-  const programs = await Promise.all(paths.map((path) => fileHash(path).catch(() => null)));
+  const programs = await Promise.all(paths.map((path) => storedHash(path, secrets).catch(() => null)));
   const [images] = runs.flatMap(({ directory }) => (directory && fileTextOrNull(runFiles(directory).images)) ?? []);
-  return hash('sha256', JSON.stringify([text, programs, images, await profile.version?.()])).slice(0, 12);
+  return hash(
+    'sha256',
+    JSON.stringify([withoutSecrets(text, secrets), programs, images, await profile.version?.()]),
+  ).slice(0, 12);
 }
 
 /** The sum for all builds up to the last one that failed. Leaving out those that passed by luck would raise the rate. */

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { errorLine, orElse, readJson, UsageError } from '#foundation';
+import { errorLine, orElse, readJson, UsageError, withoutSecrets } from '#foundation';
 import { type Change, reachedIn } from '#harness/coverage';
 import { type PlannedTest, type RunPlan, type SimulationOptions, simulatedWith } from '#harness/plan';
 import { programsOf, type RunFiles, readPlan, readSimulationRecord } from '#harness/stored';
@@ -109,7 +109,10 @@ export class Baseline {
     const definition = orElse(() => readFileSync(system.source, 'utf8'), system.source);
     const { system: planned }: RunPlan & Readonly<{ system?: Readonly<{ set: object }> }> = trial.judged.judgement.plan;
     const parts = [digests, definition, planned?.set, readJson(files.images)];
-    return `${baselinePrefix}${createHash('sha256').update(JSON.stringify(parts)).digest('hex')}`;
+    const { secrets } = (await this.#open(calm)).system;
+    return `${baselinePrefix}${createHash('sha256')
+      .update(withoutSecrets(JSON.stringify(parts), secrets))
+      .digest('hex')}`;
   }
 
   /** Runs a plan. Its files stay until `discard`, or the end of the hunt. Null: the time is over, or the run has become `unwanted`. */

@@ -2,7 +2,7 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { fileHash, fileTextOrNull, orElse, readJson } from '#foundation';
+import { fileHash, fileTextOrNull, orElse, plainHash, readJson } from '#foundation';
 import { definitionPlace, programsOf, type RunFiles, readSimulationRecord } from '#harness/stored';
 
 /** What a simulated run has read. `files`: their hashes, by real path. `images`: their ids. */
@@ -80,7 +80,7 @@ export async function isEqualCopy({ now, baseline }: Builds): Promise<boolean> {
   for (const [path, digest] of now.inputs.files) {
     if (baseline.inputs.files.has(path)) continue;
     const copy = await fileHash(join(folderOf(baseline), relative(folderOf(now), path))).catch(() => null);
-    if (copy === null ? isOwnFile(path, project) : copy !== digest) return false;
+    if (copy === null ? isOwnFile(path, project) : copy !== (await plainHash(path, digest))) return false;
   }
   return true;
 }

@@ -1,5 +1,5 @@
 import { dirname, join, relative } from 'node:path';
-import { fileHash } from '#foundation';
+import { fileHash, plainHash } from '#foundation';
 import { definitionPlace } from '#harness/stored';
 
 /** Only one of two checkouts may have these, and they are no part of a change. */
@@ -23,7 +23,7 @@ export async function changedFiles(
     if (name.startsWith('../') || isOfBaseline) continue;
     const earlier = await fileHash(join(oldFolder, relative(folder, path))).catch(() => null);
     const isNew = !installed.test(name) && (old.project !== now.project || path.startsWith(`${folder}/`));
-    if (earlier === null ? isNew : earlier !== digest) found.push(name);
+    if (earlier === null ? isNew : earlier !== (await plainHash(path, digest))) found.push(name);
   }
   return found;
 }
