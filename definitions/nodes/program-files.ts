@@ -3,8 +3,11 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, extname, join, resolve } from 'node:path';
 import { fileTextOrNull, orElse } from '#foundation';
 
-/** `path`: the real path that it names; null: it names none. `index`: where it begins in its script. */
-export type Word = Readonly<{ text: string; path: string | null; index: number }>;
+/**
+ * `path`: the real path that it names; null: it names none. `index`: where it begins in its script. `isData`: it is a folder, and nothing
+ * says that code in it runs (default: false).
+ */
+export type Word = Readonly<{ text: string; path: string | null; index: number; isData?: boolean }>;
 
 const script = /\.(?:[cm]?[jt]s|py|rb|php|pl|lua|sh|bash)$/;
 const code =

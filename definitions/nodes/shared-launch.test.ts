@@ -28,3 +28,19 @@ test('a service that is built names its own folder', () => {
   const [now, old] = [project('build: api'), project('build: api')];
   expect(sharedLaunch(now, old)?.paths[1]).toContain(old.sources);
 });
+
+test.each([
+  ['volumes: [./api:/data]', false],
+  ['volumes: [./api:/app]\n    command: serve --data /app', false],
+  ['volumes: [./api:/app]\n    command: python /app/pkg/server.py', true],
+  ['volumes: [./api:/app]\n    command: python -m pkg.server', true],
+  ['volumes: [./api:/app]\n    command: npm start', true],
+  ['build: { context: ./api }', true],
+])('a service with "%s" runs the code of its folder: %s', (line, answer) => {
+  const [now, old] = [project(line), project(line)];
+  for (const { sources } of [now, old]) {
+    mkdirSync(join(sources, 'pkg'));
+    writeFileSync(join(sources, 'pkg/server.py'), '');
+  }
+  expect(sharedLaunch(now, old)?.paths[1].includes(old.sources)).toBe(answer);
+});

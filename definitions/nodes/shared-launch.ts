@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { fileTextOrNull, orElse } from '#foundation';
 import type { NodeForm } from '#harness/plan';
 import type { Settings } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
-import { configurationIn, holdsCode, isFolder, type Word, wordsIn } from './program-files.ts';
+import { configurationIn, holdsCode, isFolder, isProgram, type Word, wordsIn } from './program-files.ts';
 import { sampleLaunch, sampleOnce } from './sample-launch.ts';
-import { startedWords } from './started-words.ts';
+import { projectRunner, startedWords } from './started-words.ts';
 import { imageSource } from './versions.ts';
 
 /** How the nodes of a run start. `settings` include the defaults. `image`: the value of `--image`. */
@@ -31,8 +31,11 @@ export function sharedLaunch(one: Launch, other: Launch): LaunchPaths | null {
   const keys = Object.keys(one.settings).filter((key) => key in other.settings);
   const [words, otherWords] = [wordsOf(one, keys), wordsOf(other, keys)];
   if (words.length !== otherWords.length || !words.every((word, at) => areAlike(word, otherWords[at]))) return null;
+  // The sources in a folder such as `.` do not make another build of a program that only keeps its data there.
+  const pathsOf = (own: readonly Word[], others: readonly Word[]): readonly string[] =>
+    own.flatMap(({ path, isData }, at) => (isData === true && path !== others[at]?.path ? [] : (path ?? [])));
   return {
-    paths: [words.flatMap(({ path }) => path ?? []), otherWords.flatMap(({ path }) => path ?? [])],
+    paths: [pathsOf(words, otherWords), pathsOf(otherWords, words)],
     hasSameImageNames: isDeepStrictEqual(imageNames(one), imageNames(other)),
   };
 }
@@ -57,16 +60,37 @@ function wordsOf(launch: Launch, keys: readonly string[]): readonly Word[] {
     form === 'image' && roles.some((role) => role.image?.includes(`{${key}}`));
   const ofSettings = keys.flatMap((key) => (isOfImage(key) ? [] : wordsIn(settings[key] ?? '', folder)));
   // A setting such as `mode: server` names no file. If it does, a command has it too.
-  return [...ofRoles, ...ofCompose, ...ofSettings.map((word) => (isPath(word) ? word : { ...word, path: null }))];
+  return [
+    ...ofRoles,
+    ...ofCompose,
+    ...ofSettings.map((word) => (isPath(word) ? asData(word) : { ...word, path: null })),
+  ];
 }
 
-/** A service often has the name of a folder, which counts only if an image is built from it. */
+/**
+ * A service often has the name of a folder, which counts only if an image is built from it. The code of a mounted folder runs if a command
+ * names a program in it, or runs a whole project.
+ */
 function composeWords(file: string): readonly Word[] {
   const text = (fileTextOrNull(file) ?? '').replaceAll(imageLine, '');
-  const built = [...text.matchAll(/\b(?:build|context): *["']?([\w-]+)/g)].map(([, name]) => name);
-  return wordsIn(text, dirname(file)).map((word) =>
-    isPath(word) || built.includes(word.text) ? word : { ...word, path: null },
-  );
+  const built = [...text.matchAll(/\b(?:build|context): *["']?([\w./-]+)/g)].map(([, name]) => name);
+  const words = wordsIn(text, dirname(file));
+  // The beginning of a path is the place of the mount, and a name such as `pkg.server` is a module.
+  const names = words.flatMap(({ text: word }) => [
+    ...word.split('/').map((_, at, parts) => parts.slice(at).join('/')),
+    `${word.replaceAll('.', '/')}.py`,
+  ]);
+  const isRun = (folder: string): boolean =>
+    text.search(projectRunner) >= 0 || names.some((name) => isProgram(join(folder, name)));
+  return words.map((word) => {
+    if (built.includes(word.text)) return word;
+    if (word.path === null || !isPath(word)) return { ...word, path: null };
+    return isRun(word.path) ? word : asData(word);
+  });
+}
+
+function asData(word: Word): Word {
+  return { ...word, isData: word.path !== null && isFolder(word.path) };
 }
 
 function imageNames(launch: Launch): readonly unknown[] {

@@ -15,10 +15,15 @@ import {
 } from './program-files.ts';
 
 /** These run the project in the current folder, and name none of its files. */
-const projectRunner =
+export const projectRunner: RegExp =
   /\b(?:(?:go|cargo|dotnet|uv|poetry) run|npm|npx|pnpm|yarn|bun|deno|mvn|gradlew?|sbt|lein|mix|make|bundle|rails|flask) /g;
 /** The beginning of a path whose end only the shell knows, such as `app-*.jar` or `./kv-$ARCH`. */
 const openPath = /[\w./-]*\*(?=\.\w)|\.\.?\/[\w./-]*\$/g;
+/** The texts before a folder whose code runs: an interpreter with its flags, or a search path. */
+const beforeCode = [
+  /\b(?:node|tsx|python[\d.]*|ruby|php|perl|lua)(?: +-[\w=-]+)* +["']?$/,
+  /(?:(?:PATH|LIB)=|\s(?:-cp|-classpath|--class-path|--module-path|-I|-pa)[ =]*)[^\s;&|]*$/,
+];
 const moduleEndings = ['.py', '.js', '.rb', '.class'];
 
 /**
@@ -40,7 +45,8 @@ export function startedWords(script: string, folder: string, definition: string)
   const places = [...added, ...(process.env['PATH'] ?? '').split(delimiter).map((place) => resolve(folder, place))];
   const isCommand = ({ text: word, index }: Word): boolean => starts.has(index) && /^\w[^/]*$/.test(word);
   const words = named.map((word): Word => {
-    if (word.path !== null && !isCommand(word)) return word;
+    if (word.path !== null && !isCommand(word))
+      return { ...word, isData: isFolder(word.path) && !runsFolder(text, word) };
     const candidates = isCommand(word)
       ? places.map((place) => join(place, word.text))
       : moduleEndings.map((ending) => join(folder, `${word.text.replaceAll('.', '/')}${ending}`));
@@ -51,6 +57,15 @@ export function startedWords(script: string, folder: string, definition: string)
   const unnamed = [...new Set(paths)].filter(isProgram).flatMap((program) => loadedBy(program, folder, definition));
   const loaded = withImports([...paths, ...unnamed], folder).filter((path) => !paths.includes(path));
   return [...words, ...loaded.map((path) => ({ text: basename(path), path, index: text.length }))];
+}
+
+/** Whether a script, with the words that `startedWords` has added, runs the code of a folder that it names. */
+function runsFolder(script: string, { text, index }: Word): boolean {
+  const [before, after] = [script.slice(0, index), script.slice(index + text.length)];
+  const isOfRunner = before.endsWith(' ') && before.slice(0, -1).replaceAll(projectRunner, '\0').endsWith('\0');
+  return (
+    isOfRunner || after.search(openPath) === 1 || after.startsWith('*') || beforeCode.some((one) => one.test(before))
+  );
 }
 
 /** The files that a shell script starts, or the files of configuration in `folder` whose names are in any other program. */
