@@ -116,6 +116,7 @@ export const remedies = {
       'Raise the time limit, so that the experiments can tell. On real nodes, give the known trigger its own test with `--nemesis`. If you know this bug, list it under `known`.',
     nightStopped: 'Repeat the command to continue.',
     damagedNight: 'Restore the file that the message names. Without it, a bug of that nightly run may be lost.',
+    shallowClone: 'Run `git fetch --unshallow`, or give `actions/checkout` the input `fetch-depth: 0`.',
     manySpoiledRuns: 'Repair the runner, or give the nightly run a machine of its own.',
     fullDisk: 'Make room, and repeat the command.',
     killed: 'Check whether memory ran out.',

@@ -5,6 +5,7 @@ import { accountOfNight } from './account-of-night.ts';
 import { type Bug, emptyLedger, type Ledger, reportedFingerprint } from './ledger/bug.ts';
 import { bugJobs, type JobPlace } from './ledger/bug-jobs.ts';
 import { ledgerAfter, withBugsOfShard } from './ledger/ledger-after.ts';
+import { isFixAssumed, nightBuilds } from './ledger/tested-build.ts';
 import { isSpoiled, type NightlyFailure, type NightRecord, type NightSummary, type TestLimit } from './night.ts';
 import {
   type FindingSources,
@@ -52,7 +53,10 @@ export function summarizeNight(results: NightResults): NightSummary {
     results.doubts ?? [],
   );
   const untried = results.place === undefined ? [] : untriedBugs(bugs, records, results.place);
-  const doubts = problems.doubts.length > 0 ? problems.doubts : withId('noTime', lateRetries(untried, results.records));
+  const doubts = [
+    ...(problems.doubts.length > 0 ? problems.doubts : withId('noTime', lateRetries(untried, results.records))),
+    ...withId('shallowClone', assumedFixes(bugs, records)),
+  ];
   const reasons = [
     ...problems.reasons,
     ...findings.filter(({ state }) => state !== 'known' && state !== 'undecided').map(findingReason),
@@ -129,6 +133,15 @@ export function bugsOfNight(
 /** The open bugs that no night has tried again since they last showed, although their build has changed. */
 function untriedBugs(bugs: readonly Bug[], records: readonly NightRecord[], place: JobPlace): readonly Bug[] {
   return bugJobs(bugs, records, place).flatMap(({ bug, isProof }) => (isProof && !bug.isRetried ? bug : []));
+}
+
+/** A branch without a fix would otherwise be green for as long as the bug does not show by chance. */
+function assumedFixes(bugs: readonly Bug[], records: readonly NightRecord[]): readonly string[] {
+  const builds = nightBuilds(records.filter(({ kind }) => kind !== 'control'));
+  const [first, ...others] = bugs.filter((bug) => !bug.isKnown && isFixAssumed(bug, builds));
+  if (first === undefined) return [];
+  const more = others.length === 0 ? '' : ` and ${counted(others.length, 'other bug')}`;
+  return [`the clone is shallow, so Git cannot tell whether this build has the fix of ${first.id}${more}`];
 }
 
 /** The open bugs take turns over the nights. That fails only if a night has no time for any of them. */

@@ -40,6 +40,8 @@ export type History = Readonly<{
   lacks: readonly string[];
   /** Those that it lacks because they descend from it (default: none). */
   precedes?: readonly string[];
+  /** Whether the clone is shallow, so that it lacks no commit for sure (default: false). */
+  isShallow?: true;
   declares: readonly Readonly<{ bug: string; commit: string }>[];
 }>;
 

@@ -30,7 +30,11 @@ test('Git tells the trailers and the ancestors of a commit, and a shallow clone 
     declares: ['9c41ab', '5722cd'].map((bug) => ({ bug, commit: fix })),
   });
   git('clone', '-q', '--depth=1', `file://${folder}`, 'shallow');
-  expect(await readHistory(join(folder, 'shallow'), later, [first])).toMatchObject({ has: [], lacks: [] });
+  expect(await readHistory(join(folder, 'shallow'), later, [first])).toMatchObject({
+    has: [],
+    lacks: [],
+    isShallow: true,
+  });
   expect(await readHistory(folder, 'abcdef0', [first])).toBeNull();
 });
 

@@ -45,7 +45,7 @@ export async function readHistory(folder: string, commit: string, asked: readonl
   const declares: History['declares'][number][] = [];
   for (const one of declared.slice(0, declarationsMax))
     if (!(await isUndone(git, { change: one.commit, later: name }))) declares.push(one);
-  return { commit, has, lacks, precedes, declares };
+  return { commit, has, lacks, precedes, declares, ...(shallow === 'true' && { isShallow: true }) };
 }
 
 /** Whether a revert names a commit, or all its files are as they were before it. A revert that is squashed, or that of a merge, does not name it. */

@@ -25,6 +25,27 @@ function on(commit: string, records: readonly NightRecord[], declaring?: string)
 const first = on('a', [needs('power', { test: file })]);
 const fixed = on('fix', [passed, retested(8)]);
 
+/** A nightly run in a clone that has only these commits. */
+function shallow(has: readonly [string, ...string[]], records: readonly NightRecord[]): Night {
+  const history = { commit: has[0], has, lacks: [], declares: [], isShallow: true } as const;
+  return [has[0], records.map((record) => ({ ...record, history }))];
+}
+
+describe('a shallow clone', () => {
+  test('is unknown if it cannot tell whether the build has a fix', () => {
+    const side = shallow(['side'], [passed]);
+    expect(last(first, fixed, side)).toMatchObject({ verdict: 'unknown', reasonId: 'shallowClone' });
+    expect(screenOf(first, fixed, side)).toMatch(/^UNKNOWN: [^]*shallow[^]*abcdef[^]*fetch-depth: 0/);
+    const declared = on('fix', [passed, retested(3)], 'fix');
+    expect(last(first, declared, shallow(['side'], [passed, retested(1)])).reasonId).toBe('shallowClone');
+  });
+
+  test('is green if it has the commit of the fix, or has just proved it', () => {
+    expect(last(first, fixed, shallow(['later', 'fix'], [passed])).verdict).toBe('green');
+    expect(last(first, shallow(['fix'], [passed, retested(8)])).verdict).toBe('green');
+  });
+});
+
 describe('a fixed bug', () => {
   test('is red on the build that has shown it, also without Git and under another test, and has its test file', () => {
     for (const old of [on('a', [passed]), ['a', [{ ...passed, command: 'run bank' }]] as const])

@@ -77,6 +77,15 @@ export function onTestedBuild(bug: Bug, night: NightBuilds): Bug {
   return { ...withoutPasses(rest), state: 'open' };
 }
 
+/** Whether a bug counts as fixed only because a shallow clone cannot tell that the build lacks the commit of its fix. */
+export function isFixAssumed(bug: Bug, night: NightBuilds): boolean {
+  const tested = testedBuild(bug, night);
+  if (tested.history?.isShallow !== true || fixIn(tested, bug) !== undefined) return false;
+  const fixes = isOpen(bug) ? [{ commit: bug.declared, without: [] }] : bug.fixes;
+  // No clone has a commit with uncommitted changes.
+  return fixes.some((fix) => fix.commit?.endsWith('+') === false && isOn(tested, fix) === null);
+}
+
 export function withoutPasses(bug: Bug): Bug {
   const tallies = bug.tallies.map((one) => ({ ...one, passes: 0 }));
   return { ...bug, tallies, test: bug.test && { ...bug.test, passes: 0 }, passedOn: null };
