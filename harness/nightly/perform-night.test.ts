@@ -88,6 +88,29 @@ test('controls run first, then the tests by weight until time runs out', async (
   expect(new Set(records.map(({ seed }) => seed)).size).toBe(20);
 });
 
+test.each([[['hunt a', 'hunt b', 'hunt c', 'run d --time-limit 10']], [['hunt a --time-limit 9m', 'run b', 'run c']]])(
+  'hunts leave time for the first turn of each test: %s',
+  async (commands) => {
+    // An interrupted command ends 20 seconds later.
+    let nowMs = 0;
+    const turns = new Map<string, number>();
+    const tests = commands.map((command) => ({ command, weight: 1 }));
+    await night({
+      suite: { ...suite, controls: [], tests },
+      nowMs: () => nowMs,
+      run: async ({ command, timeLimitMs }) => {
+        const tookMs = Math.min(timeLimitMs + 20_000, command.startsWith('run') ? 30_000 : 545_000);
+        if (!turns.has(command)) turns.set(command, tookMs);
+        nowMs += tookMs;
+        return outcome({ tookMs });
+      },
+    });
+    const isEnough = (command: string): boolean =>
+      (turns.get(command) ?? 0) >= (command.startsWith('run') ? 30_000 : 120_000);
+    expect(commands.filter(isEnough)).toEqual(commands);
+  },
+);
+
 test('a test with an unknown verdict is retried once with the same seed', async () => {
   const records = await night({ run: async () => outcome({ verdict: 'unknown' }) });
   const [first, second, third] = records.filter(({ kind }) => kind === 'test');

@@ -1,5 +1,5 @@
 import { type BugTools, BugWorker, type Step } from './bug-work.ts';
-import { type CommandTimes, chooseTest, expectedMs } from './choose-test.ts';
+import { type CommandTimes, chooseTest, expectedMs, turnMs } from './choose-test.ts';
 import { hasVerdict, isSpoiled, type NightRecord } from './night.ts';
 import { triesMax } from './night-problems.ts';
 import type { CommandOutcome, CommandRequest } from './subcommand/run-command.ts';
@@ -35,7 +35,7 @@ export async function performNight(performance: NightPerformance): Promise<void>
     if (!night.owesTests) await night.bugs.work();
     const test = night.nextTest();
     if (test === null) return;
-    await night.perform({ kind: 'test', command: test.command, seed: newSeed() });
+    await night.perform({ kind: 'test', command: test.command, seed: newSeed() }, night.endOfTurn(test));
   }
 }
 
@@ -77,13 +77,29 @@ class Performer {
     return chooseTest(fitting, this.#times, this.#leftMs);
   }
 
+  /** The time of the night at which a test has to give way to those that have not run yet. */
+  endOfTurn({ command }: SuiteTest): number {
+    const { tests, timeLimitMs } = this.#performance.suite;
+    const waiting = tests.filter((one) => one.command !== command && !this.#tested.has(one.command) && this.fits(one));
+    const leftMs = this.#leftMs;
+    return (
+      timeLimitMs -
+      (leftMs -
+        turnMs(
+          command,
+          waiting.map((one) => one.command),
+          leftMs,
+        ))
+    );
+  }
+
   /** `endMs`: the time of the night at which it is interrupted. */
   async perform(step: Step, endMs = this.#performance.suite.timeLimitMs, tries = 1): Promise<void> {
     const { suite, run, record, pause, nowMs, signal } = this.#performance;
     const hasTime = (): boolean => nowMs() < endMs && !signal.aborted;
     // A retry gets a further try only in the first half of its turn.
     const halfMs = (nowMs() + endMs) / 2;
-    const fits = (): boolean => (step.kind === 'regression' ? nowMs() < halfMs && hasTime() : this.fits(step));
+    const fits = (): boolean => hasTime() && (step.kind === 'regression' ? nowMs() < halfMs : this.fits(step));
     // Without a list, a control needs no experiments about its findings.
     const isSorted = step.kind !== 'control' || suite.known.length > 0;
     const known = isSorted ? suite.known.map(({ fingerprint }) => fingerprint) : undefined;
