@@ -97,6 +97,20 @@ test.each([
   expect(answerTo({ ...good, change }, null).words).toBe(words);
 });
 
+test.each([
+  ['5/4/2', 'rolling-restart', true],
+  ['5/4/2', 'unknown', true],
+  ['5/4/2', 'log', false],
+  ['5/4/3', 'rolling-restart', false],
+] as const)(
+  'without --today, the first words on %s with the method %s rule out the change: %s',
+  (next, method, says) => {
+    const change = changeOf(sizes('5/3/3'), sizes(next), { method, isTodayAssumed: true });
+    const { verdict, reason } = answerTo({ ...good, change }, null);
+    expect([verdict, reason.startsWith('not for a rolling restart from majorities')]).toEqual(['valid', says]);
+  },
+);
+
 test('without a model, the first words say that quorums or their change are not for Raft', () => {
   const change = changeOf(sizes('5/2/4'), sizes('5/3/4'), { method: 'rolling-restart', isTodayAssumed: false });
   expect([{ isNotForRaft: true }, { change }].map((own) => answerTo({ ...good, ...own }, null))).toMatchObject([

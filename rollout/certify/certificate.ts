@@ -1,4 +1,4 @@
-import type { ContestedPicks } from '#definitions';
+import { type ContestedPicks, isProcedure } from '#definitions';
 import type { ReasonId } from '#foundation';
 import { type Account, type Violation, verdictOf } from '#harness/judge';
 import type { HuntedSystem } from '#harness/search';
@@ -270,11 +270,18 @@ function failureReason({ what, sentence, blame, isMeasured }: Trial, rules: Cert
 function conditionsOf(certificate: Judged, hasPassed: boolean): string {
   const { change } = certificate;
   const conditions = [
+    change && hasPassed ? assumedChangeWarning(change) : null,
     raftWarning(certificate),
     change && pickWarning(change),
     change && hasPassed ? rewriteWarning(change) : null,
   ];
   return conditions.map((condition) => (condition === null ? '' : `${condition}; `)).join('');
+}
+
+/** Without `--today` nobody has asked about a change, but most clusters have majorities. */
+function assumedChangeWarning({ method, isTodayAssumed, sideBySide }: Change): string | null {
+  if (!isTodayAssumed || method === 'log' || isProcedure(method) || sideBySide === 'safe') return null;
+  return 'not for a rolling restart from majorities, which may lose writes';
 }
 
 function rewriteWarning(change: Change): string | null {
