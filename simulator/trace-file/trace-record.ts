@@ -13,7 +13,7 @@ export const record = {
   kind: 10,
   /** Four bytes: the id of the thread, the size of the data, or the status of an exit as a shell reports it. */
   subject: 12,
-  /** Four bytes: the CRC-32 of the data. */
+  /** Four bytes: the CRC-32 of the data, without its secrets. */
   checksum: 16,
   size: 20,
 } as const;

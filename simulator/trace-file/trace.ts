@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
-import { crc32, gzipSync } from 'node:zlib';
+import { gzipSync } from 'node:zlib';
 import type { Host } from '../machine/host.ts';
 import type { Thread } from '../processes/thread.ts';
+import { packetChecksum } from './packet-checksum.ts';
 import {
   type LocalEffect,
   localEffects,
@@ -36,14 +37,20 @@ export class Trace {
 
   addPacket(from: Host, to: Host, kind: PacketKind, data: Buffer): void {
     this.packets += 1;
-    this.#add(from, to.index, packetKinds.indexOf(kind), data.length, data.length === 0 ? 0 : crc32(data));
+    this.#add(from, to.index, packetKinds.indexOf(kind), data.length, packetChecksum(data, from.world.request.secrets));
   }
 
   /** Only a run with `tracesEffects` has these, and only until its end. */
   addEffect(host: Host, kind: LocalEffect, size = 0, data?: () => Buffer | string): void {
     const { request, end } = host.world;
     if (request.tracesEffects === true && end === null && (host.isNode || kind === 'history'))
-      this.#add(host, onOwnHost, localEffects.indexOf(kind), size, data === undefined ? 0 : crc32(data()));
+      this.#add(
+        host,
+        onOwnHost,
+        localEffects.indexOf(kind),
+        size,
+        data === undefined ? 0 : packetChecksum(data(), request.secrets),
+      );
   }
 
   /** Returns the hash. */
