@@ -179,3 +179,12 @@ test('a test that was valid once and then mostly unknown is not enough evidence'
   const open = { ...trial, verdict: 'unknown' } as const;
   expect(answerTo({ ...good, trials: [trial, open, open] }, null).verdict).toBe('unknown');
 });
+
+test.each([
+  ['members', 'NOT ENOUGH EVIDENCE'],
+  ['rolling-restart', 'DO NOT'],
+] as const)('if the tests of its steps show too little, a change by %s gets %s', (method, words) => {
+  const change = changeOf(sizes('3/2/2'), sizes('5/3/3'), { method, isTodayAssumed: false });
+  const trials = [{ ...trial, verdict: 'unknown' } as const];
+  expect(answerTo({ ...good, change, trials, isChangePerformed: true }, null).words).toBe(words);
+});

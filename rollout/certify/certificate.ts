@@ -235,8 +235,9 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer &
   const findings = objections.map(() => ({ standing: 'new' }) as const);
   const { verdict, reasonId, tested, missing } = verdictOf({ ...shown, findings });
   const account = { tested, missing };
-  // What the calculation says of one rolling restart stands until the tests have shown a better way.
-  if (hasSteps && ofDirect !== null && verdict === 'unknown') {
+  // What the calculation says of one rolling restart stands until the tests have shown a better way. Members change only in steps anyway.
+  const hasTestedItsOnlyWay = change?.method === 'members' && trials.length > 0;
+  if (hasSteps && ofDirect !== null && verdict === 'unknown' && !hasTestedItsOnlyWay) {
     const untested = trials.length === 0 ? '' : `. These steps are not certified, because ${lackOf(shown)}`;
     const { verdict: direct, reason } = ofDirect;
     const ofUnknown = direct === 'unknown' && { reasonId: 'unsafeChange' as const };

@@ -18,7 +18,9 @@ export function passedTextOf(certificate: Passed, nodesWords: string): string {
   const found = `${seen}. ${testedRulesSentence(rules)} On the same code the tests convicted ${convicted}`;
   const afterSteps = (steps: string): string => `${steps}. ${found.charAt(0).toUpperCase()}${found.slice(1)}`;
   if (change !== null && needsItsSteps(change))
-    return afterSteps(`only in ${change.steps.length} steps, because a single rolling restart can lose writes`);
+    return afterSteps(
+      `only in ${change.steps.length} steps, because ${change.method === 'members' ? 'changing these members at once' : 'a single rolling restart'} can lose writes`,
+    );
   if (!isProcedure(change?.method ?? '') || certificate.performedChange === undefined) return found;
   const performed = certificate.isChangePerformed === true ? 'performed under faults' : 'not performed';
   return afterSteps(`in these steps, which we have ${performed}`);

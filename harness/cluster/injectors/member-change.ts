@@ -41,6 +41,8 @@ export class MemberChange {
   #doubtUntilNs = 0;
   #addedNs = 0;
   #isAbsent: boolean;
+  /** Whether the new member has served clients, so that it may lead by now. */
+  #hasServed = false;
 
   constructor(parts: MemberChangeParts) {
     this.node = parts.node;
@@ -98,6 +100,7 @@ export class MemberChange {
     const { fault, node, members } = this.#parts;
     if (this.#isAbsent) node.expectEnd?.(fault, true);
     this.#isAbsent = false;
+    this.#hasServed = false;
     await this.#kill();
     members.assignJoin(node.node);
     await node.erase?.();
@@ -123,6 +126,7 @@ export class MemberChange {
     }
     this.obstacle = 'the new member serves no clients';
     if (clock.nowNs() < this.#doubtUntilNs || !(await node.isHealthy())) return;
+    this.#hasServed = true;
     if (this.#addedNs < this.#doubtUntilNs) return void (this.stage = 'erased');
     node.expectEnd?.(fault, false);
     this.stage = 'joined';
@@ -130,11 +134,11 @@ export class MemberChange {
 
   /**
    * Asks the next node of the role, and pauses after each round. Returns its name; null: it has not confirmed the change. A member that runs is the last
-   * one to be asked for its own removal, because it may be the leader.
+   * one to be asked for its own removal, or to add itself again, because it may be the leader.
    */
   async #ask(name: 'remove' | 'add'): Promise<string | null> {
     const { fault, node, all, clock } = this.#parts;
-    const asksItself = name === 'remove' && fault.variant === 'alive';
+    const asksItself = name === 'remove' ? fault.variant === 'alive' : this.#hasServed;
     const round = [
       ...all.filter((other) => other !== node && other.role?.name === node.role?.name),
       ...(asksItself ? [node] : []),

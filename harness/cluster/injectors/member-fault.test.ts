@@ -10,6 +10,7 @@ const { signal } = new AbortController();
 function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', slow = 0, stranger = '' }) {
   const steps = [] as string[];
   const begun = [] as MemberChange[];
+  const adder = { node: '' };
   const clock = standaloneClock();
   const all = ['n1', 'n2', 'n3'].map((node) => {
     let isUp = true;
@@ -26,6 +27,7 @@ function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', sl
       },
       act: async (name, _number, { member }) => {
         if (name === refused || (name === 'remove' && leader !== '' && node !== leader)) throw new Error('no leader');
+        if (name === 'add' && adder.node !== '' && node !== adder.node) throw new Error('not the leader');
         if (name === 'remove' && slow-- > 0)
           await clock.sleep(1500, signal).then(() => Promise.reject(new Error('timeout')));
         steps.push(`${name} ${member}`);
@@ -44,7 +46,7 @@ function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', sl
       readyTimeoutMs: 1000,
       patienceMs: 2000,
     });
-  return { steps, replace, begun };
+  return { steps, replace, begun, adder };
 }
 
 const replacementOf = (node: string): string[] => ['remove', 'erase', 'add', 'join'].map((step) => `${step} ${node}`);
@@ -104,4 +106,19 @@ test('a removal that timed out may still arrive, so the member is added again la
   expect([steps, begun[0]?.isInDoubt]).toEqual([[...replacementOf('n1'), 'add n1'], true]);
   await begun[0]?.addAgain(1000);
   expect(steps.slice(-2)).toEqual(['add n1', 'add n1']);
+});
+
+test('a new member that has become the leader is asked to add itself again', async () => {
+  const { steps, replace, begun, adder } = cluster({});
+  await replace('n1').begin(signal);
+  adder.node = 'n1';
+  await begun[0]?.addAgain(1000);
+  expect(steps).toEqual([...replacementOf('n1'), 'add n1']);
+});
+
+test('a new member that has not served yet is not asked to add itself', async () => {
+  const { steps, replace, adder } = cluster({ startsFirst: true });
+  adder.node = 'n1';
+  await replace('n1').begin(signal);
+  expect(steps).not.toContain('add n1');
 });
