@@ -4,7 +4,7 @@ import { type AuditedPlan, auditDefined } from './audit-defined.ts';
 
 test.each([
   [true, []],
-  [false, ['Not checked, because kv does not report them: its leader, state digests.']],
+  [false, ['its leader, state digests (kv does not report that).']],
 ])('if it is %s that a system reports everything, the notes on that are %j', async (reports, notes) => {
   const system = { name: 'kv', source: 'kv.yaml', set: {}, image: null, needs: null, alarms: [] };
   const plan: AuditedPlan = {
@@ -23,5 +23,5 @@ test.each([
     },
   };
   const { notJudged } = await auditDefined(plan, [], []);
-  expect(notJudged.filter((note) => note.includes('does not report them'))).toEqual(notes);
+  expect(notJudged.filter((note) => note.includes('does not report that'))).toEqual(notes);
 });

@@ -41,7 +41,7 @@ export async function auditDefined(
       : []),
     ...(system.claims === undefined ? ['protocol claims'] : []),
   ];
-  const silence = `Not checked, because ${name} does not report them: ${silentAbout.join(', ')}.`;
+  const silence = `${silentAbout.join(', ')} (${name} does not report that).`;
   const declared = declaredQuorums(system);
   // A leader has a log. A short run of it may have as few instances as keys.
   const keys = hasLeader ? 0 : new Set(ops.flatMap(({ key }) => key ?? [])).size;

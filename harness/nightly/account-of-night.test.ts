@@ -29,6 +29,13 @@ function night(...records: readonly NightRecord[]): NightSummary {
   return summarizeNight({ suite, records, shrunkOf: () => null, startedAt: '2027-01-01T00:00:00.000Z', tookMs: 1 });
 }
 
+test('the page folds what single tests have left out', () => {
+  const summary = night(passed('run a', 'kv', 'kill'), passed('run b', 'kv', 'pause'));
+  expect(indexOfNights([summary])).toMatch(
+    /<details><summary>What each test has left out<\/summary><ul><li>run a: not tested:/,
+  );
+});
+
 test('the tests of one system add up, in each report of the night', () => {
   const summary = night(passed('run a', 'kv', 'kill'), passed('run b', 'kv', 'pause'), passed('run c', 'kv', 'kill'));
   const screen = unwrapped(nightScreen(summary, 'store'));

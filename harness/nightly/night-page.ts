@@ -105,13 +105,16 @@ function nightSection(night: NightSummary, isLatest: boolean, store: string): Ma
     .filter((doubt) => !nightSentence(night).includes(doubt))
     .map((doubt) => `Incomplete: ${doubt}.`);
   const tested = htmlList([...testedLines(records), ...accountLines(night)]);
+  const isOfTest = (note: string): boolean => records.some(({ command }) => note.startsWith(`${command}: not tested:`));
+  const ofTests = htmlList(notes.filter(isOfTest));
   return markup`<section>${!isLatest && head}
 ${htmlList([...reasons.filter((reason) => !ofFindings.includes(reason)), ...incomplete])}
 ${isLatest && findings.length > 0 && markup`<h2>${counted(findings.length, 'finding')}</h2>`}
 ${findings.map((finding) => findingSection(finding, records, store))}
 ${gone.length > 0 && markup`<p>${night.bugs ? 'Fixed' : 'Gone since the previous nightly run'}: ${gone.join(', ')}.</p>`}
 ${isLatest && tested !== null && markup`<h2>What was tested</h2>`}${tested}
-${htmlList([...new Set([spoiledSentence(records) ?? [], notes].flat())])}
+${htmlList([...new Set([spoiledSentence(records) ?? [], notes.filter((note) => !isOfTest(note))].flat())])}
+${ofTests !== null && markup`<details><summary>What each test has left out</summary>${ofTests}</details>`}
 ${night.warnings !== undefined && markup`<pre class="wrapped">${warningLines(night.warnings).join('\n')}</pre>`}
 ${records.length > 0 && markup`<details class="wide"${isLatest && ' open'}><summary>Tests</summary>${testsTable(records, store)}</details>`}
 </section>`;
