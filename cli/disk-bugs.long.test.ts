@@ -60,3 +60,24 @@ describe('a simulated store', { tags: ['simulator', 'python3'] }, () => {
     expect(await outputOf(bug, windows('disk:full', 2), 'file-store.py')).toMatch(expected);
   });
 });
+
+test.each([
+  ['none', /^VALID/],
+  ['needs-header', /^INVALID: n1 cannot start after a crash in the first start.*no header/],
+])(
+  'a simulated image with the bug %s is crashed in its first start',
+  { tags: ['docker', 'simulator'] },
+  async (bug, expected) => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'ballotproof-disk-'));
+    const system = join(folder.path, 'headers.yaml');
+    const image = {
+      dockerfile: join(import.meta.dirname, 'testing/header-store'),
+      command: `exec perl /server.pl ${bug}`,
+    };
+    const register = { read: 'GET /{key}', write: 'PUT /{key}/{value}' };
+    writeFileSync(system, JSON.stringify({ ...image, nodes: 1, port: 8080, data: ['/data'], register }));
+    const words = `run register --system ${system} --environment sim --seed 1 --rate 10 --nemesis ${firstStart}`;
+    const { stdout, stderr } = await callBallotproof(...words.split(' '), '--store', join(folder.path, 'store'));
+    expect(`${unwrapped(stdout)}${stderr}`).toMatch(expected);
+  },
+);

@@ -45,8 +45,12 @@ describe('a stack that promises recovery', { tags: ['python3', 'simulator'] }, (
     ['failed_restarts=12', 'db', /^VALID[^]*the role "worker" \(no operation needed it\)/],
     ['path=health', 'db', /^UNKNOWN: the role db was not tested[^]*To do: .*--write/],
     ['path=private', 'db', /^UNKNOWN: every response had the status 401[^]*To do: .*login/],
-    ['path=session', 'db', /^INVALID: web did not serve GET .*status 401/],
-    ['failed_restarts=9999', 'worker', /^INVALID: worker did not come back.*another worker has the lock/],
+    ['path=session', 'db', /^INVALID: Liveness violation: web did not serve GET .*status 401/],
+    [
+      'failed_restarts=9999',
+      'worker',
+      /^INVALID: Liveness violation: worker did not come back.*another worker has the lock/,
+    ],
   ])('with %s, after a kill of %s', async (setting, role, words) => {
     const faults = `--environment sim --nemesis kill@${role} --nemesis-interval 3 --time-limit 3`;
     expect((await callStack('site', faults, '--set', setting)).output).toMatch(words);

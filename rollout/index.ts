@@ -23,6 +23,7 @@ export { withChangedHosts } from './certify/changed-hosts.ts';
 export { progressText } from './certify/checklist.ts';
 export { commandText } from './certify/command-text.ts';
 export { refuseImpossibleToday } from './certify/refuse-impossible-today.ts';
+export { needsItsSteps } from './certify/way-of-change.ts';
 export { definedSubject } from './defined-subject.ts';
 export { type MeasureResults, measuredText } from './measure/measure-results.ts';
 export { observeCluster } from './measure/observe-cluster.ts';

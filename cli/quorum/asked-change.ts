@@ -22,8 +22,16 @@ export async function askedChange(
   model: QuorumModel,
   given: AskedModel & Readonly<{ details?: boolean }>,
 ): Promise<Readonly<{ change: Change; answer: ChangeAnswer | null }>> {
-  const { changeFiles, changeObjection, changeOf, refuseImpossibleToday, stepLines, stepWords, withChangedHosts } =
-    await import('#rollout');
+  const {
+    changeFiles,
+    changeObjection,
+    changeOf,
+    needsItsSteps,
+    refuseImpossibleToday,
+    stepLines,
+    stepWords,
+    withChangedHosts,
+  } = await import('#rollout');
   const asked = withImpliedSystem(file, given);
   const { system } = asked;
   const stated = await quorumsOfSystem(system);
@@ -35,7 +43,9 @@ export async function askedChange(
   const calculated = changeOf(today, candidate, { ...how, isTodayAssumed: false, words, zones });
   const change = withChangedHosts(calculated, [file, given.today]);
   if (method === 'log' && lost === null) return { change, answer: null };
-  const ofChange = changeObjection(change);
+  // A system that changes one member at a time has no other way than the steps.
+  const isStepwise = change.method === 'members' && needsItsSteps(change);
+  const ofChange = isStepwise ? null : changeObjection(change);
   // As in a certificate, only a loss of writes comes before the loss of a zone.
   const isOfZones = lost !== null && ofChange?.verdict !== 'invalid';
   const also = ofChange === null ? '' : `. Also, ${ofChange.reason}`;
@@ -46,7 +56,7 @@ export async function askedChange(
   const hasFiles = steps.length > 0 && changeFiles(change).length > 0;
   const note = hasFiles ? ['"quorum certify" with the same arguments writes the page and the files.'] : [];
   const { needsPick, isNotForRaft, needsRewrite } = change;
-  const needsSteps = change.start === undefined && steps.length > 0;
+  const needsSteps = (isStepwise || change.start === undefined) && steps.length > 0;
   const shown =
     isOfZones && given.details !== true
       ? { steps: steps.length === 0 ? [] : ['If you accept this loss, --details prints the steps.'] }

@@ -93,3 +93,16 @@ test('after the check of a change, the next command certifies that change', asyn
   const { stdout } = await quorum('check 5 --today 3', 'etcd');
   expect(stdout).toContain('Test it: npx ballotproof quorum certify 5 --today 3 --system etcd\n');
 });
+
+test('a system that adds one member at a time may grow by two, in steps', async () => {
+  const members = "members: { add: 'POST /{other}', remove: 'DELETE /{other}' }";
+  const system = definition(
+    `needs: majority\nquorumModel: { settable: members, catchesUp: true }\n${members}`,
+    'store {data}',
+  );
+  const { status, stdout } = await quorum('check 5 --today 3', system);
+  expect([status, stdout]).toEqual([
+    0,
+    expect.stringMatching(/^SAFE: the change keeps all writes, in these steps\.\nGo in 2 steps/),
+  ]);
+});

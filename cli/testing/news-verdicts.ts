@@ -11,7 +11,7 @@ export type Row = readonly [bug: string, nemesis: string, verdict: RegExp];
 
 const bin = join(import.meta.dirname, '../../bin/ballotproof.mjs');
 export const valid: RegExp = /^VALID/;
-export const stuck: RegExp = /^INVALID: no ask succeeded/;
+export const stuck: RegExp = /^INVALID: Liveness violation: no ask succeeded/;
 export const onePort: Row = ['hasty', 'partition@api<>hub:7001', /^INVALID: api raised an alarm/];
 export const vanishing: Row = ['deaf', 'kill:vanish@hub', stuck];
 export const moving: readonly Row[] = [

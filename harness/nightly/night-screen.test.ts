@@ -109,6 +109,17 @@ test('an unknown screen counts the tests that had no time, and says what to do',
   );
 });
 
+test('the reason of an unknown test stays on the screen if the first line has another one', () => {
+  const late = passed.map(
+    ({ shown: _shown, ...one }): NightRecord => ({ ...one, verdict: 'unknown', sentence: 'n2 is late' }),
+  );
+  const retry: NightRecord = { ...(passed[0] as NightRecord), kind: 'regression', command: 'retest bug.yaml' };
+  const screen = screenOf({ ...summarize([...late, retry], 0), doubts: ['a retry had no time to run'] });
+  expect(screen).toMatch(
+    /^UNKNOWN: a retry had no time[^]*40 tests and 1 retest of bugs in[^]*showed too little[^]*n2 is late/,
+  );
+});
+
 test('the page and the summary keep each fingerprint and each command', () => {
   const summary = summarize([...failed, ...passed], 4);
   const wanted = [...commands, ...failed.flatMap((one) => [one.fingerprint, one.reproduce]), 'replay small'];

@@ -104,7 +104,9 @@ export function nightParts(summary: NightSummary, room: 'whole' | 'screen' | 'be
   const tests = new Set(records.flatMap(({ kind, command }) => (kind === 'test' ? command : [])));
   const runs = runCount(records);
   const ofHunts = runs > records.length ? ` They made ${runs} runs.` : '';
-  const ran = `${counted(tests.size, 'test')} in ${spanText(summary.tookMs)}: ${countsText(records, findings)}.${ofHunts}`;
+  const retries = records.filter(({ kind }) => kind === 'regression').length;
+  const ofBugs = retries === 0 ? '' : ` and ${counted(retries, 'retest')} of bugs`;
+  const ran = `${counted(tests.size, 'test')}${ofBugs} in ${spanText(summary.tookMs)}: ${countsText(records, findings)}.${ofHunts}`;
   const spoiled = spoiledSentence(records);
   const repeats = records.filter(isSpoiled).length > 0 ? ' Each got up to two more tries.' : '';
   return [
@@ -188,7 +190,8 @@ function untestedIn(summary: NightSummary): readonly Untested[] {
 }
 
 /** One entry for each kind of limit, with its first test. */
-function limitedTests({ limits = [], limit: told }: NightSummary): readonly WantedProof[] {
+function limitedTests({ limits = [], limit: ofTests, doubts = [] }: NightSummary): readonly WantedProof[] {
+  const told = doubts.length === 0 ? ofTests : undefined;
   return Object.entries(limitWords).flatMap(([kind, words]) => {
     const own = limits.filter((one) => one.kind === kind);
     const [first] = own;

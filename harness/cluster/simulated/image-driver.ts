@@ -40,6 +40,7 @@ export class ImageDriver extends SupervisedDriver {
   readonly #parts: ImageDriverParts;
   readonly #place: ClusterNode;
   #runsOwnCommand = true;
+  #hasStarted = false;
 
   constructor(parts: ImageDriverParts) {
     const { container, system, setup, events } = parts;
@@ -74,7 +75,10 @@ export class ImageDriver extends SupervisedDriver {
     const { container } = this;
     const why = await occasion();
     if (roleOfNode(this.#parts.system, this.node)?.restarts === true) container.dropPolicy();
-    if (container.exited !== null && (why === 'first' || ask('life', this.node) !== null))
+    // After a crash in the first start, `why` is `first` again.
+    const isVeryFirst = why === 'first' && !this.#hasStarted;
+    this.#hasStarted = true;
+    if (container.exited !== null && (isVeryFirst || ask('life', this.node) !== null))
       return { exited: container.exited };
     const start = {
       node: this.node,
