@@ -181,7 +181,10 @@ function addCertify(quorum: Command, end: (status: number) => void): void {
       '--time-limit <time>',
       'total time limit, such as 20m or 1h30m (default: until the evidence is complete, at most 20m)',
     )
-    .option('--environment <name>', `${environmentHelp}; sim comes first if only weights or members can be set`)
+    .option(
+      '--environment <name>',
+      `${environmentHelp}; sim comes first if only weights or members can be set, unless you have an image of your own`,
+    )
     .option('--system <name or file>', 'your system (default: the built-in node, or zookeeper for a zoo.cfg)')
     .option('--set <key=value>', 'a setting of that system; can be repeated', collected)
     .option('--image <name>', 'image of its nodes, instead of the one in the definition')

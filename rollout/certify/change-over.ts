@@ -230,8 +230,10 @@ export function changeOverText(change: Change): string {
   ].join(' ');
 }
 
-function sideBySideText({ sideBySide, disjoint }: Change): string {
+function sideBySideText({ method, sideBySide, disjoint }: Change): string {
   const why = disjoint === null ? '' : `: ${disjointText(disjoint)}`;
+  if (sideBySide !== 'safe' && method === 'members')
+    return `Old and new quorums need not share a node${why}. So the members have to change one at a time.`;
   if (sideBySide !== 'safe')
     return `Old and new quorums need not share a node${why}. Nodes with old and new quorums must never run at the same time: a rolling change can lose writes.`;
   return disjoint === null

@@ -10,7 +10,11 @@ export function failureParts(
 ): readonly AnswerPart[] {
   const [worst, ...others] = failuresIn(certificate.trials);
   if (worst === undefined) return [];
+  // A fix of the failure would not end in a pass, if the nodes cannot make the change.
+  const ofChange = certificate.trials.filter(({ what }) => what.startsWith('the change '));
+  const unproved = ofChange.every(({ verdict }) => verdict === 'unknown') ? ofChange.slice(-1) : [];
   return [
+    { label: 'Not proved', items: unproved.map(({ sentence }) => withShortNames(sentence)), itemsMin: 1 },
     { label: 'Blame', items: worst.blame === undefined ? [] : [worst.blame.sentence], isNeverCut: true },
     { label: 'Also', items: others.map(shortFailure), itemsMin: 1 },
     { label: 'Otherwise', items: isLesserFailure(worst) ? [otherwise(certificate)] : [] },
@@ -18,8 +22,7 @@ export function failureParts(
   ];
 }
 
-const oldBugAdvice =
-  'Keeping your quorums does not avoid it. Certify a newer release, and send the files of the run to its makers.';
+const oldBugAdvice = 'Keeping your quorums does not avoid it. Fix it, or report it and certify a release without it.';
 
 /** The bugs that are no objection to the change. They stand below the answer, so that nobody overlooks them. */
 export function softwareFindingsParts({

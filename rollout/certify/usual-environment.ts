@@ -13,13 +13,22 @@ const calmRunMsMax = 120_000;
 
 /**
  * Where the nodes run without `--environment`. Software that counts majorities waits so long for its elections that little time is left to
- * compare a failure with today's quorums. So it goes to the simulator, if it works there. @throws UsageError
+ * compare a failure with today's quorums. So it goes to the simulator, if it works there. But the image of a user makes the change in
+ * containers, beside which the other tests are simulated anyway. @throws UsageError
  */
 export async function usualEnvironment(target: RunTarget, candidate: QuorumSystem, place: Place): Promise<string> {
-  const simulated = hasSmallBudget(target) ? await inSimulator(target, candidate, place) : null;
+  const isSimulatorFirst = hasSmallBudget(target) && !(await hasOwnContainers(target, candidate));
+  const simulated = isSimulatorFirst ? await inSimulator(target, candidate, place) : null;
   if (simulated === null) return (await environmentFor(target.tested)).name;
   place.say('The nodes run in the simulator; --environment chooses real ones.');
   return simulated.environment;
+}
+
+async function hasOwnContainers(target: RunTarget, quorums: QuorumSystem): Promise<boolean> {
+  if (planOf(target, quorums, { nemesis: 'none' }).profile.isBundled === true) return false;
+  // A machine without real nodes may still simulate.
+  const usual = await environmentFor(target.tested).catch(() => null);
+  return usual !== null && traitsOf(usual.name).hasContainers;
 }
 
 /** The same nodes in the simulator, if a calm run shows that they work there. In place of containers, it runs their image if it can. */

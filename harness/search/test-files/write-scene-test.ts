@@ -1,8 +1,10 @@
 import { existsSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { environmentNames, type TestedSystem, traitsOf } from '#harness/plan';
 import type { Explained } from '#harness/report';
 import { readPlan, runFiles } from '#harness/stored';
 import { sceneDraft } from './drafts-of-run.ts';
+import { portablePath } from './first-test-file.ts';
 import { testFileText } from './test-file-text.ts';
 
 /**
@@ -20,16 +22,19 @@ export function writeSceneTest(explained: Explained, system: TestedSystem, wante
   if (scene === undefined || enough === null || result === null || !existsSync(result) || !canBeSimulated) return null;
   const files = runFiles(result);
   const [plan, path] = [readPlan(files), wantedPath ?? files.scene.test];
-  const draft = sceneDraft(system.open(plan), { path, system, explained });
+  const test = system.open(plan);
+  const draft = sceneDraft(test, { path, system, explained });
   if (draft === null) return null;
   // The file runs in the simulator, where a rate of real nodes does not hold.
   const failed = traitsOf(plan.environment).isVirtual
     ? { failed: enough.failedSeeds.length, runs: enough.seeds.length }
     : undefined;
+  const { isBundled, source } = test.profile;
+  const ofSystem = isBundled !== true && { system: portablePath(source, dirname(path)) };
   writeFileSync(
     path,
     testFileText(
-      { ...draft, environment: undefined, failure: kind === undefined ? undefined : [kind], failed },
+      { ...draft, ...ofSystem, environment: undefined, failure: kind === undefined ? undefined : [kind], failed },
       { ...scene.shown, explained, plan },
     ),
   );
