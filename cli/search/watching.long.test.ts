@@ -40,7 +40,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     'hunt --environment sim --workers 1 --no-explain --nemesis partition --nemesis-interval 2 --rate 20'.split(' ');
 
   test.each([
-    [{ promisesRecovery: true }, 1, 'INVALID'],
+    [{ promisesRecovery: true }, 1, 'INVALID: Liveness violation'],
     [{}, 2, 'UNKNOWN'],
   ])('a node that hangs after a power failure ends the faults of a run with %j', async (keys, status, word) => {
     const before = 'if [ -e {data}/used ]; then echo reading the log; exec sleep 9999; fi; touch {data}/used; sync;';
