@@ -36,7 +36,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
 
   test.each([
     [30, { recoverySeconds: 45 }, 0, '^VALID: '],
-    [30, { recoverySeconds: 8 }, 1, `^INVALID: ${outage} \\(recoverySeconds is 8\\)`],
+    [30, { recoverySeconds: 8 }, 1, `^INVALID: Liveness violation: ${outage} \\(recoverySeconds is 8\\)`],
     [
       30,
       { promisesRecovery: true },

@@ -103,7 +103,7 @@ describe('revisions', () => {
 
   test('concurrent operations and other keys may have lower ones', () => {
     expect(judged(history('0 x', '1 x', '1 x 5', '0 x 4', '0 y', '0 y 1', '0 x', '0 x 5'))).toMatch(
-      /^valid .*4 answers/,
+      /^valid .*4 responses/,
     );
   });
 

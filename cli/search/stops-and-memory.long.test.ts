@@ -26,7 +26,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
   const stop = 'n2, n3 took no write for \\d+ s, although they were up and connected, and should suffice';
 
   test.each([
-    [{ needs: 'majority', promisesRecovery: true }, 1, `^INVALID: ${stop}`],
+    [{ needs: 'majority', promisesRecovery: true }, 1, `^INVALID: Liveness violation: ${stop}`],
     [{ needs: 'majority' }, 2, `^UNKNOWN: ${stop}[^]*promisesRecovery`],
     [{ promisesRecovery: true }, 0, '^VALID: '],
   ])('a store that stops while n1 is paused, with %j, ends with %i', async (keys, status, text) => {
@@ -36,7 +36,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
   });
 
   test.each([
-    [3, 1, `^INVALID: ${stop} \\(failoverSeconds is 3\\)`],
+    [3, 1, `^INVALID: Liveness violation: ${stop} \\(failoverSeconds is 3\\)`],
     [30, 0, '^VALID: '],
   ])('a pause of 6 s with failoverSeconds %i ends with %i', async (failoverSeconds, status, text) => {
     const faults = '--nemesis pause@n1 --nemesis-interval 12 --time-limit 24';
@@ -50,7 +50,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
     );
     expect([run.status, unwrapped(run.stdout)]).toEqual([
       1,
-      expect.stringMatching(`^INVALID: ${stop} \\(failoverSeconds is 6`),
+      expect.stringMatching(`^INVALID: Liveness violation: ${stop} \\(failoverSeconds is 6`),
     ]);
   });
 

@@ -20,7 +20,7 @@ const mistakes: readonly Mistake[] = [
   'is one promise short',
   'is one vote short',
   'counts a repeated answer',
-  'counts an old response',
+  'counts an old answer',
   'counts a promise as a vote',
   'votes below a promise',
   'lowers its promise',

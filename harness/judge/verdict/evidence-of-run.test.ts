@@ -20,12 +20,14 @@ test('a run that passes shows its checks, and each fault on each node that it ha
   expect(of({}).shown).not.toHaveProperty(['fault:kill@api']);
 });
 
-test.each([true, false])(
-  'only a run on real nodes shows that they survive its faults: simulated is %s',
-  (isSimulated) => {
-    expect(onRealNodesSubject('kill') in of({ facts: { isSimulated } }).shown).toBe(!isSimulated);
-  },
-);
+test.each([
+  ['docker', true],
+  ['sim', false],
+])('a run on %s shows that real nodes survive its faults: %s', (environment, isShown) => {
+  const run = madeRun({ struck: ['kill@db'] });
+  const judgement = { ...run.judgement, plan: { ...run.judgement.plan, environment } };
+  expect(onRealNodesSubject('kill') in evidenceOfRun({ ...run, judgement }).shown).toBe(isShown);
+});
 
 test.each<MadeRun>([{ struck: [] }, { struck: [], idle: ['kill'] }, { struck: [], muted: ['kill'] }])(
   'a run without a fault that took effect shows none: %j',

@@ -1,5 +1,6 @@
 import type { Op } from '#checker';
 import type { ReasonId } from '#foundation';
+import { asksForVirtualTime } from '#harness/plan';
 import type { AuditFinding } from '#interfaces';
 import { type FaultStep, faultName, hitNodes, namesIn, type Schedule, unnoticedText } from '#nemesis';
 import type { Violation } from '../failure/violation.ts';
@@ -74,7 +75,7 @@ export function evidenceOfRun(sources: EvidenceSources): Evidence {
     ...faults.tried.map(turnSubject),
     ...(outcome === 'inconclusive' ? outagesIn(unknown, facts) : faults.effective.map(effectSubject)),
     ...(outcome === 'passed' ? [...proved, ...reached, ...faults.subjects, ...alsoShown] : []),
-    ...(outcome === 'passed' && !facts.isSimulated ? faults.effective.map(onRealNodesSubject) : []),
+    ...(outcome === 'passed' && !asksForVirtualTime(judgement.plan) ? faults.effective.map(onRealNodesSubject) : []),
   ];
   return {
     runs: { ...noEvidence.runs, [outcome]: 1 },
