@@ -17,6 +17,10 @@ const changes = {
     'struct timespec now; clock_gettime(CLOCK_MONOTONIC, &now); srand(now.tv_nsec); for (;;) { usleep(6000 + rand() % 9000);',
   ],
   getsStuck: ['srand(now.tv_nsec);', 'srand(now.tv_nsec); if (count > 0 && rand() % 8 == 0) pause();'],
+  timesItself: [
+    '  load();',
+    '  struct timespec a, b; clock_gettime(CLOCK_MONOTONIC, &a); clock_gettime(CLOCK_MONOTONIC, &b); fprintf(stderr, "%ld\\n", 1000 / (b.tv_nsec - a.tv_nsec)); load();',
+  ],
   logs: ['  load();', '  load(); fputs("loaded\\n", stderr);'],
 } as const;
 
@@ -52,6 +56,12 @@ describe('a hunt with a baseline', { tags: ['simulator', 'cc'], timeout: 600_000
     );
     expect(stderr).toMatch(/with a fault where the builds differ.*\nrun \d+ has failed/);
     expect(stdout, stderr).toMatch(/^INVALID: 1 new finding\.\nNew: .*\n +It fails \d+ of \d+ runs, and 0 of/);
+  });
+
+  test('does not accuse a change that divides by the time between two readings of the clock', async () => {
+    const { stdout, stderr } = await hunt({ system: ['timesItself'], baseline: [] }, '--seeds 2 --rate 10');
+    expect(stderr).toContain('on both builds');
+    expect(stdout, stderr).toMatch(/^VALID: /);
   });
 
   const kills = '--nemesis kill --nemesis-interval 1 --rate 5 --seeds 5';

@@ -42,6 +42,7 @@ import { type PerformedFaults, performedFaults } from './performed-faults.ts';
 import { reachedSituations } from './reached-situations.ts';
 import { type Tried, triedIn } from './tried.ts';
 import { unknownKind } from './unknown-kind.ts';
+import { withoutFrozenClock } from './without-frozen-clock.ts';
 
 /** `number` counts from 1. `freshCount`: the number of situations that no earlier run had reached. */
 export type HuntedPlan = Omit<PlanAttempt, 'reached'> &
@@ -140,11 +141,18 @@ export class HuntRuns {
   async twice(plan: RunPlan, repetition: Repetition, unwanted: AbortSignal): Promise<PlanAttempt | null> {
     const { coverage = null } = this.#context;
     const all: PlanAttempt[] = [];
+    const runs = {
+      run: (other: RunPlan) => this.once(other, unwanted),
+      discard: ({ directory }: PlanAttempt) => this.#lab.settle(directory, false),
+    };
     const result = await this.#compared(plan, repetition, async (covered) => {
       const givenUp = all.length === 0 ? repetition.givenUp : undefined;
       const attempt = await this.once(plan, unwanted, { coverage: covered ? coverage : null, givenUp });
-      if (attempt !== null) all.push(attempt);
-      return attempt;
+      const instead = attempt !== null && all.length === 0 ? await withoutFrozenClock(plan, attempt, runs) : null;
+      if (attempt !== null && instead !== null) runs.discard(attempt);
+      const counted = instead ?? attempt;
+      if (counted !== null) all.push(counted);
+      return counted;
     });
     if (result === null) return null;
     const others = all.filter((one) => one.verdict === 'invalid' && failureKey(one) !== failureKey(result));
