@@ -16,15 +16,17 @@ export async function withoutFrozenClock(
   failed: PlanAttempt,
   { run, discard }: Runs,
 ): Promise<PlanAttempt | null> {
-  if (plan.isComparable !== true || failed.verdict !== 'invalid') return null;
+  if (plan.isComparable !== true || failed.verdict === 'valid') return null;
   const usual = { ...plan, isComparable: false, tracesEffects: true };
   const seed = laterSeed(plan, 0);
   const outcomeOf = async (one: RunPlan): Promise<'fails' | 'passes' | null> => {
     const ended = await run(one);
     if (ended === null) return null;
     discard(ended);
-    if (ended.verdict === 'invalid') return failureKey(ended) === failureKey(failed) ? 'fails' : null;
-    return ended.verdict === 'valid' ? 'passes' : null;
+    if (ended.verdict === 'valid') return 'passes';
+    // A crash before a node is ready makes a run unknown.
+    const isSame = ended.verdict === 'unknown' || failureKey(ended) === failureKey(failed);
+    return isSame && ended.verdict === failed.verdict ? 'fails' : null;
   };
   if ((await outcomeOf({ ...plan, seed })) !== 'fails' || (await outcomeOf({ ...usual, seed })) !== 'passes')
     return null;
