@@ -50,7 +50,7 @@ export function foundText(result: FoundAgain, stored: RepeatableRun): string {
       optional('No test', result.whyNoTest),
       toCopy(
         'For a regression test',
-        isSimulated && (result.test ?? result.whyNoTest) === undefined ? exporting(directory) : null,
+        isExplained && (result.test ?? result.whyNoTest) === undefined ? exporting(directory) : null,
       ),
       toCopy(
         'Before a fix',
