@@ -68,8 +68,9 @@ async function* plainBytes(file: string): AsyncGenerator<Uint8Array> {
   const buffer = Buffer.allocUnsafe(chunkBytes);
   const handle = await open(file);
   try {
-    for (let read = await handle.read(buffer); read.bytesRead > 0; read = await handle.read(buffer))
-      yield buffer.subarray(0, read.bytesRead);
+    // The file system of Yarn's Plug'n'Play reads nothing without a length.
+    const next = () => handle.read(buffer, 0, buffer.length, null);
+    for (let read = await next(); read.bytesRead > 0; read = await next()) yield buffer.subarray(0, read.bytesRead);
   } finally {
     await handle.close();
   }
