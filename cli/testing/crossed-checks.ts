@@ -27,6 +27,8 @@ export type Column = Readonly<{
   options?: readonly string[];
   /** The time limit of a run (default: 4). */
   seconds?: number;
+  /** The runs of a hunt, whose first one is short (default: 1). */
+  runs?: number;
   /** Whether the cell makes sense (default: all do). */
   fits?: (row: Row) => boolean;
 }>;
@@ -137,6 +139,7 @@ export const columns: Readonly<Record<string, Column>> = {
     options: ['--nodes', '3', '--when', 'any', '--nemesis-interval', '0.5', '--op-timeout', '2'],
     // Only some of the pauses are long enough.
     seconds: 30,
+    runs: 4,
     fits: among('register', 'append', 'log'),
   },
   promisesRecovery: { keys: ['promisesRecovery', 'recoverySeconds'], sample: 'log', bug: 'refuses-{f}' },

@@ -65,7 +65,7 @@ export async function expectCell({ row, column, command, isBroken }: Cell, seed:
     return status;
   };
   try {
-    const { bug, nemesis = 'wipe', options = [], seconds = 4 } = column;
+    const { bug, nemesis = 'wipe', options = [], seconds = 4, runs = 1 } = column;
     const set = (hasBug: boolean): readonly string[] => ['--set', `bugs=${correct}${hasBug ? `,${bug}` : ''}`];
     const system = [
       '--workload',
@@ -80,7 +80,17 @@ export async function expectCell({ row, column, command, isBroken }: Cell, seed:
     const failed = row.mayFail === true && bug.startsWith('refuses') ? [1, 2] : [1];
     const expected = isBroken ? failed : [0];
     if (command === 'hunt')
-      await expectStatus(expected, 'hunt', ...plan, ...set(isBroken), '--seeds', '1', '--workers', '1', '--no-explain');
+      await expectStatus(
+        expected,
+        'hunt',
+        ...plan,
+        ...set(isBroken),
+        '--seeds',
+        String(runs),
+        '--workers',
+        '1',
+        '--no-explain',
+      );
     else if (command === 'run')
       await expectStatus(expected, 'run', ...plan, ...set(isBroken), '--time-limit', String(seconds));
     else if ((await expectStatus(failed, 'run', ...plan, ...set(true), '--time-limit', String(seconds))) === 1)
