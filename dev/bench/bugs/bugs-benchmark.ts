@@ -15,8 +15,8 @@ type Subject = Pick<BugHunt, 'name' | 'hasBug'> & Readonly<{ cwd: string; builds
 /** Each folder of the PATH adds system calls to a run, and a wrapper such as that of pyenv adds thousands. */
 const caseVariables = { PATH: '/usr/bin:/bin:/usr/sbin:/sbin' } as const;
 
-/** The limits of scored hunts. A hunt without a bug uses all its runs, so it gets few. */
-const scoredRuns = { withBug: 24, withoutBug: 3 } as const;
+/** The limits of scored hunts. A hunt without a bug uses all its runs, so it gets few, but enough to try each fault beside an old bug. */
+const scoredRuns = { withBug: 24, withoutBug: 6 } as const;
 
 /**
  * Hunts in each store with the checkouts by turns. Prints the cost of each hunt, and then what each rule of the last checkout has earned.
