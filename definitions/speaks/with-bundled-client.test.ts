@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { hiddenSecrets } from '#foundation';
-import { missingDisks } from '#harness/cluster';
 import type { TestedSystem } from '#harness/plan';
 import { Combinations, HuntDraws, HuntMemory } from '#harness/search/testing';
 import type { SystemDefinition } from '../definition.ts';
@@ -108,7 +107,7 @@ test('each node is asked for its settings', async () => {
 
 test.each<readonly [string, Partial<Promises>, string]>([
   ['sim', { faults: ['power'] }, 'power@all'],
-  ['docker', { faults: ['power'] }, missingDisks() === null ? 'power@all' : 'kill@all'],
+  ['docker', { faults: ['power'] }, 'power@all'],
   ['docker', { faults: [] }, 'kill@all'],
   ['sim', { faults: ['stop'], without: ['kill'] }, 'stop@all'],
 ])('a hunt in %s with %j begins with %s, and stores no password', (environment, promises, nemesis) => {

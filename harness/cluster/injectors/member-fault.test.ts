@@ -119,6 +119,8 @@ test('a new member that has become the leader is asked to add itself again', asy
 test('a new member that has not served yet is not asked to add itself', async () => {
   const { steps, replace, adder } = cluster({ startsFirst: true });
   adder.node = 'n1';
-  await replace('n1').begin(signal);
+  const fault = replace('n1');
+  await fault.begin(signal);
+  await expect(fault.heal(signal)).rejects.toThrow('not the leader');
   expect(steps).not.toContain('add n1');
 });
