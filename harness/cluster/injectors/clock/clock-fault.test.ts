@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { SystemClock } from '#foundation';
+import { standaloneClock } from '../../../../cluster-node/simulator/environment/virtual-clock.ts';
 import { type ClockedNode, ClockFault } from './clock-fault.ts';
 
 test('a jump counts as healed after a drift has moved the wall clock', async () => {
@@ -29,4 +30,31 @@ test('a jump counts as healed after a drift has moved the wall clock', async () 
   offsetMs = -400; // the heal has not reached the node
   driftedMs = 0;
   expect(await fault.probe(signal)).toMatchObject({ healed: false });
+});
+
+test.each([
+  [-5000, true],
+  [-2000, false],
+])('a strobe counts if a server has read only the time %i: %s', async (readMs, effective) => {
+  const clock = standaloneClock();
+  let hasBegun = false;
+  const node: ClockedNode = {
+    node: 'n1',
+    isOverheard: true,
+    turnClock: () => void (hasBegun = true),
+    readClocks: async () => ({
+      atNs: clock.nowNs(),
+      wallMs: hasBegun ? readMs : 0,
+      monotonicMs: 0,
+      boundMs: 0,
+      leaseReads: null,
+      ...(hasBegun && { reader: 'kv' }),
+    }),
+  };
+  const skews = { n1: { kind: 'strobe', offsetsMs: [-5000, 700], everyMs: 100 } } as const;
+  const fault = new ClockFault({ fault: { kind: 'clock', variant: 'strobe', skews }, nodes: [node], clock });
+  await fault.begin();
+  const probe = await fault.probe(new AbortController().signal);
+  await fault.heal();
+  expect(probe.effective).toBe(effective);
 });

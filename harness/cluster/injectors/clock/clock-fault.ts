@@ -148,7 +148,8 @@ export class ClockFault implements PreparedFault {
           node.isOverheard === true
             ? overheardSentence(node.node, { skew, readings, rate })
             : sentence(node.node, { skew, clock, rate });
-        return { inForce: state === 'skewed', healed: state === 'true', evidence, clock };
+        const isGlimpsed = !this.#healed.signal.aborted && hasReadOneSide(skew, before, readings);
+        return { inForce: state === 'skewed' || isGlimpsed, healed: state === 'true', evidence, clock };
       }
       await this.#clock.sleep(readAgainMs, signal);
     }
@@ -160,6 +161,14 @@ export class ClockFault implements PreparedFault {
     if (before === undefined || reading === null) return null;
     return observation(node.node, { before, readings: [reading], skew: null });
   }
+}
+
+/** A server that seldom reads its clock may meet only one of the wrong times of a strobe, and has felt it all the same. */
+function hasReadOneSide(skew: ClockSkew, before: ClockReading, readings: readonly ClockReading[]): boolean {
+  const offsetsMs = skew.kind === 'strobe' ? skew.offsetsMs.filter((offsetMs) => offsetMs !== 0) : [];
+  const shows = (reading: ClockReading, offsetMs: number): boolean =>
+    clockState({ kind: 'jump', offsetMs }, before, [reading]) === 'skewed';
+  return readings.some((one) => one.reader !== undefined && offsetsMs.some((offsetMs) => shows(one, offsetMs)));
 }
 
 /** A reading with a small error; null if the node does not respond. */
