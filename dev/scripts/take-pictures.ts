@@ -54,6 +54,7 @@ const pictures: readonly Picture[] = [
     file: 'docs/report.png',
     page: join(oldest('store/tries/*/*/shrink.json'), '../report.html'),
     parts: 'header, .command, h2:has(+ .explained), .explained, h2:has(+ .scroll > svg), h2 + .scroll:has(> svg)',
+    style: '#plot + * { display: none !important }',
   },
 ];
 
