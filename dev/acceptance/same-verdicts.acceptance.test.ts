@@ -85,7 +85,9 @@ describe.each(environments)('%s', { tags: ['simulator', 'docker', 'compose'] }, 
   if (environment === 'docker') beginOnCalmMachine();
   for (const [name, service] of Object.entries(services)) {
     const { convictedBy = [], finding = /^INVALID/, hasEachVariant } = service;
-    const others = (hasEachVariant ? variants : kinds).filter((fault) => !convictedBy.some((one) => one === fault));
+    // The api only listens to the hub, so muting it stops no data, and a run that asks for that is unknown.
+    const ofApi = variants.filter((fault) => fault !== 'partition:mute');
+    const others = (hasEachVariant ? ofApi : kinds).filter((fault) => !convictedBy.some((one) => one === fault));
     const cells = [
       { title: `passes ${others.length} faults`, faults: others, answer: /^VALID/ },
       ...convictedBy.map((fault) => ({ title: `fails with ${fault}`, faults: [fault], answer: finding })),
