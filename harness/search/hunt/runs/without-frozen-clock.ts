@@ -17,6 +17,8 @@ export async function withoutFrozenClock(
   { run, discard }: Runs,
 ): Promise<PlanAttempt | null> {
   if (plan.isComparable !== true || failed.verdict === 'valid') return null;
+  // A fault at an exact moment may lose data with two seeds, and miss that moment at the usual timing. So only a crash can be dropped.
+  if (failed.violations?.some(({ family }) => family !== 'report') === true) return null;
   const usual = { ...plan, isComparable: false, tracesEffects: true };
   const seed = laterSeed(plan, 0);
   const outcomeOf = async (one: RunPlan): Promise<'fails' | 'passes' | null> => {
