@@ -17,3 +17,16 @@ test('the register that was written last before a fault is never written again, 
     expect(new Set(soon.map(({ node }) => node))).toEqual(new Set(['n1', 'n2', 'n3']));
   }
 });
+
+test('in a long time without a fault, registers come to rest, so that no later write hides their loss', async () => {
+  const options = { nodes: '3', nemesis: 'kill', nemesisInterval: '400', timeLimit: '400', rate: '0.2' };
+  const { judgement, files } = await simulatedRun('register', options);
+  expect(objections(judgement)).toEqual([]);
+  const { ops } = await readHistory(files.history);
+  const calmFromNs = faultWindows(ops)[0]?.endNs ?? Infinity;
+  const writes = ops.filter(({ f, type, timeNs }) => type === 'ok' && f !== 'read' && timeNs > calmFromNs);
+  const lastWritesNs = new Map(writes.map(({ key, timeNs }) => [key, timeNs]));
+  const resting = [...lastWritesNs].filter(([, timeNs]) => timeNs < calmFromNs + 130e9);
+  expect(resting.length).toBeGreaterThanOrEqual(2);
+  for (const [key] of resting) expect(ops.findLast((op) => op.key === key)).toMatchObject({ type: 'ok', f: 'read' });
+});

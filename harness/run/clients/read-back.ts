@@ -13,6 +13,8 @@ const waitMsMax = 10_000;
 /** The reads through each node during a fault that may restart it, and the least time between them. */
 const duringFault = { reads: 20, everyMsMin: 200 } as const;
 const asksApart = 2;
+/** A compaction or an expiry may lose only some keys, and a later write hides that. So state is also kept after each such time without a fault. */
+const calmMsMax = 60_000;
 const once: Round = { everyMs: null };
 
 /**
@@ -34,6 +36,8 @@ export class ReadBack {
   /** How many more writes after a quiet spell are read through all other nodes. */
   #asksAfterSpell = 0;
   #isInFault = false;
+  /** When the last fault ended, or state was last kept since. */
+  #calmSinceNs = 0;
 
   constructor(
     plan: RunPlan,
@@ -72,6 +76,7 @@ export class ReadBack {
     const part = this.#partOf(process);
     const keeper = this.#keepers.get(part);
     keeper?.take(op);
+    if (!this.#isInFault && timeNs - this.#calmSinceNs >= calmMsMax * slowness(this.#plan) * 1e6) this.#keep(timeNs);
     const mayAsk = this.#apart.size > 0 || this.#asksAfterSpell > 0;
     if (type !== 'ok' || !part.hasReads || !mayAsk || keysWritten(part, op).length === 0) return;
     const writer = op.answeredBy ?? op.node ?? '';
@@ -120,12 +125,10 @@ export class ReadBack {
   }
 
   #follow(event: NemesisEvent, nowNs: number): void {
+    if (event.phase === 'inject') this.#keep(nowNs);
     for (const [{ hasReads }, keeper] of this.#keepers) {
-      if (event.phase === 'inject') {
-        const retired = keeper.keep();
-        if (retired !== null) this.ops.update(retirement(retired), { nowNs, free: [], rng: this.#rng });
-        keeper.begin(null);
-      } else if (this.#plan.schedule.kind === 'dense') {
+      if (event.phase === 'inject') keeper.begin(null);
+      else if (this.#plan.schedule.kind === 'dense') {
         // Faults are many, so only the nodes that were away or may have forgotten something are asked.
         if (
           event.phase === 'heal' &&
@@ -151,7 +154,18 @@ export class ReadBack {
     if (event.phase === 'healing') this.#apart.delete(event.window);
     if (event.phase === 'healing' && event.fault.kind === 'quiet') this.#asksAfterSpell = policy.idle.readBack;
     if (event.phase === 'inject') this.#isInFault = true;
-    if (event.phase === 'heal' || event.phase === 'heal-all') this.#isInFault = false;
+    if (event.phase === 'heal' || event.phase === 'heal-all') {
+      this.#isInFault = false;
+      this.#calmSinceNs = nowNs;
+    }
+  }
+
+  #keep(nowNs: number): void {
+    this.#calmSinceNs = nowNs;
+    for (const keeper of this.#keepers.values()) {
+      const retired = keeper.keep();
+      if (retired !== null) this.ops.update(retirement(retired), { nowNs, free: [], rng: this.#rng });
+    }
   }
 
   /** A client reads at its own node, where it would wait anyway. A node without a client is visited only between the faults. */
