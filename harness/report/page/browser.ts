@@ -1,16 +1,16 @@
 /// <reference lib="dom" />
 import { laneLabels, type Scale, windowLabels } from './bar-labels.ts';
+import { listOperations } from './operation-list.ts';
 import { bindToAddress, followAddress, putInAddress, zoomInAddress } from './page-address.ts';
-import type { PageData } from './page-data.ts';
+import { element } from './page-element.ts';
 import type { LogRow } from './page-logs.ts';
+import { data, keyOf, outcomeNames, startOf } from './shown-data.ts';
 
 // The script of a run's page. It draws the operations, and lets users zoom, filter and inspect them. The page is one file, so it includes
 // what this one imports.
 
-const data = JSON.parse(element('data').textContent ?? '{}') as PageData;
-const { operations, functions, keys, nodes, windows, lanes, laneNames, crashes, failure } = data;
+const { operations, functions, nodes, windows, lanes, laneNames, crashes, failure } = data;
 const endMs = Math.max(1, data.endMs);
-const outcomeNames = ['ok', 'fail', 'unknown'];
 const canvas = element('chart') as HTMLCanvasElement;
 const pen = canvas.getContext('2d') as CanvasRenderingContext2D;
 const tip = element('tip');
@@ -22,9 +22,6 @@ const countPx = 70;
 const gapPx = 24;
 const lanePx = 18;
 const heightPx = topPx + latencyPx + gapPx + countPx + gapPx + laneNames.length * lanePx + gapPx;
-const rowsMax = 200;
-/** So many rows on each side of the one at which the list opens are printed. */
-const printedAround = 8;
 const nearPx = 10;
 
 let fromMs = 0;
@@ -232,7 +229,7 @@ function redraw(): void {
   requestAnimationFrame(() => {
     isDrawn = true;
     draw();
-    if (!isListed) listRows();
+    if (!isListed) listOperations(shown.filter(isInView), failure && isShownTime(failure.atMs) ? failure.atMs : null);
     isListed = true;
   });
 }
@@ -370,52 +367,6 @@ function drawTimes(): void {
     pen.fillText(`${(ms / 1000).toFixed(digits)} s`, xOf(ms), heightPx - 8);
 }
 
-/** The operations in view as text, for users who cannot see or click the points. */
-function listRows(): void {
-  const inView = shown.filter(isInView);
-  const isAtFailure = failure !== null && isShownTime(failure.atMs);
-  const chosen = listed(inView, isAtFailure ? placeOf(inView, failure.atMs) : 0);
-  const opened = isAtFailure ? placeOf(chosen, failure.atMs) : 0;
-  const rows = chosen.map((at, place) => {
-    const row = document.createElement('tr');
-    row.classList.toggle('blamed', operations.isBlamed[at] === 1);
-    row.classList.toggle('screen-only', Math.abs(place - opened) > printedAround);
-    const took = operations.tookMs[at] ?? -1;
-    for (const cell of [
-      (startOf(at) / 1000).toFixed(3),
-      String(operations.process[at] ?? ''),
-      nodes[operations.node[at] ?? -1] ?? '',
-      functions[operations.f[at] ?? -1] ?? '',
-      keyOf(at),
-      operations.text[at] ?? '',
-      outcomeNames[operations.outcome[at] ?? 2] ?? '',
-      took < 0 ? 'never returned' : String(took),
-    ])
-      row.appendChild(document.createElement('td')).textContent = cell;
-    return row;
-  });
-  const list = element('list');
-  list.querySelector('tbody')?.replaceChildren(...rows);
-  const rowPx = rows[opened]?.getBoundingClientRect().top ?? 0;
-  list.scrollTop += rowPx - list.getBoundingClientRect().top - list.clientHeight / 2;
-  const which = isAtFailure ? `${rows.length} around the failure` : `the first ${rowsMax}`;
-  const more = inView.length > rows.length ? `, ${which} are listed` : '';
-  element('count').textContent = `${inView.length} of ${operations.startMs.length} operations in view${more}`;
-}
-
-/** The place of the operation that began at this time, or else of the last one before it. The times of operations are rounded. */
-function placeOf(some: readonly number[], atMs: number): number {
-  const own = some.findLastIndex((at) => operations.isBlamed[at] === 1 && Math.abs(startOf(at) - atMs) < 0.1);
-  return Math.max(0, own >= 0 ? own : some.findLastIndex((at) => startOf(at) <= atMs));
-}
-
-/** The operations around one place, and the first of those that the verdict is based on. */
-function listed(inView: readonly number[], around: number): readonly number[] {
-  const first = Math.max(0, Math.min(around - rowsMax / 2, inView.length - rowsMax));
-  const blamed = new Set(inView.filter((at) => operations.isBlamed[at] === 1).slice(0, rowsMax));
-  return inView.filter((at, place) => blamed.has(at) || (place >= first && place < first + rowsMax));
-}
-
 function xOf(ms: number): number {
   return leftPx + ((ms - fromMs) / (toMs - fromMs)) * (canvas.clientWidth - leftPx - 4);
 }
@@ -438,20 +389,12 @@ function lanesTop(): number {
   return topPx + latencyPx + gapPx + countPx + gapPx;
 }
 
-function startOf(at: number): number {
-  return operations.startMs[at] ?? 0;
-}
-
 function isInView(at: number): boolean {
   return isShownTime(startOf(at));
 }
 
 function isShownTime(ms: number): boolean {
   return ms >= fromMs && ms <= toMs;
-}
-
-function keyOf(at: number): string {
-  return keys[operations.key[at] ?? -1] ?? '';
 }
 
 /** Resolves a CSS colour variable, because a canvas cannot use variables. */
@@ -463,10 +406,4 @@ function colour(name: string): string {
   tip.style.color = '';
   colours.set(name, computed);
   return computed;
-}
-
-function element(id: string): HTMLElement {
-  const found = document.getElementById(id);
-  if (found === null) throw new Error(`the page has no element ${id}`);
-  return found;
 }

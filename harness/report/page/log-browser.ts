@@ -1,5 +1,7 @@
 /// <reference lib="dom" />
+
 import { bindToAddress, zoomInAddress } from './page-address.ts';
+import { element } from './page-element.ts';
 import type { LogRow, PageLogs } from './page-logs.ts';
 
 // The script that lists the logs of the nodes in a run's page. It gets the event
@@ -7,10 +9,10 @@ import type { LogRow, PageLogs } from './page-logs.ts';
 
 type Entry = Readonly<{ atMs: number | null; kind: string; node: string; line: string; text: string }>;
 
-const { nodes, rows, events, openAtMs } = JSON.parse(part('log-data').textContent ?? '{}') as PageLogs;
-const frame = part('log');
-const filter = part('log-text') as HTMLInputElement;
-const choice = part('log-node') as HTMLSelectElement;
+const { nodes, rows, events, openAtMs } = JSON.parse(element('log-data').textContent ?? '{}') as PageLogs;
+const frame = element('log');
+const filter = element('log-text') as HTMLInputElement;
+const choice = element('log-node') as HTMLSelectElement;
 const listedMax = 400;
 /** So many rows before and after the one at which the list opens are printed. */
 const printed = { before: 20, after: 8 };
@@ -25,8 +27,8 @@ for (const input of [filter, choice]) {
   bindToAddress(input);
   input.addEventListener('input', choose);
 }
-part('log-earlier').addEventListener('click', () => listAround(first));
-part('log-later').addEventListener('click', () => listAround(first + listedMax));
+element('log-earlier').addEventListener('click', () => listAround(first));
+element('log-later').addEventListener('click', () => listAround(first + listedMax));
 document.getElementById('log-open')?.addEventListener('click', () => goTo(openAtMs));
 document.addEventListener('chart-time', (event) => {
   goTo(timeIn((event as CustomEvent<{ fromMs: number; toMs: number }>).detail));
@@ -53,7 +55,7 @@ function choose(): void {
     (one, other) => (one.atMs ?? Number.MAX_VALUE) - (other.atMs ?? Number.MAX_VALUE),
   );
   const lines = chosen.filter(isLine);
-  part('log-count').textContent = `${lines.length} of ${rows.filter(isLine).length} lines match`;
+  element('log-count').textContent = `${lines.length} of ${rows.filter(isLine).length} lines match`;
   document.dispatchEvent(new CustomEvent('log-rows', { detail: lines }));
   goTo(anchorMs);
 }
@@ -84,9 +86,9 @@ function listAround(at: number): void {
   const listed = entries.slice(first, first + listedMax).map(tableRow);
   for (const [place, one] of listed.entries())
     one.classList.toggle('screen-only', first + place < at - printed.before || first + place > at + printed.after);
-  part('log-rows').replaceChildren(...listed);
-  part('log-earlier').hidden = first === 0;
-  part('log-later').hidden = first + listedMax >= entries.length;
+  element('log-rows').replaceChildren(...listed);
+  element('log-earlier').hidden = first === 0;
+  element('log-later').hidden = first + listedMax >= entries.length;
   const row = listed[at - first];
   if (row !== undefined)
     frame.scrollTop += row.getBoundingClientRect().top - frame.getBoundingClientRect().top - frame.clientHeight * 0.7;
@@ -98,10 +100,4 @@ function tableRow({ atMs, kind, node, line, text }: Entry): HTMLElement {
   for (const cell of [atMs === null ? 'no time' : (atMs / 1000).toFixed(3), node, line, text])
     row.appendChild(document.createElement('td')).textContent = cell;
   return row;
-}
-
-function part(id: string): HTMLElement {
-  const found = document.getElementById(id);
-  if (found === null) throw new Error(`the page has no element ${id}`);
-  return found;
 }

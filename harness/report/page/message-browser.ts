@@ -1,18 +1,20 @@
 /// <reference lib="dom" />
+
 import type { PageMessages, PageRow } from '../messages/page-messages.ts';
 import { bindToAddress } from './page-address.ts';
+import { element } from './page-element.ts';
 
 // The script that draws the messages in a run's page.
 
 /** `folded`: the heartbeats that a row of its own stands for. */
 type Entry = Readonly<{ row: PageRow; folded: number }>;
 
-const { lanes: nodes, rows, openAtMs } = JSON.parse(part('message-data').textContent ?? '{}') as PageMessages;
-const view = part('msg-view');
-const filter = part('msg-text') as HTMLInputElement;
-const choice = part('msg-lane') as HTMLSelectElement;
+const { lanes: nodes, rows, openAtMs } = JSON.parse(element('message-data').textContent ?? '{}') as PageMessages;
+const view = element('msg-view');
+const filter = element('msg-text') as HTMLInputElement;
+const choice = element('msg-lane') as HTMLSelectElement;
 const boxes = new Map(
-  ['heartbeat', 'routine', 'disk', 'log'].map((kind) => [kind, part(`msg-${kind}`) as HTMLInputElement]),
+  ['heartbeat', 'routine', 'disk', 'log'].map((kind) => [kind, element(`msg-${kind}`) as HTMLInputElement]),
 );
 const listedMax = 400;
 const timeWidth = 66;
@@ -37,12 +39,12 @@ let redraw = (): void => undefined;
 for (const lane of [...nodes, ...clientsIn(rows)]) choice.add(new Option(lane));
 for (const input of [filter, choice]) bindToAddress(input);
 for (const input of [filter, choice, ...boxes.values()]) input.addEventListener('input', choose);
-part('msg-earlier').addEventListener('click', () => listAround(first));
-part('msg-later').addEventListener('click', () => listAround(first + listedMax));
-part('msg-open').addEventListener('click', () => goTo(openAtMs));
+element('msg-earlier').addEventListener('click', () => listAround(first));
+element('msg-later').addEventListener('click', () => listAround(first + listedMax));
+element('msg-open').addEventListener('click', () => goTo(openAtMs));
 choose();
 // Rows wrap, so the arrows move when the width changes.
-new ResizeObserver(() => redraw()).observe(part('msg-rows'));
+new ResizeObserver(() => redraw()).observe(element('msg-rows'));
 
 /** A search also finds what is folded. Faults always stay, because they explain the rest. */
 function choose(): void {
@@ -63,7 +65,7 @@ function choose(): void {
     else chosen.push({ row, folded: 1 });
   }
   entries = chosen;
-  part('msg-count').textContent = `${count} of ${rows.length} rows`;
+  element('msg-count').textContent = `${count} of ${rows.length} rows`;
   goTo(anchorMs);
 }
 
@@ -97,10 +99,10 @@ function listAround(at: number): void {
     return label;
   });
   const lines = listed.map((entry) => textRow(entry, width));
-  part('msg-head').replaceChildren(...names);
-  part('msg-rows').replaceChildren(...lines);
-  part('msg-earlier').hidden = first === 0;
-  part('msg-later').hidden = first + listedMax >= entries.length;
+  element('msg-head').replaceChildren(...names);
+  element('msg-rows').replaceChildren(...lines);
+  element('msg-earlier').hidden = first === 0;
+  element('msg-later').hidden = first + listedMax >= entries.length;
   redraw = () => draw(listed, { places, width, tops: lines.map(({ offsetTop }) => offsetTop) });
   redraw();
   view.scrollTop = (lines[at - first]?.offsetTop ?? 0) + 80 - view.clientHeight * 0.8;
@@ -133,7 +135,7 @@ function clientsIn(some: readonly PageRow[]): readonly string[] {
 type Layout = Readonly<{ places: ReadonlyMap<string, number>; width: number; tops: readonly number[] }>;
 
 function draw(listed: readonly Entry[], { places, width, tops }: Layout): void {
-  const height = part('msg-rows').offsetHeight;
+  const height = element('msg-rows').offsetHeight;
   // An end lies between the rows that come before and after it.
   const yAt = (timeMs: number, from: number): number => {
     const next = listed.findIndex(({ row }, place) => place > from && row.atMs >= timeMs);
@@ -162,7 +164,7 @@ function draw(listed: readonly Entry[], { places, width, tops }: Layout): void {
     );
     return [shape('line', style, { x1: x, y1: y, x2: endX, y2: endY }), head];
   });
-  const lines = part('msg-lines');
+  const lines = element('msg-lines');
   for (const [name, value] of Object.entries({ width, height })) lines.setAttribute(name, String(value));
   lines.replaceChildren(
     ...[...new Set(places.values())].map((x) => shape('line', 'lane', { x1: x, y1: 0, x2: x, y2: height })),
@@ -202,7 +204,7 @@ function show(row: PageRow, line: HTMLElement): void {
     format,
   ];
   const decoded = format === undefined ? '' : `\n${fields}`;
-  part('msg-detail').textContent =
+  element('msg-detail').textContent =
     `${facts.filter(Boolean).join(', ')}${decoded}\n\n${body === undefined ? text : isBinary ? hexDump(bytes) : bytes}${cut}`;
 }
 
@@ -231,13 +233,7 @@ function styleOf({ kind, fate, isBlamed }: PageRow): string {
 }
 
 function shape(name: string, style: string, attributes: Readonly<Record<string, number | string>>): Element {
-  const element = document.createElementNS(part('msg-lines').namespaceURI, name);
-  for (const [key, value] of Object.entries({ ...attributes, class: style })) element.setAttribute(key, String(value));
-  return element;
-}
-
-function part(id: string): HTMLElement {
-  const found = document.getElementById(id);
-  if (found === null) throw new Error(`the page has no element ${id}`);
-  return found;
+  const made = document.createElementNS(element('msg-lines').namespaceURI, name);
+  for (const [key, value] of Object.entries({ ...attributes, class: style })) made.setAttribute(key, String(value));
+  return made;
 }

@@ -252,9 +252,11 @@ function browserScript(name: 'chart' | 'logs' | 'messages'): string {
   return script;
 }
 
-/** A source without its types, and with each file that it imports in place of the import. */
-function unbundledScript(url: URL): string {
+/** A source without its types, and with each file that it imports in place of the first import. All files share one scope. */
+function unbundledScript(url: URL, included = new Set<string>()): string {
+  if (included.has(url.href)) return '';
+  included.add(url.href);
   return module
     .stripTypeScriptTypes(readFileSync(url, 'utf8'))
-    .replaceAll(/^import \{.*\} from '(.*)';$/gm, (_, path: string) => unbundledScript(new URL(path, url)));
+    .replaceAll(/^import \{.*\} from '(.*)';$/gm, (_, path: string) => unbundledScript(new URL(path, url), included));
 }
