@@ -34,7 +34,7 @@ describe('the first hunt of a Compose file', { tags: ['docker', 'compose', 'simu
   test('finds a service that does not come back', async () => {
     expect(await hunt('broken', 'keeps-connection')).toEqual([
       1,
-      expect.stringContaining('web did not serve GET /health'),
+      expect.stringContaining('INVALID: Liveness violation: web did not serve GET /health'),
     ]);
   });
 
@@ -48,7 +48,7 @@ describe('the first hunt of a Compose file', { tags: ['docker', 'compose', 'simu
     writeFileSync(join(folder, 'compose.override.yaml'), JSON.stringify({ services }));
     expect(await hunt('hidden', 'keeps-connection')).toEqual([
       1,
-      expect.stringContaining('web did not serve GET /health'),
+      expect.stringContaining('INVALID: Liveness violation: web did not serve GET /health'),
     ]);
     expect(await hunt('correct', 'none')).toEqual([0, expect.stringContaining('no data was checked')]);
   });
