@@ -35,6 +35,12 @@ test.each([
   ['volumes: [./api:/app]\n    command: python /app/pkg/server.py', true],
   ['volumes: [./api:/app]\n    command: python -m pkg.server', true],
   ['volumes: [./api:/app]\n    command: npm start', true],
+  ['volumes: [./api:/app]\n    command: [npm, start]', true],
+  ['volumes: [./api:/app]\n    entrypoint: ["go", "run", "."]', true],
+  ['volumes: [./api:/app]\n    command: node .', true],
+  ['volumes: [./api:/app]\n    command: serve --root .', false],
+  ['volumes: [./api:/app] # make sure that it exists', false],
+  ['volumes: [./api:/app]\n    healthcheck: { test: [CMD, /app/pkg/server.py] }', false],
   ['build: { context: ./api }', true],
 ])('a service with "%s" runs the code of its folder: %s', (line, answer) => {
   const [now, old] = [project(line), project(line)];

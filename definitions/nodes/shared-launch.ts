@@ -1,14 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { fileTextOrNull, orElse } from '#foundation';
+import { parse } from 'yaml';
+import { fileTextOrNull, isObject, orElse } from '#foundation';
 import type { NodeForm } from '#harness/plan';
 import type { Settings } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
 import { configurationIn, holdsCode, isFolder, isProgram, type Word, wordsIn } from './program-files.ts';
 import { sampleLaunch, sampleOnce } from './sample-launch.ts';
-import { projectRunner, startedWords } from './started-words.ts';
+import { runsProject, startedWords } from './started-words.ts';
 import { imageSource } from './versions.ts';
 
 /** How the nodes of a run start. `settings` include the defaults. `image`: the value of `--image`. */
@@ -76,17 +77,33 @@ function composeWords(file: string): readonly Word[] {
   const built = [...text.matchAll(/\b(?:build|context): *["']?([\w./-]+)/g)].map(([, name]) => name);
   const words = wordsIn(text, dirname(file));
   // The beginning of a path is the place of the mount, and a name such as `pkg.server` is a module.
-  const names = words.flatMap(({ text: word }) => [
+  const commands = commandsIn(file);
+  const names = wordsIn(commands, dirname(file)).flatMap(({ text: word }) => [
     ...word.split('/').map((_, at, parts) => parts.slice(at).join('/')),
     `${word.replaceAll('.', '/')}.py`,
   ]);
   const isRun = (folder: string): boolean =>
-    text.search(projectRunner) >= 0 || names.some((name) => isProgram(join(folder, name)));
+    runsProject(commands) || names.some((name) => isProgram(join(folder, name)));
   return words.map((word) => {
     if (built.includes(word.text)) return word;
     if (word.path === null || !isPath(word)) return { ...word, path: null };
     return isRun(word.path) ? word : asData(word);
   });
+}
+
+/** The commands that start the services of a Compose file, one in each line. */
+function commandsIn(file: string): string {
+  const content: unknown = orElse(() => parse(fileTextOrNull(file) ?? '', { merge: true, logLevel: 'error' }), null);
+  const services = isObject(content) && isObject(content['services']) ? Object.values(content['services']) : [];
+  return services
+    .filter(isObject)
+    .map(({ entrypoint, command }) =>
+      [entrypoint, command]
+        .flat()
+        .filter((part) => typeof part === 'string')
+        .join(' '),
+    )
+    .join('\n');
 }
 
 function asData(word: Word): Word {

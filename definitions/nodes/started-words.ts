@@ -15,14 +15,17 @@ import {
 } from './program-files.ts';
 
 /** These run the project in the current folder, and name none of its files. */
-export const projectRunner: RegExp =
+const projectRunner =
   /\b(?:(?:go|cargo|dotnet|uv|poetry) run|npm|npx|pnpm|yarn|bun|deno|mvn|gradlew?|sbt|lein|mix|make|bundle|rails|flask) /g;
-/** The beginning of a path whose end only the shell knows, such as `app-*.jar` or `./kv-$ARCH`. */
-const openPath = /[\w./-]*\*(?=\.\w)|\.\.?\/[\w./-]*\$/g;
+/** The beginning of a program's path whose end only the shell knows, such as `app-*.jar` or `./kv-$ARCH`. */
+const openPath =
+  /[\w./-]*\*(?=\.(?:[jw]ar|dll|so|wasm|[cm]?js|py)\b)|\.\.?\/[\w./-]*\$(?!\S*\.(?:log|pid|sock|txt)\b)/g;
+const comment = /(?<=^|\s)#.*/g;
 /** The texts before a folder whose code runs: an interpreter with its flags, or a search path. */
 const beforeCode = [
-  /\b(?:node|tsx|python[\d.]*|ruby|php|perl|lua)(?: +-[\w=-]+)* +["']?$/,
-  /(?:(?:PATH|LIB)=|\s(?:-cp|-classpath|--class-path|--module-path|-I|-pa)[ =]*)[^\s;&|]*$/,
+  /(?<!\s-[\w-]+ +)\b(?:node|tsx|python[\d.]*|ruby|php|perl|lua)(?: +(?:-[WXr]|--require|--import) +\S+| +-[\w=-]+)* +["']?$/,
+  /\b(?:LD_LIBRARY_PATH|PYTHONPATH|NODE_PATH|CLASSPATH|LUA_C?PATH|GEM_PATH|PERL5?LIB|RUBYLIB|ERL_LIBS)=[^\s;&|]*$/,
+  /\s(?:-cp|-classpath|--class-path|--module-path|--app-dir|-pa)[ =]*[^\s;&|]*$/,
 ];
 const moduleEndings = ['.py', '.js', '.rb', '.class'];
 
@@ -33,6 +36,7 @@ const moduleEndings = ['.py', '.js', '.rb', '.class'];
  */
 export function startedWords(script: string, folder: string, definition: string): readonly Word[] {
   const text = script
+    .replaceAll(comment, '')
     .replaceAll(output, ' ')
     .replaceAll(/\$PWD\b|\$\{PWD\}|\$\(pwd\)/g, '.')
     .replaceAll(projectRunner, '$& . ')
@@ -59,8 +63,14 @@ export function startedWords(script: string, folder: string, definition: string)
   return [...words, ...loaded.map((path) => ({ text: basename(path), path, index: text.length }))];
 }
 
+/** Whether a command runs the project in its current folder, such as `npm start` or `node .`. */
+export function runsProject(script: string): boolean {
+  const text = `${script.replaceAll(comment, '')} `.replaceAll(projectRunner, '$& . ');
+  return [...text.matchAll(/(?<=\s)\.(?=\/?\s)/g)].some(({ index }) => runsFolder(text, { text: '.', index }));
+}
+
 /** Whether a script, with the words that `startedWords` has added, runs the code of a folder that it names. */
-function runsFolder(script: string, { text, index }: Word): boolean {
+function runsFolder(script: string, { text, index }: Pick<Word, 'text' | 'index'>): boolean {
   const [before, after] = [script.slice(0, index), script.slice(index + text.length)];
   const isOfRunner = before.endsWith(' ') && before.slice(0, -1).replaceAll(projectRunner, '\0').endsWith('\0');
   return (
