@@ -55,6 +55,17 @@ async function check(start?: string, keys?: string): Promise<readonly [number | 
 }
 
 describe('a simulated definition', { tags: ['simulator', 'python3'] }, () => {
+  test.each([
+    ['time.time()', 0],
+    ['pass', 2],
+  ])('counts a wrong clock only if the server, and not just a helper, reads it: %s', async (work, status) => {
+    const helper = 'os.fork() or os.execv("/bin/sh", ["sh", "-c", "while sleep 1; do date; done"])';
+    const system = definition(`import socket; own = socket.socket(); ${helper}\nwhile True: ${work}; time.sleep(0.05)`);
+    const options = '--environment sim --nemesis clock:strobe --nemesis-interval 6 --time-limit 6 --rate 10 --seed 1';
+    const ended = await callBallotproof('run', '--system', system, ...options.split(' '), '--store', folder);
+    expect([ended.status, ended.stdout.includes('no node read its wall clock')]).toEqual([status, status === 2]);
+  });
+
   test('has a report with its hash, its limits and the measured clock rate, and "check" writes the same', async () => {
     const options = '--environment sim --nemesis clock:rate --nemesis-interval 4 --time-limit 4 --rate 40 --seed 1';
     const system = definition('print(time.strftime("%F %H"), flush=True)');

@@ -15,6 +15,8 @@ export type Deadline = Readonly<{ clock: ClockName; ns: number }>;
 /** `bootNs`: the monotonic clock at the start. `stepNs`: the time that a reading takes. */
 type ClockSetting = Readonly<{ path: string; epochSeconds: number; bootNs: number; stepNs: number }>;
 
+type ClockReader = Readonly<{ name: string; isHelper: boolean }>;
+
 const readingsPerTurn = 1000;
 
 /** The clocks of one host. All run at one rate. The wall clock can jump, and the monotonic one stands still in a suspension. */
@@ -135,17 +137,19 @@ export class HostClock {
     this.page.setWord(page.budget, readingsPerTurn); // and clears the marks
   }
 
-  /** Lets the time pass that a thread of `program` has spent on reading the clocks. */
-  collect(program: string): void {
+  /** Lets the time pass that a thread of `reader` has spent on reading the clocks. */
+  collect(reader: ClockReader): void {
     const marks = this.page.view.getUint8(page.marks);
     if (marks === 0) return;
     this.#agenda.nowNs += Math.ceil((this.readings * this.#stepNs) / this.#rate);
-    this.noteReading(program, marks > 1);
+    this.noteReading(reader, marks > 1);
   }
 
-  noteReading(program: string, isWall: boolean): void {
+  /** A shell or a helper beside the server proves nothing about a wrong clock. */
+  noteReading(reader: ClockReader, isWall: boolean): void {
     if (this.#isRight()) this.#seen = null;
-    else if (isWall || this.#rate !== 1) this.#seen = { ...this.#errors, atNs: this.#agenda.nowNs, reader: program };
+    else if ((isWall || this.#rate !== 1) && !reader.isHelper)
+      this.#seen = { ...this.#errors, atNs: this.#agenda.nowNs, reader: reader.name };
   }
 
   get seen(): SeenClocks | null {

@@ -17,6 +17,10 @@ export class Crashes {
     if (!isBeside) this.#servers.add(commandLine);
   }
 
+  get hasServer(): boolean {
+    return this.#servers.size > 0;
+  }
+
   isServer({ commandLine }: Process): boolean {
     return this.#servers.has(commandLine);
   }

@@ -102,6 +102,12 @@ export class Process {
     return this.parent === null ? 'a client of the definition' : `the client program ${this.name}`;
   }
 
+  /** Whether it only runs beside the server. A node that never uses the network may do its work in any process. */
+  get isHelper(): boolean {
+    const { crashes } = this.host;
+    return crashes.hasServer && !crashes.isServer(this);
+  }
+
   get isController(): boolean {
     return !this.host.isNode && this.parent === null;
   }

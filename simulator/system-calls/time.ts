@@ -77,7 +77,7 @@ export const timeCalls: Handlers = handlers({
 });
 
 function wallWords({ host, process }: Thread, unitNs: number): readonly [number, number] {
-  host.clock.noteReading(process.name, true);
+  host.clock.noteReading(process, true);
   return timeWords(host.clock.wallNs, unitNs, host.clock.epochSeconds);
 }
 

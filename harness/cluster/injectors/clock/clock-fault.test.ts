@@ -58,3 +58,32 @@ test.each([
   await fault.heal();
   expect(probe.effective).toBe(effective);
 });
+
+test.each([
+  { kind: 'jump', offsetMs: -5000 },
+  { kind: 'strobe', offsetsMs: [-5000, 700], everyMs: 100 },
+] as const)('a time that a server has read in an earlier fault does not prove a $kind', async (skew) => {
+  const clock = standaloneClock();
+  const earlier = { atNs: clock.nowNs() - 1e9, wallMs: -5000, reader: 'kv' };
+  let hasBegun = false;
+  const node: ClockedNode = {
+    node: 'n1',
+    isOverheard: true,
+    turnClock: () => void (hasBegun = true),
+    readClocks: async () => ({
+      ...(hasBegun ? earlier : { atNs: clock.nowNs(), wallMs: 0 }),
+      monotonicMs: 0,
+      boundMs: 0,
+      leaseReads: null,
+    }),
+  };
+  const fault = new ClockFault({
+    fault: { kind: 'clock', variant: 'strobe', skews: { n1: skew } },
+    nodes: [node],
+    clock,
+  });
+  await fault.begin();
+  const probe = await fault.probe(new AbortController().signal);
+  await fault.heal();
+  expect(probe.isIdle).toBe(true);
+});

@@ -32,6 +32,9 @@ const goodBoundMs = 3;
 const correctionShare = 0.75;
 const correctionMsMax = 3_600_000;
 
+/** The time at which a real server has read its clock is known only so well. */
+const noteErrorNs = 5e6;
+
 /**
  * Changes clocks of nodes. The proof is the time that the nodes themselves read. Healing corrects wall clocks and restores
  * the normal rate.
@@ -132,7 +135,9 @@ export class ClockFault implements PreparedFault {
     const untilNs = this.#clock.nowNs() + proofTimeoutMs * 1e6;
     for (;;) {
       const reading = await node.readClocks();
-      if (reading !== null) readings.push(reading);
+      // A server that seldom reads its clock may still have the time of an earlier fault.
+      const isOld = reading?.reader !== undefined && reading.atNs < before.atNs - noteErrorNs;
+      if (reading !== null && !isOld) readings.push(reading);
       // Between the jumps of a strobe the clock may be right, whether or not the server reads it.
       const hasNoReader = node.isOverheard === true && readings.every(({ reader }) => reader === undefined);
       const isUnread = hasNoReader && !this.#healed.signal.aborted;
