@@ -21,11 +21,12 @@ test.each<(value: string) => Secrets[string]>([
   const hashOf = (value: string, rest = '\n'): Promise<string | null> =>
     storedHash(fileWith(value + rest), { PASSWORD: secret(value) });
   expect(await hashOf('4711')).toBe(await hashOf('süß-sauer'));
+  expect(await hashOf('4711', '\0')).toBe(await hashOf('süß-sauer', '\0'));
   expect(await hashOf('4711')).not.toBe(await hashOf('4711', '\nsync'));
 });
 
 test('a program and a text without a secret have their SHA-256', async () => {
-  for (const text of ['sync', 'ELF\0hunter2'])
+  for (const text of ['sync', '\x7fELF\0hunter2'])
     expect(await storedHash(fileWith(text), { PASSWORD: 'hunter2' })).toBe(hash('sha256', text));
 });
 

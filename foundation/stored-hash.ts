@@ -12,12 +12,12 @@ export const maskedPrefix = 'masked-';
 
 const asPlainValues = new WeakMap<Secrets, Secrets>();
 
-/** The `fileHash`, unless it is a text with secrets. Then it is the hash of the rest, and stays the same when a secret changes. */
+/** The `fileHash`, unless it has secrets and is no compiled program. Then it is the hash of the rest, and stays the same when a secret changes. */
 export async function storedHash(path: string, secrets: Secrets = {}): Promise<string | null> {
   const plain = await fileHash(path);
   if (plain === null || Object.keys(secrets).length === 0 || (await stat(path)).size > secretFileBytesMax) return plain;
   const text = await readFile(path, 'latin1');
-  const rest = text.includes('\0') ? text : withoutSecrets(text, secrets);
+  const rest = text.startsWith('\x7fELF') ? text : withoutSecrets(text, secrets);
   return rest === text ? plain : maskedPrefix + hash('sha256', rest);
 }
 

@@ -27,3 +27,9 @@ test('what a simulation has recorded stays', () => {
   };
   expect(upgradeSimulation(record)).toEqual(record);
 });
+
+test('of the secrets of an earlier release, only the names stay', () => {
+  const record = upgradeSimulation({ ...first, secrets: { TOKEN: 'e47' } });
+  expect(record.secretNames).toEqual(['TOKEN']);
+  expect(JSON.stringify(record)).not.toContain('e47');
+});

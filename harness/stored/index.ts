@@ -49,7 +49,6 @@ export {
   onPath,
   readSimulationRecord,
   type SimulationRecord,
-  secretDigests,
   simulationModel,
   simulationRecord,
 } from './simulation-record.ts';

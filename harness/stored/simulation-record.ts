@@ -30,8 +30,8 @@ export type SimulationRecord = Omit<
     files: Readonly<Record<string, string>>;
     /** The SHA-256 of each variable that the nodes got from the user. One that the definition names may be secret, so it has only three digits. */
     variables: Readonly<Record<string, string>>;
-    /** Three digits of the SHA-256 of each secret. Absent: none. */
-    secrets?: Readonly<Record<string, string>>;
+    /** Even a few digits of a hash would help to guess a value. Absent: none. */
+    secretNames?: readonly string[];
     /** The variables that tell where programs are, with the paths that programs see. Null: they are not known. */
     searchPaths: Readonly<Record<string, string>> | null;
     folders: UserFolders;
@@ -97,20 +97,12 @@ export async function simulationRecord(
       ...Object.entries(variables).map(([name, value]) => [name, hash('sha256', value)]),
       ...named.map(([name, value]) => [name, hash('sha256', value).slice(0, 3)]),
     ]),
+    ...(Object.keys(secrets ?? {}).length > 0 && { secretNames: Object.keys(secrets ?? {}) }),
     searchPaths: variables,
     folders,
     ...(definition !== undefined && { definition }),
     files,
   };
-}
-
-/** They show that a secret has changed, and are too short to find it. */
-export function secretDigests(secrets: Secrets = {}): Pick<SimulationRecord, 'secrets'> {
-  const digests = Object.entries(secrets).map(([name, secret]) => [
-    name,
-    hash('sha256', typeof secret === 'string' ? secret : secret.value).slice(0, 3),
-  ]);
-  return digests.length === 0 ? {} : { secrets: Object.fromEntries(digests) };
 }
 
 /** Null: the run has none. @throws OperatingError RUN_UNREADABLE */

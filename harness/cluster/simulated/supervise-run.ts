@@ -22,7 +22,6 @@ import {
   runFiles,
   type SimulationRecord,
   type StoredRun,
-  secretDigests,
   simulatedPlace,
   simulationRecord,
 } from '#harness/stored';
@@ -283,7 +282,6 @@ async function simulate(
   writeJson(files.simulation, {
     ...record,
     ...(ignoredSettings.length > 0 && { ignoredSettings }),
-    ...secretDigests(system.secrets),
     clockStepNs,
     ...(isInner && { hasInnerController: true }),
   });

@@ -17,8 +17,6 @@ export type RunDifference = Readonly<{
   suspect?: string;
 }>;
 
-type WithSecrets = Pick<SimulationRecord, 'secrets'>;
-
 /** Of a long line, this many characters are shown on each side of the difference. */
 const contextMax = 150;
 
@@ -91,7 +89,6 @@ export function changedInputs(
   return [
     ...changedImages(one, other),
     ...changedHashes(relocatedFiles(before, now), now.files, 'read').map((change) => `the file ${change}`),
-    ...otherSecrets(before, now).map((name) => `the secret ${name} has changed`),
     ...changedHashes(before.variables, now.variables, 'set').map((change) => `the variable ${change}`),
     ...(definitionText(one) === definitionText(other) ? [] : ['the definition has changed']),
     ...versions.flatMap(([what, was, is]) => (was === is ? [] : [`${what} was ${was}, and is ${is}`])),
@@ -102,16 +99,6 @@ export function changedInputs(
 export function hasInputsOf(one: RunFiles, other: RunFiles): boolean {
   const [storedCommit = null, commit = null] = [one, other].map((files) => partialResults(files).commit);
   return changedInputs(one, other, commit, storedCommit).every((change) => change.endsWith(onlyIn('read', 'new')));
-}
-
-/** The names of the secrets that `before` had, and that `now` has with no value. */
-export function missingSecrets(before: WithSecrets, now: WithSecrets): readonly string[] {
-  return otherSecrets(before, now).filter((name) => now.secrets?.[name] === undefined);
-}
-
-/** A value may have moved to another name. */
-function otherSecrets({ secrets: before = {} }: WithSecrets, { secrets: now = {} }: WithSecrets): readonly string[] {
-  return Object.entries(before).flatMap(([name, digest]) => (Object.values(now).includes(digest) ? [] : name));
 }
 
 /** The images, files and definition in which the programs of two simulated runs differ, in words. */

@@ -8,19 +8,12 @@ import {
   type RunFiles,
   readObservations,
   readSimulationRecord,
-  secretDigests,
   simulationModel,
 } from '#harness/stored';
 import { Laboratory } from '../lab/laboratory.ts';
 import type { SearchContext } from '../lab/plan-search.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
-import {
-  changedInputs,
-  differenceLines,
-  missingSecrets,
-  type RunDifference,
-  runDifference,
-} from '../lab/run-difference.ts';
+import { changedInputs, differenceLines, type RunDifference, runDifference } from '../lab/run-difference.ts';
 import type { Attempt } from '../lab/search.ts';
 import { tallyOf } from '../lab/tally.ts';
 import { otherArchitecture } from './other-architecture.ts';
@@ -49,7 +42,8 @@ export async function replaySimulation(
   const isComparable = other === null && !hasOtherVersion && isWholeSimulation(files);
   const wanted = hasResults(files) ? await storedFailure(files) : null;
   // The nodes may not even start without them.
-  const missing = missingSecrets(readSimulationRecord(files) ?? {}, secretDigests((await open(plan)).system.secrets));
+  const { secrets = {} } = (await open(plan)).system;
+  const missing = readSimulationRecord(files)?.secretNames?.filter((name) => !(name in secrets)) ?? [];
   if (missing.length > 0) runner.say(`the stored run had the secret ${missing.join(', ')}, which is not set now`);
   using lab = new Laboratory({ runner, store });
   const runs: Attempt[] = [];
@@ -118,7 +112,7 @@ export function comparisonLines({ difference, changed }: Comparison): readonly s
   const causes =
     changes.length === 0
       ? [
-          'No recorded input differs. A program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
+          'No recorded input differs. Unless a secret has changed, a program or a client depends on something that is not simulated, such as rdrand or a file that a client changes.',
           'Remove that dependency, and test it with "ballotproof systems check --environment sim".',
         ]
       : [
