@@ -38,6 +38,14 @@ test('Git tells the trailers and the ancestors of a commit, and a shallow clone 
   expect(await readHistory(folder, 'abcdef0', [first])).toBeNull();
 });
 
+test('a very long history still tells which commits it has', async () => {
+  const { folder, git } = repository();
+  const entry = 'commit refs/heads/long\ncommitter Test <test@example.org> 0 +0000\ndata 0\n';
+  execaSync('git', ['fast-import', '--quiet'], { cwd: folder, input: entry.repeat(20_010) });
+  const [first = '', tested = '', later = ''] = git('rev-parse', 'long~20009', 'long~1', 'long').split('\n');
+  expect(await readHistory(folder, tested, [first, later])).toMatchObject({ has: [first], lacks: [later] });
+});
+
 test('a commit whose change is undone declares no fix', async () => {
   const { folder, git, commit } = repository();
   mkdirSync(join(folder, 'system'));

@@ -8,7 +8,7 @@ import type { History } from '../night.ts';
 type Git = (...args: readonly string[]) => Promise<string | null>;
 
 const gitTimeoutMs = 10_000;
-/** Git is asked for so many commits. A longer history counts as one that is not whole. */
+/** The trailers of so many commits are read. */
 const commitsMax = 20_000;
 const declarationsMax = 200;
 /** As long as the id of a bug. */
@@ -33,12 +33,16 @@ export async function readHistory(folder: string, commit: string, asked: readonl
   ]);
   if (log === null) return null;
   const commits = log.split('\n').map((line) => line.split(/[\s,#.]+/));
-  const has = asked.filter((one) => commits.some(([hash = '']) => hash.startsWith(one)));
-  const isWhole = shallow === 'false' && commits.length < commitsMax;
+  const has: string[] = [];
+  for (const one of asked) {
+    const isListed = commits.some(([hash = '']) => hash.startsWith(one));
+    if (isListed || (commits.length === commitsMax && (await git('merge-base', one, name))?.startsWith(one)))
+      has.push(one);
+  }
   const declared = commits.flatMap(([hash = '', ...words]) =>
     words.filter((word) => idPattern.test(word)).map((bug) => ({ bug, commit: hash })),
   );
-  const lacks = isWhole ? asked.filter((one) => !has.includes(one)) : [];
+  const lacks = shallow === 'false' ? asked.filter((one) => !has.includes(one)) : [];
   const later =
     lacks.length === 0 ? '' : await git('rev-list', '--ignore-missing', '--ancestry-path', `^${name}`, ...lacks, '--');
   const precedes = lacks.filter((one) => later?.split('\n').some((hash) => hash.startsWith(one)) ?? true);
