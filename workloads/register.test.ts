@@ -92,3 +92,11 @@ test('skewed keys give half of the ops to one register, and half of the rest to 
   const shares = ['r0', 'r1', 'r2', 'r3'].map((key) => ops.filter((op) => op.key === key).length / ops.length);
   for (const [place, share] of [0.5, 0.25, 0.125, 0.125].entries()) expect(shares[place]).toBeCloseTo(share, 1);
 });
+
+test('a resting spare register gets a value, and then leaves all ops to the other one', () => {
+  const placesOfSpare = (spare: 'used' | 'resting'): readonly number[] =>
+    run({ keysInUse: 2, opsPerKey: 1000, spare }, 400).flatMap(({ key }, at) => (key === 'r1' ? at : []));
+  expect(placesOfSpare('resting').length).toBeGreaterThan(0);
+  expect(placesOfSpare('resting').at(-1)).toBeLessThan(40);
+  expect(placesOfSpare('used').at(-1)).toBeGreaterThan(360);
+});

@@ -20,10 +20,14 @@ export const registers: Workload = {
   optional: ['cas'],
   // One register has to stay in use when a fault retires another. A node that is cut off may have cached only the old ones, so in a
   // cluster it gets a full share.
-  generator: ({ register, nodes, clusterSize = nodes.length, keepsState = false, usesZero = false }) =>
+  generator: ({ register, nodes, clusterSize = nodes.length, keepsState = false, isDense = false, usesZero = false }) =>
     registerOps({
       ...register,
-      ...(keepsState && register.keysInUse === 1 && { keysInUse: 2, hasSpare: clusterSize === 1 }),
+      ...(keepsState &&
+        register.keysInUse === 1 && {
+          keysInUse: 2,
+          ...(clusterSize === 1 && { spare: isDense ? 'resting' : 'used' }),
+        }),
       ...(usesZero && { zero: 'written' }),
     }),
   hasReads: true,
@@ -52,8 +56,8 @@ export type RegisterOptions = Readonly<{
   values: 'unique' | 'repeated';
   /** `skewed`: the first register gets half of the ops, the next half of the rest, and so on (default: all get the same share). */
   keys?: 'skewed';
-  /** Whether the second of two registers gets only a few of the ops (default: false). */
-  hasSpare?: boolean;
+  /** The second of two registers gets only a few of the ops. `resting`: none once it has a value, so that the clients contend for the first. */
+  spare?: 'used' | 'resting';
   /** Whether each request begins at the node that was chosen for it, and not at the one that took the last write (default: false). */
   isDirect?: boolean;
   /** Whether clients use compare-and-set (default: true). If not, writes replace the cas operations. */
@@ -96,14 +100,15 @@ function newRegister(number: number): Register {
 
 function nextOp(state: State, rng: Rng): readonly [Intent, State] {
   const { options, keys } = state;
-  const index = nextPlace(options, rng);
+  const index = nextPlace(state, rng);
   const { intent, next } = intentFor(keys[index] ?? newRegister(0), options, rng);
   if (next.opsIssued < options.opsPerKey) return [intent, { ...state, keys: keys.with(index, next) }];
   return [intent, replaced(state, index)];
 }
 
-function nextPlace({ keysInUse, keys, hasSpare = false }: RegisterOptions, rng: Rng): number {
-  if (hasSpare) return usualOrSpare(rng);
+function nextPlace({ options: { keysInUse, keys, spare }, keys: [, second] }: State, rng: Rng): number {
+  if (spare === 'resting' && second?.seen.some((value) => value !== null) === true) return 0;
+  if (spare !== undefined) return usualOrSpare(rng);
   return keys === 'skewed' ? skewed(keysInUse, rng) : rng.int(0, keysInUse - 1);
 }
 

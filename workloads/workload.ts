@@ -82,6 +82,8 @@ export type WorkloadOptions = Readonly<{
   lacked?: readonly string[];
   /** Whether the run keeps state from before its faults (default: false). */
   keepsState?: boolean;
+  /** Whether it has many faults, with few operations between them (default: false). */
+  isDense?: boolean;
   /** Whether registers, lists, sets and queues also get the value 0 (default: false). */
   usesZero?: boolean;
   /** Whether the clients of logs commit offsets (default: true). */

@@ -51,7 +51,7 @@ export class ReadBack {
     // Operations back to back need the same key before and after a fault.
     const keepsState = plan.schedule.steps.length > 0 && plan.backToBack === undefined;
     const parts = workload.parts.filter(({ kept }) => keepsState && kept !== undefined);
-    const options = { ...plan, keepsState };
+    const options = { ...plan, keepsState, isDense: plan.schedule.kind === 'dense' };
     const habits = { slowness: slowness(plan), mayCache: isStack(plan), options };
     this.#keepers = new Map(parts.map((part) => [part, new Keeper(part, clientNodes(plan), habits)]));
     this.ops = new DrawnOps(workload.generator(options), (op) => {
