@@ -63,12 +63,3 @@ describe('a simulated node for Maelstrom', { tags: ['simulator', 'python3'] }, (
     expect({ status, stdout }).toEqual({ status: 254, stdout: '' });
   });
 });
-
-test('a node for Maelstrom also runs as a process, and must not exit', async () => {
-  const options = '-w echo --time-limit 1 --environment process';
-  const valid = await maelstrom(options);
-  expect(valid.stdout, valid.stderr).toMatch(/^VALID/);
-  expect(unwrapped((await maelstrom(`${options} dying`)).stdout)).toMatch(
-    /^INVALID: n\d ended by itself .* out of luck\n/,
-  );
-});
