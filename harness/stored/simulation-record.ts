@@ -30,7 +30,7 @@ export type SimulationRecord = Omit<
     files: Readonly<Record<string, string>>;
     /** The SHA-256 of each variable that the nodes got from the user. One that the definition names may be secret, so it has only three digits. */
     variables: Readonly<Record<string, string>>;
-    /** Even a few digits of a hash would help to guess a value. Absent: none. */
+    /** Only names are stored, because even a few digits of a hash help to guess a secret. Absent: none. */
     secretNames?: readonly string[];
     /** The variables that tell where programs are, with the paths that programs see. Null: they are not known. */
     searchPaths: Readonly<Record<string, string>> | null;

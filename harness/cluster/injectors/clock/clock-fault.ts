@@ -32,7 +32,7 @@ const goodBoundMs = 3;
 const correctionShare = 0.75;
 const correctionMsMax = 3_600_000;
 
-/** The time at which a real server has read its clock is known only so well. */
+/** On real nodes, the time of a reading may be off by this much. */
 const noteErrorNs = 5e6;
 
 /**
