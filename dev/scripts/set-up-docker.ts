@@ -2,23 +2,22 @@ import { spawn } from 'node:child_process';
 import { existsSync, openSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { $, retry, sleep } from 'zx';
+import { delimiter, join } from 'node:path';
+import { $, retry } from 'zx';
+import { awaitEngine, engineVersion } from './docker/await-engine.ts';
+import { debianKeyring, enginePrograms, machinePackages, offerClient } from './docker/engine-programs.ts';
 
 // Prepares this machine for running nodes in containers, and reports each step. Installs and starts Docker, installs
 // Compose, and builds the base of the node image from Debian packages, so that no image registry is needed. Keeps
 // everything that is already installed. Needs root, and Debian or Ubuntu; on other systems it prints instructions. Exit
 // status: 0 ready, 1 not.
 
-const enginePackages = ['docker.io', 'iptables', 'procps'];
 /** For the base image. libfaketime is also used for clock faults on local processes. */
 const toolPackages = ['debootstrap', 'debian-archive-keyring', 'libfaketime'];
 /** Compose, for clusters in Compose files: a plugin on Ubuntu, a standalone program on Debian. */
 const composePackages = ['docker-compose-v2', 'docker-compose'];
 const baseImage = 'ballotproof-base:bookworm';
 const engineLog = '/var/log/ballotproof-dockerd.log';
-const engineWaitsMax = 120;
-const waitMs = 500;
 
 try {
   process.exitCode = (await setUp()) ? 0 : 1;
@@ -34,8 +33,7 @@ async function setUp(): Promise<boolean> {
       console.error(`${hindrance} Or install Docker (see https://docs.docker.com/engine/install) and start it.`);
       return false;
     }
-    await install(enginePackages);
-    await startEngine();
+    await (existsSync('/run/systemd/system') ? startService() : startCurrentEngine());
   }
   say(`Docker ${await engineVersion()} answers.`);
   if (hindrance === null) {
@@ -48,12 +46,6 @@ async function setUp(): Promise<boolean> {
   }
   say('Ready. "npx ballotproof doctor" shows what this machine can do.');
   return true;
-}
-
-/** Null when no engine answers. */
-async function engineVersion(): Promise<string | null> {
-  const { ok, stdout } = await $({ nothrow: true, quiet: true })`docker version --format ${'{{.Server.Version}}'}`;
-  return ok ? stdout.trim() : null;
 }
 
 /** Installs the first package that this system offers, unless Compose is there already. Keeps Docker as it is. */
@@ -93,28 +85,30 @@ async function install(packages: readonly string[], flags: readonly string[] = [
   });
 }
 
-/**
- * Uses systemd if available. Otherwise starts dockerd in its own session, so that it keeps running after this script.
- */
-async function startEngine(): Promise<void> {
-  if (existsSync('/run/systemd/system')) {
-    say('Starting Docker with systemctl ...');
-    await $`systemctl enable --now docker`;
-  } else {
-    say(`Starting dockerd; it logs to ${engineLog} ...`);
-    const hasControlGroups = existsSync('/sys/fs/cgroup/cgroup.controllers') || existsSync('/sys/fs/cgroup/cpu');
-    if (!hasControlGroups) await $({ nothrow: true, quiet: true })`cgroupfs-mount`; // systemd does this on other machines
-    const log = openSync(engineLog, 'a');
-    spawn('dockerd', [], { detached: true, stdio: ['ignore', log, log], cwd: '/' }).unref();
+/** On a machine with systemd, the engine is the service of its distribution, which gets updates and starts with the machine. */
+async function startService(): Promise<void> {
+  await install(['docker.io', 'iptables', 'procps']);
+  say('Starting Docker with systemctl ...');
+  await $`systemctl enable --now docker`;
+  await awaitEngine(() => $({ nothrow: true, quiet: true })`journalctl -u docker -n 5`);
+}
+
+/** Any other machine, such as that of CI, gets the newest Docker of Debian. It runs in its own session, and so outlives this script. */
+async function startCurrentEngine(): Promise<void> {
+  await install([...machinePackages, 'debian-archive-keyring']);
+  const programs = await enginePrograms('testing');
+  await offerClient(programs);
+  await $`groupadd --force --system docker`;
+  say(`Starting dockerd; it logs to ${engineLog} ...`);
+  const hasControlGroups = existsSync('/sys/fs/cgroup/cgroup.controllers') || existsSync('/sys/fs/cgroup/cpu');
+  if (!hasControlGroups) {
+    await install(['cgroupfs-mount']);
+    await $({ nothrow: true, quiet: true })`cgroupfs-mount`;
   }
-  for (let count = 0; count < engineWaitsMax; count += 1) {
-    if ((await engineVersion()) !== null) return;
-    await sleep(waitMs);
-  }
-  const reported = existsSync(engineLog)
-    ? await $`tail -n 5 ${engineLog}`
-    : await $({ nothrow: true, quiet: true })`journalctl -u docker -n 5`;
-  throw new Error(`Docker did not respond within ${(engineWaitsMax * waitMs) / 1000} s. Output:\n${reported.stdout}`);
+  const log = openSync(engineLog, 'a');
+  const env = { ...process.env, PATH: [programs.bin, process.env['PATH']].join(delimiter) };
+  spawn('dockerd', [], { detached: true, stdio: ['ignore', log, log], cwd: '/', env }).unref();
+  await awaitEngine(() => $`tail -n 5 ${engineLog}`);
 }
 
 /** A minimal Debian image with the programs for holders and clock faults. Root can build it without a registry. */
@@ -124,10 +118,9 @@ async function makeBase(): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), 'ballotproof-base-'));
   try {
     say(`Building the base image ${baseImage} with debootstrap, about a minute ...`);
-    const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
     await retry(3, '5s', async () => {
       await rm(directory, { recursive: true, force: true });
-      await $`debootstrap --variant=minbase --include=iptables,libfaketime,libatomic1 --keyring=${keyring} bookworm ${directory}`;
+      await $`debootstrap --variant=minbase --include=iptables,libfaketime,libatomic1 --keyring=${debianKeyring} bookworm ${directory}`;
     });
     const excluded = [
       './var/cache/apt',
