@@ -9,7 +9,9 @@ export async function awaitEngine(complaints: () => Promise<Readonly<{ stdout: s
     if ((await engineVersion()) !== null) return;
     await sleep(waitMs);
   }
-  throw new Error(`Docker did not respond within ${(waitsMax * waitMs) / 1000} s. Output:\n${(await complaints()).stdout}`);
+  throw new Error(
+    `Docker did not respond within ${(waitsMax * waitMs) / 1000} s. Output:\n${(await complaints()).stdout}`,
+  );
 }
 
 /** Null when no engine answers. */
