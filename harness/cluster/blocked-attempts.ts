@@ -13,7 +13,12 @@ export type ServiceTraces = Readonly<{
 }>;
 
 /** The host names and the addresses of the system itself. */
-export type Inside = Readonly<{ names: readonly string[]; hasAddress(address: string, port: number): boolean }>;
+export type Inside = Readonly<{
+  names: readonly string[];
+  hasAddress(address: string, port: number): boolean;
+  /** The addresses of the clients, which take no connection. A log names them for other reasons too, so only a dial counts (default: none). */
+  guarded?: readonly string[];
+}>;
 
 /** Only the end of a log is searched. */
 export const searchedLines = 200;
@@ -49,7 +54,10 @@ export function blockedAttempts(
       const lines = log.split('\n').map((line) => line.slice(0, lineLengthMax));
       const failures = lines.filter(isNetworkFailure).map((line) => failureIn(line, own));
       const names = outsideNames([...lookups, ...failures.flatMap((one) => one.name ?? [])], own);
-      const addresses = [...dialled, ...failures.flatMap((one) => one.addresses)].filter(isOutside);
+      const addresses = [
+        ...dialled.filter((target) => isOutside(target) || inside.guarded?.includes(hostOf(target)) === true),
+        ...failures.flatMap((one) => one.addresses).filter(isOutside),
+      ];
       const hosts = Map.groupBy([...names, ...addresses], hostOf);
       const targets = [...hosts.values()].map(([first = '']) => hiddenSecrets(first, secrets));
       if (targets.length > 0) return targets.map((target) => ({ service, target }));

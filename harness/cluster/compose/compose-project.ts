@@ -3,6 +3,7 @@ import { failAtImage, hasProc, hiddenSecrets, type Secrets, UsageError } from '#
 import type { BuiltImages, ComposeVariables } from '#interfaces';
 import { imageId } from '../docker/build-image.ts';
 import { builtOnce } from '../docker/built-once.ts';
+import type { PacketFilter } from '../docker/holder/protocol.ts';
 import { sdkLibraryToMount } from '../docker/sdk-library-mount.ts';
 import type { AssertionFolders } from '../drivers.ts';
 import { OwnedProcesses } from '../left-overs/owned-processes.ts';
@@ -39,6 +40,7 @@ export type ProjectStart = Readonly<{
   assertions: AssertionFolders;
   /** An image with a shell. */
   toolImage: string;
+  packetFilter: PacketFilter;
   run: Readonly<{ runId: string; directory: string }>;
   /** The nodes, each with its `data`. `diskDirectory`: the folder for its disk; null: it gets none. */
   nodes: readonly Readonly<{ node: string; data: readonly string[]; diskDirectory: string | null }>[];

@@ -12,6 +12,7 @@ import type { EngineClusterParts } from '../docker/docker-cluster.ts';
 import { filteredSilence } from '../docker/filtered-silence.ts';
 import { clusterLabel } from '../docker/labels.ts';
 import { LinkFilter } from '../docker/link-filter.ts';
+import { guardOwnContainer } from '../docker/network-guard.ts';
 import { reachLabelled } from '../docker/reach-containers.ts';
 import { recordImages } from '../docker/record-images.ts';
 import { tunnelPort } from '../docker/relay/packet-relay.ts';
@@ -103,6 +104,7 @@ export class ExternalCluster implements ClusterDriver {
         if (joined !== null) this.#joined.push({ network, joined });
       }
     }
+    await guardOwnContainer({ docker, name, labels: this.#parts.labels, toolImage: image, packetFilter, signal });
     try {
       await system.look?.watch(
         watched.map((network) => watchedContainer(network, watched, secrets)),
@@ -185,7 +187,7 @@ export class ExternalCluster implements ClusterDriver {
     assertions: AssertionFolders,
     folders: NodeFolders,
   ): Promise<ReadonlyMap<string, string>> {
-    const { engine, source, name, labels, holderImage: toolImage, place, announce } = this.#parts;
+    const { engine, source, name, labels, holderImage: toolImage, packetFilter, place, announce } = this.#parts;
     const { docker, variables } = engine;
     if ('containers' in source) return containersLabelled(docker, source);
     const run = { runId: place.runId, directory: place.directory };
@@ -207,6 +209,7 @@ export class ExternalCluster implements ClusterDriver {
       labels,
       assertions,
       toolImage,
+      packetFilter,
       run,
       built: place.built,
       announce,

@@ -1,8 +1,10 @@
 import type Docker from 'dockerode';
 import { UsageError } from '#foundation';
+import { allOrFirstFailure } from '../cluster.ts';
 import { refusalStatus } from '../docker/engine.ts';
-import { type NameServerStart, startNameServer } from '../docker/name-server.ts';
-import { createRunNetwork, type SubnetConfig } from '../docker/run-network.ts';
+import { startNameServer } from '../docker/name-server.ts';
+import { type GuardStart, guardMachine } from '../docker/network-guard.ts';
+import { createNetwork, createRunNetwork, type NetworkRequest, type SubnetConfig } from '../docker/run-network.ts';
 import { overlaps } from '../docker/subnet.ts';
 import { closedProject, withNameServers } from './closed-project.ts';
 import { type AddressPool, type ComposeFile, networksOf } from './compose-file.ts';
@@ -11,7 +13,7 @@ import type { ProjectNetwork } from './own-project.ts';
 import { closedAddresses, type ProjectAddresses, projectAddresses } from './project-addresses.ts';
 
 type Project = Readonly<{ file: ComposeFile; path: string }>;
-type NetworksStart = NameServerStart & Readonly<{ reachesOutside: boolean; announce(line: string): void }>;
+type NetworksStart = GuardStart & Readonly<{ reachesOutside: boolean; announce(line: string): void }>;
 
 /**
  * Creates the networks of a project, by their names in the file, and returns the file that uses them. Without `reachesOutside` the
@@ -32,11 +34,11 @@ export async function createProjectNetworks(
   const servers: Readonly<{ key: string; network: string; address: string }>[] = [];
   for (const key of new Set(Object.values(file.services).flatMap((service) => Object.keys(networksOf(service))))) {
     const name = `${start.name}-${key}`;
-    const { fixed, nameServer } = await createNetwork(key, { file, path }, { ...start, name });
+    const { fixed, nameServer } = await networkOfProject(key, { file, path }, { ...start, name });
     networks[key] = { name, addresses: fixed };
     if (nameServer !== undefined) servers.push({ key, network: name, address: nameServer });
   }
-  await startNameServer(servers, start);
+  await allOrFirstFailure([startNameServer(servers, start), guardMachine(start)]);
   return { networks, file: withNameServers(file, new Map(servers.map(({ key, address }) => [key, address]))) };
 }
 
@@ -46,19 +48,20 @@ export function fixedPool(network: NonNullable<ComposeFile['networks']>[string] 
   return given?.subnet === undefined ? undefined : { ...given, subnet: given.subnet };
 }
 
-async function createNetwork(
+async function networkOfProject(
   key: string,
   { file, path }: Project,
   { docker, name, labels, reachesOutside }: NetworksStart,
 ): Promise<ProjectAddresses> {
   const network = file.networks?.[key];
-  const isInternal = !reachesOutside || network?.internal === true;
+  const ofFile = network?.internal === true ? 'internal' : 'open';
+  const access = reachesOutside ? ofFile : 'closed';
   const addressesIn = (pool: AddressPool): ProjectAddresses =>
     (reachesOutside ? projectAddresses : closedAddresses)(file, { key, pool, path });
   const given = fixedPool(network);
   if (given !== undefined) {
     const addresses = addressesIn(given);
-    await createFixedNetwork(docker, { name, labels, isInternal, pool: addresses.pool, key, path });
+    await createFixedNetwork(docker, { name, labels, access, config: engineConfig(addresses.pool) }, { key, path });
     return addresses;
   }
   if (Object.values(file.services).some((service) => networksOf(service)[key]?.ipv4_address !== undefined)) {
@@ -70,7 +73,7 @@ async function createNetwork(
     const { ip_range: _ofReplicas, ...pool } = addressesIn({ subnet }).pool;
     return engineConfig(pool);
   };
-  const { subnet } = await createRunNetwork(docker, { name, labels, access: isInternal ? 'closed' : 'open', configOf });
+  const { subnet } = await createRunNetwork(docker, { name, labels, access, configOf });
   return addressesIn({ subnet });
 }
 
@@ -83,30 +86,15 @@ function engineConfig({ subnet, gateway, ip_range: range, aux_addresses: reserve
   };
 }
 
-type FixedNetworkRequest = Readonly<{
-  name: string;
-  pool: AddressPool;
-  labels: Readonly<Record<string, string>>;
-  isInternal: boolean;
-  /** The name of the network in the Compose file `path`. */
-  key: string;
-  path: string;
-}>;
-
-/** Creates a network with the addresses that a Compose file requires. @throws UsageError when another network has it */
-async function createFixedNetwork(docker: Docker, request: FixedNetworkRequest): Promise<void> {
-  const { name, pool, labels, isInternal, key, path } = request;
-  const { subnet } = pool;
+/** Creates the network `key` of the Compose file `path`, with the addresses that it requires. @throws UsageError when another network has them */
+async function createFixedNetwork(
+  docker: Docker,
+  request: NetworkRequest,
+  { key, path }: Readonly<{ key: string; path: string }>,
+): Promise<void> {
+  const subnet = request.config.Subnet ?? '';
   try {
-    await docker.createNetwork({
-      Name: name,
-      Driver: 'bridge',
-      CheckDuplicate: true,
-      Labels: { ...labels },
-      Internal: isInternal,
-      EnableIPv6: false,
-      IPAM: { Driver: 'default', Config: [engineConfig(pool)] },
-    });
+    await createNetwork(docker, request);
   } catch (error) {
     if (refusalStatus(error) === null || !(error instanceof Error)) throw error;
     const others = (await docker.listNetworks()).filter((network) =>

@@ -1,12 +1,13 @@
 /**
- * The engine blocks the packets that leave an internal network, but none for this machine, which needs an address there for the clients. So
- * it gets an address that nothing names, and the default route of the containers leads to the usual gateway, where nobody answers.
+ * A closed network is an ordinary bridge, because current engines give an internal one no default route, by which programs find their own
+ * address. That route leads to the usual gateway, where nobody answers. This machine has another address there, for the clients, and a guard.
  */
 import type Docker from 'dockerode';
 import type { Secrets } from '#foundation';
 import type { BlockedAttempt } from '#interfaces';
 import { blockedAttempts } from '../blocked-attempts.ts';
 import { hostNames } from '../compose/host-names.ts';
+import { ownContainer } from './controller/own-container.ts';
 import { clusterLabel } from './labels.ts';
 import { askedNames } from './name-server.ts';
 import { overlaps } from './subnet.ts';
@@ -22,15 +23,23 @@ export type ClosedService = Readonly<{
 /** The engine takes the default route from the reserved address with this name. */
 export const defaultRoute = 'DefaultGatewayIPv4';
 
+export async function closedNetworksOf(docker: Docker, name: string): Promise<readonly Docker.NetworkInspectInfo[]> {
+  const networks = await docker.listNetworks({ filters: { label: [`${clusterLabel}=${name}`] } });
+  return networks.filter(({ IPAM }) =>
+    IPAM?.Config?.some((pool: Pool) => defaultRoute in (pool.AuxiliaryAddresses ?? {})),
+  );
+}
+
 /** What the services in the closed networks of the cluster `name` have tried to reach. Its containers have to exist. */
 export async function attemptsInCluster(
   services: readonly ClosedService[],
   { docker, name, secrets }: Readonly<{ docker: Docker; name: string; secrets: Secrets | undefined }>,
 ): Promise<readonly BlockedAttempt[]> {
   if (services.length === 0) return [];
-  const [asked, networks, seen] = await Promise.all([
+  const [asked, networks, controller, seen] = await Promise.all([
     askedNames(docker, name),
-    docker.listNetworks({ filters: { label: [`${clusterLabel}=${name}`] } }),
+    closedNetworksOf(docker, name),
+    ownContainer(docker),
     Promise.all(
       services.map(async (one) => ({
         service: one.service,
@@ -58,8 +67,14 @@ export async function attemptsInCluster(
     pools.some(
       (pool) => overlaps(pool.Subnet ?? '', `${address}/32`) && pool.AuxiliaryAddresses?.[defaultRoute] !== address,
     );
-  return blockedAttempts(traces, { names: all.flatMap((one) => hostNames(one, all)), hasAddress }, secrets);
+  const joined = Object.values<Endpoint>(controller?.NetworkSettings.Networks ?? {}).map(({ IPAddress }) => IPAddress);
+  const guarded = [...pools.flatMap(({ Gateway }) => Gateway ?? []), ...joined];
+  return blockedAttempts(traces, { names: all.flatMap((one) => hostNames(one, all)), hasAddress, guarded }, secrets);
 }
 
-type Pool = Readonly<{ Subnet?: string | undefined; AuxiliaryAddresses?: Partial<Record<string, string>> | undefined }>;
+type Pool = Readonly<{
+  Subnet?: string | undefined;
+  Gateway?: string | undefined;
+  AuxiliaryAddresses?: Partial<Record<string, string>> | undefined;
+}>;
 type Endpoint = Readonly<{ IPAddress: string; IPAMConfig?: Readonly<{ IPv4Address?: string }> | null }>;

@@ -22,7 +22,7 @@ export type WatchedCluster = Readonly<{
 export const watchedActions: readonly string[] = 'start kill die stop restart pause destroy disconnect'.split(' ');
 
 /** The containers that run no code of the tested system, and have to last as long as their cluster. */
-const isHelper = /^(clocks|names)$|-(holder|tunnel|filter-\d+)$/;
+const isHelper = /^(clocks|names|guard|guard-of-clients)$|-(holder|tunnel|filter-\d+)$/;
 const sigkill = 9;
 
 /** Picks the events of one cluster that neither this process nor a node can have caused. A node that ends by itself gives only `die`. */

@@ -20,6 +20,7 @@ import type { PacketFilter } from './holder/protocol.ts';
 import { Holder, type HolderParts } from './holder.ts';
 import { LinkFilter } from './link-filter.ts';
 import { startNameServer } from './name-server.ts';
+import { guardMachine, guardOwnContainer } from './network-guard.ts';
 import { openProxiedLinks, reachProxiedLinks } from './proxied-links.ts';
 import { recordImages, recordVersions } from './record-images.ts';
 import { tunnelPort } from './relay/packet-relay.ts';
@@ -92,12 +93,15 @@ export class DockerCluster implements ClusterDriver {
     }
     this.#clockAgent = await startClockContainer(this.#parts);
     const servers = closed === null ? [] : [{ network: name, address: closed.nameServer }];
-    const toolImage = this.#parts.holderImage;
+    const { holderImage: toolImage, packetFilter } = this.#parts;
+    const helpers = { docker: engine.docker, name, labels, toolImage, packetFilter, signal };
     const ofNetwork = { hasControllerJoined: joined !== null, nameServer: closed?.nameServer };
     const starting = allOrFirstFailure(system.nodes.map((node) => this.#startHolder(node, addresses, ofNetwork)));
     await allOrFirstFailure<unknown>([
       starting,
-      startNameServer(servers, { docker: engine.docker, name, labels, toolImage, signal }),
+      startNameServer(servers, helpers),
+      guardMachine(helpers),
+      guardOwnContainer(helpers),
     ]);
     const holders = await starting;
     this.#hasShell = await eachImage(

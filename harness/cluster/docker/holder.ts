@@ -2,9 +2,9 @@ import type Docker from 'dockerode';
 import type { Address, NodePorts } from '#interfaces';
 import { forwardPort } from './controller/forward-port.ts';
 import { agentLines, agentStream, FilterAgent, filterAgentOptions } from './filter-agent.ts';
+import { filterRights } from './filter-rights.ts';
 import type { PacketFilter } from './holder/protocol.ts';
 import type { FilteredNetwork } from './link-filter.ts';
-import { filterRights } from './packet-filter.ts';
 
 export type HolderParts = Readonly<{
   docker: Docker;

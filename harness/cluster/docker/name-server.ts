@@ -1,12 +1,11 @@
 /**
  * The engine passes on each name that it does not know, such as that of a killed service. In a closed network nobody would answer, and a
- * correct program would hang for 20 seconds. Some engines would ask the name server of this machine instead. Some with the fix for
- * CVE-2024-29018 ask nobody from a closed network, and at once answer that the lookup has failed.
+ * correct program would hang for 20 seconds. Some engines would ask the name server of this machine instead.
  */
 import type Docker from 'dockerode';
-import { OperatingError, waitUntil } from '#foundation';
 import { containerOutput } from './container-output.ts';
 import { installedInImage } from './node-image.ts';
+import { readyLine, startHelper } from './start-helper.ts';
 
 export type NameServerStart = Readonly<{
   docker: Docker;
@@ -15,8 +14,6 @@ export type NameServerStart = Readonly<{
   toolImage: string;
   signal: AbortSignal;
 }>;
-
-const startTimeoutMs = 30_000;
 
 /** Sends each question back with the flags for "no such name". It prints the sender and the name of the first thousand different ones. */
 const program = `const socket = require('dgram').createSocket('udp4');
@@ -29,7 +26,7 @@ socket.on('message', (question, { port, address }) => {
   if (seen.size < 1000 && seen.size < seen.add(line).size) console.log(line);
   question.writeUInt16BE(0x8583, 2);
   socket.send(question, port, address, () => {});
-}).bind(53, () => console.log('listening'))`;
+}).bind(53, () => console.log('${readyLine}'))`;
 
 /** Starts a name server that knows no name, at an address in each network. It is removed by its labels. @throws OperatingError */
 export async function startNameServer(
@@ -56,10 +53,7 @@ export async function startNameServer(
   });
   for (const { network, address } of others)
     await docker.getNetwork(network).connect({ Container: container.id, EndpointConfig: at(address) });
-  await container.start();
-  const listens = async (): Promise<boolean> => (await containerOutput(container, {})).includes('listening');
-  if (await waitUntil(listens, { timeoutMs: startTimeoutMs, everyMs: 50, signal })) return;
-  throw new OperatingError('CONTAINER_NOT_STARTED', `a container did not start within ${startTimeoutMs / 1000} s.`);
+  await startHelper(container, signal);
 }
 
 /** The names that the name server of the cluster `name` was asked for, each with the address of its sender. */

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type Docker from 'dockerode';
 import { OperatingError } from '#foundation';
+import { filterRights } from './filter-rights.ts';
 import type { PacketFilter } from './holder/protocol.ts';
 import { labelsOf } from './labels.ts';
 import { removeContainer } from './remove-cluster.ts';
@@ -56,13 +57,3 @@ async function tryPacketFilters(docker: Docker, image: string): Promise<PacketFi
     await removeContainer(docker, name);
   }
 }
-
-/** The minimal privileges that a container needs to change the packet filter of its own network. */
-export const filterRights: Docker.HostConfig = {
-  CapDrop: ['ALL'],
-  CapAdd: ['NET_ADMIN'],
-  SecurityOpt: ['no-new-privileges'],
-  ReadonlyRootfs: true,
-  Tmpfs: { '/run': '' }, // iptables keeps its lock there
-  LogConfig: { Type: 'json-file', Config: { 'max-size': '1m' } },
-};

@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto';
 import { connect } from 'node:net';
 import type Docker from 'dockerode';
 import { NoRoute, OperatingError, waitUntil } from '#foundation';
-import { containerOutput } from './container-output.ts';
 import { whyNoController } from './controller/controller-place.ts';
 import { joinNetwork } from './controller/own-container.ts';
 import { refusalStatus } from './engine.ts';
@@ -10,6 +9,7 @@ import { clusterLabel, labelsOf } from './labels.ts';
 import { installedInImage } from './node-image.ts';
 import { removeLabelled } from './remove-cluster.ts';
 import { createRunNetwork } from './run-network.ts';
+import { readyLine, startHelper } from './start-helper.ts';
 
 export type ReachRequest = Readonly<{
   /** The node image. */
@@ -19,14 +19,13 @@ export type ReachRequest = Readonly<{
 }>;
 
 const port = 7400;
-const startTimeoutMs = 30_000;
 const reachTimeoutMs = 6_000;
 const dialTimeoutMs = 2_000;
 
 /** Tells every caller its argument, so that a proxy or another host with the same address cannot pass for the container. */
 const server = `require('net')
   .createServer((socket) => socket.on('error', () => {}).end(process.argv[1]))
-  .listen(${port}, '0.0.0.0', () => console.log('listening'))`;
+  .listen(${port}, '0.0.0.0', () => console.log('${readyLine}'))`;
 
 /**
  * Checks that this machine reaches a container at the container's own address, as the clients of a defined system have to.
@@ -48,11 +47,7 @@ export async function reachContainers(
       Entrypoint: [installedInImage.node, '-e', server, name],
       HostConfig: { NetworkMode: network ?? name, CapDrop: ['ALL'], LogConfig: { Type: 'json-file', Config: {} } },
     });
-    await container.start();
-    const listens = async (): Promise<boolean> => (await containerOutput(container, {})).includes('listening');
-    if (!(await waitUntil(listens, { timeoutMs: startTimeoutMs, everyMs: 50, signal }))) {
-      throw new OperatingError('CONTAINER_NOT_STARTED', `a container did not start within ${startTimeoutMs / 1000} s.`);
-    }
+    await startHelper(container, signal);
     const host = Object.values((await container.inspect()).NetworkSettings.Networks)[0]?.IPAddress ?? '';
     await using _ = host === '' ? null : await joinNetwork(docker, network ?? name);
     let problem: string | null = 'it has no address';

@@ -3,6 +3,7 @@ import { OperatingError } from '#foundation';
 import { releaseAttached } from './attached-containers.ts';
 import { unlessRefused } from './engine.ts';
 import { clusterLabel, inheritedLabel } from './labels.ts';
+import { isGuard, stopGuard } from './network-guard.ts';
 import { ownRequests } from './own-requests.ts';
 import { removeNetwork } from './run-network.ts';
 
@@ -38,7 +39,10 @@ export async function removeLabelled(docker: Docker, label: string): Promise<voi
   const filters = { label: [label] };
   await releaseAttached(docker, label);
   const containers = await docker.listContainers({ all: true, filters });
-  await Promise.all(containers.map(({ Id }) => removeContainer(docker, Id)));
+  await Promise.all(containers.filter((one) => !isGuard(one)).map(({ Id }) => removeContainer(docker, Id)));
+  await Promise.all(
+    containers.filter(isGuard).map(({ Id }) => stopGuard(docker, Id).then(() => removeContainer(docker, Id))),
+  );
   const inherited = containers.flatMap(({ Labels }) => Labels[inheritedLabel]?.match(/\b[\da-f]{64}\b/g) ?? []);
   await Promise.all(inherited.map((name) => unlessRefused(alreadyRemoved, () => docker.getVolume(name).remove())));
   const networks = await docker.listNetworks({ filters });

@@ -9,10 +9,10 @@ import { closedPlaces, defaultPool, freeSubnets, gatewayAddress, isPool } from '
 export type RunNetwork = Readonly<{ name: string; subnet: string }>;
 
 /**
- * `open`: containers connect to other machines, with the source address of this one. `closed`: the engine blocks all packets between this
- * network and others. `published`: it gives no way to other machines, but unlike a closed network it can publish ports.
+ * `open`: containers connect to other machines, with the source address of this one. `closed`: their default route leads nowhere, and the network
+ * needs a guard. `published`: it gives no way to other machines, and its holders close the rest. `internal`: as a Compose file means that.
  */
-export type NetworkAccess = 'open' | 'closed' | 'published';
+export type NetworkAccess = 'open' | 'closed' | 'published' | 'internal';
 
 /** The addresses of a network, as the engine takes them. */
 export type SubnetConfig = NonNullable<Docker.IPAM['Config']>[number];
@@ -45,16 +45,7 @@ export async function createRunNetwork(
   let refusal: unknown;
   for (const subnet of freeSubnets(pool, await usedRanges(docker)).slice(0, attemptsMax)) {
     try {
-      await docker.createNetwork({
-        Name: name,
-        Driver: 'bridge',
-        CheckDuplicate: true,
-        Labels: { ...labels },
-        IPAM: { Driver: 'default', Config: [configOf(subnet)] },
-        Internal: access === 'closed',
-        EnableIPv6: false,
-        Options: { 'com.docker.network.bridge.enable_ip_masquerade': String(access === 'open') },
-      });
+      await createNetwork(docker, { name, labels, access, config: configOf(subnet) });
       return { name, subnet };
     } catch (error) {
       if (!isOverlap(error)) throw error;
@@ -63,6 +54,27 @@ export async function createRunNetwork(
   }
   const remedy = `Run "ballotproof clean", or choose a different range, for example ${poolVariable}=10.42.0.0/16`;
   throw new OperatingError('NO_FREE_SUBNET', `no /24 of ${pool} is free for a network. ${remedy}.`, { cause: refusal });
+}
+
+export type NetworkRequest = Readonly<{
+  name: string;
+  labels: Readonly<Record<string, string>>;
+  access: NetworkAccess;
+  config: SubnetConfig;
+}>;
+
+/** Creates a network with the given addresses. */
+export async function createNetwork(docker: Docker, { name, labels, access, config }: NetworkRequest): Promise<void> {
+  await docker.createNetwork({
+    Name: name,
+    Driver: 'bridge',
+    CheckDuplicate: true,
+    Labels: { ...labels },
+    IPAM: { Driver: 'default', Config: [config] },
+    Internal: access === 'internal',
+    EnableIPv6: false,
+    Options: { 'com.docker.network.bridge.enable_ip_masquerade': String(access === 'open') },
+  });
 }
 
 /** Removes a network. A missing network is not an error. */

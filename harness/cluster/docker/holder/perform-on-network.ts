@@ -75,13 +75,18 @@ async function contacts(): Promise<string> {
 }
 
 const unanswered = new Set<string>();
+let openedCount = '';
 
 /**
  * Notes the address and port of each connection that waits for its first answer. A connection to the gateway of a closed network waits for 3 s.
- * The table of sockets is slow to read, so that happens only while some neighbour has not answered.
+ * The table of sockets is slow to read, so that happens only if the node has opened a connection since the last time.
  */
 export async function noteUnanswered(): Promise<void> {
-  if (unanswered.size >= 100 || !/ 0x0 /.test(await readFile('/proc/net/arp', 'utf8').catch(() => ''))) return;
+  // ActiveOpens is the fifth counter of TCP.
+  const [, count = ''] =
+    /^Tcp:(?: -?\d+){4} (\d+)/m.exec(await readFile('/proc/net/snmp', 'utf8').catch(() => '')) ?? [];
+  if (unanswered.size >= 1000 || count === openedCount) return;
+  openedCount = count;
   for (const [, hex = '', port = ''] of (await tcpTables()).matchAll(/^\s*\d+: \S+ \w*(\w{8}):(\w{4}) 02 /gm))
     unanswered.add(`${addressIn(hex)}:${Number.parseInt(port, 16)}`);
 }

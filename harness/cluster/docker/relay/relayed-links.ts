@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { invariant, OperatingError, seededRng, waitUntil } from '#foundation';
-import type { MessageGate, RunContext, System } from '#interfaces';
+import type { Address, MessageGate, RunContext, System } from '#interfaces';
 import { BadLinks, type Link } from '#nemesis';
 import { allOrFirstFailure } from '../../cluster.ts';
 import { linkDelays, noDelays } from '../../injectors/links/link-delays.ts';
@@ -15,8 +15,8 @@ export const tunnelPackages: readonly string[] = ['iproute2', 'socat'];
 /** The container of a tunnel. `run` runs a script in it; absent: its routes never have to change. */
 export type Tunnel = Readonly<{ lastOutput(): Promise<string>; run?(script: string): Promise<unknown> }>;
 
-/** Runs a command in the network of a node, in an image of `tunnelPackages`. */
-export type StartTunnel = (node: string, command: readonly string[]) => Promise<Tunnel>;
+/** Runs a command in the network of a node, in an image of `tunnelPackages`. It has to reach `relay`. */
+export type StartTunnel = (node: string, command: readonly string[], relay: Address) => Promise<Tunnel>;
 
 /** `routes`: as its container has them. `changing`: the latest change of those, which never rejects. */
 type OpenTunnel = { readonly tunnel: Tunnel; routes: string; changing: Promise<unknown> };
@@ -121,9 +121,10 @@ export class RelayedLinks implements PacketLinks, Disposable {
     { gateway, start, peers }: Readonly<{ gateway: string; start: StartTunnel; peers: readonly FilteredNetwork[] }>,
   ): Promise<void> {
     const { node, address, sources } = network;
-    const { host, port } = await this.#relay.expect({ node, address, sources, gateway });
+    const relay = await this.#relay.expect({ node, address, sources, gateway });
+    const { host, port } = relay;
     const routes = routeCommands(network, peers);
-    const tunnel = await start(node, ['/bin/sh', '-c', tunnelScript(`${host}:${port}`, routes)]);
+    const tunnel = await start(node, ['/bin/sh', '-c', tunnelScript(`${host}:${port}`, routes)], relay);
     const others = peers.filter((peer) => peer !== network);
     const isOver = async (): Promise<boolean> => {
       if (network.address === '' || this.#relay.hasHeard(node)) return true;

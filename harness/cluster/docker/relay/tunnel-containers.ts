@@ -1,6 +1,7 @@
 import type Docker from 'dockerode';
 import { containerOutput } from '../container-output.ts';
-import { filterRights } from '../packet-filter.ts';
+import { filterRights } from '../filter-rights.ts';
+import { admitDatagrams } from '../network-guard.ts';
 import { removeContainer } from '../remove-cluster.ts';
 import { runInContainer } from '../run-in-container.ts';
 import { type StartTunnel, tunDevice } from './relayed-links.ts';
@@ -19,7 +20,11 @@ export function tunnelContainers(
   { docker, image, name, labels }: TunnelParts,
 ): StartTunnel {
   const latest = new Map<string, string>();
-  return async (node, command) => {
+  const admitted = new Map<string, Promise<void>>();
+  return async (node, command, relay) => {
+    const admission = admitted.get(relay.host) ?? admitDatagrams(docker, name, relay);
+    admitted.set(relay.host, admission);
+    await admission;
     const before = latest.get(node);
     if (before !== undefined) await removeContainer(docker, before);
     const container = await docker.createContainer({
