@@ -64,7 +64,7 @@ describe('a cluster of containers', { tags: ['docker'] }, () => {
       // SELinux denies containers access to directories without the label that "z" sets.
       const binds = (HostConfig.Binds ?? []).filter((bind) => !bind.endsWith(':/usr/lib/libvoidstar.so:ro,z'));
       expect(binds).toEqual(name.endsWith('-holder') ? [] : [expect.stringMatching(/:\/node:z$/)]);
-      expect(HostConfig.CapAdd ?? []).toEqual(name.endsWith('-holder') ? ['NET_ADMIN'] : []);
+      expect(HostConfig.CapAdd ?? []).toEqual(name.endsWith('-holder') ? ['NET_ADMIN', 'NET_RAW'] : []);
     }
   });
 

@@ -46,18 +46,11 @@ describe('a packet filter in containers', { tags: ['docker'] }, () => {
   });
 });
 
-/**
- * The image of the nodes as on a kernel without nftables: `iptables-nft-restore` fails. The legacy commands use nftables, so
- * that this kernel needs no second packet filter.
- */
+/** The image of the nodes as on a kernel without nftables: `iptables-nft-restore` fails. */
 async function imageWithoutNft(engine: Engine): Promise<string> {
   const { docker } = engine;
   const context = pack();
-  const commands = ['restore', 'save'].map(
-    (command) =>
-      `rm iptables-legacy-${command} && printf '#!/bin/sh\\nexec xtables-nft-multi iptables-${command} "$@"' >iptables-legacy-${command} && chmod +x iptables-legacy-${command}`,
-  );
-  const steps = ['cd /usr/sbin', 'rm iptables-nft-restore', 'ln -s /bin/false iptables-nft-restore', ...commands];
+  const steps = ['cd /usr/sbin', 'rm iptables-nft-restore', 'ln -s /bin/false iptables-nft-restore'];
   context.entry({ name: 'Dockerfile' }, `FROM ${await ensureNodeImage(engine)}\nUSER 0\nRUN ${steps.join(' && ')}\n`);
   context.finalize();
   const progress = await docker.buildImage(Readable.from(context), { t: name, networkmode: 'none' });
