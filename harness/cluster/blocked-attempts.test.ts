@@ -72,3 +72,12 @@ test('a refusal names the key once, and only after an attempt', () => {
   for (const _ of [1, 2]) explainRefusal(error, [{ service: 'api', target: 'pay.example.com' }]);
   expect(error.message.match(/api tried to reach pay\.example\.com\.|"reachesOutside: true"/g)).toHaveLength(2);
 });
+
+test('a dial of the address of the clients is an attempt, and a line about a client is none', () => {
+  const guarded = { ...inside, guarded: ['10.5.0.9'] };
+  const log = 'write tcp 10.5.0.10:80->10.5.0.9:41000: connection timed out';
+  expect(blockedAttempts([{ service: 'api', log, dialled: ['10.5.0.9:5432'] }], guarded)).toEqual([
+    { service: 'api', target: '10.5.0.9:5432' },
+  ]);
+  expect(blockedAttempts([{ service: 'api', log }], guarded)).toEqual([]);
+});

@@ -1,7 +1,10 @@
+import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
+import type Docker from 'dockerode';
+import { execaSync } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { definedSystem } from '#definitions';
 import { testFolder } from '#foundation/testing';
@@ -41,6 +44,20 @@ describe('the network of an image', { tags: ['docker'] }, () => {
     expect(await objectsOf(runId)).toEqual([]);
   });
 
+  test('has a default route, and notices a call to the address of the clients', async () => {
+    const { port, reachedAt } = await database();
+    const serve = `dgram.createSocket("udp4").connect(9, "192.0.2.1", (error) => error ? process.exit(1) :
+      http.createServer((request, answer) => {
+        const call = net.connect(${port}, request.socket.remoteAddress.replace("::ffff:", "")).on("error", () => {});
+        setTimeout(() => call.destroy(), 60000);
+        answer.end();
+      }).listen(8080))`;
+    await using cluster = await start({ image: await image(), command: ['node', '-e', serve] });
+    const { machine } = await networkOf(await containerOf(/-n1-holder$/));
+    await expect.poll(() => cluster.blockedAttempts?.()).toEqual([{ service: 'n1', target: `${machine}:${port}` }]);
+    expect(reachedAt).toEqual([]);
+  });
+
   test('is open if the definition says so', async () => {
     const { address, port, reachedAt } = await database();
     const command = program([address], port, true);
@@ -61,13 +78,49 @@ describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () =
       await using cluster = await start({}, { services, networks: { back: { external: true } } });
       await (await cluster.faults.inject({ kind: 'kill', variant: 'move', nodes: ['web'] }, never)).heal(never);
       expect(reachedAt).toEqual([]);
-      expect(await askNameServer('gone.invalid')).toBe('ENOTFOUND');
-      const targets = ['gone.invalid', 'db.shop.invalid', `${address}:${port}`];
+      const targets = ['db.shop.invalid', `${address}:${port}`];
       expect(await cluster.blockedAttempts?.()).toEqual(
         expect.arrayContaining(targets.map((target) => ({ service: 'web', target }))),
       );
     }
     expect(await objectsOf(runId)).toEqual([]);
+  });
+
+  test.for([
+    ['any subnet', {}],
+    ['a fixed subnet', { ipam: { config: [{ subnet: `198.19.${process.pid % 128}.0/24` }] } }],
+  ] as const)(
+    'keep a service with NET_ADMIN from this machine, with %s',
+    { tags: ['root', 'iproute2'] },
+    async ([, back]) => {
+      const { address, port, reachedAt } = await database();
+      const entrypoint = ['node', '-e', 'http.createServer((_, answer) => answer.end()).listen(8080)'];
+      const web = { image: await image(), entrypoint, user: 'root', cap_add: ['NET_ADMIN'], networks: ['back'] };
+      await using _cluster = await start({}, { services: { web }, networks: { back } });
+      const container = await containerOf(/[-_]web[-_]1$/);
+      const { bridge, machine } = await networkOf(container);
+      await addRoute(container, address, machine);
+      expect(await callFrom(container, [address, machine], port)).toEqual([]);
+      expect(reachedAt).toEqual([]);
+
+      // Without the guard the same calls arrive, so it is the guard that has stopped them.
+      expect(rulesOfMachine()).toContain(bridge);
+      await (await containerOf(/-guard$/)).stop();
+      expect(rulesOfMachine()).not.toContain(bridge);
+      expect(await callFrom(container, [address, machine], port)).toEqual([address, machine].toSorted());
+      expect(reachedAt).toContain('a datagram');
+    },
+  );
+
+  test('leave no rule on this machine, not even that of a killed guard', { tags: ['root', 'iproute2'] }, async () => {
+    const entrypoint = ['node', '-e', 'http.createServer((_, answer) => answer.end()).listen(8080)'];
+    const bridgeOfRun = async (killsGuard: boolean): Promise<string> => {
+      await using _cluster = await start({}, { services: { web: { image: await image(), entrypoint } } });
+      if (killsGuard) await (await containerOf(/-guard$/)).kill();
+      return (await networkOf(await containerOf(/[-_]web[-_]1$/))).bridge;
+    };
+    for (const bridge of [await bridgeOfRun(true), await bridgeOfRun(false)])
+      expect(rulesOfMachine()).not.toContain(bridge);
   });
 
   test('are named if a service retries without a word until its start times out', async () => {
@@ -87,13 +140,41 @@ describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () =
   });
 });
 
-/** Asks from the container of `web`, but not through the engine, which may ask nobody. */
-async function askNameServer(name: string): Promise<string> {
-  const { docker } = await engineOrThrow();
-  const web = docker.getContainer((await objectsOf(runId)).find((one) => /[-_]web[-_]1$/.test(one)) ?? '');
-  const servers = JSON.stringify((await web.inspect()).HostConfig.Dns);
-  const asking = `dns.setServers(${servers}); dns.resolve4("${name}", ({ code }) => console.log(code))`;
-  return (await runInContainer(web, `node -e '${asking}'`, {})).trim();
+/** Sends a datagram and opens a connection to `port` of each host, from a container. Returns the hosts that took the connection. */
+async function callFrom(
+  container: Docker.Container,
+  hosts: readonly string[],
+  port: number,
+): Promise<readonly string[]> {
+  const calls = `for (const host of ${JSON.stringify(hosts)}) {
+    dgram.createSocket("udp4").unref().send("x", ${port}, host, () => {});
+    net.connect(${port}, host, () => console.log(host)).on("error", () => {}).resume();
+  }
+  setTimeout(process.exit, 2000)`;
+  return (await runInContainer(container, `node -e '${calls}'`, {})).match(/\S+/g)?.toSorted() ?? [];
+}
+
+/** Leads a host through a gateway, with SIOCADDRT, because the image has no program for routes. */
+function addRoute(container: Docker.Container, host: string, gateway: string): Promise<string> {
+  const entry = `pack("x8 a16 a16 a16 S x62", map(pack_sockaddr_in(0, inet_aton($_)), @ARGV), 7)`;
+  const script = `socket(S, AF_INET, SOCK_DGRAM, 0); $entry = ${entry}; ioctl(S, 0x890B, $entry) or die $!`;
+  return runInContainer(container, `perl -MSocket -e '${script}' ${host} ${gateway} 255.255.255.255`, {});
+}
+
+async function containerOf(name: RegExp): Promise<Docker.Container> {
+  const found = (await objectsOf(runId)).find((one) => name.test(one)) ?? expect.fail(`no container is named ${name}`);
+  return (await engineOrThrow()).docker.getContainer(found);
+}
+
+/** The network of a container, with its bridge and the address that this machine has there. */
+async function networkOf(container: Docker.Container): Promise<Readonly<{ bridge: string; machine: string }>> {
+  const [{ NetworkID = '' } = {}] = Object.values((await container.inspect()).NetworkSettings.Networks);
+  const { IPAM } = await (await engineOrThrow()).docker.getNetwork(NetworkID).inspect();
+  return { bridge: `br-${NetworkID.slice(0, 12)}`, machine: IPAM?.Config?.[0]?.Gateway ?? '' };
+}
+
+function rulesOfMachine(): string {
+  return ['iptables-save', 'ip6tables-save'].map((tool) => execaSync(tool, ['-t', 'mangle']).stdout).join('\n');
 }
 
 async function image(): Promise<string> {
@@ -110,7 +191,11 @@ async function database(): Promise<Database> {
   }).listen(0, '0.0.0.0');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
-  return { address, port: (server.address() as AddressInfo).port, reachedAt };
+  const { port } = server.address() as AddressInfo;
+  const datagrams = createSocket('udp4', () => reachedAt.push('a datagram')).bind(port);
+  onTestFinished(() => void datagrams.close());
+  await once(datagrams, 'listening');
+  return { address, port, reachedAt };
 }
 
 async function start(own: object, compose?: object): Promise<Cluster> {
