@@ -52,12 +52,23 @@ test('prints the packet filter that works in containers, and finds etcd on archi
   expect(lines).toContain('etcd ok etcd Version: 3.4.23');
 });
 
-test('builds, pulls and removes no image, and does not call Docker ok without one', async () => {
-  await using engine = await StandInEngine.start({ 'GET /images/json': () => ({ body: [] }) });
-  const { stdout } = await callBallotproof('doctor');
-  expect(engine.requests.filter(({ method }) => !['GET', 'HEAD'].includes(method))).toEqual([]);
-  for (const what of ['node image', 'packet filter', 'environment docker'])
-    expect(stdout).toMatch(new RegExp(`${what} +untried `));
+test('does not call Docker ok on an engine that refuses networks, and says what it refuses', async () => {
+  await using _engine = await StandInEngine.start({
+    'GET /images/*/json': () => ({ body: { Id: 'sha256:1' } }),
+    'POST /containers/create': () => ({ status: 201, body: { Id: 'probe' } }),
+    'POST /containers/*/start': () => ({ status: 204, body: null }),
+    'POST /containers/*/wait': () => ({ body: { StatusCode: 10 } }),
+    'DELETE /containers/*': () => ({ status: 204, body: null }),
+    'GET /containers/json': () => ({ body: [] }),
+    'GET /networks': () => ({ body: [] }),
+    'GET /volumes': () => ({ body: {} }),
+    'POST /networks/create': () => ({ status: 400, body: { message: 'no bridges here' } }),
+  });
+  const rows = (await callBallotproof('doctor')).stdout.replaceAll(/\n +/g, ' ');
+  expect(rows).toMatch(
+    /container addresses +absent +the container engine has refused a request to create a network \(no bridges here\)/,
+  );
+  expect(rows).toMatch(/environment docker +absent /);
 });
 
 test('a machine that lacks everything still gets one screen, which says where the rest is', () => {

@@ -235,7 +235,9 @@ export function commandLine(end: (status: number) => void): Command {
   program.command('quorum').description('check, compare and test quorum sizes');
   program.commandsGroup('This machine:');
   withHelp(program.command('doctor'), {
-    notes: ['It changes nothing. With --namespace NAME it checks that namespace of Kubernetes instead.'],
+    notes: [
+      'It builds the node image, as the first run in Docker would, and starts small clusters, which it removes again. With --namespace NAME it checks that namespace of Kubernetes instead.',
+    ],
     example: ['doctor'],
   })
     .description('show which environments work here, and how to enable the others')

@@ -23,3 +23,10 @@ test('usage errors exit with 254, and all other errors count as harness failures
   expect(errorStatus(new TypeError('undefined is not a function'))).toBe(255);
   expect(errorStatus(null)).toBe(255);
 });
+
+test('an error of the container engine exits with 254, also as the cause of another one, or before a failed clean-up', () => {
+  const cause = Object.assign(new Error('the engine has refused'), { code: 'ENGINE_FAILED' });
+  expect(errorStatus(new OperatingError('RUN_FAILED', 'it broke', { cause }))).toBe(254);
+  const both = new SuppressedError(new Error('no clean-up'), cause);
+  expect([errorStatus(both), errorLine(both)]).toEqual([254, 'the engine has refused']);
+});

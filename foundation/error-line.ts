@@ -1,11 +1,16 @@
 /** Formats an error and its causes as one line. */
 export function errorLine(error: unknown): string {
-  const parts: string[] = [];
-  for (let current = error; current !== undefined && parts.length < causesMax; ) {
-    parts.push(messageOf(current).replaceAll(/\s*\n\s*/g, ' '));
-    current = current instanceof Error ? current.cause : undefined;
-  }
-  return parts.join(' Cause: ');
+  return causesOf(error)
+    .map((one) => messageOf(one).replaceAll(/\s*\n\s*/g, ' '))
+    .join(' Cause: ');
+}
+
+/** An error, followed by its causes. If a clean-up has failed after another error, only that one counts. */
+export function causesOf(error: unknown, count: number = causesMax): readonly unknown[] {
+  if (error === undefined || count === 0) return [];
+  if (!(error instanceof Error)) return [error];
+  if ('suppressed' in error && error.name === 'SuppressedError') return causesOf(error.suppressed, count - 1);
+  return [error, ...causesOf(error.cause, count - 1)];
 }
 
 function messageOf(thrown: unknown): string {

@@ -2,52 +2,46 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { errorLine, hasProc, isCheckout, NoRoute } from '#foundation';
+import { errorLine, hasProc, isCheckout } from '#foundation';
 import { traitsOf, usualStartDate } from '#harness/plan';
 import { exitText } from '#harness/stored';
 import { type Capabilities, type Environment } from '#interfaces';
 import { namedFaults } from '#nemesis';
 import type { SimulationEnd } from '#simulator';
-import { composeRemedy, findCompose } from './compose/compose-command.ts';
+import { addressesName, checkEngine, clusterName, type EngineCheck, engineName } from './docker/check-engine.ts';
 import { whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
 import { consent } from './docker/controller/consent.ts';
-import { type Engine, findEngine, isEngine } from './docker/engine.ts';
-import { existingNodeImage } from './docker/node-image.ts';
-import { workingPacketFilter } from './docker/packet-filter.ts';
-import { reachContainers } from './docker/reach-containers.ts';
 import { missingTunnels } from './docker/relay/relayed-links.ts';
 import { environments } from './environment-named.ts';
 import { tryTracing } from './injectors/calls/try-tracing.ts';
 import { tryClockPatch } from './injectors/clock/try-clock-patch.ts';
 import { supportedFaults } from './injectors/supported-faults.ts';
 import { KubernetesEnvironment } from './kubernetes/kubernetes-environment.ts';
+import type { Requirement } from './requirement.ts';
 import { runSupervisor } from './simulated/run-supervisor.ts';
 import { missingSupervision, SupervisedEnvironment } from './simulated/supervised-environment.ts';
 
-/** `absent`: only some features need it. `missing`: nothing works without it. `untried`: trying it would change the machine. */
-export type Requirement = Readonly<{ what: string; state: 'ok' | 'missing' | 'absent' | 'untried'; detail: string }>;
-
 type Faults = Pick<Capabilities, 'faults' | 'missing'>;
-
-const engineName = 'container engine';
-const addresses = 'container addresses';
 
 /**
  * Finds out which environments work on this machine and how to enable the others. `builtInSimulation`: the simulator of the built-in node.
- * It changes nothing: each probe removes what it has created.
+ * Each probe removes what it has created, except the node image.
  */
-export async function checkMachine(builtInSimulation: Environment): Promise<readonly Requirement[]> {
-  const ofEngine = await checkEngine();
+export async function checkMachine(
+  builtInSimulation: Environment,
+  engineCheck: EngineCheck,
+): Promise<readonly Requirement[]> {
+  const { basics: ofEngine, extras } = await checkEngine(engineCheck);
   const tracer = await checkTracer();
   return [
     { what: 'node', state: 'ok', detail: process.version },
     checkProc(ofEngine[0]?.state === 'ok'),
     ...ofEngine,
+    ...extras,
     checkRelay(),
     tracer,
     await checkClockPatch(),
     await checkSupervisor(),
-    await checkCompose(),
     ...(await checkEnvironments(ofEngine, builtInSimulation, tracer)),
     { what: 'environment kubernetes', state: 'absent', detail: 'not checked; add --namespace NAME' },
     ...(isCheckout() ? [await checkEtcd()] : []), // for the benchmarks
@@ -61,54 +55,6 @@ function checkProc(hasEngine: boolean): Requirement {
   return hasProc()
     ? { what: '/proc', state: 'ok', detail }
     : { what: '/proc', state: 'missing', detail: 'run on Linux' };
-}
-
-/** The container engine and its node image, which only `--environment docker` needs. */
-async function checkEngine(): Promise<readonly Requirement[]> {
-  const found = await findEngine();
-  if (!isEngine(found)) return [{ what: engineName, state: 'absent', detail: `${found.reason}. ${found.remedy}` }];
-  const { version, apiVersion, kernel, architecture } = found;
-  const detail = `${version}, API ${apiVersion}, kernel ${kernel}, ${architecture}`;
-  return [{ what: engineName, state: 'ok', detail }, ...(await checkImage(found))];
-}
-
-/** The other checks need a container. They test the machine, so an image of other sources serves them too. */
-async function checkImage(engine: Engine): Promise<readonly Requirement[]> {
-  try {
-    const image = await existingNodeImage(engine);
-    const ofImage: Requirement =
-      image?.isCurrent === true
-        ? { what: 'node image', state: 'ok', detail: image.tag }
-        : { what: 'node image', state: 'untried', detail: 'the first run in Docker builds it' };
-    if (image !== null)
-      return [ofImage, await checkPacketFilter(engine, image.tag), await checkAddress(engine, image.tag)];
-    const detail = 'needs the node image; each run in Docker checks it';
-    return [ofImage, ...['packet filter', addresses].map((what): Requirement => ({ what, state: 'untried', detail }))];
-  } catch (error) {
-    return [{ what: 'node image', state: 'absent', detail: errorLine(error) }];
-  }
-}
-
-async function checkPacketFilter({ docker }: Engine, image: string): Promise<Requirement> {
-  const what = 'packet filter';
-  try {
-    const isNft = (await workingPacketFilter(docker, image)) === 'nft';
-    return { what, state: 'ok', detail: isNft ? 'nftables' : 'legacy iptables, because nftables does not work here' };
-  } catch (error) {
-    return { what, state: 'absent', detail: errorLine(error) };
-  }
-}
-
-async function checkAddress({ docker }: Engine, image: string): Promise<Requirement> {
-  const what = addresses;
-  try {
-    await reachContainers(docker, { image });
-    return { what, state: 'ok', detail: 'this machine reaches containers at their addresses, as --system needs' };
-  } catch (error) {
-    if (error instanceof NoRoute)
-      return { what, state: 'ok', detail: `${error.fact}, so commands with --system move into a container` };
-    return { what, state: 'absent', detail: errorLine(error) };
-  }
 }
 
 async function checkEnvironments(
@@ -130,7 +76,7 @@ async function checkEnvironments(
       const { faults, missing } = isVirtual || tracer.state === 'ok' ? offered : withoutTracer(offered);
       if (!available && isVirtual && (await whyNoSimulatingContainer()) === null) return { what, ...movedSimulation() };
       if (available && hasContainers && lacking !== undefined) {
-        const rest = lacking.what === addresses ? 'only the built-in node works; ' : '';
+        const rest = [addressesName, clusterName].includes(lacking.what) ? 'no definition works; ' : '';
         return { what, state: 'absent', detail: `${rest}see "${lacking.what}" above` };
       }
       if (!available) {
@@ -228,14 +174,6 @@ function realProcessorText(processor: string): string {
   return process.arch === 'x64'
     ? `${seen}. A program that uses rdrand does not repeat. To hide it, the processor needs cpuid_fault and the features of x86-64-v3`
     : `${seen}. A program that reads a real counter does not repeat; Linux 6.12 or newer can hide that`;
-}
-
-/** Only definitions with a Compose file need it. */
-async function checkCompose(): Promise<Requirement> {
-  const what = 'Compose';
-  const found = await findCompose();
-  if (found === null) return { what, state: 'absent', detail: `only needed to test Compose files. ${composeRemedy}` };
-  return { what, state: 'ok', detail: `${[found.file, ...found.args].join(' ')} ${found.version}` };
 }
 
 /** Only benchmarks need etcd. */

@@ -20,7 +20,7 @@
 
 export { adminPortsOf } from './admin-ports.ts';
 export { AssertionFiles, withAssertionVariables } from './assertion-files.ts';
-export { checkMachine, type Requirement } from './check-machine.ts';
+export { checkMachine } from './check-machine.ts';
 export { missingCompose } from './compose/compose-command.ts';
 export type { ComposeFile } from './compose/compose-file.ts';
 export { externalNodeNames, type FoundNode } from './compose/external-node-names.ts';
@@ -33,6 +33,7 @@ export { type StackService, stackService } from './compose/stack-service.ts';
 export { storedFiles } from './compose/stored-files.ts';
 export { unfitServices } from './compose/unfit-services.ts';
 export { imageId } from './docker/build-image.ts';
+export type { EngineTrial } from './docker/check-engine.ts';
 export { askConsent } from './docker/controller/ask-consent.ts';
 export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
 export { consent, consentVariable } from './docker/controller/consent.ts';
@@ -84,6 +85,7 @@ export { runInCluster } from './remote/run-in-cluster.ts';
 export { secretVariables } from './remote/secret-variables.ts';
 export { sentFiles } from './remote/sent-files.ts';
 export { openWorkerPlace } from './remote/worker-place.ts';
+export type { Requirement } from './requirement.ts';
 export { serviceSettings } from './simulated/compose-settings.ts';
 export { controlOnce, onceVariable } from './simulated/control-once.ts';
 export { ControllerEvents } from './simulated/controller-events.ts';

@@ -21,3 +21,28 @@ test.each([
   await using _engine = await StandInEngine.start({ 'GET /info': () => ({ body: info }) });
   expect((await engineOrThrow()).isRootTheUser).toBe(isRootTheUser);
 });
+
+test('Podman is refused by its name', async () => {
+  const body = { Version: '5.8.2', ApiVersion: '1.44', Components: [{ Name: 'Podman Engine' }] };
+  await using _engine = await StandInEngine.start({ 'GET /version': () => ({ body }) });
+  await expect(engineOrThrow()).rejects.toThrow(
+    /is Podman 5\.8\.2, which Ballotproof does not support\. Install Docker/,
+  );
+});
+
+test('a refusal and a lost connection name the request, without the words of the client library', async () => {
+  await using engine = await StandInEngine.start({
+    'POST /containers/*/start': () => ({ status: 500, body: { message: 'no such runtime.' } }),
+  });
+  const { docker } = await engineOrThrow();
+  await expect(docker.getContainer('a').start()).rejects.toMatchObject({
+    message: expect.stringMatching(
+      /^the container engine has refused a request to start a container \(no such runtime\)\. /,
+    ),
+    statusCode: 500,
+  });
+  await engine[Symbol.asyncDispose]();
+  await expect(docker.listNetworks()).rejects.toThrow(
+    /^the container engine has not answered a request about a network/,
+  );
+});

@@ -1,7 +1,8 @@
 import type Docker from 'dockerode';
-import { errorMessage, OperatingError, spoilers } from '#foundation';
+import { OperatingError, spoilers } from '#foundation';
 import { negotiatedVersion } from './api-version.ts';
 import { engineAddress, type NoEngine, setupRemedy } from './engine-address.ts';
+import { engineWords, withPlainErrors } from './engine-error.ts';
 
 /** A container engine that answers. */
 export type Engine = Readonly<{
@@ -33,6 +34,10 @@ export async function findEngine(): Promise<Engine | NoEngine> {
   const { default: Client } = await import('dockerode'); // loaded lazily: it is slow to load, and most commands do not need it
   try {
     const offered = await new Client({ ...address.options, timeout: answerTimeoutMs }).version();
+    if (offered.Components?.some(({ Name }) => /podman/i.test(Name))) {
+      const reason = `the container engine at ${address.name} is Podman ${offered.Version}, which Ballotproof does not support`;
+      return { reason, remedy: 'Install Docker and let DOCKER_HOST name its socket, or use --environment process.' };
+    }
     const apiVersion = negotiatedVersion({
       oldest: offered.MinAPIVersion ?? offered.ApiVersion,
       newest: offered.ApiVersion,
@@ -40,8 +45,8 @@ export async function findEngine(): Promise<Engine | NoEngine> {
     const options = { ...address.options, version: `v${apiVersion}` };
     const info: unknown = await new Client({ ...options, timeout: answerTimeoutMs }).info();
     return {
-      docker: new Client(options),
-      withTimeout: (timeoutMs) => new Client({ ...options, timeout: timeoutMs }),
+      docker: withPlainErrors(new Client(options)),
+      withTimeout: (timeoutMs) => withPlainErrors(new Client({ ...options, timeout: timeoutMs })),
       variables: address.variables,
       version: offered.Version,
       apiVersion,
@@ -51,7 +56,7 @@ export async function findEngine(): Promise<Engine | NoEngine> {
       isInVirtualMachine: process.platform !== 'linux' || (info as EngineInfo).OperatingSystem === 'Docker Desktop',
     };
   } catch (error) {
-    const message = errorMessage(error);
+    const message = engineWords(error);
     const reason = `the container engine at ${address.name} does not answer (${message})`;
     if (message.includes('EACCES')) return { reason, remedy: permissionRemedy };
     return { reason, remedy: setupRemedy, spoiledBy: spoilers.engine };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { engineOrThrow } from './engine.ts';
 import { librariesIn } from './node-for-image.ts';
-import { ensureNodeImage, existingNodeImage } from './node-image.ts';
+import { ensureNodeImage } from './node-image.ts';
 import { StandInEngine } from './testing/stand-in-engine.ts';
 
 const noImage = { 'GET /images/*/json': () => ({ status: 404, body: { message: 'no such image' } }) };
@@ -45,15 +45,4 @@ test('the image gets the libraries of Node, except those of glibc', () => {
     'libatomic.so.1': '/lib/libatomic.so.1',
     'libcrypto.so.3': '/my tools/lib/libcrypto.so.3',
   });
-});
-
-test('without the current image, the newest other one is found, and nothing is built', async () => {
-  const images = [
-    { Created: 1, RepoTags: ['ballotproof-node:old'] },
-    { Created: 3, RepoTags: null },
-    { Created: 2, RepoTags: ['localhost/ballotproof:copy', 'ballotproof-node:newer'] },
-  ];
-  await using engine = await StandInEngine.start({ 'GET /images/json': () => ({ body: images }) });
-  expect(await existingNodeImage(await engineOrThrow())).toEqual({ tag: 'ballotproof-node:newer', isCurrent: false });
-  expect(engine.requests.filter(({ method }) => method !== 'GET')).toEqual([]);
 });

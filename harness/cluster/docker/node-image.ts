@@ -74,19 +74,6 @@ export async function ensureNodeImage(
   throw new OperatingError('IMAGE_NOT_BUILT', `${problem}: ${nodeRemedy(architecture)}.`);
 }
 
-/** The image for nodes, without building it. `isCurrent` false: it is of other sources or another Node. Null: the engine has none. */
-export async function existingNodeImage(engine: Engine): Promise<Readonly<{ tag: string; isCurrent: boolean }> | null> {
-  const { docker } = engine;
-  const builds = await possibleBuilds(engine);
-  for (const { tag } of builds) if ((await imageId(docker, tag)) !== null) return { tag, isCurrent: true };
-  const others = await docker.listImages({ filters: { label: [`${imageLabel}=node`] } });
-  const tag = others
-    .toSorted((one, other) => other.Created - one.Created)
-    .flatMap(({ RepoTags }) => RepoTags ?? [])
-    .find((name) => name.startsWith(`${repository}:`));
-  return tag === undefined ? null : { tag, isCurrent: false };
-}
-
 type ImageBuild = Readonly<{
   tag: string;
   base: string;

@@ -20,5 +20,5 @@ test.each([
 test('a failure of the engine is not blamed on the definition', () => {
   const error = refusedStart(refusal('no space left for k7Qw9zLm2Xv4'), start);
   expect(error).not.toBeInstanceOf(UsageError);
-  expect(String(error)).toBe('Error: no space left for [KEY]');
+  expect(String(error)).toBe('EngineError: no space left for [KEY]');
 });

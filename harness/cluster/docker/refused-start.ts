@@ -1,5 +1,6 @@
 import { hiddenSecrets, type Secrets, UsageError } from '#foundation';
 import { refusalStatus } from './engine.ts';
+import { EngineError } from './engine-error.ts';
 
 export type RefusedStart = Readonly<{
   system: string;
@@ -19,7 +20,7 @@ export function refusedStart(error: unknown, { system, node, command, secrets }:
   if (!(error instanceof Error) || refusalStatus(error) === null) return error;
   const said = hiddenSecrets(error.message, secrets);
   const problem = problemIn(said, command);
-  return problem === null ? new Error(said) : new UsageError(`${system}: ${node} cannot start: ${problem}`);
+  return problem === null ? new EngineError(said) : new UsageError(`${system}: ${node} cannot start: ${problem}`);
 }
 
 function problemIn(said: string, command: RefusedStart['command']): string | null {

@@ -25,7 +25,7 @@ export async function removeAllLeftOvers({
   environment,
   isThorough = false,
   say,
-}: CleanUpOptions): Promise<CleanUpCounts> {
+}: CleanUpOptions): Promise<CleanUpCounts & Readonly<{ hasEngineFailed: boolean }>> {
   const processes = await removeLeftOvers(store, { isThorough });
   if (processes.notice !== null) say(processes.notice);
   for (const { name, pid, runDirectory } of processes.removed) {
@@ -38,6 +38,7 @@ export async function removeAllLeftOvers({
   return {
     removed: processes.removed.length + containers.removed,
     failures: processes.failures.length + containers.failures,
+    hasEngineFailed: containers.failures > 0,
   };
 }
 

@@ -1,6 +1,6 @@
 import { UsageError } from '#foundation';
-import type { Requirement } from '../check-machine.ts';
 import { findEngine, isEngine } from '../docker/engine.ts';
+import type { Requirement } from '../requirement.ts';
 import type { ClusterAccess, Kubectl } from './kubectl.ts';
 import { createNetworkPolicies } from './network-policies.ts';
 import { capabilityRefusal, openNamespace, podRefusal } from './rights.ts';

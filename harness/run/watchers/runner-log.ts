@@ -11,7 +11,7 @@ type Place = Pick<RunExecution, 'plan' | 'environment' | 'system'>;
 const errorDelayMs = 30_000;
 const gapMsMax = 1000;
 /** The engine picks the ports of holders itself, so only another process can have taken one. */
-const isTakenPort = /HTTP code 500.*(port is already allocated|bind: address already in use)/;
+const isTakenPort = /container engine has refused.*(port is already allocated|bind: address already in use)/;
 
 /** Collects the trouble of the machine during one run, from its start to its clean-up, and stores it when it is disposed. */
 export class RunnerLog implements RunnerWatch, Disposable {
