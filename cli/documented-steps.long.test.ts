@@ -5,11 +5,11 @@ import { exampleSystems, manual } from './testing/documented-definitions.ts';
 import { expectSteps } from './testing/documented-runs.ts';
 import { stepsToRun } from './testing/documented-shares.ts';
 
-test('the tutorial finds, explains and fixes its bug', {
+test('a user without root follows the tutorial, which finds, explains and fixes its bug', {
   tags: ['docker', 'simulator', 'python3'],
   timeout: 900_000,
 }, async (context) => {
-  const { cwd, printed } = await expectSteps(stepsToRun('docs/tutorial.md'), context);
+  const { cwd, printed } = await expectSteps(stepsToRun('docs/tutorial.md'), context, { isLiteral: true });
   expect(printed, 'the replay names the fault that is needed').toMatch(/^Trigger: +a partition/m);
 
   const shown =

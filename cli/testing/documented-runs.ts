@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { execa } from 'execa';
+import { execa, execaSync } from 'execa';
 import { type TestContext, test, vi } from 'vitest';
 import { engineOrThrow } from '#harness/cluster';
 import { baseImages, findCompose, imageId } from '#harness/cluster/testing';
@@ -12,11 +12,11 @@ import { expectSample, renewal, renewSamples } from './documented-samples.ts';
 import { needsDocker, stepsToRun } from './documented-shares.ts';
 import type { Script, ShownCommand, Step } from './documented-steps.ts';
 import { lacks } from './lacks.ts';
+import { asNobody, nobody } from './laptop-user.ts';
 
 const root = join(import.meta.dirname, '../..');
 const shorter = '--time-limit 9 --nemesis-interval 3 --rate 100 --seed 1';
 const verdicts = ['VALID', 'INVALID', 'UNKNOWN'];
-const commandMs = renewal === null ? 540_000 : 3_600_000;
 const projectSuffix = `-test-${process.pid}`;
 
 /** They run before and around this test, and would replace its packages. The acceptance case `fresh-machine` runs both in a clone. */
@@ -54,32 +54,41 @@ export function documentedRuns(
     context.skip(lacks('docker') && environment === 'docker', 'docker');
     const options = '--nodes 3 --nemesis kill --time-limit 8 --nemesis-interval 4 --seed 7';
     const command = `npx ballotproof run register --environment ${environment} ${options}`;
-    await expectRun({ command, status: 0 }, newTerminal(context, false), true);
+    await expectRun({ command, status: 0 }, newTerminal(context, {}), true);
   });
 }
 
-/** The shell of a reader. `home` stands for `~`, and `exports` has the `export` commands so far. */
-type Terminal = { cwd: string; exports: string } & Readonly<{ home: string; isLiteral: boolean; context: TestContext }>;
+/** The shell of a reader. `home` stands for `~`, and `exports` has the `export` commands so far. `isNobody`: root lets that user type. */
+type Terminal = { cwd: string; exports: string } & Readonly<{
+  home: string;
+  isLiteral: boolean;
+  isNobody: boolean;
+  commandMinutes: number;
+  context: TestContext;
+}>;
+
+type Reading = Readonly<{ isRepeated?: boolean; isLiteral?: boolean; commandMinutes?: number }>;
 
 /**
  * Takes the steps in a fresh copy of `examples/systems`. A wrong exit status ends the test; each wrong sample output is reported. If the machine
  * cannot run a script, the test takes the other steps and then counts as skipped. Returns the last directory, and all that was printed.
  *
- * With `isLiteral`, it begins in the root of a fresh checkout instead, saves no file, and changes no command.
+ * With `isLiteral`, a user without root begins in the root of a fresh checkout instead, replaces no file, and changes no command.
  */
 export async function expectSteps(
   steps: readonly Step[],
   context: TestContext,
-  { isRepeated = false, isLiteral = false }: Readonly<{ isRepeated?: boolean; isLiteral?: boolean }> = {},
+  reading: Reading = {},
 ): Promise<Readonly<{ cwd: string; printed: string; printouts: readonly Printout[] }>> {
-  const terminal = newTerminal(context, isLiteral);
+  const { isRepeated = false, isLiteral = false } = reading;
+  const terminal = newTerminal(context, reading);
   const printouts: Printout[] = [];
   let skipped: string | null = null;
   let missing: string | null = null;
   for (const step of steps) {
     if (step.kind === 'file') {
-      if (isLiteral) continue;
       const path = resolve(terminal.cwd, step.name.replace(/^~/, terminal.home));
+      if (isLiteral && existsSync(path)) continue;
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, withOwnProjectName(step.text));
       continue;
@@ -94,18 +103,21 @@ export async function expectSteps(
   return { cwd: terminal.cwd, printed: printouts.map(({ printed }) => printed).join(''), printouts };
 }
 
-function newTerminal(context: TestContext, isLiteral: boolean): Terminal {
+function newTerminal(context: TestContext, { isLiteral = false, commandMinutes = 9 }: Reading): Terminal {
   const home = mkdtempSync(join(tmpdir(), 'ballotproof-manual-'));
   context.onTestFinished(() => rmSync(home, { recursive: true, force: true }));
   const cwd = join(home, 'project');
+  const isNobody = isLiteral && process.getuid?.() === 0;
+  const terminal = { cwd, home, isLiteral, isNobody, commandMinutes: renewal === null ? commandMinutes : 60, context };
   if (isLiteral) {
     makeFreshCheckout(cwd);
+    if (isNobody) execaSync('chown', ['--recursive', `${nobody}:${nobody}`, home]);
     // npx leaves a link to each checkout in its cache.
-    return { cwd, exports: `export npm_config_cache=${home}/.npm\n`, home, isLiteral, context };
+    return { ...terminal, exports: `export npm_config_cache=${home}/.npm\n` };
   }
   makeExampleProject(cwd);
   for (const name of ['examples', 'testdata']) symlinkSync(join(root, name), join(cwd, name));
-  return { cwd, exports: '', home, isLiteral, context };
+  return { ...terminal, exports: '' };
 }
 
 /** A need of the script that this machine lacks; null: it can run the script. */
@@ -219,13 +231,22 @@ async function localBase(): Promise<Readonly<Record<string, string>>> {
 /** Both streams share one pipe, which keeps their order. `exec` lets the timeout end the program rather than its shell. */
 async function shell(
   command: string,
-  { cwd, exports }: Terminal,
+  { cwd, exports, home, isNobody, commandMinutes }: Terminal,
 ): Promise<Readonly<{ exitCode: number | undefined; printed: string }>> {
-  const { exitCode, stdout } = await execa('sh', ['-c', `exec 2>&1\n${exports}exec env ${command}`], {
+  const [file = 'sh', ...args] = [
+    ...(isNobody ? asNobody() : []),
+    'sh',
+    '-c',
+    `exec 2>&1\n${exports}exec env ${command}`,
+  ];
+  const ofNobody = { HOME: home, PATH: '/usr/local/bin:/usr/bin:/bin' };
+  const offline = { npm_config_yes: 'false', npm_config_offline: 'true' }; // npm and npx download nothing
+  const { exitCode, stdout } = await execa(file, args, {
     cwd,
-    env: { ...(await localBase()), ...gitUser, npm_config_yes: 'false', npm_config_offline: 'true' }, // npm and npx download nothing
+    env: { ...(await localBase()), ...gitUser, ...offline, ...(isNobody && ofNobody) },
+    extendEnv: !isNobody,
     stdin: 'ignore',
-    timeout: commandMs,
+    timeout: commandMinutes * 60_000,
     reject: false,
   });
   return { exitCode, printed: `${stdout}\n` };

@@ -16,7 +16,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { engineOrThrow } from '#harness/cluster';
 import { asUser } from '#harness/cluster/testing';
-import { asNobody, nobody, withoutUserNamespaces } from './testing/laptop-user.ts';
+import { asNobody, nobody, withoutUserNamespaces } from '../../cli/testing/laptop-user.ts';
 
 // The user `nobody` may use the engine, but cannot simulate. The case needs root.
 

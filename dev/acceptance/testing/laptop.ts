@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { expect, onTestFinished } from 'vitest';
 import { engineOrThrow } from '#harness/cluster';
 import { baseImages } from '#harness/cluster/testing';
-import { asNobody, nobody, withoutUserNamespaces } from './laptop-user.ts';
+import { asNobody, nobody, withoutUserNamespaces } from '../../../cli/testing/laptop-user.ts';
 import { type ProgramResult, projectDirectory, type Shell } from './shell.ts';
 
 /** A project with the installed package and the example systems. Its user has Docker, but neither root nor user namespaces. */

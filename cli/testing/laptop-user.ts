@@ -19,6 +19,6 @@ export const withoutUserNamespaces: readonly string[] = [
 
 /** Words before a command that run it as `nobody`, who may use the Docker engine. They need root. */
 export function asNobody(): readonly string[] {
-  const { gid } = statSync('/var/run/docker.sock');
+  const gid = statSync('/var/run/docker.sock', { throwIfNoEntry: false })?.gid ?? nobody;
   return ['setpriv', `--reuid=${nobody}`, `--regid=${nobody}`, `--groups=${gid}`];
 }
