@@ -70,7 +70,7 @@ export function codeBlocks(content: string): readonly CodeBlock[] {
 
 /** Other blocks without a language hold formulas, drawings or the forms of an option. */
 const shellCommand =
-  /^(?:[A-Z_]+=\S* )*(?:npx|npm|node|python3|docker|cc|cd|cp|cat|echo|export|grep|head|ls|mkdir|sed|tail) /;
+  /^(?:[A-Z_]+=\S* )*(?:npx|npm|node|python3|docker|git init|cc|cd|cp|cat|echo|export|grep|head|ls|mkdir|sed|tail) /;
 
 /** A command is a line, with the lines that continue it after `\`, or with its here-document. */
 function commandsOf(code: string): readonly ShownCommand[] {
