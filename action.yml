@@ -1,4 +1,5 @@
-# docs/ci.md describes this action, and bin/ci-job.mjs, bin/ci-ledger.mjs and bin/ci-archive.mjs have its logic.
+# docs/ci.md describes this action, and the scripts bin/ci-*.mjs have its logic.
+# Paths come from variables, because in a container an expression such as github.action_path gives a path of the host.
 name: Ballotproof
 description: Tests a distributed system under faults, writes the job summary, and keeps the results.
 
@@ -21,7 +22,7 @@ outputs:
     description: The bugs that this nightly run has seen first, or again after their fix. It is a JSON list of objects with "id", "fingerprint" and "sentence".
     value: ${{ steps.job.outputs.new-bugs }}
   open-bugs:
-    description: All bugs that are neither fixed nor known, in the same form.
+    description: All bugs that are neither fixed nor known, in the same form. A re-run of an old job does not set it.
     value: ${{ steps.job.outputs.open-bugs }}
   fixed-bugs:
     description: The bugs that this nightly run has shown to be fixed, in the same form. It is empty unless the job runs on the default branch.
@@ -54,6 +55,7 @@ runs:
 
     # The summaries have the ledger of bugs, so a night must never get the nights of another job.
     - name: Restore earlier nights
+      id: nights
       uses: actions/cache/restore@v5
       with:
         path: ${{ steps.folder.outputs.path }}/store/nights/*/summary.json
@@ -70,6 +72,7 @@ runs:
         BALLOTPROOF_COMMAND: ${{ inputs.command }}
         BALLOTPROOF_JOB_NAME: ${{ inputs.name }}
         BALLOTPROOF_DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
+        BALLOTPROOF_CACHE_KEY: ${{ steps.nights.outputs.cache-matched-key }}
         BALLOTPROOF_TOKEN: ${{ github.token }}
       run: node "$GITHUB_ACTION_PATH/bin/ci-ledger.mjs" restore
 
@@ -83,6 +86,7 @@ runs:
         BALLOTPROOF_JOB_NAME: ${{ inputs.name }}
         # A schedule always runs on the default branch.
         BALLOTPROOF_IS_DEFAULT_BRANCH: ${{ github.event_name == 'schedule' || github.ref == format('refs/heads/{0}', github.event.repository.default_branch) }}
+        BALLOTPROOF_IS_OUTDATED: ${{ steps.ledger.outputs.is-outdated }}
       run: exec node "$GITHUB_ACTION_PATH/bin/ci-job.mjs"
 
     - name: Save the memory of hunts

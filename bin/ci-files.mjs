@@ -1,3 +1,4 @@
+import { execFileSync, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import {
   appendFileSync,
@@ -6,17 +7,21 @@ import {
   existsSync,
   ftruncateSync,
   mkdirSync,
+  mkdtempSync,
   openSync,
   readFileSync,
+  realpathSync,
   statfsSync,
   unlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { homedir, tmpdir } from 'node:os';
+import { join, relative, sep } from 'node:path';
 
-// The files that ci-job.mjs writes. Nothing here throws, because a full disk must not replace the status of the command.
+// What the steps of a job write for the runner and for Git. Nothing here throws, because a full disk must not replace the status of the command.
 
 const { env } = process;
+const gitLimitMs = 30_000;
 const reservedBytesMax = 32 * 2 ** 20;
 /** What other programs of the same step have written. */
 const earlierSummary = existsSync(env.GITHUB_STEP_SUMMARY ?? '') ? readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8') : '';
@@ -41,6 +46,38 @@ export function writeSummary(textOf) {
 export function setOutputs(outputs) {
   const lines = Object.entries(outputs).map(([key, value]) => `${key}=${value}\n`);
   if (env.GITHUB_OUTPUT) attempt('set the outputs', () => appendFileSync(env.GITHUB_OUTPUT, lines.join('')));
+}
+
+/** Shows a warning on the page of the run. */
+export function warn(title, text) {
+  console.log(
+    `::warning title=${title}::${text.replaceAll(/\s+/g, ' ').replaceAll('%', '%25').replaceAll('##[', '## [')}`,
+  );
+}
+
+/**
+ * The variables with which Git accepts the job's workspace, which belongs to another user if the job runs in a container. They name a new
+ * file of settings that includes the user's own. Git drops settings in variables when it clones a folder, and older versions ignore them.
+ */
+export function trustWorkspace() {
+  const variables = {};
+  const options = { encoding: 'utf8', timeout: gitLimitMs };
+  if (!spawnSync('git', ['rev-parse', '--git-dir'], options).stderr?.includes('safe.directory')) return variables;
+  attempt('make Git accept the workspace', () => {
+    const file = join(mkdtempSync(join(env.RUNNER_TEMP || tmpdir(), 'ballotproof-')), 'gitconfig');
+    const add = (key, value) => execFileSync('git', ['config', '--file', file, '--add', key, value], options);
+    const own = [join(env.XDG_CONFIG_HOME || join(homedir(), '.config'), 'git/config'), join(homedir(), '.gitconfig')];
+    for (const path of env.GIT_CONFIG_GLOBAL ? [env.GIT_CONFIG_GLOBAL] : own) add('include.path', path);
+    // The repository may begin at any folder between the workspace and the working directory.
+    const workspace = realpathSync(env.GITHUB_WORKSPACE || '.');
+    const names = relative(workspace, process.cwd()).split(sep);
+    const folders = names.includes('..') ? [] : names.map((_, index) => join(workspace, ...names.slice(0, index + 1)));
+    for (const folder of new Set([workspace, ...folders]))
+      for (const path of [folder, join(folder, '.git')]) add('safe.directory', path);
+    add('safe.directory', join(workspace, '*')); // from Git 2.46 on, this covers submodules and other checkouts
+    variables.GIT_CONFIG_GLOBAL = file;
+  });
+  return variables;
 }
 
 /**

@@ -6,7 +6,7 @@ import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { reserveRoom, setOutputs, writeSummary } from './ci-files.mjs';
+import { reserveRoom, setOutputs, trustWorkspace, writeSummary } from './ci-files.mjs';
 
 // One job of a user's CI: installs this checkout, prepares the runner, runs BALLOTPROOF_COMMAND in the working directory, writes the job
 // summary, and ends with the status of the command. action.yml and examples/ci/gitlab-ci.yml call it; docs/ci.md has its rules.
@@ -33,6 +33,8 @@ const announcement = /\bhas failed: |^ {2}files: |^INVALID (?!canary: )|: invali
 const isGitHub = Boolean(env.GITHUB_OUTPUT || env.GITHUB_ACTIONS);
 /** A fix on another branch must close no ticket. */
 const isDefaultBranch = env.BALLOTPROOF_IS_DEFAULT_BRANCH !== 'false';
+/** The job is a re-run of an old one, whose commit says nothing about today's bugs. */
+const isOutdated = env.BALLOTPROOF_IS_OUTDATED === 'true';
 /** GitHub reads the two streams in any order, so only standard output is sure to come while its commands are stopped. */
 const errorStream = isGitHub ? process.stdout : process.stderr;
 /** The first word of the lines that are the reason for a status. A command with several results prints a line for each. */
@@ -131,6 +133,7 @@ async function installAndRun(command) {
   if (words.some((word) => /^--store(?:=|$)/.test(word)))
     return refusal('Leave out --store: the job caches and uploads the folder "store" of its working directory.');
   permitUserNamespaces();
+  Object.assign(env, trustWorkspace(), loopbackWithoutProxy());
   // The checkout's Node is named by its path. PATH stays as it is, because the system under test may need another Node.
   const node = join(checkout, `node_modules/node-${process.platform}-${process.arch}/bin/node`);
   return run(existsSync(node) ? node : process.execPath, [join(checkout, 'bin/ballotproof.mjs'), ...words]);
@@ -146,6 +149,14 @@ function permitUserNamespaces() {
   if (spawnSync('sysctl', ['-n', setting], { encoding: 'utf8' }).stdout?.trim() !== '1') return;
   const { status } = spawnSync('sudo', ['-n', 'sysctl', '-w', `${setting}=0`], { stdio: 'inherit' });
   if (status !== 0) console.error(`Could not set ${setting}=0, so the simulator may not work on this runner.`);
+}
+
+/** The variables that keep the requests of nodes and clients on this machine. A proxy cannot reach their ports. */
+function loopbackWithoutProxy() {
+  const hosts = (env.no_proxy || env.NO_PROXY || '').trim();
+  if (hosts === '*' || !Object.keys(env).some((name) => /^(?:https?|all)_proxy$/i.test(name))) return {};
+  const all = [hosts, 'localhost', '127.0.0.1'].filter(Boolean).join(',');
+  return { no_proxy: all, NO_PROXY: all };
 }
 
 /** Runs a program as the current one, and shows its output as it comes. Resolves with its status and its output. */
@@ -201,8 +212,9 @@ function ownNight(earlierNights) {
   )?.[0];
 }
 
-/** The lists of bugs, each as one line of JSON. A job without a ledger has none, so that no workflow takes it for an empty one. */
+/** The lists of bugs, each as one line of JSON. A job without today's ledger has no open ones, so that no workflow takes it for an empty one. */
 function bugOutputs(night) {
+  if (isOutdated) return { 'new-bugs': '[]', 'fixed-bugs': '[]' };
   try {
     const { bugs, startedAt } = JSON.parse(readFileSync(join(dirname(night), 'summary.json'), 'utf8'));
     const list = (some) =>

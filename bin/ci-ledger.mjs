@@ -1,93 +1,87 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { setOutputs } from './ci-files.mjs';
+import { setOutputs, warn } from './ci-files.mjs';
+import { getFromGitHub, Refused, restartedForProxy } from './ci-github.mjs';
+import { newestArtifact } from './ci-newest-artifact.mjs';
 
 // Two steps of action.yml that keep the ledger of bugs in an artifact, because GitHub may drop a cache at any time. "restore" fetches the
-// newest one into the store, and says what the job may save. "pack" writes the next one. They run before anything is installed.
+// newest one into the store, and says what the job may save. "pack" writes the next one. They can import no package.
 
 const { env } = process;
 const nights = 'store/nights';
 const artifactName = `ballotproof-ledger-${env.BALLOTPROOF_JOB_NAME}`;
 const fileName = 'ledger.json';
-const [tries, pauseMs, answerLimitMs] = [3, 500, 30_000];
-const [pageLength, pagesMax] = [100, 20];
+const title = 'The ledger of bugs';
+const unzipLimitMs = 30_000;
 const bytesMax = 2 ** 28;
-
-/** The token of the job may not read artifacts. */
-class Forbidden extends Error {}
 
 // ci-job.mjs refuses a wrong name.
 const isNight = /(?:^|\s)nightly(?:\s|$)/.test(env.BALLOTPROOF_COMMAND ?? '') && /^[\w.-]+$/.test(artifactName);
 if (process.argv[2] === 'pack') pack();
 else setOutputs(isNight ? await restore() : { 'saves-cache': true });
 
+/** Returns the outputs of the step. */
 async function restore() {
   const hasCache = summaries().length > 0;
   let artifact;
   try {
-    artifact = await newestArtifact();
+    if (restartedForProxy()) return {};
+    artifact = await newestArtifact(artifactName);
     if (artifact !== undefined) await unpack(artifact);
-    return { 'saves-cache': true, 'saves-artifact': true };
+    return unlessOutdated({ 'saves-cache': true, 'saves-artifact': true }, [artifact?.workflow_run.id, cachedRun()]);
   } catch (error) {
+    const isForbidden = error instanceof Refused && error.status === 403;
     const permit = 'Give the job the permission "actions: read".';
-    if (error instanceof Forbidden && (hasCache || artifact === undefined)) {
+    if (isForbidden && (hasCache || artifact === undefined)) {
       if (hasCache) console.log(`Only the cache keeps the ledger of bugs. ${permit}`);
       else
         warn(
+          title,
           `The cache has no ledger of bugs, so this nightly run begins a new one. An artifact would keep it. ${permit}`,
         );
-      return { 'saves-cache': true };
+      return unlessOutdated({ 'saves-cache': true }, [artifact?.workflow_run.id, cachedRun()]);
     }
-    const remedy =
-      artifact === undefined
-        ? ''
-        : ` If that lasts, delete the artifact ${artifactName} of the run ${artifact.workflow_run.id}.`;
     warn(
-      `Could not fetch the ledger of bugs, so this job will not replace it: ${error.message}.${error instanceof Forbidden ? ` ${permit}` : remedy}`,
+      title,
+      `Could not fetch the ledger of bugs, so this job will not replace it: ${error.message}.${isForbidden ? ` ${permit}` : ''}`,
     );
-    return {};
+    return unlessOutdated({}, []);
   }
 }
 
-/** That of this branch, or else of the default branch. A fork can give its branch any name, so its artifacts never count. */
-async function newestArtifact() {
-  const newestOf = (all, branch) =>
-    all
-      .filter(
-        ({ name, expired, workflow_run: run }) => name === artifactName && !expired && run?.head_branch === branch,
-      )
-      .filter(({ workflow_run: run }) => run.head_repository_id === run.repository_id)
-      .toSorted((one, other) => other.created_at.localeCompare(one.created_at))[0];
-  const all = [];
-  for (let page = 1; page <= pagesMax; page++) {
-    const { artifacts } = JSON.parse(await get(`artifacts?name=${artifactName}&per_page=${pageLength}&page=${page}`));
-    all.push(...artifacts);
-    // The list begins with the newest.
-    const own = newestOf(all, env.GITHUB_HEAD_REF || env.GITHUB_REF_NAME);
-    if (own !== undefined) return own;
-    if (artifacts.length < pageLength) break;
-  }
-  return newestOf(all, env.BALLOTPROOF_DEFAULT_BRANCH);
+/**
+ * A re-run tests the commit of its first attempt. So it may save a ledger and move tickets only if no later run has saved one.
+ * `savingRuns`: the ids of the runs that saved the newest artifact and cache, as far as they are known.
+ */
+function unlessOutdated(outputs, savingRuns) {
+  const isRerun = Number(env.GITHUB_RUN_ATTEMPT) > 1;
+  const known = savingRuns.filter((id) => id !== undefined);
+  if (!isRerun || (known.length > 0 && known.every((id) => id <= Number(env.GITHUB_RUN_ID)))) return outputs;
+  const reason = known.length > 0 ? 'has' : 'may have';
+  warn(
+    title,
+    `This job is a re-run, and a later run ${reason} saved the ledger of bugs. So it saves none, and moves no ticket. Start a new run for that.`,
+  );
+  return { 'is-outdated': true };
+}
+
+/** The key of a cache ends with the run and the attempt that saved it. */
+function cachedRun() {
+  const [, id] = /:(\d+)-\d+$/.exec(env.BALLOTPROOF_CACHE_KEY ?? '') ?? [];
+  return id === undefined ? undefined : Number(id);
 }
 
 /** A night that the cache has brought stays as it is, unless it is damaged. */
-async function unpack({ id }) {
+async function unpack(artifact) {
   const zip = join(env.RUNNER_TEMP, `${artifactName}.zip`);
   try {
-    writeFileSync(zip, await get(`artifacts/${id}/zip`));
-    const text = execFileSync('unzip', ['-p', zip, fileName], {
-      maxBuffer: bytesMax,
-      timeout: answerLimitMs,
-      stdio: 'pipe',
-    });
-    const stored = Object.entries(JSON.parse(text.toString()).nights);
-    if (
-      stored.length === 0 ||
-      stored.some(([name, summary]) => !/^\w[\w.-]*$/.test(name) || summary?.version === undefined)
-    )
-      throw new Error('it is damaged');
+    writeFileSync(zip, await getFromGitHub(`artifacts/${artifact.id}/zip`));
+    const stored = nightsIn(zip);
+    if (stored === null)
+      throw new Error(
+        `it is damaged. If that lasts, delete the artifact ${artifactName} of the run ${artifact.workflow_run.id}`,
+      );
     for (const [name, summary] of stored.filter(([one]) => summaryOf(one) === null)) {
       mkdirSync(join(nights, name), { recursive: true });
       writeFileSync(join(nights, name, 'summary.json'), JSON.stringify(summary));
@@ -97,22 +91,17 @@ async function unpack({ id }) {
   }
 }
 
-/** `fetch` follows the redirect to the storage of an artifact, and does not send the token there. */
-async function get(path) {
-  const url = `${env.GITHUB_API_URL}/repos/${env.GITHUB_REPOSITORY}/actions/${path}`;
-  const headers = { authorization: `Bearer ${env.BALLOTPROOF_TOKEN}`, accept: 'application/vnd.github+json' };
-  for (let count = 1; ; count++) {
-    try {
-      const answer = await fetch(url, { headers, signal: AbortSignal.timeout(answerLimitMs) });
-      const body = Buffer.from(await answer.arrayBuffer());
-      if (answer.ok) return body;
-      // A limit on the rate of requests has the status 403 too.
-      const isForbidden = answer.status === 403 && !answer.redirected && !/rate limit/i.test(body.toString());
-      throw new (isForbidden ? Forbidden : Error)(`GitHub answered with status ${answer.status}`);
-    } catch (error) {
-      if (error instanceof Forbidden || count === tries) throw error;
-      await sleep(count * pauseMs);
-    }
+/** The names of the nights with their summaries; null: the file is damaged. */
+function nightsIn(zip) {
+  try {
+    const options = { maxBuffer: bytesMax, timeout: unzipLimitMs, stdio: 'pipe' };
+    const stored = Object.entries(JSON.parse(execFileSync('unzip', ['-p', zip, fileName], options).toString()).nights);
+    const isWhole = ([name, summary]) => /^\w[\w.-]*$/.test(name) && summary?.version !== undefined;
+    return stored.length > 0 && stored.every(isWhole) ? stored : null;
+  } catch (error) {
+    if (error.code === 'ENOENT')
+      throw new Error('"unzip" is missing. Install it on the runner, or in the container of the job', { cause: error });
+    return null;
   }
 }
 
@@ -139,10 +128,4 @@ function summaryOf(name) {
   } catch {
     return null;
   }
-}
-
-function warn(text) {
-  console.log(
-    `::warning title=The ledger of bugs::${text.replaceAll(/\s+/g, ' ').replaceAll('%', '%25').replaceAll('##[', '## [')}`,
-  );
 }

@@ -90,6 +90,52 @@ test.each([
   expect(JSON.parse(outputs['fixed-bugs'] ?? '')).toMatchObject(ids.map((id) => ({ id })));
 });
 
+test('a re-run of an old job gives no workflow a ticket to move', async () => {
+  const bugs = [
+    { id: 'a1', state: 'fixed', fixed: { at: 'now' }, sighting: { sentence: '' } },
+    { id: 'b2', state: 'new', sighting: { sentence: '' } },
+  ];
+  const { job, write } = runnerWith(`(await import('node:fs')).writeFileSync('store/nights/1/summary.md', '# RED');`);
+  write('project/store/nights/1/summary.json', JSON.stringify({ startedAt: 'now', bugs }));
+  const { outputs } = await job('nightly nightly.yaml', { BALLOTPROOF_IS_OUTDATED: 'true' });
+  expect(['new', 'open', 'fixed'].map((kind) => outputs[`${kind}-bugs`])).toEqual(['[]', undefined, '[]']);
+});
+
+test.each([
+  ['project', true],
+  ['.', true],
+  ['stubs', false],
+])(
+  'Git accepts a checkout of another user only in the workspace (%s), and keeps its settings',
+  async (workspace, isAccepted) => {
+    const { job, write, folder, project } = runnerWith(`
+    const { execSync } = await import('node:child_process');
+    execSync('git status && git clone "$PWD" ../clone && git config user.name', { stdio: 'inherit' });`);
+    const settings = '[user]\nname = Somebody\n';
+    write('home/.gitconfig', settings);
+    execFileSync('git', ['init', '--quiet', project]);
+    const { log } = await job('hunt', {
+      GIT_TEST_ASSUME_DIFFERENT_OWNER: '1',
+      GIT_CONFIG_NOSYSTEM: '1',
+      GIT_CONFIG_GLOBAL: undefined,
+      GITHUB_WORKSPACE: join(folder, workspace),
+      HOME: join(folder, 'home'),
+    });
+    expect(log).toContain(isAccepted ? 'Somebody' : 'safe.directory');
+    expect(readFileSync(join(folder, 'home/.gitconfig'), 'utf8')).toBe(settings);
+  },
+);
+
+test.each([
+  ['', 'localhost,127.0.0.1'],
+  ['.example', '.example,localhost,127.0.0.1'],
+  ['*', '*'],
+])('behind a proxy with the exceptions "%s", the nodes reach each other directly', async (given, hosts) => {
+  const { job } = runnerWith('console.log(process.env.no_proxy || process.env.NO_PROXY)');
+  const { summary } = await job('hunt', { http_proxy: 'http://127.0.0.1:1', no_proxy: undefined, NO_PROXY: given });
+  expect(summary).toContain(`\n${hosts}\n`);
+});
+
 test('a long report with a fence in it stays in its block, and fits into a summary', async () => {
   const { summary } = await runnerWith('console.log("```\\n" + "€".repeat(400_000))').job('hunt');
   expect(summary).toMatch(/^# .*\n\n````text\n```\n€+\n… The log of the job has the rest.\n````\n$/);
