@@ -106,14 +106,18 @@ runs:
     - name: Pack the ledger of bugs
       id: next-ledger
       if: always() && steps.job.outputs.has-nights == 'true' && steps.ledger.outputs.saves-artifact == 'true'
+      continue-on-error: true
       shell: bash
       working-directory: ${{ inputs.working-directory }}
       env:
         BALLOTPROOF_JOB_NAME: ${{ inputs.name }}
       run: node "$GITHUB_ACTION_PATH/bin/ci-ledger.mjs" pack
 
+    # The ledger is small, and stays as long as the repository allows.
     - name: Upload the ledger of bugs
+      id: ledger-upload
       if: always() && steps.next-ledger.outputs.file != ''
+      continue-on-error: true
       uses: actions/upload-artifact@v7
       with:
         name: ballotproof-ledger-${{ inputs.name }}
@@ -124,6 +128,7 @@ runs:
     - name: Pack the pages and the runs
       id: pack
       if: always() && steps.job.outputs.has-started == 'true'
+      continue-on-error: true
       shell: bash
       working-directory: ${{ inputs.working-directory }}
       env:
@@ -132,8 +137,20 @@ runs:
       run: node "$GITHUB_ACTION_PATH/bin/ci-archive.mjs"
 
     - name: Upload the pages and the runs
+      id: archive-upload
       if: always() && steps.pack.outputs.archive != ''
+      continue-on-error: true
       uses: actions/upload-artifact@v7
       with:
         path: ${{ steps.pack.outputs.archive }}
         archive: false
+        retention-days: 14
+
+    - name: Report the uploads
+      if: always() && steps.job.outputs.has-started == 'true'
+      shell: bash
+      env:
+        BALLOTPROOF_ARCHIVE: ${{ steps.pack.outputs.archive }}
+        BALLOTPROOF_HAS_ARCHIVE_FAILED: ${{ steps.pack.outcome == 'failure' || steps.archive-upload.outcome == 'failure' }}
+        BALLOTPROOF_HAS_LEDGER_FAILED: ${{ steps.next-ledger.outcome == 'failure' || steps.ledger-upload.outcome == 'failure' }}
+      run: node "$GITHUB_ACTION_PATH/bin/ci-uploads.mjs"

@@ -6,8 +6,7 @@ import { join } from 'node:path';
 // archives lose links, modes and hidden files, and refuse names with a colon, which the data of a node may have.
 
 const { env } = process;
-const file = `ballotproof-${env.BALLOTPROOF_JOB_NAME}.tar.gz`;
-const archive = join(env.RUNNER_TEMP, file);
+const archive = join(env.RUNNER_TEMP, `ballotproof-${env.BALLOTPROOF_JOB_NAME}.tar.gz`);
 /** A cancelled job has five minutes for all its further steps, and the upload needs a part of them. */
 const timeoutMs = env.BALLOTPROOF_JOB_STATUS === 'cancelled' ? 50_000 : undefined;
 /** The archive has the first of these contents for which the disk and the time suffice. */
@@ -27,7 +26,7 @@ if (existsSync('store')) {
   appendFileSync(env.GITHUB_STEP_SUMMARY, '\n');
   const packed = contents.find(({ leftOut }) => pack(leftOut(), unchecked));
   if (packed !== undefined) appendFileSync(env.GITHUB_OUTPUT, `archive=${archive}\n`);
-  appendFileSync(env.GITHUB_STEP_SUMMARY, `${advice(packed)}\n`);
+  if (packed?.lacks !== null) appendFileSync(env.GITHUB_STEP_SUMMARY, `${shortfall(packed)}\n`);
 }
 
 /** Returns whether the archive is complete. */
@@ -86,8 +85,7 @@ function hasPassed(run) {
   }
 }
 
-function advice(packed) {
+function shortfall(packed) {
   if (packed === undefined) return 'Could not pack the folder "store", so the job has no archive.';
-  const limit = packed.lacks === null ? '' : ` It lacks ${packed.lacks}, because the disk or the time did not suffice.`;
-  return `To see the pages, download \`${file}\` from the artifacts of this run, and unpack it in your project with \`tar -xzf ${file}\`.${limit}`;
+  return `The archive is incomplete. It lacks ${packed.lacks}, because the disk or the time did not suffice.`;
 }

@@ -12,6 +12,9 @@ type Step = Readonly<{
   if?: string;
   run?: string;
   uses?: string;
+  shell?: string;
+  'continue-on-error'?: boolean;
+  env?: Readonly<Record<string, string>>;
   with?: Readonly<Record<string, unknown>>;
 }>;
 type Action = Readonly<{ inputs: Readonly<Record<string, unknown>>; runs: Readonly<{ steps: readonly Step[] }> }>;
@@ -25,6 +28,9 @@ const examples = ['pull-request', 'github-actions', 'quorum-change', 'bug-ticket
 );
 const workflows = [...examples, '.github/workflows/ci.yml', '.github/workflows/acceptance.yml'];
 const placeholder = 'OWNER/ballotproof@main';
+
+/** In a container, a script runs in sh, and the checkout belongs to another user. */
+const inContainer = { GIT_TEST_ASSUME_DIFFERENT_OWNER: '1', GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' };
 
 let directory = '';
 let repository = '';
@@ -76,7 +82,42 @@ test('the action saves what it restores, and uploads the pages, also after a fai
       .map((step) => [step.with?.['path'], step.with?.['key']]);
   expect(caches('save')).toEqual(caches('restore'));
   const later = steps.slice(steps.findIndex(({ id }) => id === 'job') + 1);
-  expect(later.map((step) => step.if?.startsWith('always() && '))).toEqual(Array(6).fill(true));
+  expect(later.map((step) => step.if?.startsWith('always() && '))).toEqual(Array(7).fill(true));
+});
+
+test('no upload fails the job, and only the archive expires early', () => {
+  const uploads = action.runs.steps.filter(({ uses }) => uses?.includes('upload-artifact'));
+  expect(uploads.map((step) => [step['continue-on-error'], step.with?.['retention-days']])).toEqual([
+    [true, undefined],
+    [true, 14],
+  ]);
+});
+
+test.each([
+  ['nothing', 'https://github.com', /^To see the pages, download `a\.tar\.gz`[^\n]*\n$/],
+  ['archive-upload', 'https://github.com', /^The upload of the pages .* quota/],
+  ['ledger-upload', 'https://git.example', /^To see the pages.*\n\nThe upload of the ledger .* Enterprise Server/],
+])('the last step reports the failure of %s on %s', async (failed, server, text) => {
+  const { run = '', env: expressions = {} } = action.runs.steps.at(-1) ?? {};
+  const flags = Object.entries(expressions).map(([name, value]) => [
+    name,
+    String(value.includes(`steps.${failed}.outcome == 'failure'`)),
+  ]);
+  const summary = join(directory, 'summary');
+  const env = {
+    ...Object.fromEntries(flags),
+    BALLOTPROOF_ARCHIVE: '/temp/a.tar.gz',
+    GITHUB_ACTION_PATH: join(import.meta.dirname, '../..'),
+    GITHUB_SERVER_URL: server,
+    GITHUB_STEP_SUMMARY: summary,
+  };
+  const { stdout } = await execa('bash', ['-e', '-c', run], { env });
+  expect(readFileSync(summary, 'utf8')).toMatch(text);
+  expect(stdout.startsWith('::warning ')).toBe(failed !== 'nothing');
+});
+
+test('the action uses no expression that gives a path of the host in a container', () => {
+  expect(JSON.stringify(action)).not.toMatch(/github\.action_path|github\.workspace|runner\.temp/);
 });
 
 test('only the step that restores the ledger gets the token, and each step that saves the ledger asks it', () => {
@@ -144,7 +185,7 @@ test('no action needs Node 20', () => {
 test('the baseline of a pull request is the target branch that it was merged into', async () => {
   await pullRequest({ 'readme.md': 'new' });
   const script = stepsOf('examples/ci/pull-request.yml').flatMap(({ run }) => run ?? []);
-  await execa('bash', ['-e', '-c', script.join('\n')], { cwd: repository });
+  await execa('sh', ['-e', '-c', script.join('\n')], { cwd: repository, env: inContainer });
   const texts = ['readme.md', 'other.md'].map((name) => readFileSync(join(repository, 'baseline', name), 'utf8'));
   expect(texts).toEqual(['old', 'somebody else']);
 });
@@ -157,12 +198,13 @@ test('the workflow for tickets keeps one issue for each id', { tags: ['jq'] }, a
     title: `[${id}] a bug`,
     state,
   }));
-  const gh = `gh() { if [ "$2" = list ]; then echo "$ISSUES"; else echo "$@"; fi; }`;
+  // The label exists, so its creation fails. With --force, it would get another colour.
+  const gh = `gh() { if [ "$2" = list ]; then echo "$ISSUES"; else echo "$@"; [ "$1" != label ]; fi; }`;
   const env = { OPEN: bugs('new', 'old', 'back'), FIXED: bugs('fixed', 'unlisted'), ISSUES: JSON.stringify(issues) };
-  const script = stepsOf('examples/ci/bug-tickets.yml').at(-1)?.run;
-  const { stdout } = await execa('bash', ['-e', '-c', `${gh}\n${script}`], { env });
+  const { run: script, shell = 'sh' } = stepsOf('examples/ci/bug-tickets.yml').at(-1) ?? {};
+  const { stdout } = await execa(shell, ['-e', '-c', `${gh}\n${script}`], { env });
   expect(stdout.split('\n').map((line) => line.replace(/ --(?:body|comment).*/, ''))).toEqual([
-    'label create ballotproof --force',
+    'label create ballotproof',
     'issue create --label ballotproof --title [new] $(false) "x"',
     'issue reopen 1',
     'issue close 2',
@@ -176,7 +218,10 @@ describe('the job for changes of the quorums', () => {
   async function outputs(): Promise<string> {
     const file = join(directory, 'outputs');
     writeFileSync(file, '');
-    await execa('bash', ['-e', '-c', compare?.run ?? ''], { cwd: repository, env: { GITHUB_OUTPUT: file } });
+    await execa('sh', ['-e', '-c', compare?.run ?? ''], {
+      cwd: repository,
+      env: { ...inContainer, GITHUB_OUTPUT: file },
+    });
     return readFileSync(file, 'utf8');
   }
 

@@ -25,9 +25,11 @@ jobs:
           command: nightly nightly.yaml
       - name: Open and close the issues
         # Another branch may have a bug that is fixed, or a fix that is not merged. A schedule runs on the default branch.
+        # A re-run of an old job has no list of open bugs.
         if: >-
           always() && steps.night.outputs.open-bugs != '' &&
           (github.event_name == 'schedule' || github.ref == format('refs/heads/{0}', github.event.repository.default_branch))
+        shell: bash # in a container the default is sh, and the image needs gh and jq
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
@@ -36,7 +38,7 @@ jobs:
           OPEN: ${{ steps.night.outputs.open-bugs }}
           FIXED: ${{ steps.night.outputs.fixed-bugs }}
         run: |
-          gh label create ballotproof --force
+          gh label create ballotproof 2>/dev/null || true # a label that exists stays as it is
           issues=$(gh issue list --label ballotproof --state all --limit 1000 --json number,title,state)
           issue() { jq -r --arg start "[$1] " 'map(select(.title | startswith($start)))[0] // empty | "\(.number) \(.state)"' <<<"$issues"; }
           jq -r '.[] | "\(.id) \(.sentence[:200])"' <<<"$OPEN" | while read -r id sentence; do

@@ -10,7 +10,8 @@ jobs:
         with:
           fetch-depth: 2
       # GitHub tests a merge commit. Its first parent is the target branch without this change.
-      - run: git worktree add --detach baseline HEAD^1
+      # In a container, the checkout belongs to another user, and Git needs the setting.
+      - run: git -c safe.directory='*' worktree add --detach baseline HEAD^1
       # Build your system here and in "baseline", if it needs a build.
       - uses: OWNER/ballotproof@main
         with:

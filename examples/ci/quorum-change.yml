@@ -12,6 +12,7 @@ jobs:
           fetch-depth: 2 # the first parent is the target branch
       - id: quorums
         run: |
+          git() { command git -c safe.directory='*' "$@"; } # in a container, the checkout belongs to another user
           if git diff --quiet HEAD^1 HEAD -- quorums.json; then exit 0; fi
           echo changed=yes >> "$GITHUB_OUTPUT"
           if git show HEAD^1:quorums.json > quorums-today.json; then echo 'today=--today quorums-today.json' >> "$GITHUB_OUTPUT"; fi
