@@ -40,7 +40,7 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['laptop-guides', 'waiting', 200, 'a night and a Compose file as the guides print them, without root, on Docker 28'],
   ['laptop-nightly', 'waiting', 110, 'a red and a green night in Docker, without root and without the simulator'],
   ['laptop-replay', 'waiting', 110, 'a failure and its fix in Docker, without root and without the simulator'],
-  ['laptop-rollout', 'computing', 600, 'the certificate of the guide, without root'],
+  ['laptop-rollout', 'computing', 360, 'the certificate of the guide, without root'],
   ['manual', 'waiting', 820, 'the pages of the manual that the long tests leave out'],
   ['moved-from-a-mac', 'alone', 140, 'simulations of a command that believes that it runs on macOS'],
   ['moved-simulations', 'computing', 100, 'simulations that move into a privileged container'],
