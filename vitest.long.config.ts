@@ -25,7 +25,7 @@ const calling = [
   'cli/{changed-members,changed-nodes,disk-bugs,disk-faults,logs,maelstrom,pre-votes,promised-times,restarted-roles,role-members}',
   'cli/{quorum-fault-runs,quorum/simulated-paxos,repeatable-runs,transaction-runs}',
   'cli/search/{costs,debugging,dense-runs,excuses,explained,failed-scenes,member-runs,new-findings,old-bugs,other-architecture}',
-  'cli/search/{added-faults,clock-margin,differences,places,round-test-file,stops-and-memory,test-files}',
+  'cli/search/{added-faults,clock-margin,differences,listed-folders,places,round-test-file,stops-and-memory,test-files}',
   'definitions/roles/role-runs',
   'harness/{judge/sabotaged-harness,run/data-bugs,run/watchers/violation-watch}',
 ].map((name) => `${name}.long.test.ts`);

@@ -219,6 +219,8 @@ export type SimulationEnd = Readonly<{
   startBytes: number;
   /** The programs that ran, and the files outside the run that they opened for reading. */
   files: readonly string[];
+  /** The SHA-256 of the names in each folder outside the run that they listed, by its path with a final slash. Absent: none. */
+  listings?: Readonly<Record<string, string>>;
   /** Only with `listsSeen`: the paths outside the run whose status they asked for. */
   seen?: readonly string[];
   /** Only with `listsSeen`: those of `files` that nodes have read, and not only clients. */

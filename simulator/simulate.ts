@@ -113,6 +113,7 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
     simulatedMs: world.agenda.nowNs / MS,
     startBytes: world.startBytes,
     files: [...world.files].toSorted(),
+    ...(world.listings.size > 0 && { listings: Object.fromEntries(world.listings) }),
     ...(request.listsSeen === true && { seen: [...world.seen], nodeFiles: [...world.nodeFiles] }),
     ...(request.listsPlaces !== undefined && { places: world.aim.reached }),
     ...(world.exchanges !== null && { exchanges: world.exchanges.all }),

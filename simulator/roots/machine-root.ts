@@ -6,7 +6,8 @@ import { nodePlaces, packagesFolder, places } from '../places.ts';
 import { NodeRoot } from './node-root.ts';
 import { machineInput } from './root.ts';
 
-const temporaryFolders = ['/tmp', '/var/tmp'];
+/** Other programs leave their files there. */
+export const temporaryFolders: readonly string[] = ['/tmp', '/var/tmp'];
 
 /** The entry of a temporary folder in which `path` lies; null: it lies elsewhere. */
 export function temporaryEntry(path: string): string | null {

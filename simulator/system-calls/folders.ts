@@ -1,7 +1,7 @@
 /** Listing folders, and asking about file systems. The real answers depend on the file system, the kernel and the age of the files. */
 import { statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
-import { type Arguments, callNumber, NativeBuffer, syscall } from '#simulator/tracer';
+import { type Arguments, callNumber, NativeBuffer, pathAt, syscall } from '#simulator/tracer';
 import {
   ERRNO,
   EXT4_SUPER_MAGIC,
@@ -14,7 +14,7 @@ import {
   TMPFS_MAGIC,
 } from '#simulator/tracer/constants';
 import { dirent64, statfs } from '#simulator/tracer/structures';
-import type { Host } from '../machine/host.ts';
+import { listedNames } from '../machine/listed-names.ts';
 import type { Descriptor } from '../processes/descriptor.ts';
 import type { Thread } from '../processes/thread.ts';
 import { type Handlers, handlers } from './handlers.ts';
@@ -75,7 +75,7 @@ function listFolder(thread: Thread, { descriptor, bufferAt, size }: Arguments<'g
   if (from === endPlace) return thread.answer(0);
   const id = `${folder.device} ${folder.inode}`;
   const known = from > 0 ? listings.get(thread) : undefined;
-  const entries = known?.id === id ? known.entries : entriesFor(thread.host, folder);
+  const entries = known?.id === id ? known.entries : entriesFor(thread, descriptor, folder);
   if (typeof entries === 'number') return thread.answer(entries);
   listings.set(thread, { id, entries });
   const records: Buffer[] = [];
@@ -98,14 +98,14 @@ function listFolder(thread: Thread, { descriptor, bufferAt, size }: Arguments<'g
 }
 
 /** /proc lists only the processes of the host. */
-function entriesFor({ disk, processes, pidNamespace }: Host, folder: Descriptor): readonly Entry[] | number {
-  const entries = entriesOf(folder, folder.device === disk?.device);
-  if (
-    typeof entries === 'number' ||
-    folder.device !== (pidNamespace?.procDevice ?? proc.dev) ||
-    folder.inode !== proc.ino
-  )
-    return entries;
+function entriesFor({ tid, host }: Thread, descriptor: number, folder: Descriptor): readonly Entry[] | number {
+  const { disk, processes, pidNamespace } = host;
+  const isOnDisk = folder.device === disk?.device;
+  const entries = entriesOf(folder, isOnDisk);
+  if (typeof entries === 'number' || isOnDisk) return entries;
+  if (folder.device !== (pidNamespace?.procDevice ?? proc.dev))
+    return listedNames(host, pathAt(tid, descriptor, 0), entries);
+  if (folder.inode !== proc.ino) return entries;
   const isOwn = (id: number): boolean => (pidNamespace === null ? processes.has(id) : id > 0);
   return entries.filter(({ name }) => /^(?:\.\.?|self)$/.test(name.toString()) || isOwn(Number(name.toString())));
 }

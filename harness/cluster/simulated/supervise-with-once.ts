@@ -41,6 +41,9 @@ export async function superviseWithOnce(
     files: [...new Set([...ends, end].flatMap(({ files }) => files))].toSorted(),
     seen: [...new Set([...ends, end].flatMap(({ seen = [] }) => seen))],
     nodeFiles: [...new Set([...ends, end].flatMap(({ nodeFiles = [] }) => nodeFiles))],
+    ...(ends.some(({ listings }) => listings !== undefined) && {
+      listings: Object.fromEntries([...ends, end].flatMap(({ listings = {} }) => Object.entries(listings))),
+    }),
     ...(ends.some(({ fileTimes }) => fileTimes !== undefined) && {
       fileTimes: Object.fromEntries([...ends, end].flatMap(({ fileTimes = {} }) => Object.entries(fileTimes))),
     }),

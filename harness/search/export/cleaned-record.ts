@@ -59,6 +59,12 @@ export function cleanedRecord(record: SimulationRecord, clean: Replacer): Simula
     ...(record.searchPaths !== null && { searchPaths: Object.fromEntries(lists) }),
     folders: { home: home && '~', project: project && archived.project },
     files: Object.fromEntries(Object.entries(record.files).map(([path, digest]) => [exported(path), digest])),
+    // The paths of other folders may be private.
+    ...(record.listings !== undefined && {
+      listings: Object.fromEntries(
+        Object.entries(record.listings).filter(([path]) => `${places.project}/`.startsWith(path)),
+      ),
+    }),
   };
 }
 

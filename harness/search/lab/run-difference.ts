@@ -1,12 +1,12 @@
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, isAbsolute, join, relative } from 'node:path';
+import { basename, isAbsolute, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { readHistory } from '#checker';
 import { fileTextOrNull, invariant, maskedPrefix, OperatingError, orElse, readJson } from '#foundation';
 import { partialResults } from '#harness/report';
 import { LogLines, programsOf, type RunFiles, readSimulationRecord, type SimulationRecord } from '#harness/stored';
-import { firstDifference, relocatedPath } from '#simulator';
+import { firstDifference, outsidePath, relocatedPath } from '#simulator';
 
 /** The first records in which two simulated runs differ. `place`: such as "line 3 of history.jsonl". Null: that run has no such record. */
 export type RunDifference = Readonly<{
@@ -93,6 +93,18 @@ export function changedInputs(
     ...(definitionText(one) === definitionText(other) ? [] : ['the definition has changed']),
     ...versions.flatMap(([what, was, is]) => (was === is ? [] : [`${what} was ${was}, and is ${is}`])),
   ];
+}
+
+/**
+ * The folders that two simulated runs have listed with different results, in words. Most programs ignore most names, so these count as
+ * changed inputs only if the runs differ.
+ */
+export function changedListings(one: RunFiles, other: RunFiles): readonly string[] {
+  const { listings: before = {} } = recordOf(one);
+  const { listings: now = {}, folders } = recordOf(other);
+  return Object.keys(before)
+    .filter((path) => path in now && before[path] !== now[path])
+    .map((path) => `the names in the folder ${resolve(outsidePath(path, folders))} have changed`);
 }
 
 /** Whether all inputs of a simulated run besides its plan are those of the `other`, which may have read further files. */

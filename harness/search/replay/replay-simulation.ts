@@ -13,7 +13,13 @@ import {
 import { Laboratory } from '../lab/laboratory.ts';
 import type { SearchContext } from '../lab/plan-search.ts';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
-import { changedInputs, differenceLines, type RunDifference, runDifference } from '../lab/run-difference.ts';
+import {
+  changedInputs,
+  changedListings,
+  differenceLines,
+  type RunDifference,
+  runDifference,
+} from '../lab/run-difference.ts';
 import type { Attempt } from '../lab/search.ts';
 import { tallyOf } from '../lab/tally.ts';
 import { otherArchitecture } from './other-architecture.ts';
@@ -57,10 +63,8 @@ export async function replaySimulation(
     const { verdict, commit } = again.results;
     runs.push({ ...attempt, verdict });
     if (!isComparable) break;
-    comparison = {
-      difference: runDifference(files, again.files, loggedNodes(plan)),
-      changed: changedInputs(files, again.files, commit, partialResults(files).commit),
-    };
+    const difference = runDifference(files, again.files, loggedNodes(plan));
+    comparison = { difference, changed: likelyCauses([files, again.files], difference, commit) };
   }
   const verdicts = runs.map(({ verdict }): VerdictKind => verdict);
   const isSame = isComparable && runs.length > 0 && comparison.difference === null;
@@ -75,6 +79,16 @@ export async function replaySimulation(
     isSame,
     ...comparison,
   };
+}
+
+/** The `changed` of a comparison between a stored run and a new one, which was made at Ballotproof's `commit`. */
+export function likelyCauses(
+  [stored, again]: readonly [RunFiles, RunFiles],
+  difference: RunDifference | null,
+  commit: string | null,
+): readonly string[] {
+  const changed = changedInputs(stored, again, commit, partialResults(stored).commit);
+  return difference === null ? changed : [...changed, ...changedListings(stored, again)];
 }
 
 /** An interrupt comes at a moment that no seed determines. */

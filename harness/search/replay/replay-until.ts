@@ -12,14 +12,19 @@ import {
   withShortNames,
 } from '#foundation';
 import { environmentNamed, faultsOfPlan, superviseRun } from '#harness/cluster';
-import { partialResults } from '#harness/report';
 import { createRun, NodeFiles, otherVersionText, readSimulationRecord } from '#harness/stored';
 import type { Core } from '#simulator';
 import type { SearchContext } from '../lab/plan-search.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
-import { beginningDifference, changedInputs } from '../lab/run-difference.ts';
+import { beginningDifference } from '../lab/run-difference.ts';
 import { answerMoment, type Moment, namedMoment } from './moments.ts';
-import { type Comparison, comparisonLines, isOfOtherVersion, isWholeSimulation } from './replay-simulation.ts';
+import {
+  type Comparison,
+  comparisonLines,
+  isOfOtherVersion,
+  isWholeSimulation,
+  likelyCauses,
+} from './replay-simulation.ts';
 
 /** The output of `replay --until --json`. `isSame`: up to that moment it was the stored run. `moment`: what happens then, in words. */
 export type StoppedReplay = Comparison &
@@ -85,7 +90,7 @@ export async function replayUntil(
     const { reason, inspected } = await superviseRun(run, { ...test, ...signals, observe: () => undefined }, moment);
     const difference = beginningDifference(stored.files, files, plan.nodes);
     if (reason.kind !== 'until' && difference === null) throw missed;
-    const changed = changedInputs(stored.files, files, await sourceCommit(), partialResults(stored.files).commit);
+    const changed = likelyCauses([stored.files, files], difference, await sourceCommit());
     kept = [basename(files.history), basename(files.nodes), 'cores'];
     return {
       version: 1,
