@@ -89,7 +89,8 @@ function sourceLines(descriptor: number, addresses: readonly number[]): readonly
   const asked = [...addresses, ...addresses].map((at) => at.toString(16));
   const { status, stdout } = spawnSync(helperProgram('addr2line'), ['-afi', '-e', '/proc/self/fd/3', ...asked], {
     stdio: ['ignore', 'pipe', 'ignore', descriptor],
-    env: { LC_ALL: 'C' },
+    // oxlint-disable-next-line eslint/no-restricted-properties -- without the PATH, only /usr/bin and /bin are searched
+    env: { LC_ALL: 'C', PATH: process.env['PATH'] },
     encoding: 'utf8',
     timeout: linesTimeoutMs,
     maxBuffer: 2 ** 26,
