@@ -37,7 +37,7 @@ async function debugged(run: string, ...options: readonly string[]): Promise<str
   });
 }
 
-describe('a failing simulated run', { tags: ['simulator', 'python3', 'chromium', 'cc', 'gdb', 'tshark'] }, () => {
+describe('a failing simulated run', { tags: ['simulator', 'python3', 'cc', 'gdb', 'tshark'] }, () => {
   let run = '';
   beforeAll(async () => {
     execFileSync('cc', [
@@ -65,7 +65,7 @@ describe('a failing simulated run', { tags: ['simulator', 'python3', 'chromium',
     expect(shown('_ws.malformed || tcp.analysis.flags || tcp.checksum.status == 0')).toBe('');
   });
 
-  test('has a diagram that shows markup as text, and finds it', async () => {
+  test('has a diagram that shows markup as text, and finds it', { tags: ['chromium'] }, async () => {
     const browser = await chromium.launch({
       executablePath: findBrowser() ?? '',
       args: ['--disable-background-networking', '--disable-component-update'],

@@ -56,7 +56,7 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
     jq: fromDebian('jq', 'jq'),
     curl: fromDebian('curl', 'curl'),
     etcd: fromDebian('etcd-server', '/usr/bin/etcd'),
-    redis: fromDebian('redis-server', '/usr/bin/redis-server'),
+    redis: fromDebian('redis-server', 'redis-server'),
     zookeeper: fromDebian('zookeeper', '/usr/share/java/zookeeper.jar'),
     nats: fromDebian('nats-server', '/usr/sbin/nats-server'),
     postgresql: fromDebian(

@@ -116,7 +116,8 @@ def test_a_large_folder_lists_each_name_once_while_they_are_removed():
 @simulated
 def test_limits_are_those_of_a_server():
     limits = [resource.getrlimit(one) for one in [resource.RLIMIT_AS, resource.RLIMIT_STACK, resource.RLIMIT_CORE, resource.RLIMIT_NICE]]
-    equal(limits, [(-1, -1), (8 << 20, -1), (0, -1), (0, 0)])
+    most = resource.RLIM_INFINITY
+    equal(limits, [(most, most), (8 << 20, most), (0, most), (0, 0)])
     resource.setrlimit(resource.RLIMIT_CORE, (0, -1))
 
 
