@@ -45,6 +45,7 @@ const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, s
   ['moved-from-a-mac', 'alone', 140, 'simulations of a command that believes that it runs on macOS'],
   ['moved-simulations', 'computing', 100, 'simulations that move into a privileged container'],
   ['named-processes', 'waiting', 60, 'exits of named processes in containers'],
+  ['newest-programs', 'waiting', 240, 'compilers, tools and servers in their newest versions, on Debian 13'],
   ['node-versions', 'waiting', 220, 'the package on the oldest and the newest Node'],
   ['package-managers', 'waiting', 130, 'the package with pnpm, Yarn and the oldest Vitest'],
   ['paxos-searches', 'computing', 670, 'random and exhaustive searches of the built-in node'],

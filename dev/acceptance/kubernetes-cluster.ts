@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa, type Result, type ResultPromise } from 'execa';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
+import { condaPrograms } from './testing/downloaded-programs.ts';
 
 type CommandOptions = Readonly<{ cwd?: string; kubeconfig?: string; input?: string }>;
 type Lenient = Readonly<{ reject: false; all: true }>;
@@ -39,18 +40,7 @@ export function useCluster(): TestCluster {
   const state = given ?? join(tmpdir(), `ballotproof-kubernetes-${process.pid}`);
   if (given === undefined) {
     beforeAll(async () => {
-      const prefix = join(homedir(), '.cache/ballotproof-tests/kubernetes');
-      if (!existsSync(join(prefix, 'bin/kubelet')))
-        await execa('micromamba', [
-          'create',
-          '-y',
-          '-p',
-          prefix,
-          '--override-channels',
-          '-c',
-          'conda-forge',
-          ...packages,
-        ]);
+      const prefix = await condaPrograms(packages);
       await execa(script, ['up', state, join(prefix, 'bin')]);
     }, 900_000);
     afterAll(async () => void (existsSync(state) && (await execa(script, ['down', state]))), 300_000);

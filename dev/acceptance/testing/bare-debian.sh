@@ -29,15 +29,8 @@ case $action in
     for name in http_proxy https_proxy no_proxy; do
       if [[ -v $name ]]; then variables+=("$name=${!name}"); fi
     done
-    # The mounts and the processes end with their namespaces. Under a mere chroot, the simulator could not make a user namespace.
-    exec unshare --mount --pid --fork --kill-child bash -ec '
-      mount --bind "$0" "$0" && cd "$0"
-      mount -t proc proc proc
-      mount --rbind /dev dev
-      mount --rbind /sys sys
-      pivot_root . mnt && hash -r && umount --lazy /mnt
-      "$@" || exit # not by exec, so that this shell reaps the orphans' \
-      "$root" env --ignore-environment --chdir "$clone" "${variables[@]}" setpriv --reuid 1000 --regid 1000 --clear-groups "$@"
+    exec "$(dirname "$0")/in-root.sh" "$root" -- \
+      env --ignore-environment --chdir "$clone" "${variables[@]}" setpriv --reuid 1000 --regid 1000 --clear-groups "$@"
     ;;
   *) echo "there is no action \"$action\"; use make or run." >&2; exit 2 ;;
 esac
