@@ -69,7 +69,7 @@ async function expectSimulation(project: string): Promise<void> {
 
 export async function expectPnpmInstall(): Promise<void> {
   const project = newProject('pnpm');
-  const pnpm = await installedManager('pnpm@12.29.0', 'pnpm');
+  const pnpm = await installedManager('pnpm@12.32.0', 'pnpm');
   await run(pnpm, ['add', tarball, '--store-dir', join(directory, 'pnpm-store')], project);
   await expectMainJob(pnpm, ['exec'], project);
 }
@@ -77,7 +77,7 @@ export async function expectPnpmInstall(): Promise<void> {
 export async function expectYarnInstall(): Promise<void> {
   const project = newProject('yarn');
   writeFileSync(join(project, 'yarn.lock'), ''); // makes it a separate project
-  const yarn = await installedManager('@yarnpkg/cli-dist@4.18.1', 'yarn');
+  const yarn = await installedManager('@yarnpkg/cli-dist@4.19.0', 'yarn');
   await run(yarn, ['add', `ballotproof@file:${tarball}`], project);
   expect(readdirSync(project)).toContain('.pnp.cjs');
   await expectMainJob(yarn, [], project, [yarn, 'node']);
