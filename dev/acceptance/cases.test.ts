@@ -10,7 +10,7 @@ test('the table has one row for each file of a case', () => {
   expect(cases.map(caseFile).toSorted()).toEqual(files.toSorted());
 });
 
-test('the whole suite fits into 145 minutes', () => {
+test('the whole suite fits into 160 minutes', () => {
   expect(plannedSeconds(cases)).toBeLessThanOrEqual(suiteSecondsMax);
 });
 

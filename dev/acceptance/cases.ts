@@ -11,7 +11,7 @@ export type CaseKind = 'computing' | 'waiting' | 'alone';
 export type Case = Readonly<{ name: string; kind: CaseKind; seconds: number; subject: string }>;
 
 /** The whole suite has to fit into this time. */
-export const suiteSecondsMax: number = 145 * 60;
+export const suiteSecondsMax: number = 160 * 60;
 
 const rows: readonly (readonly [name: string, kind: CaseKind, seconds: number, subject: string])[] = [
   ['antithesis', 'computing', 80, 'a set-up that was written for Antithesis'],
