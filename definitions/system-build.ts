@@ -139,7 +139,9 @@ async function idOfImage(name: string): Promise<string | null> {
 async function digestOf(path: string, secrets: Secrets): Promise<string | null> {
   if (!isFolder(path)) return storedHash(path, secrets);
   const digest =
-    fileTextOrNull(join(path, '.gitignore')) === '*\n' ? null : await contextDigest(path, 'store', isSource, secrets);
+    fileTextOrNull(join(path, '.gitignore')) === '*\n'
+      ? null
+      : await contextDigest(path, { store: 'store', counts: isSource }, secrets);
   return digest === hash('sha256', '') ? null : digest;
 }
 

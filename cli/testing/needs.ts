@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { execa } from 'execa';
 import type { TestTagDefinition } from 'vitest/config';
 import { type ArchitectureName, toolFor } from '#simulator/testing';
 import {
@@ -37,6 +38,7 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
     root: unless(process.getuid?.() === 0, 'run the tests as root'),
     docker: isEngine(engine) ? null : `${engine.reason}; start Docker, or ${dockerSetup}`,
     compose: unless(compose !== null, `install Docker Compose, or ${dockerSetup}`),
+    buildkit: unless(await hasBuildx(), `install the plugin "docker buildx", or ${dockerSetup}`),
     faketime: unless(findFaketimeLibrary() !== null, 'apt-get install libfaketime'),
     chromium: unless(findBrowser() !== null, 'apt-get install chromium'),
     python3: fromDebian('python3', 'python3'),
@@ -71,6 +73,10 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
       'set BALLOTPROOF_CORPORA to a folder with histories of other projects, as checker/corpora.test.ts describes',
     ),
   };
+}
+
+async function hasBuildx(): Promise<boolean> {
+  return !(await execa('docker', ['buildx', 'version'], { timeout: 60_000, reject: false })).failed;
 }
 
 function compilerFor(architecture: ArchitectureName, crossPackages: string): Remedy {

@@ -58,7 +58,7 @@ export const dataKeys: is.Shape = {
   dockerfile: optional(
     text,
     'The folder of a Dockerfile that builds the image of the nodes.',
-    'Each run builds it with your own `docker` command, so your build cache, your logins and BuildKit apply. The latest builds of 20 folders are kept as images named `ballotproof-build`.',
+    'Each run builds it with your own `docker` command, so your cached layers, your logins and BuildKit apply. The latest builds of 20 folders are kept as images named `ballotproof-build`.',
     'The build argument `BASE` names a local Debian image. A Dockerfile that begins with `ARG BASE` and `FROM ${BASE}` needs no registry.',
   ),
   versions: optional(

@@ -7,8 +7,8 @@ export type DefinitionData = Readonly<{
   /** The image of the nodes: its name, or an archive `FILE.tar`. It may contain settings: `postgres:{tag}`. */
   image?: string;
   /**
-   * The folder of a Dockerfile that builds the image of the nodes. Each run builds it with your own `docker` command, so your build
-   * cache, your logins and BuildKit apply. The latest builds of 20 folders are kept as images named `ballotproof-build`. The build
+   * The folder of a Dockerfile that builds the image of the nodes. Each run builds it with your own `docker` command, so your cached
+   * layers, your logins and BuildKit apply. The latest builds of 20 folders are kept as images named `ballotproof-build`. The build
    * argument `BASE` names a local Debian image. A Dockerfile that begins with `ARG BASE` and `FROM ${BASE}` needs no registry.
    */
   dockerfile?: string;
@@ -312,8 +312,8 @@ export type RoleData = Readonly<{
   /** The image of the nodes: its name, or an archive `FILE.tar`. It may contain settings: `postgres:{tag}`. */
   image?: string;
   /**
-   * The folder of a Dockerfile that builds the image of the nodes. Each run builds it with your own `docker` command, so your build
-   * cache, your logins and BuildKit apply. The latest builds of 20 folders are kept as images named `ballotproof-build`. The build
+   * The folder of a Dockerfile that builds the image of the nodes. Each run builds it with your own `docker` command, so your cached
+   * layers, your logins and BuildKit apply. The latest builds of 20 folders are kept as images named `ballotproof-build`. The build
    * argument `BASE` names a local Debian image. A Dockerfile that begins with `ARG BASE` and `FROM ${BASE}` needs no registry.
    */
   dockerfile?: string;

@@ -12,11 +12,15 @@ const files = [
   'harness/cluster/docker/system-image.docker',
 ].map((name) => `${name}.long.test.ts`);
 
+/** These need buildx and a new Compose. */
+const filesOfBuildKit = ['harness/cluster/docker/builds/isolated-build.docker.long.test.ts'];
+
 test.for(Object.keys(otherEngines))(
   'the engine "%s" works',
   { tags: ['root', 'docker'] },
   async (engine, { shell }) => {
-    const vitest = ['node_modules/.bin/vitest', 'run', '--config', 'vitest.long.config.ts', ...files];
+    const own = engine === 'containerd' ? [...files, ...filesOfBuildKit] : files;
+    const vitest = ['node_modules/.bin/vitest', 'run', '--config', 'vitest.long.config.ts', ...own];
     const command = [process.execPath, 'dev/scripts/with-docker.ts', engine, ...vitest];
     const env = { BALLOTPROOF_TEST_COUNTS: undefined }; // so that these tests print their own counts
     const { status, stdout, stderr } = await shell.run(command, { cwd: projectDirectory, env });

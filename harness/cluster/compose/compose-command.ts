@@ -1,5 +1,6 @@
 import { execa } from 'execa';
 import { hiddenSecrets, isCheckout, type Secrets, UsageError } from '#foundation';
+import { failureLines } from '../docker/failure-lines.ts';
 
 /** The installed Compose: the `docker` plugin or the standalone program. */
 export type ComposeCommand = Readonly<{ file: string; args: readonly string[]; version: string }>;
@@ -128,6 +129,9 @@ export function complaintIn(printed: string): string {
   // Later versions print a line for each mistake below a heading.
   const heading = lines.findIndex((line) => /\byaml: .*:$|\bdecoding.*:$/.test(line));
   if (heading >= 0) return `${lines[heading]} ${lines.slice(heading + 1, heading + 1 + linesMax).join('; ')}`;
+  // BuildKit repeats the failed step with its output.
+  if (lines.some((line, place) => line.startsWith('> ') && lines[place - 1] === '------'))
+    return failureLines(lines.join('\n')).join(' | ');
   const errors = lines.filter(
     (line, place) =>
       /error|invalid|unsupported|failed|no such|requires|not found|non-zero/i.test(line) ||

@@ -7,8 +7,9 @@ import type { PacketFilter } from '../docker/holder/protocol.ts';
 import { sdkLibraryToMount } from '../docker/sdk-library-mount.ts';
 import type { AssertionFolders } from '../drivers.ts';
 import { OwnedProcesses } from '../left-overs/owned-processes.ts';
+import { ownImage } from './built-images.ts';
+import { buildImage } from './compose-build.ts';
 import { ComposeFailure, complainAbout, runCompose } from './compose-command.ts';
-import type { ComposeFile, ComposeService } from './compose-file.ts';
 import { composeText } from './compose-text.ts';
 import { createCopies, createFileCopies, folderCopies, kindOf } from './folder-copies.ts';
 import { warnOfIgnored } from './ignored-keys.ts';
@@ -20,7 +21,7 @@ import { type ProjectSource, projectName, readProject, type UserProject } from '
 import { withoutSideServices } from './side-services.ts';
 import { unhealthyService } from './unhealthy-service.ts';
 
-/** Images may have to be built and pulled first. */
+/** Images may have to be pulled first. */
 const startTimeoutMs = 1_800_000;
 
 export type ProjectStart = Readonly<{
@@ -44,6 +45,8 @@ export type ProjectStart = Readonly<{
   run: Readonly<{ runId: string; directory: string }>;
   /** The nodes, each with its `data`. `diskDirectory`: the folder for its disk; null: it gets none. */
   nodes: readonly Readonly<{ node: string; data: readonly string[]; diskDirectory: string | null }>[];
+  /** Where runs are stored. */
+  store: string;
   built?: BuiltImages | undefined;
   announce(line: string): void;
   signal: AbortSignal;
@@ -73,29 +76,30 @@ export async function startProject(start: ProjectStart): Promise<StartedProject>
   const parts = { networks, copies, fileCopies, kindOf, labels, assertions };
   let project = ownProject(connected, parts);
   using owned = hasProc() ? new OwnedProcesses(run.directory, run.runId) : null;
-  const perform: Perform = (args, environment = {}) =>
+  const variables = { ...start.variables, ...owned?.environment };
+  const onStart = (pid: number): void => void owned?.add('compose', pid);
+  const perform = (args: readonly string[]): Promise<string> =>
     runCompose(compose, {
       args: ['--project-name', projectName(name), '-f', '-', ...args],
       // The file may contain secrets, so it is never written.
       input: composeText(project),
       folder,
       secrets,
-      environment: { ...start.variables, ...owned?.environment, ...environment },
-      onStart: (pid) => void owned?.add('compose', pid),
+      environment: variables,
+      onStart,
       timeoutMs: startTimeoutMs,
       signal,
     });
-  const builders = buildersIn(project);
-  const isFirst = start.built === undefined || [...builders.keys()].some((image) => start.built?.has(image) !== true);
-  announce(`${builders.size > 0 && isFirst ? 'building and starting' : 'starting'} the services of ${path} ...`);
-  // Compose builds all images in one call.
-  let building: Promise<void> | undefined;
-  for (const key of builders.keys())
+  const builders = new Map(
+    Object.values(file.services).flatMap(({ build, platform }) =>
+      build === undefined ? [] : [[ownImage(build), { build, platform }] as const],
+    ),
+  );
+  const isFirst = [...builders.keys()].some((image) => start.built?.has(image) !== true);
+  announce(`${isFirst ? 'building and starting' : 'starting'} the services of ${path} ...`);
+  for (const [key, { build, platform }] of builders)
     await builtOnce(start.docker, { built: start.built, key }, async () => {
-      building ??= buildImages([...builders.values()], perform)
-        .catch(complainAbout(path))
-        .catch(failAtImage);
-      await building;
+      await buildImage(build, user, { ...start, variables, platform, onStart });
       return key;
     });
   const imageOf = async (service: string): Promise<string> => {
@@ -122,44 +126,4 @@ export async function startProject(start: ProjectStart): Promise<StartedProject>
     );
   });
   return { project: user, volumes };
-}
-
-/** Builds the image `ownImage(build)`, and starts nothing. @throws UsageError */
-export async function buildImage(
-  build: NonNullable<ComposeService['build']>,
-  { compose, file, folder, path }: UserProject,
-  { variables, secrets, signal }: Pick<ProjectStart, 'variables' | 'secrets' | 'signal'>,
-): Promise<void> {
-  const input = composeText({ secrets: file['secrets'], services: { image: withOwnImage({ build }, file) } });
-  const perform: Perform = (args, environment = {}) =>
-    runCompose(compose, {
-      args: ['--project-name', 'ballotproof', '-f', '-', ...args],
-      environment: { ...variables, ...environment },
-      timeoutMs: startTimeoutMs,
-      input,
-      folder,
-      secrets,
-      signal,
-    });
-  await buildImages(['image'], perform).catch(complainAbout(path)).catch(failAtImage);
-}
-
-type Perform = (args: readonly string[], environment?: Readonly<Record<string, string>>) => Promise<string>;
-
-/** For each image that must be built, one of its services. */
-function buildersIn({ services }: ComposeFile): ReadonlyMap<string, string> {
-  const built = Object.entries(services).filter(([, { build }]) => build !== undefined);
-  return new Map(built.map(([name, { image = '' }]) => [image, name]));
-}
-
-/** Older versions of `docker` use BuildKit only on request, and newer ones refuse the request if they lack the plugin. */
-async function buildImages(services: readonly string[], perform: Perform): Promise<void> {
-  const args = ['build', ...services];
-  if (process.env['DOCKER_BUILDKIT']) return void (await perform(args));
-  try {
-    await perform(args, { DOCKER_BUILDKIT: '1' });
-  } catch (error) {
-    if (!(error instanceof ComposeFailure && /buildx|buildkit not supported/i.test(error.message))) throw error;
-    await perform(args, { DOCKER_BUILDKIT: '0' });
-  }
 }

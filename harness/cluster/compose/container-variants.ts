@@ -7,7 +7,7 @@ import { pulledImage } from '../docker/system-image.ts';
 import { imageSettings } from '../images/image-settings.ts';
 import { serviceSettings } from '../simulated/compose-settings.ts';
 import { buildOf, ownImage } from './built-images.ts';
-import { buildImage } from './compose-project.ts';
+import { buildImage } from './compose-build.ts';
 import { assertionsInside } from './own-project.ts';
 import type { ProjectSource } from './read-project.ts';
 import { type ServiceVariant, serviceVariants } from './service-variants.ts';
@@ -24,6 +24,7 @@ type VariantsRequest = Readonly<{
   all: readonly ComposeVariables[];
   built: Set<string>;
   secrets: Secrets;
+  store: string;
   signal: AbortSignal;
 }>;
 
@@ -54,11 +55,12 @@ export async function containerVariants(
 async function imageOf(
   engine: Engine,
   { service, project, hasOtherImage }: ServiceVariant,
-  { built, secrets, signal }: VariantsRequest,
+  { built, secrets, store, signal }: VariantsRequest,
 ): Promise<string> {
   const build = buildOf(service, project.file);
   if (build === undefined) return pulledImage(engine, service.image ?? '', { signal }).catch(failAtImage);
-  if (hasOtherImage && !built.has(ownImage(build))) await buildImage(build, project, { ...engine, secrets, signal });
+  if (hasOtherImage && !built.has(ownImage(build)))
+    await buildImage(build, project, { ...engine, secrets, store, signal });
   built.add(ownImage(build));
   return ownImage(build);
 }

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { BlockedAttempt, CutLink, ExternalNodes, LinkObservation } from '#interfaces';
 import { clientsSender } from '#nemesis';
@@ -192,6 +193,7 @@ export class ExternalCluster implements ClusterDriver {
     if ('containers' in source) return containersLabelled(docker, source);
     const run = { runId: place.runId, directory: place.directory };
     const { secrets = {}, nodes, look, container } = this.#parts.system;
+    const store = dirname(dirname(run.directory)); // a run is stored in STORE/PRESET/RUN
     const { project, volumes } = await startProject({
       docker,
       variables,
@@ -212,13 +214,14 @@ export class ExternalCluster implements ClusterDriver {
       packetFilter,
       run,
       built: place.built,
+      store,
       announce,
       signal,
     });
     const [composed, built] = [new Map<string, ComposedNode>(), new Set<string>()];
     for (const [node, own] of volumes) {
       const all = container?.variables?.possible(node) ?? [];
-      const variants = await containerVariants(engine, source, { node, all, built, secrets, signal });
+      const variants = await containerVariants(engine, source, { node, all, built, secrets, store, signal });
       composed.set(node, { project, volumes: own, variants });
     }
     this.#composed = composed;

@@ -155,13 +155,12 @@ function ownMount(mount: Mount, { copies, fileCopies, kindOf }: ServiceParts): M
     : { type, source: ofFile, target, read_only: isReadOnly === true };
 }
 
-/** An image that the file builds gets only Ballotproof's name, and is never pulled. */
+/** An image that the file builds gets only Ballotproof's name. It is built before the project starts, and is never pulled. */
 export function withOwnImage(service: ComposeService, file: ComposeFile): ComposeService {
   const source = buildOf(service, file);
   if (source === undefined) return service;
-  const { pull_policy: _policy, build, ...others } = service;
-  const untagged = typeof build === 'object' ? { ...build, tags: undefined } : build;
-  return { ...others, image: ownImage(source), ...(untagged !== undefined && { build: untagged }) };
+  const { pull_policy: _policy, build: _build, ...others } = service;
+  return { ...others, image: ownImage(source) };
 }
 
 /** Labels are a list of `name=value`, or a map. */

@@ -16,8 +16,7 @@ export async function dockerCommand(
   signal?: AbortSignal,
 ): Promise<string | null> {
   signal?.throwIfAborted();
-  // A builder outside the engine would not see the engine's images, and would keep its result to itself.
-  const env = { ...variables, BUILDX_BUILDER: '', BUILDKIT_PROGRESS: 'plain' };
+  const env = { ...variables, BUILDKIT_PROGRESS: 'plain' };
   const child = execa('docker', args, {
     ...(signal !== undefined && { cancelSignal: signal }),
     env,

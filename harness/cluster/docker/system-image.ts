@@ -8,6 +8,8 @@ import type { ImageSource } from '#interfaces';
 import { readArchive } from '../images/image-archive.ts';
 import { isArchive } from '../images/image-name.ts';
 import { buildImage, imageId } from './build-image.ts';
+import { folderSources } from './builds/build-sources.ts';
+import { isolatedBuild, withoutStepKeys } from './builds/isolated-build.ts';
 import { dockerCommand, noDockerCommand } from './docker-command.ts';
 import type { Engine } from './engine.ts';
 import { type HeldImage, heldImage } from './held-image.ts';
@@ -101,18 +103,24 @@ async function imageOfFolder(
   const runs = await runsInContext(folder, store);
   if (runs !== null)
     announce(`The build context contains the stored runs. Add ${runs} to ${join(folder, '.dockerignore')}.`);
-  const build = ['build', '--build-arg', `BASE=${await baseImage(engine)}`]; // for a Dockerfile that uses this argument
-  return heldImage(
-    engine.docker,
-    { repository: repositoryOf({ folder }), tag: ownTag(tagOf(folder)) },
-    async (name) => {
-      const args = [...build, '--force-rm', '--label', `${label.name}=${label.value}`, '--tag', name, folder];
-      const failure = await dockerCommand(engine, args, signal);
+  const base = await baseImage(engine); // for a Dockerfile that uses this argument
+  const sources = folderSources(folder, { BASE: base });
+  const build = ['build', '--build-arg', `BASE=${base}`];
+  return heldImage(engine.docker, { repository: repositoryOf({ folder }), tag: ownTag(tagOf(folder)) }, (name) =>
+    isolatedBuild(engine.docker, { sources, store }, async (isolation) => {
+      const { args, dockerfile } = isolation.of(sources);
+      const own = [
+        ...Object.entries(args).flatMap((arg) => ['--build-arg', arg.join('=')]),
+        ...(dockerfile === null ? [] : ['--file', dockerfile]),
+      ];
+      const named = ['--force-rm', '--label', `${label.name}=${label.value}`, '--tag', name];
+      const variables = { ...engine.variables, ...isolation.variables };
+      const failure = await dockerCommand({ variables }, [...build, ...own, ...named, folder], signal);
       const cause = failure ?? ((await imageId(engine.docker, name)) === null ? elsewhere : null);
       if (cause === null) return;
       const remedy = buildRemedy(cause, ['docker', ...build, folder]);
-      throw new UsageError(`the image of ${system} could not be built: ${cause}. ${remedy}`);
-    },
+      throw new UsageError(`the image of ${system} could not be built: ${withoutStepKeys(cause)}. ${remedy}`);
+    }),
   );
 }
 

@@ -2,7 +2,7 @@ import { type PlannedTest, traitsOf } from '#harness/plan';
 import type { ImageSource, System } from '#interfaces';
 import { plannedNeeds } from '#nemesis';
 import { buildOf, ownImage } from '../compose/built-images.ts';
-import { buildImage } from '../compose/compose-project.ts';
+import { buildImage } from '../compose/compose-build.ts';
 import { socketObjection } from '../compose/mounts.ts';
 import { type ProjectSource, readProject } from '../compose/read-project.ts';
 import { withoutSideServices } from '../compose/side-services.ts';
@@ -51,7 +51,7 @@ async function buildServices(
   engine: Engine,
   { nodes, look, secrets = {} }: System,
   source: ProjectSource,
-  { announce, signal }: BuildRequest,
+  { store, announce, signal }: BuildRequest,
 ): Promise<void> {
   const whole = await readProject(source, secrets);
   const tested = [...(look?.services ?? nodes), ...(source.jobs ?? [])];
@@ -64,7 +64,7 @@ async function buildServices(
     else if (!built.has(ownImage(build))) {
       built.add(ownImage(build));
       announce(`building the image of ${name} ...`);
-      await buildImage(build, project, { variables: engine.variables, secrets, signal });
+      await buildImage(build, project, { ...engine, secrets, store, platform: service['platform'], signal });
     }
   }
 }

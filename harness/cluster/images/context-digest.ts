@@ -5,36 +5,44 @@ import dockerignore from '@balena/dockerignore';
 import { fileTextOrNull, orElse, type Secrets, storedHash } from '#foundation';
 
 /**
- * The names and contents of what a build of `folder` may read, wherever that lies. Stored runs and `.git` do not count, nor
- * do the files and folders that `counts` refuses, nor the `secrets` in the others.
+ * `store`: where runs are stored. `counts`: whether a file or folder does (default: all do). `dockerfile`: its path, because it may have
+ * rules of its own beside it (default: it has none).
  */
-export async function contextDigest(
+export type ContextChoice = Readonly<{ store: string; counts?: (path: string) => boolean; dockerfile?: string | null }>;
+
+/** The names and contents of the `contextFiles` of `folder`, wherever that lies, without the `secrets` in them. */
+export async function contextDigest(folder: string, choice: ContextChoice, secrets: Secrets = {}): Promise<string> {
+  const digest = createHash('sha256');
+  for (const name of contextFiles(folder, choice)) {
+    const path = join(folder, name);
+    const content = orElse(() => readlinkSync(path), null) ?? (await storedHash(path, secrets).catch(() => null));
+    digest.update(JSON.stringify([name, content]));
+  }
+  return digest.digest('hex');
+}
+
+/** The names of the files and links that a build of `folder` may read, in a fixed order. Stored runs and `.git` are left out. */
+export function contextFiles(
   folder: string,
-  store: string,
-  counts: (path: string) => boolean = () => true,
-  secrets: Secrets = {},
-): Promise<string> {
-  const rules = fileTextOrNull(join(folder, '.dockerignore')) ?? '';
+  { store, counts = () => true, dockerfile = null }: ContextChoice,
+): readonly string[] {
+  const own = dockerfile === null ? null : fileTextOrNull(`${dockerfile}.dockerignore`);
+  const rules = own ?? fileTextOrNull(join(folder, '.dockerignore')) ?? '';
   const ignored = dockerignore.default({ ignorecase: false }).add(rules);
   const hasExceptions = /^\s*!/m.test(rules);
-  const digest = createHash('sha256');
-  const visit = async (inside: string): Promise<void> => {
-    const entries = orElse(() => readdirSync(join(folder, inside), { withFileTypes: true }), []);
-    for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
-      const name = join(inside, entry.name);
-      const path = join(folder, inside, entry.name);
-      if (name === '.git' || name === 'store' || path === resolve(store) || !counts(path)) continue;
-      const isIgnored = name !== 'Dockerfile' && ignored.ignores(name);
-      if (entry.isDirectory() && (!isIgnored || hasExceptions)) await visit(name);
-      if (entry.isDirectory() || isIgnored) continue;
-      digest.update(
-        JSON.stringify([
-          name,
-          entry.isSymbolicLink() ? readlinkSync(path) : await storedHash(path, secrets).catch(() => null),
-        ]),
-      );
-    }
-  };
-  await visit('');
-  return digest.digest('hex');
+  // A store ignores itself in Git. Any other folder of that name may have sources.
+  const isStore = (name: string, path: string): boolean =>
+    path === resolve(store) || (name === 'store' && fileTextOrNull(join(path, '.gitignore')) === '*\n');
+  const filesIn = (inside: string): readonly string[] =>
+    orElse(() => readdirSync(join(folder, inside), { withFileTypes: true }), [])
+      .toSorted((one, other) => (one.name < other.name ? -1 : 1))
+      .flatMap((entry) => {
+        const name = join(inside, entry.name);
+        const path = join(folder, name);
+        if (name === '.git' || isStore(name, path) || !counts(path)) return [];
+        const isIgnored = name !== 'Dockerfile' && ignored.ignores(name);
+        if (entry.isDirectory()) return !isIgnored || hasExceptions ? filesIn(name) : [];
+        return isIgnored ? [] : name;
+      });
+  return filesIn('');
 }

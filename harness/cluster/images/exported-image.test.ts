@@ -157,7 +157,7 @@ test('without an engine, a copy of the cache serves a build context until that c
   writeFileSync(join(context, 'Dockerfile'), 'FROM scratch');
   writeFileSync(join(context, '.dockerignore'), 'logs');
   const { id } = await saveImage(Readable.from([await ociArchive({}, [[{ name: 'server' }]])]), signal);
-  await noteSource(JSON.stringify({ context: await contextDigest(context, '') }), id);
+  await noteSource(JSON.stringify({ context: await contextDigest(context, { store: '' }) }), id);
 
   cpSync(join(folder, 'cache'), join(folder, 'other-cache'), { recursive: true });
   vi.stubEnv('XDG_CACHE_HOME', join(folder, 'other-cache'));

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { cachePath, UsageError } from '#foundation';
 import type { ImageSource } from '#interfaces';
 import { type Engine, findEngine, isEngine } from '../docker/engine.ts';
@@ -25,10 +25,13 @@ export type ExportRequest = Readonly<{
   signal: AbortSignal;
 }>;
 
-/** An image that an engine can make. `source` stands for its inputs, and is the same on every machine. */
-export type Recipe = Readonly<{ source: string; make(engine: Engine): Promise<HeldImage> }>;
+/**
+ * An image that an engine can make. `source` stands for its inputs, and is the same on every machine. `place` tells builds of different
+ * folders apart, because only the builder knows all their inputs.
+ */
+export type Recipe = Readonly<{ source: string; place: string; make(engine: Engine): Promise<HeldImage> }>;
 
-/** By source. The runs of a hunt share one image, and need the engine only once. */
+/** By source and place. The runs of a hunt share one image, and need the engine only once. */
 const exported = new Map<string, Promise<UnpackedImage>>();
 
 /** In a worker it holds the `imageIds` of the user's machine, as JSON. A worker has the exports, but not their sources. */
@@ -51,22 +54,24 @@ async function imageFrom(source: ImageSource, request: ExportRequest): Promise<U
   const known = await cachedImage(request.pinned ?? '');
   if (known !== null) return known;
   if ('name' in source && isArchive(source.name)) return archivedImage(resolve(source.name));
-  const inputs = 'folder' in source ? { context: await contextDigest(source.folder, store) } : source;
+  const place = 'folder' in source ? resolve(source.folder) : '';
+  const dockerfile = join(place, 'Dockerfile');
+  const inputs = place === '' ? source : { context: await contextDigest(place, { store, dockerfile }) };
   const make = (engine: Engine): Promise<HeldImage> => systemImage(engine, { system, source, store, announce }, signal);
-  return madeImage({ source: JSON.stringify(inputs), make }, request);
+  return madeImage({ source: JSON.stringify(inputs), place, make }, request);
 }
 
 /** Lets the engine make the image, and exports it unless that has been done. Without an engine, it is the last export. @throws UsageError */
 export async function madeImage(recipe: Recipe, request: ExportRequest): Promise<UnpackedImage> {
-  const { source } = recipe;
+  const key = `${recipe.source} ${recipe.place}`;
   const known = await cachedImage(request.pinned ?? '');
   if (known !== null) return known;
-  const making = exported.get(source) ?? exportOf(recipe, request);
-  exported.set(source, making);
+  const making = exported.get(key) ?? exportOf(recipe, request);
+  exported.set(key, making);
   // A name may stand for another image at the next run.
   making.then(
-    () => source.startsWith('{"name"') && exported.delete(source),
-    () => exported.delete(source),
+    () => key.startsWith('{"name"') && exported.delete(key),
+    () => exported.delete(key),
   );
   return making;
 }

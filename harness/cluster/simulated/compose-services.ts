@@ -1,12 +1,12 @@
 /** The services of a Compose file as containers of a simulation. Compose only reads the file and builds its images. */
 
 import { isAbsolute, resolve } from 'node:path';
-import { fileHash, UsageError } from '#foundation';
+import { fileHash, isObject, UsageError } from '#foundation';
 import type { System } from '#interfaces';
 import { gatewayAddress, hostAddress } from '#simulator';
-import { buildOf, ownImage } from '../compose/built-images.ts';
+import { basesKey, buildOf, ownImage } from '../compose/built-images.ts';
+import { buildImage } from '../compose/compose-build.ts';
 import { type ComposeService, instancesOf, networksOf } from '../compose/compose-file.ts';
-import { buildImage } from '../compose/compose-project.ts';
 import { warnOfIgnored } from '../compose/ignored-keys.ts';
 import { listedMappings } from '../compose/ports.ts';
 import { projectAddresses } from '../compose/project-addresses.ts';
@@ -193,23 +193,38 @@ async function imageOf(
 ): Promise<UnpackedImage> {
   const build = buildOf(service, project.file);
   if (build === undefined) return exportedImage({ name: service.image ?? '' }, request);
-  const {
-    context = '.',
-    dockerfile = 'Dockerfile',
-    ...options
-  } = typeof build === 'string' ? { context: build } : build;
-  const files = isAbsolute(context)
-    ? [await contextDigest(context, request.store), await fileHash(resolve(context, dockerfile)).catch(() => null)]
-    : [context, dockerfile];
   return madeImage(
     {
-      source: JSON.stringify([files, options]),
+      source: await sourceOf(build, request.store),
+      place: ownImage(build),
       make: async ({ docker, variables }) => {
         request.announce(`building the image of ${request.system} ...`);
-        await buildImage(build, project, { ...request, variables });
+        await buildImage(build, project, { ...request, docker, variables });
         return { id: (await imageId(docker, ownImage(build))) ?? '', [Symbol.asyncDispose]: async () => undefined };
       },
     },
     request,
   );
+}
+
+/** The inputs of a build and of those that it rests on, without the paths of this machine. */
+async function sourceOf(build: NonNullable<ComposeService['build']>, store: string): Promise<string> {
+  const {
+    context = '.',
+    dockerfile = 'Dockerfile',
+    additional_contexts: named,
+    [basesKey]: bases,
+    ...options
+  }: Exclude<typeof build, string> = typeof build === 'string' ? { context: build } : build;
+  const path = resolve(context, dockerfile);
+  const files = isAbsolute(context)
+    ? [await contextDigest(context, { store, dockerfile: path }), await fileHash(path).catch(() => null)]
+    : [context, dockerfile];
+  const further: unknown[] = [];
+  for (const [name, place] of Object.entries(isObject(named) ? named : {})) {
+    const base = isObject(bases) ? (bases[name] as typeof build | undefined) : undefined;
+    if (base !== undefined) further.push([name, await sourceOf(base, store)]);
+    else further.push([name, isAbsolute(String(place)) ? await contextDigest(String(place), { store }) : place]);
+  }
+  return JSON.stringify([files, options, ...further]);
 }
