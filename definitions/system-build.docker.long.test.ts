@@ -4,18 +4,24 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
+import { tarOf } from '#harness/cluster/testing';
 import { definitionIn } from './definition-file.ts';
 import { systemVersion } from './system-version.ts';
 
-test('the build of a Compose file follows its named images and its sources', {
+test('the build of a Compose file follows the programs of its named images and its sources', {
   tags: ['docker', 'compose'],
 }, async () => {
   const image = `ballotproof-test:${randomUUID()}`;
   const remove = (): Promise<unknown> => execa('docker', ['rmi', image], { reject: false });
   onTestFinished(async () => void (await remove()));
-  const replaceImage = async (version: number): Promise<void> => {
+  // As on a fresh runner, the image gets a new id, and its files get new times.
+  const replaceImage = async (program: string): Promise<void> => {
     await remove();
-    await execa('docker', ['import', '--change', `ENV V=${version}`, '-', image], { input: Buffer.alloc(1024) });
+    const input = await tarOf([
+      { name: 'db', mode: 0o755, text: program, mtime: new Date() },
+      { name: 'var/log/install.json', text: randomUUID() },
+    ]);
+    await execa('docker', ['import', '-', image], { input });
   };
   const buildWith = async (server: string): Promise<unknown> => {
     const folder = testFolder('build-');
@@ -31,9 +37,10 @@ test('the build of a Compose file follows its named images and its sources', {
     return (await systemVersion(loaded, { settings: {}, image: null, runsImage: true, secrets: {} })).build;
   };
   expect(await buildWith('bug')).toBeUndefined();
-  await replaceImage(1);
-  const [first, again, fixed] = [await buildWith('bug'), await buildWith('bug'), await buildWith('fix')];
-  await replaceImage(2);
-  expect(again).toBe(first);
+  await replaceImage('one');
+  const [first, fixed] = [await buildWith('bug'), await buildWith('fix')];
+  await replaceImage('one');
+  expect(await buildWith('bug')).toBe(first);
+  await replaceImage('two');
   expect(new Set([undefined, first, fixed, await buildWith('bug')]).size).toBe(4);
 });

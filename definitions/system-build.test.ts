@@ -56,6 +56,14 @@ test.each<[string, Files]>([
   ['process: exec go run ./cmd {port}', { 'cmd/main.go': 'main', 'raft/log.go': 'raft', 'go.mod': 'module' }],
   ['dockerfile: .', { Dockerfile: 'FROM scratch\nCOPY . /app', 'raft/log.c': 'int' }],
   ['dockerfile: .', { Dockerfile: 'FROM scratch\nCOPY --chown=1 rules \\\n src/*.c ./', rules: 'a', 'src/a.c': 'int' }],
+  [
+    'dockerfile: .',
+    {
+      Dockerfile: 'FROM scratch\nRUN --mount=type=bind,source=rules,target=/r \\\n --mount=src=src,dst=/s make',
+      rules: 'a',
+      'src/a.c': 'int',
+    },
+  ],
 ])('the build of "%s" follows each of its files, and nothing else', async (line, sources) => {
   const runsImage = line.startsWith('dockerfile');
   const files = { ...sources, 'shop.yaml': `${line}\n${runsImage ? ofImage : client}` };
@@ -88,7 +96,7 @@ test('an image of packages has the version that a run has seen, and no build wit
     versionIn(write(folder, { 'nodes/n1/version.txt': `${version}\n`, 'images.json': `{"n1":"${id}"}` }), true, run);
   expect(await versionIn(folder, true, run)).toEqual({ name: 'shop' });
   const first = await after('shop 1.0 from Debian', 'a');
-  expect(first).toEqual({ name: 'shop', version: 'shop 1.0 from Debian', build: expect.any(String) });
+  expect(first).toEqual({ name: 'shop', version: 'shop 1.0 from Debian', build: expect.any(String), hashed: 'images' });
   expect(await after('shop 1.0 from Debian', 'b')).toEqual(first);
   expect((await after('shop 1.1 from Debian', 'b')).build).not.toBe(first.build);
 });

@@ -1,22 +1,24 @@
 import { execFile } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { fileTextOrNull, orElse, type Secrets, storedHash, UsageError } from '#foundation';
-import { contextDigest, engineOrThrow, imageId, readProject } from '#harness/cluster';
+import { fileTextOrNull, isObject, orElse, readJson, type Secrets, storedHash, UsageError } from '#foundation';
+import {
+  archiveIdentity,
+  composeSources,
+  contextDigest,
+  engineOrThrow,
+  filesOfBuild,
+  folderSources,
+  imageIdentity,
+  readProject,
+} from '#harness/cluster';
 import type { EndedRun, ImageSource, ProgramOrigin, SystemVersion } from '#interfaces';
 import type { Settings, SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
 import { externalNodes } from './nodes/node-origins.ts';
-import {
-  filesOfCommand,
-  filesOfDockerfile,
-  holdsCode,
-  isFolder,
-  isSource,
-  withImports,
-} from './nodes/program-files.ts';
+import { filesOfCommand, holdsCode, isFolder, isProgramOfImage, isSource, withImports } from './nodes/program-files.ts';
 import { sampleLaunch } from './nodes/sample-launch.ts';
 import type { Launch } from './nodes/shared-launch.ts';
 import { declaredRoles } from './roles/declared-roles.ts';
@@ -36,12 +38,12 @@ type Inputs = Readonly<{ files: readonly string[]; names: readonly string[] }>;
 
 /**
  * The `build` of a system, and the `version` of its package. The hash has contents only, and of an image that is built here only the inputs.
- * An image may be known only after a run, which pulls or builds it. @throws if the engine or Compose fails
+ * Another image counts with its programs. An image may be known only after a run, which pulls or builds it. @throws if the engine or Compose fails
  */
 export async function systemBuild(
   { source, definition, isBundled = false }: LoadedDefinition,
   { settings, images, isUnpacked, secrets, run }: BuiltNodes,
-): Promise<Pick<SystemVersion, 'build' | 'version'>> {
+): Promise<Pick<SystemVersion, 'build' | 'hashed' | 'version'>> {
   const folder = definition.folder ?? resolve(dirname(source));
   const external = images === null ? null : externalNodes(definition);
   // The text names the clients and the files of containers. Its absolute paths may be those of a container.
@@ -57,10 +59,10 @@ export async function systemBuild(
     all.flatMap((one) => one.files),
     folder,
   );
-  const ids = await Promise.all(all.flatMap(({ names }) => names.map(idOfImage)));
+  const ids = await Promise.all(all.flatMap(({ names }) => names.map((name) => identityOf(name, secrets))));
   const hasPackages = images?.some((image) => 'packages' in image || 'version' in image) === true;
   const packages = hasPackages ? versionsIn(run) : [];
-  const running = external !== null && 'containers' in external ? run && fileTextOrNull(run.images) : '';
+  const running = external !== null && 'containers' in external ? await runningImages(run, secrets) : '';
   if ((hasPackages && packages.length === 0) || typeof running !== 'string' || (ids.includes(null) && !run)) return {};
   const contents = await Promise.all(files.map((path) => digestOf(path, secrets)));
   const parts = [...contents, ...ids, ...packages, running, isUnpacked ? settings['version'] : ''].flatMap(
@@ -69,7 +71,10 @@ export async function systemBuild(
   const version = images === null ? await installedVersion(definition.packages ?? [], files) : packages.join(', ');
   return {
     ...(version !== '' && { version }),
-    ...(parts.length > 0 && { build: hash('sha256', JSON.stringify([...new Set(parts)].sort())).slice(0, 12) }),
+    ...(parts.length > 0 && {
+      build: hash('sha256', JSON.stringify([...new Set(parts)].sort())).slice(0, 12),
+      hashed: images === null ? 'programs' : 'images',
+    }),
   };
 }
 
@@ -107,7 +112,7 @@ async function inputsOfNodes(
 }
 
 function inputsOfImage(image: ImageSource): Inputs {
-  if ('folder' in image) return { files: filesOfDockerfile(join(image.folder, 'Dockerfile'), image.folder), names: [] };
+  if ('folder' in image) return { files: filesOfBuild(folderSources(image.folder)), names: [] };
   const named = 'name' in image ? [image.name] : [];
   return named[0]?.endsWith('.tar') === true ? { files: named, names: [] } : { files: [], names: named };
 }
@@ -123,20 +128,29 @@ function inputsOfProject({ paths, folder, file }: Awaited<ReturnType<typeof read
         [folder, `${dirname(folder)}/`].some((top) => path.startsWith(top)) &&
         (isSource(path) || /\.(?:ya?ml|json)$/.test(path)),
     );
-    const { context = '', dockerfile = 'Dockerfile' } = typeof build === 'string' ? { context: build } : (build ?? {});
-    const copied = isAbsolute(context) ? filesOfDockerfile(resolve(context, dockerfile), context) : [];
+    const copied = build === undefined ? [] : filesOfBuild(composeSources(build));
     return { files: [...paths, ...own, ...copied], names: image === undefined || built.includes(image) ? [] : [image] };
   });
 }
 
 /** Null: the engine does not have it. */
-async function idOfImage(name: string): Promise<string | null> {
-  const engine = await engineOrThrow();
-  return imageId(engine.withTimeout(5000), name);
+async function identityOf(name: string, secrets: Secrets): Promise<string | null> {
+  return imageIdentity(await engineOrThrow(), name, { counts: isProgramOfImage, secrets });
+}
+
+/** The images of containers that were running already, by node. Null: no run has recorded them. */
+async function runningImages(run: EndedRun | undefined, secrets: Secrets): Promise<string | null> {
+  const ids = run && readJson(run.images);
+  if (!isObject(ids)) return null;
+  const images: unknown[] = [];
+  for (const [node, id] of Object.entries(ids)) images.push([node, (await identityOf(String(id), secrets)) ?? id]);
+  return JSON.stringify(images);
 }
 
 /** A folder without sources counts like a missing one, because a program may have made it. */
 async function digestOf(path: string, secrets: Secrets): Promise<string | null> {
+  if (path.endsWith('.tar') && !isFolder(path))
+    return archiveIdentity(path, { counts: isProgramOfImage, secrets }).catch(() => storedHash(path, secrets));
   if (!isFolder(path)) return storedHash(path, secrets);
   const digest =
     fileTextOrNull(join(path, '.gitignore')) === '*\n'

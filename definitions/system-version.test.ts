@@ -44,7 +44,11 @@ test.each([
   [{ versions: { conda: ['shop'] } }, {}, {}],
   [{ versions: { conda: ['shop'] } }, { isUnpacked: true }, { version: '3.10' }],
 ])('%j with %j has only what the nodes really run: %j', async (keys, run, known) => {
-  const { build: _build, ...version } = await systemVersion(loaded('absent/shop.yaml', keys), {
+  const {
+    build: _build,
+    hashed: _hashed,
+    ...version
+  } = await systemVersion(loaded('absent/shop.yaml', keys), {
     ...nodes,
     settings: { version: '3.10' },
     ...run,

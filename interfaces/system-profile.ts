@@ -36,6 +36,8 @@ export type SystemVersion = Readonly<{
   image?: string;
   /** A hash of the programs and the definition. It is the same on each machine while their sources are. */
   build?: string;
+  /** What the nodes run, and so what `build` is the hash of. */
+  hashed?: 'programs' | 'images';
 }>;
 
 /** Where the program of the nodes comes from. */

@@ -6,6 +6,7 @@
  * Invariant: it changes no file, adds only what follows from the stored data, and leaves today's data as it is.
  */
 
+export { areHashesComparable } from './build-hashes.ts';
 export { upgradeBundledFaults } from './bundled-faults.ts';
 export { upgradeCertificate } from './certificate.ts';
 export { upgradeExplanation } from './explanation.ts';

@@ -46,13 +46,10 @@ export function wordsIn(script: string, start: string): readonly Word[] {
   });
 }
 
-/** The files and folders that a Dockerfile copies from its context. */
-export function filesOfDockerfile(path: string, context: string): readonly string[] {
-  const lines = (fileTextOrNull(path) ?? '').replaceAll(/\\\r?\n/g, ' ').split('\n');
-  const copied = lines
-    .filter((line) => /^\s*(?:COPY|ADD)\s/i.test(line) && !line.includes('--from='))
-    .flatMap((line) => line.match(/[^\s"[\],]+/g)?.slice(1, -1) ?? []);
-  return [path, ...copied.map((name) => join(context, name.replace(/[^/]*[*?].*/, '')))];
+/** Whether a file in an image is a program or configuration. Tools leave logs and caches there that differ with each build. */
+export function isProgramOfImage(path: string, mode: number): boolean {
+  if (/^\/var\/(?:log|cache|lib\/(?:apt|dpkg))\/|\/\.(?:cache|npm|git)\//.test(path)) return false;
+  return (mode & 0o100) !== 0 || [script, code, configuration].some((names) => names.test(path));
 }
 
 /** The real paths of `files` that exist, and of the programs that the scripts among them import or start. `root`: the project's folder. */

@@ -7,6 +7,7 @@
  *
  * - `process` has child processes, with a proxy on each link. Each is recorded when it starts, so that a later run can end it.
  * - `docker` has containers. A holder owns the network of each node, so its address and rules survive a restart.
+ * - `docker/builds` keeps the caches of the builder from giving one build the files of another.
  * - `compose` has the containers that we do not create ourselves. The real Compose reads the file.
  * - `simulated` has the drivers that run in the simulated controller. Nothing there depends on real time or on the machine.
  * - `kubernetes` runs inside the cluster. It has no credentials, and asks the user's machine for every pod.
@@ -21,6 +22,7 @@
 export { adminPortsOf } from './admin-ports.ts';
 export { AssertionFiles, withAssertionVariables } from './assertion-files.ts';
 export { checkMachine } from './check-machine.ts';
+export { composeSources } from './compose/compose-build.ts';
 export { missingCompose } from './compose/compose-command.ts';
 export type { ComposeFile } from './compose/compose-file.ts';
 export { externalNodeNames, type FoundNode } from './compose/external-node-names.ts';
@@ -32,7 +34,7 @@ export { changedServices } from './compose/service-variants.ts';
 export { type StackService, stackService } from './compose/stack-service.ts';
 export { storedFiles } from './compose/stored-files.ts';
 export { unfitServices } from './compose/unfit-services.ts';
-export { imageId } from './docker/build-image.ts';
+export { filesOfBuild, folderSources } from './docker/builds/build-sources.ts';
 export type { EngineTrial } from './docker/check-engine.ts';
 export { askConsent } from './docker/controller/ask-consent.ts';
 export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';
@@ -55,6 +57,7 @@ export { mayAnswerSigterm } from './exit.ts';
 export { buildImages } from './images/build-images.ts';
 export { contextDigest } from './images/context-digest.ts';
 export { cachedImage } from './images/image-cache.ts';
+export { archiveIdentity, imageIdentity } from './images/image-identity.ts';
 export { imageIn } from './images/image-name.ts';
 export { imagesForWorker } from './images/images-for-worker.ts';
 export { TracedCalls } from './injectors/calls/traced-calls.ts';

@@ -31,7 +31,12 @@ const sourceFile = (source: string): string => join(cachePath('images'), '.sourc
 
 /** The image that `source` gave last; null: none, or it has been removed. */
 export async function imageOfSource(source: string): Promise<UnpackedImage | null> {
-  return cachedImage(fileTextOrNull(sourceFile(source)) ?? '');
+  return cachedImage(notedFor(source) ?? '');
+}
+
+/** What `noteSource` was told last about `source`; null: nothing. */
+export function notedFor(source: string): string | null {
+  return fileTextOrNull(sourceFile(source));
 }
 
 /** A cache that cannot be written only makes the next run slower. */

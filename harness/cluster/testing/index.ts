@@ -12,6 +12,7 @@ export { clustersOfThisHost } from '../docker/remove-docker-left-overs.ts';
 export { runInContainer } from '../docker/run-in-container.ts';
 export { baseImage, systemImage } from '../docker/system-image.ts';
 export type { NodeDriver } from '../drivers.ts';
+export { tarOf } from '../images/testing/archives.ts';
 export { missingClockPatch } from '../injectors/clock/patched-clocks.ts';
 export type { SimFaultTarget } from '../injectors/in-memory/sim-fault-injector.ts';
 export { KubernetesEnvironment } from '../kubernetes/kubernetes-environment.ts';

@@ -1,5 +1,6 @@
 /** Whether the code under test has changed. Pure. */
 import type { SystemVersion } from '#interfaces';
+import { areHashesComparable } from '#upgrade';
 import type { NightRecord } from '../night.ts';
 
 /** A bug that stays open may show on a further build in each night. */
@@ -37,6 +38,12 @@ export function withBuilds(
 }
 
 function isLike(one: SystemVersion, other: SystemVersion): boolean {
-  const keys = ['name', 'commit', 'version', 'image', 'build'] as const;
+  const keys = [
+    'name',
+    'commit',
+    'version',
+    'image',
+    ...(areHashesComparable(one, other) ? ['build' as const] : []),
+  ] as const;
   return keys.every((key) => one[key] === undefined || other[key] === undefined || one[key] === other[key]);
 }

@@ -113,10 +113,10 @@ export async function buildOf(
   const paths = [...new Set(text.match(/[\p{L}\w./@+-]+/gu))].map((word) => resolve(dirname(profile.source), word));
   const programs = await Promise.all(paths.map((path) => storedHash(path, secrets).catch(() => null)));
   const [images] = runs.flatMap(({ directory }) => (directory && fileTextOrNull(runFiles(directory).images)) ?? []);
-  return hash(
-    'sha256',
-    JSON.stringify([withoutSecrets(text, secrets), programs, images, await profile.version?.()]),
-  ).slice(0, 12);
+  const version = await profile.version?.();
+  // Test files store this digest, and `images` says already what the nodes run.
+  const parts = [withoutSecrets(text, secrets), programs, images, version && { ...version, hashed: undefined }];
+  return hash('sha256', JSON.stringify(parts)).slice(0, 12);
 }
 
 /** The sum for all builds up to the last one that failed. Leaving out those that passed by luck would raise the rate. */
