@@ -233,12 +233,7 @@ async function shell(
   command: string,
   { cwd, exports, home, isNobody, commandMinutes }: Terminal,
 ): Promise<Readonly<{ exitCode: number | undefined; printed: string }>> {
-  const [file = 'sh', ...args] = [
-    ...(isNobody ? asNobody() : []),
-    'sh',
-    '-c',
-    `exec 2>&1\n${exports}exec env ${command}`,
-  ];
+  const [file, ...args] = [...(isNobody ? asNobody() : []), 'sh', '-c', `exec 2>&1\n${exports}exec env ${command}`];
   const ofNobody = { HOME: home, PATH: '/usr/local/bin:/usr/bin:/bin' };
   const offline = { npm_config_yes: 'false', npm_config_offline: 'true' }; // npm and npx download nothing
   const { exitCode, stdout } = await execa(file, args, {

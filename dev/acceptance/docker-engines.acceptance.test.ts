@@ -1,5 +1,4 @@
 import { expect } from 'vitest';
-import { otherEngines } from '../scripts/docker/other-engines.ts';
 import { test } from './testing/acceptance-test.ts';
 import { projectDirectory } from './testing/shell.ts';
 
@@ -15,7 +14,7 @@ const files = [
 /** These need buildx and a new Compose. */
 const filesOfBuildKit = ['harness/cluster/docker/builds/isolated-build.docker.long.test.ts'];
 
-test.for(Object.keys(otherEngines))(
+test.for(['20.10', '26', 'containerd'])(
   'the engine "%s" works',
   { tags: ['root', 'docker'] },
   async (engine, { shell }) => {

@@ -20,7 +20,8 @@ test('only FaultActions calls the injector, so the history has every fault', () 
   // These implement an injector, or wrap one. The last two read the `faults` of a definition.
   const injectors =
     /^(harness\/cluster\/injectors\/|definitions\/(antithesis\/(stop-faults|test-set-up)|custom-faults|hunt-offer|speaks\/with-bundled-client)\.ts)/;
-  expect(filesWith(injection, injectors)).toEqual(['nemesis/fault-actions.ts']);
+  // The trial of `doctor` has no clients, and so no history.
+  expect(filesWith(injection, injectors)).toEqual(['cli/try-cluster.ts', 'nemesis/fault-actions.ts']);
 });
 
 test('outside the injectors, only the first start kills nodes, and it notes that', () => {

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { $ } from 'zx';
-import { condaPrograms } from '../../acceptance/testing/downloaded-programs.ts';
+import { $, retry } from 'zx';
 import { type DebianRelease, enginePrograms } from './engine-programs.ts';
 
 /** `plugins`: their files, by name. `settings`: as in daemon.json. */
@@ -19,7 +18,7 @@ export const otherEngines: Readonly<Record<string, () => Promise<OtherEngine>>> 
   // New installations of Docker keep their images in containerd.
   containerd: async () => {
     const { bin, plugins } = await engineOf('testing');
-    const compose = join(await condaPrograms(['docker-compose=5.5.1']), 'bin/docker-compose');
+    const compose = join(await fromCondaForge('docker-compose', '5.5.1'), 'bin/docker-compose');
     const settings = { features: { 'containerd-snapshotter': true } };
     return { bin, plugins: { ...plugins, 'docker-compose': compose }, settings };
   },
@@ -29,4 +28,17 @@ async function engineOf(release: DebianRelease): Promise<OtherEngine> {
   const { bin, plugins: folder } = await enginePrograms(release);
   const files = ['docker-buildx', 'docker-compose'].map((name) => [name, join(folder, name)] as const);
   return { bin, plugins: Object.fromEntries(files.filter(([, path]) => existsSync(path))), settings: {} };
+}
+
+/** The prefix of a package that needs no others. */
+async function fromCondaForge(name: string, version: string): Promise<string> {
+  const prefix = `/usr/local/lib/ballotproof-${name}-${version}`;
+  const flags = ['--quiet', '--yes', '--override-channels', '--channel', 'conda-forge', '--no-deps'];
+  if (!existsSync(join(prefix, 'bin', name)))
+    await retry(
+      3,
+      '5s',
+      () => $({ timeout: '10m' })`micromamba create ${flags} --prefix ${prefix} ${name}==${version}`,
+    );
+  return prefix;
 }

@@ -168,7 +168,7 @@ async function containerOf(name: RegExp): Promise<Docker.Container> {
 
 /** The network of a container, with its bridge and the address that this machine has there. */
 async function networkOf(container: Docker.Container): Promise<Readonly<{ bridge: string; machine: string }>> {
-  const [{ NetworkID = '' } = {}] = Object.values((await container.inspect()).NetworkSettings.Networks);
+  const NetworkID = Object.values((await container.inspect()).NetworkSettings.Networks)[0]?.NetworkID ?? '';
   const { IPAM } = await (await engineOrThrow()).docker.getNetwork(NetworkID).inspect();
   return { bridge: `br-${NetworkID.slice(0, 12)}`, machine: IPAM?.Config?.[0]?.Gateway ?? '' };
 }
