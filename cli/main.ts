@@ -9,6 +9,7 @@ import {
   orElse,
   packageVersion,
   storeFull,
+  storeRefused,
   UsageError,
 } from '#foundation';
 import { traitsOf } from '#harness/plan';
@@ -135,9 +136,11 @@ function commandName(command: Command): string {
   return parent === null || parent.parent === null ? command.name() : `${commandName(parent)} ${command.name()}`;
 }
 
-/** The cause of `error`, if the store has disappeared or is full. */
+/** The cause of `error`, if the store has disappeared, is full or cannot be written. */
 function storeError(store: string, error: unknown): UsageError | null {
-  return CommandGuard.current?.lostFolder() ?? (lacksRoom(error) ? storeFull(store, error) : null);
+  return (
+    CommandGuard.current?.lostFolder() ?? (lacksRoom(error) ? storeFull(store, error) : storeRefused(store, error))
+  );
 }
 
 /** A write may also fail in a timer, where nobody catches its error. */
@@ -248,7 +251,7 @@ export function commandLine(end: (status: number) => void): Command {
   withHelp(program.command('clean'), {
     rare: ['--passed'],
     notes: [
-      'It also removes their disks and private folders, and leaves alone the runs that are still going. Each run does the same when it starts, and goes on if that fails.',
+      'It also removes their disks and private folders, and leaves alone the runs that are still going. Each run does the same when it starts, and goes on if that fails. Only this command and "bisect" remove the checkout of a killed search for a commit.',
     ],
     example: ['clean'],
   })

@@ -24,10 +24,11 @@ test('the commit is that of the repository that tracks the definition, with a ma
   const commitAt = async (path: string): Promise<unknown> => (await systemVersion(loaded(path), nodes)).commit;
   writeFileSync(join(folder, 'server.py'), 'one');
   expect(await commitAt('shop.yaml')).toBeUndefined();
+  writeFileSync(join(folder, 'shop.yaml'), '');
   git('init', '--quiet');
   git('add', '.');
   git('commit', '--quiet', '--no-gpg-sign', '--message', 'first');
-  const head = git('rev-parse', '--short', 'HEAD').trim();
+  const head = git('rev-parse', 'HEAD').slice(0, 12);
   mkdirSync(join(folder, 'node_modules'));
   expect([await commitAt('shop.yaml'), await commitAt('node_modules/shop.yaml')]).toEqual([head, undefined]);
   writeFileSync(join(folder, 'server.py'), 'two');

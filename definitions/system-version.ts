@@ -1,4 +1,3 @@
-import { dirname } from 'node:path';
 import { commitOf, type Secrets } from '#foundation';
 import type { EndedRun, SystemVersion } from '#interfaces';
 import type { Settings } from './definition.ts';
@@ -24,7 +23,7 @@ export async function systemVersion(
 ): Promise<SystemVersion> {
   const { name, source, definition, isBundled = false } = loaded;
   // The folder of a bundled definition has the commit of Ballotproof.
-  const commit = isBundled ? null : await commitOf(dirname(source));
+  const commit = isBundled ? null : await commitOf(source);
   const images = runsImage ? [...roleImages(definition, settings, asked).values()] : [];
   const names = new Set(images.flatMap((image) => ('name' in image ? image.name : [])));
   const { version = '' } = settings;

@@ -1,9 +1,13 @@
-import { execFile } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
+import { callGit } from './call-git.ts';
 import { packageRoot } from './file-as-run.ts';
 import { orElse } from './or-else.ts';
+
+/** Git's own short hashes differ between clones, because they grow with the number of objects. */
+const hashLength = 12;
+const gitTimeoutMs = 5000;
 
 /** The code that this process has loaded does not change, so git is asked once. */
 let ofCheckout: Promise<string | null> | undefined;
@@ -12,24 +16,29 @@ let ofCheckout: Promise<string | null> | undefined;
 export async function sourceCommit(): Promise<string | null> {
   // An installed package is inside another project, whose commit would be wrong.
   if (!existsSync(new URL('.git', packageRoot))) return orElse(packedCommit, null);
-  // In a hook of another repository, GIT_DIR would lead git there.
-  ofCheckout ??= commitOf(fileURLToPath(packageRoot), ['--git-dir=.git', '--work-tree=.']);
+  ofCheckout ??= commitOf(fileURLToPath(new URL('package.json', packageRoot)));
   return ofCheckout;
 }
 
-/** The commit of the repository that tracks `folder`, followed by `+` if tracked files have changed; null: git does not know it. */
-export async function commitOf(folder: string, gitOptions: readonly string[] = []): Promise<string | null> {
-  const git = (...args: readonly string[]): Promise<string | null> =>
-    promisify(execFile)('git', ['--no-optional-locks', '-C', folder, ...gitOptions, ...args], { timeout: 5000 }).then(
-      ({ stdout }) => stdout.trim(),
-      () => null,
-    );
-  const [head, changes] = await Promise.all([
+/**
+ * The commit of the repository that tracks the folder of `file`. A `+` follows if the commit lacks that file, or tracked files have changed.
+ * Null: git does not know it.
+ */
+export async function commitOf(file: string): Promise<string | null> {
+  const git = async (path: string, ...args: readonly string[]): Promise<string | null> => {
+    const { output, failure } = await callGit(dirname(path), args, { timeoutMs: gitTimeoutMs });
+    return failure === null ? output : null;
+  };
+  // A link that is in Git may lead to a file that is not.
+  const real = orElse(() => realpathSync(file), file);
+  const [head, tracked, changes] = await Promise.all([
     // This fails if the commit does not have the folder, such as one in `node_modules`.
-    git('rev-parse', 'HEAD:./').then((tree) => tree && git('rev-parse', '--short', 'HEAD')),
-    git('status', '--porcelain', '-uno'),
+    git(file, 'rev-parse', 'HEAD', 'HEAD:./'),
+    git(real, 'rev-parse', `HEAD:./${basename(real)}`),
+    git(file, 'status', '--porcelain', '-uno'),
   ]);
-  return head === null || changes === null ? null : `${head}${changes === '' ? '' : '+'}`;
+  if (head === null || changes === null) return null;
+  return `${head.slice(0, hashLength)}${tracked !== null && changes === '' ? '' : '+'}`;
 }
 
 /** Written by `dev/scripts/bundle.mjs`. */

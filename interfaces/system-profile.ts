@@ -29,7 +29,7 @@ export type StepOutcome = Readonly<{ step: string; missing: readonly string[] }>
 /** The code that the nodes of a run execute. An absent field is unknown. */
 export type SystemVersion = Readonly<{
   name: string;
-  /** The commit of the definition's folder, followed by `+` if there are uncommitted changes. */
+  /** The commit of the definition's folder, followed by `+` if it lacks the definition or there are uncommitted changes. */
   commit?: string;
   /** The setting `version`, or else the installed package with its version. */
   version?: string;

@@ -255,7 +255,7 @@ function commit() {
   const git = (...args) =>
     execFileSync('git', [...options, ...args], { cwd: root, encoding: 'utf8', stdio: 'pipe' }).trim();
   try {
-    return git('rev-parse', '--short', 'HEAD') + (git('status', '--porcelain', '-uno') === '' ? '' : '+');
+    return git('rev-parse', 'HEAD').slice(0, 12) + (git('status', '--porcelain', '-uno') === '' ? '' : '+');
   } catch {
     return null;
   }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, onTestFinished } from 'vitest';
 
 export { asAnotherUser, foreignUser, isRoot } from './as-another-user.ts';
+export { type TestRepository, testRepository } from './test-repository.ts';
 
 /** A temporary folder that is removed after the running test and its `afterEach`. It does not work in concurrent tests. */
 export function testFolder(prefix: string): string {

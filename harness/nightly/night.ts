@@ -33,7 +33,7 @@ export type NightRecord = Omit<CommandOutcome, 'moreFindings'> &
     work?: BugWork;
   }>;
 
-/** Of the commits that the ledger names, those that a tested commit is known to have or to lack. `declares`: its trailers, the latest first. */
+/** Of the commits that the ledger names, those that a tested commit is known to have or to lack. `declares`: the fixes that its messages declare, the latest first. */
 export type History = Readonly<{
   commit: string;
   has: readonly string[];
@@ -43,6 +43,8 @@ export type History = Readonly<{
   /** Whether the clone is shallow, so that it lacks no commit for sure (default: false). */
   isShallow?: true;
   declares: readonly Readonly<{ bug: string; commit: string }>[];
+  /** The same for ids that the ledger lacked. They may be reverted, so they fix nothing, but a sighting refutes them (default: none). */
+  unchecked?: History['declares'];
 }>;
 
 /** A turn of a bug. `run` null: it only had to show whether a failure is another bug. `learned`: about a run of an earlier night. */

@@ -1,55 +1,65 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { execa } from 'execa';
-import { commandWords, orElse } from '#foundation';
+import { callGit, commandWords, orElse } from '#foundation';
+import { declaredIds } from '../declared-ids.ts';
 import type { History } from '../night.ts';
 
 /** Null: Git has failed. */
 type Git = (...args: readonly string[]) => Promise<string | null>;
 
 const gitTimeoutMs = 10_000;
-/** The trailers of so many commits are read. */
+/** The messages of so many commits are read. */
 const commitsMax = 20_000;
 const declarationsMax = 200;
-/** As long as the id of a bug. */
-const idPattern = /^\w{6}$/;
 
 /**
- * What Git knows about the history of a tested commit: which of the `asked` commits it has, and the fixes that its trailers declare,
+ * What Git knows about the history of a tested commit: which of the `asked` commits it has, and the fixes of `bugs` that its messages declare,
  * unless they are reverted. A shallow clone cannot tell that it lacks a commit. Null: the repository in `folder` does not have the commit,
  * or Git did not answer in time.
  */
-export async function readHistory(folder: string, commit: string, asked: readonly string[]): Promise<History | null> {
+export async function readHistory(
+  folder: string,
+  commit: string,
+  { asked, bugs }: Readonly<Record<'asked' | 'bugs', readonly string[]>>,
+): Promise<History | null> {
   const name = /^([\da-f]{4,64})\+?$/.exec(commit)?.[1];
   if (name === undefined) return null;
   const git: Git = async (...args) => {
-    const { stdout, failed } = await execa('git', ['-C', folder, ...args], { timeout: gitTimeoutMs, reject: false });
-    return failed ? null : stdout;
+    const { output, failure } = await callGit(folder, args, { timeoutMs: gitTimeoutMs });
+    return failure === null ? output : null;
   };
-  const format = '--format=%H %(trailers:key=Fixes,valueonly,unfold,separator=%x20)';
   const [log, shallow] = await Promise.all([
-    git('log', '--no-show-signature', `--max-count=${commitsMax}`, format, `${name}^{commit}`, '--'),
+    git('log', '--no-show-signature', `--max-count=${commitsMax}`, '-z', '--format=%H %B', `${name}^{commit}`, '--'),
     git('rev-parse', '--is-shallow-repository'),
   ]);
   if (log === null) return null;
-  const commits = log.split('\n').map((line) => line.split(/[\s,#.]+/));
+  const commits = Array.from(log.matchAll(/(\w+) ([^\0]*)/g), ([, hash = '', message = '']) => ({ hash, message }));
   const has: string[] = [];
   for (const one of asked) {
-    const isListed = commits.some(([hash = '']) => hash.startsWith(one));
+    const isListed = commits.some(({ hash }) => hash.startsWith(one));
     if (isListed || (commits.length === commitsMax && (await git('merge-base', one, name))?.startsWith(one)))
       has.push(one);
   }
-  const declared = commits.flatMap(([hash = '', ...words]) =>
-    words.filter((word) => idPattern.test(word)).map((bug) => ({ bug, commit: hash })),
-  );
+  const declared = commits.flatMap(({ hash, message }) => declaredIds(message).map((bug) => ({ bug, commit: hash })));
   const lacks = shallow === 'false' ? asked.filter((one) => !has.includes(one)) : [];
   const later =
     lacks.length === 0 ? '' : await git('rev-list', '--ignore-missing', '--ancestry-path', `^${name}`, ...lacks, '--');
   const precedes = lacks.filter((one) => later?.split('\n').some((hash) => hash.startsWith(one)) ?? true);
   const declares: History['declares'][number][] = [];
-  for (const one of declared.slice(0, declarationsMax))
+  for (const one of declared.filter(({ bug }) => bugs.includes(bug)).slice(0, declarationsMax))
     if (!(await isUndone(git, { change: one.commit, later: name }))) declares.push(one);
-  return { commit, has, lacks, precedes, declares, ...(shallow === 'true' && { isShallow: true }) };
+  const unchecked = declared
+    .filter(({ bug }) => !bugs.includes(bug) && /^[\da-f]+$/.test(bug))
+    .slice(0, declarationsMax);
+  return {
+    commit,
+    has,
+    lacks,
+    precedes,
+    declares,
+    ...(unchecked.length > 0 && { unchecked }),
+    ...(shallow === 'true' && { isShallow: true }),
+  };
 }
 
 /** Whether a revert names a commit, or all its files are as they were before it. A revert that is squashed, or that of a merge, does not name it. */

@@ -67,12 +67,13 @@ async function runCommands(night: RunningNight, suite: Suite, request: NightRequ
   const spentMs = done.reduce((sum, { tookMs }) => sum + tookMs, 0);
   const startMs = performance.now();
   const nowMs = (): number => spentMs + performance.now() - startMs;
-  const asked = commitsToLookUp(files.earlier.ledger.bugs);
+  const { bugs } = files.earlier.ledger;
+  const wanted = { asked: commitsToLookUp(bugs), bugs: bugs.map(({ id }) => id) };
   const commits = new Set<string>();
   const withHistory = async (record: NightRecord): Promise<NightRecord> => {
     const commit = buildOf(record)[0]?.commit;
     if (record.kind === 'control' || commit === undefined || commits.has(commit) || signal.aborted) return record;
-    const history = await readHistory(folderOfSystem(record.command), commit, asked);
+    const history = await readHistory(folderOfSystem(record.command), commit, wanted);
     // Another command may lead to the right repository.
     if (history !== null || record.command.includes('--system')) commits.add(commit);
     return history === null ? record : { ...record, history };

@@ -120,8 +120,9 @@ function claimsAfter(
   const isIn = (branch: Branch): boolean => isOn(tested, branch) ?? !isOld;
   // If Git finds the declaring commit and no longer its claim, that commit is reverted.
   const isUntold = (commit: string): boolean => !isOld && isOn(tested, { commit, without: [] }) === null;
+  const { declares = [], unchecked = [] } = tested.history ?? {};
   const declaring = [
-    ...(tested.history?.declares ?? []).flatMap((one) => (one.bug === bug.id ? one.commit : [])),
+    ...[...declares, ...(isSeen ? unchecked : [])].flatMap((one) => (one.bug === bug.id ? one.commit : [])),
     ...(bug.declared !== null && isUntold(bug.declared) ? [bug.declared] : []),
   ].filter((commit) => !bug.refuted.includes(commit));
   const { state, refuted } = bug;

@@ -30,7 +30,7 @@ export type Bug = Readonly<{
   fixed?: Moment & Pick<Fix, 'by' | 'passes'>;
   /** The fixes that runs have shown, the latest first. Each branch may have its own. */
   fixes: readonly Fix[];
-  /** The commit of this build whose trailer declares a fix that runs have not confirmed yet. */
+  /** The commit of this build whose message declares a fix that runs have not confirmed yet. */
   declared: string | null;
   /** The commits that have declared a fix, and have shown the bug all the same. */
   refuted: readonly string[];

@@ -1,4 +1,5 @@
 /** Whether the code under test has changed. Pure. */
+import { isSameCommit } from '#foundation';
 import type { SystemVersion } from '#interfaces';
 import { areHashesComparable } from '#upgrade';
 import type { NightRecord } from '../night.ts';
@@ -38,12 +39,10 @@ export function withBuilds(
 }
 
 function isLike(one: SystemVersion, other: SystemVersion): boolean {
-  const keys = [
-    'name',
-    'commit',
-    'version',
-    'image',
-    ...(areHashesComparable(one, other) ? ['build' as const] : []),
-  ] as const;
-  return keys.every((key) => one[key] === undefined || other[key] === undefined || one[key] === other[key]);
+  const keys = ['name', 'commit', 'version', 'image', 'build'] as const;
+  const isEqual = (key: (typeof keys)[number]): boolean => {
+    if (key === 'commit') return isSameCommit(one.commit, other.commit);
+    return one[key] === other[key] || (key === 'build' && !areHashesComparable(one, other));
+  };
+  return keys.every((key) => one[key] === undefined || other[key] === undefined || isEqual(key));
 }

@@ -46,6 +46,20 @@ describe('a shallow clone', () => {
   });
 });
 
+test('a fix that was declared before the ledger knew the bug is refuted by its first sighting', () => {
+  const unchecked = [{ bug: 'abcdef', commit: 'early' }];
+  const seen = first[1].map((record) => ({
+    ...record,
+    ...(record.history && { history: { ...record.history, unchecked } }),
+  }));
+  expect(last(['a', seen], on('next', [passed], 'early')).bugs).toMatchObject([{ declared: null, refuted: ['early'] }]);
+});
+
+test('a build stays the same if its hash is stored with another length', () => {
+  for (const commit of ['1af6df4', '1af6df4c09b2'])
+    expect(last(['1af6df4c0', [after('power')]], [commit, [passed]]).bugs).toMatchObject([{ isAffected: true }]);
+});
+
 describe('a fixed bug', () => {
   test('is red on the build that has shown it, also without Git and under another test, and has its test file', () => {
     for (const old of [on('a', [passed]), ['a', [{ ...passed, command: 'run bank' }]] as const])

@@ -1,4 +1,5 @@
 /** How the build of a night stands to a bug: whether it has shown it, and whether it has a fix. Pure. */
+import { isSameCommit } from '#foundation';
 import type { SystemVersion } from '#interfaces';
 import { type History, hasVerdict, type NightRecord } from '../night.ts';
 import { type Branch, type Bug, type Fix, isOpen } from './bug.ts';
@@ -33,13 +34,17 @@ export function testedBuild(
   const isOfSystem = ({ name }: SystemVersion): boolean => bug.builds.some((one) => one.name === name);
   const latest = own.length > 0 ? own : night.latest.filter((one) => buildOf(one).some(isOfSystem));
   const commit = latest.flatMap(buildOf)[0]?.commit;
-  return { latest, isOwn: own.length > 0, history: night.histories.findLast((one) => one.commit === commit) };
+  return {
+    latest,
+    isOwn: own.length > 0,
+    history: night.histories.findLast((one) => isSameCommit(one.commit, commit)),
+  };
 }
 
 /** Another test may have other settings, and so another hash. Then only the commit can tell. */
 export function hasShown({ latest, isOwn }: TestedBuild, builds: readonly SystemVersion[]): boolean {
   const isOfCommit = ({ commit = '+' }: SystemVersion): boolean =>
-    !commit.endsWith('+') && builds.some((one) => one.commit === commit);
+    !commit.endsWith('+') && builds.some((one) => isSameCommit(one.commit, commit));
   return latest.some((one) => isAmong(one, builds) || (!isOwn && buildOf(one).some(isOfCommit)));
 }
 
@@ -47,7 +52,7 @@ export function hasShown({ latest, isOwn }: TestedBuild, builds: readonly System
 export function isOn({ history }: TestedBuild, { commit, without, isOlder }: Branch): boolean | null {
   const { has = [], lacks = [] } = history ?? {};
   if (lacks.includes(commit ?? '') || without.some((one) => has.includes(one))) return false;
-  return has.includes(commit ?? '') ? isOlder !== true || history?.commit === commit : null;
+  return has.includes(commit ?? '') ? isOlder !== true || isSameCommit(history?.commit, commit) : null;
 }
 
 export function branchOf({ latest, history }: TestedBuild, bug: Bug): Branch {

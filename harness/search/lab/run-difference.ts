@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { readHistory } from '#checker';
-import { fileTextOrNull, invariant, maskedPrefix, OperatingError, orElse, readJson } from '#foundation';
+import { fileTextOrNull, invariant, isSameCommit, maskedPrefix, OperatingError, orElse, readJson } from '#foundation';
 import { partialResults } from '#harness/report';
 import { LogLines, programsOf, type RunFiles, readSimulationRecord, type SimulationRecord } from '#harness/stored';
 import { firstDifference, outsidePath, relocatedPath } from '#simulator';
@@ -79,7 +79,9 @@ export function changedInputs(
     ['the processor', before.machine.processor, now.machine.processor],
     ['the list of low hard limits', ...[before, now].map(({ machine }) => machine.lowLimits.join(' ') || 'empty')],
     ['Node', before.machine.node, now.machine.node],
-    ["Ballotproof's commit", ...[storedCommit, commit].map((one) => (typeof one === 'string' ? one : 'unknown'))],
+    ...(isSameCommit(storedCommit, commit)
+      ? []
+      : [["Ballotproof's commit", storedCommit ?? 'unknown', commit ?? 'unknown']]),
   ];
   const model = before.model;
   const otherModel = now.model;

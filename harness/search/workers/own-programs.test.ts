@@ -41,8 +41,7 @@ const elsewhere = [
   'harness/doctor/',
   'harness/search/workers/',
   // A worker has no repository, and needs no commit.
-  'foundation/source-commit.ts',
-  'harness/nightly/adapters/read-history.ts',
+  'foundation/call-git.ts',
   'harness/nightly/commit-search/',
 ];
 

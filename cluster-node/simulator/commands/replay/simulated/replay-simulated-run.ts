@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type PaxosRunPlan } from '#cluster-node/system';
-import { sourceCommit } from '#foundation';
+import { isSameCommit, sourceCommit } from '#foundation';
 import { nemesisEvent, nemesisLines } from '#harness/judge';
 import { partialResults } from '#harness/report';
 import type { ReportedRun, TestRunner } from '#harness/run';
@@ -36,7 +36,7 @@ export async function replaySimulatedRun(
     const again = new Repetition(run, diagram);
     const repeated = await again.repeat(runner);
     const commit = await sourceCommit();
-    const isOfOtherCommit = (partialResults(run.before).commit ?? commit) !== commit;
+    const isOfOtherCommit = !isSameCommit(partialResults(run.before).commit ?? commit, commit);
     const { verdict, result, sentence } = outcomeOf(run, repeated, {
       wasStopped: runner.stop.aborted,
       isOfOtherCommit,
